@@ -56,9 +56,12 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
                                                 api::Client& client, bool linearizable,
                                                 const identity::VerifyOptions& options) {
   const uint64_t number = NumberOf(presentation);
-  api::Freshness freshness;
-  if (linearizable) freshness.mode = api::Freshness::Mode::kLinearizable;
-  ASSIGN_OR_RETURN(const api::Verified answer, client.Verify(number, freshness));
+  constexpr api::Freshness kNewest{.mode = api::Freshness::Mode::kLinearizable};
+  ASSIGN_OR_RETURN(api::Verified answer, client.Verify(number, linearizable ? kNewest : api::Freshness()));
+  // The paper may be newer than what this node knows. Without a leader, the first answer stands.
+  if (answer.status == api::AttestationStatus::kUnknown && answer.proof.empty() && !linearizable) {
+    answer = client.Verify(number, kNewest).value_or(answer);
+  }
   // What the presentation shows by itself. How many have signed that does not matter here.
   PresentationResult alone = identity::VerifyPresentation(presentation, trust, {.now_ms = options.now_ms});
   if (answer.proof.empty()) {

@@ -209,8 +209,7 @@ absl::StatusOr<std::vector<NodeFolder>> NetworkUp(const Path& network) {
   RETURN_IF_ERROR(WaitForLeaderOf(nodes, kReadyTimeoutMs, /*leader_is_here=*/false).status());
   std::vector<NodeFolder> out;
   for (const NodeFolder& node : nodes) {
-    const auto state = StateOf(node);
-    if (!state.ok() && !IsOfNoMember(node, state.status())) return state.status();
+    const auto state = StateOf(node);  // it has answered a moment ago, and may be busy now
     if (!state.ok() || state->kind != "removed") out.push_back(node);
   }
   return out;

@@ -64,6 +64,21 @@ TEST_F(VerifyOnlineTest, WhatTheLedgerDoesNotKnowOrHasVoidIsTheNodesWord) {
   EXPECT_EQ(Ask(Shown(), "", api::AttestationStatus::kVoid).reason, Verdict::kAttestationVoid);
 }
 
+TEST_F(VerifyOnlineTest, ANodeThatIsBehindCatchesUpForANewPaper) {
+  class Behind : public AskedNode {
+    using AskedNode::AskedNode;
+    absl::StatusOr<api::Verified> Verify(uint64_t number, api::Freshness freshness) override {
+      if (freshness.mode == api::Freshness::Mode::kLinearizable) return AskedNode::Verify(number, freshness);
+      return api::Verified{api::AttestationStatus::kUnknown, {}, "", "", ""};
+    }
+  };
+  Behind node({api::AttestationStatus::kValid, {}, ProofNow(), "", ""});
+  ledger::Trust trust = issued_.trust();
+  const auto result =
+      VerifyOnline(Shown(), trust, node, false, {.now_ms = issued_.TimeOfEntry(issued_.size())});
+  EXPECT_EQ(result->answer(), Answer::kVerified);
+}
+
 TEST_F(VerifyOnlineTest, AProofOfAnotherAttestationIsRefused) {
   EXPECT_EQ(Ask(Shown(), ProofNow(1)).reason, Verdict::kOtherAttestation);
 }

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include <filesystem>
+#include <fstream>
 #include <future>
 #include <thread>
 
@@ -567,7 +568,7 @@ std::vector<consensus::Entry> AppendUncommitted(TestNetwork& net, int at, uint64
 // L4, G6: an entry that is not committed may still come to be another one. A node alone with such entries in
 // its log is asked in every way that there is.
 TEST(NodeNetwork, S69NothingOfAnUncommittedEntryIsShown) {
-  Network n({.nodes = 3, .settings = "[limits]\nsubmission_timeout_ms = 300\nfresh_wait_timeout_ms = 300"});
+  Network n({.nodes = 3});
   const int at = n.net.OtherThan(n.leader);
   const uint64_t published = n.Publish(n.leader, n.leader, n.net.MakeBatch(n.leader, 1, 2)).entry_index;
   ASSERT_TRUE(Eventually([&] { return n.net.backend(at).AppliedIndex() >= published; }));
@@ -575,6 +576,9 @@ TEST(NodeNetwork, S69NothingOfAnUncommittedEntryIsShown) {
   const TestBatch batch = n.net.MakeBatch(at, 1, 5);
   const std::vector<consensus::Entry> uncommitted = AppendUncommitted(n.net, at, 2, batch);
   const uint64_t first = uncommitted.front().index.value(), last = uncommitted.back().index.value();
+  // From here on every wait is in vain.
+  std::ofstream(n.net.ConfigFile(at), std::ios::app)
+      << "[limits]\nsubmission_timeout_ms = 300\nfresh_wait_timeout_ms = 300\n";
   ASSERT_TRUE(n.net.StartNode(at).ok()) << n.net.LogLines();
   api::Backend& backend = n.net.backend(at);
   ASSERT_TRUE(Eventually([&] { return backend.State().last_index == last && backend.Head().ok(); }));

@@ -123,6 +123,14 @@ class GrowingNetwork(Network):
                 break
         self.must('member', 'submit', proposal, '--profile', self.operator())
 
+    def renew_key(self, member):
+        self.catch_up(member)
+        self.must('member', 'renew-key', '--profile', member.registrar, '--steward', self.path / member.name / 'steward/steward.toml')
+
+    def catch_up(self, member):
+        """A proposal builds on the decisions that the member's node knows. The last one may have gone through another node."""
+        symbolon('status', 0, '--linearizable', '--profile', self.profile(member.name, 'verifier'))
+
     def admit(self, name):
         agency = self.must('network', 'add-agency', self.path, '--id', name, '--name', name, '--issues', 'birth',
                            '--profile', self.operator())
@@ -133,8 +141,10 @@ class GrowingNetwork(Network):
         self.decide('policy', '--add-steward', self.path / name / 'steward' / 'steward.json',
                     '--threshold', (len(self.members) + 1) // 2 + 1)
         self.members.append(Member(self, name, node['directory']))
+        self.catch_up(self.members[-1])
 
     def dismiss(self, member):
+        self.catch_up(self.members[-1])
         self.decide('remove', f'{member.name}-1')
         self.kill(member.name, member.node)  # its clerk and its desk go on with the nodes of others
         member.leave()
@@ -145,7 +155,6 @@ class GrowingNetwork(Network):
 
 def steal_a_key(net, victim):
     """Returns what the thief has signed, and how long desks believed it after the office began to replace the key."""
-    steward = net.path / victim.name / 'steward' / 'steward.toml'
     stolen = victim.registrar.parent.with_name('stolen') / 'client.toml'
     wait_until(lambda: victim.published, f'the clerk of {victim.name} to publish')
     with victim.clerk:
@@ -160,7 +169,7 @@ def steal_a_key(net, victim):
         assert f'not in your vault: {ROWS} attestations' in noticed.out, noticed.out
 
         begin = time.monotonic()
-        net.must('member', 'renew-key', '--profile', victim.registrar, '--steward', steward)
+        net.renew_key(victim)
         cleared = victim.publish(victim.registrar, '--revoke-lost', '--yes')
         assert cleared.code == 0, cleared.out
         net.work.attested += ROWS
@@ -185,18 +194,23 @@ def look_back(net, forged):
     # The auditors have never asked anybody, and all nodes that the genesis names have left.
     (net.path / 'trust.json').rename(founding)
     net.must('member', 'trust', '--profile', net.operator(), '--out', net.path / 'trust.json')
-    ledgers = set()
     for member in net.members:
         desk = net.profile(member.name, 'verifier')
         net.must('verify', '--lines', papers, '--profile', desk)
         assert symbolon('verify', of_thief, '--profile', desk).json['reason'] == 'revoked'
-        audit = net.must('audit', '--profile', net.profile(member.name, 'auditor'))
-        ledgers.add((audit['entries'], audit['root'], audit['attestations'], sum(m['revoked'] for m in audit['months'])))
-    (entries, _, attestations, revoked), = ledgers
-    assert (attestations, revoked) == (net.work.attested + ROWS, ROWS), (ledgers, net.work.attested)
-    # Whoever trusts the genesis alone can follow all decisions.
-    net.must('export', '--profile', net.profile(net.members[0].name, 'auditor'), '--out', export)
-    assert net.must('audit', '--bundle', export, '--trust', founding)['entries'] == entries
+    audits = []
+
+    def audit_one_size():
+        """An election between two audits adds an entry."""
+        audits[:] = [net.must('audit', '--profile', net.profile(member.name, 'auditor')) for member in net.members]
+        # An auditor that trusts the genesis alone can follow all decisions.
+        shutil.rmtree(export, ignore_errors=True)
+        net.must('export', '--profile', net.profile(net.members[0].name, 'auditor'), '--out', export)
+        audits.append(net.must('audit', '--bundle', export, '--trust', founding))
+        return len({audit['entries'] for audit in audits}) == 1
+    wait_until(audit_one_size, 'all members to have the same number of entries')
+    ledgers = {(audit['root'], audit['attestations'], sum(m['revoked'] for m in audit['months'])) for audit in audits}
+    assert ledgers == {(audits[0]['root'], net.work.attested + ROWS, ROWS)}, (ledgers, net.work.attested)
 
 
 def grow_and_shrink(most, left):
@@ -204,8 +218,7 @@ def grow_and_shrink(most, left):
     with GrowingNetwork(PLAN) as net:
         for i in range(len(FOUNDERS), most):
             net.admit(f'NEW-A{i + 1}')
-        renewed = net.members[0]  # while its clerk works
-        net.must('member', 'renew-key', '--profile', renewed.registrar, '--steward', net.path / renewed.name / 'steward/steward.toml')
+        net.renew_key(net.members[0])  # while its clerk works
         forged, seconds = steal_a_key(net, net.members[-left])
         while len(net.members) > left:
             net.dismiss(net.members[0])
