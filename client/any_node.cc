@@ -8,6 +8,7 @@
 #include <chrono>
 #include <deque>
 #include <iterator>
+#include <map>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -55,16 +56,16 @@ class AnyNode final : public api::Client {
   std::string NodeName() const override { return At(current_).client->NodeName(); }
 
   absl::StatusOr<api::Submitted> SubmitBatch(const Bytes& signed_batch, const Bytes& body) override {
-    return Ask([&](api::Client& node) { return node.SubmitBatch(signed_batch, body); });
+    return Submit([&](api::Client& node) { return node.SubmitBatch(signed_batch, body); });
   }
   absl::StatusOr<api::Submitted> SubmitStatus(const Bytes& signed_transaction) override {
-    return Ask([&](api::Client& node) { return node.SubmitStatus(signed_transaction); });
+    return Submit([&](api::Client& node) { return node.SubmitStatus(signed_transaction); });
   }
   absl::StatusOr<api::Submitted> SubmitTags(const Bytes& signed_transaction, const Bytes& body) override {
-    return Ask([&](api::Client& node) { return node.SubmitTags(signed_transaction, body); });
+    return Submit([&](api::Client& node) { return node.SubmitTags(signed_transaction, body); });
   }
   absl::StatusOr<api::Submitted> SubmitDecision(const Bytes& decision) override {
-    return Ask([&](api::Client& node) { return node.SubmitDecision(decision); });
+    return Submit([&](api::Client& node) { return node.SubmitDecision(decision); });
   }
   absl::StatusOr<uint64_t> NextSequence(const std::string& issuer, uint32_t key_id) override {
     return Ask([&](api::Client& node) { return node.NextSequence(issuer, key_id); });
@@ -212,6 +213,20 @@ class AnyNode final : public api::Client {
       return other;
     }
     return answer;
+  }
+
+  // A receipt proves itself, and a refusal does not. A registrar that believes a false one deletes the secrets of its batch.
+  absl::StatusOr<api::Submitted> Submit(
+      const std::function<absl::StatusOr<api::Submitted>(api::Client&)>& send) {
+    std::map<absl::StatusCode, int> refusals;
+    return Ask([&](api::Client& node) -> absl::StatusOr<api::Submitted> {
+      auto answer = send(node);
+      const bool is_believed = &node == At(0).client.get() || Count() < 3;
+      if (answer.ok() || MayAnotherAnswer(answer.status()) || is_believed) return answer;
+      if (++refusals[answer.status().code()] >= 2) return answer;
+      return absl::UnavailableError(
+          fmt::format("no other node confirms this answer: {}", std::string(answer.status().message())));
+    });
   }
 
   // Once for each node, however often a command tries again. That a mirror takes nothing new is no news.

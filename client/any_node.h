@@ -13,6 +13,9 @@ namespace symbolon {
 // removed, the next one is asked, and a line on standard error says so. When none answers, the error is that of the
 // node that was asked first.
 //
+// The first node is the client's own. When another one refuses a submission, a second node must refuse it in the same way, if there
+// is one.
+//
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.
 // VerifyMany does not change the node while its stream runs: ask again for the numbers without a reply. FindTags asks the first node
 // and no other.

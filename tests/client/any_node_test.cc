@@ -23,6 +23,10 @@ class Node : public SilentNode {
     if (!status_.ok()) return status_;
     return std::vector<api::TagMatch>();
   }
+  absl::StatusOr<api::Submitted> SubmitBatch(const Bytes&, const Bytes&) override {
+    if (!status_.ok()) return status_;
+    return api::Submitted();
+  }
   // Breaks off behind two entries, unless it is well.
   absl::Status ReadEntries(uint64_t first, uint64_t last,
                            const std::function<absl::Status(api::LedgerEntry)>& on_entry) override {
@@ -65,6 +69,22 @@ TEST(AnyNodeTest, AVerdictOrARequestToWaitIsTheAnswer) {
        {absl::FailedPreconditionError("node:1: rejected: bad_signature"),
         absl::ResourceExhaustedError("busy"), absl::PermissionDeniedError("not you")}) {
     EXPECT_EQ(Asking(status, kWell)->NextSequence("", 1).status(), status);
+  }
+}
+
+TEST(AnyNodeTest, TheNodeOfAnotherAgencyCannotRefuseASubmissionAlone) {
+  const auto submit = [](const std::vector<absl::Status>& answers) {
+    std::vector<std::unique_ptr<api::Client>> nodes;
+    for (const absl::Status& answer : answers) nodes.push_back(std::make_unique<Node>("NODE", answer));
+    return AskAny(std::move(nodes))->SubmitBatch({}, {}).status();
+  };
+  for (const absl::Status& no :
+       {absl::FailedPreconditionError("node:1: rejected: bad_signature"),
+        absl::OutOfRangeError("the next must be 9"), absl::ResourceExhaustedError("busy")}) {
+    EXPECT_EQ(submit({kAway, no, kWell}), kWell);
+    EXPECT_EQ(submit({kAway, no, kAway}), kAway);
+    EXPECT_EQ(submit({kAway, no, no}), no);
+    EXPECT_EQ(submit({no, kWell, kWell}), no);
   }
 }
 
