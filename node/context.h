@@ -11,6 +11,7 @@
 #include <string>
 
 #include "consensus/types.h"
+#include "node/complaints.h"
 #include "node/config.h"
 #include "node/kept_evidence.h"
 #include "node/log.h"
@@ -56,6 +57,7 @@ class Context {
   std::atomic<uint64_t> free_disk_bytes{UINT64_MAX};  // as long as nobody has looked
   std::atomic<bool> clock_differs{false};             // from that of a majority of the voters
   std::atomic<bool> signing_stopped{false};           // this node vouches for nothing any more
+  Complaints complaints{election_timeout};
   KeptEvidence evidence;
   Metrics metrics;
 

@@ -192,6 +192,9 @@ void Agreement::Deliver(consensus::Message message) {
       const std::lock_guard lock(mutex_);
       rules_known_by_[message.from] = about_heads->rules;
     }
+    if (const auto leader = DecodeComplaint(about_heads->bytes)) {
+      return context_->complaints.Hear(message.from, consensus::NodeId(*leader), context_->runtime->Now());
+    }
     auto read = DecodeHeadMessage(about_heads->bytes, context_->files.network);
     if (read.ok()) return applying_->Deliver(message.from.value(), *std::move(read));
     return warn(refused_heads_, "head_refused", read.status());
@@ -224,11 +227,14 @@ absl::Status Agreement::CheckAppend(const consensus::AppendRequest& append) {
 }
 
 void Agreement::SendAboutHeads(uint64_t node, const HeadMessage& message) {
+  SendBytes(consensus::NodeId(node), EncodeHeadMessage(message, context_->files.network));
+}
+
+void Agreement::SendBytes(consensus::NodeId node, Bytes bytes) {
   peers_.Send({.from = context_->self,
-               .to = consensus::NodeId(node),
+               .to = node,
                .term = {},
-               .body = consensus::ApplicationMessage{EncodeHeadMessage(message, context_->files.network),
-                                                     ledger::kNewestRules},
+               .body = consensus::ApplicationMessage{std::move(bytes), ledger::kNewestRules},
                .incarnation = store_->incarnation()});
 }
 
@@ -308,6 +314,7 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from)) {
     RETURN_IF_ERROR(GiveWay(raft, message, *append));
   }
+  if (std::holds_alternative<consensus::PreVoteRequest>(message.body)) NoteCampaign(raft, message.from);
   const auto admitted = guard_.Admit(raft, proposing_->tail(), message);
   if (admitted.ok()) claimed_.Take(raft, message);
   if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
@@ -360,6 +367,7 @@ void Agreement::OnRemoved(consensus::LogPosition position) {
 
 void Agreement::OnTick(consensus::Raft& raft) {
   guard_.Tick();
+  WeighComplaints(raft);
   GiveUpIfOutvoted(raft);
   RepeatWhatIsKept(raft);
   for (const consensus::Message& message : log_roots_.Answer(raft, proposing_->tail())) peers_.Send(message);
@@ -389,6 +397,35 @@ void Agreement::OnTick(consensus::Raft& raft) {
     context_->log->Info("recovered", {{"last_index", raft.last().index.value()}});
   }
   events_.tick(raft);
+}
+
+// Among three voters a leader needs only one follower. The other one may never hear it, and so cannot complain about it. But it
+// campaigns.
+void Agreement::NoteCampaign(const consensus::Raft& raft, consensus::NodeId candidate) {
+  const MonotonicTime now = context_->runtime->Now();
+  if (raft.configuration().Majority() != 2 || !raft.leader()) return;
+  if (context_->complaints.Complains(*raft.leader(), now))
+    context_->complaints.Hear(candidate, *raft.leader(), now);
+}
+
+// All voters hear the second complaint at the same time. So they give the leader up together, and can elect another one.
+void Agreement::WeighComplaints(const consensus::Raft& raft) {
+  const auto leader = raft.leader();
+  if (!leader || leader == raft.id() || guard_.IsDistrusted(*leader)) return;
+  const MonotonicTime now = context_->runtime->Now();
+  Complaints& complaints = context_->complaints;
+  if (complaints.Complains(*leader, now)) {
+    complaints.Hear(raft.id(), *leader, now);
+    for (const consensus::NodeId voter : raft.configuration().voters()) {
+      if (voter != raft.id() && voter != leader) SendBytes(voter, EncodeComplaint(leader->value()));
+    }
+  }
+  if (!complaints.Uphold(*leader, raft.configuration(), now)) return;
+  guard_.Distrust(*leader);
+  context_->log->Warning(
+      "leader_does_not_serve",
+      {{"leader", leader->value()},
+       {"consequence", "two voters complain that it fails their clients: another leader is elected"}});
 }
 
 // A voter takes no entry whose rules it does not know. So new rules wait for all voters, and for a change of them. A voter that

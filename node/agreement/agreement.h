@@ -115,8 +115,11 @@ class Agreement final : public Others, private LoopListener {
   void OnFailure(const absl::Status& status) override { context_->Fail(status); }
 
   uint8_t RulesKnownToVoters(const consensus::Raft& raft);
+  void NoteCampaign(const consensus::Raft& raft, consensus::NodeId candidate);
+  void WeighComplaints(const consensus::Raft& raft);
   void StepAsideIfUnfit(consensus::Raft& raft);
   void EndHandOver();
+  void SendBytes(consensus::NodeId node, Bytes bytes);
   absl::Status CheckAppend(const consensus::AppendRequest& append);
   void FollowMembership();
   absl::StatusOr<std::unique_ptr<api::Peer>> Connect(const ledger::Member& member);

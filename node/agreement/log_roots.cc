@@ -155,7 +155,7 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   const NodeId leader = leader_.second;
   const size_t needed = OthersNeeded(raft, leader);
   constexpr Index kAll(std::numeric_limits<uint64_t>::max());
-  if (needed == 0 || leader == raft.id()) return {.shared = kAll, .held = kAll, .kept = kAll};
+  if (needed == 0 || leader == raft.id()) return {.shared = kAll, .storable = kAll, .signable = kAll};
   std::vector<Index> has, keeps;
   size_t differ = 0, oppose = 0, opponents = 0;
   for (const NodeId node : raft.configuration().voters()) {
@@ -177,8 +177,8 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
     if (differs || may_differ || may_oppose) ++opponents;
   }
   Knowledge known{.shared = Index(),
-                  .held = Index(),
-                  .kept = Index(),
+                  .storable = Index(),
+                  .signable = Index(),
                   .leader_lies = differ >= 2};  // else one of the two would
   if (has.size() < needed) return known;
   std::sort(has.begin(), has.end(), std::greater<>());
@@ -186,8 +186,8 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   // With an odd number of voters, those with another log can be a majority with this leader, too.
   const size_t too_many = raft.configuration().Majority() - 1;
   if (differ < too_many) known.shared = has[needed - 1];
-  if (oppose < too_many) known.held = keeps[needed - 1];
-  if (opponents < too_many) known.kept = keeps[needed - 1];
+  if (oppose < too_many) known.storable = keeps[needed - 1];
+  if (opponents < too_many) known.signable = keeps[needed - 1];
   return known;
 }
 

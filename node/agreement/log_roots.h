@@ -45,10 +45,10 @@ class LogRoots {
   struct Knowledge {
     // Up to here a majority has the same log, if the leader has what it has sent.
     consensus::Index shared;
-    // Up to here a majority keeps it.
-    consensus::Index held;
-    // And no other majority can keep anything else further on.
-    consensus::Index kept;
+    // Up to here a majority keeps it, so this node may store it without a final head.
+    consensus::Index storable;
+    // Up to here no other majority can keep anything else either, so this node may sign it.
+    consensus::Index signable;
     // Two other voters have got other entries from it than this node.
     bool leader_lies = false;
   };

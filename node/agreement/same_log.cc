@@ -125,7 +125,7 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
     shared_ = {known.shared, tail.RootAt(known.shared).value_or(Digest())};
     TellWhatIsKept(raft, known.shared);
   }
-  applying_->SetKept(known.held, known.kept);
+  applying_->SetKept(known.storable, known.signable);
   applying_->OnApplicable(claimed_.applicable(raft));
   if (!known.leader_lies || !raft.leader() || guard_.IsDistrusted(*raft.leader())) return;
   guard_.Distrust(*raft.leader());

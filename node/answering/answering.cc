@@ -211,22 +211,60 @@ void Answering::Submit(const api::Caller& caller, api::Transaction transaction,
     done(std::move(submitted));
   };
   if (!ReadsDisk(transaction.kind, *owner)) {
-    return SubmitOwned(*owner, std::move(transaction), std::move(done));
+    return SubmitOwned(caller.agency, *owner, std::move(transaction), std::move(done));
   }
-  to_read_.Post(
-      [this, owner = *owner, transaction = std::move(transaction), done = std::move(done)]() mutable {
-        SubmitOwned(owner, std::move(transaction), std::move(done));
-      });
+  to_read_.Post([this, agency = caller.agency, owner = *owner, transaction = std::move(transaction),
+                 done = std::move(done)]() mutable {
+    SubmitOwned(agency, owner, std::move(transaction), std::move(done));
+  });
 }
 
-void Answering::SubmitOwned(const TransactionOwner& owner, api::Transaction transaction,
-                            api::Done<api::Submitted> done) {
+void Answering::SubmitOwned(const std::string& agency, const TransactionOwner& owner,
+                            api::Transaction transaction, api::Done<api::Submitted> done) {
   const auto existing = proposing_->FindInLedger(owner);
   if (!existing.ok()) return done(existing.status());
   if (*existing) return submissions_.AwaitExisting(owner.signed_digest, **existing, std::move(done));
   // Another node may have room.
   if (context_->disk_low) return done(absl::UnavailableError(std::string(kDiskLow)));
-  submissions_.Submit(owner.signed_digest, std::move(transaction), std::move(done));
+  const auto shared = std::make_shared<const api::Transaction>(std::move(transaction));
+  submissions_.Submit(
+      owner.signed_digest, shared,
+      [this, agency, owner, shared, done = std::move(done)](absl::StatusOr<api::Submitted> result) {
+        if (!result.ok()) result = NoteFailure(agency, owner, shared, result.status());
+        done(std::move(result));
+      });
+}
+
+std::optional<consensus::NodeId> Answering::LeaderToBlame() const {
+  const auto leader = others_->leader();
+  const bool in_trouble = context_->stopping || context_->disk_low || applying_->is_behind();
+  return in_trouble || leader == context_->self ? std::nullopt : leader;
+}
+
+absl::Status Answering::NoteFailure(const std::string& agency, const TransactionOwner& owner,
+                                    std::shared_ptr<const api::Transaction> transaction,
+                                    const absl::Status& why) {
+  const auto leader = LeaderToBlame();
+  if (!leader || !(absl::IsUnavailable(why) || absl::IsResourceExhausted(why))) return why;
+  const MonotonicTime now = context_->runtime->Now();
+  const auto failure = IsFalseAnswer(why) ? Complaints::Failure::kFalseAnswer : Complaints::Failure::kDelay;
+  if (context_->complaints.MayJudge(agency, now)) {
+    to_read_.Post([this, leader, owner, transaction = std::move(transaction), failure, now] {
+      if (!proposing_->IsOwed(*transaction)) return;
+      context_->complaints.OnFailed(*leader, {owner.issuer, owner.signed_digest}, failure,
+                                    context_->free_disk_bytes, now);
+    });
+  }
+  // A client that is told to wait stays with this node. But a second node must see it fail.
+  return context_->complaints.Complains(*leader, now) ? absl::UnavailableError(why.message()) : why;
+}
+
+// A registrar reads before it publishes or revokes. So a leader that confirms no reads stops these, too.
+void Answering::NoteRead(const absl::Status& outcome) {
+  if (outcome.ok()) return context_->complaints.OnReadAnswered();
+  const auto leader = LeaderToBlame();
+  if (leader && absl::IsUnavailable(outcome))
+    context_->complaints.OnReadFailed(*leader, context_->runtime->Now());
 }
 
 prometheus::Counter& Answering::CounterOf(api::Transaction::Kind kind) const {
@@ -283,6 +321,7 @@ void Answering::WaitFor(api::Freshness freshness, api::Abandoned abandoned, api:
   }
   if (context_->config.is_mirror()) return done(AskVoter());
   reads_.Add(abandoned, deadline, [this, abandoned, deadline, answer](absl::StatusOr<uint64_t> index) {
+    NoteRead(index.status());
     if (!index.ok()) return answer(index.status());
     // A client is told what a final head covers.
     waits_.Add(*index, abandoned, deadline, answer);
@@ -389,10 +428,6 @@ void Answering::Judge(const std::shared_ptr<const api::Transaction>& transaction
 }
 
 absl::StatusOr<std::optional<AppliedEntry>> Answering::FindApplied(uint64_t index) const {
-  if (index == 0) {
-    return absl::UnavailableError(
-        "unknown: the leader says that the transaction is in entry 0; send it again");
-  }
   if (index > applying_->view()->head_size()) return std::nullopt;
   const storage::LedgerStore& ledger = *applying_->ledger();
   ASSIGN_OR_RETURN(const Bytes bytes, ledger.Header(index));

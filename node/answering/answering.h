@@ -97,8 +97,14 @@ class Answering final : public api::Backend {
 
  private:
   Submissions::Callbacks MakeCallbacks();
-  void SubmitOwned(const TransactionOwner& owner, api::Transaction transaction,
+  void SubmitOwned(const std::string& agency, const TransactionOwner& owner, api::Transaction transaction,
                    api::Done<api::Submitted> done);
+  // A client of `agency` has submitted in vain, which may be the leader's fault. Returns what the client is told.
+  absl::Status NoteFailure(const std::string& agency, const TransactionOwner& owner,
+                           std::shared_ptr<const api::Transaction> transaction, const absl::Status& why);
+  void NoteRead(const absl::Status& outcome);
+  // None when this node leads, knows no leader, or is in trouble itself.
+  std::optional<consensus::NodeId> LeaderToBlame() const;
   // Whether the transaction must be held against what lies on the disk: then it waits in `to_read_`.
   bool ReadsDisk(api::Transaction::Kind kind, const TransactionOwner& owner) const;
   prometheus::Counter& CounterOf(api::Transaction::Kind kind) const;

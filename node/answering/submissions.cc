@@ -1,5 +1,6 @@
 #include "node/answering/submissions.h"
 
+#include <absl/strings/cord.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,6 +9,18 @@
 namespace symbolon::node {
 namespace {
 
+// An honest leader's refusal is overtaken now and then, when the transaction before this one arrives a moment later. After so many
+// refusals the client should try another node.
+constexpr int kMostDisputes = 3;
+
+constexpr const char* kFalseAnswerMark = "symbolon/false-answer";
+
+absl::Status FalseAnswer(const std::string& message) {
+  absl::Status status = absl::UnavailableError(message);
+  status.SetPayload(kFalseAnswerMark, absl::Cord());
+  return status;
+}
+
 absl::Status Stopping() {
   return absl::UnavailableError(
       "the node is stopping; whether the transaction is in the log is unknown: send it again");
@@ -15,12 +28,11 @@ absl::Status Stopping() {
 
 // An earlier copy may still become final, where this one was sent to several leaders.
 absl::Status Dropped() {
-  return absl::UnavailableError(
-      "unknown: the leader changed before the transaction was committed; send it again");
+  return FalseAnswer("unknown: the leader changed before the transaction was committed; send it again");
 }
 
 absl::Status Misled(uint64_t index) {
-  return absl::UnavailableError(
+  return FalseAnswer(
       fmt::format("unknown: the leader said that the transaction is in entry {}, which holds something else; "
                   "send it again",
                   index));
@@ -28,8 +40,8 @@ absl::Status Misled(uint64_t index) {
 
 // So it may lie, or it knows of entries that are not committed yet.
 absl::Status Disputed(const absl::Status& refusal) {
-  return absl::UnavailableError(
-      fmt::format("the leader refuses what this node finds good ({})", std::string(refusal.message())));
+  return FalseAnswer(fmt::format("the leader refuses what this node finds good ({}); send it again",
+                                 std::string(refusal.message())));
 }
 
 // Nobody knows whether it happened, or it did not happen for a reason that passes.
@@ -39,15 +51,19 @@ bool MayTryAgain(const absl::Status& status) {
 
 }  // namespace
 
+bool IsFalseAnswer(const absl::Status& status) {
+  return status.GetPayload(kFalseAnswerMark).has_value();
+}
+
 Submissions::Submissions(consensus::NodeId self, Runtime* runtime, std::chrono::milliseconds timeout,
                          Callbacks callbacks)
     : self_(self), runtime_(runtime), timeout_(timeout), callbacks_(std::move(callbacks)) {}
 
-void Submissions::Submit(const Digest& signed_digest, api::Transaction transaction,
+void Submissions::Submit(const Digest& signed_digest, std::shared_ptr<const api::Transaction> transaction,
                          api::Done<api::Submitted> done) {
   auto submission = std::make_shared<Submission>();
   submission->signed_digest = signed_digest;
-  submission->transaction = std::make_shared<const api::Transaction>(std::move(transaction));
+  submission->transaction = std::move(transaction);
   submission->done = std::move(done);
   Add(submission);
   Route(submission);
@@ -95,6 +111,7 @@ void Submissions::Route(const Pointer& submission) {
         !placement.ok() && !MayTryAgain(placement.status()) && !absl::IsResourceExhausted(placement.status());
     if (!forwarded || !refused) return OnPlaced(submission, placement);
     callbacks_.judge(transaction, [this, submission, refusal = placement.status()](const absl::Status& own) {
+      if (own.ok() && ++submission->disputes == kMostDisputes) return End(submission, Disputed(refusal));
       OnPlaced(submission, own.ok() ? Disputed(refusal) : own);
     });
   };
@@ -122,6 +139,7 @@ void Submissions::OnPlaced(const Pointer& submission, const absl::StatusOr<Place
 
 void Submissions::AwaitApply(const Pointer& submission, const Placement& placement) {
   const uint64_t index = placement.position.index.value();
+  if (index == 0) return End(submission, Misled(index));
   {
     std::lock_guard lock(mutex_);
     if (submission->phase == Phase::kEnded) return;

@@ -33,6 +33,9 @@ struct AppliedEntry {
   std::optional<Digest> signed_digest = {};
 };
 
+// Whether a submission has ended with this error because the leader's answer has turned out to be wrong.
+bool IsFalseAnswer(const absl::Status& status);
+
 // A submission is a success only if the entry applied at its index holds the transaction that was submitted:
 // the leader that named the index may lie. Every submission ends exactly once, with
 //   a receipt
@@ -61,7 +64,8 @@ class Submissions {
               Callbacks callbacks);
 
   // `signed_digest` names the transaction: SequencePlace::signed_digest.
-  void Submit(const Digest& signed_digest, api::Transaction transaction, api::Done<api::Submitted> done);
+  void Submit(const Digest& signed_digest, std::shared_ptr<const api::Transaction> transaction,
+              api::Done<api::Submitted> done);
   // A transaction that is known to be in the log at this position.
   void AwaitExisting(const Digest& signed_digest, consensus::LogPosition position,
                      api::Done<api::Submitted> done);
@@ -90,6 +94,7 @@ class Submissions {
     MonotonicTime deadline;
     Phase phase = Phase::kParked;
     std::string refusal = "none is known";  // why no leader has taken it yet
+    int disputes = 0;                       // refusals by a leader of what this node finds good
     Placement placement;
   };
   using Pointer = std::shared_ptr<Submission>;

@@ -149,7 +149,7 @@ absl::Status ApplyLoop::AnswerLeader() {
   const bool is_behind = applied() > named_ || KnowsHeadAhead();
   waits_for_others_ = !is_behind;
   // A leader may have sent each node something else. What one has signed it keeps, so the nodes would never agree again.
-  if (!is_behind && consensus::Index(named_) > undisputed_.load()) return absl::OkStatus();
+  if (!is_behind && consensus::Index(named_) > signable_.load()) return absl::OkStatus();
   waits_for_others_ = must_answer_ = false;
   if (is_behind) {
     // The leader is behind: it learns how far the others are.

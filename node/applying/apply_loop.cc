@@ -110,9 +110,9 @@ bool ApplyLoop::IsKept(uint64_t size) {
   return size <= std::max(kept_, parts_.store->applied_index());
 }
 
-void ApplyLoop::SetKept(consensus::Index held, consensus::Index kept) {
-  held_ = held;
-  if (undisputed_.exchange(kept) != kept && waits_for_others_) Wake();
+void ApplyLoop::SetKept(consensus::Index storable, consensus::Index signable) {
+  storable_ = storable;
+  if (signable_.exchange(signable) != signable && waits_for_others_) Wake();
 }
 
 void ApplyLoop::SetApplicable(consensus::Index index) {
@@ -275,6 +275,7 @@ absl::Status ApplyLoop::ApplyRange(uint64_t last) {
   ASSIGN_OR_RETURN(const std::vector<consensus::Entry> entries, ReadRange(applied() + 1, last));
   Range range;
   range.entries = Decode(entries);
+  for (const consensus::Entry& entry : entries) range.bytes.push_back(entry.bytes());
   for (const Decoded& entry : range.entries) {
     auto outcome = state_.Apply(*entry, *parts_.store, parts_.memo);
     if (!outcome.ok()) return Annotate(outcome.status(), fmt::format("applying entry {}", applied() + 1));
@@ -360,7 +361,7 @@ absl::Status ApplyLoop::StoreWithoutHead(MonotonicTime now) {
 // entries lead to it. Whoever does not know the voters any more has nobody to ask.
 size_t ApplyLoop::CountShared() const {
   if (leadership_.leading || options_.self == 0 || new_voters_ahead_) return pending_.size();
-  const consensus::Index shared = held_;
+  const consensus::Index shared = storable_;
   const auto end = std::find_if(pending_.begin(), pending_.end(), [shared](const Range& range) {
     return consensus::Index(range.changes.meta.place.index) > shared;
   });
@@ -373,6 +374,12 @@ absl::Status ApplyLoop::Write(const Range& range, const ledger::SignedHead* head
     rows.push_back({range.entries[i].get(), &range.outcomes[i]});
   }
   RETURN_IF_ERROR(parts_.store->Apply(rows, range.changes, head));
+  for (size_t i = 0; i < range.entries.size(); ++i) {
+    if (range.outcomes[i].verdict != ledger::Verdict::kAccepted) continue;
+    const ledger::DecodedPayload& payload = range.entries[i]->payload;
+    if (const auto part = ledger::SignedPartOf(payload)) callbacks_.accepted(part->issuer, range.bytes[i]);
+    if (payload.decision() != nullptr) callbacks_.accepted("", range.bytes[i]);
+  }
   parts_.log->SetCommitted(consensus::Index(range.changes.meta.place.index));
   state_.SourceKnows(range.changes.meta.place.attestation_count);
   ++steps_;

@@ -70,6 +70,8 @@ class ApplyLoop {
   struct Callbacks {
     // Everything up to `index` is applied, though perhaps not shown yet.
     std::function<void(consensus::Index index)> applied;
+    // A transaction was accepted, and its entry of so many bytes is stored. A decision has an empty issuer.
+    std::function<void(const std::string& issuer, size_t bytes)> accepted;
     // The view is new, or that of the start.
     std::function<void(const ReadViewPtr& view)> published;
     std::function<void(uint64_t node, const HeadMessage& message)> send;
@@ -119,7 +121,7 @@ class ApplyLoop {
   void OnAppend(uint64_t first, uint64_t last);
   // The same before the log is cut, perhaps. False: an entry from there on is signed or stored, or is about to be.
   bool Cut(uint64_t first);
-  void SetKept(consensus::Index held, consensus::Index kept);
+  void SetKept(consensus::Index storable, consensus::Index signable);
   // Those of decisions that were shown to this node and are not applied here. Null: there are none.
   void SetMembersAhead(std::shared_ptr<const ledger::Membership> members) {
     const std::lock_guard lock(mutex_);
@@ -145,6 +147,7 @@ class ApplyLoop {
   // A few entries that are applied and not shown yet.
   struct Range {
     std::vector<Decoded> entries;
+    std::vector<size_t> bytes;  // of each entry
     std::vector<ledger::Outcome> outcomes;
     ledger::StateChanges changes;
     // The state after the last entry, where a head may become final.
@@ -249,9 +252,9 @@ class ApplyLoop {
   std::optional<MonotonicTime> behind_since_;
 
   std::atomic<uint64_t> log_end_{0};
-  std::atomic<consensus::Index> held_{consensus::Index()};        // so far a majority keeps the same log
-  std::atomic<consensus::Index> undisputed_{consensus::Index()};  // and no other majority can keep more
-  std::atomic<bool> waits_for_others_{false};                     // to have the same log
+  std::atomic<consensus::Index> storable_{consensus::Index()};  // so far a majority keeps the same log
+  std::atomic<consensus::Index> signable_{consensus::Index()};  // and no other majority can keep more
+  std::atomic<bool> waits_for_others_{false};                   // to have the same log
   std::atomic<bool> may_sign_{true};
   std::atomic<bool> is_behind_{false};
   std::atomic<bool> promises_bind_{true};

@@ -63,6 +63,8 @@ ApplyLoop::Callbacks Applying::MakeCallbacks() {
                 applied_ = index.value();
                 events_.applied(index);
               },
+          .accepted = [this](const std::string& issuer,
+                             size_t bytes) { context_->complaints.OnAccepted(issuer, bytes); },
           .published =
               [this](const ReadViewPtr& view) {
                 events_.published(view);

@@ -50,9 +50,8 @@ class Applying {
   void OnAppend(const std::vector<consensus::Entry>& entries);
   // The log is cut at `first`. False: what stands there is signed or stored, and stays.
   bool Cut(consensus::Index first);
-  // Up to `shared` a majority of the voters has the log of this follower, which stores no more without a head. Up to `kept` they keep
-  // it, whoever leads: the follower signs no more.
-  void SetKept(consensus::Index held, consensus::Index kept) { loop_.SetKept(held, kept); }
+  // How far a follower may store entries without a final head, and how far it may sign: see LogRoots::Knowledge.
+  void SetKept(consensus::Index storable, consensus::Index signable) { loop_.SetKept(storable, signable); }
   // The stewards have made decisions that this node has not applied.
   void SetMembersAhead(std::shared_ptr<const ledger::Membership> members) {
     loop_.SetMembersAhead(std::move(members));

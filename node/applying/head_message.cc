@@ -8,7 +8,7 @@
 namespace symbolon::node {
 namespace {
 
-enum Kind : uint8_t { kNews = 1, kVote = 2 };
+enum Kind : uint8_t { kNews = 1, kVote = 2, kComplaint = 3 };
 
 }  // namespace
 
@@ -46,6 +46,17 @@ absl::StatusOr<HeadMessage> DecodeHeadMessage(ByteView bytes, const Digest& netw
     ASSIGN_OR_RETURN(news.final_head, ledger::DecodeSignedHead(head, network));
   }
   return news;
+}
+
+Bytes EncodeComplaint(uint64_t leader) {
+  return Writer().U8(kComplaint).U64(leader).Take();
+}
+
+std::optional<uint64_t> DecodeComplaint(ByteView bytes) {
+  Reader in(bytes, "complaint");
+  if (in.U8("kind") != kComplaint) return std::nullopt;
+  const uint64_t leader = in.U64("leader");
+  return in.ExpectEnd().ok() ? std::optional(leader) : std::nullopt;
 }
 
 }  // namespace symbolon::node

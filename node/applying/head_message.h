@@ -1,5 +1,5 @@
 #pragma once
-// What nodes tell each other about signed heads (docs/formats.md section 9), inside consensus::ApplicationMessage.
+// What nodes tell each other about signed heads (docs/formats.md section 9) and about their leader, inside consensus::ApplicationMessage.
 
 #include <absl/status/statusor.h>
 
@@ -29,5 +29,10 @@ using HeadMessage = std::variant<HeadNews, HeadVote>;
 Bytes EncodeHeadMessage(const HeadMessage& message, const Digest& network);
 // InvalidArgument unless the bytes are exactly one message of that network.
 absl::StatusOr<HeadMessage> DecodeHeadMessage(ByteView bytes, const Digest& network);
+
+// "This leader does not serve my clients" (node/complaints.h).
+Bytes EncodeComplaint(uint64_t leader);
+// The leader; nullopt unless the bytes are exactly one complaint.
+std::optional<uint64_t> DecodeComplaint(ByteView bytes);
 
 }  // namespace symbolon::node

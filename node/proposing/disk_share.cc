@@ -7,7 +7,6 @@
 namespace symbolon::node {
 namespace {
 
-constexpr uint64_t kShares = 8;
 constexpr std::chrono::hours kDay{24};
 
 }  // namespace

@@ -17,6 +17,8 @@ namespace symbolon::node {
 // leader's disk when the day began. Thread-safe.
 class DiskShare {
  public:
+  static constexpr uint64_t kShares = 8;
+
   // RESOURCE_EXHAUSTED: its share of this day is used up.
   absl::Status Check(const std::string& agency, uint64_t free_bytes, MonotonicTime now);
   // The agency has published so much.

@@ -78,6 +78,15 @@ absl::Status Proposing::Judge(const api::Transaction& transaction) const {
   return proposer_.JudgeAlone(*prepared);
 }
 
+bool Proposing::IsOwed(const api::Transaction& transaction) const {
+  const auto prepared = Prepare(transaction);
+  if (!prepared.ok()) return false;
+  const uint8_t rules = applying_->state().Read(
+      [](const ledger::State& state, const ReadViewPtr&) { return state.place().rules; });
+  return (*prepared)->decoded.rules <= rules && proposer_.JudgeAlone(**prepared).ok() &&
+         !IsUsed((*prepared)->owner);
+}
+
 void Proposing::OnRole(bool leading) {
   leading_ = leading;
   if (!leading) proposer_.OnLost();

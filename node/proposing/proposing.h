@@ -32,6 +32,8 @@ class Proposing {
   void Propose(api::Transaction transaction, PlacementDone done);
   // What this node would say of the transaction now. OK: it finds nothing wrong.
   absl::Status Judge(const api::Transaction& transaction) const;
+  // Whether a leader has to take the transaction: it is good, it is new, and the ledger uses its rules already.
+  bool IsOwed(const api::Transaction& transaction) const;
   // As in Proposer.
   bool IsUsed(const TransactionOwner& owner) const { return proposer_.IsUsed(owner); }
   absl::StatusOr<std::optional<consensus::LogPosition>> FindInLedger(const TransactionOwner& owner) const {

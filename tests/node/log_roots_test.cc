@@ -45,12 +45,12 @@ TEST_F(LogRootsTest, AFollowerMaySignWhatAMajorityKeepsAndNobodyElseCan) {
   EXPECT_EQ(Compare().shared, Index(0));
   Says(3, mine_, 2);
   EXPECT_EQ(Compare().shared, Index(2)) << "three of five, with the leader";
-  EXPECT_EQ(Compare().kept, Index(0)) << "node 3 may still take another leader's log";
+  EXPECT_EQ(Compare().signable, Index(0)) << "node 3 may still take another leader's log";
   Says(3, mine_, 2, /*keeps=*/true);
-  EXPECT_EQ(Compare().kept, Index(2));
+  EXPECT_EQ(Compare().signable, Index(2));
   Says(4, other_, 3);
   Says(5, other_, 3);
-  EXPECT_EQ(Compare().kept, Index(0)) << "they are ahead, perhaps with something else";
+  EXPECT_EQ(Compare().signable, Index(0)) << "they are ahead, perhaps with something else";
 }
 
 TEST_F(LogRootsTest, ALeaderWhomTwoOthersContradictLies) {

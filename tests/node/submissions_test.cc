@@ -38,10 +38,11 @@ class SubmissionsTest : public testing::Test {
   size_t Submit() {
     results_.emplace_back();
     const size_t i = results_.size() - 1;
-    submissions_.Submit(kTransaction, {}, [this, i](absl::StatusOr<api::Submitted> result) {
-      EXPECT_FALSE(results_[i].has_value()) << "answered twice";
-      results_[i] = std::move(result);
-    });
+    submissions_.Submit(kTransaction, std::make_shared<api::Transaction>(),
+                        [this, i](absl::StatusOr<api::Submitted> result) {
+                          EXPECT_FALSE(results_[i].has_value()) << "answered twice";
+                          results_[i] = std::move(result);
+                        });
     return i;
   }
 

@@ -1,14 +1,18 @@
 # Whole nodes in one thread under one seed (docs/testing-consensus.md).
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 set(tests ${sources})
-list(FILTER sources EXCLUDE REGEX "(_test|main|signatures)\\.cc$")
+list(FILTER sources EXCLUDE REGEX "(_test|main|cheap_crypto)\\.cc$")
 list(FILTER tests INCLUDE REGEX "_test\\.cc$")
 add_library(symbolon_simulation STATIC ${sources} ../consensus/invariants.cc)
 target_link_libraries(symbolon_simulation PUBLIC symbolon_node symbolon_simulated_disk symbolon_test_support)
-add_executable(symbolon-sim main.cc signatures.cc)
+target_link_options(symbolon_simulation INTERFACE LINKER:--wrap=d2i_X509)
+if(NOT SYMBOLON_SANITIZE)
+  target_link_libraries(symbolon_simulation INTERFACE PkgConfig::jemalloc)
+endif()
+add_executable(symbolon-sim main.cc cheap_crypto.cc)
 target_link_libraries(symbolon-sim PRIVATE symbolon_simulation)
 
-add_executable(simulation_test ${tests} signatures.cc)
+add_executable(simulation_test ${tests} cheap_crypto.cc)
 target_link_libraries(simulation_test PRIVATE symbolon_simulation GTest::gmock GTest::gtest_main)
 gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 300)

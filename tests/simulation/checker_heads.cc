@@ -55,6 +55,7 @@ bool Checker::MayKnow(uint64_t node, uint64_t size) {
 }
 
 void Checker::CheckHeadMessage(uint64_t node, const consensus::ApplicationMessage& message) {
+  if (node::DecodeComplaint(message.bytes)) return;
   const auto read = node::DecodeHeadMessage(message.bytes, founders_->network());
   if (!read.ok()) return world_->Violate(fmt::format("node {} sends: {}", node, read.status().ToString()));
   if (world_->tracing()) world_->Trace(fmt::format("node {} {}", node, Describe(*read)));

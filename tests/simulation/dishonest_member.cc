@@ -158,6 +158,7 @@ void DishonestMember::Say(Message message) {
   if (std::holds_alternative<consensus::ApplicationMessage>(message.body) && !ChangeHeads(message)) return;
   if (auto* append = std::get_if<AppendRequest>(&message.body)) ChangeAppend(message, *append);
   if (auto* heartbeat = std::get_if<Heartbeat>(&message.body)) ChangeHeartbeat(*heartbeat);
+  if (std::holds_alternative<consensus::ReadReply>(message.body) && Tells(Lie::kCensorship, 1)) return;
   if (auto* read = std::get_if<consensus::ReadReply>(&message.body); read && Tells(Lie::kOldReads, 0.5)) {
     *read = {read->id, true, Index(chance_.Below(read->index.value() + 1))};
   }
@@ -214,17 +215,21 @@ void DishonestMember::Falsify(consensus::Entry& entry) {
 }
 
 api::Done<api::Forwarded> DishonestMember::Answer(api::Done<api::Forwarded> done) {
-  return [this, done = std::move(done)](absl::StatusOr<api::Forwarded> answer) {
-    if (Tells(Lie::kFalsePlaces, 0.5)) {
-      answer = api::Forwarded{Next(AnyIndex()).value(), AnyTerm().value(), chance_.Chance(0.5)};
-    }
-    if (Tells(Lie::kRefusals, 0.5)) {
-      answer = absl::FailedPreconditionError(fmt::format("{}bad_signature", api::kRejected));
-      if (chance_.Chance(0.5)) answer = api::Forwarded{};  // entry 0: there is none
-    }
-    if (Tells(Lie::kCensorship, 1)) answer = absl::UnavailableError("later, perhaps");
-    done(std::move(answer));
-  };
+  absl::StatusOr<api::Forwarded> answer;
+  if (Tells(Lie::kFalsePlaces, 0.5)) {
+    answer = api::Forwarded{Next(AnyIndex()).value(), AnyTerm().value(), chance_.Chance(0.5)};
+  } else if (Tells(Lie::kRefusals, 0.5)) {
+    answer = absl::FailedPreconditionError(fmt::format("{}bad_signature", api::kRejected));
+    if (chance_.Chance(0.5)) answer = api::Forwarded{};  // entry 0: there is none
+  } else if (Tells(Lie::kCensorship, 1)) {
+    answer =
+        chance_.Chance(0.5) ? absl::UnavailableError("later, perhaps") : absl::ResourceExhaustedError("busy");
+  } else {
+    return done;
+  }
+  done(std::move(answer));
+  if ((lies_ & Bit(Lie::kCensorship)) != 0) return nullptr;
+  return [](const absl::StatusOr<api::Forwarded>&) {};  // its node takes the transaction all the same
 }
 
 api::Done<api::NewestHead> DishonestMember::Answer(api::Done<api::NewestHead> done) {
@@ -313,7 +318,7 @@ void DishonestMember::MakeNoise() {
     consensus::MessageBody body = AnyReply();
     Signature signature{};
     signature[0] = static_cast<uint8_t>(chance_.Next());
-    switch (chance_.Below(9)) {
+    switch (chance_.Below(10)) {
       case 0:
         body = PreVoteRequest{{AnyIndex(), AnyTerm()}};
         break;
@@ -339,6 +344,9 @@ void DishonestMember::MakeNoise() {
                                              ledger::kNewestRules};
         break;
       }
+      case 7:
+        body = consensus::ApplicationMessage{node::EncodeComplaint(AnyOther()), ledger::kNewestRules};
+        break;
       default:
         break;
     }

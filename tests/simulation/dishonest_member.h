@@ -34,7 +34,7 @@ enum class Lie : uint8_t {
   kFalseCommits,   // as leader: says that everything is committed
   kTwoHistories,   // as leader: sends valid entries that are not the same for all
   kRefusals,       // as leader: says that good transactions are bad
-  kCensorship,     // as leader: takes no transaction from others
+  kCensorship,     // as leader: takes no transaction from others, and confirms none of their reads
   // As leader, and more than any node withstands (docs/threat-model.md):
   kFalseMatches,  // says that nodes have acknowledged what they never had
   kOldReads,      // answers reads with an old index
@@ -59,7 +59,7 @@ class DishonestMember {
   // Its node sends a message, or gets one.
   void Say(consensus::Message message);
   void Hear(const consensus::Message& message);
-  // Its node answers other nodes through what these return.
+  // Its node answers other nodes through what these return. Null: the answer is given, and its node is not asked.
   api::Done<api::Forwarded> Answer(api::Done<api::Forwarded> done);
   api::Done<api::NewestHead> Answer(api::Done<api::NewestHead> done);
 

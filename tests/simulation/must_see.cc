@@ -105,6 +105,7 @@ std::vector<std::string> MustSee() {
       "lie: refusals of good transactions",
       "lie: censorship",
       "logged: entries_replaced",
+      "logged: leader_does_not_serve",
       "honest leaders beside a dishonest member",
   };
   for (uint8_t kind = 0; kind < static_cast<uint8_t>(FaultKind::kCount); ++kind) {

@@ -67,7 +67,7 @@ class SimulatedPeer final : public api::Peer {
             api::Backend& backend, const api::Abandoned& abandoned, api::Done<T> answer) {
           if (!network->IsLetIn(from, backend)) return answer(absl::PermissionDeniedError("not a member"));
           if (auto* dishonest = network->FindDishonest(to)) answer = dishonest->Answer(std::move(answer));
-          ask(backend, abandoned, std::move(answer));
+          if (answer) ask(backend, abandoned, std::move(answer));
         },
         [waiting = waiting_, id, done](absl::StatusOr<T> result) {
           if (absl::IsDeadlineExceeded(result.status())) result = absl::UnavailableError("no answer in time");

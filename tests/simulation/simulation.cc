@@ -16,8 +16,9 @@ constexpr Time kLook = 250 * kMillisecond;  // how often clients' waits and phas
 constexpr Time kProgressWithin = 40 * kSecond + Office::kPatience;
 constexpr Time kSettle = 8 * kSecond, kQuiet = 6 * kSecond;
 constexpr Time kEndWithin = 90 * kSecond;
-// A dishonest leader is followed for so long though it brings nothing (node/applying/apply_heads.cc).
-constexpr Time kPatienceWithLeader = 60 * kSecond;
+// A dishonest leader is followed for so long though it brings no heads (node/applying/apply_heads.cc), or serves nobody
+// (node/complaints.h).
+constexpr Time kPatienceWithLeader = 120 * kSecond;
 
 consensus::Configuration ConfigurationOf(const Plan& plan) {
   std::vector<consensus::NodeId> voters, learners;
@@ -185,12 +186,7 @@ void Simulation::RunLivenessPhase() {
   // Of one of them: a broken node may lead that reaches a majority, but not every healthy node.
   auto answered = std::make_shared<bool>(false);
   for (const uint64_t number : asked) KeepAsking(number, answered);
-  // A dishonest leader may take a part of it, or take its time.
-  const uint64_t before_phase = checker_.committed();
-  const auto goes_on = [&] {
-    return AllIdle() || (dishonest_ && !FollowHonestLeader(healthy) && checker_.committed() > before_phase);
-  };
-  Await([&] { return goes_on() && *answered; }, kProgressWithin + (dishonest_ ? kPatienceWithLeader : 0),
+  Await([&] { return AllIdle() && *answered; }, kProgressWithin + (dishonest_ ? kPatienceWithLeader : 0),
         [&] {
           return fmt::format(
               "I-12: nodes {} are well and connected, yet {}", fmt::join(healthy, ", "),

@@ -198,6 +198,11 @@ class OneOfFive(Attacks):
         self.assert_goes_on(time.monotonic())
         self.assert_well(self.await_silence(liar))
 
+    def test_a_leader_that_gives_false_answers_loses_its_office(self):
+        liar = self.lead('receipt')
+        self.assert_well(time.monotonic())
+        self.assertIsNone(liar.poll(), 'it has given up')
+
     def test_a_leader_that_makes_no_new_head_final_loses_its_office(self):
         liar, since = self.lead('no-heads'), time.monotonic()
         self.assert_goes_on(since, NO_HEADS_WITHIN)
@@ -227,11 +232,12 @@ class OneOfThree(Attacks):
     def test_a_revocation_that_is_dropped_is_not_acknowledged(self):
         issuer = self.honest[-1]
         _, attestation = self.publish(issuer)
-        liar = self.lead('receipt')
+        self.lead('receipt')
+        since = time.monotonic()
         revoke = ['records', 'revoke', '--attestation', attestation, '--yes', '--profile', self.profile(issuer, 'registrar')]
         wait_until(lambda: symbolon(*revoke).code == 0, 'the revocation')
         self.told[attestation] = 'revoked'
-        self.assert_well(self.await_silence(liar))
+        self.assert_well(since)
 
     def test_rubbish_of_a_leader(self):
         self.assert_well(self.await_silence(self.lead('rubbish-as-leader')))

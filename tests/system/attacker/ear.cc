@@ -59,9 +59,9 @@ grpc::Status Ear::Deliver(grpc::ServerContext*,
 grpc::Status Ear::Forward(grpc::ServerContext*, const v1::ForwardRequest*, v1::ForwardReply* reply) {
   const std::lock_guard lock(mutex_);
   if (!claimed_) return {grpc::StatusCode::UNAVAILABLE, "send again"};
+  if (answers_++ % 5 != 0) return {grpc::StatusCode::FAILED_PRECONDITION, "rejected: bad_signature"};
   reply->set_index(claimed_->index.value());
   reply->set_term(claimed_->term.value());
-  has_claimed_ = true;
   return grpc::Status::OK;
 }
 
@@ -78,11 +78,6 @@ std::optional<consensus::Message> Ear::Next(std::chrono::steady_clock::time_poin
 void Ear::ClaimToWriteAt(consensus::LogPosition position) {
   const std::lock_guard lock(mutex_);
   claimed_ = position;
-}
-
-bool Ear::has_claimed() const {
-  const std::lock_guard lock(mutex_);
-  return has_claimed_;
 }
 
 }  // namespace symbolon::attacker

@@ -29,10 +29,9 @@ class Ear final : private v1::ConsensusTransport::Service {
   // The next message; nullopt when none has come by then.
   std::optional<consensus::Message> Next(std::chrono::steady_clock::time_point until);
 
-  // Whoever hands a transaction over is told from now on that it stands there. Before, that nobody takes it.
+  // From now on a node that hands over a transaction is told that it stands there, or that it is bad. Before, the node is told to
+  // send it again.
   void ClaimToWriteAt(consensus::LogPosition position);
-  // Whether somebody was told so.
-  bool has_claimed() const;
 
  private:
   Ear(const Digest& network, consensus::NodeId self) : network_(network), self_(self) {}
@@ -54,7 +53,7 @@ class Ear final : private v1::ConsensusTransport::Service {
   std::condition_variable_any heard_;
   std::deque<consensus::Message> messages_ ABSL_GUARDED_BY(mutex_);
   std::optional<consensus::LogPosition> claimed_ ABSL_GUARDED_BY(mutex_);
-  bool has_claimed_ ABSL_GUARDED_BY(mutex_) = false;
+  uint64_t answers_ ABSL_GUARDED_BY(mutex_) = 0;
   std::unique_ptr<grpc::Server> server_;
 };
 

@@ -135,7 +135,7 @@ absl::Status StoredAlone(Liar& liar) {
 absl::Status FalseReceipt(Liar& liar) {
   ASSIGN_OR_RETURN(const Office office, Lead(liar));
   office.ear->ClaimToWriteAt(PositionOf(office.end.last));
-  while (!office.ear->has_claimed()) {
+  for (const auto end = steady_clock::now() + std::chrono::minutes(3); steady_clock::now() < end;) {
     Rule(liar, office);
     const auto next = steady_clock::now() + kBetweenHeartbeats;
     while (const auto message = office.ear->Next(next)) {

@@ -7,8 +7,8 @@
 
 namespace symbolon::attacker {
 
-// Takes the first transaction that another node hands over, answers with the place of an entry that is in the ledger already,
-// and is silent from then on.
+// Drops each transaction that another node hands over. Answers that it is bad, or names the place of another entry. Gives up after
+// three minutes.
 absl::Status FalseReceipt(Liar& liar);
 
 // Takes no transaction, and lets nothing new become final. Some of the others hear of no head at all. The others are shown the

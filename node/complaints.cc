@@ -1,0 +1,99 @@
+#include "node/complaints.h"
+
+#include <algorithm>
+
+#include "node/proposing/disk_share.h"
+
+namespace symbolon::node {
+namespace {
+
+// In election timeouts. An honest leader refuses a transaction whose place in the sequence is taken by an entry that is not final
+// yet. This looks false here, but not for long.
+constexpr int kPatienceWithFalseAnswers = 2;
+
+// A client tries all other nodes before it comes back to this one.
+constexpr std::chrono::minutes kRememberFailures{5};
+
+}  // namespace
+
+bool Complaints::MayJudge(const std::string& agency, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  MonotonicTime& next = next_judgement_.try_emplace(agency, now).first->second;
+  if (now < next) return false;
+  next = now + election_timeout_ / 2;
+  return true;
+}
+
+void Complaints::OnFailed(consensus::NodeId leader, const Transaction& transaction, Failure failure,
+                          uint64_t free_bytes, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  // Otherwise an agency could get a new leader, and with it a new share, whenever it likes. The leader's disk may be smaller than
+  // this one, and its day may begin at another hour.
+  const bool has_had_much = accepted_bytes_[transaction.issuer] >= free_bytes / DiskShare::kShares / 4;
+  if (has_had_much && failure == Failure::kDelay) return;
+  Add({leader, transaction.signed_digest}, transaction.issuer, failure, now);
+}
+
+void Complaints::OnAccepted(const std::string& issuer, uint64_t bytes) {
+  const std::lock_guard lock(mutex_);
+  accepted_bytes_[issuer] += bytes;
+  std::erase_if(failed_, [&](const auto& item) { return item.second.issuer == issuer; });
+}
+
+void Complaints::OnReadFailed(consensus::NodeId leader, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  Add({leader, Digest()}, std::nullopt, Failure::kDelay, now);
+}
+
+void Complaints::OnReadAnswered() {
+  const std::lock_guard lock(mutex_);
+  std::erase_if(failed_, [](const auto& item) { return !item.second.issuer; });
+}
+
+// Time alone makes nothing overdue: the client may have given up after one attempt.
+void Complaints::Add(const Key& key, std::optional<std::string> issuer, Failure failure, MonotonicTime now) {
+  Request& request = failed_.try_emplace(key, Request{std::move(issuer), now, now}).first->second;
+  request.last_failure = now;
+  const std::chrono::milliseconds patience =
+      failure == Failure::kDelay ? kPatienceWithDelay : kPatienceWithFalseAnswers * election_timeout_;
+  if (now - request.first_failure >= patience) request.is_overdue = true;
+}
+
+void Complaints::ForgetOld(MonotonicTime now) {
+  std::erase_if(failed_,
+                [now](const auto& item) { return now - item.second.last_failure > kRememberFailures; });
+  if (now < next_halving_) return;
+  next_halving_ = now + std::chrono::hours(24);
+  for (auto& [issuer, bytes] : accepted_bytes_) bytes /= 2;
+}
+
+bool Complaints::Complains(consensus::NodeId leader, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  ForgetOld(now);
+  return std::any_of(failed_.begin(), failed_.end(), [leader](const auto& item) {
+    return item.first.first == leader && item.second.is_overdue;
+  });
+}
+
+void Complaints::Hear(consensus::NodeId from, consensus::NodeId leader, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  heard_[from] = {leader, now};
+}
+
+bool Complaints::Uphold(consensus::NodeId leader, const consensus::Configuration& members,
+                        MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  const auto counts = [&](const auto& item) {
+    const auto& [from, heard] = item;
+    // With a complaint about itself, a leader could make the nodes give it up one by one, and never all at once.
+    return from != leader && members.IsVoter(from) && heard.leader == leader &&
+           now - heard.when <= election_timeout_;
+  };
+  if (std::count_if(heard_.begin(), heard_.end(), counts) < 2) return false;
+  // If the network was at fault, that node must be able to lead again.
+  std::erase_if(failed_, [leader](const auto& item) { return item.first.first == leader; });
+  heard_.clear();
+  return true;
+}
+
+}  // namespace symbolon::node

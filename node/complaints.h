@@ -1,0 +1,85 @@
+#pragma once
+// Finds a leader that keeps up its heartbeats and heads, but does not serve clients: docs/consensus.md, "A leader must serve".
+//
+// A node complains about its leader when a good request fails again and again. One complaint proves nothing, because its
+// sender may lie or have a bad link. When two voters complain, the leader is replaced.
+
+#include <absl/base/thread_annotations.h>
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/bytes.h"
+#include "consensus/configuration.h"
+#include "node/runtime.h"
+
+namespace symbolon::node {
+
+// Thread-safe. Time is an argument.
+class Complaints {
+ public:
+  // An honest leader may be busy, or its link may be slow.
+  static constexpr std::chrono::seconds kPatienceWithDelay{30};
+
+  enum class Failure : uint8_t {
+    kDelay,        // no answer in time, or "try again later"
+    kFalseAnswer,  // a refusal without reason, or a place in the log that holds something else
+  };
+  // A transaction that the ledger would accept now.
+  struct Transaction {
+    std::string issuer;  // empty for a decision
+    Digest signed_digest;
+  };
+
+  explicit Complaints(std::chrono::milliseconds election_timeout) : election_timeout_(election_timeout) {}
+
+  // ---- what happens to the clients of this node
+  // Judging a failed transaction takes time and memory. So this is true only twice in an election timeout for each agency.
+  bool MayJudge(const std::string& agency, MonotonicTime now);
+  // Does not count for an issuer that may have used up its share of the leader's disk. `free_bytes`: on this node's disk.
+  void OnFailed(consensus::NodeId leader, const Transaction& transaction, Failure failure,
+                uint64_t free_bytes, MonotonicTime now);
+  // The ledger has accepted a transaction. Earlier failures of this issuer are forgotten.
+  void OnAccepted(const std::string& issuer, uint64_t bytes);
+  // The same for linearizable reads.
+  void OnReadFailed(consensus::NodeId leader, MonotonicTime now);
+  void OnReadAnswered();
+  // Whether this node complains. It should tell the other nodes in each tick.
+  bool Complains(consensus::NodeId leader, MonotonicTime now);
+
+  // ---- what the nodes say, this one too
+  void Hear(consensus::NodeId from, consensus::NodeId leader, MonotonicTime now);
+  // Whether two voters complain about the leader. If so, all that is held against it is forgotten.
+  bool Uphold(consensus::NodeId leader, const consensus::Configuration& members, MonotonicTime now);
+
+ private:
+  struct Request {
+    std::optional<std::string> issuer;  // none: linearizable reads
+    MonotonicTime first_failure, last_failure;
+    bool is_overdue = false;
+  };
+  struct Heard {
+    consensus::NodeId leader;
+    MonotonicTime when;
+  };
+  using Key = std::pair<consensus::NodeId, Digest>;  // the leader and the transaction; zeros for reads
+
+  void Add(const Key& key, std::optional<std::string> issuer, Failure failure, MonotonicTime now)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void ForgetOld(MonotonicTime now) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+
+  const std::chrono::milliseconds election_timeout_;
+  std::mutex mutex_;
+  std::map<Key, Request> failed_ ABSL_GUARDED_BY(mutex_);
+  std::map<std::string, MonotonicTime> next_judgement_ ABSL_GUARDED_BY(mutex_);  // by agency
+  std::map<std::string, uint64_t> accepted_bytes_ ABSL_GUARDED_BY(mutex_);       // by issuer; halved each day
+  MonotonicTime next_halving_ ABSL_GUARDED_BY(mutex_) = kAtOnce;
+  std::map<consensus::NodeId, Heard> heard_ ABSL_GUARDED_BY(mutex_);
+};
+
+}  // namespace symbolon::node

@@ -1,0 +1,62 @@
+#include "node/complaints.h"
+
+#include <gtest/gtest.h>
+
+namespace symbolon::node {
+namespace {
+
+using consensus::NodeId;
+
+// That a dishonest leader is replaced is shown with whole nodes (attack_test.py, the simulator). Here: an honest one is not.
+class ComplaintsTest : public testing::Test {
+ protected:
+  static constexpr NodeId kLeader{1};
+
+  // Whether the node complains after this failure.
+  bool FailsAfter(int seconds, Complaints::Failure failure = Complaints::Failure::kDelay,
+                  uint8_t transaction = 1) {
+    now_ += std::chrono::seconds(seconds);
+    complaints_.OnFailed(kLeader, {"THA-DOPA", Digest{transaction}}, failure, /*free_bytes=*/8000, now_);
+    return complaints_.Complains(kLeader, now_);
+  }
+
+  MonotonicTime now_{std::chrono::hours(8)};
+  Complaints complaints_{std::chrono::seconds(1)};
+};
+
+TEST_F(ComplaintsTest, ABusyLeaderHasHalfAMinuteForEachAgency) {
+  EXPECT_FALSE(FailsAfter(0));
+  EXPECT_FALSE(FailsAfter(29));
+  complaints_.OnAccepted("THA-DOPA", 1);
+  EXPECT_FALSE(FailsAfter(29));
+  complaints_.OnAccepted("PHL-PSA", 1);
+  complaints_.OnReadAnswered();
+  EXPECT_TRUE(FailsAfter(30));
+  EXPECT_FALSE(complaints_.Complains(NodeId(2), now_));
+}
+
+TEST_F(ComplaintsTest, AnAnswerThatLooksFalseCountsWhenItIsRepeated) {
+  constexpr auto kFalse = Complaints::Failure::kFalseAnswer;
+  EXPECT_FALSE(FailsAfter(0, kFalse, 1));
+  EXPECT_FALSE(FailsAfter(60, kFalse, 2));
+  EXPECT_TRUE(FailsAfter(2, kFalse, 2));
+}
+
+TEST_F(ComplaintsTest, AnAgencyThatHasUsedUpItsShareOfTheDiskGetsNoNewLeader) {
+  complaints_.OnAccepted("THA-DOPA", 1000);
+  EXPECT_FALSE(FailsAfter(0));
+  EXPECT_FALSE(FailsAfter(60));
+}
+
+TEST_F(ComplaintsTest, TwoVotersMustComplainAboutTheSameLeaderAtOneTime) {
+  const consensus::Configuration members({kLeader, NodeId(2), NodeId(3), NodeId(4)}, {NodeId(5)});
+  complaints_.Hear(NodeId(3), kLeader, now_ - std::chrono::seconds(2));
+  complaints_.Hear(NodeId(4), NodeId(2), now_);
+  for (const uint64_t from : {1, 2, 2, 5}) complaints_.Hear(NodeId(from), kLeader, now_);
+  EXPECT_FALSE(complaints_.Uphold(kLeader, members, now_));
+  complaints_.Hear(NodeId(3), kLeader, now_);
+  EXPECT_TRUE(complaints_.Uphold(kLeader, members, now_));
+}
+
+}  // namespace
+}  // namespace symbolon::node
