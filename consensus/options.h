@@ -47,7 +47,8 @@ struct Options {
   Index committed;
 
   // Whether what a majority has in its logs is committed (paper 5.3). Otherwise it is so only when the driver says so
-  // (Raft::Committed), and until then Raft::Forget can take it back. The followers are told of it in either case.
+  // (Raft::Committed), and until then Raft::Forget can take it back. Followers then hear of it with the next heartbeat or
+  // entry, unless the driver tells them sooner.
   bool copies_commit = true;
 
   // Makes the no-op with which each leader's term begins. Required; pure.

@@ -27,8 +27,8 @@ bool Complaints::MayJudge(const std::string& agency, MonotonicTime now) {
 void Complaints::OnFailed(consensus::NodeId leader, const Transaction& transaction, Failure failure,
                           uint64_t free_bytes, MonotonicTime now) {
   const std::lock_guard lock(mutex_);
-  // Otherwise an agency could get a new leader, and with it a new share, whenever it likes. The leader's disk may be smaller than
-  // this one, and its day may begin at another hour.
+  // An agency must not be able to force an election to get a fresh share of the disk. A quarter of a share leaves a margin: the
+  // leader's disk may be smaller than this one, and its day may begin at another hour.
   const bool has_had_much = accepted_bytes_[transaction.issuer] >= free_bytes / DiskShare::kShares / 4;
   if (has_had_much && failure == Failure::kDelay) return;
   Add({leader, transaction.signed_digest}, transaction.issuer, failure, now);

@@ -41,12 +41,12 @@ class Complaints {
   // ---- what happens to the clients of this node
   // Judging a failed transaction takes time and memory. So this is true only twice in an election timeout for each agency.
   bool MayJudge(const std::string& agency, MonotonicTime now);
-  // Does not count for an issuer that may have used up its share of the leader's disk. `free_bytes`: on this node's disk.
+  // A delay does not count for an issuer that may have used up its share of the leader's disk. `free_bytes`: on this node's disk.
   void OnFailed(consensus::NodeId leader, const Transaction& transaction, Failure failure,
                 uint64_t free_bytes, MonotonicTime now);
   // The ledger has accepted a transaction. Earlier failures of this issuer are forgotten.
   void OnAccepted(const std::string& issuer, uint64_t bytes);
-  // The same for linearizable reads.
+  // A linearizable read that fails counts as a delay. One that is answered clears all such failures.
   void OnReadFailed(consensus::NodeId leader, MonotonicTime now);
   void OnReadAnswered();
   // Whether this node complains. It should tell the other nodes in each tick.

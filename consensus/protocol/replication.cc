@@ -91,6 +91,8 @@ absl::Status Protocol::ReplicateTo(NodeId node, Progress& progress) {
          progress.MaySend(options_.max_inflight_bytes, options_.max_inflight_messages)) {
     RETURN_IF_ERROR(SendAppend(node, progress, last));
   }
+  // Where the driver commits, it tells the members itself how far the copies have come.
+  if (!options_.copies_commit && !progress.removed_at) return absl::OkStatus();
   const bool news = progress.sent_commit < replicated() && progress.state() == Progress::State::kReplicate &&
                     progress.MaySend(options_.max_inflight_bytes, options_.max_inflight_messages);
   return news ? SendAppend(node, progress, Before(progress.next())) : absl::OkStatus();

@@ -196,8 +196,17 @@ void Agreement::Deliver(consensus::Message message) {
       return context_->complaints.Hear(message.from, consensus::NodeId(*leader), context_->runtime->Now());
     }
     auto read = DecodeHeadMessage(about_heads->bytes, context_->files.network);
-    if (read.ok()) return applying_->Deliver(message.from.value(), *std::move(read));
-    return warn(refused_heads_, "head_refused", read.status());
+    if (!read.ok()) return warn(refused_heads_, "head_refused", read.status());
+    const auto* news = std::get_if<HeadNews>(&*read);
+    const consensus::Index named(news == nullptr ? 0 : news->named_size);
+    applying_->Deliver(message.from.value(), *std::move(read));
+    // A leader names only what a majority has. So it need not send that news in a message of its own.
+    if (named == consensus::Index() || message.from != leader()) return;
+    loop_->Post([this, from = message.from, named](consensus::Raft* raft) {
+      if (raft != nullptr && raft->leader() == from && !guard_.IsDistrusted(from))
+        claimed_.Take(raft->term(), named);
+    });
+    return;
   }
   // A removed node is a leader to nobody who knows that: a thief of its keys speaks, or the node was never told. (It may
   // have been elected by those who do not know it yet. They are enough to let it commit, and it steps aside then.)
@@ -309,6 +318,12 @@ void Agreement::FollowMembership() {
 
 absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Message& message) {
   RETURN_IF_ERROR(guard_.CheckLife(message));
+  // A root needs no proof of its term, because Raft ignores it.
+  if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
+    log_roots_.Hear(proposing_->tail(), message);
+    NoteDispute(raft, *root);
+    return true;
+  }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
   const auto* append = std::get_if<consensus::AppendRequest>(&message.body);
   if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from)) {
@@ -317,10 +332,6 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   if (std::holds_alternative<consensus::PreVoteRequest>(message.body)) NoteCampaign(raft, message.from);
   const auto admitted = guard_.Admit(raft, proposing_->tail(), message);
   if (admitted.ok()) claimed_.Take(raft, message);
-  if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
-    log_roots_.Hear(proposing_->tail(), message);
-    NoteDispute(raft, *root);
-  }
   RETURN_IF_ERROR(admitted.status());
   return *admitted != 0 && !applying_->has_backlog();
 }

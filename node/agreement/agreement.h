@@ -95,7 +95,7 @@ class Agreement final : public Others, private LoopListener {
   // LoopListener
   absl::StatusOr<bool> OnMessage(consensus::Raft& raft, consensus::Message& message) override;
   void OnEffects(const consensus::Raft& raft, consensus::Effects& effects) override {
-    log_roots_.Complete(raft, proposing_->tail(), claimed_.agreed(raft.term()), effects);
+    log_roots_.AddRootsToAppends(proposing_->tail(), effects);
     proofs_->Complete(raft, effects);
     claimed_.OnEffects(effects);
   }

@@ -28,6 +28,11 @@ class ClaimedCommit {
     }
   }
 
+  // The leader of this term has named a size for a head.
+  void Take(consensus::Term term, consensus::Index named) {
+    if (term == term_) said_ = std::max(said_, named);
+  }
+
   // What Raft wants done, before it is: the log may be cut, and then agree with the leader's up to another place.
   void OnEffects(const consensus::Effects& effects) {
     if (!effects.append.empty()) agreed_ = std::min(agreed_, Before(effects.append.front().index));

@@ -178,6 +178,7 @@ void EventLoop::CarryOut(consensus::Effects effects) {
     if (MaySend(message)) send_(message);
   }
   handed_ = std::max(handed_, effects.token);
+  if (effects.hard_state) hard_state_written_by_ = effects.token;
   if (effects.token.value() != 0 || effects.hard_state || !effects.append.empty() ||
       !effects.messages_after_persist.empty()) {
     writer_.Enqueue({.write = {.hard_state = effects.hard_state, .append = std::move(effects.append)},

@@ -97,6 +97,8 @@ class EventLoop {
   }
   // For whoever runs in the loop's turns, or when it has stopped.
   const consensus::Raft& raft() const { return *raft_; }
+  // Likewise. Until then no message may name the term.
+  bool is_term_durable() const { return persisted_ >= hard_state_written_by_; }
 
  private:
   struct Inbox {
@@ -133,6 +135,7 @@ class EventLoop {
   MonotonicTime next_tick_ = kNever;
   consensus::Index state_machine_at_;
   consensus::PersistToken handed_, persisted_;  // to the writer, and by it
+  consensus::PersistToken hard_state_written_by_;
   Standstill writing_, applying_;
   // Appends that can be judged when more is applied, and those that came after them.
   std::vector<consensus::Message> held_;

@@ -15,9 +15,6 @@ using consensus::Message;
 using consensus::NodeId;
 using consensus::Term;
 
-// Until a follower says its root again.
-constexpr uint64_t kHeartbeatsBetween = 5;
-
 // In election timeouts. A voter that was not heard for so long does not hold up the others.
 constexpr uint64_t kSilent = 3;
 
@@ -30,19 +27,15 @@ size_t OthersNeeded(const consensus::Raft& raft, NodeId leader) {
 
 }  // namespace
 
-void LogRoots::Complete(const consensus::Raft& raft, const LogTail& tail, Index agreed,
-                        consensus::Effects& effects) {
+void LogRoots::AddRootsToAppends(const LogTail& tail, consensus::Effects& effects) const {
   for (auto* messages : {&effects.messages_now, &effects.messages_after_persist}) {
-    std::vector<Message> more;
     for (Message& message : *messages) {
-      if (auto* append = std::get_if<consensus::AppendRequest>(&message.body)) {
-        const Index prev = append->prev.index;
-        append->root = prev.value() < tail.applied_index() ? applied_(prev).value_or(Digest())
-                                                           : tail.RootAt(prev).value_or(Digest());
-      }
-      for (Message& told : Tell(raft, tail, agreed, message)) more.push_back(std::move(told));
+      auto* append = std::get_if<consensus::AppendRequest>(&message.body);
+      if (append == nullptr) continue;
+      const Index prev = append->prev.index;
+      append->root = prev.value() < tail.applied_index() ? applied_(prev).value_or(Digest())
+                                                         : tail.RootAt(prev).value_or(Digest());
     }
-    std::move(more.begin(), more.end(), std::back_inserter(*messages));
   }
 }
 
@@ -68,29 +61,26 @@ std::vector<Message> LogRoots::Answer(const consensus::Raft& raft, const LogTail
 }
 
 std::vector<Message> LogRoots::Tell(const consensus::Raft& raft, const LogTail& tail, Index agreed,
-                                    const Message& message) {
-  const auto* reply = std::get_if<consensus::AppendReply>(&message.body);
-  const bool repeats = std::holds_alternative<consensus::HeartbeatReply>(message.body);
-  if ((reply == nullptr || !reply->accepted) && !repeats) return {};
-  if (repeats && ++heartbeats_ % kHeartbeatsBetween != 0) return {};
-  const auto* told = std::get_if<LogRoot>(&told_.body);
-  const bool goes_on = told != nullptr && told_.term == message.term;
-  // Also what this node has had before it followed this leader.
-  const Index last = repeats ? std::min(agreed, raft.durable()) : reply->last;
-  if (!goes_on || last > told->last) {
-    const std::optional<Digest> root = tail.RootAt(last);
-    if (!root) return {};
-    told_ = {message.from, NodeId(), message.term, LogRoot{last, *root}, message.incarnation};
-  } else if (!repeats || told->last > raft.durable()) {
-    return {};
-  }
+                                    std::optional<LogRoot> kept) {
+  const Term term = leader_.first;
+  const NodeId leader = leader_.second;
+  if (term != raft.term() || leader == raft.id() || OthersNeeded(raft, leader) == 0) return {};
   std::vector<Message> out;
-  if (OthersNeeded(raft, message.to) == 0) return out;  // but there may be more voters soon
-  for (const NodeId voter : raft.configuration().voters()) {
-    if (voter == raft.id() || voter == message.to) continue;
-    out.push_back(told_);
-    out.back().to = voter;
+  const auto tell = [&](Term of, const LogRoot& root) {
+    for (const NodeId voter : raft.configuration().voters()) {
+      if (voter != raft.id() && voter != leader) out.push_back({raft.id(), voter, of, root, incarnation_});
+    }
+  };
+  const bool is_news = told_.first != term || agreed > told_.second.last;
+  if (const auto root = is_news ? tail.RootAt(agreed) : std::nullopt) {
+    told_ = {term, {agreed, *root}};
+    // These messages are most of what the comparison costs. All but the quickest follower can say both things in one.
+    tell(term, kept && kept->last == agreed ? *std::exchange(kept, std::nullopt) : told_.second);
+  } else if (told_.first == term && raft.leader() && ticks_ >= next_repeat_) {
+    next_repeat_ = ticks_ + std::max<uint64_t>(election_ticks_ / 2, 1);
+    tell(term, told_.second);
   }
+  if (kept) tell(Term(), *kept);
   return out;
 }
 
@@ -129,9 +119,10 @@ void LogRoots::Hear(const LogTail& tail, const Message& message) {
     voter.keeps.Add(*root);
     const std::optional<Digest> own = tail.RootAt(root->last);
     if (own) voter.opposes = *own != root->root ? root->last : Index();
-    return;
+  } else {
+    asked_[message.from] = root->last;
   }
-  asked_[message.from] = root->last;
+  if (message.term == Term()) return;
   if (message.term > voter.term) {
     voter.term = message.term;
     voter.has = Said();
@@ -140,8 +131,7 @@ void LogRoots::Hear(const LogTail& tail, const Message& message) {
 }
 
 void LogRoots::OnCut(Index first) {
-  const auto* told = std::get_if<LogRoot>(&told_.body);
-  if (told != nullptr && told->last >= first) told_ = Message();
+  if (told_.second.last >= first) told_ = {};
   for (auto& [node, voter] : voters_) {
     voter.has.OnCut(first);
     voter.keeps.OnCut(first);
@@ -157,7 +147,7 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   constexpr Index kAll(std::numeric_limits<uint64_t>::max());
   if (needed == 0 || leader == raft.id()) return {.shared = kAll, .storable = kAll, .signable = kAll};
   std::vector<Index> has, keeps;
-  size_t differ = 0, oppose = 0, opponents = 0;
+  size_t conflicts_in_term = 0, known_conflicts = 0, possible_conflicts = 0;
   for (const NodeId node : raft.configuration().voters()) {
     if (node == raft.id() || node == leader) continue;
     Voter& voter = voters_[node];
@@ -172,22 +162,22 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
     const bool may_differ = has_said && voter.has.is_ahead() && !is_silent;
     // What a voter keeps it may have signed. A leader could keep it silent for as long as it likes.
     const bool may_oppose = voter.keeps.differs() || voter.keeps.is_ahead();
-    if (differs) ++differ;
-    if (differs || voter.keeps.differs()) ++oppose;
-    if (differs || may_differ || may_oppose) ++opponents;
+    if (differs) ++conflicts_in_term;
+    if (differs || voter.keeps.differs()) ++known_conflicts;
+    if (differs || may_differ || may_oppose) ++possible_conflicts;
   }
   Knowledge known{.shared = Index(),
                   .storable = Index(),
                   .signable = Index(),
-                  .leader_lies = differ >= 2};  // else one of the two would
+                  .leader_lies = conflicts_in_term >= 2};  // at most one of the two reports is a lie
   if (has.size() < needed) return known;
   std::sort(has.begin(), has.end(), std::greater<>());
   std::sort(keeps.begin(), keeps.end(), std::greater<>());
   // With an odd number of voters, those with another log can be a majority with this leader, too.
   const size_t too_many = raft.configuration().Majority() - 1;
-  if (differ < too_many) known.shared = has[needed - 1];
-  if (oppose < too_many) known.storable = keeps[needed - 1];
-  if (opponents < too_many) known.signable = keeps[needed - 1];
+  if (conflicts_in_term < too_many) known.shared = has[needed - 1];
+  if (known_conflicts < too_many) known.storable = keeps[needed - 1];
+  if (possible_conflicts < too_many) known.signable = keeps[needed - 1];
   return known;
 }
 

@@ -27,10 +27,12 @@ class LogRoots {
       : incarnation_(incarnation), election_ticks_(election_ticks), applied_(std::move(applied)) {}
 
   // ---- what this node says
-  // After Raft::TakeEffects. A leader's requests name its root. A follower that acknowledges entries to its leader tells the voters
-  // its root there. `agreed`: up to here its log is the leader's.
-  void Complete(const consensus::Raft& raft, const LogTail& tail, consensus::Index agreed,
-                consensus::Effects& effects);
+  // After Raft::TakeEffects. A leader's requests name its root.
+  void AddRootsToAppends(const LogTail& tail, consensus::Effects& effects) const;
+  // After Compare. A follower tells the other followers its root at `agreed`: when that is news, and twice in an election timeout.
+  // `kept`: what it has just begun to keep.
+  std::vector<consensus::Message> Tell(const consensus::Raft& raft, const LogTail& tail,
+                                       consensus::Index agreed, std::optional<consensus::LogRoot> kept);
   // This node keeps its log up to there, whoever leads: for all other voters.
   std::vector<consensus::Message> Keep(const consensus::Raft& raft, const consensus::LogRoot& kept) const;
   // To be called once a tick. Where another node has told its root at an index that is final here, it is sent this node's root there.
@@ -49,7 +51,7 @@ class LogRoots {
     consensus::Index storable;
     // Up to here no other majority can keep anything else either, so this node may sign it.
     consensus::Index signable;
-    // Two other voters have got other entries from it than this node.
+    // Two other voters report entries from this leader that differ from those here.
     bool leader_lies = false;
   };
   Knowledge Compare(const consensus::Raft& raft, const LogTail& tail, consensus::Index agreed);
@@ -86,18 +88,14 @@ class LogRoots {
     consensus::Index opposes;  // there it keeps something else than this node has
   };
 
-  // What goes to the voters together with this message to the leader.
-  std::vector<consensus::Message> Tell(const consensus::Raft& raft, const LogTail& tail,
-                                       consensus::Index agreed, const consensus::Message& message);
-
   const uint64_t incarnation_;
   const uint64_t election_ticks_;
   const std::function<absl::StatusOr<Digest>(consensus::Index)> applied_;
   uint64_t ticks_ = 0;
   std::map<consensus::NodeId, Voter> voters_;
   std::map<consensus::NodeId, consensus::Index> asked_;  // the last root that each node has told
-  consensus::Message told_;
-  uint64_t heartbeats_ = 0;
+  std::pair<consensus::Term, consensus::LogRoot> told_;
+  uint64_t next_repeat_ = 0;                              // tick
   std::pair<consensus::Term, consensus::NodeId> leader_;  // the last one, though it may be silent now
 };
 

@@ -118,20 +118,25 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
   const bool bound = std::exchange(was_bound_, applying_->promises_bind());
   if (bound && !was_bound_) shared_ = {};
   const LogTail& tail = proposing_->tail();
-  const LogRoots::Knowledge known =
-      log_roots_.Compare(raft, tail, std::min(claimed_.agreed(raft.term()), raft.durable()));
+  const consensus::Index agreed = std::min(claimed_.agreed(raft.term()), raft.durable());
+  const LogRoots::Knowledge known = log_roots_.Compare(raft, tail, agreed);
+  std::optional<consensus::LogRoot> kept;
   // Raft paper 5.4.2: what is older than the term may still be replaced.
   if (known.shared > shared_.first && raft.TermAt(known.shared) == raft.term()) {
-    shared_ = {known.shared, tail.RootAt(known.shared).value_or(Digest())};
-    TellWhatIsKept(raft, known.shared);
+    const std::optional<Digest> root = tail.RootAt(known.shared);  // none: it is final
+    shared_ = {known.shared, root.value_or(Digest())};
+    if (root) kept = {.last = known.shared, .root = *root, .is_kept = true};
+  }
+  if (loop_->is_term_durable()) {
+    for (const consensus::Message& message : log_roots_.Tell(raft, tail, agreed, kept)) peers_.Send(message);
   }
   applying_->SetKept(known.storable, known.signable);
   applying_->OnApplicable(claimed_.applicable(raft));
   if (!known.leader_lies || !raft.leader() || guard_.IsDistrusted(*raft.leader())) return;
   guard_.Distrust(*raft.leader());
   const absl::Status lies = absl::DataLossError(
-      fmt::format("node {}, which leads in term {}, has sent this node other entries than the others. Nobody "
-                  "signs them, and nothing is lost; but the members should ask why",
+      fmt::format("node {}, which leads in term {}, has sent this node other entries than the others. "
+                  "See \"A leader that lies\" in docs/operating.md",
                   *raft.leader(), raft.term()));
   context_->NoteError(lies);
   if (lying_leaders_.Allow(context_->runtime->Now())) {

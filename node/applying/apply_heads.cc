@@ -88,7 +88,10 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   }
   if (!own && size == applied()) own = HeadNow();
   if (!own) return;  // this node went past that size without a head
-  if (!IsSignedByMajority(bytes, head.signatures, *voters)) return;
+  // The leader sends a head again with the signatures that came late.
+  if (checked_.head != head.head) checked_ = {head.head, {}};
+  if (!IsSignedByMajority(bytes, head.signatures, *voters, checked_.signatures)) return;
+  checked_ = head;
   if (head.head != *own) {
     if (options_.self != 0 && !IsKept(size)) return callbacks_.wrong_log();
     if (!std::exchange(other_history_, true)) callbacks_.other_history(head);
@@ -141,6 +144,7 @@ absl::StatusOr<std::optional<ledger::HeadSignature>> ApplyLoop::SignHeadNow() {
   if (!Keep(head.size)) return std::nullopt;
   promises_bind_ = true;
   ASSIGN_OR_RETURN(ledger::HeadSignature signature, parts_.signer->Sign(head, time_ms));
+  checked_ = {head, {signature}};
   return std::optional(signature);
 }
 
@@ -172,7 +176,10 @@ bool ApplyLoop::CollectFinalHead(MonotonicTime now) {
 
 // A leader names nothing before its own first entry: until then an earlier leader may have named a larger size.
 absl::Status ApplyLoop::LeadHeads(MonotonicTime now) {
-  const bool news = CollectFinalHead(now);
+  // Clients wait for the first majority. The signatures that come after it travel together.
+  const uint64_t final_size = final_ ? final_->head.size : 0;
+  const bool news = CollectFinalHead(now) &&
+                    (final_->head.size > final_size || rounds_.names_again() || rounds_.IsOver(now));
   if (MustCatchUp() || !rounds_.ShouldName(applied(), now)) {
     if (news || now >= next_tell_) Tell(0, now);
     return absl::OkStatus();

@@ -243,6 +243,7 @@ class ApplyLoop {
   MonotonicTime waits_since_;  // for a name: since the last one, or since there is more to apply
   std::optional<ledger::SignedHead> final_;  // the newest over a state that this node has or had
   std::optional<ledger::SignedHead> ahead_;  // over a size that this node had not applied when it came
+  ledger::SignedHead checked_;               // the signatures that this node has made or verified last
   bool new_voters_ahead_ = false;  // they have signed a head ahead, and those whom this node knows have not
   bool other_history_ = false;
   MonotonicTime last_final_;  // when final_ became newer

@@ -15,12 +15,13 @@ std::shared_ptr<const HeadVoters> HeadVotersOf(const ledger::Membership& members
 }
 
 bool IsSignedByMajority(ByteView head, const std::vector<ledger::HeadSignature>& signatures,
-                        const HeadVoters& voters) {
+                        const HeadVoters& voters, const std::vector<ledger::HeadSignature>& known) {
   uint64_t last = 0;
   for (const ledger::HeadSignature& signature : signatures) {
     const auto voter = voters.find(signature.node);
     if (signature.node <= last || voter == voters.end()) return false;
-    if (!ledger::VerifyHeadSignature(head, signature, voter->second)) return false;
+    const bool is_known = std::find(known.begin(), known.end(), signature) != known.end();
+    if (!is_known && !ledger::VerifyHeadSignature(head, signature, voter->second)) return false;
     last = signature.node;
   }
   return signatures.size() > voters.size() / 2;

@@ -23,9 +23,10 @@ namespace symbolon::node {
 using HeadVoters = std::map<uint64_t, PublicKey>;
 std::shared_ptr<const HeadVoters> HeadVotersOf(const ledger::Membership& membership);
 
-// Whether more than half of the voters have signed these bytes, and nobody else has.
+// Whether more than half of the voters have signed these bytes, and nobody else has. `known`: signatures over the same bytes that need
+// no check.
 bool IsSignedByMajority(ByteView head, const std::vector<ledger::HeadSignature>& signatures,
-                        const HeadVoters& voters);
+                        const HeadVoters& voters, const std::vector<ledger::HeadSignature>& known = {});
 // The latest time at or after which a majority signed. The head must be signed by one.
 uint64_t TimeOfMajority(const std::vector<ledger::HeadSignature>& signatures, const HeadVoters& voters);
 
@@ -43,6 +44,8 @@ class HeadRounds {
   // When ShouldName may become true by time alone.
   MonotonicTime NextTime(uint64_t applied) const;
 
+  // Whether the leader waits for no more signatures over the head in progress.
+  bool IsOver(MonotonicTime now) const;
   // Whether the size in progress was named before.
   bool names_again() const { return names_again_; }
 
@@ -56,7 +59,6 @@ class HeadRounds {
   bool IsMajority() const { return majority_after_.has_value(); }
   // When the round ends at the latest.
   MonotonicTime Deadline() const;
-  bool IsOver(MonotonicTime now) const;
 
   Digest network_;
   std::chrono::milliseconds election_timeout_;
