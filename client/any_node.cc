@@ -8,9 +8,9 @@
 #include <chrono>
 #include <deque>
 #include <iterator>
-#include <map>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -46,32 +46,47 @@ bool MayAnotherAnswer(const absl::Status& status) {
   return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status) || WasRemoved(status);
 }
 
+// What an answer claims without proof, as a text by which two answers are compared. Empty: nothing.
+struct ProvesItself {
+  std::string operator()(const auto&) const { return ""; }
+};
+std::string ClaimOf(const std::vector<api::AttestationStatus>& statuses) {
+  std::string text = "statuses ";
+  for (const api::AttestationStatus status : statuses) text += static_cast<char>(status);
+  return text;
+}
+
 class AnyNode final : public api::Client {
  public:
-  AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find)
+  AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find,
+          CheckSubmitted check_answer)
       : nodes_(std::make_move_iterator(nodes.begin()), std::make_move_iterator(nodes.end())),
         check_(std::move(check)),
-        find_(std::move(find)) {}
+        find_(std::move(find)),
+        check_answer_(std::move(check_answer)) {}
 
   std::string NodeName() const override { return At(current_).client->NodeName(); }
 
   absl::StatusOr<api::Submitted> SubmitBatch(const Bytes& signed_batch, const Bytes& body) override {
-    return Submit([&](api::Client& node) { return node.SubmitBatch(signed_batch, body); });
+    return Submit(signed_batch, [&](api::Client& node) { return node.SubmitBatch(signed_batch, body); });
   }
   absl::StatusOr<api::Submitted> SubmitStatus(const Bytes& signed_transaction) override {
-    return Submit([&](api::Client& node) { return node.SubmitStatus(signed_transaction); });
+    return Submit(signed_transaction,
+                  [&](api::Client& node) { return node.SubmitStatus(signed_transaction); });
   }
   absl::StatusOr<api::Submitted> SubmitTags(const Bytes& signed_transaction, const Bytes& body) override {
-    return Submit([&](api::Client& node) { return node.SubmitTags(signed_transaction, body); });
+    return Submit(signed_transaction,
+                  [&](api::Client& node) { return node.SubmitTags(signed_transaction, body); });
   }
   absl::StatusOr<api::Submitted> SubmitDecision(const Bytes& decision) override {
-    return Submit([&](api::Client& node) { return node.SubmitDecision(decision); });
+    return Submit(decision, [&](api::Client& node) { return node.SubmitDecision(decision); });
   }
   absl::StatusOr<uint64_t> NextSequence(const std::string& issuer, uint32_t key_id) override {
     return Ask([&](api::Client& node) { return node.NextSequence(issuer, key_id); });
   }
   absl::StatusOr<api::Verified> Verify(uint64_t number, api::Freshness freshness) override {
-    return Ask([&](api::Client& node) { return node.Verify(number, freshness); });
+    return Ask([&](api::Client& node) { return node.Verify(number, freshness); },
+               [](const auto& answer) { return answer->proof.empty() ? ClaimOf({answer->status}) : ""; });
   }
   absl::Status VerifyMany(
       const std::vector<uint64_t>& numbers, api::Freshness freshness,
@@ -82,7 +97,10 @@ class AnyNode final : public api::Client {
   absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
                                                                 api::Freshness freshness,
                                                                 api::AsOf* as_of) override {
-    return Ask([&](api::Client& node) { return node.GetStatus(numbers, freshness, as_of); });
+    // A registrar revokes, erases and signs status lists by these. Other answers may differ because one node is behind.
+    const bool is_linearizable = freshness.mode == api::Freshness::Mode::kLinearizable;
+    return Ask([&](api::Client& node) { return node.GetStatus(numbers, freshness, as_of); },
+               [&](const auto& answer) { return is_linearizable ? ClaimOf(*answer) : ""; });
   }
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {
     return At(current_).client->PutStatusList(list, token);
@@ -145,7 +163,7 @@ class AnyNode final : public api::Client {
   struct Node {
     explicit Node(std::unique_ptr<api::Client> c) : client(std::move(c)) {}
     const std::unique_ptr<api::Client> client;
-    std::atomic<bool> told = false;
+    std::atomic<bool> told = false, accused = false;
     std::optional<std::chrono::steady_clock::time_point> checked;  // guarded by checking_
   };
 
@@ -196,60 +214,80 @@ class AnyNode final : public api::Client {
     return question(*At(i).client);
   }
 
-  template <typename Question>
-  auto Ask(const Question& question) -> decltype(question(std::declval<api::Client&>())) {
+  // `claim` says what an answer claims without proof.
+  template <typename Question, typename Claim = ProvesItself>
+  auto Ask(const Question& question, const Claim& claim = {})
+      -> decltype(question(std::declval<api::Client&>())) {
     const size_t first = current_, known = Count();
-    auto answer = AskOne(first, question);
-    absl::Status why = StatusOf(answer);
+    std::set<std::string> claims;
+    absl::Status first_error, why;
     size_t last = first;
-    for (size_t i = 1; MayAnotherAnswer(why) && (i < Count() || AddNewNodes()); ++i) {
+    for (size_t i = 0; i < Count() || AddNewNodes(); ++i) {
       const size_t next = i < known ? (first + i) % known : i;
-      Tell(At(last), At(next), why);
-      auto other = AskOne(next, question);
-      why = StatusOf(other);
+      if (i > 0) Tell(At(last), At(next), why);
+      auto answer = AskOne(next, question);
+      why = StatusOf(answer);
+      if (!MayAnotherAnswer(why)) {
+        const std::string said = why.ok() ? claim(answer) : absl::StatusCodeToString(why.code());
+        if (said.empty() || IsBelieved(*At(next).client) || !claims.insert(said).second) {
+          current_ = next;
+          return answer;
+        }
+      }
+      if (i == 0) first_error = MayAnotherAnswer(why) ? why : Unconfirmed(At(next), why);
       last = next;
-      if (MayAnotherAnswer(why)) continue;
-      current_ = next;
-      return other;
     }
-    return answer;
+    return first_error;
   }
 
-  // A receipt proves itself, and a refusal does not. A registrar that believes a false one deletes the secrets of its batch.
+  // With fewer than three nodes there is no second one to ask.
+  bool IsBelieved(const api::Client& node) const { return &node == At(0).client.get() || Count() < 3; }
+
+  static absl::Status Unconfirmed(const Node& node, const absl::Status& why) {
+    return absl::UnavailableError(fmt::format("no second node confirms what {} says{}{}",
+                                              node.client->NodeName(), why.ok() ? "" : ": ",
+                                              std::string(why.message())));
+  }
+
+  // The caller checks the receipt, too. But it would give up at a false one, and the dishonest leader would stay.
   absl::StatusOr<api::Submitted> Submit(
-      const std::function<absl::StatusOr<api::Submitted>(api::Client&)>& send) {
-    std::map<absl::StatusCode, int> refusals;
+      ByteView sent, const std::function<absl::StatusOr<api::Submitted>(api::Client&)>& send) {
     return Ask([&](api::Client& node) -> absl::StatusOr<api::Submitted> {
-      auto answer = send(node);
-      const bool is_believed = &node == At(0).client.get() || Count() < 3;
-      if (answer.ok() || MayAnotherAnswer(answer.status()) || is_believed) return answer;
-      if (++refusals[answer.status().code()] >= 2) return answer;
-      return absl::UnavailableError(
-          fmt::format("no other node confirms this answer: {}", std::string(answer.status().message())));
+      ASSIGN_OR_RETURN(api::Submitted answer, send(node));
+      if (IsBelieved(node)) return answer;
+      const std::lock_guard lock(checking_);
+      RETURN_IF_ERROR(check_answer_(node, answer, sent));
+      return answer;
     });
   }
 
-  // Once for each node, however often a command tries again. That a mirror takes nothing new is no news.
+  // Once for each node, however often a command tries again. That a mirror takes nothing new is no news, nor is a second opinion.
   static void Tell(Node& from, const Node& to, const absl::Status& why) {
-    if (IsMirror(why) || from.told.exchange(true)) return;
-    Console(false).Note(fmt::format("{} {}: asking {}", from.client->NodeName(),
-                                    WasRemoved(why) ? "was removed from the network" : "cannot answer now",
-                                    to.client->NodeName()));
+    const bool lies = absl::IsDataLoss(why);
+    if (IsMirror(why) || !(lies || MayAnotherAnswer(why)) || (lies ? from.accused : from.told).exchange(true))
+      return;
+    const std::string what = lies ? fmt::format("is not believed ({})", std::string(why.message()))
+                             : WasRemoved(why) ? "was removed from the network"
+                                               : "cannot answer now";
+    Console(false).Note(
+        fmt::format("{} {}: asking {}", from.client->NodeName(), what, to.client->NodeName()));
   }
 
   mutable std::mutex adding_;
   mutable std::deque<Node> nodes_ ABSL_GUARDED_BY(adding_);
   std::atomic<size_t> current_ = 0;
-  const CheckNode check_;  // one call at a time, of either
+  const CheckNode check_;  // one call at a time, of all three
   const FindNodes find_;
+  const CheckSubmitted check_answer_;
   std::mutex checking_;
 };
 
 }  // namespace
 
 std::unique_ptr<api::Client> AskAny(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check,
-                                    FindNodes find) {
-  return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find));
+                                    FindNodes find, CheckSubmitted check_answer) {
+  return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find),
+                                   std::move(check_answer));
 }
 
 }  // namespace symbolon

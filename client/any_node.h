@@ -13,8 +13,8 @@ namespace symbolon {
 // removed, the next one is asked, and a line on standard error says so. When none answers, the error is that of the
 // node that was asked first.
 //
-// The first node is the client's own. When another one refuses a submission, a second node must refuse it in the same way, if there
-// is one.
+// The first node is the client's own. What another node says without proof counts only when a second one says the same: an error, that
+// an attestation is unknown or void, and linearizable statuses.
 //
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.
 // VerifyMany does not change the node while its stream runs: ask again for the numbers without a reply. FindTags asks the first node
@@ -25,9 +25,14 @@ namespace symbolon {
 using CheckNode = std::function<absl::Status(api::Client& node)>;
 // `find` is asked for the nodes of now when none of those that are known answers: a desk may stay open longer than they are members.
 using FindNodes = std::function<std::vector<std::unique_ptr<api::Client>>()>;
+// `check_answer` looks at the receipt from such a node. Its error takes the place of the answer.
+using CheckSubmitted =
+    std::function<absl::Status(api::Client& node, const api::Submitted& answer, ByteView sent)>;
 std::unique_ptr<api::Client> AskAny(
     std::vector<std::unique_ptr<api::Client>> nodes,
     CheckNode check = [](api::Client&) { return absl::OkStatus(); },
-    FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); });
+    FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); },
+    CheckSubmitted check_answer = [](api::Client&, const api::Submitted&,
+                                     ByteView) { return absl::OkStatus(); });
 
 }  // namespace symbolon

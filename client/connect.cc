@@ -14,6 +14,7 @@
 #include "client/console.h"
 #include "client/files.h"
 #include "client/head_memory.h"
+#include "client/receipt_check.h"
 #include "storage/disk/atomic_file.h"
 #include "storage/disk/key_file.h"
 
@@ -103,7 +104,11 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
     return now.ok() ? *std::move(now) : std::vector<std::unique_ptr<api::Client>>();
   };
   return AskAny(
-      std::move(nodes), [memory](api::Client& node) { return memory->Check(node); }, find);
+      std::move(nodes), [memory](api::Client& node) { return memory->Check(node); }, find,
+      [memory](api::Client& node, const api::Submitted& answer, ByteView sent) {
+        ledger::Trust known = memory->trust();
+        return CheckReceipt(answer, sent, node, known).status();
+      });
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const std::string& node,

@@ -42,7 +42,10 @@ absl::StatusOr<ledger::EntryHeader> CheckReceipt(const api::Submitted& answer, B
   RETURN_IF_ERROR(ledger::CheckRules(receipt->entry_header));
   auto facts = ledger::VerifyReceipt(*receipt, trust);
   if (DependsOnNewerMembers(facts)) {
-    RETURN_IF_ERROR(FollowMembers(client, trust).status());
+    // A client that has just given up its own key is answered no more. Then the receipt itself says who the members are.
+    const absl::Status followed = FollowMembers(client, trust).status();
+    if (!absl::IsPermissionDenied(followed) || !trust.Follow(receipt->entry_header).ok())
+      RETURN_IF_ERROR(followed);
     facts = ledger::VerifyReceipt(*receipt, trust);
   }
   if (!facts.ok()) return refuse("does not verify: " + facts.message());

@@ -18,17 +18,6 @@ absl::StatusOr<api::Submitted> Submit(api::Client& client, const Bytes& decision
   }
 }
 
-// Whoever has just given up their own key is answered no more. Then the receipt itself says who the members are.
-absl::StatusOr<api::MembershipState> FollowAfter(const api::Submitted& submitted, api::Client& client,
-                                                 ledger::Trust& trust, bool& shut_out) {
-  absl::StatusOr<api::MembershipState> state = FollowMembers(client, trust);
-  shut_out = absl::IsPermissionDenied(state.status());
-  if (!shut_out) return state;
-  ASSIGN_OR_RETURN(const ledger::Receipt receipt, ledger::DecodeReceipt(submitted.receipt));
-  RETURN_IF_ERROR(trust.Follow(receipt.entry_header));
-  return api::MembershipState{};
-}
-
 }  // namespace
 
 absl::StatusOr<DecisionResult> SubmitDecision(api::Client& client, ledger::Trust& trust,
@@ -36,7 +25,10 @@ absl::StatusOr<DecisionResult> SubmitDecision(api::Client& client, ledger::Trust
                                               const std::function<void(const std::string&)>& on_wait) {
   ASSIGN_OR_RETURN(const api::Submitted submitted, Submit(client, decision, timeout_ms));
   DecisionResult result;
-  ASSIGN_OR_RETURN(api::MembershipState state, FollowAfter(submitted, client, trust, result.shut_out));
+  const auto followed = FollowMembers(client, trust);
+  result.shut_out = absl::IsPermissionDenied(followed.status());  // it has just given up its own key
+  if (!result.shut_out) RETURN_IF_ERROR(followed.status());
+  api::MembershipState state = followed.value_or(api::MembershipState());
   ASSIGN_OR_RETURN(const ledger::EntryHeader entry, CheckReceipt(submitted, decision, client, trust));
   result.entry_index = entry.index;
   result.existing = submitted.existing;

@@ -254,7 +254,10 @@ void Agreement::DistrustLeader() {
       {{"leader", leader.value()}, {"consequence", "this node does not follow the leader for a while"}});
   // Each voter's minute ends at another time, and to elect another leader enough of them must distrust this one at once.
   constexpr uint64_t kLong = 4 * MessageGuard::kDistrustFor;
-  loop_->Post([this, leader](consensus::Raft*) { guard_.Distrust(leader, kLong); });
+  loop_->Post([this, leader](consensus::Raft*) {
+    guard_.Distrust(leader, kLong);
+    withholds_heads_ = leader;
+  });
 }
 
 absl::StatusOr<std::unique_ptr<api::Peer>> Agreement::Connect(const ledger::Member& member) {
@@ -419,18 +422,23 @@ void Agreement::NoteCampaign(const consensus::Raft& raft, consensus::NodeId cand
     context_->complaints.Hear(candidate, *raft.leader(), now);
 }
 
+void Agreement::Complain(const consensus::Raft& raft, consensus::NodeId leader) {
+  context_->complaints.Hear(raft.id(), leader, context_->runtime->Now());
+  for (const consensus::NodeId voter : raft.configuration().voters()) {
+    if (voter != raft.id() && voter != leader) SendBytes(voter, EncodeComplaint(leader.value()));
+  }
+}
+
 // All voters hear the second complaint at the same time. So they give the leader up together, and can elect another one.
 void Agreement::WeighComplaints(const consensus::Raft& raft) {
+  // A voter that has to catch up misses no heads, and the leader can keep it behind for ever. So the others tell it.
+  if (withholds_heads_ && !guard_.IsDistrusted(*withholds_heads_)) withholds_heads_.reset();
+  if (withholds_heads_) Complain(raft, *withholds_heads_);
   const auto leader = raft.leader();
   if (!leader || leader == raft.id() || guard_.IsDistrusted(*leader)) return;
   const MonotonicTime now = context_->runtime->Now();
   Complaints& complaints = context_->complaints;
-  if (complaints.Complains(*leader, now)) {
-    complaints.Hear(raft.id(), *leader, now);
-    for (const consensus::NodeId voter : raft.configuration().voters()) {
-      if (voter != raft.id() && voter != leader) SendBytes(voter, EncodeComplaint(leader->value()));
-    }
-  }
+  if (complaints.Complains(*leader, now)) Complain(raft, *leader);
   if (!complaints.Uphold(*leader, raft.configuration(), now)) return;
   guard_.Distrust(*leader);
   context_->log->Warning(

@@ -116,6 +116,7 @@ class Agreement final : public Others, private LoopListener {
 
   uint8_t RulesKnownToVoters(const consensus::Raft& raft);
   void NoteCampaign(const consensus::Raft& raft, consensus::NodeId candidate);
+  void Complain(const consensus::Raft& raft, consensus::NodeId leader);
   void WeighComplaints(const consensus::Raft& raft);
   void StepAsideIfUnfit(consensus::Raft& raft);
   void EndHandOver();
@@ -161,6 +162,7 @@ class Agreement final : public Others, private LoopListener {
   RateLimit refused_appends_, refused_messages_, refused_heads_, role_changes_, lying_leaders_;
   // Belong to the turns.
   MembershipViewPtr followed_;
+  std::optional<consensus::NodeId> withholds_heads_;  // while it is distrusted for that
   MonotonicTime next_stepping_aside_ = kAtOnce;
   uint64_t first_own_entry_ = 0;  // of the newest term that this node has led
 

@@ -128,7 +128,8 @@ bool MessageGuard::IsDistrusted(NodeId node) const {
 }
 
 void MessageGuard::Distrust(NodeId node, uint64_t election_timeouts) {
-  distrusted_until_[node] = ticks_ + election_timeouts * options_.election_ticks;
+  uint64_t& until = distrusted_until_[node];
+  until = std::max(until, ticks_ + election_timeouts * options_.election_ticks);
 }
 
 }  // namespace symbolon::node

@@ -227,12 +227,13 @@ void Answering::SubmitOwned(const std::string& agency, const TransactionOwner& o
   // Another node may have room.
   if (context_->disk_low) return done(absl::UnavailableError(std::string(kDiskLow)));
   const auto shared = std::make_shared<const api::Transaction>(std::move(transaction));
-  submissions_.Submit(
-      owner.signed_digest, shared,
-      [this, agency, owner, shared, done = std::move(done)](absl::StatusOr<api::Submitted> result) {
-        if (!result.ok()) result = NoteFailure(agency, owner, shared, result.status());
-        done(std::move(result));
-      });
+  submissions_.Submit(owner.signed_digest, shared,
+                      [this, agency, owner, shared, asked = others_->leader(),
+                       done = std::move(done)](absl::StatusOr<api::Submitted> result) {
+                        if (!result.ok() && (!asked || asked == others_->leader()))
+                          result = NoteFailure(agency, owner, shared, result.status());
+                        done(std::move(result));
+                      });
 }
 
 std::optional<consensus::NodeId> Answering::LeaderToBlame() const {

@@ -145,7 +145,6 @@ void Submissions::AwaitApply(const Pointer& submission, const Placement& placeme
     if (submission->phase == Phase::kEnded) return;
     submission->phase = Phase::kInLog;
     submission->placement = placement;
-    submission->transaction.reset();
     in_log_[index].push_back(submission);
   }
   // Shown perhaps before it was in the list: on a follower the leader's answer may come after the entry.
@@ -167,10 +166,7 @@ void Submissions::Resolve(const Pointer& submission, const AppliedEntry& entry) 
     End(submission, entry.term != placement.position.term.value() ? Dropped() : Misled(entry.index));
     return;
   }
-  if (entry.verdict != ledger::Verdict::kAccepted) {
-    End(submission, RejectedError(entry.verdict));
-    return;
-  }
+  if (entry.verdict != ledger::Verdict::kAccepted) return JudgeRejected(submission, entry.verdict);
   auto receipt = callbacks_.receipt(entry.index);
   if (!receipt.ok()) {
     End(submission, receipt.status());
@@ -181,6 +177,19 @@ void Submissions::Resolve(const Pointer& submission, const AppliedEntry& entry) 
                                  .first_attestation = entry.first_attestation,
                                  .attestation_count = entry.attestation_count,
                                  .entry_index = entry.index});
+}
+
+// A leader can have a good transaction rejected: it spoils the signature, or gives the entry another date.
+void Submissions::JudgeRejected(const Pointer& submission, ledger::Verdict verdict) {
+  std::shared_ptr<const api::Transaction> transaction;
+  {
+    std::lock_guard lock(mutex_);
+    transaction.swap(submission->transaction);
+  }
+  if (transaction == nullptr) return;
+  callbacks_.judge(transaction, [this, submission, verdict](const absl::Status& own) {
+    End(submission, own.ok() ? Disputed(RejectedError(verdict)) : own);
+  });
 }
 
 void Submissions::OnPublished(uint64_t index) {

@@ -87,7 +87,7 @@ class Submissions {
   enum class Phase : uint8_t { kParked, kPlacing, kInLog, kEnded };
 
   struct Submission {
-    // Kept until it has a place in the log.
+    // Null when its entry is known to be accepted, or is being judged.
     std::shared_ptr<const api::Transaction> transaction;
     Digest signed_digest{};
     api::Done<api::Submitted> done;
@@ -106,6 +106,7 @@ class Submissions {
   // Ends the submission if the entry at this index, where it should be, is shown.
   void ResolveAt(uint64_t index, const Pointer& submission);
   void Resolve(const Pointer& submission, const AppliedEntry& entry);
+  void JudgeRejected(const Pointer& submission, ledger::Verdict verdict);
   void End(const Pointer& submission, absl::StatusOr<api::Submitted> result);
   void Remove(const Pointer& submission) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 

@@ -27,6 +27,11 @@ class Node : public SilentNode {
     if (!status_.ok()) return status_;
     return api::Submitted();
   }
+  absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>&, api::Freshness,
+                                                                api::AsOf*) override {
+    if (!status_.ok()) return status_;
+    return std::vector{name_ == "LIAR" ? api::AttestationStatus::kRevoked : api::AttestationStatus::kValid};
+  }
   // Breaks off behind two entries, unless it is well.
   absl::Status ReadEntries(uint64_t first, uint64_t last,
                            const std::function<absl::Status(api::LedgerEntry)>& on_entry) override {
@@ -86,6 +91,25 @@ TEST(AnyNodeTest, TheNodeOfAnotherAgencyCannotRefuseASubmissionAlone) {
     EXPECT_EQ(submit({kAway, no, no}), no);
     EXPECT_EQ(submit({no, kWell, kWell}), no);
   }
+}
+
+// Otherwise a registrar would take a valid record for revoked, or give up at a false receipt.
+TEST(AnyNodeTest, ADishonestNodeOfAnotherAgencyIsPassedOver) {
+  const auto connect = [] {
+    std::vector<std::unique_ptr<api::Client>> nodes;
+    nodes.push_back(std::make_unique<Node>("OWN", kAway));
+    for (const char* name : {"LIAR", "THIRD", "FOURTH"}) nodes.push_back(std::make_unique<Node>(name, kWell));
+    return AskAny(
+        std::move(nodes), [](api::Client&) { return kWell; }, nullptr,
+        [](api::Client& node, const api::Submitted&, ByteView) {
+          return node.NodeName() == "LIAR" ? absl::DataLossError("a false receipt") : kWell;
+        });
+  };
+  EXPECT_EQ(connect()->GetStatus({1}, {api::Freshness::Mode::kLinearizable, 0}, nullptr).value(),
+            std::vector{api::AttestationStatus::kValid});
+  const auto client = connect();
+  EXPECT_TRUE(client->SubmitBatch({}, {}).ok());
+  EXPECT_EQ(client->NodeName(), "THIRD");
 }
 
 // The issuer knows whose tag it is.

@@ -97,11 +97,22 @@ TEST_F(SubmissionsTest, AnotherTransactionWhereTheLeaderPointsIsNoAnswer) {
 }
 
 TEST_F(SubmissionsTest, RejectedEntryNamesTheVerdict) {
+  own_judgement_ = RejectedError(ledger::Verdict::kOutOfSequence);
   const size_t i = Submit();
   here_[0](At(5, 2));
   Apply(5, 2, ledger::Verdict::kOutOfSequence);
   ASSERT_TRUE(results_[i]);
   EXPECT_TRUE(absl::IsFailedPrecondition(results_[i]->status()));
+}
+
+TEST_F(SubmissionsTest, AGoodTransactionThatTheLeaderHasSpoiledIsNotCalledBad) {
+  leader_ = NodeId(2);
+  const size_t i = Submit();
+  forwarded_[0](At(5, 2));
+  Apply(5, 2, ledger::Verdict::kBadSignature);
+  ASSERT_TRUE(results_[i]);
+  EXPECT_TRUE(absl::IsUnavailable(results_[i]->status()));
+  EXPECT_TRUE(IsFalseAnswer(results_[i]->status()));
 }
 
 TEST_F(SubmissionsTest, LeadersAnswerMayComeAfterTheEntryWasApplied) {

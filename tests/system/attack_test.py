@@ -203,11 +203,22 @@ class OneOfFive(Attacks):
         self.assert_well(time.monotonic())
         self.assertIsNone(liar.poll(), 'it has given up')
 
-    def test_a_leader_that_makes_no_new_head_final_loses_its_office(self):
-        liar, since = self.lead('no-heads'), time.monotonic()
+    def assert_loses_its_office(self, lie):
+        """Also when no client asks for anything."""
+        liar, since = self.lead(lie), time.monotonic()
+        operator, name = self.profile(self.honest[0], 'operator'), f'{self.liar.agency}-1'
+        wait_until(lambda: leader(operator) == name, 'the liar to be heard')
+        while leader(operator) == name and time.monotonic() < since + NO_HEADS_WITHIN:
+            time.sleep(1)
         self.assert_goes_on(since, NO_HEADS_WITHIN)
         self.assertIsNone(liar.poll(), 'it has given up')
         self.assert_well(time.monotonic())
+
+    def test_a_leader_that_makes_no_new_head_final_loses_its_office(self):
+        self.assert_loses_its_office('no-heads')
+
+    def test_a_leader_that_keeps_half_of_the_nodes_behind_loses_its_office(self):
+        self.assert_loses_its_office('kept-behind')
 
     def test_another_entry_for_each_node(self):
         self.assert_well(self.await_silence(self.lead('different-entries')))

@@ -118,6 +118,7 @@ const std::vector<Attack>& Attacks() {
       {"receipt", "As a leader, drop the transactions that other nodes hand over, and lie about them",
        FalseReceipt},
       {"no-heads", "As a leader, take nothing, and make no new head final", NoNewHeads},
+      {"kept-behind", "As a leader, keep half of the nodes behind, and make no new head final", KeptBehind},
       {"never-leads", "Win election after election, and be silent", NeverLeads},
       {"different-entries", "As a leader, give each node a history of its own", DifferentEntries},
       {"two-histories", "As a leader, give each half of the nodes a history of its own", TwoHistories},

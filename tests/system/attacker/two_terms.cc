@@ -60,9 +60,9 @@ void Reign(const Liar& liar, Term term, const Nodes& over, milliseconds time) {
 }
 
 // Asks `nodes` to sign the head of this history, while `quiet` hears no more than that somebody leads. If all do, they are shown the
-// final head.
-void HaveSigned(const Liar& liar, const Office& office, Term term, const Nodes& nodes, const Nodes& quiet,
-                History history) {
+// final head, which is returned.
+std::optional<ledger::SignedHead> HaveSigned(const Liar& liar, const Office& office, Term term,
+                                             const Nodes& nodes, const Nodes& quiet, History history) {
   const Digest& network = office.end.network;
   const auto about_heads = [&](const node::HeadNews& news) {
     return consensus::ApplicationMessage{node::EncodeHeadMessage(news, network)};
@@ -88,13 +88,14 @@ void HaveSigned(const Liar& liar, const Office& office, Term term, const Nodes& 
       if (vote != nullptr && vote->size == size) signatures[vote->signature.node] = vote->signature;
     }
   }
-  if (signatures.size() <= nodes.size()) return;
+  if (signatures.size() <= nodes.size()) return std::nullopt;
   history.head.signatures.clear();
   for (const auto& [node, signature] : signatures) history.head.signatures.push_back(signature);
   for (const NodeId node : nodes) {
     liar.Send(liar.Say(node, term, about_heads({.named_size = 0, .final_head = history.head})));
   }
   Reign(liar, term, nodes, milliseconds(200));
+  return history.head;
 }
 
 }  // namespace
@@ -111,6 +112,21 @@ absl::Status TwoHeads(Liar& liar) {
   Reign(liar, office.term, second, milliseconds(500));
   RETURN_IF_ERROR(BeElectedBy(second, liar, *office.ear, next, PositionOf(office.end.last)));
   HaveSigned(liar, office, next, second, {}, std::move(two));
+  return absl::OkStatus();
+}
+
+absl::Status KeptBehind(Liar& liar) {
+  ASSIGN_OR_RETURN(const Office office, Lead(liar));
+  const auto middle = liar.others().begin() + static_cast<std::ptrdiff_t>(liar.others().size() / 2);
+  const Nodes behind(liar.others().begin(), middle), signers(middle, liar.others().end());
+  ASSIGN_OR_RETURN(History history, MakeHistory(liar, office.end, office.term, 2));
+  Reign(liar, office.term, liar.others(), milliseconds(500));
+  const auto head = HaveSigned(liar, office, office.term, signers, behind, std::move(history));
+  if (!head) return absl::DeadlineExceededError("the others have not signed");
+  const consensus::ApplicationMessage news{
+      node::EncodeHeadMessage(node::HeadNews{0, head}, office.end.network)};
+  for (const NodeId node : behind) liar.Send(liar.Say(node, office.term, news));
+  Reign(liar, office.term, liar.others(), std::chrono::minutes(3));
   return absl::OkStatus();
 }
 
