@@ -13,9 +13,9 @@ class ComplaintsTest : public testing::Test {
   static constexpr NodeId kLeader{1};
 
   // Whether the node complains after this failure.
-  bool FailsAfter(int seconds, Complaints::Failure failure = Complaints::Failure::kDelay,
+  bool FailsAfter(int pause_s, Complaints::Failure failure = Complaints::Failure::kDelay,
                   uint8_t transaction = 1) {
-    now_ += std::chrono::seconds(seconds);
+    now_ += std::chrono::seconds(pause_s);
     complaints_.OnFailed(kLeader, {"THA-DOPA", Digest{transaction}}, failure, /*free_bytes=*/8000, now_);
     return complaints_.Complains(kLeader, now_);
   }
