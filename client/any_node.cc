@@ -7,16 +7,15 @@
 #include <atomic>
 #include <chrono>
 #include <deque>
-#include <iterator>
 #include <mutex>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 
 #include "base/status_macros.h"
 #include "client/console.h"
 #include "client/patience.h"
+#include "ledger/proofs/receipt.h"
 
 namespace symbolon {
 namespace {
@@ -56,14 +55,20 @@ std::string ClaimOf(const std::vector<api::AttestationStatus>& statuses) {
   return text;
 }
 
+// A receipt proves that the entry is in the ledger, but not that it was accepted. An honest node gives none for a rejected entry.
+struct WasAccepted {
+  std::string operator()(const absl::StatusOr<api::Submitted>& answer) const {
+    const auto receipt = ledger::DecodeReceipt(answer->receipt);
+    return "accepted " + (receipt.ok() ? receipt->entry_header : answer->receipt);
+  }
+};
+
 class AnyNode final : public api::Client {
  public:
-  AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find,
-          CheckSubmitted check_answer)
-      : nodes_(std::make_move_iterator(nodes.begin()), std::make_move_iterator(nodes.end())),
-        check_(std::move(check)),
-        find_(std::move(find)),
-        check_answer_(std::move(check_answer)) {}
+  AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find, Doubts doubts)
+      : check_(std::move(check)), find_(std::move(find)), doubts_(std::move(doubts)) {
+    for (std::unique_ptr<api::Client>& node : nodes) nodes_.emplace_back(std::move(node), doubts_);
+  }
 
   std::string NodeName() const override { return At(current_).client->NodeName(); }
 
@@ -79,14 +84,26 @@ class AnyNode final : public api::Client {
                   [&](api::Client& node) { return node.SubmitTags(signed_transaction, body); });
   }
   absl::StatusOr<api::Submitted> SubmitDecision(const Bytes& decision) override {
-    return Submit(decision, [&](api::Client& node) { return node.SubmitDecision(decision); });
+    // The head in the receipt states the members.
+    return Submit<ProvesItself>(decision, [&](api::Client& node) { return node.SubmitDecision(decision); });
   }
   absl::StatusOr<uint64_t> NextSequence(const std::string& issuer, uint32_t key_id) override {
-    return Ask([&](api::Client& node) { return node.NextSequence(issuer, key_id); });
+    return Ask([&](api::Client& node) { return node.NextSequence(issuer, key_id); },
+               [](const auto& next) { return std::to_string(*next); });
   }
   absl::StatusOr<api::Verified> Verify(uint64_t number, api::Freshness freshness) override {
-    return Ask([&](api::Client& node) { return node.Verify(number, freshness); },
-               [](const auto& answer) { return answer->proof.empty() ? ClaimOf({answer->status}) : ""; });
+    const auto question = [&](api::Client& node) -> absl::StatusOr<api::Verified> {
+      ASSIGN_OR_RETURN(api::Verified answer, node.Verify(number, freshness));
+      if (answer.proof.empty() || IsBelieved(node)) return answer;
+      const std::lock_guard lock(checking_);
+      RETURN_IF_ERROR(doubts_.check_proof(node, answer, number));
+      return answer;
+    };
+    return Ask(question, [&](const auto& answer) -> std::string {
+      if (!answer->proof.empty() && freshness.mode != api::Freshness::Mode::kLinearizable) return "";
+      return fmt::format("{} {} {}", ClaimOf({answer->status}), answer->proof.empty(),
+                         answer->revocation.empty());
+    });
   }
   absl::Status VerifyMany(
       const std::vector<uint64_t>& numbers, api::Freshness freshness,
@@ -161,8 +178,10 @@ class AnyNode final : public api::Client {
 
  private:
   struct Node {
-    explicit Node(std::unique_ptr<api::Client> c) : client(std::move(c)) {}
+    Node(std::unique_ptr<api::Client> c, const Doubts& doubts)
+        : client(std::move(c)), agency(doubts.agency_of(client->NodeName())) {}
     const std::unique_ptr<api::Client> client;
+    const std::string agency;  // empty: it is believed
     std::atomic<bool> told = false, accused = false;
     std::optional<std::chrono::steady_clock::time_point> checked;  // guarded by checking_
   };
@@ -203,7 +222,7 @@ class AnyNode final : public api::Client {
     for (std::unique_ptr<api::Client>& found : find_()) {
       const std::lock_guard adding(adding_);
       const auto is_same = [&](const Node& node) { return node.client->NodeName() == found->NodeName(); };
-      if (std::ranges::none_of(nodes_, is_same)) nodes_.emplace_back(std::move(found));
+      if (std::ranges::none_of(nodes_, is_same)) nodes_.emplace_back(std::move(found), doubts_);
     }
     return Count() > before;
   }
@@ -218,30 +237,50 @@ class AnyNode final : public api::Client {
   template <typename Question, typename Claim = ProvesItself>
   auto Ask(const Question& question, const Claim& claim = {})
       -> decltype(question(std::declval<api::Client&>())) {
+    struct Said {
+      size_t node;
+      std::string claim;
+      decltype(AskOne(0, question)) answer;
+    };
+    std::vector<Said> unconfirmed;
     const size_t first = current_, known = Count();
-    std::set<std::string> claims;
     absl::Status first_error, why;
     size_t last = first;
     for (size_t i = 0; i < Count() || AddNewNodes(); ++i) {
       const size_t next = i < known ? (first + i) % known : i;
       if (i > 0) Tell(At(last), At(next), why);
+      last = next;
       auto answer = AskOne(next, question);
       why = StatusOf(answer);
-      if (!MayAnotherAnswer(why)) {
-        const std::string said = why.ok() ? claim(answer) : absl::StatusCodeToString(why.code());
-        if (said.empty() || IsBelieved(*At(next).client) || !claims.insert(said).second) {
-          current_ = next;
-          return answer;
-        }
+      if (i == 0) first_error = why;
+      if (MayAnotherAnswer(why)) continue;
+      const std::string said = IsBelieved(*At(next).client) ? ""
+                               : why.ok()                   ? claim(answer)
+                                                            : absl::StatusCodeToString(why.code());
+      if (said.empty()) {
+        current_ = next;
+        return answer;
       }
-      if (i == 0) first_error = MayAnotherAnswer(why) ? why : Unconfirmed(At(next), why);
-      last = next;
+      for (Said& earlier : unconfirmed) {
+        if (earlier.claim != said || At(earlier.node).agency == At(next).agency) continue;
+        current_ = earlier.node;
+        return std::move(earlier.answer);  // to the second node, a new transaction is one that exists
+      }
+      unconfirmed.push_back({next, said, std::move(answer)});
     }
-    return first_error;
+    if (unconfirmed.empty()) return first_error;
+    return Unconfirmed(At(unconfirmed.front().node), StatusOf(unconfirmed.front().answer));
   }
 
-  // With fewer than three nodes there is no second one to ask.
-  bool IsBelieved(const api::Client& node) const { return &node == At(0).client.get() || Count() < 3; }
+  // Also when there is no second agency to ask.
+  bool IsBelieved(const api::Client& client) const {
+    const std::lock_guard lock(adding_);
+    const std::string& agency =
+        std::ranges::find(nodes_, &client, [](const Node& node) { return node.client.get(); })->agency;
+    return agency.empty() || std::ranges::all_of(nodes_, [&](const Node& node) {
+             return node.agency.empty() || node.agency == agency;
+           });
+  }
 
   static absl::Status Unconfirmed(const Node& node, const absl::Status& why) {
     return absl::UnavailableError(fmt::format("no second node confirms what {} says{}{}",
@@ -250,15 +289,18 @@ class AnyNode final : public api::Client {
   }
 
   // The caller checks the receipt, too. But it would give up at a false one, and the dishonest leader would stay.
+  template <typename Claim = WasAccepted>
   absl::StatusOr<api::Submitted> Submit(
       ByteView sent, const std::function<absl::StatusOr<api::Submitted>(api::Client&)>& send) {
-    return Ask([&](api::Client& node) -> absl::StatusOr<api::Submitted> {
-      ASSIGN_OR_RETURN(api::Submitted answer, send(node));
-      if (IsBelieved(node)) return answer;
-      const std::lock_guard lock(checking_);
-      RETURN_IF_ERROR(check_answer_(node, answer, sent));
-      return answer;
-    });
+    return Ask(
+        [&](api::Client& node) -> absl::StatusOr<api::Submitted> {
+          ASSIGN_OR_RETURN(api::Submitted answer, send(node));
+          if (IsBelieved(node)) return answer;
+          const std::lock_guard lock(checking_);
+          RETURN_IF_ERROR(doubts_.check_receipt(node, answer, sent));
+          return answer;
+        },
+        Claim());
   }
 
   // Once for each node, however often a command tries again. That a mirror takes nothing new is no news, nor is a second opinion.
@@ -278,16 +320,15 @@ class AnyNode final : public api::Client {
   std::atomic<size_t> current_ = 0;
   const CheckNode check_;  // one call at a time, of all three
   const FindNodes find_;
-  const CheckSubmitted check_answer_;
+  const Doubts doubts_;
   std::mutex checking_;
 };
 
 }  // namespace
 
 std::unique_ptr<api::Client> AskAny(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check,
-                                    FindNodes find, CheckSubmitted check_answer) {
-  return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find),
-                                   std::move(check_answer));
+                                    FindNodes find, Doubts doubts) {
+  return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find), std::move(doubts));
 }
 
 }  // namespace symbolon

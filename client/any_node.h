@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "api/client.h"
@@ -13,9 +14,6 @@ namespace symbolon {
 // removed, the next one is asked, and a line on standard error says so. When none answers, the error is that of the
 // node that was asked first.
 //
-// The first node is the client's own. What another node says without proof counts only when a second one says the same: an error, that
-// an attestation is unknown or void, and linearizable statuses.
-//
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.
 // VerifyMany does not change the node while its stream runs: ask again for the numbers without a reply. FindTags asks the first node
 // and no other.
@@ -25,14 +23,20 @@ namespace symbolon {
 using CheckNode = std::function<absl::Status(api::Client& node)>;
 // `find` is asked for the nodes of now when none of those that are known answers: a desk may stay open longer than they are members.
 using FindNodes = std::function<std::vector<std::unique_ptr<api::Client>>()>;
-// `check_answer` looks at the receipt from such a node. Its error takes the place of the answer.
-using CheckSubmitted =
-    std::function<absl::Status(api::Client& node, const api::Submitted& answer, ByteView sent)>;
+// The node of another agency may lie. Its receipts and proofs are checked, and an error of the check takes the place of its answer.
+// What they do not prove counts only when the node of a second agency says the same: an error, that a transaction was accepted, the
+// next sequence, that an attestation is unknown or void, and a linearizable status. This needs two other agencies with nodes.
+struct Doubts {
+  // Empty for a node that the client believes.
+  std::function<std::string(const std::string& node)> agency_of = [](const std::string&) { return ""; };
+  std::function<absl::Status(api::Client& node, const api::Submitted& answer, ByteView sent)> check_receipt =
+      {};
+  std::function<absl::Status(api::Client& node, const api::Verified& answer, uint64_t number)> check_proof =
+      {};
+};
 std::unique_ptr<api::Client> AskAny(
     std::vector<std::unique_ptr<api::Client>> nodes,
     CheckNode check = [](api::Client&) { return absl::OkStatus(); },
-    FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); },
-    CheckSubmitted check_answer = [](api::Client&, const api::Submitted&,
-                                     ByteView) { return absl::OkStatus(); });
+    FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); }, Doubts doubts = {});
 
 }  // namespace symbolon

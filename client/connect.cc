@@ -15,6 +15,8 @@
 #include "client/files.h"
 #include "client/head_memory.h"
 #include "client/receipt_check.h"
+#include "client/revocation.h"
+#include "ledger/proofs/attestation_proof.h"
 #include "storage/disk/atomic_file.h"
 #include "storage/disk/key_file.h"
 
@@ -83,6 +85,41 @@ absl::StatusOr<std::vector<std::unique_ptr<api::Client>>> DialAll(const ClientPr
   return nodes;
 }
 
+// Whether the proof bears out what the node says. That it is about the paper at hand is for the caller to check.
+absl::Status CheckProof(const api::Verified& answer, uint64_t number, api::Client& node,
+                        ledger::Trust trust) {
+  const absl::Status is_false =
+      absl::DataLossError(fmt::format("the proof that {} gave does not hold", node.NodeName()));
+  const auto proof = ledger::DecodeAttestationProof(answer.proof);
+  Digest commitment;
+  if (!proof.ok() || proof->attestation_number != number || answer.commitment.size() != commitment.size())
+    return is_false;
+  std::copy_n(Data(answer.commitment), commitment.size(), commitment.begin());
+  RETURN_IF_ERROR(ledger::CheckRules(proof->entry_header));
+  RETURN_IF_ERROR(FollowMembers(node, trust).status());
+  const auto facts = ledger::VerifyAttestation(*proof, commitment, trust);
+  if (!facts.ok() || static_cast<api::AttestationStatus>(facts->status) != answer.status) return is_false;
+  const bool holds =
+      answer.revocation.empty() || ReadRevocation(answer.revocation, trust, facts->batch.issuer, number);
+  return holds ? absl::OkStatus() : is_false;
+}
+
+// A client believes the nodes of its own agency, and the one that its profile names.
+Doubts DoubtsOf(const ClientProfile& profile, const std::shared_ptr<HeadMemory>& memory) {
+  return {
+      .agency_of = [memory, profile](const std::string& name) -> std::string {
+        const auto node = memory->trust().registry().FindNodeByName(name);
+        return name == profile.node || !node || node->agency->id == profile.agency ? "" : node->agency->id;
+      },
+      .check_receipt =
+          [memory](api::Client& node, const api::Submitted& answer, ByteView sent) {
+            ledger::Trust trust = memory->trust();
+            return CheckReceipt(answer, sent, node, trust).status();
+          },
+      .check_proof = [memory](api::Client& node, const api::Verified& answer,
+                              uint64_t number) { return CheckProof(answer, number, node, memory->trust()); }};
+}
+
 }  // namespace
 
 absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
@@ -105,10 +142,7 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
   };
   return AskAny(
       std::move(nodes), [memory](api::Client& node) { return memory->Check(node); }, find,
-      [memory](api::Client& node, const api::Submitted& answer, ByteView sent) {
-        ledger::Trust known = memory->trust();
-        return CheckReceipt(answer, sent, node, known).status();
-      });
+      DoubtsOf(profile, memory));
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const std::string& node,

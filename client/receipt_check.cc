@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/status_macros.h"
 #include "client/profile.h"
 #include "ledger/entries/governance.h"
@@ -50,6 +52,11 @@ absl::StatusOr<ledger::EntryHeader> CheckReceipt(const api::Submitted& answer, B
   }
   if (!facts.ok()) return refuse("does not verify: " + facts.message());
   if (!IsOf(facts->entry, sent)) return refuse("is of another entry");
+  const std::vector<uint64_t>& decided = trust.membership().history;
+  if (facts->entry.kind == ledger::Kind::kGovernance &&
+      !std::ranges::binary_search(decided, facts->entry.index)) {
+    return refuse("is of a decision that the ledger has rejected");
+  }
   return facts->entry;
 }
 

@@ -16,6 +16,16 @@ constexpr std::chrono::minutes kRememberFailures{5};
 
 }  // namespace
 
+void Complaints::OnLeader(consensus::NodeId leader, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  leader_ = {leader, now};
+}
+
+consensus::NodeId Complaints::leader() {
+  const std::lock_guard lock(mutex_);
+  return leader_.leader;
+}
+
 bool Complaints::MayJudge(const std::string& agency, MonotonicTime now) {
   const std::lock_guard lock(mutex_);
   MonotonicTime& next = next_judgement_.try_emplace(agency, now).first->second;
@@ -37,7 +47,9 @@ void Complaints::OnFailed(consensus::NodeId leader, const Transaction& transacti
 void Complaints::OnAccepted(const std::string& issuer, uint64_t bytes) {
   const std::lock_guard lock(mutex_);
   accepted_bytes_[issuer] += bytes;
-  std::erase_if(failed_, [&](const auto& item) { return item.second.issuer == issuer; });
+  std::erase_if(failed_, [&, leader = leader_.leader](const auto& item) {
+    return item.second.issuer == issuer || item.first.first != leader;
+  });
 }
 
 void Complaints::OnReadFailed(consensus::NodeId leader, MonotonicTime now) {
@@ -56,7 +68,9 @@ void Complaints::Add(const Key& key, std::optional<std::string> issuer, Failure 
   request.last_failure = now;
   const std::chrono::milliseconds patience =
       failure == Failure::kDelay ? kPatienceWithDelay : kPatienceWithFalseAnswers * election_timeout_;
-  if (now - request.first_failure >= patience) request.is_overdue = true;
+  // A node that was cut off all the time knows nothing against the leader.
+  const bool has_led = leader_.leader == key.first && leader_.when > request.first_failure;
+  if (has_led && now - request.first_failure >= patience) request.is_overdue = true;
 }
 
 void Complaints::ForgetOld(MonotonicTime now) {

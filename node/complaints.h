@@ -38,13 +38,18 @@ class Complaints {
 
   explicit Complaints(std::chrono::milliseconds election_timeout) : election_timeout_(election_timeout) {}
 
+  // In each tick in which a leader is known, also when it is this node.
+  void OnLeader(consensus::NodeId leader, MonotonicTime now);
+  // The last one, which may be silent now: it could be so just when a request runs out. 0: there was none.
+  consensus::NodeId leader();
+
   // ---- what happens to the clients of this node
   // Judging a failed transaction takes time and memory. So this is true only twice in an election timeout for each agency.
   bool MayJudge(const std::string& agency, MonotonicTime now);
   // A delay does not count for an issuer that may have used up its share of the leader's disk. `free_bytes`: on this node's disk.
   void OnFailed(consensus::NodeId leader, const Transaction& transaction, Failure failure,
                 uint64_t free_bytes, MonotonicTime now);
-  // The ledger has accepted a transaction. Earlier failures of this issuer are forgotten.
+  // The ledger has accepted a transaction. Earlier failures of this issuer are forgotten, and so are those of earlier leaders.
   void OnAccepted(const std::string& issuer, uint64_t bytes);
   // A linearizable read that fails counts as a delay. One that is answered clears all such failures.
   void OnReadFailed(consensus::NodeId leader, MonotonicTime now);
@@ -75,6 +80,7 @@ class Complaints {
 
   const std::chrono::milliseconds election_timeout_;
   std::mutex mutex_;
+  Heard leader_ ABSL_GUARDED_BY(mutex_);
   std::map<Key, Request> failed_ ABSL_GUARDED_BY(mutex_);
   std::map<std::string, MonotonicTime> next_judgement_ ABSL_GUARDED_BY(mutex_);  // by agency
   std::map<std::string, uint64_t> accepted_bytes_ ABSL_GUARDED_BY(mutex_);       // by issuer; halved each day

@@ -434,16 +434,17 @@ void Agreement::WeighComplaints(const consensus::Raft& raft) {
   // A voter that has to catch up misses no heads, and the leader can keep it behind for ever. So the others tell it.
   if (withholds_heads_ && !guard_.IsDistrusted(*withholds_heads_)) withholds_heads_.reset();
   if (withholds_heads_) Complain(raft, *withholds_heads_);
-  const auto leader = raft.leader();
-  if (!leader || leader == raft.id() || guard_.IsDistrusted(*leader)) return;
   const MonotonicTime now = context_->runtime->Now();
   Complaints& complaints = context_->complaints;
-  if (complaints.Complains(*leader, now)) Complain(raft, *leader);
-  if (!complaints.Uphold(*leader, raft.configuration(), now)) return;
-  guard_.Distrust(*leader);
+  if (raft.leader()) complaints.OnLeader(*raft.leader(), now);
+  const consensus::NodeId leader = complaints.leader();
+  if (leader == raft.id() || guard_.IsDistrusted(leader)) return;
+  if (complaints.Complains(leader, now)) Complain(raft, leader);
+  if (!complaints.Uphold(leader, raft.configuration(), now)) return;
+  guard_.Distrust(leader);
   context_->log->Warning(
       "leader_does_not_serve",
-      {{"leader", leader->value()},
+      {{"leader", leader.value()},
        {"consequence", "two voters complain that it fails their clients: another leader is elected"}});
 }
 

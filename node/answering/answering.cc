@@ -227,19 +227,19 @@ void Answering::SubmitOwned(const std::string& agency, const TransactionOwner& o
   // Another node may have room.
   if (context_->disk_low) return done(absl::UnavailableError(std::string(kDiskLow)));
   const auto shared = std::make_shared<const api::Transaction>(std::move(transaction));
-  submissions_.Submit(owner.signed_digest, shared,
-                      [this, agency, owner, shared, asked = others_->leader(),
-                       done = std::move(done)](absl::StatusOr<api::Submitted> result) {
-                        if (!result.ok() && (!asked || asked == others_->leader()))
-                          result = NoteFailure(agency, owner, shared, result.status());
-                        done(std::move(result));
-                      });
+  submissions_.Submit(
+      owner.signed_digest, shared,
+      [this, agency, owner, shared, done = std::move(done)](absl::StatusOr<api::Submitted> result) {
+        if (!result.ok()) result = NoteFailure(agency, owner, shared, result.status());
+        done(std::move(result));
+      });
 }
 
 std::optional<consensus::NodeId> Answering::LeaderToBlame() const {
-  const auto leader = others_->leader();
+  const consensus::NodeId leader = context_->complaints.leader();
   const bool in_trouble = context_->stopping || context_->disk_low || applying_->is_behind();
-  return in_trouble || leader == context_->self ? std::nullopt : leader;
+  return in_trouble || leader == context_->self || leader == consensus::NodeId() ? std::nullopt
+                                                                                 : std::optional(leader);
 }
 
 absl::Status Answering::NoteFailure(const std::string& agency, const TransactionOwner& owner,

@@ -103,7 +103,7 @@ class Answering final : public api::Backend {
   absl::Status NoteFailure(const std::string& agency, const TransactionOwner& owner,
                            std::shared_ptr<const api::Transaction> transaction, const absl::Status& why);
   void NoteRead(const absl::Status& outcome);
-  // None when this node leads, knows no leader, or is in trouble itself.
+  // None when this node was the last leader, has never had one, or is in trouble itself.
   std::optional<consensus::NodeId> LeaderToBlame() const;
   // Whether the transaction must be held against what lies on the disk: then it waits in `to_read_`.
   bool ReadsDisk(api::Transaction::Kind kind, const TransactionOwner& owner) const;

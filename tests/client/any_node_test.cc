@@ -15,7 +15,7 @@ class Node : public SilentNode {
   std::string NodeName() const override { return name_; }
   absl::StatusOr<uint64_t> NextSequence(const std::string&, uint32_t) override {
     if (!status_.ok()) return status_;
-    return 7;
+    return name_.starts_with("LIAR") ? 12 : 7;
   }
   absl::StatusOr<std::vector<api::TagMatch>> FindTags(const std::string&,
                                                       const std::vector<ledger::LookupTag>&, api::Freshness,
@@ -25,12 +25,13 @@ class Node : public SilentNode {
   }
   absl::StatusOr<api::Submitted> SubmitBatch(const Bytes&, const Bytes&) override {
     if (!status_.ok()) return status_;
-    return api::Submitted();
+    return api::Submitted{.receipt = name_.starts_with("LIAR") ? "rejected" : "accepted"};
   }
   absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>&, api::Freshness,
                                                                 api::AsOf*) override {
     if (!status_.ok()) return status_;
-    return std::vector{name_ == "LIAR" ? api::AttestationStatus::kRevoked : api::AttestationStatus::kValid};
+    return std::vector{name_.starts_with("LIAR") ? api::AttestationStatus::kRevoked
+                                                 : api::AttestationStatus::kValid};
   }
   // Breaks off behind two entries, unless it is well.
   absl::Status ReadEntries(uint64_t first, uint64_t last,
@@ -77,39 +78,42 @@ TEST(AnyNodeTest, AVerdictOrARequestToWaitIsTheAnswer) {
   }
 }
 
+// The own node is away. The first letter of another node's name is its agency.
+std::unique_ptr<api::Client> AskingOthers(const std::vector<std::pair<std::string, absl::Status>>& others) {
+  std::vector<std::unique_ptr<api::Client>> nodes;
+  nodes.push_back(std::make_unique<Node>("", kAway));
+  for (const auto& [name, status] : others) nodes.push_back(std::make_unique<Node>(name, status));
+  return AskAny(
+      std::move(nodes), [](api::Client&) { return kWell; },
+      [] { return std::vector<std::unique_ptr<api::Client>>(); },
+      {.agency_of = [](const std::string& name) { return name.substr(0, 1); },
+       .check_receipt =
+           [](api::Client& node, const api::Submitted&, ByteView) {
+             return node.NodeName() == "FORGER" ? absl::DataLossError("a false receipt") : kWell;
+           }});
+}
+
 TEST(AnyNodeTest, TheNodeOfAnotherAgencyCannotRefuseASubmissionAlone) {
-  const auto submit = [](const std::vector<absl::Status>& answers) {
-    std::vector<std::unique_ptr<api::Client>> nodes;
-    for (const absl::Status& answer : answers) nodes.push_back(std::make_unique<Node>("NODE", answer));
-    return AskAny(std::move(nodes))->SubmitBatch({}, {}).status();
-  };
   for (const absl::Status& no :
        {absl::FailedPreconditionError("node:1: rejected: bad_signature"),
         absl::OutOfRangeError("the next must be 9"), absl::ResourceExhaustedError("busy")}) {
-    EXPECT_EQ(submit({kAway, no, kWell}), kWell);
-    EXPECT_EQ(submit({kAway, no, kAway}), kAway);
-    EXPECT_EQ(submit({kAway, no, no}), no);
-    EXPECT_EQ(submit({no, kWell, kWell}), no);
+    EXPECT_TRUE(AskingOthers({{"A", no}, {"B", kWell}, {"C", kWell}})->SubmitBatch({}, {}).ok());
+    EXPECT_TRUE(absl::IsUnavailable(AskingOthers({{"A", no}, {"B", kAway}})->SubmitBatch({}, {}).status()));
+    EXPECT_EQ(AskingOthers({{"A", no}, {"B", no}})->SubmitBatch({}, {}).status(), no);
   }
 }
 
-// Otherwise a registrar would take a valid record for revoked, or give up at a false receipt.
-TEST(AnyNodeTest, ADishonestNodeOfAnotherAgencyIsPassedOver) {
-  const auto connect = [] {
-    std::vector<std::unique_ptr<api::Client>> nodes;
-    nodes.push_back(std::make_unique<Node>("OWN", kAway));
-    for (const char* name : {"LIAR", "THIRD", "FOURTH"}) nodes.push_back(std::make_unique<Node>(name, kWell));
-    return AskAny(
-        std::move(nodes), [](api::Client&) { return kWell; }, nullptr,
-        [](api::Client& node, const api::Submitted&, ByteView) {
-          return node.NodeName() == "LIAR" ? absl::DataLossError("a false receipt") : kWell;
-        });
+// Otherwise a registrar would take a valid record for revoked.
+TEST(AnyNodeTest, TheNodesOfOneDishonestAgencyArePassedOver) {
+  const auto client = [] {
+    return AskingOthers({{"LIAR-1", kWell}, {"LIAR-2", kWell}, {"A", kWell}, {"B", kWell}});
   };
-  EXPECT_EQ(connect()->GetStatus({1}, {api::Freshness::Mode::kLinearizable, 0}, nullptr).value(),
+  EXPECT_EQ(client()->GetStatus({1}, {api::Freshness::Mode::kLinearizable, 0}, nullptr).value(),
             std::vector{api::AttestationStatus::kValid});
-  const auto client = connect();
-  EXPECT_TRUE(client->SubmitBatch({}, {}).ok());
-  EXPECT_EQ(client->NodeName(), "THIRD");
+  EXPECT_EQ(client()->NextSequence("", 1).value(), 7u);
+  EXPECT_EQ(client()->SubmitBatch({}, {})->receipt, "accepted");
+  EXPECT_TRUE(
+      absl::IsUnavailable(AskingOthers({{"FORGER", kWell}, {"A", kWell}})->SubmitBatch({}, {}).status()));
 }
 
 // The issuer knows whose tag it is.

@@ -87,6 +87,17 @@ TEST_F(ReceiptCheckTest, ADecisionMayHaveBeenTakenWithOtherSignatures) {
   EXPECT_FALSE(Check(*answer, other.payload).ok());
 }
 
+TEST_F(ReceiptCheckTest, TheReceiptOfADecisionWithASpoiledSignatureProvesNothing) {
+  const Bytes sent = node_.ledger.Decision(ledger::RemoveNode{3}, {0, 1}).payload;
+  Bytes spoiled = sent;
+  spoiled[spoiled.size() - 40] ^= 1;
+  ASSERT_FALSE(node_.SubmitDecision(spoiled).ok());
+  node_.lies_with = node_.ledger.entries().size();
+  const auto answer = node_.SubmitDecision(sent);
+  ASSERT_TRUE(answer.ok());
+  EXPECT_FALSE(Check(*answer, sent).ok());
+}
+
 TEST_F(ReceiptCheckTest, AReceiptNeedsTheSignaturesOfAMajority) {
   const Bytes sent = ledger::DecodeEntryHeader(node_.ledger.entries()[1].header)->payload;
   ledger::Receipt receipt = node_.ledger.MakeReceipt(2);

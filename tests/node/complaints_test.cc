@@ -16,6 +16,7 @@ class ComplaintsTest : public testing::Test {
   bool FailsAfter(int pause_s, Complaints::Failure failure = Complaints::Failure::kDelay,
                   uint8_t transaction = 1) {
     now_ += std::chrono::seconds(pause_s);
+    complaints_.OnLeader(kLeader, now_);
     complaints_.OnFailed(kLeader, {"THA-DOPA", Digest{transaction}}, failure, /*free_bytes=*/8000, now_);
     return complaints_.Complains(kLeader, now_);
   }
@@ -40,6 +41,16 @@ TEST_F(ComplaintsTest, AnAnswerThatLooksFalseCountsWhenItIsRepeated) {
   EXPECT_FALSE(FailsAfter(0, kFalse, 1));
   EXPECT_FALSE(FailsAfter(60, kFalse, 2));
   EXPECT_TRUE(FailsAfter(2, kFalse, 2));
+}
+
+TEST_F(ComplaintsTest, ASilentLeaderIsBlamedOnlyIfItWasHeardBetweenTheFailures) {
+  const auto at = [&](int second) { return now_ + std::chrono::seconds(second); };
+  complaints_.OnLeader(kLeader, at(0));
+  for (const int second : {10, 50}) complaints_.OnReadFailed(complaints_.leader(), at(second));
+  EXPECT_FALSE(complaints_.Complains(kLeader, at(50)));
+  complaints_.OnLeader(kLeader, at(55));
+  complaints_.OnReadFailed(complaints_.leader(), at(90));
+  EXPECT_TRUE(complaints_.Complains(kLeader, at(90)));
 }
 
 TEST_F(ComplaintsTest, AnAgencyThatHasUsedUpItsShareOfTheDiskGetsNoNewLeader) {
