@@ -22,6 +22,8 @@ namespace {
 
 // So long a check of a node holds.
 constexpr std::chrono::minutes kChecked{1};
+// Honest nodes give different answers while one of them is behind.
+constexpr int kLagMs = 10'000;
 
 const absl::Status& StatusOf(const absl::Status& status) {
   return status;
@@ -88,8 +90,15 @@ class AnyNode final : public api::Client {
     return Submit<ProvesItself>(decision, [&](api::Client& node) { return node.SubmitDecision(decision); });
   }
   absl::StatusOr<uint64_t> NextSequence(const std::string& issuer, uint32_t key_id) override {
-    return Ask([&](api::Client& node) { return node.NextSequence(issuer, key_id); },
-               [](const auto& next) { return std::to_string(*next); });
+    for (Patience patience(kLagMs);;) {
+      int answers = 0;
+      const auto next = Ask([&](api::Client& node) { return node.NextSequence(issuer, key_id); },
+                            [&](const auto& said) {
+                              ++answers;
+                              return std::to_string(*said);
+                            });
+      if (next.ok() || answers < 2 || !patience.Wait()) return next;
+    }
   }
   absl::StatusOr<api::Verified> Verify(uint64_t number, api::Freshness freshness) override {
     const auto question = [&](api::Client& node) -> absl::StatusOr<api::Verified> {

@@ -17,7 +17,7 @@ target_link_libraries(simulation_test PRIVATE symbolon_simulation GTest::gmock G
 gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 300)
 
-# Two halves, one for each core of a small machine: some two minutes of a core each.
+# Two halves, one for each core of a small machine: about a minute each.
 foreach(seeds 0..1000 1000..2000)
   add_test(NAME simulation.seeds_${seeds} COMMAND symbolon-sim --seeds ${seeds})
   set_tests_properties(simulation.seeds_${seeds} PROPERTIES LABELS simulation TIMEOUT 1200)

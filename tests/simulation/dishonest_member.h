@@ -51,6 +51,8 @@ class DishonestMember {
   DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network);
 
   uint64_t number() const { return self_.value(); }
+  // The latest term that has begun, as far as it knows.
+  consensus::Term term() const { return term_; }
   bool MayFork() const { return (may_tell_ & uint64_t{1} << static_cast<int>(Lie::kTwoHistories)) != 0; }
   void Start();
   // From now on it is honest, or silent.

@@ -208,8 +208,10 @@ void Simulation::RunLivenessPhase() {
   };
   RunFor(kSettle);  // a broken leader may have brought about the progress
   const Times before = times();
-  // A dishonest leader may end its own term.
-  const bool keeps_leader = !dishonest_ || FollowHonestLeader(healthy);
+  // A dishonest leader may end its own term. A dishonest member that got a majority of pre-votes may show them late, once (seed 115606).
+  const bool keeps_leader =
+      !dishonest_ ||
+      (FollowHonestLeader(healthy) && dishonest_->term() <= node(*healthy.begin()).parts()->raft().term());
   RunFor(kQuiet);
   const Times after = times();
   if (dishonest_ && keeps_leader) world_.Count("honest leaders beside a dishonest member");
