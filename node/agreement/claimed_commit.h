@@ -51,6 +51,9 @@ class ClaimedCommit {
   // Up to here the log of this node is that of the leader of this term.
   consensus::Index agreed(consensus::Term term) const { return term == term_ ? agreed_ : consensus::Index(); }
 
+  // Up to here that leader says that a majority has its log.
+  consensus::Index said(consensus::Term term) const { return term == term_ ? said_ : consensus::Index(); }
+
   // Up to here the state machine may apply.
   consensus::Index applicable(const consensus::Raft& raft) const {
     return std::min(raft.durable(), std::max(raft.replicated(), std::min(said_, agreed_)));

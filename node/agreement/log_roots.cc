@@ -74,7 +74,7 @@ std::vector<Message> LogRoots::Tell(const consensus::Raft& raft, const LogTail& 
   const bool is_news = told_.first != term || agreed > told_.second.last;
   if (const auto root = is_news ? tail.RootAt(agreed) : std::nullopt) {
     told_ = {term, {agreed, *root}};
-    // These messages are most of what the comparison costs. All but the quickest follower can say both things in one.
+    // These messages are most of what the comparison costs. The slower followers can say both things in one.
     tell(term, kept && kept->last == agreed ? *std::exchange(kept, std::nullopt) : told_.second);
   } else if (told_.first == term && raft.leader() && ticks_ >= next_repeat_) {
     next_repeat_ = ticks_ + std::max<uint64_t>(election_ticks_ / 2, 1);
@@ -139,7 +139,8 @@ void LogRoots::OnCut(Index first) {
   }
 }
 
-LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail& tail, Index agreed) {
+LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail& tail, Index agreed,
+                                      Index claimed) {
   if (raft.leader()) leader_ = {raft.term(), *raft.leader()};
   if (leader_.first != raft.term()) return {};
   const NodeId leader = leader_.second;
@@ -175,7 +176,10 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   std::sort(keeps.begin(), keeps.end(), std::greater<>());
   // With an odd number of voters, those with another log can be a majority with this leader, too.
   const size_t too_many = raft.configuration().Majority() - 1;
-  if (conflicts_in_term < too_many) known.shared = has[needed - 1];
+  // A leader sends entries before its own disk has them, and may lose them (thesis 10.2.1). So it counts only for what it claims.
+  const Index without_leader = has.size() > needed ? has[needed] : Index();
+  if (conflicts_in_term < too_many)
+    known.shared = std::min(has[needed - 1], std::max(claimed, without_leader));
   if (known_conflicts < too_many) known.storable = keeps[needed - 1];
   if (possible_conflicts < too_many) known.signable = keeps[needed - 1];
   return known;

@@ -43,9 +43,10 @@ class LogRoots {
   // The log of this node ends before `first` now.
   void OnCut(consensus::Index first);
 
-  // What this follower knows now. `agreed`: up to here its log is the leader's.
+  // What this follower knows now. `agreed`: up to here its log is the leader's. `claimed`: up to here a majority has it, as the
+  // leader says.
   struct Knowledge {
-    // Up to here a majority has the same log, if the leader has what it has sent.
+    // Up to here a majority has the same log.
     consensus::Index shared;
     // Up to here a majority keeps it, so this node may store it without a final head.
     consensus::Index storable;
@@ -54,7 +55,8 @@ class LogRoots {
     // Two other voters report entries from this leader that differ from those here.
     bool leader_lies = false;
   };
-  Knowledge Compare(const consensus::Raft& raft, const LogTail& tail, consensus::Index agreed);
+  Knowledge Compare(const consensus::Raft& raft, const LogTail& tail, consensus::Index agreed,
+                    consensus::Index claimed);
 
   // Whether two voters keep other entries than this log has after `promised`. So these can never be final.
   bool IsOutvoted(const consensus::Raft& raft, consensus::Index promised) const;

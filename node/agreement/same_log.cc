@@ -104,7 +104,13 @@ void Agreement::GiveUpLog() {
 // Whoever leads with entries that others will never take can commit nothing, and its log would keep the others from leading. A
 // follower with such entries would follow nobody.
 void Agreement::GiveUpIfOutvoted(consensus::Raft& raft) {
-  if (log_roots_.IsOutvoted(raft, Promised(raft))) GiveUpLog(raft);
+  if (!log_roots_.IsOutvoted(raft, Promised(raft))) return;
+  // The difference may lie in old entries that the present leader is about to replace. What was acknowledged to it must stay then.
+  const consensus::Index agreed = claimed_.agreed(raft.term());
+  if (!raft.leader() || agreed <= Promised(raft) || !log_roots_.IsOutvoted(raft, agreed))
+    return GiveUpLog(raft);
+  if (agreed >= raft.last().index || !applying_->Cut(Next(agreed))) return;
+  if (const absl::Status status = CutLog(raft, Next(agreed)); !status.ok()) context_->Fail(status);
 }
 
 // Another node keeps something else than this one. Its log may be shorter, so it must hear what this node has at that place.
@@ -119,7 +125,7 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
   if (bound && !was_bound_) shared_ = {};
   const LogTail& tail = proposing_->tail();
   const consensus::Index agreed = std::min(claimed_.agreed(raft.term()), raft.durable());
-  const LogRoots::Knowledge known = log_roots_.Compare(raft, tail, agreed);
+  const LogRoots::Knowledge known = log_roots_.Compare(raft, tail, agreed, claimed_.said(raft.term()));
   std::optional<consensus::LogRoot> kept;
   // Raft paper 5.4.2: what is older than the term may still be replaced.
   if (known.shared > shared_.first && raft.TermAt(known.shared) == raft.term()) {

@@ -32,7 +32,9 @@ class LogRootsTest : public testing::Test {
   void Says(uint64_t voter, const LogTail& log, uint64_t last, bool keeps = false) {
     roots_.Hear(mine_, Msg(voter, 1, 1, LogRoot{Index(last), *log.RootAt(Index(last)), keeps}));
   }
-  LogRoots::Knowledge Compare() { return roots_.Compare(node_.raft(), mine_, Index(2)); }
+  LogRoots::Knowledge Compare(uint64_t claimed = 2) {
+    return roots_.Compare(node_.raft(), mine_, Index(2), Index(claimed));
+  }
 
   // Node 1 follows node 2.
   consensus::TestNode node_{{.configuration = consensus::Voters(5)}};
@@ -44,6 +46,7 @@ TEST_F(LogRootsTest, AFollowerMaySignWhatAMajorityKeepsAndNobodyElseCan) {
   ASSERT_TRUE(node_.raft().Step(AppendFrom(2, 1)).ok());
   EXPECT_EQ(Compare().shared, Index(0));
   Says(3, mine_, 2);
+  EXPECT_EQ(Compare(/*claimed=*/1).shared, Index(1)) << "the leader may not have stored entry 2 itself";
   EXPECT_EQ(Compare().shared, Index(2)) << "three of five, with the leader";
   EXPECT_EQ(Compare().signable, Index(0)) << "node 3 may still take another leader's log";
   Says(3, mine_, 2, /*keeps=*/true);
