@@ -150,6 +150,7 @@ class Agreement final : public Others, private LoopListener {
   ClaimedCommit claimed_;
   LogRoots log_roots_;
   uint64_t ticks_ = 0;
+  int64_t outvoted_ticks_ = 0;                  // in a row
   std::optional<consensus::Index> disputed_;    // another node keeps something else there
   bool was_bound_ = true;                       // Applying::promises_bind
   std::pair<consensus::Index, Digest> shared_;  // a majority had this log up to there, with this root

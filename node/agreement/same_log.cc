@@ -104,13 +104,18 @@ void Agreement::GiveUpLog() {
 // Whoever leads with entries that others will never take can commit nothing, and its log would keep the others from leading. A
 // follower with such entries would follow nobody.
 void Agreement::GiveUpIfOutvoted(consensus::Raft& raft) {
-  if (!log_roots_.IsOutvoted(raft, Promised(raft))) return;
-  // The difference may lie in old entries that the present leader is about to replace. What was acknowledged to it must stay then.
+  outvoted_ticks_ = log_roots_.IsOutvoted(raft, Promised(raft)) ? outvoted_ticks_ + 1 : 0;
+  if (outvoted_ticks_ == 0) return;
   const consensus::Index agreed = claimed_.agreed(raft.term());
-  if (!raft.leader() || agreed <= Promised(raft) || !log_roots_.IsOutvoted(raft, agreed))
-    return GiveUpLog(raft);
-  if (agreed >= raft.last().index || !applying_->Cut(Next(agreed))) return;
-  if (const absl::Status status = CutLog(raft, Next(agreed)); !status.ok()) context_->Fail(status);
+  if (!raft.leader() || agreed <= Promised(raft)) return GiveUpLog(raft);
+  // A node that drops what it has acknowledged cannot follow this leader again. So it first drops the older entries behind that.
+  if (log_roots_.IsOutvoted(raft, agreed)) {
+    if (agreed >= raft.last().index || !applying_->Cut(Next(agreed))) return;
+    if (const absl::Status status = CutLog(raft, Next(agreed)); !status.ok()) context_->Fail(status);
+    return;
+  }
+  // And it waits: the two voters may have given up what they kept, and will say so when they have this leader's entries.
+  if (outvoted_ticks_ > 2 * context_->config.consensus.election_ticks) GiveUpLog(raft);
 }
 
 // Another node keeps something else than this one. Its log may be shorter, so it must hear what this node has at that place.
