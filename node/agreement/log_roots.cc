@@ -115,6 +115,10 @@ void LogRoots::Hear(const LogTail& tail, const Message& message) {
   if (root == nullptr) return;
   Voter& voter = voters_[message.from];
   voter.heard = ticks_;
+  // An answer about entries that are final here must not hide what the voter keeps behind them.
+  const bool hides =
+      root->last.value() <= tail.applied_index() && (voter.keeps.differs() || voter.keeps.is_ahead());
+  if (root->is_kept && hides) return;
   if (root->is_kept) {
     voter.keeps.Add(*root);
     const std::optional<Digest> own = tail.RootAt(root->last);
