@@ -164,9 +164,10 @@ class AnyNode final : public api::Client {
   // The next node goes on behind the last entry that came.
   absl::Status ReadEntries(uint64_t first_index, uint64_t last_index,
                            const std::function<absl::Status(api::LedgerEntry)>& on_entry) override {
+    if (last_index == 0) return ReadToTheEnd(first_index, on_entry);
     absl::Status ended;  // by the caller
     const absl::Status read = Ask([&](api::Client& node) {
-      if (last_index != 0 && first_index == last_index + 1) return absl::OkStatus();
+      if (first_index == last_index + 1) return absl::OkStatus();
       const absl::Status status =
           node.ReadEntries(first_index, last_index, [&](api::LedgerEntry entry) -> absl::Status {
             ++first_index;
@@ -279,6 +280,21 @@ class AnyNode final : public api::Client {
     }
     if (unconfirmed.empty()) return first_error;
     return Unconfirmed(At(unconfirmed.front().node), StatusOf(unconfirmed.front().answer));
+  }
+
+  // The caller has no head to check these entries with.
+  absl::Status ReadToTheEnd(uint64_t first_index,
+                            const std::function<absl::Status(api::LedgerEntry)>& on_entry) {
+    const size_t i = IsBelieved(*At(current_).client) ? current_.load() : 0;
+    const absl::Status read =
+        IsBelieved(*At(i).client)
+            ? AskOne(i, [&](api::Client& node) { return node.ReadEntries(first_index, 0, on_entry); })
+            : absl::UnavailableError("your agency has no node");
+    if (!MayAnotherAnswer(read)) return read;
+    return absl::UnavailableError(
+        fmt::format("the ledger must be searched at a node that you trust ({}). Try again when your own node "
+                    "runs, or name another node in your profile: node = \"NAME\"",
+                    std::string(read.message())));
   }
 
   // Also when there is no second agency to ask.

@@ -104,12 +104,10 @@ absl::Status CheckProof(const api::Verified& answer, uint64_t number, api::Clien
   return holds ? absl::OkStatus() : is_false;
 }
 
-// A client believes the nodes of its own agency, and the one that its profile names.
 Doubts DoubtsOf(const ClientProfile& profile, const std::shared_ptr<HeadMemory>& memory) {
   return {
       .agency_of = [memory, profile](const std::string& name) -> std::string {
-        const auto node = memory->trust().registry().FindNodeByName(name);
-        return name == profile.node || !node || node->agency->id == profile.agency ? "" : node->agency->id;
+        return DoubtedAgency(profile, memory->trust().registry(), name);
       },
       .check_receipt =
           [memory](api::Client& node, const api::Submitted& answer, ByteView sent) {
@@ -121,6 +119,12 @@ Doubts DoubtsOf(const ClientProfile& profile, const std::shared_ptr<HeadMemory>&
 }
 
 }  // namespace
+
+std::string DoubtedAgency(const ClientProfile& profile, const ledger::Registry& registry,
+                          const std::string& name) {
+  const auto node = registry.FindNodeByName(name);
+  return name == profile.node || !node || node->agency->id == profile.agency ? "" : node->agency->id;
+}
 
 absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
                                                    const std::string& which) {

@@ -25,4 +25,8 @@ absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& prof
 absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
                                                    const std::string& which);
 
+// The agency of the node with this name. Empty if the client believes the node: one of its own agency, or the one that its profile names.
+std::string DoubtedAgency(const ClientProfile& profile, const ledger::Registry& registry,
+                          const std::string& name);
+
 }  // namespace symbolon

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/connect.h"
 #include "client/files.h"
 #include "client/patience.h"
 #include "client/receipt_check.h"
@@ -102,8 +103,11 @@ absl::Status Registrar::LoadKey() {
 absl::StatusOr<uint64_t> Registrar::FollowKeys(api::Freshness::Mode mode) {
   api::AsOf as_of;
   RETURN_IF_ERROR(client_->GetStatus({0}, {mode, 0}, &as_of).status());
+  const std::string asked = client_->NodeName();
   RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
   RETURN_IF_ERROR(LoadKey());
+  // With a false index, every later search would pass over what a thief has signed.
+  if (!DoubtedAgency(profile_, trust_->registry(), asked).empty()) return vault_.CheckedEntry();
   return as_of.applied_index;
 }
 

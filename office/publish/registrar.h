@@ -107,6 +107,7 @@ class Registrar {
       : profile_(profile), vault_(vault), options_(std::move(options)) {}
   absl::Status LockKey(bool quietly);
   absl::Status LoadKey();
+  // Returns an index that the ledger has reached for certain.
   absl::StatusOr<uint64_t> FollowKeys(api::Freshness::Mode mode);
   absl::Status ReadLost(Lost& lost);
   absl::StatusOr<VaultBatch> Make(std::vector<HeldRecord> records, uint64_t sequence);

@@ -36,6 +36,7 @@ class Node : public SilentNode {
   // Breaks off behind two entries, unless it is well.
   absl::Status ReadEntries(uint64_t first, uint64_t last,
                            const std::function<absl::Status(api::LedgerEntry)>& on_entry) override {
+    if (last == 0) return status_;
     for (uint64_t index = first; index <= last; ++index) {
       if (!status_.ok() && index == first + 2) return status_;
       if (const absl::Status status = on_entry({.header = std::to_string(index), .body = {}}); !status.ok())
@@ -112,6 +113,10 @@ TEST(AnyNodeTest, TheNodesOfOneDishonestAgencyArePassedOver) {
             std::vector{api::AttestationStatus::kValid});
   EXPECT_EQ(client()->NextSequence("", 1).value(), 7u);
   EXPECT_EQ(client()->SubmitBatch({}, {})->receipt, "accepted");
+  const auto reader = client();
+  EXPECT_TRUE(reader->NextSequence("", 1).ok());
+  EXPECT_TRUE(absl::IsUnavailable(reader->ReadEntries(1, 0, {})))
+      << "it could invent batches that must be revoked";
   EXPECT_TRUE(
       absl::IsUnavailable(AskingOthers({{"FORGER", kWell}, {"A", kWell}})->SubmitBatch({}, {}).status()));
 }
