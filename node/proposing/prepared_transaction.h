@@ -30,6 +30,8 @@ struct PreparedTransaction {
   uint32_t attestation_count = 0;
   // By the attestation numbers by which a status or tag transaction is judged; Proposer::CheckAhead reads them.
   absl::flat_hash_map<uint64_t, ledger::BatchRef> batches;
+  // A decision that the applied ledger would reject. It may become good by what is still in the log.
+  bool is_doubtful = false;
 };
 
 // InvalidArgument when the bytes are no transaction; FailedPrecondition when the body is not the one that was

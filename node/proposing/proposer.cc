@@ -70,6 +70,7 @@ absl::Status Proposer::CheckAhead(PreparedTransaction& transaction) const {
       state_->Read([](const ledger::State& state, const ReadViewPtr&) { return state.registry_pointer(); });
   ledger::VerifyAhead(transaction.decoded, *registry, *memo_);
   if (transaction.kind == ledger::Kind::kBatch) return Judge(transaction);
+  if (transaction.kind == ledger::Kind::kGovernance) transaction.is_doubtful = !Judge(transaction).ok();
   const ledger::SignedStatusTransaction* status = transaction.decoded.status();
   const ledger::SignedTagTransaction* tags = transaction.decoded.tags();
   if (status == nullptr && tags == nullptr) return absl::OkStatus();
@@ -159,8 +160,10 @@ void Proposer::Propose(consensus::Raft* raft, std::shared_ptr<PreparedTransactio
   if (IsReady(item, tail_.applied_index(), waiting_keys)) {
     return item.done(Place(*raft, *item.transaction));
   }
+  // Anybody can make up decisions. They must not take the place of the one that removes their sender.
   const auto is_issuers = [&](const Waiting& other) {
-    return other.transaction->owner.issuer == item.transaction->owner.issuer;
+    return other.transaction->owner.issuer == item.transaction->owner.issuer &&
+           other.transaction->is_doubtful == item.transaction->is_doubtful;
   };
   if (std::count_if(waiting_.begin(), waiting_.end(), is_issuers) >= kMaxWaitingOfIssuer) {
     return item.done(
