@@ -64,10 +64,11 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
                            state.applied_index, state.commit_index),
                "Wait until it has caught up.");
   } else if (now_ms > state.head_time_ms + kOldHeadMs) {
+    const uint64_t minutes = (now_ms - state.head_time_ms) / 60'000;
     out.Urgent(
-        fmt::format("The voters have signed no newer head for {} minutes. Nothing gets a receipt, and the "
-                    "proofs of this node grow old.",
-                    (now_ms - state.head_time_ms) / 60'000),
+        fmt::format(
+            "This node has had no newer head for {} minute{}. It gives no receipts, and its proofs grow old.",
+            minutes, minutes == 1 ? "" : "s"),
         "Read \"A network without new heads\" in the operating manual.");
   } else if (state.commit_index > state.applied_index + kFarBehind) {
     out.Later(fmt::format("This node is {} entries behind.", state.commit_index - state.applied_index),
