@@ -61,7 +61,7 @@ std::string Text(const ProofRequest&) {
 }
 std::string Text(const LogRoot& m) {
   return fmt::format("root {:02x}{:02x} of the log up to {}{}", m.root[0], m.root[1], m.last,
-                     m.is_kept ? ", which is kept" : "");
+                     m.is_kept ? fmt::format(", which is kept (term {})", m.kept_in) : "");
 }
 
 }  // namespace

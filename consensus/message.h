@@ -127,7 +127,8 @@ struct ProofRequest {};
 struct LogRoot {
   Index last;
   Digest root = {};
-  bool is_kept = false;  // whoever leads: the sender has signed that, or a majority has it
+  bool is_kept = false;   // whoever leads: the sender has signed that, or a majority has it
+  Term kept_in = Term();  // the term in which a majority had it; 0: the sender has signed or stored it
 };
 
 using MessageBody = std::variant<PreVoteRequest, PreVoteReply, VoteRequest, VoteReply, AppendRequest,

@@ -328,6 +328,7 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
     return true;
   }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
+  RETURN_IF_ERROR(AskToBeginAgain(raft, message));
   const auto* append = std::get_if<consensus::AppendRequest>(&message.body);
   if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from)) {
     RETURN_IF_ERROR(GiveWay(raft, message, *append));
@@ -383,6 +384,7 @@ void Agreement::OnTick(consensus::Raft& raft) {
   guard_.Tick();
   WeighComplaints(raft);
   GiveUpIfOutvoted(raft);
+  StopKeepingAlone();
   RepeatWhatIsKept(raft);
   for (const consensus::Message& message : log_roots_.Answer(raft, proposing_->tail())) peers_.Send(message);
   const auto shown = callers_.Shown(*applying_->membership());

@@ -129,6 +129,9 @@ class Agreement final : public Others, private LoopListener {
   // same_log.cc
   consensus::Index Promised(const consensus::Raft& raft) const;
   consensus::Index Kept(const consensus::Raft& raft) const;
+  consensus::Term KeptIn(const consensus::Raft& raft) const;
+  void StopKeepingAlone();
+  absl::Status AskToBeginAgain(const consensus::Raft& raft, const consensus::Message& message);
   // Before a leader's request is looked at.
   absl::Status GiveWay(consensus::Raft& raft, const consensus::Message& message,
                        const consensus::AppendRequest& append);
@@ -150,10 +153,16 @@ class Agreement final : public Others, private LoopListener {
   ClaimedCommit claimed_;
   LogRoots log_roots_;
   uint64_t ticks_ = 0;
-  int64_t outvoted_ticks_ = 0;                  // in a row
-  std::optional<consensus::Index> disputed_;    // another node keeps something else there
-  bool was_bound_ = true;                       // Applying::promises_bind
-  std::pair<consensus::Index, Digest> shared_;  // a majority had this log up to there, with this root
+  int64_t outvoted_ticks_ = 0;                // in a row
+  std::optional<consensus::Index> disputed_;  // another node keeps something else there
+  consensus::Term cut_in_;                    // when CutLog ran last
+  // A majority had this log up to there.
+  struct {
+    consensus::Term term;
+    consensus::Index last;
+    Digest root = {};                            // zeros: it is final, or this node keeps it no longer
+    std::optional<int64_t> refusing_ticks = {};  // since this node first refused a leader because of it
+  } shared_;
   Callers callers_;
   Peers peers_;
   std::unique_ptr<EventLoop> loop_;

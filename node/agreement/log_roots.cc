@@ -121,11 +121,13 @@ void LogRoots::Hear(const LogTail& tail, const Message& message) {
   if (root->is_kept && hides) return;
   if (root->is_kept) {
     voter.keeps.Add(*root);
+    voter.kept_in = root->kept_in;
     const std::optional<Digest> own = tail.RootAt(root->last);
     if (own) voter.opposes = *own != root->root ? root->last : Index();
-  } else {
-    asked_[message.from] = root->last;
   }
+  // An answer says "signed or stored", and is not answered again.
+  if (!root->is_kept || root->kept_in != Term())
+    asked_[message.from] = std::max(asked_[message.from], root->last);
   if (message.term == Term()) return;
   if (message.term > voter.term) {
     voter.term = message.term;
@@ -150,7 +152,8 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   const NodeId leader = leader_.second;
   const size_t needed = OthersNeeded(raft, leader);
   constexpr Index kAll(std::numeric_limits<uint64_t>::max());
-  if (needed == 0 || leader == raft.id()) return {.shared = kAll, .storable = kAll, .signable = kAll};
+  if (leader == raft.id()) return {.shared = raft.replicated(), .storable = kAll, .signable = kAll};
+  if (needed == 0) return {.shared = kAll, .storable = kAll, .signable = kAll};
   std::vector<Index> has, keeps;
   size_t conflicts_in_term = 0, known_conflicts = 0, possible_conflicts = 0;
   for (const NodeId node : raft.configuration().voters()) {
@@ -189,9 +192,11 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   return known;
 }
 
-bool LogRoots::IsOutvoted(const consensus::Raft& raft, Index promised) const {
+bool LogRoots::IsOutvoted(const consensus::Raft& raft, Index promised, Term kept_in) const {
   return 2 <= std::count_if(voters_.begin(), voters_.end(), [&](const auto& item) {
-           return raft.configuration().IsVoter(item.first) && item.second.opposes > promised;
+           const auto& [node, voter] = item;
+           const bool is_outdated = voter.kept_in != Term() && voter.kept_in < kept_in;
+           return raft.configuration().IsVoter(node) && voter.opposes > promised && !is_outdated;
          });
 }
 

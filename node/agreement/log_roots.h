@@ -43,7 +43,7 @@ class LogRoots {
   // The log of this node ends before `first` now.
   void OnCut(consensus::Index first);
 
-  // What this follower knows now. `agreed`: up to here its log is the leader's. `claimed`: up to here a majority has it, as the
+  // What this node knows now. `agreed`: up to here its log is the leader's. `claimed`: up to here a majority has it, as the
   // leader says.
   struct Knowledge {
     // Up to here a majority has the same log.
@@ -58,8 +58,9 @@ class LogRoots {
   Knowledge Compare(const consensus::Raft& raft, const LogTail& tail, consensus::Index agreed,
                     consensus::Index claimed);
 
-  // Whether two voters keep other entries than this log has after `promised`. So these can never be final.
-  bool IsOutvoted(const consensus::Raft& raft, consensus::Index promised) const;
+  // Whether two voters keep other entries than this log has after `promised`. So these can never be final. `kept_in` is the term
+  // of the last entry that this node keeps. What a voter keeps from an earlier term counts only if it has signed that.
+  bool IsOutvoted(const consensus::Raft& raft, consensus::Index promised, consensus::Term kept_in) const;
 
  private:
   // What another node says of its log, as far as this node's log has come.
@@ -88,6 +89,7 @@ class LogRoots {
     Said has;                  // in that term
     Said keeps;                // whatever the term is
     consensus::Index opposes;  // there it keeps something else than this node has
+    consensus::Term kept_in;   // as in LogRoot
   };
 
   const uint64_t incarnation_;
@@ -95,7 +97,7 @@ class LogRoots {
   const std::function<absl::StatusOr<Digest>(consensus::Index)> applied_;
   uint64_t ticks_ = 0;
   std::map<consensus::NodeId, Voter> voters_;
-  std::map<consensus::NodeId, consensus::Index> asked_;  // the last root that each node has told
+  std::map<consensus::NodeId, consensus::Index> asked_;  // the furthest root of each node in this tick
   std::pair<consensus::Term, consensus::LogRoot> told_;
   uint64_t next_repeat_ = 0;                              // tick
   std::pair<consensus::Term, consensus::NodeId> leader_;  // the last one, though it may be silent now

@@ -14,6 +14,8 @@ namespace {
 
 // What a majority has becomes final within a few milliseconds, as a rule. Until then a node says so this often.
 constexpr uint64_t kTicksBetweenRoots = 3;
+// In election timeouts. Two voters that keep the same need less than half of this time to bring the others over.
+constexpr int64_t kKeepAloneFor = 8;
 
 }  // namespace
 
@@ -31,9 +33,12 @@ consensus::Index Agreement::Promised(const consensus::Raft& raft) const {
 // And what a majority has, as far as this node knows: others may have signed it.
 consensus::Index Agreement::Kept(const consensus::Raft& raft) const {
   const consensus::Index promised = Promised(raft);
-  return shared_.first > promised && proposing_->tail().RootAt(shared_.first) == shared_.second
-             ? shared_.first
-             : promised;
+  return shared_.last > promised && proposing_->tail().RootAt(shared_.last) == shared_.root ? shared_.last
+                                                                                            : promised;
+}
+
+consensus::Term Agreement::KeptIn(const consensus::Raft& raft) const {
+  return raft.TermAt(Kept(raft)).value_or(consensus::Term());
 }
 
 // The leader has other entries than this node. Where their terms differ Raft settles it. Where they do not, an earlier leader has
@@ -52,6 +57,7 @@ absl::Status Agreement::GiveWay(consensus::Raft& raft, const consensus::Message&
   }
   guard_.Distrust(message.from);
   if (parting->at <= kept) TellWhatIsKept(raft, parting->at);
+  if (parting->at <= kept && !shared_.refusing_ticks) shared_.refusing_ticks = 0;
   return absl::InvalidArgumentError(
       fmt::format("it has another log up to entry {}, which this node {}", parting->at,
                   parting->at <= kept ? "keeps" : "got from this leader itself"));
@@ -60,16 +66,39 @@ absl::Status Agreement::GiveWay(consensus::Raft& raft, const consensus::Message&
 void Agreement::TellWhatIsKept(const consensus::Raft& raft, consensus::Index last) {
   const auto root = proposing_->tail().RootAt(last);
   if (!root) return;
-  const consensus::LogRoot kept{.last = last, .root = *root, .is_kept = true};
+  const consensus::LogRoot kept{.last = last,
+                                .root = *root,
+                                .is_kept = true,
+                                .kept_in = last <= Promised(raft) ? consensus::Term() : KeptIn(raft)};
   for (const consensus::Message& message : log_roots_.Keep(raft, kept)) peers_.Send(message);
 }
 
 // The others may not know yet that a majority has the same log as they. Then the next leader could cut it there.
 void Agreement::RepeatWhatIsKept(const consensus::Raft& raft) {
   if (const auto disputed = std::exchange(disputed_, std::nullopt)) return TellWhatIsKept(raft, *disputed);
-  const bool is_final = shared_.first.value() <= applying_->ledger()->applied_index();
+  const bool is_final = shared_.last.value() <= applying_->ledger()->applied_index();
   if (is_final || ++ticks_ % kTicksBetweenRoots != 0) return;
-  if (Kept(raft) >= shared_.first) TellWhatIsKept(raft, shared_.first);
+  if (Kept(raft) >= shared_.last) TellWhatIsKept(raft, shared_.last);
+}
+
+// A dishonest leader can arrange that only this node learns of a majority. Nobody believes one voter, and the others may need it for
+// their own majority.
+void Agreement::StopKeepingAlone() {
+  if (!shared_.refusing_ticks) return;
+  if (++*shared_.refusing_ticks > kKeepAloneFor * context_->config.consensus.election_ticks)
+    shared_.root = {};
+}
+
+// The leader may remember that this node acknowledged what it has dropped since. It gets the answer of a node that lost entries.
+absl::Status Agreement::AskToBeginAgain(const consensus::Raft& raft, const consensus::Message& message) {
+  const bool has_dropped =
+      message.term == cut_in_ && cut_in_ == raft.term() && MatchOf(message) > raft.last().index;
+  if (!has_dropped || guard_.IsDistrusted(message.from)) return absl::OkStatus();
+  const consensus::AppendReply again{.prev = raft.last().index, .hint = raft.last(), .recovering = true};
+  if (loop_->is_term_durable())
+    peers_.Send({raft.id(), message.from, raft.term(), again, store_->incarnation()});
+  return absl::AbortedError(
+      "it counts on entries that this node has dropped, and was asked to send them again");
 }
 
 absl::Status Agreement::CutLog(consensus::Raft& raft, consensus::Index first) {
@@ -78,10 +107,11 @@ absl::Status Agreement::CutLog(consensus::Raft& raft, consensus::Index first) {
                                                "an earlier leader has sent this node other entries than "
                                                "the others: it takes theirs"}});
   RETURN_IF_ERROR(raft.Forget(first));
+  cut_in_ = raft.term();
   proposing_->OnCut(first);
   claimed_.OnCut(first);
   log_roots_.OnCut(first);
-  if (shared_.first >= first) shared_ = {};
+  if (shared_.last >= first) shared_ = {};
   return absl::OkStatus();
 }
 
@@ -104,12 +134,12 @@ void Agreement::GiveUpLog() {
 // Whoever leads with entries that others will never take can commit nothing, and its log would keep the others from leading. A
 // follower with such entries would follow nobody.
 void Agreement::GiveUpIfOutvoted(consensus::Raft& raft) {
-  outvoted_ticks_ = log_roots_.IsOutvoted(raft, Promised(raft)) ? outvoted_ticks_ + 1 : 0;
+  outvoted_ticks_ = log_roots_.IsOutvoted(raft, Promised(raft), KeptIn(raft)) ? outvoted_ticks_ + 1 : 0;
   if (outvoted_ticks_ == 0) return;
   const consensus::Index agreed = claimed_.agreed(raft.term());
   if (!raft.leader() || agreed <= Promised(raft)) return GiveUpLog(raft);
-  // A node that drops what it has acknowledged cannot follow this leader again. So it first drops the older entries behind that.
-  if (log_roots_.IsOutvoted(raft, agreed)) {
+  // The leader may have signed what this node has acknowledged. So this node first drops the older entries behind that.
+  if (log_roots_.IsOutvoted(raft, agreed, KeptIn(raft))) {
     if (agreed >= raft.last().index || !applying_->Cut(Next(agreed))) return;
     if (const absl::Status status = CutLog(raft, Next(agreed)); !status.ok()) context_->Fail(status);
     return;
@@ -125,18 +155,16 @@ void Agreement::NoteDispute(const consensus::Raft& raft, const consensus::LogRoo
 }
 
 void Agreement::OnTurn(const consensus::Raft& raft) {
-  // What others signed since counts more than what a majority had before.
-  const bool bound = std::exchange(was_bound_, applying_->promises_bind());
-  if (bound && !was_bound_) shared_ = {};
   const LogTail& tail = proposing_->tail();
   const consensus::Index agreed = std::min(claimed_.agreed(raft.term()), raft.durable());
   const LogRoots::Knowledge known = log_roots_.Compare(raft, tail, agreed, claimed_.said(raft.term()));
   std::optional<consensus::LogRoot> kept;
   // Raft paper 5.4.2: what is older than the term may still be replaced.
-  if (known.shared > shared_.first && raft.TermAt(known.shared) == raft.term()) {
+  const bool is_newer = raft.term() > shared_.term || known.shared > shared_.last;
+  if (is_newer && raft.TermAt(known.shared) == raft.term()) {
     const std::optional<Digest> root = tail.RootAt(known.shared);  // none: it is final
-    shared_ = {known.shared, root.value_or(Digest())};
-    if (root) kept = {.last = known.shared, .root = *root, .is_kept = true};
+    shared_ = {raft.term(), known.shared, root.value_or(Digest())};
+    if (root) kept = {.last = known.shared, .root = *root, .is_kept = true, .kept_in = raft.term()};
   }
   if (loop_->is_term_durable()) {
     for (const consensus::Message& message : log_roots_.Tell(raft, tail, agreed, kept)) peers_.Send(message);

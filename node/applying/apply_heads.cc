@@ -53,7 +53,7 @@ void ApplyLoop::ReceiveVote(uint64_t from, const HeadVote& vote, MonotonicTime n
 
 void ApplyLoop::ReceiveNews(uint64_t from, const HeadNews& news, MonotonicTime now) {
   if (news.final_head) TakeFinalHead(*news.final_head, now);
-  if (from != leadership_.leader) return;
+  if (leadership_.leading || from != leadership_.leader) return;
   leader_is_at_ = std::max(news.named_size, news.final_head ? news.final_head->head.size : 0);
   if (news.named_size == 0) return;
   named_ = news.named_size;
@@ -132,12 +132,12 @@ ledger::Head ApplyLoop::HeadNow() {
 
 // The clock is read before the end of the log: at the time that the signature states, the log ended here or later.
 // Else a leader could keep an old state fresh that lacks entries which a majority has already stored.
-absl::StatusOr<std::optional<ledger::HeadSignature>> ApplyLoop::SignHeadNow() {
-  const ledger::Head head = HeadNow();
+absl::StatusOr<std::optional<ledger::HeadSignature>> ApplyLoop::SignHead(const ledger::Head& head,
+                                                                         const HeadVoters& voters) {
   const uint64_t time_ms = parts_.runtime->WallMilliseconds();
   const uint64_t signed_size = parts_.signer->signed_size();
   const bool again = head.size == signed_size;
-  if (!may_sign_ || !parts_.signer->stopped().ok() || !voters_->contains(options_.self) ||
+  if (!may_sign_ || !parts_.signer->stopped().ok() || !voters.contains(options_.self) ||
       head.size < signed_size || (again && log_end_ > head.size)) {
     return std::nullopt;
   }
@@ -161,7 +161,7 @@ absl::Status ApplyLoop::AnswerLeader() {
     if (newest && newest->head.size > named_) callbacks_.send(leadership_.leader, HeadNews{0, newest});
     return absl::OkStatus();
   }
-  ASSIGN_OR_RETURN(const auto signature, SignHeadNow());
+  ASSIGN_OR_RETURN(const auto signature, SignHead(HeadNow(), *voters_));
   if (signature) callbacks_.send(leadership_.leader, HeadVote{named_, *signature});
   return absl::OkStatus();
 }
@@ -174,8 +174,20 @@ bool ApplyLoop::CollectFinalHead(MonotonicTime now) {
   return true;
 }
 
+// A signature binds for ever. Until a head of this term is final, the followers may still go over to entries that others keep from an
+// earlier term. So until then the leader signs last. Afterwards it signs at once, so that its disk works while theirs do.
+absl::Status ApplyLoop::SignAsLeader(MonotonicTime now) {
+  const bool signs_last = !final_ || final_->head.size < leadership_.first_own_entry;
+  if (!must_answer_ || (signs_last && !rounds_.LacksAtMostOne())) return absl::OkStatus();
+  must_answer_ = false;
+  ASSIGN_OR_RETURN(const auto signature, SignHead(rounds_.head(), rounds_.voters()));
+  if (signature) rounds_.Add(rounds_.head().size, *signature, now);
+  return absl::OkStatus();
+}
+
 // A leader names nothing before its own first entry: until then an earlier leader may have named a larger size.
 absl::Status ApplyLoop::LeadHeads(MonotonicTime now) {
+  RETURN_IF_ERROR(SignAsLeader(now));
   // Clients wait for the first majority. The signatures that come after it travel together.
   const uint64_t final_size = final_ ? final_->head.size : 0;
   const bool news = CollectFinalHead(now) &&
@@ -186,8 +198,8 @@ absl::Status ApplyLoop::LeadHeads(MonotonicTime now) {
   }
   rounds_.Begin(HeadNow(), voters_, now);
   Tell(applied(), now);  // before this node's own promise is written
-  ASSIGN_OR_RETURN(const auto signature, SignHeadNow());
-  if (signature) rounds_.Add(applied(), *signature, now);
+  must_answer_ = true;
+  RETURN_IF_ERROR(SignAsLeader(now));
   if (CollectFinalHead(now)) Tell(0, now);  // a network of one voter
   return absl::OkStatus();
 }

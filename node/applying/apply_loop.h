@@ -202,7 +202,9 @@ class ApplyLoop {
   bool IsSignedByMembersAhead(const ledger::SignedHead& head, ByteView bytes);
   // The head of what is applied now, and the same kept with the last range.
   ledger::Head HeadNow();
-  absl::StatusOr<std::optional<ledger::HeadSignature>> SignHeadNow();
+  absl::StatusOr<std::optional<ledger::HeadSignature>> SignHead(const ledger::Head& head,
+                                                                const HeadVoters& voters);
+  absl::Status SignAsLeader(MonotonicTime now);
   absl::Status AnswerLeader();
   absl::Status LeadHeads(MonotonicTime now);
   // Whether the round in progress has given a newer final head.
@@ -239,7 +241,7 @@ class ApplyLoop {
   MonotonicTime next_tell_;    // likewise: messages may be lost
   uint64_t named_ = 0;         // by the leader that this node follows
   uint64_t leader_is_at_ = 0;  // as it says
-  bool must_answer_ = false;
+  bool must_answer_ = false;   // the size that was named last, also by this node itself
   MonotonicTime waits_since_;  // for a name: since the last one, or since there is more to apply
   std::optional<ledger::SignedHead> final_;  // the newest over a state that this node has or had
   std::optional<ledger::SignedHead> ahead_;  // over a size that this node had not applied when it came

@@ -49,6 +49,12 @@ class HeadRounds {
   // Whether the size in progress was named before.
   bool names_again() const { return names_again_; }
 
+  // The head in progress, and who may sign it. After Begin.
+  const ledger::Head& head() const { return head_; }
+  const HeadVoters& voters() const { return *voters_; }
+  // Whether its signatures are a majority with one more.
+  bool LacksAtMostOne() const { return signatures_.size() >= voters_->size() / 2; }
+
   void Begin(const ledger::Head& head, std::shared_ptr<const HeadVoters> voters, MonotonicTime now);
   // Counts a signature over the head in progress, if it is good and new.
   void Add(uint64_t size, const ledger::HeadSignature& signature, MonotonicTime now);

@@ -558,6 +558,17 @@ TEST_F(ApplyLoopTest, ALeaderNamesWhatItHasAppliedAndTellsEverybodyOfFinalHeads)
   EXPECT_THAT(Told(), ElementsAre(testing::Pair(kLeader, 2), testing::Pair(kOther, 2)));
 }
 
+TEST_F(ApplyLoopTest, ALeaderSignsLastUntilAHeadOfItsTermIsFinal) {
+  Start();
+  Lead(/*first_own_entry=*/1);
+  Commit(2);
+  EXPECT_THAT(Named(), ElementsAre(1));
+  EXPECT_EQ(signer_->signed_size(), 0u) << "the others may still take another log";
+  HearVote(kOther, 1);
+  EXPECT_THAT(Proved(), ElementsAre(1));
+  EXPECT_EQ(signer_->signed_size(), 2u);
+}
+
 TEST_F(ApplyLoopTest, ALeaderWaitsForHeadsWhenItIsFarAhead) {
   options_.max_ranges_ahead = 3;
   Start();

@@ -29,8 +29,9 @@ LogTail TailOf(uint64_t entries, uint64_t time_ms) {
 
 class LogRootsTest : public testing::Test {
  protected:
-  void Says(uint64_t voter, const LogTail& log, uint64_t last, bool keeps = false) {
-    roots_.Hear(mine_, Msg(voter, 1, 1, LogRoot{Index(last), *log.RootAt(Index(last)), keeps}));
+  void Says(uint64_t voter, const LogTail& log, uint64_t last, bool keeps = false, uint64_t kept_in = 0) {
+    roots_.Hear(mine_, Msg(voter, 1, 1,
+                           LogRoot{Index(last), *log.RootAt(Index(last)), keeps, consensus::Term(kept_in)}));
   }
   LogRoots::Knowledge Compare(uint64_t claimed = 2) {
     return roots_.Compare(node_.raft(), mine_, Index(2), Index(claimed));
@@ -67,7 +68,9 @@ TEST_F(LogRootsTest, ALeaderWhomTwoOthersContradictLies) {
 }
 
 TEST_F(LogRootsTest, TwoVotersWhoKeepAnotherLogOutvoteThisOne) {
-  const auto is_outvoted = [&](uint64_t kept) { return roots_.IsOutvoted(node_.raft(), Index(kept)); };
+  const auto is_outvoted = [&](uint64_t kept) {
+    return roots_.IsOutvoted(node_.raft(), Index(kept), consensus::Term(2));
+  };
   Says(3, other_, 2, /*keeps=*/true);
   Says(4, mine_, 2, /*keeps=*/true);
   Says(6, other_, 2, /*keeps=*/true);
@@ -75,6 +78,20 @@ TEST_F(LogRootsTest, TwoVotersWhoKeepAnotherLogOutvoteThisOne) {
   Says(4, other_, 3, /*keeps=*/true);
   EXPECT_TRUE(is_outvoted(1));
   EXPECT_FALSE(is_outvoted(2)) << "this node has promised its own up to there";
+  Says(4, other_, 3, /*keeps=*/true, /*kept_in=*/1);
+  EXPECT_FALSE(is_outvoted(1)) << "a majority had this node's log in a later term";
+  Says(4, other_, 3, /*keeps=*/true, /*kept_in=*/2);
+  EXPECT_TRUE(is_outvoted(1));
+}
+
+TEST_F(LogRootsTest, ALateAnswerAboutFinalEntriesDoesNotHideAnotherHistory) {
+  ASSERT_TRUE(node_.raft().Step(AppendFrom(2, 1)).ok());
+  Says(3, mine_, 2, /*keeps=*/true);
+  Says(4, other_, 2, /*keeps=*/true);
+  roots_.Hear(mine_, Msg(5, 1, 0, LogRoot{Index(2), *other_.RootAt(Index(2)), true}));
+  EXPECT_EQ(Compare().signable, Index(0));
+  roots_.Hear(mine_, Msg(5, 1, 0, LogRoot{Index(0), *other_.RootAt(Index(0)), true}));
+  EXPECT_EQ(Compare().signable, Index(0));
 }
 
 }  // namespace

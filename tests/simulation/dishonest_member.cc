@@ -45,6 +45,7 @@ constexpr std::array<const char*, static_cast<size_t>(Lie::kCount)> kLieNames = 
     "two histories",
     "refusals of good transactions",
     "censorship",
+    "false roots",
     "false matches",
     "old reads"};
 
@@ -288,6 +289,19 @@ void DishonestMember::Hear(const Message& message) {
                     std::holds_alternative<AppendRequest>(message.body) ||
                     std::holds_alternative<Heartbeat>(message.body);
   if (asks && Tells(Lie::kContradiction, 0.8)) Agree(message);
+  if (std::holds_alternative<consensus::LogRoot>(message.body) && Tells(Lie::kFalseRoots, 0.1))
+    TellFalseRoots(message);
+}
+
+// Two voters are believed. So it seconds whatever an honest one says, or contradicts it.
+void DishonestMember::TellFalseRoots(const Message& heard) {
+  auto root = std::get<consensus::LogRoot>(heard.body);
+  if ((may_tell_ & Bit(Lie::kContradiction)) == 0 || chance_.Chance(0.3)) root.root[0] ^= 1;
+  root.is_kept = chance_.Chance(0.8);
+  root.kept_in = Term();
+  for (uint64_t node = 1; node <= founders_->founding_nodes(); ++node) {
+    if (node != self_.value() && chance_.Chance(0.7)) Send(node, heard.term, root);
+  }
 }
 
 // With a good signature, whatever it has told others.

@@ -35,13 +35,14 @@ enum class Lie : uint8_t {
   kTwoHistories,   // as leader: sends valid entries that are not the same for all
   kRefusals,       // as leader: says that good transactions are bad
   kCensorship,     // as leader: takes no transaction from others, and confirms none of their reads
+  kFalseRoots,     // says that it has or keeps another log, or whatever another voter has
   // As leader, and more than any node withstands (docs/threat-model.md):
   kFalseMatches,  // says that nodes have acknowledged what they never had
   kOldReads,      // answers reads with an old index
   kCount
 };
 
-// Plan::lies: a bit for each. To switch on all of them: `--set lies=65535`.
+// Plan::lies: a bit for each. To switch on all of them: `--set lies=131071`.
 inline constexpr uint64_t kAllLies = (uint64_t{1} << static_cast<int>(Lie::kCount)) - 1;
 inline constexpr uint64_t kUsualLies = (uint64_t{1} << static_cast<int>(Lie::kFalseMatches)) - 1;
 
@@ -85,6 +86,7 @@ class DishonestMember {
   void ClaimLeadership();
   void AskForVotes(const consensus::Message& candidate);
   void Agree(const consensus::Message& message);
+  void TellFalseRoots(const consensus::Message& heard);
   void MakeNoise();
   consensus::MessageBody AnyReply();
   std::shared_ptr<const consensus::VoteProof> AnyProof();

@@ -104,6 +104,7 @@ std::vector<std::string> MustSee() {
       "lie: two histories",
       "lie: refusals of good transactions",
       "lie: censorship",
+      "lie: false roots",
       "logged: entries_replaced",
       "logged: leader_does_not_serve",
       "honest leaders beside a dishonest member",
