@@ -285,16 +285,17 @@ class AnyNode final : public api::Client {
   // The caller has no head to check these entries with.
   absl::Status ReadToTheEnd(uint64_t first_index,
                             const std::function<absl::Status(api::LedgerEntry)>& on_entry) {
-    const size_t i = IsBelieved(*At(current_).client) ? current_.load() : 0;
-    const absl::Status read =
-        IsBelieved(*At(i).client)
-            ? AskOne(i, [&](api::Client& node) { return node.ReadEntries(first_index, 0, on_entry); })
-            : absl::UnavailableError("your agency has no node");
-    if (!MayAnotherAnswer(read)) return read;
-    return absl::UnavailableError(
-        fmt::format("the ledger must be searched at a node that you trust ({}). Try again when your own node "
-                    "runs, or name another node in your profile: node = \"NAME\"",
-                    std::string(read.message())));
+    const size_t i = current_;
+    if (IsBelieved(*At(i).client))
+      return AskOne(i, [&](api::Client& node) { return node.ReadEntries(first_index, 0, on_entry); });
+    // The first node may lag behind the one that the caller has asked so far. So the caller must begin again.
+    current_ = 0;
+    const std::string why =
+        IsBelieved(*At(0).client) ? At(0).client->NodeName() + " did not answer" : "your agency has none";
+    return absl::UnavailableError(fmt::format(
+        "the ledger must be searched at a node that you trust, and {}. To trust another one, write node = "
+        "\"NAME\" as the first line of your profile. `symbolon member list` shows the names",
+        why));
   }
 
   // Also when there is no second agency to ask.

@@ -83,7 +83,10 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kRegistrar));
   RETURN_IF_ERROR(office.registrar->Finish().status());
   ASSIGN_OR_RETURN(const office::Registrar::CaughtUp since, office.registrar->CatchUp());
-  ASSIGN_OR_RETURN(const office::Lost lost, office.registrar->FindLost());
+  // The vault is whole by now. The next publication searches again.
+  const absl::StatusOr<office::Lost> found = office.registrar->FindLost();
+  if (!absl::IsUnavailable(found.status())) RETURN_IF_ERROR(found.status());
+  const office::Lost lost = found.value_or(office::Lost());
   uint64_t count = 0;
   for (const office::LostBatch& batch : lost.batches) count += batch.count;
   console.Good(fmt::format("the records are back in {}", profile.vault_file));
@@ -96,6 +99,11 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
     console.Line(fmt::format(
         "  {} published, corrected or issued again since the backup, and cannot be shown any more",
         count == 1 ? "1 record was" : fmt::format("{} records were", count)));
+  }
+  if (!found.ok())
+    console.Note("what was published since the backup is not known yet: " +
+                 std::string(found.status().message()));
+  if (count > 0 || !found.ok()) {
     console.Line("  next: symbolon publish TABLE --mapping FILE --revoke-lost");
     console.Line("        with the whole register as it is today. These people need new certificates.");
   }
@@ -103,7 +111,7 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
                   {"vault", profile.vault_file},
                   {"erased", since.erased},
                   {"replaced", since.replaced},
-                  {"lost", count}});
+                  {"lost", found.ok() ? Json(count) : Json()}});
   return kOk;
 }
 

@@ -82,7 +82,8 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
   ASSIGN_OR_RETURN(const Lost lost, registrar.FindLost());
   if (lost.empty()) return absl::OkStatus();
   return absl::FailedPreconditionError(fmt::format(
-      "{} Is {} an old copy of the vault, or a new one? Then bring back the right one, or a backup (symbolon "
+      "{} Have you just restored your newest backup? Then publish the whole register with --revoke-lost. "
+      "Is {} an old copy of the vault, or a new one? Then bring back the right one, or a backup (symbolon "
       "records restore). If it is the right one, somebody else has your key: do at once what "
       "docs/operating.md "
       "says about a stolen key. `symbolon publish` with --revoke-lost lists everything, and asks before it "
