@@ -10,6 +10,8 @@ namespace {
 // In election timeouts. An honest leader refuses a transaction whose place in the sequence is taken by an entry that is not final
 // yet. This looks false here, but not for long.
 constexpr int kPatienceWithFalseAnswers = 2;
+// In election timeouts. A node without a leader campaigns at least twice in this time, unless it is set to wait longer.
+constexpr int kRememberCampaigns = 4;
 
 // A client tries all other nodes before it comes back to this one.
 constexpr std::chrono::minutes kRememberFailures{5};
@@ -94,8 +96,13 @@ void Complaints::Hear(consensus::NodeId from, consensus::NodeId leader, Monotoni
   heard_[from] = {leader, now};
 }
 
-bool Complaints::Uphold(consensus::NodeId leader, const consensus::Configuration& members,
-                        MonotonicTime now) {
+void Complaints::OnCampaign(consensus::NodeId candidate, MonotonicTime now) {
+  const std::lock_guard lock(mutex_);
+  campaigns_[candidate] = now;
+}
+
+bool Complaints::Uphold(consensus::NodeId self, consensus::NodeId leader,
+                        const consensus::Configuration& members, MonotonicTime now) {
   const std::lock_guard lock(mutex_);
   const auto counts = [&](const auto& item) {
     const auto& [from, heard] = item;
@@ -103,7 +110,16 @@ bool Complaints::Uphold(consensus::NodeId leader, const consensus::Configuration
     return from != leader && members.IsVoter(from) && heard.leader == leader &&
            now - heard.when <= election_timeout_;
   };
-  if (std::count_if(heard_.begin(), heard_.end(), counts) < 2) return false;
+  // A voter that the leader leaves out never hears it, and so cannot complain about it. But it campaigns.
+  const auto campaigns = [&](const auto& item) {
+    const auto& [from, when] = item;
+    return from != leader && members.IsVoter(from) && now - when <= kRememberCampaigns * election_timeout_;
+  };
+  const auto own = heard_.find(self);
+  const bool can_elect =
+      own != heard_.end() && counts(*own) &&
+      1 + static_cast<size_t>(std::ranges::count_if(campaigns_, campaigns)) >= members.Majority();
+  if (!can_elect && std::ranges::count_if(heard_, counts) < 2) return false;
   // If the network was at fault, that node must be able to lead again.
   std::erase_if(failed_, [leader](const auto& item) { return item.first.first == leader; });
   heard_.clear();

@@ -59,8 +59,11 @@ class Complaints {
 
   // ---- what the nodes say, this one too
   void Hear(consensus::NodeId from, consensus::NodeId leader, MonotonicTime now);
-  // Whether two voters complain about the leader. If so, all that is held against it is forgotten.
-  bool Uphold(consensus::NodeId leader, const consensus::Configuration& members, MonotonicTime now);
+  // That node has asked for a pre-vote.
+  void OnCampaign(consensus::NodeId candidate, MonotonicTime now);
+  // Whether two voters complain about the leader, or this node does and is a majority with the voters that campaign. If so, all that is held against the leader is forgotten.
+  bool Uphold(consensus::NodeId self, consensus::NodeId leader, const consensus::Configuration& members,
+              MonotonicTime now);
 
  private:
   struct Request {
@@ -86,6 +89,7 @@ class Complaints {
   std::map<std::string, uint64_t> accepted_bytes_ ABSL_GUARDED_BY(mutex_);       // by issuer; halved each day
   MonotonicTime next_halving_ ABSL_GUARDED_BY(mutex_) = kAtOnce;
   std::map<consensus::NodeId, Heard> heard_ ABSL_GUARDED_BY(mutex_);
+  std::map<consensus::NodeId, MonotonicTime> campaigns_ ABSL_GUARDED_BY(mutex_);
 };
 
 }  // namespace symbolon::node

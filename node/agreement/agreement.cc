@@ -324,7 +324,7 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   // A root needs no proof of its term, because Raft ignores it.
   if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
     log_roots_.Hear(proposing_->tail(), message);
-    NoteDispute(raft, *root);
+    if (root->is_kept) NoteKept(raft, message.from, *root);
     return true;
   }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
@@ -333,7 +333,8 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from)) {
     RETURN_IF_ERROR(GiveWay(raft, message, *append));
   }
-  if (std::holds_alternative<consensus::PreVoteRequest>(message.body)) NoteCampaign(raft, message.from);
+  if (std::holds_alternative<consensus::PreVoteRequest>(message.body))
+    context_->complaints.OnCampaign(message.from, context_->runtime->Now());
   const auto admitted = guard_.Admit(raft, proposing_->tail(), message);
   if (admitted.ok()) claimed_.Take(raft, message);
   RETURN_IF_ERROR(admitted.status());
@@ -364,8 +365,9 @@ void Agreement::OnRole(const consensus::RoleChange& change) {
                            .term = change.term.value(),
                            .first_own_entry = first_own_entry_});
   proposing_->OnRole(leading);
-  // A member that counts up the terms could fill the disk.
-  if (!leading && !role_changes_.Allow(context_->runtime->Now())) return;
+  // A member that counts up the terms could fill the disk. A follower learns its leader a moment after the term.
+  RateLimit& limit = change.leader ? new_leaders_ : role_changes_;
+  if (!leading && !limit.Allow(context_->runtime->Now())) return;
   context_->log->Info("role", {{"role", leading                                     ? "leader"
                                         : change.role == consensus::Role::kFollower ? "follower"
                                                                                     : "candidate"},
@@ -415,15 +417,6 @@ void Agreement::OnTick(consensus::Raft& raft) {
   events_.tick(raft);
 }
 
-// Among three voters a leader needs only one follower. The other one may never hear it, and so cannot complain about it. But it
-// campaigns.
-void Agreement::NoteCampaign(const consensus::Raft& raft, consensus::NodeId candidate) {
-  const MonotonicTime now = context_->runtime->Now();
-  if (raft.configuration().Majority() != 2 || !raft.leader()) return;
-  if (context_->complaints.Complains(*raft.leader(), now))
-    context_->complaints.Hear(candidate, *raft.leader(), now);
-}
-
 void Agreement::Complain(const consensus::Raft& raft, consensus::NodeId leader) {
   context_->complaints.Hear(raft.id(), leader, context_->runtime->Now());
   for (const consensus::NodeId voter : raft.configuration().voters()) {
@@ -442,7 +435,7 @@ void Agreement::WeighComplaints(const consensus::Raft& raft) {
   const consensus::NodeId leader = complaints.leader();
   if (leader == raft.id() || guard_.IsDistrusted(leader)) return;
   if (complaints.Complains(leader, now)) Complain(raft, leader);
-  if (!complaints.Uphold(leader, raft.configuration(), now)) return;
+  if (!complaints.Uphold(raft.id(), leader, raft.configuration(), now)) return;
   guard_.Distrust(leader);
   context_->log->Warning(
       "leader_does_not_serve",

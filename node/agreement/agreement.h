@@ -115,7 +115,6 @@ class Agreement final : public Others, private LoopListener {
   void OnFailure(const absl::Status& status) override { context_->Fail(status); }
 
   uint8_t RulesKnownToVoters(const consensus::Raft& raft);
-  void NoteCampaign(const consensus::Raft& raft, consensus::NodeId candidate);
   void Complain(const consensus::Raft& raft, consensus::NodeId leader);
   void WeighComplaints(const consensus::Raft& raft);
   void StepAsideIfUnfit(consensus::Raft& raft);
@@ -136,7 +135,7 @@ class Agreement final : public Others, private LoopListener {
   absl::Status GiveWay(consensus::Raft& raft, const consensus::Message& message,
                        const consensus::AppendRequest& append);
   void GiveUpIfOutvoted(consensus::Raft& raft);
-  void NoteDispute(const consensus::Raft& raft, const consensus::LogRoot& theirs);
+  void NoteKept(const consensus::Raft& raft, consensus::NodeId by, const consensus::LogRoot& theirs);
   void GiveUpLog(consensus::Raft& raft);
   void TellWhatIsKept(const consensus::Raft& raft, consensus::Index last);
   void RepeatWhatIsKept(const consensus::Raft& raft);
@@ -156,12 +155,14 @@ class Agreement final : public Others, private LoopListener {
   int64_t outvoted_ticks_ = 0;                // in a row
   std::optional<consensus::Index> disputed_;  // another node keeps something else there
   consensus::Term cut_in_;                    // when CutLog ran last
-  // A majority had this log up to there.
+  consensus::LogPosition newest_shared_;      // the last entry that a majority had
+  // This node keeps its log up to there, as a rule up to newest_shared_.
   struct {
-    consensus::Term term;
     consensus::Index last;
-    Digest root = {};                            // zeros: it is final, or this node keeps it no longer
+    Digest root = {};
     std::optional<int64_t> refusing_ticks = {};  // since this node first refused a leader because of it
+    consensus::Index seconded =
+        consensus::Index();  // how far another voter has said since then that it keeps it, too
   } shared_;
   Callers callers_;
   Peers peers_;
@@ -169,7 +170,7 @@ class Agreement final : public Others, private LoopListener {
 
   std::atomic<uint64_t> leader_{0};  // 0: unknown
   std::atomic<bool> removed_{false};
-  RateLimit refused_appends_, refused_messages_, refused_heads_, role_changes_, lying_leaders_;
+  RateLimit refused_appends_, refused_messages_, refused_heads_, role_changes_, new_leaders_, lying_leaders_;
   // Belong to the turns.
   MembershipViewPtr followed_;
   std::optional<consensus::NodeId> withholds_heads_;  // while it is distrusted for that

@@ -15,7 +15,7 @@ using consensus::Message;
 using consensus::NodeId;
 using consensus::Term;
 
-// In election timeouts. A voter that was not heard for so long does not hold up the others.
+// In election timeouts. A voter that was not heard for so long holds up the others only with what it keeps.
 constexpr uint64_t kSilent = 3;
 
 // How many other followers must have the log of this one, so that with the leader they are a majority.
@@ -39,7 +39,7 @@ void LogRoots::AddRootsToAppends(const LogTail& tail, consensus::Effects& effect
   }
 }
 
-std::vector<Message> LogRoots::Keep(const consensus::Raft& raft, const LogRoot& kept) const {
+std::vector<Message> LogRoots::TellKept(const consensus::Raft& raft, const LogRoot& kept) const {
   std::vector<Message> out;
   for (const NodeId voter : raft.configuration().voters()) {
     if (voter != raft.id()) out.push_back({raft.id(), voter, Term(), kept, incarnation_});
@@ -152,6 +152,7 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   const NodeId leader = leader_.second;
   const size_t needed = OthersNeeded(raft, leader);
   constexpr Index kAll(std::numeric_limits<uint64_t>::max());
+  // Followers tell a leader no roots. It waits for their signatures instead (ApplyLoop::SignAsLeader).
   if (leader == raft.id()) return {.shared = raft.replicated(), .storable = kAll, .signable = kAll};
   if (needed == 0) return {.shared = kAll, .storable = kAll, .signable = kAll};
   std::vector<Index> has, keeps;
@@ -190,6 +191,17 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   if (known_conflicts < too_many) known.storable = keeps[needed - 1];
   if (possible_conflicts < too_many) known.signable = keeps[needed - 1];
   return known;
+}
+
+bool LogRoots::MayHaveRival(const consensus::Raft& raft, const LogTail& tail) const {
+  const consensus::Configuration& members = raft.configuration();
+  if (members.voters().size() % 2 == 0 || members.Majority() <= 2) return false;
+  const auto may_differ = [&](const auto& item) {
+    const std::optional<LogRoot>& kept = item.second.keeps.newest();
+    return members.IsVoter(item.first) && kept && kept->last.value() > tail.applied_index() &&
+           tail.RootAt(kept->last) != kept->root;
+  };
+  return static_cast<size_t>(std::ranges::count_if(voters_, may_differ)) + 1 >= members.Majority();
 }
 
 bool LogRoots::IsOutvoted(const consensus::Raft& raft, Index promised, Term kept_in) const {

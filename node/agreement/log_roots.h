@@ -34,7 +34,7 @@ class LogRoots {
   std::vector<consensus::Message> Tell(const consensus::Raft& raft, const LogTail& tail,
                                        consensus::Index agreed, std::optional<consensus::LogRoot> kept);
   // This node keeps its log up to there, whoever leads: for all other voters.
-  std::vector<consensus::Message> Keep(const consensus::Raft& raft, const consensus::LogRoot& kept) const;
+  std::vector<consensus::Message> TellKept(const consensus::Raft& raft, const consensus::LogRoot& kept) const;
   // To be called once a tick. Where another node has told its root at an index that is final here, it is sent this node's root there.
   std::vector<consensus::Message> Answer(const consensus::Raft& raft, const LogTail& tail);
 
@@ -58,8 +58,11 @@ class LogRoots {
   Knowledge Compare(const consensus::Raft& raft, const LogTail& tail, consensus::Index agreed,
                     consensus::Index claimed);
 
+  // Whether the voters that may keep another log are a majority with one liar. With an odd number of voters that log may be signed, although a majority has this one.
+  bool MayHaveRival(const consensus::Raft& raft, const LogTail& tail) const;
+
   // Whether two voters keep other entries than this log has after `promised`. So these can never be final. `kept_in` is the term
-  // of the last entry that this node keeps. What a voter keeps from an earlier term counts only if it has signed that.
+  // of the last entry that this node keeps. What a voter keeps from an earlier term counts only if it has signed or stored that.
   bool IsOutvoted(const consensus::Raft& raft, consensus::Index promised, consensus::Term kept_in) const;
 
  private:
@@ -71,6 +74,7 @@ class LogRoots {
     bool Compare(const LogTail& tail, consensus::Index agreed);
     void OnCut(consensus::Index first);
 
+    const std::optional<consensus::LogRoot>& newest() const { return newest_; }
     consensus::Index same() const { return same_; }  // up to here its log is this node's
     bool differs() const { return differs_at_ != consensus::Index(); }
     consensus::Index differs_at() const { return differs_at_; }  // its log is another one there

@@ -14,7 +14,7 @@ namespace {
 
 // What a majority has becomes final within a few milliseconds, as a rule. Until then a node says so this often.
 constexpr uint64_t kTicksBetweenRoots = 3;
-// In election timeouts. Two voters that keep the same need less than half of this time to bring the others over.
+// In election timeouts. A voter that keeps the same says so many times in this time.
 constexpr int64_t kKeepAloneFor = 8;
 
 }  // namespace
@@ -60,7 +60,7 @@ absl::Status Agreement::GiveWay(consensus::Raft& raft, const consensus::Message&
   if (parting->at <= kept && !shared_.refusing_ticks) shared_.refusing_ticks = 0;
   return absl::InvalidArgumentError(
       fmt::format("it has another log up to entry {}, which this node {}", parting->at,
-                  parting->at <= kept ? "keeps" : "got from this leader itself"));
+                  parting->at <= kept || parting->at > fixed ? "keeps" : "got from this leader itself"));
 }
 
 void Agreement::TellWhatIsKept(const consensus::Raft& raft, consensus::Index last) {
@@ -70,23 +70,24 @@ void Agreement::TellWhatIsKept(const consensus::Raft& raft, consensus::Index las
                                 .root = *root,
                                 .is_kept = true,
                                 .kept_in = last <= Promised(raft) ? consensus::Term() : KeptIn(raft)};
-  for (const consensus::Message& message : log_roots_.Keep(raft, kept)) peers_.Send(message);
+  for (const consensus::Message& message : log_roots_.TellKept(raft, kept)) peers_.Send(message);
 }
 
 // The others may not know yet that a majority has the same log as they. Then the next leader could cut it there.
 void Agreement::RepeatWhatIsKept(const consensus::Raft& raft) {
   if (const auto disputed = std::exchange(disputed_, std::nullopt)) return TellWhatIsKept(raft, *disputed);
-  const bool is_final = shared_.last.value() <= applying_->ledger()->applied_index();
-  if (is_final || ++ticks_ % kTicksBetweenRoots != 0) return;
-  if (Kept(raft) >= shared_.last) TellWhatIsKept(raft, shared_.last);
+  if (++ticks_ % kTicksBetweenRoots != 0) return;
+  const consensus::Index kept = Kept(raft);
+  if (kept.value() > applying_->ledger()->applied_index()) TellWhatIsKept(raft, kept);
 }
 
 // A dishonest leader can arrange that only this node learns of a majority. Nobody believes one voter, and the others may need it for
 // their own majority.
 void Agreement::StopKeepingAlone() {
   if (!shared_.refusing_ticks) return;
-  if (++*shared_.refusing_ticks > kKeepAloneFor * context_->config.consensus.election_ticks)
-    shared_.root = {};
+  if (++*shared_.refusing_ticks <= kKeepAloneFor * context_->config.consensus.election_ticks) return;
+  const consensus::Index last = std::min(shared_.last, shared_.seconded);
+  shared_ = {last, proposing_->tail().RootAt(last).value_or(Digest())};
 }
 
 // The leader may remember that this node acknowledged what it has dropped since. It gets the answer of a node that lost entries.
@@ -104,7 +105,7 @@ absl::Status Agreement::AskToBeginAgain(const consensus::Raft& raft, const conse
 absl::Status Agreement::CutLog(consensus::Raft& raft, consensus::Index first) {
   context_->log->Warning("entries_replaced", {{"from", first.value()},
                                               {"consequence",
-                                               "an earlier leader has sent this node other entries than "
+                                               "a leader has sent this node other entries than "
                                                "the others: it takes theirs"}});
   RETURN_IF_ERROR(raft.Forget(first));
   cut_in_ = raft.term();
@@ -112,12 +113,14 @@ absl::Status Agreement::CutLog(consensus::Raft& raft, consensus::Index first) {
   claimed_.OnCut(first);
   log_roots_.OnCut(first);
   if (shared_.last >= first) shared_ = {};
+  if (newest_shared_.index >= first) newest_shared_ = {};
   return absl::OkStatus();
 }
 
 // Everything that this node has not promised: a majority has something else there, or two others keep something else.
 void Agreement::GiveUpLog(consensus::Raft& raft) {
   shared_ = {};
+  newest_shared_ = {};
   const consensus::Index first = Next(Promised(raft));
   if (first > raft.last().index || !applying_->Cut(first)) return;
   // That log was the leader's.
@@ -138,7 +141,7 @@ void Agreement::GiveUpIfOutvoted(consensus::Raft& raft) {
   if (outvoted_ticks_ == 0) return;
   const consensus::Index agreed = claimed_.agreed(raft.term());
   if (!raft.leader() || agreed <= Promised(raft)) return GiveUpLog(raft);
-  // The leader may have signed what this node has acknowledged. So this node first drops the older entries behind that.
+  // The leader may have signed what this node has acknowledged. So at first only the entries after `agreed` go, which earlier leaders left.
   if (log_roots_.IsOutvoted(raft, agreed, KeptIn(raft))) {
     if (agreed >= raft.last().index || !applying_->Cut(Next(agreed))) return;
     if (const absl::Status status = CutLog(raft, Next(agreed)); !status.ok()) context_->Fail(status);
@@ -148,10 +151,16 @@ void Agreement::GiveUpIfOutvoted(consensus::Raft& raft) {
   if (outvoted_ticks_ > 2 * context_->config.consensus.election_ticks) GiveUpLog(raft);
 }
 
-// Another node keeps something else than this one. Its log may be shorter, so it must hear what this node has at that place.
-void Agreement::NoteDispute(const consensus::Raft& raft, const consensus::LogRoot& theirs) {
+void Agreement::NoteKept(const consensus::Raft& raft, consensus::NodeId by,
+                         const consensus::LogRoot& theirs) {
   const auto own = proposing_->tail().RootAt(theirs.last);
-  if (theirs.is_kept && own && *own != theirs.root && theirs.last <= Kept(raft)) disputed_ = theirs.last;
+  if (own && *own != theirs.root) {
+    // Its log may be shorter, so it must hear what this node has at that place.
+    if (theirs.last <= Kept(raft)) disputed_ = theirs.last;
+  } else if (shared_.refusing_ticks && raft.configuration().IsVoter(by)) {
+    // Also when it is ahead: it may have signed what this node keeps.
+    shared_.seconded = std::max(shared_.seconded, theirs.last);
+  }
 }
 
 void Agreement::OnTurn(const consensus::Raft& raft) {
@@ -160,10 +169,12 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
   const LogRoots::Knowledge known = log_roots_.Compare(raft, tail, agreed, claimed_.said(raft.term()));
   std::optional<consensus::LogRoot> kept;
   // Raft paper 5.4.2: what is older than the term may still be replaced.
-  const bool is_newer = raft.term() > shared_.term || known.shared > shared_.last;
-  if (is_newer && raft.TermAt(known.shared) == raft.term()) {
+  const consensus::LogPosition shared{known.shared, raft.term()};
+  if (!IsUpToDate(newest_shared_, shared) && raft.TermAt(shared.index) == shared.term &&
+      !log_roots_.MayHaveRival(raft, tail)) {
+    newest_shared_ = shared;
     const std::optional<Digest> root = tail.RootAt(known.shared);  // none: it is final
-    shared_ = {raft.term(), known.shared, root.value_or(Digest())};
+    shared_ = {known.shared, root.value_or(Digest())};
     if (root) kept = {.last = known.shared, .root = *root, .is_kept = true, .kept_in = raft.term()};
   }
   if (loop_->is_term_durable()) {

@@ -64,9 +64,19 @@ TEST_F(ComplaintsTest, TwoVotersMustComplainAboutTheSameLeaderAtOneTime) {
   complaints_.Hear(NodeId(3), kLeader, now_ - std::chrono::seconds(2));
   complaints_.Hear(NodeId(4), NodeId(2), now_);
   for (const uint64_t from : {1, 2, 2, 5}) complaints_.Hear(NodeId(from), kLeader, now_);
-  EXPECT_FALSE(complaints_.Uphold(kLeader, members, now_));
+  EXPECT_FALSE(complaints_.Uphold(NodeId(2), kLeader, members, now_));
   complaints_.Hear(NodeId(3), kLeader, now_);
-  EXPECT_TRUE(complaints_.Uphold(kLeader, members, now_));
+  EXPECT_TRUE(complaints_.Uphold(NodeId(2), kLeader, members, now_));
+}
+
+TEST_F(ComplaintsTest, OneComplaintIsEnoughAtANodeThatCanElectWithThoseLeftOut) {
+  const consensus::Configuration members({NodeId(1), NodeId(2), NodeId(3), NodeId(4), NodeId(5)}, {});
+  complaints_.Hear(NodeId(2), kLeader, now_);
+  for (const uint64_t candidate : {1, 3, 6}) complaints_.OnCampaign(NodeId(candidate), now_);
+  EXPECT_FALSE(complaints_.Uphold(NodeId(2), kLeader, members, now_));
+  complaints_.OnCampaign(NodeId(4), now_);
+  EXPECT_FALSE(complaints_.Uphold(NodeId(5), kLeader, members, now_)) << "node 2 may lie";
+  EXPECT_TRUE(complaints_.Uphold(NodeId(2), kLeader, members, now_));
 }
 
 }  // namespace

@@ -94,5 +94,13 @@ TEST_F(LogRootsTest, ALateAnswerAboutFinalEntriesDoesNotHideAnotherHistory) {
   EXPECT_EQ(Compare().signable, Index(0));
 }
 
+TEST_F(LogRootsTest, TwoOfFiveMayHaveSignedAnotherLogWithTheLiar) {
+  Says(3, other_, 2, /*keeps=*/true);
+  Says(4, mine_, 2, /*keeps=*/true);
+  EXPECT_FALSE(roots_.MayHaveRival(node_.raft(), mine_));
+  Says(5, TailOf(4, 20), 4, /*keeps=*/true);
+  EXPECT_TRUE(roots_.MayHaveRival(node_.raft(), mine_)) << "node 5 is ahead, perhaps with something else";
+}
+
 }  // namespace
 }  // namespace symbolon::node

@@ -103,12 +103,17 @@ class SameLogTest : public testing::Test {
 };
 
 // The liar falls silent afterwards. So the two others need this node for a majority.
-TEST_F(SameLogTest, ANodeThatAloneKnowsOfAMajorityFollowsTheNextLeaderInTheEnd) {
-  const Log first({1}, 10);
-  ASSERT_TRUE(Takes(1, first, /*commit=*/1));
+TEST_F(SameLogTest, ANodeThatRefusesLeadersKeepsOnlyWhatAnotherVoterKeepsInTheEnd) {
+  const Log first({1, 1}, 10), next({1, 2, 2}, 10);
+  ASSERT_TRUE(Takes(1, first, /*commit=*/2));
   Tell(4, 1, first.Root(false));
   ASSERT_TRUE(Eventually([&] { return HasTold(first.Root(true)); }));
-  EXPECT_TRUE(Takes(2, Log({1, 2}, 20)));
+  const consensus::LogRoot seconded = Log({1}, 10).Root(true);
+  EXPECT_TRUE(Eventually([&] {
+    Tell(4, 0, seconded);
+    Lead(2, next);
+    return HasTold(next.Root(false)) && HasTold(seconded);
+  }));
   EXPECT_TRUE(Logged("which this node keeps")) << "it refuses that leader first";
 }
 
