@@ -127,8 +127,9 @@ struct ProofRequest {};
 struct LogRoot {
   Index last;
   Digest root = {};
-  bool is_kept = false;   // whoever leads: the sender has signed that, or a majority has it
-  Term kept_in = Term();  // the term in which a majority had it; 0: the sender has signed or stored it
+  bool is_kept = false;     // whoever leads: the sender has signed that, or a majority has it
+  Term kept_in = Term();    // the term in which a majority had it; 0: the sender has signed or stored it
+  bool keeps_more = false;  // the sender also keeps entries after `last`
 };
 
 using MessageBody = std::variant<PreVoteRequest, PreVoteReply, VoteRequest, VoteReply, AppendRequest,

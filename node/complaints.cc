@@ -20,6 +20,7 @@ constexpr std::chrono::minutes kRememberFailures{5};
 
 void Complaints::OnLeader(consensus::NodeId leader, MonotonicTime now) {
   const std::lock_guard lock(mutex_);
+  if (leader != leader_.leader) campaigns_.clear();
   leader_ = {leader, now};
 }
 

@@ -388,7 +388,8 @@ void Agreement::OnTick(consensus::Raft& raft) {
   GiveUpIfOutvoted(raft);
   StopKeepingAlone();
   RepeatWhatIsKept(raft);
-  for (const consensus::Message& message : log_roots_.Answer(raft, proposing_->tail())) peers_.Send(message);
+  for (const consensus::Message& message : log_roots_.Answer(raft, proposing_->tail(), Kept(raft)))
+    peers_.Send(message);
   const auto shown = callers_.Shown(*applying_->membership());
   applying_->SetMembersAhead({shown, shown == nullptr ? nullptr : &shown->membership});
   proofs_->Tick();

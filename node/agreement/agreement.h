@@ -152,10 +152,10 @@ class Agreement final : public Others, private LoopListener {
   ClaimedCommit claimed_;
   LogRoots log_roots_;
   uint64_t ticks_ = 0;
-  int64_t outvoted_ticks_ = 0;                // in a row
-  std::optional<consensus::Index> disputed_;  // another node keeps something else there
-  consensus::Term cut_in_;                    // when CutLog ran last
-  consensus::LogPosition newest_shared_;      // the last entry that a majority had
+  int64_t outvoted_ticks_ = 0;                              // in a row
+  std::map<consensus::NodeId, consensus::Index> disputed_;  // that node keeps something else there
+  consensus::Term cut_in_;                                  // when CutLog ran last
+  consensus::LogPosition newest_shared_;                    // the last entry that a majority had
   // This node keeps its log up to there, as a rule up to newest_shared_.
   struct {
     consensus::Index last;

@@ -47,15 +47,16 @@ std::vector<Message> LogRoots::TellKept(const consensus::Raft& raft, const LogRo
   return out;
 }
 
-std::vector<Message> LogRoots::Answer(const consensus::Raft& raft, const LogTail& tail) {
+std::vector<Message> LogRoots::Answer(const consensus::Raft& raft, const LogTail& tail, Index kept) {
   ++ticks_;
   std::vector<Message> out;
   for (const auto& [node, last] : std::exchange(asked_, {})) {
     if (last.value() > tail.applied_index()) continue;
     const auto root = applied_(last);
     if (!root.ok()) continue;
-    out.push_back(
-        {raft.id(), node, Term(), LogRoot{.last = last, .root = *root, .is_kept = true}, incarnation_});
+    out.push_back({raft.id(), node, Term(),
+                   LogRoot{.last = last, .root = *root, .is_kept = true, .keeps_more = last < kept},
+                   incarnation_});
   }
   return out;
 }
@@ -115,15 +116,18 @@ void LogRoots::Hear(const LogTail& tail, const Message& message) {
   if (root == nullptr) return;
   Voter& voter = voters_[message.from];
   voter.heard = ticks_;
-  // An answer about entries that are final here must not hide what the voter keeps behind them.
-  const bool hides =
-      root->last.value() <= tail.applied_index() && (voter.keeps.differs() || voter.keeps.is_ahead());
-  if (root->is_kept && hides) return;
   if (root->is_kept) {
-    voter.keeps.Add(*root);
-    voter.kept_in = root->kept_in;
-    const std::optional<Digest> own = tail.RootAt(root->last);
-    if (own) voter.opposes = *own != root->root ? root->last : Index();
+    const std::optional<Digest> own = tail.RootAt(root->last);  // none: it is final here, or ahead
+    const bool differs = own && *own != root->root;
+    // A liar can make a voter speak of an earlier entry. That must not hide what the voter keeps after it.
+    const bool is_part = root->keeps_more && voter.keeps.newest() && root->last < voter.keeps.newest()->last;
+    if (!is_part) voter.keeps.Add(*root);
+    if (!is_part || differs) {
+      voter.kept_in = root->kept_in;
+      if (own) voter.opposes = differs ? root->last : Index();
+    } else if (root->last.value() <= tail.last_index()) {
+      voter.keeps.AddSame(root->last);
+    }
   }
   // An answer says "signed or stored", and is not answered again.
   if (!root->is_kept || root->kept_in != Term())
@@ -187,7 +191,7 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   // A leader sends entries before its own disk has them, and may lose them (thesis 10.2.1). So it counts only for what it claims.
   const Index without_leader = has.size() > needed ? has[needed] : Index();
   if (conflicts_in_term < too_many)
-    known.shared = std::min(has[needed - 1], std::max(claimed, without_leader));
+    known.shared = std::min({has[needed - 1], agreed, std::max(claimed, without_leader)});
   if (known_conflicts < too_many) known.storable = keeps[needed - 1];
   if (possible_conflicts < too_many) known.signable = keeps[needed - 1];
   return known;

@@ -4,6 +4,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -36,7 +37,8 @@ class LogRoots {
   // This node keeps its log up to there, whoever leads: for all other voters.
   std::vector<consensus::Message> TellKept(const consensus::Raft& raft, const consensus::LogRoot& kept) const;
   // To be called once a tick. Where another node has told its root at an index that is final here, it is sent this node's root there.
-  std::vector<consensus::Message> Answer(const consensus::Raft& raft, const LogTail& tail);
+  std::vector<consensus::Message> Answer(const consensus::Raft& raft, const LogTail& tail,
+                                         consensus::Index kept);
 
   // ---- what it hears
   void Hear(const LogTail& tail, const consensus::Message& message);
@@ -70,6 +72,7 @@ class LogRoots {
   class Said {
    public:
     void Add(const consensus::LogRoot& root);
+    void AddSame(consensus::Index last) { same_ = std::max(same_, last); }
     // False: there was nothing new to compare.
     bool Compare(const LogTail& tail, consensus::Index agreed);
     void OnCut(consensus::Index first);

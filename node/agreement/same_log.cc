@@ -69,16 +69,17 @@ void Agreement::TellWhatIsKept(const consensus::Raft& raft, consensus::Index las
   const consensus::LogRoot kept{.last = last,
                                 .root = *root,
                                 .is_kept = true,
-                                .kept_in = last <= Promised(raft) ? consensus::Term() : KeptIn(raft)};
+                                .kept_in = last <= Promised(raft) ? consensus::Term() : KeptIn(raft),
+                                .keeps_more = last < Kept(raft)};
   for (const consensus::Message& message : log_roots_.TellKept(raft, kept)) peers_.Send(message);
 }
 
 // The others may not know yet that a majority has the same log as they. Then the next leader could cut it there.
 void Agreement::RepeatWhatIsKept(const consensus::Raft& raft) {
-  if (const auto disputed = std::exchange(disputed_, std::nullopt)) return TellWhatIsKept(raft, *disputed);
-  if (++ticks_ % kTicksBetweenRoots != 0) return;
   const consensus::Index kept = Kept(raft);
-  if (kept.value() > applying_->ledger()->applied_index()) TellWhatIsKept(raft, kept);
+  for (const auto& [node, at] : std::exchange(disputed_, {})) TellWhatIsKept(raft, std::min(at, kept));
+  const bool is_final = kept.value() <= applying_->ledger()->applied_index();
+  if (!is_final && ++ticks_ % kTicksBetweenRoots == 0) TellWhatIsKept(raft, kept);
 }
 
 // A dishonest leader can arrange that only this node learns of a majority. Nobody believes one voter, and the others may need it for
@@ -156,7 +157,7 @@ void Agreement::NoteKept(const consensus::Raft& raft, consensus::NodeId by,
   const auto own = proposing_->tail().RootAt(theirs.last);
   if (own && *own != theirs.root) {
     // Its log may be shorter, so it must hear what this node has at that place.
-    if (theirs.last <= Kept(raft)) disputed_ = theirs.last;
+    if (theirs.last <= Kept(raft)) disputed_[by] = theirs.last;
   } else if (shared_.refusing_ticks && raft.configuration().IsVoter(by)) {
     // Also when it is ahead: it may have signed what this node keeps.
     shared_.seconded = std::max(shared_.seconded, theirs.last);
@@ -175,7 +176,12 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
     newest_shared_ = shared;
     const std::optional<Digest> root = tail.RootAt(known.shared);  // none: it is final
     shared_ = {known.shared, root.value_or(Digest())};
-    if (root) kept = {.last = known.shared, .root = *root, .is_kept = true, .kept_in = raft.term()};
+    if (root)
+      kept = {.last = known.shared,
+              .root = *root,
+              .is_kept = true,
+              .kept_in = raft.term(),
+              .keeps_more = known.shared < Kept(raft)};
   }
   if (loop_->is_term_durable()) {
     for (const consensus::Message& message : log_roots_.Tell(raft, tail, agreed, kept)) peers_.Send(message);

@@ -84,7 +84,8 @@ TEST(ConsensusConversionTest, EveryKindComesOutAsItWentIn) {
       consensus::Removed{{Index(61), Term(62)}},
       consensus::ApplicationMessage{"head", 1},
       consensus::ProofRequest{},
-      consensus::LogRoot{.last = Index(71), .root = Digest{7, 2}, .is_kept = true, .kept_in = Term(73)},
+      consensus::LogRoot{
+          .last = Index(71), .root = Digest{7, 2}, .is_kept = true, .kept_in = Term(73), .keeps_more = true},
   };
   ASSERT_EQ(bodies.size(), std::variant_size_v<MessageBody>);
   for (size_t i = 0; i < bodies.size(); ++i) {

@@ -84,13 +84,17 @@ TEST_F(LogRootsTest, TwoVotersWhoKeepAnotherLogOutvoteThisOne) {
   EXPECT_TRUE(is_outvoted(1));
 }
 
-TEST_F(LogRootsTest, ALateAnswerAboutFinalEntriesDoesNotHideAnotherHistory) {
+TEST_F(LogRootsTest, ARootOfEarlierEntriesDoesNotHideAnotherHistory) {
   ASSERT_TRUE(node_.raft().Step(AppendFrom(2, 1)).ok());
   Says(3, mine_, 2, /*keeps=*/true);
   Says(4, other_, 2, /*keeps=*/true);
   roots_.Hear(mine_, Msg(5, 1, 0, LogRoot{Index(2), *other_.RootAt(Index(2)), true}));
   EXPECT_EQ(Compare().signable, Index(0));
-  roots_.Hear(mine_, Msg(5, 1, 0, LogRoot{Index(0), *other_.RootAt(Index(0)), true}));
+  roots_.Hear(
+      mine_,
+      Msg(5, 1, 0,
+          LogRoot{.last = Index(1), .root = *mine_.RootAt(Index(1)), .is_kept = true, .keeps_more = true}));
+  EXPECT_TRUE(roots_.MayHaveRival(node_.raft(), mine_));
   EXPECT_EQ(Compare().signable, Index(0));
 }
 

@@ -111,6 +111,7 @@ TEST_F(SameLogTest, ANodeThatRefusesLeadersKeepsOnlyWhatAnotherVoterKeepsInTheEn
   const consensus::LogRoot seconded = Log({1}, 10).Root(true);
   EXPECT_TRUE(Eventually([&] {
     Tell(4, 0, seconded);
+    Tell(2, 0, {Index(0), Digest{1}, true});  // the liar disputes an earlier root in each tick
     Lead(2, next);
     return HasTold(next.Root(false)) && HasTold(seconded);
   }));

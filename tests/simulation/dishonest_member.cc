@@ -299,6 +299,7 @@ void DishonestMember::TellFalseRoots(const Message& heard) {
   if ((may_tell_ & Bit(Lie::kContradiction)) == 0 || chance_.Chance(0.3)) root.root[0] ^= 1;
   root.is_kept = chance_.Chance(0.8);
   root.kept_in = Term();
+  if (chance_.Chance(0.2)) root.last = AnyIndex();
   for (uint64_t node = 1; node <= founders_->founding_nodes(); ++node) {
     if (node != self_.value() && chance_.Chance(0.7)) Send(node, heard.term, root);
   }
