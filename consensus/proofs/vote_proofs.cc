@@ -196,7 +196,7 @@ absl::Status VoteProofs::AdmitCandidate(const Raft& raft, const Message& message
 }
 
 absl::Status VoteProofs::AdmitTimeoutNow(const Raft& raft, const Message& message) {
-  if (raft.term() == lacking_ || !LeadsProvenly(message.from, raft.term())) return Unproven(raft, message);
+  if (message.term == lacking_ || !LeadsProvenly(message.from, message.term)) return Unproven(raft, message);
   auto hand_over = std::make_shared<VoteProof>();
   hand_over->ballot = {Ballot::Kind::kHandOver, Next(message.term), raft.id(), {}};
   hand_over->signatures = {{message.from, message.signature}};

@@ -323,6 +323,14 @@ TEST(VoteProofs, AHandOverThatComesTooEarlySpoilsNoLaterProof) {
   EXPECT_TRUE(DecodeVoteProof(node.disk_hard_state().proof).ok());
 }
 
+// The node would store a proof that it cannot read again, and would not start any more.
+TEST(VoteProofs, ALeaderCannotHandOverALaterTermThanItLeads) {
+  ProvenNode node;
+  EXPECT_OK(node.Hear(With(Proof(Kind::kVote, 1, 2, {2, 3}), Msg(2, 1, 1, Heartbeat{}))));
+  const Message later = Signed({Kind::kHandOver, T(3), N(1), {}}, Msg(2, 1, 2, TimeoutNow{}));
+  EXPECT_FALSE(node.Hear(With(Proof(Kind::kPreVote, 2, 3, {2, 3}), later)).ok());
+}
+
 // What comes with a message of the term before is forgotten before it can be of use.
 TEST(VoteProofs, AProofTravelsWithAMessageOfItsTerm) {
   ProvenNode node({.configuration = Voters(2)});
