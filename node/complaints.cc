@@ -119,8 +119,9 @@ bool Complaints::Uphold(consensus::NodeId self, consensus::NodeId leader,
   const auto own = heard_.find(self);
   const bool can_elect =
       own != heard_.end() && counts(*own) &&
-      1 + static_cast<size_t>(std::ranges::count_if(campaigns_, campaigns)) >= members.Majority();
-  if (!can_elect && std::ranges::count_if(heard_, counts) < 2) return false;
+      1 + static_cast<size_t>(std::count_if(campaigns_.begin(), campaigns_.end(), campaigns)) >=
+          members.Majority();
+  if (!can_elect && std::count_if(heard_.begin(), heard_.end(), counts) < 2) return false;
   // If the network was at fault, that node must be able to lead again.
   std::erase_if(failed_, [leader](const auto& item) { return item.first.first == leader; });
   heard_.clear();

@@ -205,7 +205,8 @@ bool LogRoots::MayHaveRival(const consensus::Raft& raft, const LogTail& tail) co
     return members.IsVoter(item.first) && kept && kept->last.value() > tail.applied_index() &&
            tail.RootAt(kept->last) != kept->root;
   };
-  return static_cast<size_t>(std::ranges::count_if(voters_, may_differ)) + 1 >= members.Majority();
+  return static_cast<size_t>(std::count_if(voters_.begin(), voters_.end(), may_differ)) + 1 >=
+         members.Majority();
 }
 
 bool LogRoots::IsOutvoted(const consensus::Raft& raft, Index promised, Term kept_in) const {
