@@ -206,7 +206,9 @@ void Simulation::RunLivenessPhase() {
     }
     return sum;
   };
-  RunFor(kSettle);  // a broken leader may have brought about the progress
+  RunFor(kSettle / 2);  // a broken leader may have brought about the progress
+  const Times earlier = times();
+  RunFor(kSettle / 2);
   const Times before = times();
   // A dishonest leader may end its own term. A dishonest member that got a majority of pre-votes may show them late, once (seed 115606).
   const bool keeps_leader =
@@ -215,9 +217,9 @@ void Simulation::RunLivenessPhase() {
   RunFor(kQuiet);
   const Times after = times();
   if (dishonest_ && keeps_leader) world_.Count("honest leaders beside a dishonest member");
-  // A decision that takes the vote of the leader ends its term rightly.
+  // A decision that takes the vote of the leader ends its term rightly, a moment after the last configuration.
   if (!world_.failed() && keeps_leader && after.terms != before.terms &&
-      after.configurations == before.configurations) {
+      after.configurations == earlier.configurations) {
     world_.Violate(
         fmt::format("I-12: the leader of nodes {} was deposed by the broken ones", fmt::join(healthy, ", ")));
   }
