@@ -99,7 +99,7 @@ bool LogRoots::Said::Compare(const LogTail& tail, Index agreed) {
     waiting_.erase(waiting_.begin());
     const std::optional<Digest> own = tail.RootAt(said.last);  // none: it is final
     differs_at_ = own && *own != said.root ? said.last : Index();
-    if (!differs()) same_ = std::max(same_, said.last);
+    if (!differs()) AddSame(said.last);
   }
   return waiting_.size() != waited;
 }
@@ -156,7 +156,7 @@ LogRoots::Knowledge LogRoots::Compare(const consensus::Raft& raft, const LogTail
   const NodeId leader = leader_.second;
   const size_t needed = OthersNeeded(raft, leader);
   constexpr Index kAll(std::numeric_limits<uint64_t>::max());
-  // Followers tell a leader no roots. It waits for their signatures instead (ApplyLoop::SignAsLeader).
+  // A leader compares no roots before it signs. A new one waits for signatures instead (ApplyLoop::SignAsLeader).
   if (leader == raft.id()) return {.shared = raft.replicated(), .storable = kAll, .signable = kAll};
   if (needed == 0) return {.shared = kAll, .storable = kAll, .signable = kAll};
   std::vector<Index> has, keeps;

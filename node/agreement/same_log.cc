@@ -14,7 +14,7 @@ namespace {
 
 // What a majority has becomes final within a few milliseconds, as a rule. Until then a node says so this often.
 constexpr uint64_t kTicksBetweenRoots = 3;
-// In election timeouts. A voter that keeps the same says so many times in this time.
+// In election timeouts. Another voter that keeps the same entries is heard often within this time.
 constexpr int64_t kKeepAloneFor = 8;
 
 }  // namespace
@@ -181,7 +181,7 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
               .root = *root,
               .is_kept = true,
               .kept_in = raft.term(),
-              .keeps_more = known.shared < Kept(raft)};
+              .keeps_more = known.shared < Promised(raft)};
   }
   if (loop_->is_term_durable()) {
     for (const consensus::Message& message : log_roots_.Tell(raft, tail, agreed, kept)) peers_.Send(message);
