@@ -200,7 +200,8 @@ void Invariants::CheckLeader(const NodeView& node, const std::vector<NodeView>& 
   }
   for (const Raft::PeerProgress& peer : raft.Peers()) {
     Index& match = marks.match[peer.node];
-    if (peer.match < match && !damaged_.contains(peer.node))
+    if (peer.match < match && !damaged_.contains(peer.node) &&
+        !match_may_fall_.contains({peer.node, raft.term()}))
       Violate(fmt::format("I-08: match of node {} at leader {} fell", peer.node, node.id));
     match = peer.match;
     const NodeView& follower = nodes[peer.node.value() - 1];

@@ -37,6 +37,8 @@ class Invariants {
   void OnRestart(const NodeView& node);  // the first start, too: before the node does anything
   void OnCrash(NodeId node);
   void OnDamage(NodeId node);  // its disk has lost something, or went back in time
+  // An exception to I-08, for the leader of this term alone.
+  void AllowMatchToFall(NodeId node, Term term) { match_may_fall_.emplace(node, term); }
   // Where it leads, it may send each node another entry of the same place and term. These are not judged.
   void Distrust(NodeId node);
   void OnEffects(const NodeView& node, const Effects& effects);
@@ -112,6 +114,7 @@ class Invariants {
   std::map<NodeId, Watermarks> marks_;
   std::map<NodeId, Owed> owed_;
   std::set<NodeId> damaged_;
+  std::set<std::pair<NodeId, Term>> match_may_fall_;
   bool all_are_honest_ = true;
   std::set<std::pair<Index, Term>> dropped_;
 };

@@ -325,9 +325,10 @@ void Checker::OnSend(uint64_t node, const consensus::Message& message) {
     return CheckHeadMessage(node, *about_heads);
   }
   CheckVotes(node, message);
-  // I-08: among two histories a node may drop what it has acknowledged. It says so, like a node that lost entries.
+  // Among two histories a node may drop what it has acknowledged. It says so, like a node that lost entries.
   const auto* reply = std::get_if<consensus::AppendReply>(&message.body);
-  if (may_fork_ && reply != nullptr && reply->recovering) invariants_.OnDamage(NodeId(node));
+  if (may_fork_ && reply != nullptr && reply->recovering)
+    invariants_.AllowMatchToFall(NodeId(node), message.term);
   invariants_.OnSend(views_[node - 1], message);
   PassOn();
 }
