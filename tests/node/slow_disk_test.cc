@@ -1,6 +1,7 @@
 // What goes on while a disk is slow.
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <future>
 
 #include "tests/node/test_network.h"
@@ -40,6 +41,43 @@ TEST(SlowDisk, NobodyWaitsForWhatApplyWrites) {
   disk.HangUnsynced(false);
   EXPECT_TRUE(second.get().ok());
   EXPECT_TRUE(third.get().ok());
+}
+
+// Decisions wait until everything before them is applied. A liar would use this time to keep its own removal out.
+TEST(SlowDisk, ForgedDecisionsDoNotTakeThePlaceOfAGoodOne) {
+  std::atomic<int> turned_away = 0;
+  std::promise<absl::Status> placed;
+  TestNetwork net({.nodes = 1});
+  storage::SimulatedDisk disk;
+  node::NodeOptions options = net.OptionsFor(0);
+  options.disk = &disk;
+  const auto node = *node::Node::Start(options);
+  const auto publish = [&net](uint64_t sequence) {
+    const TestBatch batch = net.MakeBatch(0, sequence, 4);
+    return net.NewClient(0, api::Role::kRegistrar, 0)->SubmitBatch(batch.signed_bytes, batch.body).status();
+  };
+  const Bytes good = net.MakeDecision(0, net.Admission(net.MakeNode(0), ledger::NodeKind::kLearner));
+  Bytes forged = good;
+  forged.back() ^= 1;
+  ASSERT_TRUE(publish(1).ok());
+  disk.HangUnsynced(true);
+  const auto unapplied = std::async(std::launch::async, publish, 2);
+  EXPECT_TRUE(Eventually([&] { return disk.hanging() == 1; }));
+
+  constexpr auto kDecision = api::Transaction::Kind::kGovernance;
+  constexpr int kPlaces = 256;
+  const auto forge = [&] {
+    node->backend().Forward({kDecision, forged, {}}, [&](const auto& answer) {
+      turned_away += absl::IsResourceExhausted(answer.status());
+    });
+  };
+  for (int i = 0; i < kPlaces; ++i) forge();
+  node->backend().Forward({kDecision, good, {}},
+                          [&](const auto& answer) { placed.set_value(answer.status()); });
+  forge();
+  EXPECT_TRUE(Eventually([&] { return turned_away == 1; }));
+  disk.HangUnsynced(false);
+  EXPECT_EQ(placed.get_future().get(), absl::OkStatus());
 }
 
 // Else the machine cannot be shut down.

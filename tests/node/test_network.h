@@ -83,7 +83,9 @@ class TestNetwork {
   // What the stewards have to sign to admit node `i`.
   ledger::AddNode Admission(int i, ledger::NodeKind kind) const;
   uint64_t number(int i) const { return agencies_[i].registered.number; }
-  // Two stewards (if there are two) sign, and an operator hands it to node `at`, which answers.
+  // Two stewards (if there are two) sign.
+  Bytes MakeDecision(uint64_t registry_version, ledger::Action action) const;
+  // An operator hands such a decision to node `at`, which answers.
   absl::StatusOr<api::Submitted> Decide(int at, ledger::Action action);
   // Until what was decided is carried out, as node `at` has applied it.
   bool AwaitCarriedOut(int at);

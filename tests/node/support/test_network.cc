@@ -243,16 +243,20 @@ ledger::AddNode TestNetwork::Admission(int i, ledger::NodeKind kind) const {
   return add;
 }
 
-absl::StatusOr<api::Submitted> TestNetwork::Decide(int at, ledger::Action action) {
-  const auto client = NewClient(at, api::Role::kOperator, at);
-  ASSIGN_OR_RETURN(const api::MembershipState now, client->Membership(0));
-  const Bytes proposal = ledger::EncodeProposal({network_, now.registry_version, std::move(action)});
+Bytes TestNetwork::MakeDecision(uint64_t registry_version, ledger::Action action) const {
+  const Bytes proposal = ledger::EncodeProposal({network_, registry_version, std::move(action)});
   std::vector<ledger::StewardSignature> signatures;
   for (size_t i = 0; i < genesis_.registry.steward_threshold; ++i) {
     const ledger::Steward steward{agencies_[i].id, 1, {}};
     signatures.push_back(ledger::SignProposal(proposal, steward, steward_keys_[i]));
   }
-  return client->SubmitDecision(ledger::EncodeDecision(proposal, std::move(signatures)));
+  return ledger::EncodeDecision(proposal, std::move(signatures));
+}
+
+absl::StatusOr<api::Submitted> TestNetwork::Decide(int at, ledger::Action action) {
+  const auto client = NewClient(at, api::Role::kOperator, at);
+  ASSIGN_OR_RETURN(const api::MembershipState now, client->Membership(0));
+  return client->SubmitDecision(MakeDecision(now.registry_version, std::move(action)));
 }
 
 bool TestNetwork::AwaitCarriedOut(int at) {
