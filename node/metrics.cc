@@ -45,6 +45,11 @@ Metrics::Metrics()
                         .Register(*registry)
                         .Add({})),
       lookups(LookupsThatWere(*registry, "evaluated")),
-      refused_lookups(LookupsThatWere(*registry, "refused")) {}
+      refused_lookups(LookupsThatWere(*registry, "refused")),
+      leader_lies(prometheus::BuildCounter()
+                      .Name("symbolon_leader_lies_total")
+                      .Help("How often a leader has sent this node other entries than the other voters.")
+                      .Register(*registry)
+                      .Add({})) {}
 
 }  // namespace symbolon::node

@@ -23,6 +23,7 @@ struct Metrics {
   prometheus::Counter& verifications;
   prometheus::Counter& lookups;
   prometheus::Counter& refused_lookups;
+  prometheus::Counter& leader_lies;
 };
 
 }  // namespace symbolon::node

@@ -17,6 +17,13 @@ groups:
           summary: "{{ $labels.instance }} has evidence that a node has lied"
           runbook: docs/operating.md#symbolonevidence
 
+      - alert: SymbolonLeaderLies
+        expr: increase(symbolon_leader_lies_total[1d]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A leader has sent {{ $labels.instance }} other entries than the other voters"
+          runbook: docs/operating.md#symbolonleaderlies
+
       - alert: SymbolonRemoved
         expr: symbolon_removed == 1
         labels: {severity: warning}

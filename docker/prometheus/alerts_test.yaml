@@ -40,6 +40,8 @@ tests:
 
       - {series: 'symbolon_clock_differs{instance="clock"}', values: '1x1600'}
       - {series: 'symbolon_signing_stopped{instance="silent"}', values: '0x1599 1'}
+      - {series: 'symbolon_leader_lies_total{instance="misled"}', values: '0x1500 1x99'}
+      - {series: 'symbolon_leader_lies_total{instance="well-for-a-day"}', values: '0x100 1x1499'}
       - {series: 'symbolon_evidence{instance="lied-to"}', values: '0x1599 1'}
       - {series: 'symbolon_refusals_total{instance="refuses", reason="max_verify_streams"}', values: '0+120x1600'}
       - {series: 'symbolon_refusals_total{instance="well-now-and-then", reason="max_verify_streams"}', values: '0+6x1600'}
@@ -62,4 +64,5 @@ tests:
           - {value: 1, labels: '{alertname="SymbolonClockDiffers", severity="warning", instance="clock"}'}
           - {value: 1, labels: '{alertname="SymbolonSigningStopped", severity="critical", instance="silent"}'}
           - {value: 1, labels: '{alertname="SymbolonEvidence", severity="critical", instance="lied-to"}'}
+          - {value: 1, labels: '{alertname="SymbolonLeaderLies", severity="critical", instance="misled"}'}
           - {value: 1, labels: '{alertname="SymbolonManyRefusals", severity="warning", instance="refuses"}'}

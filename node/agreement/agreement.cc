@@ -441,7 +441,7 @@ void Agreement::WeighComplaints(const consensus::Raft& raft) {
   context_->log->Warning(
       "leader_does_not_serve",
       {{"leader", leader.value()},
-       {"consequence", "two voters complain that it fails their clients: another leader is elected"}});
+       {"consequence", "it fails the clients of other voters, so they elect another leader"}});
 }
 
 // A voter takes no entry whose rules it does not know. So new rules wait for all voters, and for a change of them. A voter that

@@ -195,6 +195,7 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
                   "See \"A leader that lies\" in docs/operating.md",
                   *raft.leader(), raft.term()));
   context_->NoteError(lies);
+  context_->metrics.leader_lies.Increment();
   if (lying_leaders_.Allow(context_->runtime->Now())) {
     context_->log->Error("leader_lies", {{"leader", raft.leader()->value()}, {"reason", lies.message()}});
   }

@@ -21,11 +21,13 @@ import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / 'tests' / 'system' / 'nemesis'))
+sys.path.insert(0, str(ROOT / 'tests' / 'system'))
 
 import bed as beds  # noqa: E402
 import damage  # noqa: E402
 import isolation  # noqa: E402
 import links  # noqa: E402
+from lying import is_elected, start_lying  # noqa: E402
 from watcher import Load  # noqa: E402
 
 PROMETHEUS = ROOT / 'docker' / 'prometheus'
@@ -123,6 +125,16 @@ class Faults:
         yield
         asker.kill()
 
+    def leader_lies(self):
+        self.victim.kill()
+        time.sleep(5)  # so that another leads
+        liar = start_lying(self.victim.folder / 'node.toml', 'different-entries', prefix=self.bed.links.within(self.victim.number))
+        assert is_elected(liar, self._profile(self.others[0], 'operator'), {f'{n.agency}-1': n.process.pid for n in self.others})
+        yield
+        liar.kill()
+        liar.wait()
+        self.victim.start()
+
     def removed(self):
         node, operator = self.others.pop(), self._profile(self.victim, 'operator')
         proposal = self.bed.folder / 'remove.proposal'
@@ -183,7 +195,7 @@ class Prometheus:
         authorities.write_text(''.join((n.folder.parent / 'authority' / 'ca.crt').read_text() for n in bed.nodes))
         config = (PROMETHEUS / 'prometheus.yaml').read_text().replace(' 15s', ' 1s')
         (self.folder / 'prometheus.yaml').write_text(re.sub(r'ca_file: \S+', f'ca_file: {authorities}', config))
-        rules = (PROMETHEUS / 'alerts.yaml').read_text().replace('offset 1d', 'offset 1m')
+        rules = (PROMETHEUS / 'alerts.yaml').read_text().replace('offset 1d', 'offset 1m').replace('[1d]', '[60s]')
         (self.folder / 'alerts.yaml').write_text(re.sub(r'(for: |\[)(\d+)m\b', r'\1\2s', rules))
 
     def __enter__(self):

@@ -7,9 +7,9 @@ import subprocess
 from network import BIN, symbolon, wait_until
 
 
-def start_lying(config, *arguments):
-    """`config`: node.toml of the member's node, which must not run."""
-    return subprocess.Popen([BIN / 'symbolon-attacker', '--node', config, *map(str, arguments)], stdout=subprocess.PIPE, text=True)
+def start_lying(config, *arguments, prefix=()):
+    """`config`: node.toml of the member's node, which must not run. `prefix`: a command that starts the program."""
+    return subprocess.Popen([*prefix, BIN / 'symbolon-attacker', '--node', config, *map(str, arguments)], stdout=subprocess.PIPE, text=True)
 
 
 @contextlib.contextmanager
