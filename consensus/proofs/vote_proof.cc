@@ -13,6 +13,8 @@ namespace symbolon::consensus {
 namespace {
 
 constexpr size_t kSignedBallotSize = 8 + 64;
+// A node may have begun an election just before the members changed. It must be able to lift the others to its term later.
+constexpr uint64_t kTermsOfFormerVoters = 8;
 
 absl::Status False(const VoteProof& proof, const char* why) {
   return absl::InvalidArgumentError(fmt::format("the proof of term {} is false: {}", proof.ballot.term, why));
@@ -33,6 +35,15 @@ absl::Status CheckHandOver(const VoteProof& proof, const Signing& signing, const
   return absl::FailedPreconditionError(fmt::format(
       "the leader who signed the proof of term {} is not known here: this node must hear of new members",
       proof.ballot.term));
+}
+
+// A founder that was once the only voter could otherwise begin any term alone. Of two present voters, one is honest.
+bool IsTooLateForFormerVoters(const Ballot& ballot, const std::vector<NodeId>& signers, const Raft& raft) {
+  const Index changed = raft.configuration_index();
+  if (ballot.last.index >= std::min(changed, raft.commit())) return false;
+  const auto still_votes = [&](NodeId node) { return raft.configuration().IsVoter(node); };
+  return std::count_if(signers.begin(), signers.end(), still_votes) < 2 &&
+         ballot.term.value() > raft.TermAt(changed).value_or(Term()).value() + kTermsOfFormerVoters;
 }
 
 void Write(const VoteProof& proof, Writer& out) {
@@ -92,6 +103,8 @@ absl::Status CheckVoteProof(const VoteProof& proof, const Signing& signing, cons
       return False(proof, "a signature is wrong");  // look at no more of them
     if (check == Signing::Check::kGood) voters.push_back(item.voter);
   }
+  if (IsTooLateForFormerVoters(proof.ballot, voters, raft))
+    return False(proof, "its signers were a majority only in much earlier terms");
   const auto is_majority = [&](const Configuration& members) {
     const auto count =
         std::count_if(voters.begin(), voters.end(), [&](NodeId v) { return members.IsVoter(v); });

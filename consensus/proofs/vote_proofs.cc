@@ -11,7 +11,7 @@
 namespace symbolon::consensus {
 namespace {
 
-// A node that has no proof at all is new, or comes from a version without proofs. It believes a pre-candidate that is a
+// A node that has a term and no proof comes from a version without proofs. It believes a pre-candidate that is a
 // little ahead: otherwise nodes that were stopped in different terms could not elect anybody.
 constexpr uint64_t kUnprovenTerms = 1000;
 
@@ -160,8 +160,9 @@ absl::Status VoteProofs::AdmitPreVoteRequest(Raft& raft, const Message& message)
   }
   const bool is_refused = HearsLeader(raft, election_ticks_) && raft.leader() != message.from;
   if (theirs > raft.term() && !is_refused) {
-    const bool is_new = proof_ == nullptr && theirs.value() - raft.term().value() <= kUnprovenTerms;
-    if (!IsProven(raft, theirs) && !is_new) return Unproven(raft, message);
+    const bool is_upgraded =
+        proof_ == nullptr && raft.term() != Term() && theirs.value() - raft.term().value() <= kUnprovenTerms;
+    if (!IsProven(raft, theirs) && !is_upgraded) return Unproven(raft, message);
     if (IsProven(raft, theirs)) RETURN_IF_ERROR(raft.EnterTerm(theirs));
   }
   const bool has_just_voted = raft.hard_state().vote && raft.role() != Role::kPreCandidate &&

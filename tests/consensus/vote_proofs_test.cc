@@ -145,8 +145,9 @@ TEST(VoteProofs, ACandidateShowsExactlyTheSignaturesThatItWasGiven) {
 
 TEST(VoteProofs, AVoterThatIsBehindEntersTheProvenTermOfTheCandidateAndGrants) {
   ProvenNode node;
-  Enter(node, 1);
   const Message request = Msg(2, 1, 8, PreVoteRequest{At(3, 1)});
+  EXPECT_FALSE(node.Hear(request).ok()) << "in a new network";
+  Enter(node, 1);
   EXPECT_FALSE(node.Hear(request).ok());
   EXPECT_OK(node.Hear(With(Proof(Kind::kPreVote, 7, 2, {2, 3}), request)));
   EXPECT_EQ(node.raft().term(), T(7));
@@ -291,6 +292,21 @@ TEST(VoteProofs, AMajorityOfNeighbouringMembersCountsToo) {
   node.neighbours = {Voters(3)};
   EXPECT_OK(node.Hear(claim));
   EXPECT_EQ(node.raft().term(), T(5));
+}
+
+TEST(VoteProofs, AFounderThatWasTheOnlyVoterCannotBeginMuchLaterTerms) {
+  ProvenNode node({.id = 2,
+                   .configuration = Voters(1),
+                   .term = 3,
+                   .entries = {MakeChange(1, 3, Voters(2)), MakeChange(2, 3, Voters(3))},
+                   .tune = [](Options& options) { options.applied = I(2); }});
+  const auto holds = [&](uint64_t term, const std::vector<uint64_t>& signers) {
+    return CheckVoteProof(*Proof(Kind::kPreVote, term, 1, signers), FakeSigning(N(2)), node.raft()).ok();
+  };
+  EXPECT_TRUE(holds(11, {1}));
+  EXPECT_FALSE(holds(12, {1}));
+  EXPECT_FALSE(holds(12, {1, 4})) << "node 4 does not vote";
+  EXPECT_TRUE(holds(12, {1, 3}));
 }
 
 // A member that is quick could otherwise collect the proof of the next term from those who have just voted, and
