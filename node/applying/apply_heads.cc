@@ -52,7 +52,11 @@ void ApplyLoop::ReceiveVote(uint64_t from, const HeadVote& vote, MonotonicTime n
 }
 
 void ApplyLoop::ReceiveNews(uint64_t from, const HeadNews& news, MonotonicTime now) {
-  if (news.final_head) TakeFinalHead(*news.final_head, now);
+  // A liar could leave out signatures until its own dates the head. Two signatures do not show whose clock is wrong.
+  const auto is_backdated_by_sender = [&](const ledger::SignedHead& head) {
+    return head.signatures.size() > 2 && FindBackdater(head.signatures, *voters_) == from;
+  };
+  if (news.final_head && !is_backdated_by_sender(*news.final_head)) TakeFinalHead(*news.final_head, now);
   if (leadership_.leading || from != leadership_.leader) return;
   leader_is_at_ = std::max(news.named_size, news.final_head ? news.final_head->head.size : 0);
   if (news.named_size == 0) return;
@@ -167,7 +171,7 @@ absl::Status ApplyLoop::AnswerLeader() {
 }
 
 bool ApplyLoop::CollectFinalHead(MonotonicTime now) {
-  auto collected = rounds_.Final();
+  auto collected = rounds_.Final(now);
   if (!collected || collected == final_ || (final_ && final_->head.size > collected->head.size)) return false;
   final_ = std::move(collected);
   last_final_ = now;

@@ -34,6 +34,18 @@ uint64_t TimeOfMajority(const std::vector<ledger::HeadSignature>& signatures, co
   return times[voters.size() / 2];
 }
 
+std::optional<uint64_t> FindBackdater(const std::vector<ledger::HeadSignature>& signatures,
+                                      const HeadVoters& voters) {
+  constexpr uint64_t kTooOldMs = 60'000;
+  const size_t majority = voters.size() / 2 + 1;
+  if (signatures.size() != majority || majority >= voters.size()) return std::nullopt;
+  std::vector<ledger::HeadSignature> by_time = signatures;
+  std::sort(by_time.begin(), by_time.end(),
+            [](const auto& a, const auto& b) { return a.time_ms < b.time_ms; });
+  if (by_time[1].time_ms - by_time[0].time_ms <= kTooOldMs) return std::nullopt;
+  return by_time[0].node;
+}
+
 MonotonicTime HeadRounds::Deadline() const {
   return begun_ + (IsMajority() ? 2 * *majority_after_ : MonotonicTime::duration(election_timeout_));
 }
@@ -82,14 +94,21 @@ void HeadRounds::Add(uint64_t size, const ledger::HeadSignature& signature, Mono
   if (!ledger::VerifyHeadSignature(bytes_, signature, voter->second)) return;
   signatures_.emplace(signature.node, signature);
   responding_.insert(signature.node);
-  if (!IsMajority() && signatures_.size() > voters_->size() / 2) majority_after_ = now - begun_;
+  if (!IsMajority() && signatures_.size() > voters_->size() / 2 && !FindBackdater(Signatures(), *voters_))
+    majority_after_ = now - begun_;
 }
 
-std::optional<ledger::SignedHead> HeadRounds::Final() const {
-  if (!IsMajority()) return std::nullopt;
-  ledger::SignedHead out{head_, {}};
-  for (const auto& [node, signature] : signatures_) out.signatures.push_back(signature);
+std::vector<ledger::HeadSignature> HeadRounds::Signatures() const {
+  std::vector<ledger::HeadSignature> out;
+  for (const auto& [node, signature] : signatures_) out.push_back(signature);
   return out;
+}
+
+// A backdated head is better than none: the voter may only have a wrong clock, and the others may be down.
+std::optional<ledger::SignedHead> HeadRounds::Final(MonotonicTime now) const {
+  if (voters_ == nullptr || signatures_.size() <= voters_->size() / 2) return std::nullopt;
+  if (!IsMajority() && now < Deadline()) return std::nullopt;
+  return ledger::SignedHead{head_, Signatures()};
 }
 
 }  // namespace symbolon::node

@@ -30,6 +30,10 @@ bool IsSignedByMajority(ByteView head, const std::vector<ledger::HeadSignature>&
 // The latest time at or after which a majority signed. The head must be signed by one.
 uint64_t TimeOfMajority(const std::vector<ledger::HeadSignature>& signatures, const HeadVoters& voters);
 
+// The voter that alone makes a head look old: the majority needs its signature, which is more than a minute older than all others.
+std::optional<uint64_t> FindBackdater(const std::vector<ledger::HeadSignature>& signatures,
+                                      const HeadVoters& voters);
+
 // Pure: time is an argument. Not thread-safe.
 class HeadRounds {
  public:
@@ -58,11 +62,13 @@ class HeadRounds {
   void Begin(const ledger::Head& head, std::shared_ptr<const HeadVoters> voters, MonotonicTime now);
   // Counts a signature over the head in progress, if it is good and new.
   void Add(uint64_t size, const ledger::HeadSignature& signature, MonotonicTime now);
-  // The head in progress with all signatures so far, when they are a majority.
-  std::optional<ledger::SignedHead> Final() const;
+  // The head in progress with all signatures so far, when they are a majority. If one voter backdates it, it first waits
+  // up to an election timeout for one more signature.
+  std::optional<ledger::SignedHead> Final(MonotonicTime now) const;
 
  private:
   bool IsMajority() const { return majority_after_.has_value(); }
+  std::vector<ledger::HeadSignature> Signatures() const;
   // When the round ends at the latest.
   MonotonicTime Deadline() const;
 

@@ -33,6 +33,7 @@ class ApplyLoopTest : public testing::Test {
  protected:
   static constexpr uint64_t kLeader = 2, kOther = 3;
 
+  explicit ApplyLoopTest(size_t voters = 3) : ledger_(voters) {}
   ~ApplyLoopTest() override { Stop(); }
 
   void Start() {
@@ -285,6 +286,22 @@ TEST_F(ApplyLoopTest, AHeadIsBelievedOnlyWithTheSignaturesOfAMajority) {
   Commit(2);
   HearName(2);
   EXPECT_THAT(Signed(), ElementsAre(2));
+}
+
+struct ApplyLoopOfFiveTest : ApplyLoopTest {
+  ApplyLoopOfFiveTest() : ApplyLoopTest(5) {}
+};
+
+TEST_F(ApplyLoopOfFiveTest, AHeadIsNotTakenFromTheVoterThatBackdatesIt) {
+  runtime_.wall_ms = 100'000;
+  StartFollowing();
+  Commit(1);
+  for (const uint64_t backdater : {kLeader, kOther}) {
+    SignedHead head = Final(1, {1, kLeader, kOther});
+    head.signatures[backdater - 1] = ledger_.Sign(head.head, backdater, 1);
+    HearName(1, head);
+    EXPECT_EQ(Shown().is_proved(), backdater != kLeader);
+  }
 }
 
 TEST_F(ApplyLoopTest, AnotherStateThatAMajorityHasSignedIsReported) {

@@ -31,9 +31,10 @@ class HeadRoundsTest : public testing::Test {
     Sign(1, at);
   }
   void Sign(uint64_t node, milliseconds at) {
-    rounds_.Add(head_.size, ledger_.Sign(head_, node, 1000), At(at));
+    rounds_.Add(head_.size, ledger_.Sign(head_, node, 100'000), At(at));
   }
   bool ShouldName(uint64_t applied, milliseconds at) const { return rounds_.ShouldName(applied, At(at)); }
+  std::optional<ledger::SignedHead> Final(milliseconds at = {}) const { return rounds_.Final(At(at)); }
   static MonotonicTime At(milliseconds at) { return MonotonicTime(seconds(1000)) + at; }
 
   ledger::fixtures::TestLedger ledger_;
@@ -47,10 +48,10 @@ TEST_F(HeadRoundsTest, TheNextSizeIsNamedWhenAllWhoRespondHaveSigned) {
   Sign(3, milliseconds(11));
   Name(2, milliseconds(12));
   Sign(2, milliseconds(22));
-  EXPECT_TRUE(rounds_.Final().has_value());
+  EXPECT_TRUE(Final().has_value());
   EXPECT_FALSE(ShouldName(3, milliseconds(23))) << "some verifiers want all three";
   Sign(3, milliseconds(24));
-  EXPECT_EQ(rounds_.Final()->signatures.size(), 3u);
+  EXPECT_EQ(Final()->signatures.size(), 3u);
   EXPECT_TRUE(ShouldName(3, milliseconds(24)));
   EXPECT_FALSE(ShouldName(2, milliseconds(24))) << "it is named already";
 }
@@ -77,7 +78,17 @@ TEST_F(HeadRoundsTest, WithoutAMajorityItGoesOnAfterAnElectionTimeout) {
   EXPECT_EQ(rounds_.NextTime(6), At(seconds(1)));
   EXPECT_TRUE(ShouldName(6, seconds(1)));
   EXPECT_TRUE(ShouldName(5, seconds(1))) << "if there is nothing newer";
-  EXPECT_FALSE(rounds_.Final().has_value());
+  EXPECT_FALSE(Final(seconds(1)).has_value());
+}
+
+TEST_F(HeadRoundsTest, AVoterBackdatesAHeadOnlyIfNobodyElseSignsInTime) {
+  Name(1, milliseconds(0));
+  rounds_.Add(1, ledger_.Sign(head_, 2, 0), At(milliseconds(1)));
+  EXPECT_FALSE(Final(milliseconds(999)).has_value());
+  EXPECT_FALSE(ShouldName(2, milliseconds(999)));
+  EXPECT_TRUE(Final(seconds(1)).has_value());
+  Sign(3, milliseconds(500));
+  EXPECT_EQ(TimeOfMajority(Final(milliseconds(500)).value().signatures, rounds_.voters()), 100'000u);
 }
 
 TEST_F(HeadRoundsTest, AnIdleLedgerIsSignedAnewEveryTenSeconds) {
@@ -97,11 +108,11 @@ TEST_F(HeadRoundsTest, OnlyGoodSignaturesOfDifferentVotersCount) {
   bad.time_ms += 1;
   rounds_.Add(1, bad, At(milliseconds(1)));
   Sign(4, milliseconds(1));
-  EXPECT_FALSE(rounds_.Final().has_value());
+  EXPECT_FALSE(Final().has_value());
   Sign(2, milliseconds(1));
-  ASSERT_TRUE(rounds_.Final().has_value());
-  EXPECT_TRUE(IsSignedByMajority(ledger::EncodeHead(ledger_.network().id(), head_),
-                                 rounds_.Final()->signatures, *HeadVotersOf(ledger_.state().membership())));
+  ASSERT_TRUE(Final().has_value());
+  EXPECT_TRUE(IsSignedByMajority(ledger::EncodeHead(ledger_.network().id(), head_), Final()->signatures,
+                                 *HeadVotersOf(ledger_.state().membership())));
 }
 
 TEST(HeadRounds, OneVoterIsAMajorityOfOne) {
@@ -112,7 +123,7 @@ TEST(HeadRounds, OneVoterIsAMajorityOfOne) {
   const ledger::Head head = ledger.state().MakeHead();
   rounds.Begin(head, HeadVotersOf(ledger.state().membership()), now);
   rounds.Add(1, ledger.Sign(head, 1, 1000), now);
-  EXPECT_TRUE(rounds.Final().has_value());
+  EXPECT_TRUE(rounds.Final(now).has_value());
   EXPECT_TRUE(rounds.ShouldName(2, now));
 }
 
