@@ -10,6 +10,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "api/backend.h"
@@ -163,6 +164,8 @@ class Agreement final : public Others, private LoopListener {
     std::optional<int64_t> refusing_ticks = {};  // since this node first refused a leader because of it
     consensus::Index seconded =
         consensus::Index();  // how far another voter has said since then that it keeps it, too
+    consensus::Term refused_in = consensus::Term();  // the term of the last refusal
+    std::set<consensus::NodeId> insisting = {};      // leaders that were refused twice in one term
   } shared_;
   Callers callers_;
   Peers peers_;

@@ -56,8 +56,12 @@ absl::Status Agreement::GiveWay(consensus::Raft& raft, const consensus::Message&
     if (applying_->Cut(first)) return parting->by_term ? absl::OkStatus() : CutLog(raft, first);
   }
   guard_.Distrust(message.from);
-  if (parting->at <= kept) TellWhatIsKept(raft, parting->at);
-  if (parting->at <= kept && !shared_.refusing_ticks) shared_.refusing_ticks = 0;
+  if (parting->at <= kept) {
+    TellWhatIsKept(raft, parting->at);
+    if (!shared_.refusing_ticks) shared_.refusing_ticks = 0;
+    if (std::exchange(shared_.refused_in, message.term) == message.term)
+      shared_.insisting.insert(message.from);
+  }
   return absl::InvalidArgumentError(
       fmt::format("it has another log up to entry {}, which this node {}", parting->at,
                   parting->at <= kept || parting->at > fixed ? "keeps" : "got from this leader itself"));
@@ -85,10 +89,13 @@ void Agreement::RepeatWhatIsKept(const consensus::Raft& raft) {
 // A dishonest leader can arrange that only this node learns of a majority. Nobody believes one voter, and the others may need it for
 // their own majority.
 void Agreement::StopKeepingAlone() {
+  // One of them is honest, and two honest voters would have outvoted it. So only the liar says that it keeps these entries, too.
+  if (shared_.insisting.size() >= 2) shared_ = {};
   if (!shared_.refusing_ticks) return;
   if (++*shared_.refusing_ticks <= kKeepAloneFor * context_->config.consensus.election_ticks) return;
-  const consensus::Index last = std::min(shared_.last, shared_.seconded);
-  shared_ = {last, proposing_->tail().RootAt(last).value_or(Digest())};
+  shared_.last = std::min(shared_.last, std::exchange(shared_.seconded, consensus::Index()));
+  shared_.root = proposing_->tail().RootAt(shared_.last).value_or(Digest());
+  shared_.refusing_ticks.reset();
 }
 
 // The leader may remember that this node acknowledged what it has dropped since. It gets the answer of a node that lost entries.

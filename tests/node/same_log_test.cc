@@ -86,6 +86,11 @@ class SameLogTest : public testing::Test {
     return HasSaid<consensus::LogRoot>(
         [&](const auto& said) { return said.root == root.root && said.is_kept == root.is_kept; });
   }
+  int64_t CountRoots() {
+    const std::lock_guard lock(mutex_);
+    return std::ranges::count_if(
+        said_, [](const auto& said) { return std::holds_alternative<consensus::LogRoot>(said.body); });
+  }
   // Sends the log until the node has it.
   bool Takes(uint64_t term, const Log& log, uint64_t commit = 0) {
     return Eventually([&] {
@@ -116,6 +121,24 @@ TEST_F(SameLogTest, ANodeThatRefusesLeadersKeepsOnlyWhatAnotherVoterKeepsInTheEn
     return HasTold(next.Root(false)) && HasTold(seconded);
   }));
   EXPECT_TRUE(Logged("which this node keeps")) << "it refuses that leader first";
+}
+
+TEST_F(SameLogTest, ALiarThatSecondsANodeHoldsItOnlyUntilTwoLeadersInsist) {
+  const Log first({1}, 10), next({2}, 10);
+  ASSERT_TRUE(Takes(1, first, /*commit=*/1));
+  Tell(4, 1, first.Root(false));
+  ASSERT_TRUE(Eventually([&] { return HasTold(first.Root(true)); }));
+  const auto is_taken_in = [&](uint64_t term) {
+    Tell(2, 0, first.Root(true));
+    Lead(term, next);
+    return HasTold(next.Root(false));
+  };
+  // The node repeats what it keeps to three voters in every third tick. So this waits for about twelve election timeouts.
+  ASSERT_TRUE(Eventually([&] {
+    return is_taken_in(2) || CountRoots() > 12 * net_.OptionsFor(0).config.consensus.election_ticks;
+  }));
+  EXPECT_FALSE(is_taken_in(2)) << "this leader may be the liar";
+  EXPECT_TRUE(Eventually([&] { return is_taken_in(3); }));
 }
 
 TEST_F(SameLogTest, AnOutvotedNodeFirstDropsWhatItsLeaderHasNotSent) {
