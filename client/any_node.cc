@@ -290,8 +290,9 @@ class AnyNode final : public api::Client {
       return AskOne(i, [&](api::Client& node) { return node.ReadEntries(first_index, 0, on_entry); });
     // The first node may lag behind the one that the caller has asked so far. So the caller must begin again.
     current_ = 0;
-    const std::string why =
-        IsBelieved(*At(0).client) ? At(0).client->NodeName() + " did not answer" : "your agency has none";
+    const std::string why = IsBelieved(*At(0).client)
+                                ? At(0).client->NodeName() + " did not answer. Start it, or wait for it"
+                                : "your agency has none";
     return absl::UnavailableError(fmt::format(
         "the ledger must be searched at a node that you trust, and {}. To trust another one, write node = "
         "\"NAME\" as the first line of your profile. `symbolon member list` shows the names",

@@ -35,7 +35,7 @@ absl::StatusOr<ExitCode> SignAs(const Console& console, const std::string& file,
   RETURN_IF_ERROR(Sign(steward, members, proposal));
   ASSIGN_OR_RETURN(const Json shown, DescribeProposal(proposal, members, steward.genesis));
   const std::string says = shown["says"], who = shown["who_must_sign"];
-  for (const Json& warning : shown["warnings"]) console.Bad(warning);
+  for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
   if (!yes) {
     RETURN_IF_ERROR(Confirm(console,
                             fmt::format("You sign for {}: {}. Compare new keys and digests with their owner "
@@ -59,7 +59,7 @@ absl::StatusOr<ExitCode> Show(const Console& console, const std::string& file, c
   console.Line(shown["says"]);
   console.Line(
       fmt::format("  signed by     {}", fmt::join(shown["signed_by"].get<std::vector<std::string>>(), ", ")));
-  for (const Json& warning : shown["warnings"]) console.Bad(warning);
+  for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
   const std::string who = shown["who_must_sign"], problem = shown["problem"];
   if (problem.empty()) {
     console.Line("  next          " + (who.empty() ? "any operator or registrar may submit it" : who));
@@ -204,6 +204,7 @@ absl::StatusOr<ExitCode> List(const Console& console, const std::string& profile
                   members.version, members.decided_at, members.in_force_at));
   const Json agencies = ListAgencies(console, registry);
   Json nodes = Json::array(), stewards = Json::array();
+  console.Line("nodes, by number");
   for (const auto& ref : registry.nodes()) {
     const ledger::Node& node = *ref.node;
     const std::string_view decided = ledger::NodeKindName(node.kind),

@@ -217,6 +217,7 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
   if (o.revoke_lost) {
     o.publish.revoke_lost = [&](const office::Lost& lost, const std::string& question) {
       PrintLost(console, *office.vault, lost);
+      if (o.yes) console.Note(question);
       return o.yes ? absl::OkStatus() : Confirm(console, question, "add --yes");
     };
   }

@@ -104,8 +104,11 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
     console.Note("what was published since the backup is not known yet: " +
                  std::string(found.status().message()));
   if (count > 0 || !found.ok()) {
-    console.Line("  next: symbolon publish TABLE --mapping FILE --revoke-lost");
-    console.Line("        with the whole register as it is today. These people need new certificates.");
+    console.Line(fmt::format("  next{}: symbolon publish TABLE --mapping FILE --revoke-lost",
+                             found.ok() ? "" : ", when that node answers"));
+    console.Line(
+        "        with the whole register as it is today. Everybody whom it attests anew needs a new "
+        "certificate.");
   }
   console.Object({{"ok", true},
                   {"vault", profile.vault_file},

@@ -192,8 +192,8 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
 
 void AddVerify(CLI::App& app, Context& context) {
   auto o = std::make_shared<VerifyArguments>();
-  CLI::App* verify =
-      app.add_subcommand("verify", "Check what somebody shows: a presentation, a credential or a seal");
+  CLI::App* verify = app.add_subcommand(
+      "verify", "Check what somebody shows: a presentation, a verifiable credential or a seal");
   verify
       ->add_option("PRESENTATION", o->presentation,
                    "File with it, or - for a scanner: it checks one person after another")

@@ -50,10 +50,8 @@ std::vector<std::string> AgenciesLosingTheirVote(const Membership& now, const Ac
 std::vector<std::string> WarningsOf(const Membership& now, const Action& action) {
   std::vector<std::string> warnings;
   for (const std::string& agency : AgenciesLosingTheirVote(now, action)) {
-    warnings.push_back(
-        fmt::format("As things are now, {} will have no vote afterwards, until the stewards give one of its "
-                    "nodes a vote again (symbolon member propose promote)",
-                    agency));
+    warnings.push_back(fmt::format(
+        "{} will have no vote afterwards, until the stewards add or promote a node for it", agency));
   }
   const char* const when = std::holds_alternative<ledger::ChangePolicy>(action) ? "instead" : "first";
   std::string lost_keys = WarnOfLostKeys(*now.registry, *After(now, action).registry, when);

@@ -43,7 +43,7 @@ absl::StatusOr<Json> Propose(const Console& console, const MembersNow& now, ledg
   ASSIGN_OR_RETURN(const ledger::Proposal proposal, file.Decode());
   const std::string who = WhoMustSign(CountSignatures(file, proposal, members));
   console.Good(fmt::format("proposal in {}: {}", out, says));
-  for (const std::string& warning : warnings) console.Bad(warning);
+  for (const std::string& warning : warnings) console.Bad("warning: " + warning);
   if (verdict == ledger::Verdict::kChangeUnderWay) {
     console.Note("another change is under way: until it is carried out this one will be rejected");
   }
