@@ -37,12 +37,18 @@ absl::Status CheckHandOver(const VoteProof& proof, const Signing& signing, const
       proof.ballot.term));
 }
 
-// A founder that was once the only voter could otherwise begin any term alone. Of two present voters, one is honest.
+// A founder that was once the only voter could otherwise begin any term alone. Of two nodes that voted then and still vote,
+// one is honest. A later voter does not count: the founder may have got its signature while its log was empty.
 bool IsTooLateForFormerVoters(const Ballot& ballot, const std::vector<NodeId>& signers, const Raft& raft) {
   const Index changed = raft.configuration_index();
   if (ballot.last.index >= std::min(changed, raft.commit())) return false;
-  const auto still_votes = [&](NodeId node) { return raft.configuration().IsVoter(node); };
-  return std::count_if(signers.begin(), signers.end(), still_votes) < 2 &&
+  const auto votes_now = [&](NodeId node) { return raft.configuration().IsVoter(node); };
+  const auto voted_then_too = [&, then = raft.ConfigurationAt(ballot.last.index)](NodeId node) {
+    return then.IsVoter(node) && votes_now(node);
+  };
+  return std::count_if(signers.begin(), signers.end(), voted_then_too) < 2 &&
+         static_cast<size_t>(std::count_if(signers.begin(), signers.end(), votes_now)) <
+             raft.configuration().Majority() &&
          ballot.term.value() > raft.TermAt(changed).value_or(Term()).value() + kTermsOfFormerVoters;
 }
 

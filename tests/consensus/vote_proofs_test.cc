@@ -295,18 +295,21 @@ TEST(VoteProofs, AMajorityOfNeighbouringMembersCountsToo) {
 }
 
 TEST(VoteProofs, AFounderThatWasTheOnlyVoterCannotBeginMuchLaterTerms) {
-  ProvenNode node({.id = 2,
-                   .configuration = Voters(1),
-                   .term = 3,
-                   .entries = {MakeChange(1, 3, Voters(2)), MakeChange(2, 3, Voters(3))},
-                   .tune = [](Options& options) { options.applied = I(2); }});
-  const auto holds = [&](uint64_t term, const std::vector<uint64_t>& signers) {
-    return CheckVoteProof(*Proof(Kind::kPreVote, term, 1, signers), FakeSigning(N(2)), node.raft()).ok();
+  ProvenNode node(
+      {.id = 2,
+       .configuration = Voters(1),
+       .term = 3,
+       .entries = {MakeChange(1, 3, Voters(2)), MakeChange(2, 3, Voters(3)), MakeChange(3, 3, Voters(4))},
+       .tune = [](Options& options) { options.applied = I(3); }});
+  const auto holds = [&](uint64_t term, const std::vector<uint64_t>& signers, LogPosition last = {}) {
+    const auto proof = FakeProof({Kind::kPreVote, T(term), N(1), last}, {signers.begin(), signers.end()});
+    return CheckVoteProof(*proof, FakeSigning(N(2)), node.raft()).ok();
   };
   EXPECT_TRUE(holds(11, {1}));
   EXPECT_FALSE(holds(12, {1}));
-  EXPECT_FALSE(holds(12, {1, 4})) << "node 4 does not vote";
-  EXPECT_TRUE(holds(12, {1, 3}));
+  EXPECT_FALSE(holds(12, {1, 4})) << "node 4 may have been misled while it joined";
+  EXPECT_TRUE(holds(12, {1, 3, 4}));
+  EXPECT_TRUE(holds(12, {1, 3}, At(2, 3))) << "node 3 only lags behind";
 }
 
 // A member that is quick could otherwise collect the proof of the next term from those who have just voted, and
