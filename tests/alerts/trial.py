@@ -22,6 +22,7 @@ import urllib.request
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / 'tests' / 'system' / 'nemesis'))
 sys.path.insert(0, str(ROOT / 'tests' / 'system'))
+os.environ.setdefault('SYMBOLON_BIN', str(ROOT / 'build' / 'release' / 'bin'))
 
 import bed as beds  # noqa: E402
 import damage  # noqa: E402
@@ -126,6 +127,8 @@ class Faults:
         asker.kill()
 
     def leader_lies(self):
+        with self._load():  # the liar needs some entries
+            time.sleep(3)
         self.victim.kill()
         time.sleep(5)  # so that another leads
         liar = start_lying(self.victim.folder / 'node.toml', 'different-entries', prefix=self.bed.links.within(self.victim.number))
