@@ -470,8 +470,8 @@ uint8_t Agreement::RulesKnownToVoters(const consensus::Raft& raft) {
 void Agreement::StepAsideIfUnfit(consensus::Raft& raft) {
   constexpr auto kBetweenAttempts = std::chrono::minutes(1);
   const MonotonicTime now = context_->runtime->Now();
-  // Nor can it name sizes while it has to catch up.
-  const bool unfit = applying_->is_behind() && now >= next_stepping_aside_;
+  // Nor can it bring heads while it has to catch up, or while its clock backdates them.
+  const bool unfit = (applying_->is_behind() || applying_->backdates()) && now >= next_stepping_aside_;
   if (!context_->disk_low && !unfit) return;
   const consensus::NodeId successor = BestSuccessor(raft);
   if (successor.value() == 0 || !raft.TransferLeadership(successor).ok()) return;  // one may be under way

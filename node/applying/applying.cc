@@ -138,19 +138,25 @@ void Applying::OnOtherHead(const ledger::SignedHead& head) {
 void Applying::CompareClock(const ReadView& view) {
   constexpr uint64_t kTooMuchMs = 60'000;
   if (!view.head) return;
-  const auto& signatures = view.head->signed_head.signatures;
+  std::vector<ledger::HeadSignature> signatures = view.head->signed_head.signatures;
+  std::sort(signatures.begin(), signatures.end(),
+            [](const auto& a, const auto& b) { return a.time_ms > b.time_ms; });
+  const uint64_t median_ms = signatures[signatures.size() / 2].time_ms;
   const auto own = std::find_if(signatures.begin(), signatures.end(), [this](const auto& signature) {
     return signature.node == context_->self.value();
   });
-  if (own == signatures.end()) return;
-  const auto [least, most] = std::minmax(own->time_ms, view.head->time_ms);
+  if (own == signatures.end()) {
+    backdates_ = false;
+    return;
+  }
+  const auto [least, most] = std::minmax(own->time_ms, median_ms);
   const uint64_t difference = most - least;
+  backdates_ = difference > kTooMuchMs && own->time_ms == view.head->time_ms;
   context_->clock_differs = difference > kTooMuchMs;
   if (difference <= kTooMuchMs || !wrong_clock_.Allow(context_->runtime->Now())) return;
   context_->log->Warning(
-      "clock_differs",
-      {{"seconds", difference / 1000},
-       {"consequence", "look at this machine's clock: a majority of voters has another time"}});
+      "clock_differs", {{"seconds", difference / 1000},
+                        {"consequence", "look at this machine's clock: the other voters have another time"}});
 }
 
 }  // namespace symbolon::node

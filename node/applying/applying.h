@@ -67,6 +67,8 @@ class Applying {
   bool promises_bind() const { return loop_.promises_bind(); }
   // See ApplyLoop: the node should not lead.
   bool is_behind() const { return loop_.is_behind(); }
+  // The newest head looks old only because of this node's clock. Followers take no such head from it, so it should not lead.
+  bool backdates() const { return backdates_; }
   // More is committed than can be applied soon. Nothing new should be taken meanwhile.
   bool has_backlog() const;
   uint64_t applied() const { return applied_; }
@@ -103,6 +105,7 @@ class Applying {
   EntryBuffer buffer_;
   HeadSigner signer_;
   RateLimit wrong_clock_;
+  std::atomic<bool> backdates_{false};
   std::atomic<uint64_t> applicable_{0};
   std::atomic<uint64_t> applied_{0};
   ApplyLoop loop_;  // last: its turns use all of the above

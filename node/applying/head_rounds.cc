@@ -46,6 +46,10 @@ std::optional<uint64_t> FindBackdater(const std::vector<ledger::HeadSignature>& 
   return by_time[0].node;
 }
 
+bool HeadRounds::HasEnoughSignatures() const {
+  return signatures_.size() > voters_->size() / 2;
+}
+
 MonotonicTime HeadRounds::Deadline() const {
   return begun_ + (IsMajority() ? 2 * *majority_after_ : MonotonicTime::duration(election_timeout_));
 }
@@ -94,7 +98,7 @@ void HeadRounds::Add(uint64_t size, const ledger::HeadSignature& signature, Mono
   if (!ledger::VerifyHeadSignature(bytes_, signature, voter->second)) return;
   signatures_.emplace(signature.node, signature);
   responding_.insert(signature.node);
-  if (!IsMajority() && signatures_.size() > voters_->size() / 2 && !FindBackdater(Signatures(), *voters_))
+  if (!IsMajority() && HasEnoughSignatures() && !FindBackdater(Signatures(), *voters_))
     majority_after_ = now - begun_;
 }
 
@@ -106,7 +110,7 @@ std::vector<ledger::HeadSignature> HeadRounds::Signatures() const {
 
 // A backdated head is better than none: the voter may only have a wrong clock, and the others may be down.
 std::optional<ledger::SignedHead> HeadRounds::Final(MonotonicTime now) const {
-  if (voters_ == nullptr || signatures_.size() <= voters_->size() / 2) return std::nullopt;
+  if (voters_ == nullptr || !HasEnoughSignatures()) return std::nullopt;
   if (!IsMajority() && now < Deadline()) return std::nullopt;
   return ledger::SignedHead{head_, Signatures()};
 }

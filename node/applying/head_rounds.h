@@ -67,6 +67,8 @@ class HeadRounds {
   std::optional<ledger::SignedHead> Final(MonotonicTime now) const;
 
  private:
+  bool HasEnoughSignatures() const;
+  // There are enough signatures, and none of them backdates the head.
   bool IsMajority() const { return majority_after_.has_value(); }
   std::vector<ledger::HeadSignature> Signatures() const;
   // When the round ends at the latest.

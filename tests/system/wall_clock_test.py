@@ -1,5 +1,5 @@
 """When the wall clocks are put back, nodes must still notice broken connections and restore them (LV-17): waits go by the
-monotonic clock, also those of gRPC (api/internal/monotonic_waits.h)."""
+monotonic clock, also those of gRPC (api/internal/monotonic_waits.h). One slow clock must not hold up the others."""
 import pathlib
 import sys
 import tempfile
@@ -19,7 +19,7 @@ class WallClock(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory(prefix='symbolon-test-')
         self.addCleanup(folder.cleanup)
-        self.bed = self.enterContext(beds.Bed(folder.name, 3, isolated=False, own_clocks=True))
+        self.bed = self.enterContext(beds.Bed(folder.name, 5, isolated=False, own_clocks=True))
         for node in self.bed.nodes:
             node.set_clock(DAY)
             node.start()
@@ -42,6 +42,14 @@ class WallClock(unittest.TestCase):
         wait_until(lambda: follower.agency not in self.watcher.states(), 'the node to be gone')
         follower.start()
         self.await_all_agree()
+
+    def test_a_leader_whose_slow_clock_makes_proofs_look_old_hands_over(self):
+        leader = self.bed.node(self.watcher.leader())
+        for node in [n for n in self.bed.nodes if n is not leader][:2]:
+            node.kill()
+        leader.set_clock(DAY - 600)
+        wait_until(lambda: 'leadership_transfer' in leader.log.read_text(), 'the leader to hand over')
+        self.assertEqual([n for n in self.bed.nodes if 'clock_differs' in n.log.read_text()], [leader])
 
 
 if __name__ == '__main__':
