@@ -204,7 +204,7 @@ absl::StatusOr<ExitCode> List(const Console& console, const std::string& profile
                   members.version, members.decided_at, members.in_force_at));
   const Json agencies = ListAgencies(console, registry);
   Json nodes = Json::array(), stewards = Json::array();
-  console.Line("nodes, by number");
+  console.Line("nodes and their numbers");
   for (const auto& ref : registry.nodes()) {
     const ledger::Node& node = *ref.node;
     const std::string_view decided = ledger::NodeKindName(node.kind),

@@ -69,7 +69,8 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
         fmt::format(
             "This node has had no newer head for {} minute{}. It gives no receipts, and its proofs grow old.",
             minutes, minutes == 1 ? "" : "s"),
-        "Read \"A network without new heads\" in the operating manual.");
+        "If it was away, wait until it has caught up. Otherwise read \"A network without new heads\" in the "
+        "operating manual.");
   } else if (state.commit_index > state.applied_index + kFarBehind) {
     out.Later(fmt::format("This node is {} entries behind.", state.commit_index - state.applied_index),
               "Wait. If it grows, this machine is too slow for what the agencies publish.");
