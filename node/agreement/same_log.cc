@@ -89,7 +89,7 @@ void Agreement::RepeatWhatIsKept(const consensus::Raft& raft) {
 // A dishonest leader can arrange that only this node learns of a majority. Nobody believes one voter, and the others may need it for
 // their own majority.
 void Agreement::StopKeepingAlone() {
-  // One of them is honest, and two honest voters would have outvoted it. So only the liar says that it keeps these entries, too.
+  // Of two leaders that insist, one is honest. Two honest voters would have outvoted it. So only the liar says that it keeps these entries, too.
   if (shared_.insisting.size() >= 2) shared_ = {};
   if (!shared_.refusing_ticks) return;
   if (++*shared_.refusing_ticks <= kKeepAloneFor * context_->config.consensus.election_ticks) return;

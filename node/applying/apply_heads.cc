@@ -52,7 +52,7 @@ void ApplyLoop::ReceiveVote(uint64_t from, const HeadVote& vote, MonotonicTime n
 }
 
 void ApplyLoop::ReceiveNews(uint64_t from, const HeadNews& news, MonotonicTime now) {
-  // A liar could leave out signatures until its own dates the head. Two signatures do not show whose clock is wrong.
+  // A liar could leave out signatures until its own old signature sets the time of the head. Two signatures do not show whose clock is wrong.
   const auto is_backdated_by_sender = [&](const ledger::SignedHead& head) {
     return head.signatures.size() > 2 && FindBackdater(head.signatures, *voters_) == from;
   };
