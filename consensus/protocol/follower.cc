@@ -21,7 +21,7 @@ absl::Status Protocol::FollowLeader(NodeId from) {
   return absl::OkStatus();
 }
 
-// Not in the paper (L22 in docs/hazards.md): the leader says how far this node has acknowledged in this term.
+// Not in the paper (L22 in tests/hazards.md): the leader says how far this node has acknowledged in this term.
 // A shorter log has lost durable entries.
 absl::Status Protocol::CheckMatch(Index match) {
   if (standing_ != Standing::kMember || match <= log_.last().index) return absl::OkStatus();

@@ -96,7 +96,7 @@ absl::Status Protocol::CheckPromotion(NodeId node) const {
   return absl::OkStatus();
 }
 
-// Not in the paper (M11 in docs/hazards.md): a removal must not leave voters that cannot commit.
+// Not in the paper (M11 in tests/hazards.md): a removal must not leave voters that cannot commit.
 absl::Status Protocol::CheckRemoval(const Configuration& next) const {
   const Leader& leader = std::get<Leader>(role_);
   if (Configuration::VoterDifference(configuration(), next) == 0 ||

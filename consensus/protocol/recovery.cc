@@ -47,7 +47,7 @@ bool Protocol::AskedToBeginAgain(NodeId leader, Index match, uint64_t round) {
   return true;
 }
 
-// L11 in docs/hazards.md: a number that falls is that of an old message, or of a second copy of the disk.
+// L11 in tests/hazards.md: a number that falls is that of an old message, or of a second copy of the disk.
 absl::Status Protocol::CheckIncarnation(const Message& message) {
   uint64_t& known = incarnations_[message.from];
   if (message.incarnation < known) {

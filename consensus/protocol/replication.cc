@@ -30,7 +30,7 @@ absl::Status Protocol::AppendOwn(EntryKind kind, const EntryFactory& make) {
 
 void Protocol::TickLeader() {
   Leader& leader = *AsLeader();
-  // Not in the paper (LV-12 in docs/hazards.md): a leader whose disk hangs cannot commit, but its heartbeats
+  // Not in the paper (LV-12 in tests/hazards.md): a leader whose disk hangs cannot commit, but its heartbeats
   // would keep the others from electing a better one. So it steps down.
   if (!log_.writes().empty() && ticks_ - log_.writes().oldest_tick() >= options_.election_ticks) {
     return BecomeFollower(std::nullopt);

@@ -1,4 +1,4 @@
-"""Checks docs/hazards.md: every id has its row, every row a test or a reason, and whatever it names exists. Of the lists
+"""Checks tests/hazards.md: every id has its row, every row a test or a reason, and whatever it names exists. Of the lists
 that other pages hold, that they are whole."""
 import pathlib
 import re
@@ -6,9 +6,9 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
-IDS = {'RB-': (50, 2), 'LV-': (34, 2), 'R': (13, 1), 'M': (11, 1), 'G': (8, 1), 'L': (24, 1), 'T': (14, 1)}
-ELSEWHERE = {'I-': (14, 'docs/consensus.md'), 'M-': (56, 'docs/planted-bugs.md'), 'S-': (72, 'tests/scenarios/README.md')}
-ROW = re.compile(r'^\| ((?:RB|LV)-\d\d|[RMGLT]\d+) \| (.+) \|$')
+IDS = {'RB-': (50, 2), 'LV-': (34, 2), 'R': (13, 1), 'M': (11, 1), 'G': (8, 1), 'L': (24, 1)}
+ELSEWHERE = {'I-': (14, 'docs/consensus.md'), 'M-': (56, 'tests/mutants/README.md'), 'S-': (72, 'tests/scenarios/README.md')}
+ROW = re.compile(r'^\| ((?:RB|LV)-\d\d|[RMGL]\d+) \| (.+) \|$')
 GTEST = re.compile(r'\b(?:TYPED_)?TEST(?:_F|_P)?\(\s*(\w+)\s*,\s*(\w+)\s*\)')
 CODE = re.compile(r'`([^`]+)`')
 LINK = re.compile(r'\]\(([^)#]+)[^)]*\)')
@@ -74,11 +74,11 @@ def expected_ids():
 
 def faults(root):
     tree = Tree(root)
-    page = root / 'docs' / 'hazards.md'
+    page = root / 'tests' / 'hazards.md'
     seen = set()
     explained = False  # what stands before the first section says how to read the rest
     for number, line in enumerate(page.read_text(encoding='utf-8').splitlines(), 1):
-        at = f'docs/hazards.md:{number}'
+        at = f'tests/hazards.md:{number}'
         for link in LINK.findall(line):
             if not (page.parent / link).exists():
                 yield f'{at}: links to {link}, which does not exist'
@@ -97,17 +97,17 @@ def faults(root):
         seen.add(row[1])
         where = row[2].rsplit(' | ', 1)[-1]
         shown = any(is_test for _, is_test in found.values())
-        if not row[1].startswith('T') and not shown and not where.startswith(REASONS):
+        if not shown and not where.startswith(REASONS):
             yield f'{at}: {row[1]} has neither a test nor a reason'
     for missing in sorted(expected_ids() - seen):
-        yield f'docs/hazards.md: {missing} is missing'
+        yield f'tests/hazards.md: {missing} is missing'
     for prefix, (last, page) in ELSEWHERE.items():
         text = tree.read(page)
         for n in range(1, last + 1):
             if f'{prefix}{n:02}' not in text:
                 yield f'{page}: {prefix}{n:02} is missing'
     for unknown in sorted(seen - expected_ids()):
-        yield f'docs/hazards.md: {unknown} is no id'
+        yield f'tests/hazards.md: {unknown} is no id'
 
 
 if __name__ == '__main__':

@@ -164,7 +164,7 @@ class Network {
   std::array<std::array<Link, 16>, 16> links_ = {};
   std::vector<Configuration> proposed_;  // ever
   std::set<NodeId> used_;  // has been named in a configuration: a node removed never returns (M10)
-  std::function<void(std::string_view)> trace_file_;  // of every input to every node (docs/trace-format.md)
+  std::function<void(std::string_view)> trace_file_;  // of all nodes' inputs (tests/model/trace-format.md)
 };
 
 }  // namespace symbolon::consensus

@@ -1,5 +1,5 @@
 // What the Raft paper says of log replication and commitment (5.3, 5.4.2), section by section, one test for
-// each sentence that can be tested. docs/etcd-scenarios.md says which of them answers to which test of other
+// each sentence that can be tested. tests/conformance/etcd/README.md says which of them answers to which test of other
 // implementations.
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-// Each input writes one line in the format of docs/trace-format.md, and writing changes nothing.
+// Each input writes one line in the format of tests/model/trace-format.md, and writing changes nothing.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

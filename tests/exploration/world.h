@@ -11,7 +11,7 @@
 namespace symbolon::consensus::exploration {
 
 // What may happen in a world, and how much of it. Within these bounds everything may, in any order: see
-// docs/testing-consensus.md.
+// tests/exploration/README.md.
 struct World {
   std::string name = {};
   std::string purpose = {};

@@ -1,4 +1,4 @@
-"""What a node hands out: batches for its disk, messages and what they claim, answers (docs/trace-format.md 5, 6.7 and 6.8)."""
+"""What a node hands out: batches for its disk, messages and what they claim, answers (tests/model/trace-format.md 5, 6.7 and 6.8)."""
 
 from raft_rules import expect
 

@@ -1,4 +1,4 @@
-"""Time and elections of one node (paper 5.2, 5.4.1; thesis 3.10, 6.2, 9.6; docs/trace-format.md 6.3 and 6.4)."""
+"""Time and elections of one node (paper 5.2, 5.4.1; thesis 3.10, 6.2, 9.6; tests/model/trace-format.md 6.3 and 6.4)."""
 
 from raft_rules import Peer, expect, up_to_date
 

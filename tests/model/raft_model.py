@@ -1,6 +1,6 @@
 """A second opinion on the consensus core: one node of Raft, judged step by step from a trace.
 
-Written from the Raft paper (Ongaro and Ousterhout 2014, "paper"), Ongaro's thesis ("thesis") and docs/trace-format.md ("format")
+Written from the Raft paper (Ongaro and Ousterhout 2014, "paper"), Ongaro's thesis ("thesis") and tests/model/trace-format.md ("format")
 alone. It shares no code with the core and must never be made to follow it: where both differ, one of them or the page is wrong.
 
 `Node.step(line)` works out what the input must do, takes from the line only what the format leaves open (its section 7), and raises

@@ -1,4 +1,4 @@
-"""What a node believes only with proof, where the header says so (docs/trace-format.md 6.11)."""
+"""What a node believes only with proof, where the header says so (tests/model/trace-format.md 6.11)."""
 
 from raft_rules import expect
 

@@ -1,4 +1,4 @@
-"""What several nodes of one closed file owe each other (paper, figure 3; docs/trace-format.md 1, 6.1, 6.4)."""
+"""What several nodes of one closed file owe each other (paper, figure 3; tests/model/trace-format.md 1, 6.1, 6.4)."""
 
 import json
 

@@ -2,7 +2,7 @@
 """Replays traces of the consensus core through the model: replay.py FILE_OR_FOLDER...
 
 Prints for each file how many steps were accepted, or the first that is not: file and line, the rule, what was expected. Exit code 1
-if any was refused. The format is docs/trace-format.md.
+if any was refused. The format is tests/model/trace-format.md.
 """
 
 import json
@@ -32,7 +32,7 @@ def replay(lines):
     except Broken as broken:
         return number, broken
     except (ValueError, KeyError, TypeError, AttributeError, IndexError) as error:
-        return number, Broken("line: cannot be read as the format says", "docs/trace-format.md", repr(error))
+        return number, Broken("line: cannot be read as the format says", "tests/model/trace-format.md", repr(error))
     return number - 1, None
 
 

@@ -3,7 +3,7 @@
 
   scripts/mutants                     all of them (hours), or what the record does not have yet
   scripts/mutants M-14 --again        one, whatever the record says
-  scripts/mutants --table             writes the table of docs/planted-bugs.md from the record
+  scripts/mutants --table             writes the table of tests/mutants/README.md from the record
   scripts/mutants --check             the record is complete, and the table is made from it
 
 Programs with the bugs are built in build/mutants. Each detector runs until it has found the bug or used up its
@@ -25,7 +25,7 @@ import plant
 
 BUILD = plant.ROOT / "build" / "mutants"
 RECORD = plant.HERE / "found.json"
-PAGE = plant.ROOT / "docs" / "planted-bugs.md"
+PAGE = plant.HERE / "README.md"
 BEGIN, END = "<!-- table: scripts/mutants --table -->", "<!-- end of table -->"
 PRODUCT = "product"  # stands for no bug at all
 BUILT_TOGETHER = 16

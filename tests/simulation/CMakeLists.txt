@@ -1,4 +1,4 @@
-# Whole nodes in one thread under one seed (docs/testing-consensus.md).
+# Whole nodes in one thread under one seed (tests/simulation/README.md).
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 set(tests ${sources})
 list(FILTER sources EXCLUDE REGEX "(_test|main|cheap_crypto)\\.cc$")

@@ -61,7 +61,7 @@ absl::StatusOr<std::optional<Options>> ParseOptions(int argc, char** argv) {
   Options options;
   std::string seeds, one, faults, operations;
   std::vector<std::string> settings;
-  CLI::App app("Runs simulated networks of whole nodes: one seed, one history (docs/testing-consensus.md)",
+  CLI::App app("Runs simulated networks of whole nodes: one seed, one history (tests/simulation/README.md)",
                "symbolon-sim");
   app.add_option("--seeds", seeds, "From A up to and without B")->type_name("A..B");
   app.add_option("--seed", one, "One seed")->type_name("N");

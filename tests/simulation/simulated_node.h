@@ -18,7 +18,7 @@ namespace symbolon::simulation {
 
 class SimulatedNode final : public Host {
  public:
-  // `core_trace` gets a line for each input of consensus (docs/trace-format.md), or is null.
+  // `core_trace` gets a line for each input of consensus (tests/model/trace-format.md), or is null.
   SimulatedNode(World* world, const Plan* plan, const Founders* founders, Network* network, Checker* checker,
                 uint64_t number, std::function<void(std::string_view)> core_trace);
   ~SimulatedNode() override;

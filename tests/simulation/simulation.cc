@@ -27,7 +27,7 @@ consensus::Configuration ConfigurationOf(const Plan& plan) {
   return {std::move(voters), std::move(learners)};
 }
 
-// Whether each node finds the log that it has written, and hears only what nodes have said (docs/trace-format.md).
+// Whether each node finds the log that it has written, and hears only what nodes have said (tests/model/trace-format.md).
 bool IsClosed(const Plan& plan) {
   return plan.dishonest == 0 && std::none_of(plan.faults.begin(), plan.faults.end(),
                                              [](const Fault& fault) { return LosesSomething(fault.kind); });

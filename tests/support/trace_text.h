@@ -1,5 +1,5 @@
 #pragma once
-// The parts of a line of trace, as JSON (docs/trace-format.md).
+// The parts of a line of trace, as JSON (tests/model/trace-format.md).
 
 #include <absl/status/status.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// A Raft that writes one line of text for each of its inputs (docs/trace-format.md), from which an
+// A Raft that writes one line of text for each of its inputs (tests/model/trace-format.md), from which an
 // independent model can judge every step.
 
 #include <absl/status/statusor.h>

@@ -1,4 +1,4 @@
-"""The stories of docs/stories, as the people in them would do it: five agencies, and nothing but the command line."""
+"""User stories, as the people in them would do it: five agencies, and nothing but the command line."""
 import signal
 import sqlite3
 import subprocess
@@ -57,7 +57,6 @@ class Stories(unittest.TestCase):
         return file
 
     def test_the_power_goes_while_the_births_of_the_day_are_published(self):
-        """US-01"""
         registrar = self.net.profile('VNM-XNC', 'registrar')
         arguments = ('publish', SAMPLES / 'travel_documents_vnm.csv', '--mapping', SAMPLES / 'travel_documents_vnm.mapping.toml',
                      '--profile', registrar)
@@ -81,7 +80,6 @@ class Stories(unittest.TestCase):
         self.assertEqual(self.at_desk(shown).json['answer'], 'verified')
 
     def test_a_court_corrects_a_name(self):
-        """US-02"""
         old = self.net.present('BGD-ORG', '20239913999000001', 'given_name_latin')
         self.do('BGD-ORG', 'correct', '20239913999000001', '--set', 'given_name_latin=TANVIR', '--yes')
         refused = self.at_desk(old)
@@ -90,7 +88,6 @@ class Stories(unittest.TestCase):
         self.assertEqual((new.code, new.json['attributes']), (0, {'given_name_latin': 'TANVIR'}))
 
     def test_a_printed_certificate_at_a_border_without_a_network(self):
-        """US-05"""
         pdf = self.net.folder / 'certificate.pdf'
         self.do('THA-DOPA', 'certificate', TRAVELLER, '--language', 'th', '--out', pdf)
         code = self.net.folder / 'code.txt'
@@ -113,7 +110,6 @@ class Stories(unittest.TestCase):
         self.assertEqual(self.net.records('THA-DOPA', 'certificate', TRAVELLER, '--out', pdf).code, 2)
 
     def test_a_lost_certificate_is_issued_again(self):
-        """US-09"""
         number = '910-2567-00003'
         old = self.net.present('THA-DOPA', number, 'birth_date')
         self.do('THA-DOPA', 'reissue', number, '--yes')
@@ -127,7 +123,6 @@ class Stories(unittest.TestCase):
         self.assertEqual((symbolon(*report).code, 'revoked_at' in symbolon(*report).json), (1, True))
 
     def test_an_auditor_and_a_small_state(self):
-        """US-12"""
         auditor = ('--profile', self.net.profile('UNHCR-REG', 'auditor'))
         for _ in range(3):  # the power goes every noon
             self.net.kill('BGD-ORG')

@@ -1,5 +1,5 @@
 // Other people's cases: the interaction scenarios and quorum tables of etcd's Raft, read from Debian's
-// package at run time. docs/etcd-scenarios.md tells what is compared and what is left out.
+// package at run time. tests/conformance/etcd/README.md tells what is compared and what is left out.
 
 #include <absl/strings/match.h>
 #include <absl/strings/numbers.h>

@@ -22,7 +22,7 @@ namespace symbolon::consensus {
 class Run {
  public:
   // `trace` gets each event in words; `record`, which may be empty, every input to a core
-  // (docs/trace-format.md).
+  // (tests/model/trace-format.md).
   Run(std::function<void(std::string)> trace, std::function<void(std::string_view)> record)
       : trace_(std::move(trace)) {
     setup_.record = std::move(record);

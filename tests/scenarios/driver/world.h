@@ -34,7 +34,7 @@ struct WorldSetup {
   uint64_t nodes = 0;            // 1..nodes: the members of the genesis, and others
   std::map<NodeId, Disk> found;  // on disk at the first start; otherwise nothing
   std::vector<std::function<void(Options&)>> tune;
-  std::function<void(std::string_view)> record;  // of every input to a core (docs/trace-format.md)
+  std::function<void(std::string_view)> record;  // of every input to a core (tests/model/trace-format.md)
 };
 
 // What became of a proposal (which may be many entries), a read or a transfer.

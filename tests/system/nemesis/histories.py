@@ -1,4 +1,4 @@
-"""Reading histories (docs/history-format.md)."""
+"""Reading histories (tests/system/nemesis/history-format.md)."""
 import json
 
 

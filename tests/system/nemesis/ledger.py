@@ -1,4 +1,4 @@
-"""The ledger as a node shows it at the end (docs/history-format.md, "The ledger"), and what a history must find in it."""
+"""The ledger as a node shows it at the end (tests/system/nemesis/history-format.md, "The ledger"), and what a history must find in it."""
 import base64
 import hashlib
 import json

@@ -1,5 +1,5 @@
 #pragma once
-// The history: one JSON object a line for each operation that has ended (docs/history-format.md).
+// The history: one JSON object a line for each operation that has ended (tests/system/nemesis/history-format.md).
 
 #include <absl/status/status.h>
 

@@ -1,5 +1,5 @@
 // symbolon-history-client: puts load on a network and writes down every operation, for a checker of histories
-// (docs/history-format.md). Also looks at the nodes from outside for whoever does them harm meanwhile.
+// (tests/system/nemesis/history-format.md). Also looks at the nodes from outside for whoever does them harm meanwhile.
 #include <signal.h>
 #include <sodium.h>
 

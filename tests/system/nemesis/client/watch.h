@@ -16,7 +16,7 @@ namespace symbolon::history {
 absl::Status WatchNodes(const Network& network, int64_t interval_ms);
 
 // Writes every entry that the agency's node shows, one JSON object a line, and last the final head over them
-// (docs/history-format.md, "The ledger").
+// (tests/system/nemesis/history-format.md, "The ledger").
 absl::Status DumpLedger(const Network& network, const std::string& agency, const std::string& file);
 
 }  // namespace symbolon::history
