@@ -34,6 +34,7 @@ add_test(NAME architecture.rooms COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_S
 add_test(NAME architecture.format COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/format_test.py)
 add_test(NAME architecture.data_protection COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/data_protection_test.py)
 add_test(NAME architecture.hazards COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/hazards_test.py)
+add_test(NAME architecture.manual COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/manual_test.py)
 add_test(NAME architecture.locks COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/locks_test.py
   ${CMAKE_BINARY_DIR}/generated)
 add_test(NAME mutants.fit_the_code COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
