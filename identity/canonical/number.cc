@@ -1,9 +1,34 @@
 #include "identity/canonical/number.h"
 
 #include <algorithm>
+#include <string_view>
 
 namespace symbolon::identity {
 namespace {
+
+// In canonical form, each between spaces. The rows are English (three), French, Spanish, Portuguese, Vietnamese, Filipino,
+// Swahili and Indonesian; model-written. Words with accents or in other scripts are refused as bad characters before.
+constexpr std::string_view kWordsForNoNumber =
+    " NA NAN ND NK NR NS NO NIL NULL NONE NOTHING UNK UNKNOWN EMPTY BLANK MISSING LOST PENDING TBA TBC TBD"
+    " NOID NONUMBER NODATA NORECORD NOTKNOWN NOTSTATED NOTGIVEN NOTISSUED NOTAVAILABLE NOTAPPLICABLE "
+    "NOTPROVIDED"
+    " UNAVAILABLE UNDEFINED UNSPECIFIED UNASSIGNED UNREGISTERED"
+    " NC SO NON NUL NEANT AUCUN AUCUNE RIEN VIDE INCONNU INCONNUE ENCOURS ENATTENTE"
+    " SD SI SN NULO NINGUNO NINGUNA NADA DESCONOCIDO DESCONOCIDA IGNORADO NOCONSTA NOAPLICA NOTIENE "
+    "NODISPONIBLE PENDIENTE"
+    " NAO NENHUM NENHUMA DESCONHECIDO DESCONHECIDA PENDENTE"
+    " KHONG KHONGCO KHONGRO CHUACO"
+    " WALA WALAPA HINDIALAM"
+    " HAKUNA HANA HAIPO HAIJULIKANI"
+    " NIHIL KOSONG TIDAKADA TIDAKDIKETAHUI BELUMADA ";
+// With one of these begins a remark, whatever follows: "not issued yet", "sin datos". "No" also stands for "number".
+constexpr std::string_view kWordsThatDeny =
+    " NOT NONE WITHOUT UNKNOWN NON PAS SANS SIN NAO SEM KHONG CHUA HINDI WALA WALANG HAKUNA HANA BILA TIDAK "
+    "BELUM TANPA ";
+
+bool IsAmong(std::string_view words, const Bytes& word) {
+  return words.find(" " + word + " ") != std::string_view::npos;
+}
 
 Canonical<Bytes> Parts(ByteView value) {
   const Canonical<std::u32string> text = CanonicalTextPoints(value);
@@ -37,6 +62,15 @@ Canonical<Bytes> CanonicalNumber(ByteView value) {
 
 Canonical<Bytes> NumberInParts(ByteView value) {
   return Parts(value);
+}
+
+bool IsPlaceholderNumber(ByteView value) {
+  if (value.find_first_of("0123456789") != ByteView::npos) return false;
+  const Canonical<Bytes> number = CanonicalNumber(value);
+  if (!number.ok() || number->find_first_of("0123456789") != Bytes::npos) return false;  // in another script
+  if (IsAmong(kWordsForNoNumber, *number) || number->find_first_not_of('X') == Bytes::npos) return true;
+  const Canonical<Bytes> first_word = CanonicalNumber(value.substr(0, value.find(' ')));
+  return first_word.ok() && IsAmong(kWordsThatDeny, *first_word);
 }
 
 Bytes WithoutZerosInFront(ByteView number_in_parts) {

@@ -16,6 +16,10 @@ Canonical<Bytes> CanonicalNumber(ByteView value);
 // both have the canonical form 112.
 Canonical<Bytes> NumberInParts(ByteView value);
 
+// Whether a cell says that there is no number: "N/A", "none", "sans objet", "not issued yet", "XXX". Many people would share
+// such a number. Other numbers without a digit are none of these: registries draw them at random.
+bool IsPlaceholderNumber(ByteView value);
+
 // Drops the zeros in front of each part that has only digits: spreadsheets remove them, so 2024-00112 and 2024-112 are the same
 // number.
 Bytes WithoutZerosInFront(ByteView number_in_parts);

@@ -190,8 +190,7 @@ class RowMapper::Row {
     if (!value.ok()) return Refuse(*field.slot, field.ReportedColumn(), value.reject());
     if (value->empty()) return;
     Bytes bytes = *std::move(value);
-    // "N/A", "none": it would be a number that many people have.
-    if (field.slot->type == ValueType::kNumber && bytes.find_first_of("0123456789") == Bytes::npos)
+    if (field.slot->type == ValueType::kNumber && IsPlaceholderNumber(raw))
       return Refuse(*field.slot, field.ReportedColumn(), RejectCode::kBadNumber);
     if (field.drop_below_year_if) {
       const auto& [column, when] = *field.drop_below_year_if;

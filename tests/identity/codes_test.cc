@@ -97,6 +97,17 @@ TEST(Number, PunctuationGoesOtherLettersAreRefused) {
   EXPECT_EQ(Shown(CanonicalNumber(std::string(65, '7'))), "bad_number");
 }
 
+TEST(Number, OnlyWordsForNoNumberArePlaceholders) {
+  for (const char* text :
+       {"N/A", "n.a.", "none", "NULL", "Unknown", "xxx", "not issued yet", "inconnu", "sans objet", "s/n",
+        "sin datos", "desconhecido", "khong co", "wala", "haijulikani", "tidak ada"})
+    EXPECT_TRUE(IsPlaceholderNumber(text)) << text;
+  // OpenCRVS draws twelve of 0-9 and A-Z, so one of its numbers in fifty has no digit.
+  for (const char* text :
+       {"QWKZHTRMBXPA", "NONEQWKZHTRM", "NULLUNKNOWNA", "SIN-QWKZ", "No. QWKZ", "NA1", "NA๑"})
+    EXPECT_FALSE(IsPlaceholderNumber(text)) << text;
+}
+
 TEST(Integer, DecimalWithoutLeadingZeros) {
   EXPECT_EQ(Shown(CanonicalInteger("0007")), "7");
   EXPECT_EQ(Shown(CanonicalInteger("000")), "0");
