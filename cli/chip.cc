@@ -1,8 +1,11 @@
 #include "cli/chip.h"
 
-#include <optional>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "base/status_macros.h"
+#include "client/files.h"
+#include "office/chip/check_chip.h"
 #include "office/chip/data_group_1.h"
 #include "office/chip/security_object.h"
 #include "storage/disk/atomic_file.h"
@@ -10,50 +13,220 @@
 namespace symbolon::cli {
 namespace {
 
+using office::ChipCheck;
+using office::ChipComparison;
+
 constexpr size_t kMaxDataGroup1 = 4096;  // it has at most 95 bytes
 
-absl::StatusOr<Bytes> AttestedHash(const identity::PresentationFacts& facts) {
-  for (const identity::DisclosedAttribute& a : facts.attributes) {
-    if (a.slot->name == "dg1_hash" && a.value) return *a.value;
+struct ChipWords {
+  const char* code;  // for JSON
+  const char* text;
+};
+
+ChipWords WordsFor(ChipComparison comparison) {
+  switch (comparison) {
+    case ChipComparison::kSame:
+      return {"same", "as in the record"};
+    case ChipComparison::kDiffers:
+      return {"differs", "NOT as in the record"};
+    case ChipComparison::kNotDisclosed:
+      return {"not_disclosed", "not compared: not disclosed"};
+    case ChipComparison::kNotInRecord:
+      return {"not_in_record", "not compared: none in the record"};
+    case ChipComparison::kNotRead:
+      break;
   }
-  return absl::InvalidArgumentError(
-      "the chip cannot be compared, because the presentation does not show dg1_hash: ask the holder to "
-      "disclose it, too");
+  return {"not_read", "not compared: not read from the chip"};
 }
 
-// The hash of data group 1 by this file; with `length` bytes.
-absl::StatusOr<Bytes> HashOfData(const std::string& file, size_t length) {
-  ASSIGN_OR_RETURN(const Bytes bytes, storage::ReadWholeFile(file, kMaxDataGroup1));
-  RETURN_IF_ERROR(Annotate(office::ReadMrz(bytes).status(), file));
-  return office::HashOfLength(bytes, length);
+ChipWords WordsFor(office::SignerCheck::State state) {
+  using enum office::SignerCheck::State;
+  switch (state) {
+    case kNotChecked:
+      return {"not_checked", "not checked without --csca: anybody may have signed"};
+    case kTrusted:
+      return {"trusted", "certified by a state's CSCA"};
+    case kBadSignature:
+      return {"bad_signature", "the signature of the security object does not fit"};
+    case kNoCertificate:
+      return {"no_certificate", "the signer's certificate is neither on the chip nor in --csca"};
+    case kUnsupported:
+      return {"unsupported", "an algorithm, curve or critical extension is not supported"};
+    case kNoCsca:
+      return {"no_csca", "no CSCA in --csca has certified the signer"};
+    case kOtherCountry:
+      return {"other_country", "the signer's CSCA is not that of the issuing state"};
+    case kOtherPurpose:
+      return {"other_purpose", "the signer's certificate is not for signing chips"};
+    case kExpired:
+      return {"expired", "the certificate of the signer or of its CSCA has expired"};
+    case kNotYetValid:
+      return {"not_yet_valid", "the certificate of the signer or of its CSCA is not valid yet"};
+    case kSigningTime:
+      return {"signing_time", "the signing time is outside the validity of the signer's certificate"};
+    case kNotRead:
+      break;
+  }
+  return {"not_read", "not checked without --sod and --csca"};
 }
 
-absl::StatusOr<Bytes> HashInSecurityObject(const ChipFiles& files) {
-  std::optional<office::CountryCertificates> countries;
-  if (!files.countries.empty()) {
-    ASSIGN_OR_RETURN(countries, office::CountryCertificates::Read(files.countries));
+ChipWords WordsFor(office::RevocationCheck::State state) {
+  using enum office::RevocationCheck::State;
+  switch (state) {
+    case kNotRevoked:
+      return {"not_revoked", "not revoked"};
+    case kOutdated:
+      return {"outdated", "not revoked, but a newer revocation list is due"};
+    case kRevoked:
+      return {"revoked", "REVOKED"};
+    case kUnverified:
+      return {"unverified", "a revocation list cannot be verified as that of the signer's CSCA"};
+    case kNotChecked:
+      break;
   }
-  ASSIGN_OR_RETURN(const Bytes bytes, storage::ReadWholeFile(files.sod, office::kMaxSecurityObjectBytes));
-  const auto chip = office::ReadSecurityObject(bytes, countries ? &*countries : nullptr);
-  if (!chip.ok()) return Annotate(chip.status(), files.sod);
-  return chip->hashes.at(1);
+  return {"not_checked", "not checked: no revocation list of the signer's CSCA"};
+}
+
+uint64_t AgeAt(uint64_t now_ms, uint64_t then_ms) {
+  return now_ms - std::min(now_ms, then_ms);
+}
+
+Json ChipJson(const ChipCheck& check, uint64_t now_ms) {
+  const auto add_time = [](Json& to, const char* key, const std::optional<uint64_t>& ms) {
+    if (ms) to[key] = TimeText(*ms);
+  };
+  const auto add_text = [](Json& to, const char* key, const std::string& text) {
+    if (!text.empty()) to[key] = text;
+  };
+  Json attributes = Json::object();
+  for (const auto& [slot, result] : check.attributes) attributes[std::string(slot)] = WordsFor(result).code;
+
+  Json signer = {{"state", WordsFor(check.signer.state).code}};
+  add_text(signer, "name", check.signer.name);
+  add_text(signer, "issuer", check.signer.issuer);
+  add_text(signer, "country", check.signer.country);
+  add_text(signer, "file", check.signer.csca_file);
+  add_time(signer, "signed_at", check.signer.signed_at_ms);
+  add_time(signer, "valid_until", check.signer.valid_until_ms);
+  if (const auto& list = check.signer.master_list) {
+    signer["master_list"] = {{"signer", list->signer}, {"anchored", list->anchored}};
+    add_time(signer["master_list"], "signed_at", list->signed_at_ms);
+  }
+
+  Json revocation = {{"state", WordsFor(check.revocation.state).code}};
+  add_text(revocation, "file", check.revocation.file);
+  add_time(revocation, "issued_at", check.revocation.issued_at_ms);
+  if (const auto& issued = check.revocation.issued_at_ms)
+    revocation["age_seconds"] = AgeAt(now_ms, *issued) / 1000;
+  add_time(revocation, "revoked_at", check.revocation.revoked_at_ms);
+  return {{"attributes", attributes},
+          {"data_group_1", WordsFor(check.data_group_1).code},
+          {"portrait", WordsFor(check.portrait).code},
+          {"signer", signer},
+          {"revocation", revocation}};
+}
+
+std::vector<std::string_view> SlotsThatAre(ChipComparison wanted, const ChipCheck& check) {
+  std::vector<std::string_view> slots;
+  for (const auto& [slot, result] : check.attributes) {
+    if (result == wanted) slots.push_back(slot);
+  }
+  return slots;
+}
+
+std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
+  std::vector<std::string> lines = {"  The chip:"};
+  const auto line = [&](std::string_view name, const std::string& text) {
+    lines.push_back(fmt::format("  {:<24} {}", name, text));
+  };
+  const auto when = [](const char* before, const std::optional<uint64_t>& ms) {
+    return ms ? before + TimeText(*ms) : "";
+  };
+  for (const auto& [label, result] : {std::pair("differs", ChipComparison::kDiffers),
+                                      {"compared, the same", ChipComparison::kSame},
+                                      {"disclosed, not compared", ChipComparison::kNotRead}}) {
+    const auto slots = SlotsThatAre(result, check);
+    if (!slots.empty()) line(label, fmt::format("{}", fmt::join(slots, ", ")));
+  }
+  line("data group 1", WordsFor(check.data_group_1).text);
+  line("portrait", check.portrait == ChipComparison::kSame
+                       ? "its hash is as in the record; the picture itself is not read"
+                       : WordsFor(check.portrait).text);
+  const office::SignerCheck& signer = check.signer;
+  line("signer", WordsFor(signer.state).text);
+  if (signer.state == office::SignerCheck::State::kNoCsca) line("CSCA that it names", signer.issuer);
+  if (!signer.csca_file.empty()) {
+    line("CSCA", fmt::format("{}, from {}", signer.issuer, signer.csca_file));
+    line("certificates",
+         when("valid until ", signer.valid_until_ms) + when("; chip signed ", signer.signed_at_ms));
+  }
+  if (const auto& list = signer.master_list) {
+    line("master list", "signed by " + list->signer + when(" on ", list->signed_at_ms));
+    line("", list->anchored ? "a CSCA that was given separately has certified this signer"
+                            : "it is unaltered, but no CSCA that was given separately confirms who made it");
+  }
+  const office::RevocationCheck& revocation = check.revocation;
+  std::string about = WordsFor(revocation.state).text + when(" on ", revocation.revoked_at_ms);
+  if (const auto& issued = revocation.issued_at_ms) {
+    about += fmt::format(" ({}, issued {} ago)", revocation.file, AgeText(AgeAt(now_ms, *issued)));
+  }
+  line("revocation of signer", about);
+  line("exact copy", "not checked: only the reader's active or chip authentication finds one");
+  return lines;
+}
+
+// What the verdict is about.
+std::string ChipPart(const ChipCheck& check) {
+  if (check.verdict == ledger::kChipSignerRevoked) return "";
+  if (check.verdict == ledger::kChipNotChecked) {
+    return check.signer.state == office::SignerCheck::State::kTrusted ? WordsFor(check.revocation.state).text
+                                                                      : WordsFor(check.signer.state).text;
+  }
+  if (check.signer.state == office::SignerCheck::State::kBadSignature)
+    return WordsFor(check.signer.state).text;
+  return check.data_group_1 == ChipComparison::kDiffers ? "data group 1" : "security object";
+}
+
+absl::StatusOr<ChipCheck> CheckChipFiles(const ChipFiles& files, const identity::PresentationFacts& facts,
+                                         uint64_t now_ms) {
+  office::ChipContents chip;
+  if (!files.dg1.empty()) {
+    ASSIGN_OR_RETURN(const Bytes bytes, storage::ReadWholeFile(files.dg1, kMaxDataGroup1));
+    const absl::StatusOr<Bytes> mrz = office::ReadMrz(bytes);
+    if (!mrz.ok()) return Annotate(mrz.status(), files.dg1);
+    chip.mrz = *mrz;
+  }
+  if (!files.sod.empty()) {
+    ASSIGN_OR_RETURN(chip.ef_sod, storage::ReadWholeFile(files.sod, office::kMaxSecurityObjectBytes));
+  }
+  std::optional<office::CscaStore> store;
+  std::vector<std::string> csca = files.csca;
+  std::erase(csca, "");  // a script's way to say none
+  if (!csca.empty() || !files.crl.empty()) {
+    ASSIGN_OR_RETURN(store, office::CscaStore::Read(csca, files.crl));
+  }
+  absl::StatusOr<ChipCheck> check = office::CheckChip(chip, facts, store ? &*store : nullptr, now_ms);
+  if (absl::IsInvalidArgument(check.status())) return Annotate(check.status(), files.sod);
+  if (!check.ok()) return absl::InvalidArgumentError(check.status().message());
+  return check;
 }
 
 }  // namespace
 
-absl::Status CompareChip(const ChipFiles& files, identity::PresentationResult& result) {
-  if (!result.facts || result.answer() == identity::Answer::kNotVerified) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const Bytes attested, AttestedHash(*result.facts));
-  const auto judge = [&](const absl::StatusOr<Bytes>& hash, const char* file) {
-    if (hash.ok() && *hash == attested) return absl::OkStatus();
-    if (!hash.ok() && !absl::IsDataLoss(hash.status())) return hash.status();
-    result.reason = ledger::Verdict::kDg1Mismatch;
-    result.part = hash.ok() ? file : std::string(hash.status().message());
-    return absl::OkStatus();
-  };
-  if (!files.dg1.empty()) RETURN_IF_ERROR(judge(HashOfData(files.dg1, attested.size()), "data group 1"));
-  if (!files.sod.empty()) RETURN_IF_ERROR(judge(HashInSecurityObject(files), "security object"));
-  return absl::OkStatus();
+absl::StatusOr<std::optional<ChipReport>> CompareChip(const ChipFiles& files, uint64_t now_ms,
+                                                      identity::PresentationResult& result) {
+  if (!files.any() || !result.facts || result.answer() == identity::Answer::kNotVerified) return std::nullopt;
+  ASSIGN_OR_RETURN(const ChipCheck check, CheckChipFiles(files, *result.facts, now_ms));
+  ChipReport report{ChipJson(check, now_ms), ChipLines(check, now_ms)};
+  report.json["record_reason"] = ledger::VerdictName(result.reason);
+  if (check.verdict == ledger::Verdict::kAccepted) return report;
+  // The chip's reason must not hide a doubt about the record.
+  if (result.reason != ledger::Verdict::kAccepted) {
+    report.lines.push_back(fmt::format("  {}", ledger::VerdictSentence(result.reason)));
+  }
+  result.reason = check.verdict;
+  result.part = ChipPart(check);
+  return report;
 }
 
 }  // namespace symbolon::cli

@@ -1,26 +1,35 @@
 #pragma once
-// Is the chip that a desk has just read the one of the record that was presented?
+// `verify` with the files of a passport's chip, and saying what was compared and what was not.
 
-#include <absl/status/status.h>
+#include <absl/status/statusor.h>
 
+#include <optional>
 #include <string>
+#include <vector>
 
+#include "client/console.h"
 #include "identity/verify_presentation.h"
 
 namespace symbolon::cli {
 
 // As a reader saves them; empty if not given.
 struct ChipFiles {
-  std::string dg1;        // data group 1, with the machine-readable zone
-  std::string sod;        // the security object
-  std::string countries;  // certificates with which states sign (office::CountryCertificates), for `sod`
+  std::string dg1;                // data group 1, with the machine-readable zone
+  std::string sod;                // the security object
+  std::vector<std::string> csca;  // for `sod`: see office::CscaStore::Read
+  std::vector<std::string> crl;
 
   bool any() const { return !dg1.empty() || !sod.empty(); }
 };
 
-// Compares the chip with the attribute dg1_hash. If they differ, or the chip is not genuine, the reason of `result` becomes
-// kDg1Mismatch. A record that is refused for another reason stays as it is. InvalidArgument: a file is something else, or the
-// presentation does not show dg1_hash.
-absl::Status CompareChip(const ChipFiles& files, identity::PresentationResult& result);
+struct ChipReport {
+  Json json;                       // docs/verdicts.md
+  std::vector<std::string> lines;  // the same for a person
+};
+
+// If the chip is not accepted (office::CheckChip), its verdict becomes the reason of `result`. Nothing is reported, and `result`
+// stays, without files or if the record is refused already. An error: a file is something else, or nothing can be compared.
+absl::StatusOr<std::optional<ChipReport>> CompareChip(const ChipFiles& files, uint64_t now_ms,
+                                                      identity::PresentationResult& result);
 
 }  // namespace symbolon::cli

@@ -6,6 +6,7 @@
 #include "ledger/merkle/hash.h"
 #include "ledger/merkle/multiproof.h"
 #include "ledger/proofs/receipt.h"
+#include "ledger/state/chip_verdicts.h"
 
 namespace symbolon::identity {
 namespace {
@@ -113,6 +114,7 @@ Verdict JudgeStatus(const PresentationFacts& facts, const VerifyOptions& options
 }
 
 Answer PresentationResult::answer() const {
+  if (reason == ledger::kChipNotChecked) return Answer::kNotChecked;
   switch (reason) {
     case Verdict::kAccepted:
       return Answer::kVerified;

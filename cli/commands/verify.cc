@@ -10,6 +10,7 @@
 #include "cli/commands/command.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "ledger/state/chip_verdicts.h"
 #include "office/documents/check_document.h"
 #include "storage/disk/atomic_file.h"
 
@@ -94,6 +95,10 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
   if (result.reason == ledger::Verdict::kIssuerSuspended) {
     return "only the members can end this: call the office, or ask for another document";
   }
+  if (result.reason == ledger::kChipNotChecked) {
+    return "this does not show a forgery: inspect the passport itself, and get the state's current "
+           "certificates";
+  }
   const bool doubtful = result.answer() == identity::Answer::kStatusUnknown;
   if (result.answer() == identity::Answer::kNotChecked || result.reason == ledger::Verdict::kTrustTooOld) {
     return offline ? "ask online, or get a newer trust bundle (symbolon member trust)" : "ask another node";
@@ -110,9 +115,13 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
   if (!text.ok() && !absl::IsInvalidArgument(text.status())) return text.status();
   ASSIGN_OR_RETURN(identity::PresentationResult result,
                    text.ok() ? desk.Check(*text) : Unreadable(text.status()));
-  if (o.chip.any()) RETURN_IF_ERROR(CompareChip(o.chip, result));
+  ASSIGN_OR_RETURN(const std::optional<ChipReport> chip, CompareChip(o.chip, NowMs(), result));
   Print(console, result);
   Json json = cli::ToJson(result);
+  if (chip) {
+    for (const std::string& line : chip->lines) console.Line(line);
+    json["chip"] = chip->json;
+  }
   if (desk.IssuerHasLeft(result)) {
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
     json["issuer_has_left"] = true;
@@ -219,12 +228,18 @@ void AddVerify(CLI::App& app, Context& context) {
                      "How many nodes must have signed the status (default: more than half of the voters)");
   verify->add_option("--chip", o->chip.dg1,
                      "Data group 1 of the passport's chip, just read: it must be the record's (dg1_hash)");
-  auto* sod =
-      verify->add_option("--sod", o->chip.sod, "The security object (EF.SOD) of the same chip, likewise");
+  auto* sod = verify->add_option(
+      "--sod", o->chip.sod,
+      "The security object (EF.SOD) of the same chip: it must fit every disclosed chip attribute");
+  auto* csca = verify->add_option(
+      "--csca", o->chip.csca,
+      "CSCA certificates, master lists and CRLs for --sod: a file or directory; repeatable");
+  csca->allow_extra_args(false)->needs(sod);
   verify
-      ->add_option("--csca", o->chip.countries,
-                   "Certificates of states, one of which must answer for --sod: a file or folder")
-      ->needs(sod);
+      ->add_option("--crl", o->chip.crl,
+                   "Revocation lists of document signers: a file or directory; repeatable")
+      ->allow_extra_args(false)
+      ->needs(csca);
   offline->excludes(profile);
   OnRun(verify, context, [=](const Console& console) { return Verify(console, *o); });
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "ledger/state/chip_verdicts.h"
+
 namespace symbolon::ledger {
 namespace {
 
@@ -129,6 +131,10 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kIssuerSuspended, "issuer_suspended",
      "The record is genuine, but the members of the network have suspended its issuer: ask for another "
      "proof."},
+    {kChipNotChecked, "chip_not_checked",
+     "The record is genuine, but the signer of this chip cannot be checked."},
+    {kChipSignerRevoked, "chip_signer_revoked",
+     "The record is genuine, but the state has revoked the signer of this chip."},
 });
 
 const VerdictInfo* Find(Verdict verdict) {

@@ -8,10 +8,12 @@ namespace symbolon::office {
 namespace {
 
 constexpr struct { size_t lines, characters; } kMrzFormats[] = {{3, 30}, {2, 36}, {2, 44}};  // TD1, TD2, TD3
+constexpr ByteView kPaddingBytes("\x00\xff", 2);
 
 }  // namespace
 
 absl::StatusOr<Bytes> ReadMrz(ByteView data_group_1) {
+  data_group_1 = data_group_1.substr(0, data_group_1.find_last_not_of(kPaddingBytes) + 1);
   for (const auto& [lines, characters] : kMrzFormats) {
     const size_t length = lines * characters;
     if (data_group_1.size() < length) continue;
@@ -21,6 +23,10 @@ absl::StatusOr<Bytes> ReadMrz(ByteView data_group_1) {
   }
   return absl::InvalidArgumentError(
       "this is not data group 1 (EF.DG1) of a chip, the one with the machine-readable zone");
+}
+
+bool IsPadding(ByteView bytes) {
+  return bytes.find_first_not_of(kPaddingBytes) == ByteView::npos;
 }
 
 Bytes DataGroup1(ByteView mrz) {

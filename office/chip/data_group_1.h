@@ -12,6 +12,9 @@ namespace symbolon::office {
 // bytes are not data group 1.
 absl::StatusOr<Bytes> ReadMrz(ByteView data_group_1);
 
+// Whether these are bytes with which a chip or a reader fills a file to its size.
+bool IsPadding(ByteView bytes);
+
 // The file on the chip for the lines of ReadMrz.
 Bytes DataGroup1(ByteView mrz);
 

@@ -3,14 +3,13 @@
 // Doc 9303-10 section 4.6.2). Everything on a chip may be forged.
 
 #include <absl/status/statusor.h>
-#include <openssl/x509.h>
 
 #include <map>
+#include <span>
 #include <string>
-#include <vector>
 
 #include "base/bytes.h"
-#include "office/documents/openssl.h"
+#include "office/chip/signed_data.h"
 
 namespace symbolon::office {
 
@@ -19,25 +18,22 @@ inline constexpr size_t kMaxSecurityObjectBytes = 32 << 10;  // real ones have 1
 struct SecurityObject {
   std::string hash_algorithm;   // a token of the slot hash_algorithm: "sha256"
   std::map<int, Bytes> hashes;  // by the number of the data group, always with data group 1
-  Digest signer_fingerprint{};  // SHA-256 of the document signer's certificate
+  Digest hash{};                // SHA-256 of the file, without a reader's padding
+  Digest padded_hash{};         // with it, as an office may have computed sod_hash itself
+  pki::Signature signature;     // never kAltered; anybody may have made it (see CheckDocumentSigner)
 };
 
-// The certificates with which states sign their document signers (CSCA).
-class CountryCertificates {
- public:
-  // A file with certificates in PEM form or one in DER form, or a folder of such files.
-  static absl::StatusOr<CountryCertificates> Read(const std::string& path);
-
-  const std::vector<Owned<X509, X509_free>>& all() const { return all_; }
-
- private:
-  std::vector<Owned<X509, X509_free>> all_;
-};
-
-// InvalidArgument: the bytes are no security object. DataLoss: they are one, but it is not genuine, because its signature does not
-// fit or, with `countries`, no country answers for the signer. Without `countries`, anybody may have signed it. Certificates that
-// were revoked are not noticed.
+// The document signer's certificate is in the object, or among `certificates`. InvalidArgument: the bytes are no security object.
+// DataLoss: they are one, but it was altered after it was signed.
 absl::StatusOr<SecurityObject> ReadSecurityObject(ByteView ef_sod,
-                                                  const CountryCertificates* countries = nullptr);
+                                                  std::span<const pki::Certificate> certificates = {});
+
+// The slots of a travel document that come from its security object.
+inline constexpr std::string_view kChipSlots[] = {"hash_algorithm", "dg1_hash",       "dg2_hash",
+                                                  "dg11_hash",      "dg14_hash",      "dg15_hash",
+                                                  "sod_hash",       "dsc_fingerprint"};
+
+// Their values, where the object has one.
+std::map<std::string, Bytes, std::less<>> SlotValues(const SecurityObject& object);
 
 }  // namespace symbolon::office

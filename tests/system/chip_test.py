@@ -1,10 +1,10 @@
-"""US-07. A passport's chip: its office attests what the state has signed on it, and a gate compares the chip of a traveller with that."""
+"""A passport's chip: its office attests what the state has signed on it, and a gate compares the chip of a traveller with that."""
 import csv
 import hashlib
 import subprocess
 import unittest
 
-from network import SAMPLES, Network, symbolon
+from network import BIN, SAMPLES, Network, symbolon
 
 LDS = """asn1 = SEQUENCE:lds
 [lds]
@@ -16,9 +16,21 @@ id = OID:sha256
 none = NULL
 [hashes]
 first = SEQUENCE:first
+second = SEQUENCE:second
 [first]
 number = INTEGER:1
 hash = FORMAT:HEX,OCT:{}
+[second]
+number = INTEGER:2
+hash = FORMAT:HEX,OCT:{}
+"""
+
+CA = """[ca]
+default_ca = state
+[state]
+database = {}
+default_md = sha256
+default_crl_days = 90
 """
 
 
@@ -32,24 +44,39 @@ def data_group_1(row):
 
 
 class Chip(unittest.TestCase):
-    def sign(self, dg1):
+    def sign(self, dg1, portrait=b'face'):
         """EF.SOD by the openssl program."""
-        (self.folder / 'lds.conf').write_text(LDS.format(hashlib.sha256(dg1).hexdigest()))
+        (self.folder / 'lds.conf').write_text(LDS.format(hashlib.sha256(dg1).hexdigest(), hashlib.sha256(portrait).hexdigest()))
         lds, out = self.folder / 'lds.der', self.folder / 'cms.der'
         openssl('asn1parse', '-genconf', self.folder / 'lds.conf', '-noout', '-out', lds)
         openssl('cms', '-sign', '-binary', '-nodetach', '-econtent_type', '2.23.136.1.1.1', '-in', lds, '-outform', 'DER',
                 '-signer', self.folder / 'signer.crt', '-inkey', self.folder / 'signer.key', '-out', out)
         return b'\x77\x82' + out.stat().st_size.to_bytes(2, 'big') + out.read_bytes()
 
+    def certify(self, name, *more):
+        """A key with explicit curve parameters, and its certificate."""
+        key, certificate = self.folder / f'{name}.key', self.folder / f'{name}.crt'
+        openssl('ecparam', '-name', 'brainpoolP256r1', '-param_enc', 'explicit', '-genkey', '-noout', '-out', key)
+        openssl('req', '-x509', '-key', key, '-subj', f'/C=VN/CN={name}', '-out', certificate, *more)
+        return certificate
+
+    def crl(self, name, *revoked):
+        config = self.file('ca.conf', CA.format(self.file('index.txt', b'')).encode())
+        ca = ('ca', '-config', config, '-cert', self.folder / 'csca.crt', '-keyfile', self.folder / 'csca.key')
+        for certificate in revoked:
+            openssl(*ca, '-revoke', certificate)
+        openssl(*ca, '-gencrl', '-crl_lastupdate', '20200101000000Z', '-out', self.folder / name)
+        return self.folder / name
+
     def file(self, name, content):
         (self.folder / name).write_bytes(content)
         return self.folder / name
 
-    def test_a_copied_chip_with_another_digit_is_found_out(self):
+    def test_a_chip_is_compared_with_its_record_and_its_state(self):
         with Network() as net:
             self.folder = net.folder
-            openssl('req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=Signer',
-                    '-keyout', self.folder / 'signer.key', '-out', self.folder / 'signer.crt')
+            csca = self.certify('csca')
+            signer = self.certify('signer', '-CA', csca, '-CAkey', self.folder / 'csca.key')
             with (SAMPLES / 'travel_documents_vnm.csv').open(encoding='utf-8-sig', newline='') as source:
                 rows = list(csv.DictReader(source))[:3]
             for row in rows:
@@ -93,9 +120,23 @@ class Chip(unittest.TestCase):
             self.assertEqual(verify('--sod', self.file('other.bin', self.sign(cloned))), (1, 'dg1_mismatch'))
             altered = sod[:-1] + bytes([sod[-1] ^ 1])
             self.assertEqual(verify('--sod', self.file('altered.bin', altered)), (1, 'dg1_mismatch'))
-            self.assertEqual(verify('--sod', good_sod, '--csca', net.path / 'VNM-XNC/registrar/tls.crt'), (1, 'dg1_mismatch'))
-            self.assertEqual(verify('--sod', good_sod, '--csca', self.folder / 'signer.crt'), (0, 'accepted'))
+            self.assertEqual(verify('--sod', good_sod, '--csca', net.path / 'VNM-XNC/registrar/tls.crt'), (3, 'chip_not_checked'))
+            self.assertEqual(verify('--sod', good_sod, '--csca', csca, '--csca', signer), (0, 'accepted'))
+            self.assertEqual(verify('--sod', good_sod, '--csca', csca, '--crl', self.crl('revoked.crl', signer)), (1, 'chip_signer_revoked'))
+            other_face = self.file('face.bin', self.sign(dg1, b'another face'))
+            self.assertEqual(verify('--sod', other_face), (1, 'dg1_mismatch'))
+            chip = symbolon('verify', '--csca', csca, shown, '--profile', gate, '--sod', good_sod, '--crl', self.crl('none.crl')).json['chip']
+            self.assertEqual([name for name, state in chip['attributes'].items() if state == 'same'], ['hash_algorithm', 'dg1_hash', 'sod_hash'])
+            self.assertEqual((chip['portrait'], chip['signer']['state'], chip['signer']['country']), ('same', 'trusted', 'VN'))
+            self.assertEqual((chip['revocation']['state'], chip['revocation']['issued_at']), ('not_revoked', '2020-01-01 00:00:00 UTC'))
+            self.assertGreater(chip['revocation']['age_seconds'], 365 * 86400)
+            self.assertEqual(verify('--sod', good_sod, '--csca', good), (2, None))  # no certificate
             self.assertEqual(verify('--chip', good_sod), (2, None))  # not data group 1
+
+            shown = net.present('VNM-XNC', number, 'dg1_hash')
+            text = subprocess.run([BIN / 'symbolon', 'verify', shown, '--profile', gate, '--sod', other_face],
+                                  check=True, capture_output=True, text=True).stdout
+            self.assertRegex(text, r'(?s)VERIFIED.*portrait +not compared.*signer +not checked.*revocation of signer +not checked')
 
             shown = net.present('VNM-XNC', number, 'birth_date')
             self.assertEqual(verify('--chip', good), (2, None))  # nothing to compare it with

@@ -1,0 +1,117 @@
+#include "office/chip/signed_data.h"
+
+#include <algorithm>
+
+namespace symbolon::office::pki {
+namespace {
+
+constexpr size_t kMaxCandidates = 16;  // each costs a signature check
+
+bool Identifies(CMS_SignerInfo* info, X509* certificate) {
+  if (CMS_SignerInfo_cert_cmp(info, certificate) == 0) return true;
+  X509_NAME* issuer = nullptr;
+  ASN1_INTEGER* serial = nullptr;
+  return CMS_SignerInfo_get0_signer_id(info, nullptr, &issuer, &serial) == 1 && serial != nullptr &&
+         ASN1_INTEGER_cmp(serial, X509_get0_serialNumber(certificate)) == 0 &&
+         NameKey(issuer) == NameKey(X509_get_issuer_name(certificate));
+}
+
+std::optional<uint64_t> SigningTime(const CMS_SignerInfo* info) {
+  for (const int type : {V_ASN1_UTCTIME, V_ASN1_GENERALIZEDTIME}) {
+    const void* const time = CMS_signed_get0_data_by_OBJ(info, OBJ_nid2obj(NID_pkcs9_signingTime), -3, type);
+    if (time != nullptr) return Milliseconds(static_cast<const ASN1_TIME*>(time));
+  }
+  return std::nullopt;
+}
+
+// `digests` has hashed the content.
+Signature CheckOne(CMS_SignerInfo* info, BIO* digests, std::vector<Certificate> candidates,
+                   std::span<const Certificate> others) {
+  using State = Signature::State;
+  Signature out{State::kNoCertificate, nullptr, SigningTime(info)};
+  const bool has_attributes = CMS_signed_get_attr_count(info) >= 0;
+  // Attributes have the content's hash, which needs no key.
+  if (const int fits = has_attributes ? CMS_SignerInfo_verify_content(info, digests) : 1; fits != 1) {
+    out.state = fits == 0 ? State::kAltered : State::kUnsupported;
+    return out;
+  }
+  X509_ALGOR* algorithm = nullptr;
+  CMS_SignerInfo_get0_algs(info, nullptr, nullptr, nullptr, &algorithm);
+
+  // Real chips misspell the signer's identifier (Malaysia, Ukraine). So it only says which key to try first, and whose failure counts.
+  const X509* const sole =
+      candidates.size() == 1 && !IsAuthority(candidates[0].get()) ? candidates[0].get() : nullptr;
+  const auto is_meant = [&](const Certificate& c) { return c.get() == sole || Identifies(info, c.get()); };
+  std::copy_if(others.begin(), others.end(), std::back_inserter(candidates), is_meant);
+  std::stable_partition(candidates.begin(), candidates.end(), is_meant);
+  candidates.resize(std::min(candidates.size(), kMaxCandidates));
+  for (const Certificate& candidate : candidates) {
+    const bool has_key = X509_get0_pubkey(candidate.get()) != nullptr;
+    if (has_key) {
+      CMS_SignerInfo_set1_signer_cert(info, candidate.get());
+      if ((has_attributes ? CMS_SignerInfo_verify(info) : CMS_SignerInfo_verify_content(info, digests)) ==
+          1) {
+        return {State::kValid, candidate, out.signed_at_ms};
+      }
+    }
+    if (!is_meant(candidate)) continue;
+    out.state =
+        has_key && OBJ_obj2nid(algorithm->algorithm) != NID_undef ? State::kAltered : State::kUnsupported;
+  }
+  return out;
+}
+
+}  // namespace
+
+std::optional<SignedData> SignedData::Read(ByteView bytes) {
+  const unsigned char* at = Data(bytes);
+  SignedData data;
+  data.cms_.reset(d2i_CMS_ContentInfo(nullptr, &at, static_cast<long>(bytes.size())));
+  ERR_clear_error();
+  if (!data.cms_ || at != Data(bytes) + bytes.size() ||
+      OBJ_obj2nid(CMS_get0_type(data.cms_.get())) != NID_pkcs7_signed) {
+    return std::nullopt;
+  }
+  return data;
+}
+
+std::string SignedData::content_type() const {
+  return Dotted(CMS_get0_eContentType(cms_.get()));
+}
+
+ByteView SignedData::content() const {
+  const ASN1_OCTET_STRING* const content = *CMS_get0_content(cms_.get());
+  if (content == nullptr) return {};
+  return {reinterpret_cast<const char*>(ASN1_STRING_get0_data(content)),
+          static_cast<size_t>(ASN1_STRING_length(content))};
+}
+
+std::vector<Certificate> SignedData::certificates() const {
+  STACK_OF(X509)* const all = CMS_get1_certs(cms_.get());
+  std::vector<Certificate> out;
+  while (X509* const certificate = sk_X509_shift(all)) out.emplace_back(certificate, X509_free);
+  sk_X509_free(all);
+  return out;
+}
+
+int SignedData::signatures() const {
+  return std::max(sk_CMS_SignerInfo_num(CMS_get0_SignerInfos(cms_.get())), 0);
+}
+
+Signature SignedData::Check(std::span<const Certificate> others) {
+  Signature first;
+  const Owned<BIO, BIO_free_all> digests(content().empty() ? nullptr : CMS_dataInit(cms_.get(), nullptr));
+  char buffer[4096];
+  while (digests && BIO_read(digests.get(), buffer, sizeof buffer) > 0) {
+  }
+  for (int i = 0; digests && i < std::min(signatures(), kMaxSignatures); ++i) {
+    CMS_SignerInfo* const info = sk_CMS_SignerInfo_value(CMS_get0_SignerInfos(cms_.get()), i);
+    const Signature one = CheckOne(info, digests.get(), certificates(), others);
+    if (i == 0 || one.signer) first = one;
+    if (one.signer) break;
+  }
+  ERR_clear_error();
+  return first;
+}
+
+}  // namespace symbolon::office::pki
