@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "base/status_macros.h"
 
@@ -36,7 +37,13 @@ const std::vector<Command>& Commands() {
       {"verify",
        "",
        kFile,
-       {{"offline", kFlag}, {"lines", kFlag}, {"linearizable", kFlag}, {"chip", kFile}, {"sod", kFile}}},
+       {{"offline", kFlag},
+        {"lines", kFlag},
+        {"linearizable", kFlag},
+        {"chip", kFile},
+        {"sod", kFile},
+        {"csca", kFile},
+        {"crl", kFile}}},
       {"present", "", kFile, {{"disclose"}, {"offline", kFlag}, {"full", kFlag}, {"qr", kFile}, kOut}},
       {"publish",
        "registrar",
@@ -128,6 +135,14 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
   const bool offline_check = name == "verify" && options.contains("offline");
   arguments.push_back(offline_check ? fmt::format("--trust={}", request.trust)
                                     : fmt::format("--profile={}", request.profile));
+  if (name == "verify" && options.contains("sod")) {
+    const std::filesystem::path csca = std::filesystem::path(request.profile).parent_path() / "csca";
+    std::error_code error;
+    // A folder that cannot be read must fail the check, not weaken it.
+    if (std::filesystem::exists(csca, error) && !std::filesystem::is_empty(csca, error)) {
+      arguments.push_back("--csca=" + csca.string());
+    }
+  }
   for (const auto& [key, value] : options.items()) {
     const auto option = std::ranges::find(command->options, key, &Option::name);
     if (option == command->options.end()) return Unknown(key);

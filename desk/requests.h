@@ -20,6 +20,7 @@ struct Request {
 
 // {"command": "records find", "words": ["Somchai"], "options": {"type": "birth", "yes": true}} as arguments of the program.
 // Files are given by the names that the desk has given them. InvalidArgument for everything that is not in the table.
+// A chip is checked against the folder `csca` beside the profile, if that has files.
 absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Request& request);
 
 // The path of a page's file. InvalidArgument for a name that leads elsewhere.

@@ -1,7 +1,8 @@
 // A border officer's work in the browser, and what protects the desk.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -119,6 +120,31 @@ test('the chip of a passport is compared with its record', async () => {
   await page.getByRole('alert').getByText('These are not the files of a passport').waitFor();
   await page.getByLabel('Choose the files of the chip').setInputFiles(chip(lines));
   await page.getByText('The chip of the passport belongs to this record.').waitFor();
+  const findings = () => page.getByLabel('What was checked on the chip').innerText();
+  assert.match(await findings(), /Personal data on the chip\s+As in the record\s+Portrait\s+Not compared[^]*Signer of the chip\s+Not checked/);
+
+  const openssl = (line) => execFileSync('openssl', line.split(' '), { cwd: network.folder, stdio: 'pipe' });
+  for (const name of ['VN', 'TH']) {
+    openssl(`req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /C=${name} -keyout ${name}.key -out ${name}.crt`);
+  }
+  const hash = createHash('sha256').update(chip(lines).buffer).digest('hex');
+  writeFileSync(file('lds.der'), Buffer.from('3039020100300b060960864801650304020130273025020101' + '0420' + hash, 'hex'));
+  const cms = openssl('cms -sign -binary -nodetach -in lds.der -outform DER -signer VN.crt -inkey VN.key');
+  const sod = { name: 'EF_SOD', mimeType: '', buffer: Buffer.concat([Buffer.from([0x77, 0x82, cms.length >> 8, cms.length & 255]), cms]) };
+  await page.getByLabel('Choose the states’ certificates').setInputFiles(file('TH.crt'));
+  await page.getByText('in use until this page is closed: 1').waitFor();
+  await page.getByLabel('Choose the files of the chip').setInputFiles([chip(lines), sod]);
+  await page.getByText('This does not show a forgery.').waitFor();
+  assert.equal(await answer(page), 'Cannot be checked here');
+  await checkAccess(page);
+  // What the agency has put beside the profile counts, too.
+  const csca = join(network.profile('VNM-XNC', 'verifier'), '..', 'csca');
+  mkdirSync(csca);
+  copyFileSync(file('VN.crt'), join(csca, 'VN.crt'));
+  await page.getByLabel('Choose the files of the chip').setInputFiles([chip(lines), sod]);
+  await page.getByText('Certified by a state').waitFor();
+  assert.equal(await answer(page), 'Valid');
+  assert.match(await findings(), /Vietnam\s+Is the signer revoked\?\s+Not checked/);
 
   await page.getByRole('button', { name: 'Next person' }).click();
   await page.setInputFiles('input[type=file]', file('shown.txt'));

@@ -3,7 +3,7 @@ import { type About, type Command, isAway, type Job, type Json, run, send } from
 import { documentOf, next, UNREADABLE, why } from '../parts/answer';
 import { Attributes, useCountryOf } from '../parts/attributes';
 import { Camera } from '../parts/camera';
-import { Chip, type ChipFiles } from '../parts/chip';
+import { Chip, type ChipFiles, ChipFindings, chipOptions } from '../parts/chip';
 import { codesInFile } from '../parts/codes';
 import { Heading } from '../parts/heading';
 import { Trouble } from '../parts/trouble';
@@ -13,9 +13,9 @@ export interface Checked {
   answer: 'verified' | 'not_verified' | 'status_unknown' | 'not_checked' | 'unreadable';
   offline: boolean;
   result: Json;
-  /** What was checked, and whether the chip of a passport was compared with it. */
+  /** What was checked, and the chip of a passport that was compared with it. */
   code?: string;
-  chip?: boolean;
+  chip?: ChipFiles;
 }
 
 /** Asks the network, and without one the trust list that the desk has kept. */
@@ -30,12 +30,11 @@ export async function verify(file: string, options: Command['options'], onProgre
   });
 }
 
-export async function check(code: string, chip: ChipFiles = {}): Promise<Checked> {
-  const options: Record<string, string> = {};
-  for (const [name, file] of Object.entries(chip)) options[name] = await send(file, 'bin');
+export async function check(code: string, chip?: ChipFiles): Promise<Checked> {
+  const options = chip ? await chipOptions(chip) : {};
   const { objects, offline } = await verify(await send(code, 'txt'), options);
   const result = objects[objects.length - 1];
-  return { answer: result.answer, offline, result, code, chip: Object.keys(chip).length > 0 };
+  return { answer: result.answer, offline, result, code, chip };
 }
 
 function Issuer({ id, name }: { id: string; name: string }) {
@@ -60,9 +59,11 @@ function Result({ checked, onNext, onChip }: { checked: Checked; onNext: () => v
         {result.issuer && <Issuer id={result.issuer} name={result.issuer_name} />}
         {answer !== 'verified' && <p>{why(result)}</p>}
         {offline && <p>{t('check.offline')}</p>}
-        {checked.chip && answer === 'verified' && <p>{t('chip.fits')}</p>}
+        {result.chip && answer === 'verified' && <p>{t('chip.fits')}</p>}
+        {result.chip && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
         <p class="next">{next(result)}</p>
       </div>
+      {result.chip && <ChipFindings of={result.chip} />}
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
       {isGenuine && <p class="hint">{t('check.others')}</p>}
       {result.issuer && (
@@ -92,7 +93,7 @@ function Result({ checked, onNext, onChip }: { checked: Checked; onNext: () => v
           )}
         </dl>
       )}
-      {result.record_type === 'travel_document' && answer !== 'not_verified' && !checked.chip && <Chip onFiles={onChip} />}
+      {result.record_type === 'travel_document' && answer !== 'not_verified' && <Chip checked={checked.chip} onFiles={onChip} />}
       <button type="button" onClick={onNext}>
         {t('check.next')}
       </button>
