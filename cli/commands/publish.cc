@@ -217,7 +217,7 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
   if (o.revoke_lost) {
     o.publish.revoke_lost = [&](const office::Lost& lost, const std::string& question) {
       PrintLost(console, *office.vault, lost);
-      if (o.yes) console.Note(question);
+      if (o.yes) Console(/*json=*/false).Note(question);  // also into the log of a script
       return o.yes ? absl::OkStatus() : Confirm(console, question, "add --yes");
     };
   }
@@ -294,9 +294,10 @@ void AddPublish(CLI::App& app, Context& context) {
   publish->add_flag("--correct", o->publish.correct,
                     "Rows that have changed since they were published replace the old version");
   publish->add_flag("--again", o->publish.again, "Attest also what was revoked or erased before");
-  publish->add_flag(
-      "--revoke-lost", o->revoke_lost,
-      "When the vault was lost, or the key stolen: list what the vault does not know, and revoke it");
+  publish->add_flag("--revoke-lost", o->revoke_lost,
+                    "When the vault was lost, or the key stolen: list what the vault does not know, and "
+                    "revoke it for ever. "
+                    "Never when a second office uses the same key");
   publish->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
   publish->add_flag("--check", o->check_only,
                     "Only check the file; sends nothing. With --correct, shows what has changed");
