@@ -60,7 +60,8 @@ rocksdb::DBOptions MakeDbOptions(const Options& options, WalEnd wal_end, Access 
   // All families are flushed together, so that a log file that is still there holds more than any table file.
   // Else RocksDB replays nothing of a log with a damaged file, as some family would be ahead of the others.
   db.atomic_flush = true;
-  // A background error is final, like any other (LV-14): RocksDB must not go on by itself over what it lost.
+  // RocksDB must not resume by itself after an I/O error in the background (LV-14). This setting does not cover a full disk, from
+  // which it recovers on another path. Database::Write makes the first write that fails final in either case.
   db.max_bgerror_resume_count = 0;
   db.max_open_files = MaxOpenTables();
   db.avoid_unnecessary_blocking_io = true;
