@@ -1,5 +1,9 @@
 #pragma once
 // Requests to other web servers: those of an office's other programs, and those that have the ledger.
+//
+// Up to five redirects are followed, never from https to http or to another protocol. A request with credentials or a body is
+// not sent on to another origin. https_proxy, http_proxy, all_proxy and no_proxy count as they do for curl, but loopback is
+// never asked through a proxy. Answers in gzip are unpacked.
 
 #include <absl/status/statusor.h>
 
@@ -19,18 +23,19 @@ struct Request {
   std::string content_type = {};  // empty: a GET request without a body
   Bytes body = {};
   std::chrono::seconds within = std::chrono::seconds(20);  // the whole answer must be there
+  std::string accept = "*/*";
 };
 
 struct Answer {
   int status = 0;
-  Bytes body;  // at most 16 MiB
+  Bytes body;  // at most 16 MiB, unpacked
 };
 
 // Asks once. Servers with https:// need a certificate that this machine trusts. Unavailable when
 // there is no answer; messages have no more of the URL than the server. Thread-safe.
 absl::StatusOr<Answer> Ask(const Request& request);
 
-// Many files of one server. The connection stays open in between, and several requests are on their way at the same time.
+// Many files of one server. Up to 16 requests are on their way at the same time, and their connections stay open in between.
 // Not thread-safe but for Cancel.
 class Connection {
  public:
@@ -39,7 +44,8 @@ class Connection {
                                                         const std::string& more_authorities);
   virtual ~Connection() = default;
 
-  // Answers in the order of the names. Unavailable when one of them does not come within 20 seconds after the one before.
+  // Answers in the order of the names. Unavailable when the server is silent for 20 seconds, or needs more than that for
+  // each file that is on its way.
   virtual absl::StatusOr<std::vector<Answer>> Get(std::span<const std::string> names) = 0;
   // Ends what is under way, and everything that comes later at once.
   virtual void Cancel() = 0;

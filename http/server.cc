@@ -43,7 +43,6 @@ constexpr size_t kLeastBytesPerSecond = 32 << 10;
 // Answers that are on their way, together.
 constexpr size_t kMaxAnswerBytes = 64 << 20;
 constexpr size_t kMaxHeaderBytes = 8 << 10;
-constexpr size_t kMaxConnections = 256;
 // Who follows the ledger must not take the processor from the node's other work: this thread runs a twentieth of the
 // time. What it leaves counts for a second, and nobody waits longer than that for its sake.
 constexpr int kNiceness = 10;
@@ -55,6 +54,13 @@ constexpr auto kWorkAtOnce = std::chrono::milliseconds(1);
 using Clock = std::chrono::steady_clock;
 using Asked = wire::request<wire::string_body>;
 using Wire = wire::response<wire::string_body>;
+
+// A mirror keeps two connections open. Most files that the process may open are for its other work.
+size_t MaxConnections() {
+  rlimit files = {};
+  getrlimit(RLIMIT_NOFILE, &files);
+  return std::clamp<rlim_t>(files.rlim_cur / 4, 256, 512);
+}
 
 std::string_view ViewOf(beast::string_view text) {
   return {text.data(), text.size()};
@@ -170,7 +176,7 @@ class BeastServer final : public Server {
 
   asio::awaitable<void> Talk(tcp::socket socket) {
     // The longest silent one makes room. It leaves the list in its own time, so the next one must find another at the front.
-    if (open_.size() >= kMaxConnections) {
+    if (open_.size() >= max_connections_) {
       const auto silent =
           std::find_if(open_.begin(), open_.end(), [](const Open& open) { return !open.is_answered; });
       if (silent == open_.end()) co_return;
@@ -308,6 +314,7 @@ class BeastServer final : public Server {
   const PostHandler on_post_;
   const std::function<bool(std::string_view)> may_post_;
   const size_t max_body_bytes_;
+  const size_t max_connections_ = MaxConnections();
   const std::string page_policy_;
   const std::function<void()> every_minute_;
   std::chrono::nanoseconds work_{0};  // of the thread, when it last rested

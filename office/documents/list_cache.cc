@@ -19,7 +19,8 @@ constexpr int64_t kAskAgainS = 60;
 constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
 absl::StatusOr<Bytes> Download(const std::string& uri) {
-  ASSIGN_OR_RETURN(http::Answer answer, http::Ask({.url = uri}));
+  ASSIGN_OR_RETURN(http::Answer answer,
+                   http::Ask({.url = uri, .accept = "application/statuslist+jwt, */*;q=0.1"}));
   if (answer.status != 200) {
     return absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status));
   }

@@ -117,6 +117,8 @@ absl::StatusOr<StatusList> StatusList::Unpack(int64_t bits, ByteView compressed)
 
 absl::StatusOr<StatusList> StatusList::Read(ByteView token, const std::string& uri,
                                             const ledger::Registry& registry, int64_t now_s) {
+  // Editors and scripts end a file with a line feed.
+  token = token.substr(0, token.find_last_not_of(" \t\r\n") + 1);
   ASSIGN_OR_RETURN(const VerifiedJwt jwt, VerifyJwt(token, kStatusListType, registry, now_s));
   const std::string* subject = FindString(jwt.payload, "sub");
   if (subject == nullptr || *subject != uri) return ListRefused("it is the list at another address (sub)");

@@ -1,1 +1,1 @@
-symbolon_tests(http DEPENDS symbolon_http symbolon_api)
+symbolon_tests(http DEPENDS symbolon_http symbolon_api ZLIB::ZLIB)

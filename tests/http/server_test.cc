@@ -102,7 +102,7 @@ TEST_F(HttpServerTest, HasFewOpenFilesHoweverManyAsk) {
   }
   tcp::socket socket = Connect();
   EXPECT_EQ(Ask(socket, wire::verb::get, "/page").body(), "page");
-  EXPECT_LT(open_files() - before - 601, 300);
+  EXPECT_LT(open_files() - before - 601, 550);
 }
 
 TEST_F(HttpServerTest, TakesWhatProgramsSendIfItIsNotTooLong) {

@@ -69,6 +69,13 @@ TEST_F(ListCacheTest, GoesOnWithoutANetworkUntilTheListHasExpired) {
   EXPECT_EQ(asked_, 2);  // once for a newer one, not for each person
 }
 
+TEST_F(ListCacheTest, AListMayEndWithWhiteSpace) {
+  Serve(kOfficeNow);
+  served_ += " \r\n";
+  ListCache offline((folder_ / "lists").string(), false);
+  for (ListCache* desk : {&desk_, &offline}) EXPECT_EQ(Known(*desk, kOfficeNow), kOfficeNow);
+}
+
 TEST_F(ListCacheTest, AnOldOrForeignListReplacesNone) {
   Serve(kOfficeNow);
   EXPECT_EQ(Known(desk_, kOfficeNow), kOfficeNow);

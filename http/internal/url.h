@@ -1,0 +1,25 @@
+#pragma once
+// A URL that the client may ask, as libcurl reads it.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+
+namespace symbolon::http::internal {
+
+struct Url {
+  std::string text;
+  bool tls = false;
+  std::string server;     // host:port, in lower case
+  bool loopback = false;  // localhost, a name below it, 127.0.0.0/8 or ::1
+
+  bool HasOriginOf(const Url& other) const { return tls == other.tls && server == other.server; }
+};
+
+// InvalidArgument unless it begins with https:// or http:// and has only visible characters of ASCII.
+absl::Status CheckUrlText(const std::string& text);
+
+// Also InvalidArgument when it is no URL, or has a user name. Messages have nothing of the text. libcurl must be loaded.
+absl::StatusOr<Url> ParseUrl(const std::string& text);
+
+}  // namespace symbolon::http::internal
