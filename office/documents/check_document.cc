@@ -2,6 +2,7 @@
 
 #include "base/status_macros.h"
 #include "office/documents/claims.h"
+#include "office/documents/foreign.h"
 #include "office/documents/jwt.h"
 #include "office/documents/sd_jwt.h"
 #include "office/documents/sd_jwt_vc.h"
@@ -18,9 +19,12 @@ ByteView WithoutMargin(ByteView text) {
   return text.substr(std::min(text.find_first_not_of(kMargin), text.size()));
 }
 
-// Every token begins so: it is {" in base64url.
+// A token begins with {" in base64url. Those of others may have white space behind the brace, or be in JSON (RFC 9901 section 8).
 bool LooksLikeCredential(ByteView text) {
-  return text.starts_with("eyJ");
+  for (const char* start : {"eyJ", "eyA", "ewo", "ew0"}) {
+    if (text.starts_with(start)) return true;
+  }
+  return text.starts_with('{') && text.find("\"protected\"") != ByteView::npos;
 }
 bool LooksLikeSeal(ByteView text) {
   return text.starts_with('{') && text.find("\"hdr\"") != ByteView::npos;
@@ -100,6 +104,10 @@ identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& t
                                                         ? ReadSeal(text, registry, now_s, facts)
                                                         : ReadCredential(text, registry, now_s, facts);
   if (!reference.ok()) {
+    if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, registry)) {
+      return {Verdict::kWrongNetwork,
+              "not a document of this network: its issuer is none of the members known here", std::nullopt};
+    }
     return {WhyRefused(text, reference.status()), std::string(reference.status().message()), std::nullopt};
   }
   identity::AddIssuer(trust, facts);

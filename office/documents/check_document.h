@@ -11,7 +11,7 @@ namespace symbolon::office {
 // Whether a text looks like one of them. It may still be damaged.
 bool IsDocument(ByteView text);
 
-// Judges the signature first. Only then `lists` tells the status.
+// Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork.
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
                                            const identity::VerifyOptions& options);
 

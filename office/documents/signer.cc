@@ -112,6 +112,22 @@ absl::StatusOr<DocumentSigner> DocumentSigner::Make(P256Key key, const std::stri
   return signer;
 }
 
+NamedInCertificate WhoIsNamedIn(ByteView certificate_der, const ledger::Registry& registry) {
+  const absl::StatusOr<Certificate> certificate = ParseCertificate(certificate_der);
+  if (!certificate.ok()) return NamedInCertificate::kUnreadable;
+  if (registry.FindAgency(SubjectField(certificate->get(), NID_organizationName)) != nullptr) {
+    return NamedInCertificate::kAgency;
+  }
+  const X509_NAME* const issuer = X509_get_issuer_name(certificate->get());
+  for (const ledger::Agency& agency : registry.agencies) {
+    const absl::StatusOr<Certificate> authority = ParseCertificate(agency.ca_certificate);
+    if (authority.ok() && X509_NAME_cmp(issuer, X509_get_subject_name(authority->get())) == 0) {
+      return NamedInCertificate::kAuthority;
+    }
+  }
+  return NamedInCertificate::kOthers;
+}
+
 absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der,
                                                       const ledger::Registry& registry, int64_t now_s) {
   ASSIGN_OR_RETURN(const Certificate certificate, ParseCertificate(certificate_der));

@@ -48,4 +48,13 @@ struct SignerIdentity {
 absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate, const ledger::Registry& registry,
                                                       int64_t now_s);
 
+// Whom a certificate (DER) names, true or not.
+enum class NamedInCertificate : uint8_t {
+  kUnreadable,
+  kAgency,     // of the registry, as its subject
+  kAuthority,  // of such an agency, only as its issuer
+  kOthers,
+};
+NamedInCertificate WhoIsNamedIn(ByteView certificate, const ledger::Registry& registry);
+
 }  // namespace symbolon::office

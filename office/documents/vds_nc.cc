@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "office/documents/claims.h"
+#include "office/documents/foreign.h"
 
 namespace symbolon::office {
 namespace {
@@ -100,8 +101,8 @@ absl::StatusOr<SignerIdentity> CheckSignature(const Json& data, const Json& sign
   if (algorithm == nullptr || *algorithm != "ES256" || certificate == nullptr || value == nullptr) {
     return SealRefused("it has no ES256 signature with a certificate");
   }
-  const absl::StatusOr<Bytes> der = FromBase64Url(*certificate);
-  const absl::StatusOr<Bytes> bytes = FromBase64Url(*value);
+  const absl::StatusOr<Bytes> der = FromPaddedBase64Url(*certificate);
+  const absl::StatusOr<Bytes> bytes = FromPaddedBase64Url(*value);
   if (!der.ok() || !bytes.ok()) return SealRefused("certificate or signature is not base64url");
   ASSIGN_OR_RETURN(SignerIdentity signer, CheckSignerCertificate(*der, registry, now_s));
   ASSIGN_OR_RETURN(const Bytes signed_bytes, CanonicalJson(data));

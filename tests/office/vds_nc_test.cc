@@ -88,6 +88,16 @@ TEST_F(VdsNcTest, AnotherSpellingOfTheSameJsonIsTheSameSeal) {
   EXPECT_EQ(RefusalOf(Json::parse(passport_).dump(2)), "OK");
 }
 
+TEST_F(VdsNcTest, Base64UrlMayBePadded) {
+  Json seal = Json::parse(passport_);
+  const std::string certificate = seal["sig"]["cer"], signature = seal["sig"]["sigvl"];
+  seal["sig"]["cer"] = certificate + std::string((4 - certificate.size() % 4) % 4, '=');
+  for (const std::string padding : {"", "=", "==", "===", "======"}) {
+    seal["sig"]["sigvl"] = signature + padding;
+    EXPECT_EQ(RefusalOf(seal.dump()) == "OK", padding.empty() || padding == "==") << padding;
+  }
+}
+
 TEST_F(VdsNcTest, EveryAlteredCharacterIsFound) {
   for (size_t i = 0; i < passport_.size(); ++i) {
     std::string altered = passport_;

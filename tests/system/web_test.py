@@ -111,6 +111,9 @@ class WebTest(unittest.TestCase):
             self.assertNotIn('attributes', check(altered, 1, 'not_this_record'))
             altered.write_text(seal.read_text()[:-20])
             check(altered, 5, 'malformed_presentation')
+            altered.write_text(json.dumps({'data': {'hdr': {'is': 'UTO', 't': 'icao.vacc', 'v': 1}, 'msg': {}},
+                                           'sig': {'alg': 'ES256', 'cref': 'UT01', 'sigvl': 'AA=='}}))
+            self.assertIn('not a document of this network', check(altered, 1, 'wrong_network')['part'])
 
             self.assertEqual(network.records('THA-DOPA', 'revoke', number, '--yes').code, 0)
             network.must('signer', 'lists', '--profile', registrar)
