@@ -8,6 +8,7 @@
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "base/toml_table.h"
+#include "ledger/checkpoint/checkpoint.h"
 #include "storage/disk/atomic_file.h"
 #include "storage/disk/key_file.h"
 #include "storage/disk/seed_file.h"
@@ -192,17 +193,24 @@ absl::Status ReadWitnesses(const TomlTable& top, Config& config) {
   }
   ASSIGN_OR_RETURN(const std::vector<TomlTable> logs, top.Tables("witnessed_log"));
   for (const TomlTable& table : logs) {
-    RETURN_IF_ERROR(table.OnlyThese({"keys"}));
+    RETURN_IF_ERROR(table.OnlyThese({"origin", "keys"}));
     ASSIGN_OR_RETURN(const std::vector<std::string> texts, table.Strings("keys"));
     std::vector<ledger::VerifierKey> keys;
     for (const std::string& text : texts) {
       ASSIGN_OR_RETURN(ledger::VerifierKey key,
                        ReadVerifierKey(table, "keys", text, ledger::SignatureType::kEd25519));
       keys.push_back(std::move(key));
-      if (keys.back().name() != keys.front().name()) return table.Error("keys", "are of different logs");
+      if (!table.Has("origin") && keys.back().name() != keys.front().name()) {
+        return table.Error("keys", "are of different logs; if they are of one, give its origin");
+      }
     }
     if (keys.empty()) return table.Error("keys", "must not be empty");
-    config.witnessed_logs.push_back(std::move(keys));
+    ASSIGN_OR_RETURN(std::string origin, table.StringOr("origin", keys.front().name()));
+    // The node must be able to read its last checkpoint of the log again.
+    if (table.Has("origin") && (!ledger::IsOrigin(origin) || origin.size() > 1024)) {
+      return table.Error("origin", "must be one line of text, of at most 1024 bytes");
+    }
+    config.witnessed_logs.push_back({std::move(origin), std::move(keys)});
   }
   const bool any = !witnesses.empty() || !logs.empty();
   if (!any || top.Has("http")) return absl::OkStatus();
@@ -314,8 +322,8 @@ absl::StatusOr<NodeFiles> LoadNodeFiles(const Config& config) {
     ASSIGN_OR_RETURN(files.lookup_seeds, storage::ReadSeedFile(config.lookup_seed_file));
   }
   RETURN_IF_ERROR(ReadAuthorities(config, files));
-  for (const auto& keys : config.witnessed_logs) {
-    const std::string& log = keys.front().name();
+  for (const Config::WitnessedLog& witnessed : config.witnessed_logs) {
+    const std::string& log = witnessed.origin;
     if (log != files.genesis.origin && !log.starts_with(files.genesis.origin + "/journal/")) continue;
     return absl::InvalidArgumentError(
         config.file + ", field witnessed_log: names this network, whose ledger the node signs anyway");

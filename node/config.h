@@ -92,8 +92,12 @@ struct Config {
     ledger::VerifierKey key;
   };
   std::vector<Witness> witnesses;
-  // Whose checkpoints the node cosigns: for each log its keys, at least one.
-  std::vector<std::vector<ledger::VerifierKey>> witnessed_logs;
+  // Whose checkpoints the node cosigns.
+  struct WitnessedLog {
+    std::string origin;                     // the first line of its checkpoints
+    std::vector<ledger::VerifierKey> keys;  // at least one
+  };
+  std::vector<WitnessedLog> witnessed_logs;
 };
 
 // Errors name file, line and field; unknown fields are refused.

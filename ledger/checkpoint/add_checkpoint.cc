@@ -20,6 +20,16 @@ absl::Status RequestError(const std::string& why) {
   return absl::InvalidArgumentError("add-checkpoint: " + why);
 }
 
+absl::StatusOr<Checkpoint> ParseWithExtensions(ByteView text) {
+  LineReader lines(text);
+  for (int i = 0; i < 3; ++i) lines.Next();
+  const ByteView extensions = lines.rest();
+  if (extensions.starts_with('\n') || extensions.find("\n\n") != ByteView::npos) {
+    return RequestError("an extension line of the checkpoint is empty");
+  }
+  return ParseCheckpoint(text.substr(0, text.size() - extensions.size()));
+}
+
 }  // namespace
 
 absl::StatusOr<Bytes> FormatAddCheckpoint(const AddCheckpoint& request) {
@@ -56,7 +66,7 @@ absl::StatusOr<Checkpoint> JudgeAddCheckpoint(const AddCheckpoint& request, cons
   if (const auto signers = VerifyNote(request.note, log.keys); !signers.ok()) {
     return absl::PermissionDeniedError(signers.status().message());
   }
-  ASSIGN_OR_RETURN(Checkpoint checkpoint, ParseCheckpoint(request.note.text));
+  ASSIGN_OR_RETURN(Checkpoint checkpoint, ParseWithExtensions(request.note.text));
   if (request.old_size > checkpoint.size) {
     return RequestError("the old size is larger than that of the new checkpoint");
   }

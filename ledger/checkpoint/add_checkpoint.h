@@ -1,5 +1,5 @@
 #pragma once
-// How a log asks a witness for a cosignature (C2SP tlog-witness v1), as the two texts that go between them. A witness remembers
+// How a log asks a witness for a cosignature (C2SP tlog-witness v1.0.0), as the two texts that go between them. A witness remembers
 // the last checkpoint that it has cosigned of each log, and cosigns only what goes on from there. So a log with witnesses cannot
 // show two histories.
 
@@ -29,12 +29,13 @@ absl::StatusOr<AddCheckpoint> ParseAddCheckpoint(ByteView body);
 
 // What a witness knows of one log.
 struct WitnessedLog {
-  std::vector<VerifierKey> keys;  // any of them speaks for the log; their name is its origin
+  std::vector<VerifierKey> keys;  // any of them speaks for the log
   uint64_t size = 0;              // of the checkpoint that was cosigned last
   Digest root{};                  // likewise; that of the empty tree if there was none
 };
 
-// The checkpoint that the witness may cosign now. Otherwise, with the protocol's status codes:
+// The checkpoint that the witness may cosign now. Its text may have extension lines: the cosignature covers them (CosignText),
+// but says nothing about them. Otherwise, with the protocol's status codes:
 //   InvalidArgument     400: it makes no sense
 //   PermissionDenied    403: the log has not signed it
 //   Aborted             409: the witness knows another size, or another ledger of this size

@@ -3,10 +3,12 @@
 #include <absl/status/status.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <optional>
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "base/utf8.h"
 #include "ledger/checkpoint/text_lines.h"
 #include "ledger/merkle/hash.h"
 
@@ -19,6 +21,11 @@ absl::Status CheckpointError(const std::string& why) {
 
 }  // namespace
 
+bool IsOrigin(std::string_view origin) {
+  return !origin.empty() && IsUtf8(origin) &&
+         std::none_of(origin.begin(), origin.end(), [](char c) { return static_cast<uint8_t>(c) < ' '; });
+}
+
 Bytes FormatCheckpoint(const Checkpoint& checkpoint) {
   return fmt::format("{}\n{}\n{}\n", checkpoint.origin, checkpoint.size, ToBase64(View(checkpoint.root)));
 }
@@ -27,7 +34,7 @@ absl::StatusOr<Checkpoint> ParseCheckpoint(ByteView text) {
   LineReader lines(text);
   const auto origin = lines.Next(), size = lines.Next(), root = lines.Next();
   if (!root) return CheckpointError("has fewer than three lines; origin, size and root are needed");
-  if (!IsKeyName(*origin)) return CheckpointError("line 1: the origin is not a key name");
+  if (!IsOrigin(*origin)) return CheckpointError("line 1: the origin is empty, or is no text");
   const std::optional<uint64_t> size_value = ParseDecimal(*size);
   if (!size_value)
     return CheckpointError("line 2: the size is not a decimal number without leading zeros below 2^64");

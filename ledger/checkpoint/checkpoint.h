@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "base/bytes.h"
 #include "base/ed25519.h"
@@ -15,13 +16,16 @@
 namespace symbolon::ledger {
 
 struct Checkpoint {
-  std::string origin;  // a key name (IsKeyName): the log's
+  std::string origin;  // the name of the log (IsOrigin)
   uint64_t size = 0;
   Digest root{};
   bool operator==(const Checkpoint&) const = default;
 };
 
-// The one text of a checkpoint. The origin must be a key name.
+// Not empty, UTF-8, no control character. Symbolon's own origins are key names, too; those of other logs need not be.
+bool IsOrigin(std::string_view origin);
+
+// The one text of a checkpoint.
 Bytes FormatCheckpoint(const Checkpoint& checkpoint);
 
 // InvalidArgument, naming the line, unless the text is exactly what FormatCheckpoint writes. Extension lines,
@@ -31,8 +35,8 @@ Bytes FormatCheckpoint(const Checkpoint& checkpoint);
 absl::StatusOr<Checkpoint> ParseCheckpoint(ByteView text);
 
 // The bytes of a note: the checkpoint, signed with type 0x01 by a log key under the origin as its name, and
-// these cosignatures (cosignature.h). InvalidArgument when ParseCheckpoint would not accept it. The caller
-// answers for what is signed: never two roots for one size, never a smaller size after a larger one.
+// these cosignatures (cosignature.h). InvalidArgument when ParseCheckpoint would not accept it, or the origin is no key name.
+// The caller answers for what is signed: never two roots for one size, never a smaller size after a larger one.
 absl::StatusOr<Bytes> SignCheckpoint(const Checkpoint& checkpoint, const SigningKey& log_key,
                                      std::span<const NoteSignature> cosignatures = {});
 

@@ -15,9 +15,13 @@ Bytes CosignatureMessage(ByteView checkpoint_text, uint64_t time_s) {
 
 NoteSignature Cosign(const Checkpoint& checkpoint, std::string cosigner_name, const SigningKey& cosigning_key,
                      uint64_t time_s) {
+  return CosignText(FormatCheckpoint(checkpoint), std::move(cosigner_name), cosigning_key, time_s);
+}
+
+NoteSignature CosignText(ByteView checkpoint_text, std::string cosigner_name, const SigningKey& cosigning_key,
+                         uint64_t time_s) {
   if (time_s > kMaxCosignatureTime) std::abort();
-  const Signature signed_message =
-      cosigning_key.Sign(CosignatureMessage(FormatCheckpoint(checkpoint), time_s));
+  const Signature signed_message = cosigning_key.Sign(CosignatureMessage(checkpoint_text, time_s));
   NoteSignature signature;
   signature.key_id = NoteKeyId(cosigner_name, SignatureType::kCosignature, View(cosigning_key.public_key()));
   signature.name = std::move(cosigner_name);

@@ -32,6 +32,10 @@ Bytes CosignatureMessage(ByteView checkpoint_text, uint64_t time_s);
 NoteSignature Cosign(const Checkpoint& checkpoint, std::string cosigner_name, const SigningKey& cosigning_key,
                      uint64_t time_s);
 
+// The same over the text of a checkpoint, which may have extension lines.
+NoteSignature CosignText(ByteView checkpoint_text, std::string cosigner_name, const SigningKey& cosigning_key,
+                         uint64_t time_s);
+
 // The time that a cosignature (what follows the key id) states, when it verifies. FailedPrecondition when it
 // does not, InvalidArgument when it cannot be one. Whether the time is in the future is for the caller to
 // say.

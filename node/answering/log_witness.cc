@@ -31,9 +31,9 @@ std::string LogWitness::FileOf(const std::string& origin) const {
 }
 
 // A file that cannot be read is no reason to begin anew: the log could show another history.
-absl::Status LogWitness::Remember(ledger::WitnessedLog& log) const {
+absl::Status LogWitness::Remember(const std::string& origin, ledger::WitnessedLog& log) const {
   log.root = ledger::EmptyRoot();
-  const auto text = context_->options.disk->Read(FileOf(log.keys.front().name()), kMaxCheckpointText);
+  const auto text = context_->options.disk->Read(FileOf(origin), kMaxCheckpointText);
   if (absl::IsNotFound(text.status())) return absl::OkStatus();
   const auto last = text.ok() ? ledger::ParseCheckpoint(*text) : text.status();
   if (!last.ok()) return absl::UnavailableError("the last checkpoint cannot be read");
@@ -47,13 +47,13 @@ http::Response LogWitness::AddCheckpoint(ByteView body) {
   if (!request.ok()) return Refuse(request.status());
   const std::string origin = request->note.text.substr(0, request->note.text.find('\n'));
   const auto& logs = context_->config.witnessed_logs;
-  const auto keys =
-      std::find_if(logs.begin(), logs.end(), [&](const auto& log) { return log.front().name() == origin; });
-  if (keys == logs.end()) return {.status = 404, .body = "this node is no witness of this log\n"};
+  const auto known =
+      std::find_if(logs.begin(), logs.end(), [&](const auto& log) { return log.origin == origin; });
+  if (known == logs.end()) return {.status = 404, .body = "this node is no witness of this log\n"};
 
   const std::lock_guard lock(mutex_);
-  ledger::WitnessedLog log{.keys = *keys};
-  if (const absl::Status read = Remember(log); !read.ok()) return Refuse(read);
+  ledger::WitnessedLog log{.keys = known->keys};
+  if (const absl::Status read = Remember(origin, log); !read.ok()) return Refuse(read);
   const auto checkpoint = JudgeAddCheckpoint(*request, log);
   if (absl::IsAborted(checkpoint.status())) {
     return {.status = 409, .type = "text/x.tlog.size", .body = fmt::format("{}\n", log.size)};
@@ -62,9 +62,9 @@ http::Response LogWitness::AddCheckpoint(ByteView body) {
   const absl::Status kept =
       context_->options.disk->Replace(FileOf(origin), FormatCheckpoint(*checkpoint), 0600);
   if (!kept.ok()) return Refuse(absl::UnavailableError("the disk of the witness does not take it"));
-  const ledger::NoteSignature cosignature =
-      Cosign(*checkpoint, ledger::CosigningName(context_->files.genesis, context_->files.node_name),
-             context_->files.cosigning_key, context_->runtime->WallMilliseconds() / 1000);
+  const ledger::NoteSignature cosignature = ledger::CosignText(
+      request->note.text, ledger::CosigningName(context_->files.genesis, context_->files.node_name),
+      context_->files.cosigning_key, context_->runtime->WallMilliseconds() / 1000);
   return {.body = FormatCosignatures(*checkpoint, {cosignature})};
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// This node as a witness of other logs: C2SP tlog-witness.
+// This node as a witness of other logs: C2SP tlog-witness v1.0.0.
 
 #include <absl/status/statusor.h>
 
@@ -23,7 +23,7 @@ class LogWitness {
 
  private:
   // What was cosigned last.
-  absl::Status Remember(ledger::WitnessedLog& log) const;
+  absl::Status Remember(const std::string& origin, ledger::WitnessedLog& log) const;
   std::string FileOf(const std::string& origin) const;
 
   const Context* const context_;

@@ -71,6 +71,16 @@ TEST_F(AddCheckpointTest, OnlyWhatGoesOnFromTheLastOneIsCosigned) {
   EXPECT_TRUE(absl::IsAborted(Judge(Request(7, 7))));
 }
 
+TEST_F(AddCheckpointTest, AnotherLogMayHaveAnyOriginAndExtensionLines) {
+  const auto judge = [&](const Bytes& extensions) {
+    const Bytes text = FormatCheckpoint({"births + deaths", 7, tree_.RootAt(7)}) + extensions;
+    return Judge(FormatAddCheckpoint({0, {}, {text, {SignNote(text, kOrigin, KeyNamed("log"))}}}).value());
+  };
+  EXPECT_TRUE(judge("").ok());
+  EXPECT_TRUE(judge("Timestamp: 5\nmore\n").ok());
+  EXPECT_TRUE(absl::IsInvalidArgument(judge("Timestamp: 5\n\nmore\n")));
+}
+
 TEST_F(AddCheckpointTest, TheLogTakesOnlyGoodSignaturesOfTheWitnessThatItKnows) {
   const Checkpoint checkpoint{kOrigin, 7, tree_.RootAt(7)};
   const Bytes text = FormatCheckpoint(checkpoint);

@@ -56,7 +56,7 @@ TEST(Checkpoint, EveryOtherWayToWriteItIsRefused) {
                                  "8a", "99999999999999999999999"}) {
     EXPECT_THAT(Refusal("log\n" + size + tail), HasSubstr("line 2")) << size;
   }
-  for (const std::string origin : {"", " ", "a b", "a+b", "a\tb", "a\xff"}) {
+  for (const std::string origin : {"", "a\tb", "a\xff"}) {
     EXPECT_THAT(Refusal(origin + "\n8" + tail), HasSubstr("line 1")) << origin;
   }
   for (const std::string bad : {"", "AAAA", " ", "XcnaeacGWamtVZy3Ad7ZoqudgjqtL0lgz-Nw7_RgQyg="}) {

@@ -80,7 +80,9 @@ TEST(Config, WitnessesAreNamedWithTheirKeys) {
   ASSERT_TRUE(config.ok()) << config.status();
   EXPECT_EQ(config->witnesses.at(0).url, "https://w.example");
   EXPECT_EQ(config->witnesses.at(0).key.ToString(), witness);
-  EXPECT_EQ(config->witnessed_logs.at(0).at(0).ToString(), log);
+  EXPECT_EQ(config->witnessed_logs.at(0).keys.at(0).ToString(), log);
+  EXPECT_EQ(config->witnessed_logs.at(0).origin, "log.example");
+  EXPECT_THAT(ErrorOf(kSmallest + http + text(witness, log) + "origin = \"a\\nb\"\n"), HasSubstr("one line"));
   EXPECT_THAT(ErrorOf(kSmallest + text(witness, log)), HasSubstr("needs [http]"));
   EXPECT_THAT(ErrorOf(kSmallest + http + text(log, log)), HasSubstr("another kind"));
   EXPECT_THAT(ErrorOf(kSmallest + http + text(witness, witness)), HasSubstr("another kind"));

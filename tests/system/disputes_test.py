@@ -1,10 +1,12 @@
 """Two signed ledgers that contradict each other are found, and become evidence. Witnesses outside the network watch its checkpoints."""
+import base64
 import shutil
 import subprocess
 import unittest
 import urllib.error
 import urllib.request
 
+import by_hand
 from network import BIN, ONE_NODE, Network, symbolon, wait_until
 from web_test import open_web_port
 
@@ -17,6 +19,10 @@ def fetch(url, body=None):
         answer = error
     with answer:
         return answer.status, answer.headers['Content-Type'], answer.read().decode()
+
+
+def b64(data):
+    return base64.b64encode(data).decode()
 
 
 def configure(network, text):
@@ -59,7 +65,12 @@ class DisputesTest(unittest.TestCase):
             log_web, witness_web = open_web_port(log), open_web_port(witness)
             keys = fetch(f'{log_web}/keys')[2].splitlines()
             log_keys = [key for key in keys if key.startswith('one.symbolon.example+')]
-            configure(witness, f'\n[[witnessed_log]]\nkeys = {log_keys}\n'.replace("'", '"'))
+            # Logs of other software may have an origin that is not the name of their key, and extension lines.
+            other_key = by_hand.new_key(witness.folder / 'other.key')
+            typed = b'\x01' + by_hand.public_key(other_key)
+            other_id = by_hand.sha256(b'other.example\n', typed)[:4]
+            configure(witness, f'\n[[witnessed_log]]\nkeys = {log_keys}\n'.replace("'", '"') + '[[witnessed_log]]\n'
+                      f'origin = "another tree"\nkeys = ["other.example+{other_id.hex()}+{b64(typed)}"]\n')
             name = 'two.symbolon.example/THA-DOPA-1'
             (witness_key,) = [key for key in fetch(f'{witness_web}/keys')[2].splitlines() if key.startswith(name)]
             configure(log, f'\n[[witness]]\nurl = "{witness_web}"\nkey = "{witness_key}"\n')
@@ -77,6 +88,16 @@ class DisputesTest(unittest.TestCase):
             self.assertEqual(fetch(f'{witness_web}/add-checkpoint', f'old {size}\n\n{forged}'.encode())[0], 403)
             other = newest().replace('one.', 'three.')
             self.assertEqual(fetch(f'{witness_web}/add-checkpoint', f'old 0\n\n{other}'.encode())[0], 404)
+
+            text = f'another tree\n1\n{b64(bytes(32))}\nTimestamp: 5\n'
+            signature = b64(other_id + by_hand.sign(other_key, text.encode()))
+            request = f'old 0\n\n{text}\n\u2014 other.example {signature}\n'.encode()
+            status, _, answer = fetch(f'{witness_web}/add-checkpoint', request)
+            self.assertEqual(status, 200, answer)
+            cosignature = base64.b64decode(answer.split()[2])
+            message = f'cosignature/v1\ntime {int.from_bytes(cosignature[4:12], "big")}\n{text}'.encode()
+            self.assertEqual(cosignature[12:], by_hand.sign(witness.path / 'THA-DOPA' / 'node' / 'cosigning.key', message))
+            self.assertEqual(fetch(f'{witness_web}/add-checkpoint', request), (409, 'text/x.tlog.size', '1\n'))
 
 
 if __name__ == '__main__':
