@@ -25,6 +25,7 @@ MAY_INCLUDE = {
 ONLY_IN = {
     'grpc': {'api'}, 'google/': {'api'}, 'rocksdb': {'storage'}, 'unicode/': {'identity'}, 'qrencode': {'office'},
     'sqlite3': {'office'}, 'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'},
+    'curl/': {'http'},
     'CLI/': {'cli'}, 'boost/': {'http', 'office'}, 'prometheus/': {'node'}, 'spdlog': {'node'}, 'openssl/x509': {'api', 'office'},
 }
 # Pure rooms: no clock, thread, file, socket or generator of their own.
