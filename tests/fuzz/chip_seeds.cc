@@ -4,10 +4,10 @@
 
 #include "tests/office/passports.h"
 
-int main(int argc, char** argv) {
-  using namespace symbolon;
-  using namespace symbolon::office::passports;
-  if (argc != 2) return 2;
+namespace symbolon::office::passports {
+namespace {
+
+int WriteSeeds(const std::string& directory) {
   const Party csca = Certify(EcKey(), CscaTraits());
   const Party renamed = Certify(RsaKey(), CscaTraits("C=VN,CN=New CSCA"), &csca);
   const Party signer = Certify(EcKey(), {}, &csca), rsa = Certify(RsaKey(), {.pss = true}, &renamed);
@@ -29,9 +29,15 @@ int main(int argc, char** argv) {
   int count = 0;
   for (const Bytes& object : objects) {
     for (const Bytes& file : files) {
-      if (!(std::ofstream(std::string(argv[1]) + "/chip-" + std::to_string(count++)) << object << file))
-        return 1;
+      if (!(std::ofstream(directory + "/chip-" + std::to_string(count++)) << object << file)) return 1;
     }
   }
   return 0;
+}
+
+}  // namespace
+}  // namespace symbolon::office::passports
+
+int main(int argc, char** argv) {
+  return argc == 2 ? symbolon::office::passports::WriteSeeds(argv[1]) : 2;
 }
