@@ -12,9 +12,9 @@
 namespace symbolon::cli {
 
 void AddOfficeOptions(CLI::App& command, OfficeOptions& options) {
-  command.add_option("--profile", options.profile, "client.toml of a registrar")->capture_default_str();
+  command.add_option("--profile", options.profile, "Registrar's client profile")->capture_default_str();
   command.add_option("--passphrase-file", options.passphrase_file,
-                     "File whose first line opens the vault, if it has a passphrase (default: asks)");
+                     "File whose first line is the vault's passphrase, if it has one (default: asks)");
 }
 
 std::string VaultKeyFile(const ClientProfile& profile) {

@@ -23,7 +23,7 @@ extern "C" const char* const malloc_conf = "narenas:2";
 namespace symbolon::node {
 namespace {
 
-// docs/operating.md, "Exit codes".
+// docs/operating.md#start-and-stop.
 constexpr int kStopped = 0;
 constexpr int kFatal = 1;
 constexpr int kBadConfiguration = 2;
@@ -33,10 +33,10 @@ constexpr unsigned kSecondsToSettle = 20;
 constexpr const char* kUsage =
     "usage: symbolond --config FILE [--create | --moved]\n"
     "       symbolond --config FILE --check-config\n"
-    "  --config FILE   the node's configuration (docs/operating.md)\n"
-    "  --create        create the data folder of a node that has never run\n"
-    "  --moved         the data folder was moved here; never for a copy or a backup\n"
-    "  --check-config  only say whether configuration, keys and certificates are right\n"
+    "  --config FILE   the node's configuration (docs/configuration.md)\n"
+    "  --create        create the data directory of a node that has never run\n"
+    "  --moved         the data directory was moved here; never for a copy or a backup\n"
+    "  --check-config  validate the configuration, keys and TLS certificates, then exit\n"
     "  --help          show this\n"
     "  --version       show the version\n";
 

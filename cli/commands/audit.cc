@@ -98,23 +98,19 @@ absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {
 
 void AddAudit(CLI::App& app, Context& context) {
   auto o = std::make_shared<AuditOptions>();
-  CLI::App* audit = app.add_subcommand("audit", "Replay the whole ledger and check everything in it");
+  CLI::App* audit = app.add_subcommand("audit", "Replay and verify the whole ledger");
   auto* source = audit->add_option_group("source");
-  source->add_option("--profile", o->profile, "client.toml of an auditor: the ledger of a running node");
-  auto* bundle = source->add_option("--bundle", o->bundle, "Folder of an export");
+  source->add_option("--profile", o->profile, "Auditor's client profile: audit a running node");
+  auto* bundle = source->add_option("--bundle", o->bundle, "Directory of an export");
   source->require_option(1);
   audit->add_option("--trust", o->trust, "Trust bundle for --bundle (default: the export's own genesis)")
       ->needs(bundle);
   audit->add_option(
       "--since", o->since,
-      "Report of an earlier audit, or `head` of an export: nothing of that time may have changed");
-  audit->add_option("--number", o->numbers, "Also tell the history of this attestation; may be repeated");
-  audit->add_option("--report", o->report,
-                    "File for the report in JSON; a text to print is written beside it, as .txt");
-  audit->add_option(
-      "--resume", o->resume,
-      "File in which the audit notes how far it is: after an interruption, the same command goes on "
-      "from there");
+      "Earlier audit report, or `head` of an export: prove that the ledger is consistent with it");
+  audit->add_option("--number", o->numbers, "Also print the history of this attestation; may be repeated");
+  audit->add_option("--report", o->report, "JSON report to write; a printable .txt is written beside it");
+  audit->add_option("--resume", o->resume, "Progress file: the same command resumes an interrupted audit");
   OnRun(audit, context, [=](const Console& console) { return Audit(console, *o); });
 }
 

@@ -43,14 +43,14 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const BackupOptions& o)
 void AddBackup(CLI::App& node, Context& context) {
   auto o = std::make_shared<BackupOptions>();
   CLI::App* backup = node.add_subcommand("backup", "Save keys and configuration in one encrypted file");
-  backup->add_option("PATH", o->paths, "Files and folders; data folders and logs in them are left out")
+  backup->add_option("PATH", o->paths, "Files and directories; data directories, vaults and logs are skipped")
       ->required();
   backup->add_option("--out", o->backup, "File to write")->required();
   OnRun(backup, context, [=](const Console& console) { return Backup(console, *o); });
 
-  CLI::App* restore = node.add_subcommand("restore", "Put the files of a backup back; overwrites nothing");
+  CLI::App* restore = node.add_subcommand("restore", "Restore the files of a backup; overwrites nothing");
   restore->add_option("BACKUP", o->backup, "File that `node backup` wrote")->required();
-  restore->add_option("--to", o->folder, "Folder below which they are put")->capture_default_str();
+  restore->add_option("--to", o->folder, "Directory to restore into")->capture_default_str();
   OnRun(restore, context, [=](const Console& console) { return Restore(console, *o); });
 
   for (CLI::App* command : {backup, restore}) {

@@ -86,25 +86,24 @@ absl::StatusOr<ExitCode> Template(const Console& console, const CertificateOptio
 void AddCertificate(CLI::App& records, Context& context) {
   auto o = std::make_shared<CertificateOptions>();
   CLI::App* print = records.add_subcommand("certificate", "Print certificates, as PDF or PNG");
-  auto* numbers = print->add_option("RECORD", o->records, "Numbers of records");
+  auto* numbers = print->add_option("RECORD", o->records, "Record numbers");
   print->add_option("--published", o->published, "All that were published on this day (YYYY-MM-DD, UTC)")
       ->excludes(numbers);
   print->add_option("--attestation", o->attestations,
-                    "Those with this number on the ledger, such as 158 or 20-158; may be repeated");
+                    "Attestation number or range, such as 158 or 20-158; may be repeated");
   print->add_option("--out", o->print.out, "File to write: .pdf or .png")->required();
   print->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr or es")
       ->capture_default_str();
-  print->add_option("--templates", o->print.templates, "Folder with templates that the office has changed");
-  print->add_option("--check-at", o->print.check_at,
-                    "Address where anybody can check the code, to be printed");
+  print->add_option("--templates", o->print.templates, "Directory of custom templates");
+  print->add_option("--check-at", o->print.check_at, "URL to print, where anybody can verify the QR code");
   AddOfficeOptions(*print, o->office);
   OnRun(print, context, [=](const Console& console) { return Certificate(console, *o); });
 
-  CLI::App* write = records.add_subcommand("template", "Write out a template of a certificate, to change it");
+  CLI::App* write = records.add_subcommand("template", "Export a certificate template for editing");
   write->add_option("TYPE", o->type, "Record type, such as birth")->required();
   write->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr or es")
       ->capture_default_str();
-  write->add_option("--templates", o->print.templates, "Folder to write it into")->required();
+  write->add_option("--templates", o->print.templates, "Directory to write it into")->required();
   OnRun(write, context, [=](const Console& console) { return Template(console, *o); });
 }
 

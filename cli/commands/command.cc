@@ -15,11 +15,11 @@ void OnRun(CLI::App* command, Context& context,
 }
 
 int RunProgram(std::vector<std::string> arguments, Context context) {
-  CLI::App app("Symbolon: attestations of civil registries, and their verification", "symbolon");
+  CLI::App app("Symbolon: a transparency log for civil registries", "symbolon");
   app.require_subcommand(1);
   app.fallthrough();
   app.set_version_flag("--version", SYMBOLON_VERSION);
-  app.add_flag("--json", context.json, "One JSON object a line, for scripts");
+  app.add_flag("--json", context.json, "Print one JSON object per line (docs/json-output.md)");
   AddDesk(app, context);
   AddNetwork(app, context);
   AddPublish(app, context);

@@ -64,8 +64,8 @@ absl::StatusOr<ExitCode> Demo(const Console& console, const DemoArguments& o) {
 void AddDemo(CLI::App& app, Context& context) {
   auto o = std::make_shared<DemoArguments>();
   CLI::App* demo =
-      app.add_subcommand("demo", "Five agencies on this machine: the whole story, then cleaned up");
-  demo->add_option("--keep", o->keep, "Use this folder, and leave the network running in it");
+      app.add_subcommand("demo", "Demonstrate a temporary network of five agencies on this machine");
+  demo->add_option("--keep", o->keep, "Use this directory, and leave the network running");
   demo->add_option("--certificate", o->certificate, "File for the birth certificate that is printed (PDF)");
   demo->add_option("--records", o->records, "Records published while the leader is killed")
       ->capture_default_str()

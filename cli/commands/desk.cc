@@ -51,17 +51,17 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
 void AddDesk(CLI::App& app, Context& context) {
   auto o = std::make_shared<DeskArguments>();
   o->desk.profile = "client.toml";
-  CLI::App* desk = app.add_subcommand("desk", "Do all of this in a browser");
-  desk->add_option("--profile", o->desk.profile, "client.toml: its role decides what the pages offer")
+  CLI::App* desk = app.add_subcommand("desk", "Start the web UI");
+  desk->add_option("--profile", o->desk.profile, "Client profile; its role selects the pages")
       ->capture_default_str();
   desk->add_option("--listen", o->desk.listen,
-                   "host:port (default: a new address of this machine); other machines need --certificate");
+                   "host:port (default: a new loopback address); other machines need --certificate");
   auto* certificate = desk->add_option("--certificate", o->desk.certificate_file,
                                        "TLS certificate (PEM), for other machines");
-  auto* key = desk->add_option("--private-key", o->desk.private_key_file, "Its key (PEM)");
+  auto* key = desk->add_option("--private-key", o->desk.private_key_file, "Its private key (PEM)");
   certificate->needs(key);
   key->needs(certificate);
-  desk->add_flag("--no-browser", o->stay_closed, "Only print the address");
+  desk->add_flag("--no-browser", o->stay_closed, "Only print the URL");
   OnRun(desk, context, [=](const Console& console) { return Serve(console, *o); });
 }
 

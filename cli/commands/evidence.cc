@@ -73,15 +73,16 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const std::string& file,
 }  // namespace
 
 void AddEvidence(CLI::App& app, Context& context) {
-  CLI::App* evidence = app.add_subcommand("evidence", "Signed ledgers that contradict each other");
+  CLI::App* evidence =
+      app.add_subcommand("evidence", "Evidence of equivocation: contradictory signed tree heads");
   evidence->require_subcommand(1);
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>("trust.json");
-  CLI::App* verify = evidence->add_subcommand(
-      "verify", "Check evidence without a network: who has signed what, and who has signed both");
+  CLI::App* verify =
+      evidence->add_subcommand("verify", "Verify evidence offline, and name who signed both heads");
   verify
       ->add_option("FILE", *file,
-                   "EVIDENCE-1 of a node's data folder, or a client's client.toml.evidence-...")
+                   "EVIDENCE-1 from a node's data directory, or a client's client.toml.evidence-...")
       ->required();
   verify->add_option("--trust", *trust, "Trust bundle")->capture_default_str();
   OnRun(verify, context, [=](const Console& console) { return Verify(console, *file, *trust); });

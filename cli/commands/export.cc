@@ -36,11 +36,10 @@ void AddExport(CLI::App& app, Context& context) {
   CLI::App* command =
       app.add_subcommand("export", "Write the ledger as files (C2SP tiles) for audit or a web server");
   auto* source = command->add_option_group("source");
-  source->add_option("--profile", o->profile, "client.toml: the ledger of a running node");
-  source->add_option("--node", o->node,
-                     "node.toml of a node that does not run: its data as they lie on disk");
+  source->add_option("--profile", o->profile, "Client profile: export from a running node");
+  source->add_option("--node", o->node, "node.toml of a stopped node: export from its data directory");
   source->require_option(1);
-  command->add_option("--out", o->out, "Folder to make")->required();
+  command->add_option("--out", o->out, "Directory to create")->required();
   OnRun(command, context, [=](const Console& console) { return Export(console, *o); });
 }
 

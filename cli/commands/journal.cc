@@ -186,29 +186,29 @@ absl::StatusOr<ExitCode> ExportJournal(const Console& console, const JournalArgu
 void AddJournal(CLI::App& app, Context& context) {
   auto o = std::make_shared<JournalArguments>();
   CLI::App* journal =
-      app.add_subcommand("journal", "Who has looked people up in your agency's records, how often and why");
+      app.add_subcommand("journal", "Read the audit log of look-ups in your agency's records");
   journal->require_subcommand(1);
   using Command = absl::StatusOr<ExitCode> (*)(const Console&, const JournalArguments&);
   const auto add = [&](const char* name, const char* help, Command run, bool from_folder) {
     CLI::App* command = journal->add_subcommand(name, help);
     auto* profile =
-        command->add_option("--profile", o->source.profile, "client.toml of an auditor of the agency")
+        command->add_option("--profile", o->source.profile, "Client profile of the agency's auditor")
             ->capture_default_str();
     auto* node = command->add_option("--node", o->source.node,
-                                     "Which of the agency's nodes (default: the one that does look-ups)");
+                                     "Node to ask (default: the agency's node that answers look-ups)");
     command->add_option("--first", o->first,
                         "Day from which to read, such as 2026-03-01 (default: the first)");
     if (from_folder) {
       auto* folder =
-          command->add_option("PATH", o->source.exported, "An exported journal (default: the node is asked)")
+          command->add_option("PATH", o->source.exported, "An exported audit log (default: ask the node)")
               ->excludes(profile)
               ->excludes(node);
-      command->add_option("--trust", o->source.trust, "Trust bundle, for an exported journal")
+      command->add_option("--trust", o->source.trust, "Trust bundle, for an exported audit log")
           ->capture_default_str()
           ->needs(folder);
       command->add_option("--head", o->source.heads,
-                          "Heads that others have kept: files or the folder client.toml.journals of a desk, "
-                          "or an earlier export in one file");
+                          "Signed heads that others kept: files, a verifier's directory "
+                          "client.toml.journals, or an earlier single-file export");
     }
     OnRun(command, context, [=](const Console& console) -> absl::StatusOr<ExitCode> {
       JournalArguments all = *o;
@@ -217,12 +217,12 @@ void AddJournal(CLI::App& app, Context& context) {
     });
     return command;
   };
-  add("show", "Who asked how often, and why: whoever has asked most comes first", ShowJournal, true)
+  add("show", "Count queries by client and purpose, the most first", ShowJournal, true)
       ->add_option("--last", o->last, "Last day to be counted");
-  add("verify", "Whether something was removed or changed", VerifyJournal, true);
-  CLI::App* write = add("export", "Write the journal to files, one for each day", ExportJournal, false);
-  write->add_option("--out", o->out, "Folder for them")->required();
-  write->add_flag("--one-file", o->one_file, "Write all to one file, with this name");
+  add("verify", "Check that no line was removed or changed", VerifyJournal, true);
+  CLI::App* write = add("export", "Export the audit log, one file per day", ExportJournal, false);
+  write->add_option("--out", o->out, "Directory to write")->required();
+  write->add_flag("--one-file", o->one_file, "Write a single file, named by --out");
 }
 
 }  // namespace symbolon::cli

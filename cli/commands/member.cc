@@ -299,7 +299,7 @@ absl::StatusOr<ExitCode> Lookups(const Console& console, const std::string& prof
 
 void AddMember(CLI::App& app, Context& context) {
   CLI::App* member =
-      app.add_subcommand("member", "Who the members are: propose, sign, submit and list changes");
+      app.add_subcommand("member", "Governance: propose, sign, submit and list membership changes");
   member->require_subcommand(1);
   AddPropose(*member, context);
 
@@ -314,61 +314,60 @@ void AddMember(CLI::App& app, Context& context) {
   OnRun(sign, context, [=](const Console& console) { return SignAs(console, *file, *steward, *yes); });
 
   auto profile = std::make_shared<std::string>("client.toml");
-  CLI::App* show = member->add_subcommand("show", "What a proposal changes, and who has signed it");
+  CLI::App* show = member->add_subcommand("show", "Show what a proposal changes, and who has signed it");
   show->add_option("FILE", *file, "The proposal")->required();
-  show->add_option("--profile", *profile, "client.toml of anybody")->capture_default_str();
+  show->add_option("--profile", *profile, "Client profile of any role")->capture_default_str();
   OnRun(show, context, [=](const Console& console) { return Show(console, *file, *profile); });
 
   auto options = std::make_shared<SubmitOptions>();
   CLI::App* submit =
-      member->add_subcommand("submit", "Hand a signed proposal in and wait until it is carried out");
+      member->add_subcommand("submit", "Submit a signed proposal, and wait until it takes effect");
   submit
       ->add_option("FILE", options->files,
                    "The proposal with its signatures, or several copies that stewards signed")
       ->required();
-  submit->add_option("--profile", options->profile, "client.toml of an operator or registrar")
+  submit->add_option("--profile", options->profile, "Operator's or registrar's client profile")
       ->capture_default_str();
   submit->add_option("--timeout", options->timeout_s, "Seconds to wait")->capture_default_str();
   OnRun(submit, context, [=](const Console& console) { return Submit(console, *options); });
 
-  CLI::App* renew = member->add_subcommand(
-      "renew-key",
-      "Replace the office's batch key, because it was stolen or is old. Run it again if it breaks off");
-  renew->add_option("--profile", *profile, "client.toml of the registrar")->capture_default_str();
+  CLI::App* renew =
+      member->add_subcommand("renew-key", "Rotate the agency's batch key; run it again if it is interrupted");
+  renew->add_option("--profile", *profile, "Registrar's client profile")->capture_default_str();
   renew->add_option("--steward", *steward, "steward.toml of the agency")->capture_default_str();
   OnRun(renew, context, [=](const Console& console) { return Renew(console, *profile, *steward); });
 
   auto change = std::make_shared<LookupChange>();
   CLI::App* lookup = member->add_subcommand(
-      "lookup-keys", "Let people without documents be found in your records, and say who may ask how often");
-  lookup->add_option("--profile", *profile, "client.toml of the registrar")->capture_default_str();
+      "lookup-keys", "Enable look-ups in your records, set daily quotas, and rotate their keys");
+  lookup->add_option("--profile", *profile, "Registrar's client profile")->capture_default_str();
   lookup->add_option("--steward", *steward, "steward.toml of the agency")->capture_default_str();
   lookup->add_option(
       "--budget", change->budgets,
-      "ASKER:TYPE:PROFILE:PURPOSE:PER_DAY, such as UNHCR-REG:birth:strict:registration:200; \"all\" stands "
-      "for every asker, type or usual profile, and 0 refuses");
+      "Daily quota as ASKER:TYPE:PROFILE:PURPOSE:PER_DAY, such as UNHCR-REG:birth:strict:registration:200; "
+      "\"all\" means every asker, type or default look-up profile, and 0 refuses");
   lookup->add_option("--add", change->add,
-                     "TYPE:PROFILE, also one that is not usual, such as birth:birth_year_only");
-  lookup->add_option("--remove", change->remove, "TYPE:PROFILE");
-  lookup->add_flag("--next-epoch", change->next_epoch, "New keys beside the old ones");
+                     "Enable TYPE:PROFILE, also a non-default one such as birth:birth_year_only");
+  lookup->add_option("--remove", change->remove, "Disable TYPE:PROFILE");
+  lookup->add_flag("--next-epoch", change->next_epoch,
+                   "Start a key rotation: add new keys beside the old ones");
   lookup->add_flag("--end-old", change->end_old,
-                   "End the old ones. With --next-epoch at once, because they were stolen");
+                   "Retire the old keys; combine with --next-epoch if they were stolen");
   OnRun(lookup, context,
         [=](const Console& console) { return Lookups(console, *profile, *steward, *change); });
 
-  CLI::App* list =
-      member->add_subcommand("list", "Members now, as the genesis and the stewards' decisions prove");
-  list->add_option("--profile", *profile, "client.toml of anybody")->capture_default_str();
+  CLI::App* list = member->add_subcommand(
+      "list", "List the members, verified against the genesis and the stewards' decisions");
+  list->add_option("--profile", *profile, "Client profile of any role")->capture_default_str();
   OnRun(list, context, [=](const Console& console) { return List(console, *profile); });
 
   auto out = std::make_shared<std::string>();
-  CLI::App* trust = member->add_subcommand(
-      "trust", "Write a trust bundle for offline verifiers: the members now, and a date");
-  trust->add_option("--profile", *profile, "client.toml of anybody")->capture_default_str();
+  CLI::App* trust = member->add_subcommand("trust", "Write a dated trust bundle for offline verifiers");
+  trust->add_option("--profile", *profile, "Client profile of any role")->capture_default_str();
   trust->add_option("--out", *out, "File to write, trust.json")->required();
   auto issuers = std::make_shared<std::string>();
   trust->add_option("--list", *issuers,
-                    "Also write who issues what, for software of others: this name with .pem and .json");
+                    "Also write a trust list for third-party software: this name with .pem and .json");
   OnRun(trust, context, [=](const Console& console) { return Trust(console, *profile, *out, *issuers); });
 }
 

@@ -220,60 +220,64 @@ absl::StatusOr<ExitCode> Down(const Console& console, const std::string& folder)
 }  // namespace
 
 void AddNetwork(CLI::App& app, Context& context) {
-  CLI::App* network = app.add_subcommand("network", "Make and run a network on this machine");
+  CLI::App* network =
+      app.add_subcommand("network", "Create a network, its nodes and keys, and run it on this machine");
   network->require_subcommand(1);
 
   auto config = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>();
-  CLI::App* init = network->add_subcommand("init", "Make keys, certificates, genesis and configurations");
+  CLI::App* init =
+      network->add_subcommand("init", "Create keys, TLS certificates, genesis and configuration");
   init->add_option("--config", *config, "network.toml (default: a training network of five agencies)");
-  init->add_option("--out", *out, "Folder to make")->required();
+  init->add_option("--out", *out, "Directory to create")->required();
   OnRun(init, context, [=](const Console& console) { return Init(console, *config, *out); });
 
   auto wanted = std::make_shared<NewNode>();
   auto where = std::make_shared<std::string>();
-  CLI::App* add = network->add_subcommand("add-node", "Make keys and configuration of a new node");
-  add->add_option("DIR", *where, "Folder of the network")->required();
-  add->add_option("--agency", wanted->agency, "Whose node it is")->required();
-  add->add_option("--number", wanted->number, "Never used before in the network (default: the next)");
-  add->add_option("--name", wanted->name, "Likewise (default: the agency and a number)");
+  CLI::App* add =
+      network->add_subcommand("add-node", "Create the keys, configuration and proposal of a new node");
+  add->add_option("DIR", *where, "Network directory")->required();
+  add->add_option("--agency", wanted->agency, "Agency that runs the node")->required();
+  add->add_option("--number", wanted->number, "Node number, never used before (default: the next)");
+  add->add_option("--name", wanted->name, "Node name, never used before (default: the agency and a number)");
   add->add_option("--address", wanted->address, "host:port")->capture_default_str();
   add->add_flag("--service", wanted->service,
-                fmt::format("For the service symbolon-node of this machine: into {} and {}",
+                fmt::format("Install as this machine's service symbolon-node, into {} and {}",
                             kServiceDir.string(), kServiceData.string()));
   auto profile = std::make_shared<std::string>();
   add->add_option("--profile", *profile,
-                  "client.toml of anybody, to ask who the members are (default: the agency's operator)");
+                  "Client profile for reading the membership (default: the agency's operator)");
   OnRun(add, context, [=](const Console& console) { return MakeNode(console, *where, *profile, *wanted); });
 
   auto reader = std::make_shared<NewMirror>();
   CLI::App* mirror =
-      network->add_subcommand("add-mirror", "Make a mirror, which reads the ledger for an agency");
-  mirror->add_option("DIR", *where, "Folder of the network")->required();
-  mirror->add_option("--agency", reader->agency, "Whose it is")->required();
-  mirror->add_option("--source", reader->sources, "URL of the web port of a node or mirror; may be repeated")
+      network->add_subcommand("add-mirror", "Create a mirror: a read-only replica for an agency");
+  mirror->add_option("DIR", *where, "Network directory")->required();
+  mirror->add_option("--agency", reader->agency, "Agency that owns it")->required();
+  mirror->add_option("--source", reader->sources, "URL of the HTTP port of a node or mirror; may be repeated")
       ->required();
-  mirror->add_option("--name", reader->name, "Of its certificate (default: the agency and MIRROR)");
+  mirror->add_option("--name", reader->name, "Name in its TLS certificate (default: the agency and MIRROR)");
   mirror->add_option("--address", reader->address, "host:port for clients")->capture_default_str();
   OnRun(mirror, context, [=](const Console& console) { return MakeMirror(console, *where, *reader); });
 
   auto plan = std::make_shared<AgencyPlan>();
   plan->clients = {"registrar", "verifier", "auditor", "operator"};
-  CLI::App* agency = network->add_subcommand("add-agency", "Make keys and certificates of a new agency");
-  agency->add_option("DIR", *where, "Folder of the network; its genesis is enough")->required();
-  agency->add_option("--id", plan->id, "A country and a name, such as KEN-CRS")->required();
-  agency->add_option("--name", plan->name, "What people call it")->required();
+  CLI::App* agency =
+      network->add_subcommand("add-agency", "Create the keys and TLS certificates of a new agency");
+  agency->add_option("DIR", *where, "Network directory; only its genesis is needed")->required();
+  agency->add_option("--id", plan->id, "Agency id: a country and a name, such as KEN-CRS")->required();
+  agency->add_option("--name", plan->name, "Display name")->required();
   agency->add_option("--issues", plan->issues, "Record types: birth,death")->delimiter(',');
   agency->add_option("--profile", *profile,
-                     "client.toml of any member, to propose the agency (default: an operator's in DIR)");
+                     "Client profile of any member, to propose the agency (default: an operator's in DIR)");
   OnRun(agency, context,
         [=](const Console& console) { return MakeAgency(console, *where, *profile, *plan); });
 
   auto whose = std::make_shared<std::string>();
   auto role = std::make_shared<std::string>();
-  CLI::App* key = network->add_subcommand("add-key", "Make keys of one more client or steward of an agency");
-  key->add_option("DIR", *where, "Folder of the network")->required();
-  key->add_option("--agency", *whose, "Whose it is")->required();
+  CLI::App* key = network->add_subcommand("add-key", "Create the keys of another client or steward");
+  key->add_option("DIR", *where, "Network directory")->required();
+  key->add_option("--agency", *whose, "Agency that owns it")->required();
   key->add_option("--role", *role, "registrar, verifier, auditor, operator or steward")
       ->required()
       ->check(CLI::IsMember({"registrar", "verifier", "auditor", "operator", kSteward}));
@@ -283,22 +287,22 @@ void AddNetwork(CLI::App& app, Context& context) {
   auto authority = std::make_shared<std::string>();
   auto name = std::make_shared<std::string>();
   CLI::App* renew =
-      network->add_subcommand("renew", "Renew certificates of nodes and clients, for the same keys");
-  renew->add_option("CERTIFICATE", *certificates, "Files, as NET/THA-DOPA/*/tls.crt")->required();
-  renew->add_option(
-      "--authority", *authority,
-      "Folder with the agency's ca.crt and ca.key (default: authority/ beside the certificate's folder)");
-  renew->add_option("--name", *name, "A DNS name that they shall have, too");
+      network->add_subcommand("renew", "Renew TLS certificates of nodes and clients, keeping their keys");
+  renew->add_option("CERTIFICATE", *certificates, "Files, such as NET/THA-DOPA/*/tls.crt")->required();
+  renew->add_option("--authority", *authority,
+                    "Directory with the agency's ca.crt and ca.key (default: authority/ beside the "
+                    "certificate's directory)");
+  renew->add_option("--name", *name, "Additional DNS name");
   OnRun(renew, context,
         [=](const Console& console) { return Renew(console, *certificates, *authority, *name); });
 
   auto folder = std::make_shared<std::string>();
   CLI::App* up = network->add_subcommand("up", "Start every node and wait until they have a leader");
-  up->add_option("DIR", *folder, "Folder of the network")->required();
+  up->add_option("DIR", *folder, "Network directory")->required();
   OnRun(up, context, [=](const Console& console) { return Up(console, *folder); });
 
-  CLI::App* down = network->add_subcommand("down", "End every node");
-  down->add_option("DIR", *folder, "Folder of the network")->required();
+  CLI::App* down = network->add_subcommand("down", "Shut down every node gracefully");
+  down->add_option("DIR", *folder, "Network directory")->required();
   OnRun(down, context, [=](const Console& console) { return Down(console, *folder); });
 }
 

@@ -131,16 +131,16 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& p
 }  // namespace
 
 void AddNode(CLI::App& app, Context& context) {
-  CLI::App* node = app.add_subcommand("node", "Look after one's own node");
+  CLI::App* node = app.add_subcommand("node", "Check a node, and back up its keys");
   node->require_subcommand(1);
   auto profile = std::make_shared<std::string>("client.toml");
   auto which = std::make_shared<std::string>();
   CLI::App* status =
-      node->add_subcommand("status", "Role, leader, progress, and how many failures the network can bear");
-  status->add_option("NODE", *which,
-                     "Its name or number, or the request.json of one that is no member yet (default: the "
-                     "agency's own)");
-  status->add_option("--profile", *profile, "client.toml of an operator")->capture_default_str();
+      node->add_subcommand("status", "Health check: role, leader, progress and failure tolerance");
+  status->add_option(
+      "NODE", *which,
+      "Node name or number, or the request.json of a node not yet admitted (default: the agency's own)");
+  status->add_option("--profile", *profile, "Operator's client profile")->capture_default_str();
   OnRun(status, context, [=](const Console& console) { return NodeStatus(console, *profile, *which); });
   AddBackup(*node, context);
 }

@@ -148,35 +148,33 @@ absl::StatusOr<ExitCode> Report(const Console& console, const PresentOptions& o)
 void AddPresent(CLI::App& app, Context& context) {
   auto o = std::make_shared<PresentOptions>();
   CLI::App* present =
-      app.add_subcommand("present", "Make a presentation that discloses some attributes of a credential");
-  present->add_option("CREDENTIAL", o->credential, "Credential file, or the text of a certificate's code")
+      app.add_subcommand("present", "Selective disclosure: present some attributes of a credential");
+  present->add_option("CREDENTIAL", o->credential, "Credential file, or the text of a certificate's QR code")
       ->required();
   auto* disclose =
       present
           ->add_option("--disclose", o->disclose, "Attribute names, separated by commas (default: list them)")
           ->delimiter(',');
   auto* offline =
-      present->add_flag("--offline", o->offline,
-                        "For a desk without a network: put in what the nodes have signed about the status");
-  auto* profile =
-      present->add_option("--profile", o->profile, "client.toml: where to ask for the status of today");
-  present->add_flag("--full", o->full, "Put in the whole proof from the ledger, for a court or an audit")
+      present->add_flag("--offline", o->offline, "Include the signed status, for offline verifiers");
+  auto* profile = present->add_option("--profile", o->profile, "Client profile: fetch the current status");
+  present->add_flag("--full", o->full, "Include the full Merkle proof, for a court or an audit")
       ->excludes(offline)
       ->needs(profile);
   present->add_option("--signatures", o->signatures,
-                      "How many nodes' signatures to put in, for verifiers who ask for more than a majority");
+                      "Voter signatures to include, for verifiers that require more than a majority");
   present->add_option("--qr", o->qr, "Also write a QR code (SVG)");
   auto* out = present->add_option("--out", o->out, "File to write");
   disclose->needs(out);
   out->needs(disclose);
   OnRun(present, context, [=](const Console& console) { return Present(console, *o); });
 
-  CLI::App* holder = app.add_subcommand("holder", "What a holder may know about the own record");
+  CLI::App* holder = app.add_subcommand("holder", "A holder's access to their own record");
   holder->require_subcommand(1);
   CLI::App* report =
-      holder->add_subcommand("report", "What was attested, by whom and when, and its status today");
+      holder->add_subcommand("report", "Show what was attested, by whom and when, and its current status");
   report->add_option("CREDENTIAL", o->credential, "Credential file")->required();
-  report->add_option("--profile", o->profile, "client.toml")->required();
+  report->add_option("--profile", o->profile, "Client profile")->required();
   OnRun(report, context, [=](const Console& console) { return Report(console, *o); });
 }
 

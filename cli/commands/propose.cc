@@ -82,8 +82,7 @@ CLI::App* AddProposal(CLI::App* propose, Context& context, const char* name, con
                       const std::shared_ptr<ProposeOptions>& o, MakeAction make) {
   CLI::App* command = propose->add_subcommand(name, help);
   command
-      ->add_option("--profile", o->profile,
-                   "client.toml of anybody: what is proposed depends on the members now")
+      ->add_option("--profile", o->profile, "Client profile of any role, for reading the current membership")
       ->capture_default_str();
   command->add_option("--out", o->out, "File to write the proposal to")->required();
   OnRun(command, context,
@@ -100,16 +99,16 @@ void AddNodeProposals(CLI::App* propose, Context& context, const std::shared_ptr
       ->capture_default_str();
   const auto of_a_node = [&](const char* name, const char* help, MakeAction make) {
     CLI::App* command = AddProposal(propose, context, name, help, o, std::move(make));
-    command->add_option("NODE", o->node, "Its number or name")->required();
+    command->add_option("NODE", o->node, "Node number or name")->required();
     return command;
   };
-  of_a_node("promote", "A learner becomes its agency's voter", MakeChangeKind<ledger::NodeKind::kVoter>);
-  of_a_node("demote", "A voter becomes a learner", MakeChangeKind<ledger::NodeKind::kLearner>);
-  of_a_node("remove", "A node goes for ever", MakeRemove);
-  of_a_node("address", "A node moves to another address", MakeAddress)
+  of_a_node("promote", "Make a learner its agency's voter", MakeChangeKind<ledger::NodeKind::kVoter>);
+  of_a_node("demote", "Make a voter a learner", MakeChangeKind<ledger::NodeKind::kLearner>);
+  of_a_node("remove", "Remove a node permanently", MakeRemove);
+  of_a_node("address", "Change a node's address", MakeAddress)
       ->add_option("ADDRESS", o->address, "host:port")
       ->required();
-  AddProposal(propose, context, "withdraw", "Give up what is not carried out yet of the last decision", o,
+  AddProposal(propose, context, "withdraw", "Abandon the remaining steps of the last decision", o,
               MakeWithdraw);
 }
 
@@ -117,33 +116,33 @@ void AddAgencyProposals(CLI::App* propose, Context& context, const std::shared_p
   CLI::App* agency =
       AddProposal(propose, context, "agency", "Admit an agency, or change one", o, ProposeAgency);
   AgencyChange& change = o->agency;
-  agency->add_option("ID", change.id, "Such as THA-DOPA")->required();
+  agency->add_option("ID", change.id, "Agency id, such as THA-DOPA")->required();
   auto* const request = agency->add_option("--request", change.request,
                                            "Admit it: its request.json (symbolon network add-agency)");
   auto* const changes = agency->add_option_group("Changes");
   auto* const suspend =
-      changes->add_flag("--suspend", change.suspend, "It issues nothing until it is reinstated");
-  changes->add_flag("--reinstate", change.reinstate, "It issues again")->excludes(suspend);
+      changes->add_flag("--suspend", change.suspend, "Stop it from issuing until it is reinstated");
+  changes->add_flag("--reinstate", change.reinstate, "Let it issue again")->excludes(suspend);
   changes->add_option("--name", change.name, "Its new name");
   changes->add_option("--issues", change.issues, "All record types that it may issue: birth,death")
       ->delimiter(',')
       ->allow_extra_args(false);
-  changes->add_option("--authority", change.authority,
-                      "ca.crt that certifies its nodes and clients from now on");
-  changes->add_option("--add-client", change.add_clients, "ROLE=tls.crt: who holds its key is let in")
+  changes->add_option("--authority", change.authority, "New CA certificate for its nodes and clients");
+  changes->add_option("--add-client", change.add_clients, "ROLE=tls.crt: authorise this client key")
       ->allow_extra_args(false);
   changes
       ->add_option("--remove-client", change.remove_clients,
-                   "Its tls.crt, or how its key digest begins (symbolon member list): it is let in no more")
+                   "Revoke a client: its tls.crt, or a prefix of its key digest (symbolon member list)")
       ->allow_extra_args(false);
   changes->excludes(request);
 
-  AddProposal(propose, context, "remove-agency", "An agency leaves. What it has issued stays valid", o,
+  AddProposal(propose, context, "remove-agency", "Remove an agency; its attestations stay valid", o,
               MakeRemoveAgency)
-      ->add_option("ID", o->leaving, "Such as THA-DOPA")
+      ->add_option("ID", o->leaving, "Agency id, such as THA-DOPA")
       ->required();
 
-  CLI::App* policy = AddProposal(propose, context, "policy", "Who decides from now on", o, MakePolicy);
+  CLI::App* policy =
+      AddProposal(propose, context, "policy", "Change the stewards or their threshold", o, MakePolicy);
   policy->add_option("--threshold", o->policy.threshold, "How many stewards must sign")
       ->check(CLI::Range(1, 255));
   policy->add_option("--add-steward", o->policy.add_stewards, "steward.json of the new steward")
@@ -152,7 +151,7 @@ void AddAgencyProposals(CLI::App* propose, Context& context, const std::shared_p
       ->allow_extra_args(false);
   policy
       ->add_option("--agencies-renew-keys", o->policy.agencies_renew_keys,
-                   "Whether an agency replaces its own keys without the others")
+                   "Whether an agency may rotate its own keys alone")
       ->check(CLI::IsMember({"yes", "no"}));
 }
 

@@ -247,7 +247,7 @@ absl::StatusOr<ExitCode> End(const Console& console, const RecordsOptions& o, St
     if (agency != nullptr && !agency->lookup.keys.empty()) {
       console.Line(
           "  Whoever looks for this person still finds that there was a record, until your agency has new "
-          "look-up keys (docs/operating.md).");
+          "look-up keys (docs/lookups.md#key-rotation).");
     }
     console.Line("  Older backups still have it: make a new one (symbolon records backup), and delete them.");
   } else {
@@ -326,8 +326,9 @@ void AddRecords(CLI::App& app, Context& context) {
   using Run = std::function<absl::StatusOr<ExitCode>(const Console&, const RecordsOptions&)>;
   const auto add = [&](const char* name, const char* help, Run run) {
     CLI::App* command = records->add_subcommand(name, help);
-    auto* words = command->add_option("RECORD", o->words, "Its number, or names of the person");
-    auto* number = command->add_option("--attestation", o->attestation, "The number that a desk has seen");
+    auto* words = command->add_option("RECORD", o->words, "Record number, or the person's names");
+    auto* number =
+        command->add_option("--attestation", o->attestation, "Attestation number, as a verifier shows it");
     words->excludes(number);
     command->add_option("--type", o->type, "Record type, such as birth");
     AddOfficeOptions(*command, o->office);
@@ -339,9 +340,9 @@ void AddRecords(CLI::App& app, Context& context) {
     command->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
     return command;
   };
-  add("find", "Records by number or by name", Find);
-  add("show", "Everything about one record", ShowRecord);
-  CLI::App* write = add("export", "Write the holder's file, for a phone", ExportRecord);
+  add("find", "Find records by number or name", Find);
+  add("show", "Show one record and its status", ShowRecord);
+  CLI::App* write = add("export", "Export the holder's credential", ExportRecord);
   write->add_option("--out", o->out, "File to write; .svg: as a QR code")->required();
   write
       ->add_option("--as", o->as,
@@ -349,19 +350,18 @@ void AddRecords(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->check(CLI::IsMember({"credential", "sd-jwt", "vds-nc"}));
   write->add_option("--holder-key", o->holder_key, "Public key of the wallet (JWK), for sd-jwt");
-  change("correct", "Publish a corrected version in the place of the old one",
+  change("correct", "Replace a record with a corrected version",
          [](const Console& console, const RecordsOptions& r) { return Replace(console, r, true); })
       ->add_option("--set", o->settings, "ATTRIBUTE=VALUE; may be repeated")
       ->required();
-  change("reissue", "Issue a new certificate, for somebody who has lost the old one",
+  change("reissue", "Replace a lost certificate",
          [](const Console& console, const RecordsOptions& r) {
            return r.all ? ReissueAll(console, r.office, r.yes) : Replace(console, r, false);
          })
-      ->add_flag("--all", o->all,
-                 "All that were signed with a former key: whoever stole it may have the vault")
+      ->add_flag("--all", o->all, "All records signed with a former batch key, after a key compromise")
       ->excludes("RECORD")
       ->excludes("--attestation");
-  change("suspend", "Let a certificate be refused for a while",
+  change("suspend", "Suspend a certificate until it is reinstated",
          [](const Console& console, const RecordsOptions& r) {
            return Suspend(console, r, ledger::Status::kSuspended);
          });
@@ -369,7 +369,7 @@ void AddRecords(CLI::App& app, Context& context) {
          [](const Console& console, const RecordsOptions& r) {
            return Suspend(console, r, ledger::Status::kValid);
          });
-  change("revoke", "End a certificate for ever", [](const Console& console, const RecordsOptions& r) {
+  change("revoke", "Revoke a certificate permanently", [](const Console& console, const RecordsOptions& r) {
     return End(console, r, Standing::kToRevoke);
   });
   change("erase", "Revoke a certificate and destroy the record",

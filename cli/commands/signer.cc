@@ -133,34 +133,34 @@ absl::StatusOr<office::DocumentSigner> LoadSigner(const std::string& profile) {
 }
 
 void AddSigner(CLI::App& app, Context& context) {
-  CLI::App* signer =
-      app.add_subcommand("signer", "The key with which an agency signs documents for others' software");
+  CLI::App* signer = app.add_subcommand("signer", "Manage the document signer for SD-JWT VC and VDS-NC");
   signer->require_subcommand(1);
   auto o = std::make_shared<SignerOptions>();
   const auto add = [&](const char* name, const char* help) {
     CLI::App* command = signer->add_subcommand(name, help);
     command
         ->add_option("--profile", o->profile,
-                     "client.toml of the registrar; signer.key and signer.crt are beside it")
+                     "Registrar's client profile; signer.key and signer.crt are beside it")
         ->capture_default_str();
     command->add_option(
         "--authority", o->authority,
-        "Folder with the agency's ca.crt and ca.key (default: authority/ beside the profile's folder)");
+        "Directory with the agency's ca.crt and ca.key (default: authority/ beside the profile's directory)");
     return command;
   };
   const auto ask_country = [&](CLI::App* command) {
-    command->add_option("--country", o->country, "Two letters, for the certificate; seals on paper need it");
+    command->add_option("--country", o->country,
+                        "Two-letter country code for the X.509 certificate; VDS-NC seals need it");
     return command;
   };
-  CLI::App* make = ask_country(add("new", "Make a key, and a certificate for it"));
+  CLI::App* make = ask_country(add("new", "Create a signer key and its X.509 certificate"));
   make->add_option("--token", o->token,
                    "pkcs11: URI of a P-256 key on a token, instead of a new key in a file");
   OnRun(make, context, [=](const Console& console) { return NewSigner(console, *o); });
-  OnRun(ask_country(add("renew", "Renew the certificate, for the same key")), context,
+  OnRun(ask_country(add("renew", "Renew the X.509 certificate, keeping the key")), context,
         [=](const Console& console) { return RenewSigner(console, *o); });
 
   auto office = std::make_shared<OfficeOptions>();
-  CLI::App* lists = signer->add_subcommand("lists", "Tell the web which documents are still valid");
+  CLI::App* lists = signer->add_subcommand("lists", "Publish the status lists");
   AddOfficeOptions(*lists, *office);
   OnRun(lists, context, [=](const Console& console) { return PublishLists(console, *office); });
 }

@@ -41,10 +41,11 @@ absl::StatusOr<ExitCode> Get(const Console& console, const StatusOptions& o) {
 
 void AddStatus(CLI::App& app, Context& context) {
   auto o = std::make_shared<StatusOptions>();
-  CLI::App* status = app.add_subcommand("status", "Ask for the status of attestations");
+  CLI::App* status = app.add_subcommand("status", "Query the revocation status of attestations");
   status->add_option("NUMBER", o->attestations, "Attestation numbers")->required();
-  status->add_option("--profile", o->profile, "client.toml")->capture_default_str();
-  status->add_flag("--linearizable", o->linearizable, "Wait for everything acknowledged anywhere until now");
+  status->add_option("--profile", o->profile, "Client profile")->capture_default_str();
+  status->add_flag("--linearizable", o->linearizable,
+                   "Linearizable read: include every change acknowledged so far");
   OnRun(status, context, [=](const Console& console) { return Get(console, *o); });
 }
 

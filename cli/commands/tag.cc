@@ -34,8 +34,8 @@ absl::StatusOr<ExitCode> Tag(const Console& console, const OfficeOptions& option
 
 void AddTag(CLI::App& records, Context& context) {
   auto options = std::make_shared<OfficeOptions>();
-  CLI::App* tag = records.add_subcommand(
-      "tag", "Let people be found in what was published before the agency had its keys for look-ups");
+  CLI::App* tag =
+      records.add_subcommand("tag", "Add look-up tags to records published before the current look-up keys");
   AddOfficeOptions(*tag, *options);
   OnRun(tag, context, [=](const Console& console) { return Tag(console, *options); });
 }

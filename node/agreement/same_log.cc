@@ -199,7 +199,7 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
   guard_.Distrust(*raft.leader());
   const absl::Status lies = absl::DataLossError(
       fmt::format("node {}, which leads in term {}, has sent this node other entries than the others. "
-                  "See \"A leader that lies\" in docs/operating.md",
+                  "See docs/runbooks.md#a-byzantine-leader",
                   *raft.leader(), raft.term()));
   context_->NoteError(lies);
   context_->metrics.leader_lies.Increment();

@@ -57,7 +57,7 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
   }
   if (state.kind != "mirror" && state.failures_tolerable >= 0 && state.leader_name.empty()) {
     out.Urgent("No node leads. Nothing new gets into the ledger.",
-               "Wait a minute. If it lasts, read \"A network without a leader\" in the operating manual.");
+               "Wait a minute. If it lasts, read docs/runbooks.md#no-leader.");
   }
   if (state.head_size == 0) {
     out.Urgent(fmt::format("This node can prove nothing yet. It has applied {} of {} committed entries.",
@@ -69,8 +69,7 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
         fmt::format(
             "This node has had no newer head for {} minute{}. It gives no receipts, and its proofs grow old.",
             minutes, minutes == 1 ? "" : "s"),
-        "If it was away, wait until it has caught up. Otherwise read \"A network without new heads\" in the "
-        "operating manual.");
+        "If it was away, wait until it has caught up. Otherwise read docs/runbooks.md#no-new-heads.");
   } else if (state.commit_index > state.applied_index + kFarBehind) {
     out.Later(fmt::format("This node is {} entries behind.", state.commit_index - state.applied_index),
               "Wait. If it grows, this machine is too slow for what the agencies publish.");
@@ -110,7 +109,7 @@ void CheckCertificates(const Context& context, uint64_t now_ms, Warnings& out) {
       remedy = fmt::format("Put a new one into {}.", context.config.http.certificate_file);
     } else if (certificate.name == "authority") {
       whose = "the agency's authority";
-      remedy = "Read \"Certificates\" in the operating manual.";
+      remedy = "Read docs/operating.md#tls-certificates.";
     }
     const bool expired = certificate.expiry_s <= now_s;
     out.Add(days < kUrgentDays && certificate.name != "http",
@@ -135,7 +134,7 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   CheckCertificates(context, now_ms, out);
   if (context.signing_stopped) {
     out.Urgent("This node signs nothing any more, because the ledger here and elsewhere differ.",
-               "Keep the data folder. Read \"Events in the log\", signing_stopped, in the operating manual.");
+               "Keep the data folder. Read about signing_stopped in docs/runbooks.md#log-events.");
   }
   for (const KeptEvidence::Item& evidence : context.evidence.All()) {
     out.Urgent(evidence.says, "Read docs/disputes.md, and call the other agencies.");

@@ -1,6 +1,6 @@
 // RocksDB can be told to read only from its own cache. That misses what the system has in memory, which is most of a ledger on
-// many machines. So the question is put to the system, below RocksDB: its files are opened a second time, and read with
-// RWF_NOWAIT.
+// many machines, and it answers OK with an empty value when the table is not open. So the question is put to the system, below
+// RocksDB: its files are opened a second time, and read with RWF_NOWAIT.
 #include "storage/disk/memory_only.h"
 
 #include <fcntl.h>
