@@ -5,11 +5,13 @@
 #include <map>
 #include <sstream>
 
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/lookup.h"
+#include "cli/propose.h"
 #include "client/described_person.h"
-#include "identity/import/csv_reader.h"
+#include "identity/import/people_table.h"
 #include "office/publish/file_source.h"
 #include "storage/disk/atomic_file.h"
 
@@ -25,15 +27,15 @@ struct Row {
 };
 
 // The first line of the answers. It says what was asked, because the same lines of another table are other people.
-absl::StatusOr<std::string> HeaderFor(const std::string& table, const LookupWish& wish) {
-  ASSIGN_OR_RETURN(const std::unique_ptr<office::FileSource> source, office::FileSource::Open(table));
-  char buffer[1 << 16];
-  size_t read = sizeof buffer;
-  while (read > 0) {
-    ASSIGN_OR_RETURN(read, source->Read(buffer, sizeof buffer));
-  }
+absl::StatusOr<std::string> HeaderFor(const LookupTable& table, const identity::Answers& said,
+                                      const LookupWish& wish) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<office::FileSource> source, office::FileSource::Open(table.file));
+  RETURN_IF_ERROR(source->ReadAll());
+  std::string hash = ToHex(source->Finish());
+  for (const auto& [id, answer] : said)
+    hash = ToHex(View(Sha256(fmt::format("{}\n{}={}", hash, id, answer))));
   return fmt::format("line,answer,attestation,{}:{}:{}:{}\n", wish.issuers[0], wish.type->name,
-                     wish.profiles[0]->name, ToHex(source->Finish()).substr(0, 16));
+                     wish.profiles[0]->name, hash.substr(0, 16));
 }
 
 // What was answered so far, by line. It is written as a whole, so a call that breaks off leaves no half lines.
@@ -73,54 +75,18 @@ class Answers {
   std::map<uint64_t, std::string> of_;
 };
 
-// The table's lines as people.
-class People {
- public:
-  static absl::StatusOr<std::unique_ptr<People>> Open(const std::string& file,
-                                                      const identity::RecordType& type) {
-    ASSIGN_OR_RETURN(std::unique_ptr<office::FileSource> source, office::FileSource::Open(file));
-    ASSIGN_OR_RETURN(identity::TextDecoder decoder, identity::TextDecoder::Create("utf-8"));
-    auto people = std::unique_ptr<People>(new People(std::move(source), std::move(decoder), type));
-    ASSIGN_OR_RETURN(const bool any, people->csv_.Next(people->row_));
-    if (!any || people->row_.problem)
-      return absl::InvalidArgumentError(file + ": has no readable first line");
-    people->names_ = people->row_.fields;
-    for (const std::string& name : people->names_) {
-      const absl::Status known = DescribePerson(type, {name + "="}).status();
-      if (!known.ok()) return Annotate(known, fmt::format("{}: column \"{}\"", file, name));
-    }
-    return people;
+absl::StatusOr<identity::PeopleTable> OpenPeople(const Console& console, office::FileSource& source,
+                                                 const identity::RecordType& type,
+                                                 const identity::Answers& said) {
+  ASSIGN_OR_RETURN(identity::PeopleTable people,
+                   identity::PeopleTable::Open(source.AsTable(), TypeOfPerson(type), said));
+  std::string questions;
+  for (const identity::Question& question : people.open_questions()) {
+    for (const std::string& line : QuestionLines(console, question)) questions += "\n" + line;
   }
-
-  // The next line, with the person or what is wrong with it. False at the end.
-  absl::StatusOr<bool> Next(uint64_t& line, absl::StatusOr<identity::Record>& person) {
-    ASSIGN_OR_RETURN(const bool more, csv_.Next(row_));
-    if (!more) return false;
-    line = row_.line;
-    std::vector<std::string> said;
-    for (size_t i = 0; i < std::min(names_.size(), row_.fields.size()); ++i) {
-      if (!row_.fields[i].empty()) said.push_back(names_[i] + "=" + row_.fields[i]);
-    }
-    person =
-        row_.problem ? absl::InvalidArgumentError("the line cannot be read") : DescribePerson(type_, said);
-    for (std::string& one : said) sodium_memzero(one.data(), one.size());
-    return true;
-  }
-
- private:
-  People(std::unique_ptr<office::FileSource> source, identity::TextDecoder decoder,
-         const identity::RecordType& type)
-      : source_(std::move(source)),
-        type_(type),
-        csv_([this](char* buffer, size_t size) { return source_->Read(buffer, size); }, std::move(decoder),
-             {}) {}
-
-  const std::unique_ptr<office::FileSource> source_;
-  const identity::RecordType& type_;
-  identity::CsvReader csv_;
-  identity::CsvRow row_;
-  std::vector<std::string> names_;
-};
+  if (questions.empty()) return people;
+  return absl::InvalidArgumentError("the table does not show this; add your answers:" + questions);
+}
 
 // One question after the other.
 class Asker {
@@ -175,21 +141,28 @@ class Asker {
 
 }  // namespace
 
-absl::StatusOr<TableSummary> LookUpTable(const ClientProfile& profile, LookupWish wish,
-                                         const LookupTable& table,
+absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientProfile& profile,
+                                         LookupWish wish, const LookupTable& table,
                                          const std::function<void(uint64_t)>& on_progress) {
   TableSummary summary;
-  ASSIGN_OR_RETURN(std::string header, HeaderFor(table.file, wish));
+  identity::Answers said;
+  for (const std::string& one : table.said) RETURN_IF_ERROR(identity::AddAnswer(one, said));
+  ASSIGN_OR_RETURN(const std::unique_ptr<office::FileSource> source, office::FileSource::Open(table.file));
+  const identity::RecordType& type = *wish.type;
+  absl::StatusOr<identity::PeopleTable> people = OpenPeople(console, *source, type, said);
+  if (!people.ok()) return Annotate(people.status(), table.file);
+  ASSIGN_OR_RETURN(std::string header, HeaderFor(table, said, wish));
   Answers answers(table.answers, std::move(header));
   RETURN_IF_ERROR(answers.Read());
-  ASSIGN_OR_RETURN(const std::unique_ptr<People> people, People::Open(table.file, *wish.type));
   Asker asker(profile, std::move(wish), answers, summary);
   std::vector<Row> rows;
   bool go_on = true;
   while (true) {
     uint64_t line = 0;
-    absl::StatusOr<identity::Record> person = absl::UnknownError("");
-    ASSIGN_OR_RETURN(const bool more, people->Next(line, person));
+    std::vector<std::string> attributes;
+    ASSIGN_OR_RETURN(const bool more, people->Next(line, attributes));
+    absl::StatusOr<identity::Record> person = DescribePerson(type, attributes);
+    for (std::string& one : attributes) sodium_memzero(one.data(), one.size());
     if (go_on && (!more || rows.size() == api::kMaxLookups)) {
       ASSIGN_OR_RETURN(go_on, asker.Ask(std::exchange(rows, {})));
     }

@@ -6,16 +6,20 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <vector>
 
+#include "client/console.h"
 #include "client/lookup.h"
 
 namespace symbolon::cli {
 
 struct LookupTable {
-  // CSV; its first line has names of attributes, and each other line a person.
+  // CSV or xlsx; its header has names of attributes, and each row below it a person.
   std::string file;
   // CSV: line, answer, attestation. What has an answer there is not asked again. InvalidArgument if they are answers to something else.
   std::string answers;
+  // "QUESTION=ANSWER", about the table itself (identity/import/proposal/question.h).
+  std::vector<std::string> said{};
 };
 
 struct TableSummary {
@@ -27,9 +31,10 @@ struct TableSummary {
   uint64_t not_answered = 0;  // too many questions for a day, or the issuer's node is away: call again
 };
 
-// `wish` says all but the people, and names one issuer. `on_progress` gets how many lines are done.
-absl::StatusOr<TableSummary> LookUpTable(const ClientProfile& profile, LookupWish wish,
-                                         const LookupTable& table,
+// `wish` says all but the people, and names one issuer. `on_progress` gets how many lines are done. If the table leaves open how
+// it is to be read, InvalidArgument has the questions, and nobody is looked up.
+absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientProfile& profile,
+                                         LookupWish wish, const LookupTable& table,
                                          const std::function<void(uint64_t)>& on_progress);
 
 }  // namespace symbolon::cli

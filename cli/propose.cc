@@ -1,8 +1,12 @@
 #include "cli/propose.h"
 
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/status_macros.h"
+#include "cli/confirm.h"
 #include "client/profile.h"
 #include "identity/canonical/iso3166.h"
 #include "office/publish/propose.h"
@@ -22,6 +26,8 @@ absl::StatusOr<std::string> CountryOf(const std::string& profile_file) {
 // Attributes have no ':' and values no '='. Names of columns and texts can have both.
 absl::Status ReadChoices(const ProposeMappingOptions& options, identity::ProposalOptions& known) {
   known.keep_years = options.keep_years;
+  for (const std::string& answer : options.answers)
+    RETURN_IF_ERROR(identity::AddAnswer(answer, known.answers));
   // Without a column: the attribute that the table lacks.
   for (const std::string& choice : options.columns) {
     const size_t end = choice.rfind('=');
@@ -38,12 +44,30 @@ absl::Status ReadChoices(const ProposeMappingOptions& options, identity::Proposa
   return absl::OkStatus();
 }
 
+void PrintQuestions(const Console& console, const identity::Proposal& proposal,
+                    const identity::Answers& answers) {
+  for (const auto& [id, answer] : answers) {
+    if (std::ranges::count(proposal.questions, id, &identity::Question::id) == 0)
+      console.Doubtful(fmt::format("This table has no question \"{}\", so its answer is not used", id));
+  }
+  if (std::ranges::none_of(proposal.questions, &identity::Question::open)) return;
+  console.Doubtful(
+      "The table does not show this, and the file has a guess. Please check it there, or propose again with "
+      "your answers:");
+  for (const identity::Question& question : proposal.questions) {
+    if (!question.open) continue;
+    for (const std::string& line : QuestionLines(console, question)) console.Line(line);
+  }
+}
+
 // Names of columns only, never what is in them.
 void PrintDoubts(const Console& console, const identity::Proposal& proposal) {
   console.Doubtful("Please check these in it:");
   console.Line(fmt::format("  keep_years = {}: a guess. Your law decides", proposal.keep_years));
+  console.Line(
+      fmt::format("  placeholders: \"{}\" mean \"none\"", fmt::join(proposal.placeholders, "\", \"")));
   for (const identity::ProposedField& field : proposal.fields) {
-    if (field.sure) continue;
+    if (field.sure || !field.questions.empty()) continue;
     const std::string from = field.columns.empty() ? fmt::format("{} in all rows", field.constant)
                                                    : fmt::format("{}", fmt::join(field.columns, " and "));
     console.Line(fmt::format("  {}: {}", field.slot->name, from));
@@ -62,6 +86,18 @@ void PrintDoubts(const Console& console, const identity::Proposal& proposal) {
 
 }  // namespace
 
+std::vector<std::string> QuestionLines(const Console& console, const identity::Question& question) {
+  const bool with_values = IsPersonThere(console);
+  std::vector<std::string> lines = {"  " + question.Sentence(with_values)};
+  for (const auto& [answer, reads] : question.choices) {
+    const std::string said = absl::StrReplaceAll(question.id + "=" + answer, {{"'", "'\\''"}});
+    lines.push_back(fmt::format("    --answer '{}'{}{}", said,
+                                with_values && !reads.empty() ? "   " + reads : "",
+                                answer == question.answer ? "   (the guess)" : ""));
+  }
+  return lines;
+}
+
 absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOptions& options) {
   if (storage::FileExists(options.mapping_file))
     return absl::AlreadyExistsError(options.mapping_file + " exists: name another file");
@@ -76,6 +112,7 @@ absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOpti
       fmt::format("{} is written, for records of type {}", options.mapping_file, proposal.type->name));
   if (proposal.table.header_line > 1)
     console.Line(fmt::format("The names of the columns are in line {}", proposal.table.header_line));
+  PrintQuestions(console, proposal, known.answers);
   PrintDoubts(console, proposal);
   console.Line(
       fmt::format("Then: symbolon publish {} --mapping {} --check", options.table, options.mapping_file));

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/console.h"
+#include "identity/import/proposal/question.h"
 
 namespace symbolon::cli {
 
@@ -19,8 +20,12 @@ struct ProposeMappingOptions {
   std::vector<std::string> columns{};
   std::vector<std::string> values{};
   uint64_t keep_years = 0;
+  std::vector<std::string> answers{};  // "QUESTION=ANSWER"
 };
 
 absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOptions& options);
+
+// Lines that ask the question, and show the option for each answer. Only a person at a terminal sees names and dates in them.
+std::vector<std::string> QuestionLines(const Console& console, const identity::Question& question);
 
 }  // namespace symbolon::cli

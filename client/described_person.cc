@@ -15,12 +15,6 @@ using identity::RecordType;
 using identity::Slot;
 using identity::ValueType;
 
-// A marriage has two people, and either may be looked for. Whoever describes a person does not know in which order they
-// stand there.
-const RecordType& TypeOfPerson(const RecordType& type) {
-  return identity::FindSlot(type, "family_name_latin") != nullptr ? type : *identity::FindRecordType("birth");
-}
-
 ByteView AnyValue(const Slot& slot) {
   return slot.type == ValueType::kBirthDate ? "2000-01-01" : "A";
 }
@@ -98,6 +92,10 @@ class Said {
 };
 
 }  // namespace
+
+const RecordType& TypeOfPerson(const RecordType& type) {
+  return identity::FindSlot(type, "family_name_latin") != nullptr ? type : *identity::FindRecordType("birth");
+}
 
 bool CanBeFoundBy(const RecordType& type, const identity::LookupProfile& profile) {
   identity::Record anybody(type);

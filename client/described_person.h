@@ -11,6 +11,10 @@
 
 namespace symbolon {
 
+// The type whose attributes describe a person who is looked for. A marriage has two people, and whoever describes one does not
+// know in which order they stand there.
+const identity::RecordType& TypeOfPerson(const identity::RecordType& type);
+
 // Whether a complete record of this type gets tags of the profile.
 bool CanBeFoundBy(const identity::RecordType& type, const identity::LookupProfile& profile);
 

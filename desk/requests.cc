@@ -52,6 +52,7 @@ const std::vector<Command>& Commands() {
         {"propose", kFile},
         {"column"},
         {"value"},
+        {"answer"},
         {"keep-years"},
         kType,
         {"check", kFlag},

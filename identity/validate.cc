@@ -57,7 +57,7 @@ std::optional<RejectCode> WhyPresenceIsAnError(const Record& record, const Slot&
   if (!IsCanonical(slot, value)) return RejectCode::kNotCanonical;
   if (slot.type == ValueType::kMrzFormat) {
     const std::optional<Bytes>& mrz = record.values[slot.number - 1];
-    if (!mrz || MrzFormatName(*mrz) != value) return RejectCode::kMrzFormatMismatch;
+    if (mrz && MrzFormatName(*mrz) != value) return RejectCode::kMrzFormatMismatch;
   }
   const bool is_event = slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate;
   if (is_event && IsBeforeBirth(record, value)) return RejectCode::kBeforeBirth;

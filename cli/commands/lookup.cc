@@ -101,7 +101,7 @@ absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArgument
     return absl::InvalidArgumentError(
         "a table is looked up at one issuer, and in one way: give --issuer and --by once");
   std::optional<Progress> progress(std::in_place, console, "looking up", 0);
-  ASSIGN_OR_RETURN(const TableSummary s, LookUpTable(profile, std::move(wish), o.table,
+  ASSIGN_OR_RETURN(const TableSummary s, LookUpTable(console, profile, std::move(wish), o.table,
                                                      [&](uint64_t done) { progress->Set(done); }));
   progress.reset();
   console.Good(fmt::format("{} of {} people have one valid record; {} were answered before", s.one, s.people,
@@ -167,6 +167,11 @@ void AddLookup(CLI::App& app, Context& context) {
                                    "File for the answers; what is in it is not asked again")
                       ->needs(table);
   table->needs(answers);
+  lookup
+      ->add_option("--answer", o->table.said,
+                   "QUESTION=ANSWER: settle the table's sheet, encoding, dates or sex codes")
+      ->needs(table)
+      ->allow_extra_args(false);
   lookup->add_option("--profile", o->profile, "client.toml of a verifier or registrar")
       ->capture_default_str();
   OnRun(lookup, context, [=](const Console& console) { return Run(console, *o); });

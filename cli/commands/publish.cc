@@ -20,6 +20,7 @@ struct PublishArguments {
   std::string propose;  // the mapping file to be written
   std::vector<std::string> columns;
   std::vector<std::string> values;
+  std::vector<std::string> answers;
   uint64_t keep_years = 0;
   bool check_only = false;
   bool revoke_lost = false;
@@ -234,9 +235,14 @@ absl::StatusOr<office::PublishSummary> Check(const Console& console, const Publi
 }
 
 absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
+  if (o.propose.empty() && !o.answers.empty())
+    return absl::InvalidArgumentError(
+        "--answer is for --propose, which writes the answers into the mapping file");
   if (!o.propose.empty()) {
-    RETURN_IF_ERROR(ProposeMappingFile(console, {o.publish.file, o.propose, o.publish.record_type,
-                                                 o.office.profile, o.columns, o.values, o.keep_years}));
+    if (!o.publish.sheet.empty()) o.answers.push_back("sheet=" + o.publish.sheet);
+    RETURN_IF_ERROR(
+        ProposeMappingFile(console, {o.publish.file, o.propose, o.publish.record_type, o.office.profile,
+                                     o.columns, o.values, o.keep_years, o.answers}));
     return kOk;
   }
   if (o.publish.mapping_file.empty()) {
@@ -282,6 +288,9 @@ void AddPublish(CLI::App& app, Context& context) {
       ->excludes(mapping);
   publish->add_option("--column", o->columns, "COLUMN=ATTRIBUTE: what --propose has not understood");
   publish->add_option("--value", o->values, "ATTRIBUTE:TEXT=VALUE, such as sex:Varon=M: likewise");
+  publish->add_option("--answer", o->answers, "QUESTION=ANSWER: answer a question of --propose")
+      ->allow_extra_args(false);
+  publish->add_option("--sheet", o->publish.sheet, "Sheet of the workbook, if several have records");
   publish->add_option("--keep-years", o->keep_years, "How long the law allows to keep the records: likewise")
       ->check(CLI::Range(1, 200));
   publish->add_option("--type", o->publish.record_type, "Record type, as a check against the mapping's");

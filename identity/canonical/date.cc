@@ -4,16 +4,21 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "identity/canonical/other_calendars.h"
 
 namespace symbolon::identity {
 namespace {
 
 constexpr int kFirstYear = 1850;
 constexpr int kLastYear = 2150;
+
+constexpr std::string_view kCalendarNames[] = {"gregorian", "buddhist", "solar_hijri", "ethiopian"};
 
 constexpr std::u32string_view kThaiMonths[] = {U"มกราคม",  U"กุมภาพันธ์", U"มีนาคม",    U"เมษายน",
                                                U"พฤษภาคม", U"มิถุนายน",  U"กรกฎาคม",  U"สิงหาคม",
@@ -96,6 +101,11 @@ Canonical<int> GregorianYear(int year, std::optional<int> month, Calendar calend
   return year - 542;
 }
 
+DateParts PartsOfDay(std::chrono::year_month_day day) {
+  return {static_cast<int>(day.year()), static_cast<int>(static_cast<unsigned>(day.month())),
+          static_cast<int>(static_cast<unsigned>(day.day()))};
+}
+
 Canonical<Bytes> Finish(DateParts date, Calendar calendar) {
   if (!date.year) {
     if (date.month || date.day) return RejectCode::kBadDate;
@@ -103,6 +113,13 @@ Canonical<Bytes> Finish(DateParts date, Calendar calendar) {
   }
   if (date.day && !date.month) return RejectCode::kDayWithoutMonth;
   if (*date.year < 1000) return RejectCode::kTwoDigitYear;
+  if (calendar == Calendar::kSolarHijri || calendar == Calendar::kEthiopian) {
+    const auto day = GregorianDay(*date.year, date.month.value_or(1), date.day.value_or(1), calendar);
+    if (!day) return RejectCode::kBadDate;
+    Canonical<Bytes> converted = Finish(PartsOfDay(*day), Calendar::kGregorian);
+    // Its years and months each lie in two Gregorian ones.
+    return date.day || !converted.ok() ? converted : RejectCode::kPartialInCalendar;
+  }
   const Canonical<int> year = GregorianYear(*date.year, date.month, calendar);
   if (!year.ok()) return year.reject();
   if (*year < kFirstYear || *year > kLastYear) return RejectCode::kYearOutOfRange;
@@ -118,12 +135,23 @@ Canonical<Bytes> Finish(DateParts date, Calendar calendar) {
 
 }  // namespace
 
+std::string_view CalendarName(Calendar calendar) {
+  return kCalendarNames[static_cast<size_t>(calendar)];
+}
+
+std::optional<Calendar> CalendarNamed(std::string_view name) {
+  const auto* const found = std::find(std::begin(kCalendarNames), std::end(kCalendarNames), name);
+  if (found == std::end(kCalendarNames)) return std::nullopt;
+  return static_cast<Calendar>(found - std::begin(kCalendarNames));
+}
+
 std::optional<DateFormat> DateFormat::Parse(std::string_view format) {
   DateFormat out;
-  if (format == "MRZ") {
-    out.is_mrz_ = true;
-    return out;
-  }
+  out.text_ = format;
+  if (format == "DAYS1900") out.days_ = DayCount::kExcel1900;
+  if (format == "DAYS1904") out.days_ = DayCount::k1904;
+  if (out.is_mrz() || out.days_) return out;
+  out.is_compact_ = format == "YYYYMMDD" || format == "DDMMYYYY" || format == "MMDDYYYY";
   out.order_.clear();
   bool separated = true;
   while (!format.empty()) {
@@ -132,7 +160,7 @@ std::optional<DateFormat> DateFormat::Parse(std::string_view format) {
       separated = true;
       continue;
     }
-    if (!separated) return std::nullopt;
+    if (!separated && !out.is_compact_) return std::nullopt;
     separated = false;
     bool known = false;
     for (const std::string_view token : {"YYYY", "MONTH", "MM", "DD"}) {
@@ -195,6 +223,19 @@ std::optional<DateParts> ParseCanonicalDate(ByteView value) {
     return n;
   };
   return DateParts{number(0, 4), number(5, 2), number(8, 2)};
+}
+
+std::optional<DateParts> DayOfNumber(double number, DayCount days) {
+  using namespace std::chrono;
+  constexpr double kHalfSecond = 0.5 / 86'400;  // a sum may end just before midnight
+  if (!(std::fabs(number) < 3e6)) return std::nullopt;
+  int count = static_cast<int>(std::floor(number + kHalfSecond));
+  if (days == DayCount::kExcel1900 && count == 60) return DateParts{1900, 2, 29};
+  if (days == DayCount::kExcel1900 && count > 0 && count < 60) ++count;
+  const sys_days zero = days == DayCount::k1904 ? 1904y / January / 1 : 1899y / December / 30;
+  const year_month_day day = zero + std::chrono::days(count);
+  if (day.year() < 1y || day.year() > 9999y) return std::nullopt;
+  return PartsOfDay(day);
 }
 
 Bytes FormatDate(const DateParts& parts) {

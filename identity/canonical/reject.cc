@@ -25,13 +25,14 @@ constexpr std::array kReasons = std::to_array<Reason>({
     {RejectCode::kNoName, "no_name",
      "The person has no name. At least one of the columns for names needs a value."},
     {RejectCode::kBadDate, "bad_date",
-     "There is no such day, or it is written in another way than the other dates of its column."},
+     "There is no such day, or it is written in a way that cannot be read."},
     {RejectCode::kDayWithoutMonth, "day_without_month",
      "The date has a day, but no month. Add the month, or delete the day."},
     {RejectCode::kIncompleteDate, "incomplete_date", "This date must have a day, a month and a year."},
     {RejectCode::kTwoDigitYear, "two_digit_year",
      "The year must have four digits. Change the form of the dates in the spreadsheet, and save it again."},
-    {RejectCode::kYearOutOfRange, "year_out_of_range", "The year is not between 1850 and 2150."},
+    {RejectCode::kYearOutOfRange, "year_out_of_range",
+     "The year is not between 1850 and 2150. Is it a year of another calendar?"},
     {RejectCode::kBadSex, "bad_sex",
      "This word for a sex is not known. Correct the cell, or say what the word means."},
     {RejectCode::kBadCountry, "bad_country",
@@ -91,11 +92,63 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "The table has this column more than once. Rename the others."},
     {RejectCode::kEmptyFile, "empty_file", "The file is empty."},
     {RejectCode::kFieldTooLong, "field_too_long",
-     "The text is far too long. Perhaps a closing quotation mark is missing."},
+     "The text is longer than 64 KiB. Perhaps a closing quotation mark is missing."},
     {RejectCode::kRowTooLong, "row_too_long",
-     "The row is far too long. Perhaps a closing quotation mark is missing."},
+     "The row is longer than 1 MiB. Perhaps a closing quotation mark is missing."},
     {RejectCode::kBadQuoting, "bad_quoting",
      "A quotation mark is missing or not doubled. Save the table again from the spreadsheet program."},
+    {RejectCode::kPartialInCalendar, "partial_in_calendar",
+     "A year or a month of this calendar lies in two Gregorian ones. Write the whole date, or leave the cell "
+     "empty."},
+    {RejectCode::kDayNumber, "day_number",
+     "This looks like a spreadsheet's number for a day, such as 45343. Give the cell a date format, and save "
+     "the table again."},
+    {RejectCode::kUnclearDateOrder, "unclear_date_order",
+     "The mapping expects the year first, and nothing shows whether day or month comes first here. Propose "
+     "the mapping again, or write the date as 2024-12-31."},
+    {RejectCode::kMrzContradicts, "mrz_contradicts_row",
+     "The machine-readable zone says something else. Is it the zone of another row?"},
+    {RejectCode::kDamagedLetters, "damaged_letters",
+     "Some letters seem to be lost or misread, as in Nguy?n or PeÃ±a. Compare them with the register, and "
+     "check the encoding."},
+    {RejectCode::kStandInDate, "stand_in_date",
+     "Programs write such a date, as 1 January 1900, when there is none. If so, empty the cell or say that "
+     "it means \"none\"."},
+    {RejectCode::kLooksLikeNone, "looks_like_none",
+     "This text may mean \"none\", as NULL does, but it will be published. If it means none, empty the cell "
+     "or say so."},
+    {RejectCode::kZeroForSex, "zero_for_sex",
+     "0 is read as \"not known\" (ISO/IEC 5218). If your register means a sex by it, say which."},
+    {RejectCode::kNameNotInMrz, "name_not_in_mrz",
+     "The machine-readable zone does not have this name. Is it the zone of a relative?"},
+    {RejectCode::kUnexpectedDate, "unexpected_date",
+     "The spreadsheet has made a date of this cell, as it does with 1/2023. Give the column the format "
+     "\"Text\", and enter the value again."},
+    {RejectCode::kFormulaWithoutResult, "formula_without_result",
+     "The cell has a formula, and its result was not saved. Open the workbook in a spreadsheet program, "
+     "compute it, and save it again."},
+    {RejectCode::kSumRow, "sum_row", "This row is a sum, not a record. Delete it."},
+    {RejectCode::kTooManyColumns, "too_many_columns",
+     "The table has more than 4,096 columns. Delete those that are not needed, also empty ones."},
+    {RejectCode::kOtherFileType, "other_file_type",
+     "This is neither a CSV file nor an xlsx workbook, or it has a password. Open it in the spreadsheet "
+     "program, and save it as xlsx without a password."},
+    {RejectCode::kBadWorkbook, "bad_workbook",
+     "The workbook is damaged or incomplete. Copy it again, or save it again from the spreadsheet program."},
+    {RejectCode::kWorkbookTooLarge, "workbook_too_large",
+     "The workbook is too large: it may unpack to at most 2 GiB and 100 times its size, with 128 MiB of "
+     "different texts. Divide it, or save it as CSV."},
+    {RejectCode::kSeveralSheets, "several_sheets",
+     "Several sheets of the workbook have these columns. Say which one to read."},
+    {RejectCode::kOtherDateOrder, "other_date_order",
+     "This column has day and month in another order than the mapping says. So dates that seem good may be "
+     "misread, too. Propose the mapping again."},
+    {RejectCode::kDatesPartlyConverted, "dates_partly_converted",
+     "A spreadsheet has converted only the dates whose day could be a month, so it has probably exchanged "
+     "the two. Export the table again, without opening it in a spreadsheet."},
+    {RejectCode::kOtherSexCodes, "other_sex_codes",
+     "This column has other codes for the sexes than the mapping knows. So rows that seem good may be "
+     "misread, too. Propose the mapping again."},
 });
 
 const Reason& Find(RejectCode code) {
@@ -110,6 +163,11 @@ std::string_view ReasonName(RejectCode code) {
 
 std::string_view ReasonSentence(RejectCode code) {
   return Find(code).sentence;
+}
+
+bool IsOfWholeFile(RejectCode code) {
+  return code == RejectCode::kBadEncoding ||
+         (code >= RejectCode::kNoHeader && code < RejectCode::kBadQuoting);
 }
 
 }  // namespace symbolon::identity

@@ -22,7 +22,10 @@ enum class RejectCode : uint8_t {
   kDayWithoutMonth,
   kIncompleteDate,  // a partial date where a full one is needed
   kTwoDigitYear,
-  kYearOutOfRange,  // outside 1850-2150
+  kYearOutOfRange,     // outside 1850-2150
+  kPartialInCalendar,  // a year or month alone, of a calendar whose years are not the Gregorian ones
+  kDayNumber,          // a spreadsheet's day number where none is expected, or one that may be a year
+  kUnclearDateOrder,   // the year is last, and nothing says whether day or month is first
   kBadSex,
   kBadCountry,
   kBadSubdivision,
@@ -33,6 +36,7 @@ enum class RejectCode : uint8_t {
   kBadMrz,    // the lines have no format of Doc 9303 parts 4-7
   kBadCheckDigit,
   kMrzFormatMismatch,  // mrz_format names another format than the lines have
+  kMrzContradicts,     // the zone says something else than the record
   kBadSod,             // not the security object of a chip, or one that was altered
   kDg1Mismatch,        // the chip has another machine-readable zone
   // A record.
@@ -44,18 +48,36 @@ enum class RejectCode : uint8_t {
   kNeedsLatin,       // a warning: the record gets no look-up tags
   kWholeName,        // a warning: several names, but no given name
   kSamePerson,       // a warning: an earlier row is about somebody with the same name, birth date and mother
+  kDamagedLetters,   // a warning: Nguy?n, PeÃ±a
+  kStandInDate,      // a warning: 1900-01-01
+  kLooksLikeNone,    // a warning: NULL, or a placeholder in another letter case
+  kZeroForSex,       // a warning: 0 is X, but many registers mean one of the sexes
+  kNameNotInMrz,     // a warning: one of the two names is not in the zone
   // A file.
   kUnknownValue,      // not in the mapping's table of values
   kChangedNumber,     // a spreadsheet has made it 1.20034E+08 or 12.0
   kSpreadsheetError,  // #N/A, ########
+  kUnexpectedDate,    // a spreadsheet has made a date of a number or text
+  kFormulaWithoutResult,
+  kSumRow,
   kWrongColumnCount,
   kDuplicateKey,
+  // A whole file.
   kNoHeader,  // none of the first lines has a column of the mapping
   kMissingColumn,
   kDuplicateColumn,
   kEmptyFile,
   kFieldTooLong,
   kRowTooLong,
+  kTooManyColumns,
+  kOtherFileType,  // neither CSV nor xlsx
+  kBadWorkbook,
+  kWorkbookTooLarge,
+  kSeveralSheets,         // they all have the columns of the mapping
+  kOtherDateOrder,        // the column has day and month in another order than the mapping
+  kDatesPartlyConverted,  // by a spreadsheet that took days for months
+  kOtherSexCodes,         // the column has other codes than the mapping, and shares one with it
+  // A row of a CSV file.
   kBadQuoting,
 };
 
@@ -63,6 +85,8 @@ enum class RejectCode : uint8_t {
 std::string_view ReasonName(RejectCode code);
 // What is wrong and what helps, for the person who has the file.
 std::string_view ReasonSentence(RejectCode code);
+// Whether no row of a file with this problem may be published, not even those that seem good.
+bool IsOfWholeFile(RejectCode code);
 
 // A canonical value, or the reason why there is none.
 template <class T>

@@ -2,8 +2,6 @@
 
 #include <sodium.h>
 
-#include <algorithm>
-
 #include "base/status_macros.h"
 
 namespace symbolon::identity {
@@ -15,23 +13,9 @@ void Wipe(std::string& s) {
   sodium_memzero(s.data(), s.size());
 }
 
-// With the empty lines before it, and without its end.
-std::string_view FirstLine(std::string_view text) {
-  return text.substr(0, text.find_first_of("\r\n", std::min(text.find_first_not_of("\r\n"), text.size())));
-}
-
-char MostFrequentDelimiter(std::string_view header) {
-  char most = ',';
-  for (const char c : {';', '\t'}) {
-    if (std::count(header.begin(), header.end(), c) > std::count(header.begin(), header.end(), most))
-      most = c;
-  }
-  return most;
-}
-
 }  // namespace
 
-CsvReader::CsvReader(ChunkSource source, TextDecoder decoder, std::optional<char> delimiter)
+CsvReader::CsvReader(ChunkSource source, TextDecoder decoder, char delimiter)
     : source_(std::move(source)),
       decoder_(std::move(decoder)),
       delimiter_(delimiter),
@@ -47,8 +31,7 @@ absl::Status CsvReader::Refill() {
   Wipe(text_);
   text_.clear();
   position_ = 0;
-  while (!at_end_ && (text_.empty() || (!delimiter_ && FirstLine(text_).size() == text_.size() &&
-                                        text_.size() < kChunkBytes))) {
+  while (!at_end_ && text_.empty()) {
     ASSIGN_OR_RETURN(const size_t size, source_(raw_.data(), raw_.size()));
     if (size > raw_.size())
       return absl::InternalError("the source of the CSV file returned more bytes than were asked for");
@@ -58,12 +41,12 @@ absl::Status CsvReader::Refill() {
       at_end_ = true;
     }
   }
-  if (!delimiter_) delimiter_ = MostFrequentDelimiter(FirstLine(text_));
   return absl::OkStatus();
 }
 
-absl::StatusOr<bool> CsvReader::Next(CsvRow& row) {
+absl::StatusOr<bool> CsvReader::Next(TableRow& row) {
   Begin(row);
+  if (past_limit_) return false;
   while (true) {
     if (position_ == text_.size()) {
       if (!at_end_) RETURN_IF_ERROR(Refill());
@@ -72,14 +55,14 @@ absl::StatusOr<bool> CsvReader::Next(CsvRow& row) {
     const char c = text_[position_++];
     if (state_ == State::kRowStart) row.line = line_ + (after_cr_ && c != '\n' ? 1 : 0);
     CountLine(c);
-    if (Take(row, c)) return true;
+    if (Take(row, c) || past_limit_) return true;
   }
 }
 
-void CsvReader::Begin(CsvRow& row) {
+void CsvReader::Begin(TableRow& row) {
   row_bytes_ = 0;
   row.line = line_;
-  row.column_count = 0;
+  row.kinds.clear();
   row.problem.reset();
   row.problem_field = 0;
   for (std::string& field : row.fields) Wipe(field);
@@ -94,7 +77,7 @@ void CsvReader::CountLine(char c) {
 }
 
 // True when `c` ended the row.
-bool CsvReader::Take(CsvRow& row, char c) {
+bool CsvReader::Take(TableRow& row, char c) {
   const bool line_end = c == '\n' || c == '\r';
   if (state_ == State::kRowStart) {
     if (line_end) return false;  // an empty line, or the LF of a CR LF
@@ -114,7 +97,7 @@ bool CsvReader::Take(CsvRow& row, char c) {
     state_ = State::kQuoted;
     return false;
   }
-  if (line_end || c == *delimiter_) {
+  if (line_end || c == delimiter_) {
     EndField(row);
     state_ = line_end ? State::kRowStart : State::kFieldStart;
     return line_end;
@@ -130,32 +113,33 @@ bool CsvReader::Take(CsvRow& row, char c) {
   return false;
 }
 
-void CsvReader::Add(CsvRow& row, char c) {
+void CsvReader::Add(TableRow& row, char c) {
   if (field_.size() >= kMaxFieldBytes) return Problem(row, RejectCode::kFieldTooLong);
   if (row_bytes_ >= kMaxRowBytes) return Problem(row, RejectCode::kRowTooLong);
   ++row_bytes_;
   field_.push_back(c);
 }
 
-void CsvReader::EndField(CsvRow& row) {
-  if (row.fields.size() < kMaxColumns) row.fields.push_back(field_);
-  ++row.column_count;
+void CsvReader::EndField(TableRow& row) {
+  if (row.fields.size() == kMaxColumns) return Problem(row, RejectCode::kTooManyColumns);
+  row.fields.push_back(field_);
   Wipe(field_);
   field_.clear();
 }
 
-void CsvReader::Problem(CsvRow& row, RejectCode code) const {
-  if (row.problem) return;
+void CsvReader::Problem(TableRow& row, RejectCode code) {
+  past_limit_ = IsOfWholeFile(code);
+  if (row.problem && !past_limit_) return;
   row.problem = code;
-  row.problem_field = row.column_count;
+  row.problem_field = row.fields.size();
 }
 
-bool CsvReader::Finish(CsvRow& row) {
+bool CsvReader::Finish(TableRow& row) {
   if (bad_encoding_) {
     bad_encoding_ = false;
     row.problem = RejectCode::kBadEncoding;
     row.line = line_ + (after_cr_ ? 1 : 0);
-    row.problem_field = row.column_count;
+    row.problem_field = row.fields.size();
     state_ = State::kRowStart;
     return true;
   }

@@ -7,11 +7,9 @@
 
 #include <cstdint>
 #include <functional>
-#include <optional>
 #include <string>
-#include <vector>
 
-#include "identity/canonical/reject.h"
+#include "identity/import/table/table_row.h"
 #include "identity/import/text_decoder.h"
 
 namespace symbolon::identity {
@@ -19,57 +17,39 @@ namespace symbolon::identity {
 // Fills the buffer with up to `size` bytes of the file and returns their number. 0 means the end of the file.
 using ChunkSource = std::function<absl::StatusOr<size_t>(char* buffer, size_t size)>;
 
-inline constexpr size_t kMaxFieldBytes = size_t{64} * 1024;
-inline constexpr size_t kMaxRowBytes = size_t{1024} * 1024;
-inline constexpr size_t kMaxColumns = 4096;
-
-struct CsvRow {
-  uint64_t line = 0;                // physical line where the row starts, from 1
-  std::vector<std::string> fields;  // UTF-8; at most kMaxColumns are kept
-  size_t column_count = 0;          // the number of all fields, kept or not
-
-  // The first problem that made the row unreadable, and its field (from 0): kFieldTooLong, kRowTooLong,
-  // kBadQuoting, kBadCharacter (a NUL) or kBadEncoding. `fields` is then incomplete. With kBadEncoding the
-  // file ends here, and `line` is the line of the bad byte.
-  std::optional<RejectCode> problem;
-  size_t problem_field = 0;
-};
-
 // One file. Not thread-safe.
-class CsvReader {
+class CsvReader : public RowSource {
  public:
-  // Without a delimiter, it is the comma, semicolon or tab that the first line has most of.
-  CsvReader(ChunkSource source, TextDecoder decoder, std::optional<char> delimiter);
-  ~CsvReader();
+  CsvReader(ChunkSource source, TextDecoder decoder, char delimiter);
+  ~CsvReader() override;
   CsvReader(const CsvReader&) = delete;
   CsvReader& operator=(const CsvReader&) = delete;
 
-  // Reads the next row into `row` and reuses its memory. False at the end of the file. Any error comes from
-  // the source.
-  absl::StatusOr<bool> Next(CsvRow& row);
-  // A comma as long as it is not known.
-  char delimiter() const { return delimiter_.value_or(','); }
+  // A row's problem is kBadQuoting, kBadCharacter (a NUL), or one that ends the file at once: kFieldTooLong,
+  // kRowTooLong, kTooManyColumns, or kBadEncoding with the line of the bad byte.
+  absl::StatusOr<bool> Next(TableRow& row) override;
 
  private:
   enum class State : uint8_t { kRowStart, kFieldStart, kPlain, kQuoted, kQuoteInQuoted };
 
   absl::Status Refill();
-  void Begin(CsvRow& row);
-  bool Take(CsvRow& row, char c);
-  void Add(CsvRow& row, char c);
-  void EndField(CsvRow& row);
-  void Problem(CsvRow& row, RejectCode code) const;
-  bool Finish(CsvRow& row);
+  void Begin(TableRow& row);
+  bool Take(TableRow& row, char c);
+  void Add(TableRow& row, char c);
+  void EndField(TableRow& row);
+  void Problem(TableRow& row, RejectCode code);
+  bool Finish(TableRow& row);
   void CountLine(char c);
 
   ChunkSource source_;
   TextDecoder decoder_;
-  std::optional<char> delimiter_;
+  char delimiter_;
   std::string raw_;      // one chunk of the file
   std::string text_;     // its UTF-8
   size_t position_ = 0;  // in text_
   bool at_end_ = false;
   bool bad_encoding_ = false;
+  bool past_limit_ = false;
 
   State state_ = State::kRowStart;
   std::string field_;

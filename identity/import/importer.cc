@@ -6,47 +6,56 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
+#include "identity/import/sum_row.h"
 #include "identity/same_person.h"
 
 namespace symbolon::identity {
 namespace {
 
-// Spreadsheets write such rows below a table.
-bool IsEmpty(const CsvRow& row) {
-  return !row.problem && std::all_of(row.fields.begin(), row.fields.end(), [](const std::string& cell) {
-    return cell.find_first_not_of(' ') == std::string::npos;
-  });
+// The name itself counts more than one in another letter case.
+std::vector<size_t> PositionsOf(const std::string& column, const std::vector<std::string>& names) {
+  std::vector<size_t> exact, alike;
+  const std::string key = ColumnKey(column);
+  for (size_t i = 0; i < names.size(); ++i) {
+    if (names[i] == column) exact.push_back(i);
+    if (!names[i].empty() && ColumnKey(names[i]) == key) alike.push_back(i);
+  }
+  return exact.empty() ? alike : exact;
 }
 
-// In the order of the fields; some may be there twice.
-std::vector<std::string> ColumnsOf(const Mapping& mapping) {
-  std::vector<std::string> columns;
-  for (const FieldMapping& field : mapping.fields) {
-    columns.insert(columns.end(), field.columns.begin(), field.columns.end());
-    if (field.drop_below_year_if) columns.push_back(field.drop_below_year_if->first);
-  }
-  if (!mapping.ef_sod.empty()) columns.push_back(mapping.ef_sod);
-  return columns;
+bool ExpectsYearFirst(const FieldMapping& field) {
+  return HoldsDate(*field.slot) && field.date_format.order() == "YMD";
 }
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<RecordReader>> RecordReader::Create(Mapping mapping, ImportOptions options,
-                                                                   ChunkSource source) {
-  if (!mapping.ef_sod.empty() && !options.read_chip)
-    return absl::UnimplementedError("the security objects of chips cannot be read here");
-  ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(mapping.encoding));
-  return std::unique_ptr<RecordReader>(
-      new RecordReader(std::move(mapping), options, std::move(source), std::move(decoder)));
+absl::StatusOr<std::unique_ptr<Table>> OpenTableFor(const Mapping& mapping, const TableFile& file) {
+  const std::vector<std::string> needed = mapping.Columns();
+  return Table::Open(file, mapping.table, [&](const std::vector<std::string>& names) -> size_t {
+    return std::ranges::count_if(needed,
+                                 [&](const std::string& one) { return !PositionsOf(one, names).empty(); });
+  });
 }
 
-RecordReader::RecordReader(Mapping mapping, ImportOptions options, ChunkSource source, TextDecoder decoder)
+absl::StatusOr<std::unique_ptr<RecordReader>> RecordReader::Create(Mapping mapping, ImportOptions options,
+                                                                   TableFile file) {
+  if (!mapping.ef_sod.empty() && !options.read_chip)
+    return absl::UnimplementedError("the security objects of chips cannot be read here");
+  return std::unique_ptr<RecordReader>(
+      new RecordReader(std::move(mapping), std::move(options), std::move(file)));
+}
+
+RecordReader::RecordReader(Mapping mapping, ImportOptions options, TableFile file)
     : mapping_(std::move(mapping)),
       today_(std::move(options.today)),
-      csv_(std::move(source), std::move(decoder), mapping_.delimiter),
+      file_(std::move(file)),
       mapper_(mapping_, positions_, options.current_year, options.read_chip),
       keys_(options.fingerprint_key),
-      people_(options.fingerprint_key) {}
+      people_(options.fingerprint_key) {
+  for (const FieldMapping& field : mapping_.fields) {
+    if (ColumnCheck::IsFor(field)) checks_.emplace_back(field);
+  }
+}
 
 RecordReader::~RecordReader() {
   for (std::string& cell : cells_.fields) sodium_memzero(cell.data(), cell.size());
@@ -55,85 +64,113 @@ RecordReader::~RecordReader() {
 absl::StatusOr<bool> RecordReader::Next(ImportedRow& row) {
   row = ImportedRow();
   if (ended_) return false;
-  if (header_line_ == 0) {
-    ASSIGN_OR_RETURN(const bool good, ReadHeader(row));
-    if (!good) {
-      ended_ = true;
-      return true;
-    }
+  if (table_ == nullptr) {
+    RETURN_IF_ERROR(ReadHeader(row));
+    ended_ = !row.ok();
+    if (ended_) return true;
   }
-  do {
-    ASSIGN_OR_RETURN(const bool more, csv_.Next(cells_));
-    if (!more) {
-      ended_ = true;
-      return false;
-    }
-  } while (IsEmpty(cells_));
+  ASSIGN_OR_RETURN(const bool more, table_->Next(cells_));
+  ended_ = !more;
+  if (ended_) return false;
+  if (!cells_.problem) {
+    for (ColumnCheck& check : checks_)
+      check.Count(cells_.fields[positions_.at(check.field().columns.front())], cells_.line);
+    RETURN_IF_ERROR(FollowDateOrder());
+  }
   ReadRow(row);
+  const bool is_sum = !row.ok() && IsSumRow(cells_.fields, table_->header().fields.size());
+  if (is_sum && !IsOfWholeFile(row.refusals.front().reason))
+    row.refusals = {{row.line, "", RejectCode::kSumRow}};
   return true;
 }
 
-// The header is the first row that has a column of the mapping.
-absl::StatusOr<bool> RecordReader::ReadHeader(ImportedRow& row) {
-  for (size_t above = 0; above <= kMaxRowsAboveHeader; ++above) {
-    ASSIGN_OR_RETURN(const bool there, csv_.Next(cells_));
-    const RejectCode problem =
-        there ? cells_.problem.value_or(RejectCode::kNoHeader) : RejectCode::kEmptyFile;
-    if (above == 0) {
-      row.line = there ? cells_.line : 1;
-      row.refusals.push_back({row.line, "", problem});
+absl::Status RecordReader::ReadHeader(ImportedRow& row) {
+  ASSIGN_OR_RETURN(table_, OpenTableFor(mapping_, file_));
+  const TableRow& header = table_->header();
+  row.line = header.line;
+  if (header.problem) {
+    row.refusals.push_back({row.line, "", *header.problem});
+    return absl::OkStatus();
+  }
+  FindColumns(row);
+  const bool is_named = ColumnKey(table_->sheet()) == ColumnKey(mapping_.table.sheet);
+  if (!is_named &&
+      std::ranges::count(table_->sheets(), mapping_.Columns().size(), &Table::SheetFit::score) > 1)
+    row.refusals.push_back({row.line, "", RejectCode::kSeveralSheets});
+  return absl::OkStatus();
+}
+
+void RecordReader::FindColumns(ImportedRow& row) {
+  for (const std::string& column : mapping_.Columns()) {
+    const std::vector<size_t> found = PositionsOf(column, table_->header().fields);
+    if (!found.empty()) positions_[column] = found.front();
+    if (found.size() != 1) {
+      row.refusals.push_back(
+          {row.line, column, found.empty() ? RejectCode::kMissingColumn : RejectCode::kDuplicateColumn});
     }
-    if (!there || problem == RejectCode::kBadEncoding) break;
-    if (cells_.problem || !ReadColumnNames()) continue;
-    row.line = header_line_ = cells_.line;
-    row.refusals.clear();
-    CheckColumns(row);
-    break;
   }
-  return row.ok();
 }
 
-bool RecordReader::ReadColumnNames() {
-  columns_.clear();
-  positions_.clear();
-  repeated_.clear();
-  for (size_t i = 0; i < cells_.fields.size(); ++i) {
-    const Canonical<Bytes> name = CanonicalText(cells_.fields[i]);
-    // No mapping can name a column whose name has no canonical form.
-    columns_.push_back(name.ok() ? *name : "");
-    if (!columns_.back().empty() && !positions_.emplace(columns_.back(), i).second)
-      repeated_.insert(columns_.back());
+// A workbook's dates have the year first. Saved as CSV, they have the order of the clerk's computer. The first such date
+// need not show it, so the whole file is asked, once.
+absl::Status RecordReader::FollowDateOrder() {
+  const auto year_last = [](const ColumnCheck& check) {
+    const uint64_t dates = check.dates(WrittenOrder::kDayFirst) + check.dates(WrittenOrder::kMonthFirst) +
+                           check.dates(WrittenOrder::kEither) + check.dates(WrittenOrder::kAlike);
+    return ExpectsYearFirst(check.field()) && dates > 0;
+  };
+  if (order_was_sought_ || file_.size == 0 || std::ranges::none_of(checks_, year_last))
+    return absl::OkStatus();
+  order_was_sought_ = true;
+  std::vector<ColumnCheck> whole;
+  for (const ColumnCheck& check : checks_) {
+    if (ExpectsYearFirst(check.field())) whole.emplace_back(check.field());
   }
-  const std::vector<std::string> needed = ColumnsOf(mapping_);
-  return cells_.column_count <= kMaxColumns &&
-         std::any_of(needed.begin(), needed.end(),
-                     [&](const auto& name) { return positions_.contains(name); });
+  ASSIGN_OR_RETURN(const std::unique_ptr<Table> again, OpenTableFor(mapping_, file_));
+  for (TableRow row;;) {
+    ASSIGN_OR_RETURN(const bool more, again->Next(row));
+    if (!more) break;
+    for (ColumnCheck& check : whole) {
+      const size_t position = positions_.at(check.field().columns.front());
+      if (!row.problem && position < row.fields.size()) check.Count(row.fields[position], row.line);
+    }
+  }
+  // A few such dates among others were typed in, by anybody.
+  std::erase_if(whole, [&](const ColumnCheck& check) {
+    return !year_last(check) ||
+           check.dates(WrittenOrder::kYearFirst) + check.dates(WrittenOrder::kYearFirstEither) > 0;
+  });
+  const auto any = [&](WrittenOrder order) {
+    return std::ranges::any_of(whole, [&](const ColumnCheck& check) { return check.dates(order) > 0; });
+  };
+  if (any(WrittenOrder::kDayFirst) == any(WrittenOrder::kMonthFirst)) return absl::OkStatus();
+  for (const ColumnCheck& check : whole) {
+    mapping_.fields[&check.field() - mapping_.fields.data()].date_format =
+        DateFormat::Parse(any(WrittenOrder::kDayFirst) ? "DD/MM/YYYY" : "MM/DD/YYYY").value_or(DateFormat());
+  }
+  return absl::OkStatus();
 }
 
-void RecordReader::CheckColumns(ImportedRow& row) const {
-  for (const std::string& column : ColumnsOf(mapping_)) {
-    const bool there = positions_.contains(column);
-    if (there && !repeated_.contains(column)) continue;
-    const Refusal refusal{row.line, column,
-                          there ? RejectCode::kDuplicateColumn : RejectCode::kMissingColumn};
-    const bool reported = std::find(row.refusals.begin(), row.refusals.end(), refusal) != row.refusals.end();
-    if (!reported) row.refusals.push_back(refusal);
+std::vector<Refusal> RecordReader::Doubts() const {
+  std::vector<Refusal> doubts;
+  for (const ColumnCheck& check : checks_) {
+    if (const auto doubt = check.doubt())
+      doubts.push_back({doubt->line, check.field().ReportedColumn(), doubt->reason});
   }
+  return doubts;
 }
 
 void RecordReader::ReadRow(ImportedRow& row) {
   row.line = cells_.line;
   if (cells_.problem) {
-    const bool of_file = *cells_.problem == RejectCode::kBadEncoding;
-    row.refusals.push_back({row.line, of_file ? "" : ColumnName(cells_.problem_field), *cells_.problem});
-    return;
-  }
-  if (cells_.column_count != columns_.size()) {
-    row.refusals.push_back({row.line, "", RejectCode::kWrongColumnCount});
+    const RejectCode problem = *cells_.problem;
+    const bool of_cell = problem == RejectCode::kBadQuoting || problem == RejectCode::kBadCharacter ||
+                         problem == RejectCode::kFieldTooLong || problem == RejectCode::kRowTooLong;
+    row.refusals.push_back({row.line, of_cell ? ColumnName(cells_.problem_field) : "", problem});
     return;
   }
   Record record(*mapping_.type);
-  mapper_.Map(cells_.fields, record, row.key, row.refusals, row.warnings);
+  mapper_.Map(cells_.fields, record, row.key, row.refusals, row.warnings, cells_.kinds);
   CheckKey(record, row);
   CheckTime(record, row);
   if (row.ok()) CheckPerson(record, row);
@@ -221,7 +258,8 @@ RowAsItStands RecordReader::AsItStands(std::string_view column) const {
 }
 
 std::string RecordReader::ColumnName(size_t position) const {
-  if (position < columns_.size() && !columns_[position].empty()) return columns_[position];
+  const std::vector<std::string>& names = table_->header().fields;
+  if (position < names.size() && !names[position].empty()) return names[position];
   return fmt::format("column {}", position + 1);
 }
 

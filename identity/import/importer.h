@@ -7,9 +7,8 @@
 
 #include <memory>
 #include <optional>
-#include <set>
 
-#include "identity/import/csv_reader.h"
+#include "identity/import/column_check.h"
 #include "identity/import/key_index.h"
 #include "identity/import/row_mapper.h"
 
@@ -40,37 +39,39 @@ struct RowAsItStands {
   std::string value;  // in the column that is asked about
 };
 
-// A title may stand above the names of the columns.
-inline constexpr size_t kMaxRowsAboveHeader = 9;
+// The table in the file that has most of the mapping's columns.
+absl::StatusOr<std::unique_ptr<Table>> OpenTableFor(const Mapping& mapping, const TableFile& file);
 
 // Reads one file. Not thread-safe. Nothing of a file may be published before the whole file was read without
 // a refusal. To publish, read the file a second time or keep the records.
 class RecordReader {
  public:
-  // Only Next() calls `source`, which must live as long as the reader.
+  // Only Next() reads `file`, which must live as long as the reader.
   static absl::StatusOr<std::unique_ptr<RecordReader>> Create(Mapping mapping, ImportOptions options,
-                                                              ChunkSource source);
+                                                              TableFile file);
   ~RecordReader();
   RecordReader(const RecordReader&) = delete;
   RecordReader& operator=(const RecordReader&) = delete;
 
-  // Reads the next data row into `row`. False at the end of the file. A header that is refused (kEmptyFile,
-  // kNoHeader, kMissingColumn, kDuplicateColumn) and a byte outside the declared encoding are reported as refusals of a
-  // row, after which the file ends. An error status comes from the source.
+  // Reads the next data row into `row`. False at the end of the file. A problem of the whole file (IsOfWholeFile) is
+  // reported as the refusal of a row, after which the file ends. An error status comes from the file's `read`.
   absl::StatusOr<bool> Next(ImportedRow& row);
-  // The names in the header, and what separates them; known after the first row. A name that no mapping can have is empty.
-  const std::vector<std::string>& columns() const { return columns_; }
-  char delimiter() const { return csv_.delimiter(); }
-  uint64_t header_line() const { return header_line_; }
+  // After the last row: columns that are evidently written in another way than the mapping says. If there is one, the rows
+  // that seemed good must not be published either.
+  std::vector<Refusal> Doubts() const;
+  // After the first call of Next().
+  const Table& table() const { return *table_; }
+  // Whether the last row, which was good, has anything but a placeholder for the field.
+  bool IsFilled(const FieldMapping& field) const { return mapper_.IsFilled(cells_.fields, field); }
   // The last row, and in it the column that a refusal names.
   RowAsItStands AsItStands(std::string_view column) const;
 
  private:
-  RecordReader(Mapping mapping, ImportOptions options, ChunkSource source, TextDecoder decoder);
+  RecordReader(Mapping mapping, ImportOptions options, TableFile file);
 
-  absl::StatusOr<bool> ReadHeader(ImportedRow& row);
-  bool ReadColumnNames();
-  void CheckColumns(ImportedRow& row) const;
+  absl::Status ReadHeader(ImportedRow& row);
+  void FindColumns(ImportedRow& row);
+  absl::Status FollowDateOrder();
   void ReadRow(ImportedRow& row);
   void CheckKey(const Record& record, ImportedRow& row);
   void CheckTime(const Record& record, ImportedRow& row) const;
@@ -78,17 +79,17 @@ class RecordReader {
   std::string ColumnName(size_t position) const;
   std::string TextOf(const FieldMapping* field) const;
 
-  const Mapping mapping_;
+  Mapping mapping_;
   const std::string today_;
-  CsvReader csv_;
-  CsvRow cells_;
-  std::vector<std::string> columns_;                   // names in order
-  std::unordered_map<std::string, size_t> positions_;  // of each name in `columns_`
-  std::set<std::string> repeated_;                     // names that several columns have
+  const TableFile file_;
+  std::unique_ptr<Table> table_;  // null: not opened yet
+  TableRow cells_;
+  std::unordered_map<std::string, size_t> positions_;  // of the mapping's columns
+  std::vector<ColumnCheck> checks_;
+  bool order_was_sought_ = false;
   RowMapper mapper_;
   KeyIndex keys_;
   KeyIndex people_;
-  uint64_t header_line_ = 0;  // 0: not read yet
   bool ended_ = false;
 };
 

@@ -11,11 +11,6 @@
 namespace symbolon::identity {
 namespace {
 
-bool IsDate(const Slot& slot) {
-  return slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate ||
-         slot.type == ValueType::kBirthDate;
-}
-
 // The form in which column names and cells are compared.
 absl::StatusOr<std::string> Comparable(const TomlTable& at, const std::string& field,
                                        const std::string& text) {
@@ -45,15 +40,23 @@ absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
 
 absl::Status ReadCsv(const TomlTable& csv, Mapping& mapping) {
   RETURN_IF_ERROR(csv.OnlyThese({"encoding", "delimiter"}));
-  ASSIGN_OR_RETURN(mapping.encoding, csv.StringOr("encoding", "utf-8"));
-  if (!TextDecoder::Knows(mapping.encoding)) return csv.Error("encoding", "is not a known text encoding");
+  ASSIGN_OR_RETURN(mapping.table.encoding, csv.StringOr("encoding", "utf-8"));
+  if (!TextDecoder::Knows(mapping.table.encoding))
+    return csv.Error("encoding", "is not a known text encoding");
   if (!csv.Has("delimiter")) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::string delimiter, csv.String("delimiter"));
-  if (delimiter != "," && delimiter != ";" && delimiter != "\t") {
-    return csv.Error("delimiter", "must be a comma, a semicolon or a tab");
-  }
-  mapping.delimiter = delimiter.front();
+  if (delimiter.size() != 1 || std::ranges::find(kDelimiters, delimiter.front()) == std::end(kDelimiters))
+    return csv.Error("delimiter", "must be a comma, a semicolon, a tab or |");
+  mapping.table.delimiter = delimiter.front();
   return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<std::string>> ComparableList(const TomlTable& table, const std::string& field) {
+  ASSIGN_OR_RETURN(std::vector<std::string> texts, table.Strings(field));
+  for (std::string& text : texts) {
+    ASSIGN_OR_RETURN(text, Comparable(table, field, text));
+  }
+  return texts;
 }
 
 absl::Status ReadPlaceholders(const TomlTable& file, Mapping& mapping) {
@@ -63,11 +66,7 @@ absl::Status ReadPlaceholders(const TomlTable& file, Mapping& mapping) {
   }
   ASSIGN_OR_RETURN(const TomlTable table, file.Table("placeholders"));
   RETURN_IF_ERROR(table.OnlyThese({"values"}));
-  ASSIGN_OR_RETURN(const std::vector<std::string> values, table.Strings("values"));
-  for (const std::string& value : values) {
-    ASSIGN_OR_RETURN(std::string text, Comparable(table, "values", value));
-    mapping.placeholders.push_back(std::move(text));
-  }
+  ASSIGN_OR_RETURN(mapping.placeholders, ComparableList(table, "values"));
   return absl::OkStatus();
 }
 
@@ -98,13 +97,15 @@ absl::Status ReadSource(const TomlTable& table, FieldMapping& field) {
 
 absl::Status ReadDateSettings(const TomlTable& table, FieldMapping& field) {
   for (const char* setting : {"format", "calendar", "drop_below_year_if"}) {
-    if (table.Has(setting) && !IsDate(*field.slot)) return table.Error(setting, "is only for dates");
+    if (table.Has(setting) && !HoldsDate(*field.slot)) return table.Error(setting, "is only for dates");
   }
   if (table.Has("format")) {
     ASSIGN_OR_RETURN(const std::string format, table.String("format"));
     const std::optional<DateFormat> parsed = DateFormat::Parse(format);
     if (!parsed)
-      return table.Error("format", "is not a date format such as YYYY-MM-DD, DD/MM/YYYY, DD MONTH YYYY, MRZ");
+      return table.Error(
+          "format",
+          "is not a date format such as YYYY-MM-DD, DD/MM/YYYY, DD MONTH YYYY, YYYYMMDD, DAYS1900, MRZ");
     const bool in_mrz = field.slot->type == ValueType::kBirthDate || field.slot->name == "expiry_date";
     if (parsed->is_mrz() && !in_mrz) {
       return table.Error("format",
@@ -113,11 +114,13 @@ absl::Status ReadDateSettings(const TomlTable& table, FieldMapping& field) {
     field.date_format = *parsed;
   }
   ASSIGN_OR_RETURN(const std::string calendar, table.StringOr("calendar", "gregorian"));
-  if (calendar != "gregorian" && calendar != "buddhist") {
+  const std::optional<Calendar> known = CalendarNamed(calendar);
+  if (!known) {
     return table.Error("calendar",
-                       "must be gregorian or buddhist; the registry must convert dates of other calendars");
+                       "must be gregorian, buddhist, solar_hijri or ethiopian; the registry must convert "
+                       "dates of other calendars");
   }
-  field.calendar = calendar == "buddhist" ? Calendar::kBuddhist : Calendar::kGregorian;
+  field.calendar = *known;
   if (!table.Has("drop_below_year_if")) return absl::OkStatus();
   if (field.slot->type == ValueType::kDate)
     return table.Error("drop_below_year_if", "is only for partial dates");
@@ -184,7 +187,10 @@ absl::StatusOr<FieldMapping> ReadField(const TomlTable& fields, const RecordType
     return fields.Error(slot_name, "is reserved; it cannot be mapped");
   ASSIGN_OR_RETURN(const TomlTable table, fields.Table(slot_name));
   RETURN_IF_ERROR(table.OnlyThese({"column", "columns", "join", "const", "values", "format", "calendar",
-                                   "lang", "drop_below_year_if", "encoding"}));
+                                   "lang", "drop_below_year_if", "encoding", "placeholders"}));
+  if (table.Has("placeholders")) {
+    ASSIGN_OR_RETURN(field.placeholders, ComparableList(table, "placeholders"));
+  }
   RETURN_IF_ERROR(ReadSource(table, field));
   RETURN_IF_ERROR(ReadDateSettings(table, field));
   RETURN_IF_ERROR(ReadTypeSettings(table, field));
@@ -247,6 +253,33 @@ std::string FieldMapping::ReportedColumn() const {
   return out;
 }
 
+const std::string* FieldMapping::Translate(const std::string& text) const {
+  if (!values) return nullptr;
+  const auto exact = values->find(text);
+  if (exact != values->end()) return &exact->second;
+  const std::string key = ColumnKey(text);
+  const std::string* found = nullptr;
+  for (const auto& [from, to] : *values) {
+    if (ColumnKey(from) != key) continue;
+    if (found != nullptr && *found != to) return nullptr;
+    found = &to;
+  }
+  return found;
+}
+
+std::vector<std::string> Mapping::Columns() const {
+  std::vector<std::string> all;
+  const auto add = [&](const std::string& column) {
+    if (!column.empty() && std::ranges::find(all, column) == all.end()) all.push_back(column);
+  };
+  for (const FieldMapping& field : fields) {
+    std::ranges::for_each(field.columns, add);
+    if (field.drop_below_year_if) add(field.drop_below_year_if->first);
+  }
+  add(ef_sod);
+  return all;
+}
+
 const FieldMapping* Mapping::Find(const Slot& slot) const {
   for (const FieldMapping& field : fields) {
     if (field.slot == &slot) return &field;
@@ -256,8 +289,8 @@ const FieldMapping* Mapping::Find(const Slot& slot) const {
 
 absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string& file_name) {
   ASSIGN_OR_RETURN(const TomlTable file, TomlTable::Parse(toml, file_name));
-  RETURN_IF_ERROR(file.OnlyThese(
-      {"version", "record_type", "record_version", "keep_years", "ef_sod", "csv", "placeholders", "fields"}));
+  RETURN_IF_ERROR(file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet",
+                                  "csv", "placeholders", "fields"}));
   Mapping mapping;
   RETURN_IF_ERROR(ReadType(file, mapping));
   if (!file.Has("keep_years")) {
@@ -269,6 +302,7 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   ASSIGN_OR_RETURN(const TomlTable csv,
                    file.Has("csv") ? file.Table("csv") : TomlTable::Parse("", file_name));
   RETURN_IF_ERROR(ReadCsv(csv, mapping));
+  ASSIGN_OR_RETURN(mapping.table.sheet, file.StringOr("sheet", ""));
   RETURN_IF_ERROR(ReadPlaceholders(file, mapping));
   RETURN_IF_ERROR(ReadFields(file, mapping));
   return mapping;

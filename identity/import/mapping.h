@@ -11,8 +11,14 @@
 
 #include "identity/canonical/date.h"
 #include "identity/catalogue/catalogue.h"
+#include "identity/import/table/table.h"
 
 namespace symbolon::identity {
+
+inline bool HoldsDate(const Slot& slot) {
+  return slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate ||
+         slot.type == ValueType::kBirthDate;
+}
 
 // Where the value of one slot comes from.
 struct FieldMapping {
@@ -24,6 +30,8 @@ struct FieldMapping {
 
   // Translates the text of the column. A text that is not in the table is refused, unless it is empty.
   std::optional<std::map<std::string, std::string>> values;
+  // Texts that mean "none" in this field, beside those of the mapping. A date does so however it is written.
+  std::vector<std::string> placeholders;
 
   DateFormat date_format;
   Calendar calendar = Calendar::kGregorian;
@@ -35,18 +43,21 @@ struct FieldMapping {
   // The field's name in reports: its column, several columns joined by '+', or for a constant the
   // slot's name.
   std::string ReportedColumn() const;
+  // The entry of `values` for the text, also if that is in another letter case. nullptr if there is none.
+  const std::string* Translate(const std::string& text) const;
 };
 
 struct Mapping {
   const RecordType* type = nullptr;
-  uint64_t keep_years = 0;                // then the office erases the records
-  std::string encoding;                   // as declared: "utf-8", "utf-8-sig", or a name that ICU knows
-  std::optional<char> delimiter;          // if it is declared
+  uint64_t keep_years = 0;  // then the office erases the records
+  TableSettings table;
   std::vector<std::string> placeholders;  // texts that mean "none", as CanonicalText() gives them
   std::vector<FieldMapping> fields;       // in slot order, at most one for each slot; all that a record needs
   std::string ef_sod;                     // the column with the chip's security object; empty for none
 
   const FieldMapping* Find(const Slot& slot) const;
+  // All that it reads, each once, in the order of the fields.
+  std::vector<std::string> Columns() const;
 };
 
 // Only messages use `file_name`. Returns InvalidArgument, with file, line and field, for everything that is

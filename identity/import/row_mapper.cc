@@ -1,9 +1,15 @@
 #include "identity/import/row_mapper.h"
 
+#include <absl/strings/ascii.h>
+
 #include "base/text_encoding.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/number.h"
 #include "identity/derive.h"
+#include "identity/import/damaged_letters.h"
+#include "identity/import/proposal/cell_guess.h"
+#include "identity/import/written_date.h"
+#include "identity/import/zone_check.h"
 #include "identity/validate.h"
 
 namespace symbolon::identity {
@@ -29,13 +35,29 @@ bool HasOnly(ByteView text, ByteView characters) {
 // 1.20034E+08: the last digits are lost. 12.0: it would be read as 120.
 bool IsChangedNumber(ByteView number) {
   if (number.ends_with(".0")) return HasOnly(number.substr(0, number.size() - 2), "0123456789");
-  const size_t exponent = number.find("E+");
+  const size_t exponent = std::min(number.find("E+"), number.find("e+"));
   return exponent != ByteView::npos && HasOnly(number.substr(0, exponent), "0123456789.,") &&
          HasOnly(number.substr(exponent + 2), "0123456789");
 }
 
+// "Jan-23" was 1/23, and "03-Feb" was 3/2.
+bool IsNumberShownAsDate(ByteView number) {
+  constexpr std::string_view kMonths = " Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ";
+  const size_t dash = number.find('-');
+  if (dash == ByteView::npos || number.size() > 6) return false;
+  ByteView month = number.substr(0, dash), count = number.substr(dash + 1);
+  if (month.size() < count.size()) std::swap(month, count);
+  return HasOnly(count, "0123456789") && month.size() == 3 &&
+         kMonths.find(" " + Bytes(month) + " ") != ByteView::npos;
+}
+
+bool IsPlaceholder(const Mapping& mapping, const FieldMapping& field, const Bytes& text) {
+  return std::ranges::count(mapping.placeholders, text) + std::ranges::count(field.placeholders, text) > 0;
+}
+
 bool IsSpreadsheetError(ByteView cell) {
-  constexpr std::string_view kErrors[] = {"#DIV/0!", "#N/A", "#NAME?", "#NULL!", "#NUM!", "#REF!", "#VALUE!"};
+  constexpr std::string_view kErrors[] = {"#DIV/0!", "#N/A",    "#NAME?",  "#NULL!", "#NUM!",
+                                          "#REF!",   "#VALUE!", "#SPILL!", "#CALC!"};
   return HasOnly(cell, "#") || std::find(std::begin(kErrors), std::end(kErrors), cell) != std::end(kErrors);
 }
 
@@ -65,14 +87,30 @@ std::vector<NameSlots> PeopleOf(const RecordType& type) {
 
 RowMapper::RowMapper(const Mapping& mapping, const std::unordered_map<std::string, size_t>& header,
                      int current_year, ChipReader read_chip)
-    : mapping_(mapping), header_(header), current_year_(current_year), read_chip_(std::move(read_chip)) {}
+    : mapping_(mapping), header_(header), current_year_(current_year), read_chip_(std::move(read_chip)) {
+  like_none_ = {"UNKNOWN", "INCONNU", "DESCONOCIDO", "DESCONHECIDO"};
+  for (const std::string& text : mapping.placeholders) like_none_.insert(absl::AsciiStrToUpper(text));
+}
+
+bool RowMapper::IsFilled(const std::vector<std::string>& cells, const FieldMapping& field) const {
+  return std::ranges::any_of(field.columns, [&](const std::string& column) {
+    const Canonical<Bytes> text = CanonicalText(cells[header_.at(column)]);
+    return !text.ok() || !(text->empty() || IsPlaceholder(mapping_, field, *text));
+  });
+}
 
 // The work on one row.
 class RowMapper::Row {
  public:
-  Row(const RowMapper& mapper, const std::vector<std::string>& cells, Record& record, Bytes& key,
-      std::vector<Refusal>& refusals)
-      : mapper_(mapper), cells_(cells), record_(record), key_(key), refusals_(refusals) {}
+  Row(const RowMapper& mapper, const std::vector<std::string>& cells, std::span<const CellKind> kinds,
+      Record& record, Bytes& key, std::vector<Refusal>& refusals, std::vector<Refusal>& warnings)
+      : mapper_(mapper),
+        cells_(cells),
+        kinds_(kinds),
+        record_(record),
+        key_(key),
+        refusals_(refusals),
+        warnings_(warnings) {}
 
   void MapFields() {
     for (const FieldMapping& field : mapper_.mapping_.fields) {
@@ -88,7 +126,7 @@ class RowMapper::Row {
     if (!mapper_.mapping_.ef_sod.empty()) MapChip();
   }
 
-  void Check(std::vector<Refusal>& warnings) {
+  void Check() {
     Derive(record_);
     const Findings findings = Validate(record_);
     for (const Finding& error : findings.errors) {
@@ -102,17 +140,18 @@ class RowMapper::Row {
       const bool is_about = person.family_latin->number < record_.type->key_slot;
       if (is_about && family && family->find('<') != Bytes::npos &&
           !record_.values[person.given_latin->number])
-        warnings.push_back({0, Reported(*SourceOf(person)), RejectCode::kWholeName});
+        Warn(Reported(*SourceOf(person)), RejectCode::kWholeName);
       for (const Slot* const original : {person.family, person.given}) {
         if (original == nullptr) continue;
         const std::optional<Bytes>& name = record_.values[original->number];
         if (name && name->find_first_of("0123456789") != Bytes::npos)
-          warnings.push_back({0, Reported(*original), RejectCode::kDigitInName});
+          Warn(Reported(*original), RejectCode::kDigitInName);
       }
     }
     for (const Finding& warning : findings.warnings) {
-      if (!refused_[warning.slot->number]) warnings.push_back({0, Reported(*warning.slot), warning.reason});
+      if (!refused_[warning.slot->number]) Warn(Reported(*warning.slot), warning.reason);
     }
+    CheckZone();
     for (const NameSlots& person : PeopleOf(*record_.type)) MoveSingleName(person);
   }
 
@@ -132,6 +171,22 @@ class RowMapper::Row {
     found_.emplace_back(slot.number, Refusal{0, std::move(column), reason});
   }
 
+  void Warn(std::string column, RejectCode reason) {
+    Refusal warning{0, std::move(column), reason};
+    if (std::ranges::find(warnings_, warning) == warnings_.end()) warnings_.push_back(std::move(warning));
+  }
+
+  void CheckZone() {
+    const ZoneDifferences differences = CompareWithZone(record_);
+    const auto column = [&](const Slot* slot) {
+      const bool is_derived = slot->type == ValueType::kLatinName && mapper_.mapping_.Find(*slot) == nullptr;
+      return Reported(is_derived ? slot[-2] : *slot);
+    };
+    for (const Slot* slot : differences.contradicted)
+      Refuse(*slot, column(slot), RejectCode::kMrzContradicts);
+    for (const Slot* slot : differences.doubtful) Warn(column(slot), RejectCode::kNameNotInMrz);
+  }
+
   std::string Reported(const Slot& slot) const {
     const FieldMapping* field = mapper_.mapping_.Find(slot);
     return field != nullptr ? field->ReportedColumn() : std::string(slot.name);
@@ -145,48 +200,106 @@ class RowMapper::Row {
   }
 
   const std::string& Cell(const std::string& column) const { return cells_[mapper_.header_.at(column)]; }
+  CellKind KindOf(const std::string& column) const {
+    const size_t at = mapper_.header_.at(column);
+    return at < kinds_.size() ? kinds_[at] : CellKind::kText;
+  }
 
-  bool IsPlaceholder(const Bytes& text) const {
-    const auto& placeholders = mapper_.mapping_.placeholders;
-    return std::find(placeholders.begin(), placeholders.end(), text) != placeholders.end();
+  // What a spreadsheet has done to the cell.
+  std::optional<RejectCode> WhySpoilt(const FieldMapping& field, const std::string& column, const Bytes& text,
+                                      bool is_value) const {
+    const bool is_number = field.slot->type == ValueType::kNumber && !is_value;
+    if (IsSpreadsheetError(text)) return RejectCode::kSpreadsheetError;
+    if (is_number && IsChangedNumber(text)) return RejectCode::kChangedNumber;
+    if ((is_number && IsNumberShownAsDate(text)) ||
+        (KindOf(column) == CellKind::kDate && !HoldsDate(*field.slot)))
+      return RejectCode::kUnexpectedDate;
+    return std::nullopt;
+  }
+
+  // What would be published as it stands, but is seldom meant.
+  void WarnOfText(const FieldMapping& field, const std::string& column, const Bytes& text) {
+    const ValueType type = field.slot->type;
+    if (type == ValueType::kSex && text == "0") Warn(column, RejectCode::kZeroForSex);
+    if (type == ValueType::kPastCountry || type == ValueType::kCountry) {
+      if (text == "NA") Warn(column, RejectCode::kLooksLikeNone);  // it would be Namibia
+    }
+    if (type != ValueType::kName && type != ValueType::kLatinName && type != ValueType::kText) return;
+    if (HasDamagedLetters(text)) {
+      Warn(column, RejectCode::kDamagedLetters);
+    } else if (IsProgramsNone(text) || mapper_.like_none_.contains(absl::AsciiStrToUpper(text))) {
+      Warn(column, RejectCode::kLooksLikeNone);
+    }
+  }
+
+  // The text of one cell: empty for a placeholder, and nothing when it is refused.
+  std::optional<Bytes> TextOf(const FieldMapping& field, const std::string& column) {
+    const auto refuse = [&](RejectCode reason) {
+      Refuse(*field.slot, column, reason);
+      return std::nullopt;
+    };
+    if (KindOf(column) == CellKind::kNoResult) return refuse(RejectCode::kFormulaWithoutResult);
+    const Canonical<Bytes> text = CellText(*field.slot, Cell(column));
+    if (!text.ok()) return refuse(text.reject());
+    // A text may mean "none" elsewhere, and have a meaning in this column: an unknown sex is X.
+    const bool is_value = field.values && field.values->contains(*text);
+    if (text->empty() || (!is_value && IsPlaceholder(mapper_.mapping_, field, *text))) return Bytes();
+    if (const auto spoilt = WhySpoilt(field, column, *text, is_value)) return refuse(*spoilt);
+    if (!field.values) WarnOfText(field, column, *text);
+    return *text;
   }
 
   // Joins the cells of a field and translates the result. Gives nothing when something is refused.
   std::optional<Bytes> RawValue(const FieldMapping& field) {
     if (field.constant) return *field.constant;
-    Bytes joined;
+    Bytes joined, in_places;
+    size_t filled = 0;
     for (const std::string& column : field.columns) {
-      const Canonical<Bytes> text = CellText(*field.slot, Cell(column));
-      if (!text.ok()) {
-        Refuse(*field.slot, column, text.reject());
-        return std::nullopt;
-      }
-      // A text may mean "none" elsewhere, and have a meaning in this column: an unknown sex is X.
-      const bool is_value = field.values && field.values->contains(*text);
-      if (text->empty() || (!is_value && IsPlaceholder(*text))) continue;
-      if (IsSpreadsheetError(*text)) {
-        Refuse(*field.slot, column, RejectCode::kSpreadsheetError);
-        return std::nullopt;
-      }
-      if (field.slot->type == ValueType::kNumber && !is_value && IsChangedNumber(*text)) {
-        Refuse(*field.slot, column, RejectCode::kChangedNumber);
-        return std::nullopt;
-      }
-      if (!joined.empty()) joined += field.join;
+      const std::optional<Bytes> text = TextOf(field, column);
+      if (!text) return std::nullopt;
+      in_places += (text->empty() ? "00" : *text) + "/";
+      if (text->empty()) continue;
+      if (filled++ > 0) joined += field.join;
       joined += *text;
     }
-    if (joined.empty() || !field.values) return joined;
-    const auto found = field.values->find(joined);
-    if (found == field.values->end()) {
+    if (joined.empty()) return joined;
+    if (!field.values) {
+      // Day, month and year in columns of their own: without the month, the day must not take its place.
+      const bool has_parts = HoldsDate(*field.slot) && !field.date_format.is_mrz() &&
+                             field.columns.size() > 1 &&
+                             field.columns.size() == field.date_format.order().size();
+      const bool is_whole_date = filled == 1 && ReadDate(joined, field.date_format, field.calendar).ok();
+      return has_parts && !is_whole_date ? in_places : joined;
+    }
+    const std::string* const found = field.Translate(joined);
+    if (found == nullptr) {
       Refuse(*field.slot, field.ReportedColumn(), RejectCode::kUnknownValue);
       return std::nullopt;
     }
-    return found->second;
+    return *found;
+  }
+
+  // Empty if the field's placeholders have this date.
+  Canonical<Bytes> DateOf(const FieldMapping& field, const Bytes& raw) {
+    const bool is_typed = field.columns.size() == 1 && KindOf(field.columns.front()) == CellKind::kDate;
+    Canonical<Bytes> date = ReadDate(raw, is_typed ? DateFormat() : field.date_format, field.calendar);
+    if (!date.ok()) return date;
+    for (const std::string& none : field.placeholders) {
+      const Canonical<Bytes> same = ReadDate(none, field.date_format, field.calendar);
+      if (same.ok() && *same == *date) return Bytes();
+    }
+    if (field.slot->type == ValueType::kDate && date->find('X') != Bytes::npos)
+      return RejectCode::kIncompleteDate;
+    return date;
   }
 
   void SetCanonical(const FieldMapping& field, const Bytes& raw) {
-    Canonical<Bytes> value = CanonicalValue(
-        *field.slot, raw, {field.date_format, field.calendar, field.lang, mapper_.current_year_});
+    const bool is_written_date = HoldsDate(*field.slot) && !field.date_format.is_mrz();
+    Canonical<Bytes> value =
+        is_written_date
+            ? DateOf(field, raw)
+            : CanonicalValue(*field.slot, raw,
+                             {field.date_format, field.calendar, field.lang, mapper_.current_year_});
     if (!value.ok()) return Refuse(*field.slot, field.ReportedColumn(), value.reject());
     if (value->empty()) return;
     Bytes bytes = *std::move(value);
@@ -196,8 +309,9 @@ class RowMapper::Row {
       const auto& [column, when] = *field.drop_below_year_if;
       const Canonical<Bytes> mark = CanonicalText(Cell(column));
       if (!mark.ok()) return Refuse(*field.slot, column, mark.reject());
-      if (*mark == when) bytes = bytes.substr(0, 4) + "-XX-XX";
+      if (ColumnKey(*mark) == ColumnKey(when)) bytes = bytes.substr(0, 4) + "-XX-XX";
     }
+    if (is_written_date && IsStandInDate(bytes)) Warn(field.ReportedColumn(), RejectCode::kStandInDate);
     if (field.slot->number == record_.type->key_slot) key_ = *NumberInParts(raw);
     record_.values[field.slot->number] = std::move(bytes);
   }
@@ -275,19 +389,22 @@ class RowMapper::Row {
 
   const RowMapper& mapper_;
   const std::vector<std::string>& cells_;
+  std::span<const CellKind> kinds_;
   Record& record_;
   Bytes& key_;
   std::vector<Refusal>& refusals_;
+  std::vector<Refusal>& warnings_;
   std::array<Bytes, kSlotCount> raw_latin_;
   std::array<bool, kSlotCount + 1> refused_{};
   std::vector<std::pair<uint8_t, Refusal>> found_;
 };
 
 void RowMapper::Map(const std::vector<std::string>& cells, Record& record, Bytes& key,
-                    std::vector<Refusal>& refusals, std::vector<Refusal>& warnings) const {
-  Row row(*this, cells, record, key, refusals);
+                    std::vector<Refusal>& refusals, std::vector<Refusal>& warnings,
+                    std::span<const CellKind> kinds) const {
+  Row row(*this, cells, kinds, record, key, refusals, warnings);
   row.MapFields();
-  row.Check(warnings);
+  row.Check();
   row.Report();
 }
 

@@ -2,6 +2,8 @@
 // Turns one row of a file into a record, as the mapping says.
 
 #include <functional>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -42,9 +44,11 @@ class RowMapper {
 
   // Sets the slots of `record` from the cells of a row, and then the derived slots. Sets `key` to the number in
   // the key slot with its parts (NumberInParts). Appends to `refusals`, in slot order and without lines, and to
-  // `warnings`. If anything is refused, the record is incomplete.
+  // `warnings`. If anything is refused, the record is incomplete. Cells beyond `kinds` are text.
   void Map(const std::vector<std::string>& cells, Record& record, Bytes& key, std::vector<Refusal>& refusals,
-           std::vector<Refusal>& warnings) const;
+           std::vector<Refusal>& warnings, std::span<const CellKind> kinds = {}) const;
+  // Whether a cell of the field has anything but a placeholder.
+  bool IsFilled(const std::vector<std::string>& cells, const FieldMapping& field) const;
 
  private:
   class Row;
@@ -53,6 +57,7 @@ class RowMapper {
   const std::unordered_map<std::string, size_t>& header_;
   int current_year_;
   ChipReader read_chip_;
+  std::set<std::string> like_none_;  // the placeholders, and words for "unknown", in upper case
 };
 
 }  // namespace symbolon::identity

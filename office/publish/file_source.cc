@@ -1,10 +1,12 @@
 #include "office/publish/file_source.h"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
 
+#include "base/status_macros.h"
 #include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
@@ -23,12 +25,32 @@ absl::StatusOr<std::unique_ptr<FileSource>> FileSource::Open(const std::string& 
   return std::unique_ptr<FileSource>(new FileSource(file, fd));
 }
 
-absl::StatusOr<size_t> FileSource::Read(char* buffer, size_t size) {
+identity::TableFile FileSource::AsTable() {
+  struct stat about {};
+  const bool is_regular = fstat(fd_, &about) == 0 && S_ISREG(about.st_mode);
+  return {[this](uint64_t at, char* buffer, size_t size) { return Read(at, buffer, size); },
+          is_regular ? static_cast<uint64_t>(about.st_size) : 0};
+}
+
+absl::Status FileSource::ReadAll() {
+  char buffer[1 << 16];
+  for (size_t count = 1; count > 0;) {
+    ASSIGN_OR_RETURN(count, Read(position_, buffer, sizeof buffer));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<size_t> FileSource::Read(uint64_t at, char* buffer, size_t size) {
+  // A pipe cannot seek.
+  if (at != position_ && lseek(fd_, static_cast<off_t>(at), SEEK_SET) < 0)
+    return storage::ErrnoStatus(errno, "reading", file_);
+  position_ = at;
   while (true) {
     const ssize_t n = read(fd_, buffer, size);
     if (n < 0 && errno == EINTR) continue;
     if (n < 0) return storage::ErrnoStatus(errno, "reading", file_);
     crypto_generichash_update(&hash_, reinterpret_cast<unsigned char*>(buffer), static_cast<size_t>(n));
+    position_ += static_cast<uint64_t>(n);
     return static_cast<size_t>(n);
   }
 }

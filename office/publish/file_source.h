@@ -8,6 +8,7 @@
 #include <string>
 
 #include "base/bytes.h"
+#include "identity/import/table/table_row.h"
 
 namespace symbolon::office {
 
@@ -18,15 +19,20 @@ class FileSource {
   FileSource(const FileSource&) = delete;
   FileSource& operator=(const FileSource&) = delete;
 
-  // Up to `size` bytes; 0 at the end.
-  absl::StatusOr<size_t> Read(char* buffer, size_t size);
-  // Of everything read so far; ends the hash.
+  // Valid as long as this object.
+  identity::TableFile AsTable();
+  // Reads all of the file, for its hash.
+  absl::Status ReadAll();
+  // Of everything read so far, in the order of reading; ends the hash.
   Digest Finish();
 
  private:
   FileSource(std::string file, int fd);
+  absl::StatusOr<size_t> Read(uint64_t at, char* buffer, size_t size);
+
   std::string file_;
   int fd_;
+  uint64_t position_ = 0;
   crypto_generichash_state hash_;
 };
 

@@ -1,58 +1,19 @@
 #include "office/publish/propose.h"
 
+#include <fmt/chrono.h>
+
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
+#include <ctime>
 
 #include "base/status_macros.h"
+#include "office/publish/file_source.h"
 #include "office/publish/provinces.h"
 #include "office/publish/remembered.h"
-#include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
 
-constexpr size_t kStartBytes = size_t{128} * 1024;
-constexpr size_t kPieces = 32;
-constexpr size_t kPieceBytes = size_t{8} * 1024;
 constexpr size_t kSamples = 5;
-
-std::string ReadPiece(std::ifstream& in, uint64_t at, size_t size) {
-  std::string piece(size, '\0');
-  in.clear();
-  in.seekg(static_cast<std::streamoff>(at));
-  in.read(piece.data(), static_cast<std::streamsize>(size));
-  piece.resize(static_cast<size_t>(in.gcount()));
-  return piece;
-}
-
-// Without the line that is not complete at its end. In UTF-16, a zero may belong to the line end.
-void CutAtLineEnd(std::string& piece) {
-  const size_t end = piece.rfind('\n');
-  if (end == std::string::npos) return;
-  piece.resize(end + 1 < piece.size() && piece[end + 1] == '\0' ? end + 2 : end + 1);
-}
-
-// Registers are sorted by year or by place. So the start of a long one does not show all that is in it.
-absl::StatusOr<std::string> ReadSomeLines(const std::string& file) {
-  std::error_code error;
-  const uint64_t size = std::filesystem::file_size(file, error);
-  std::ifstream in(file, std::ios::binary);
-  if (error || !in) return storage::ErrnoStatus(error ? error.value() : errno, "opening", file);
-  std::string text = ReadPiece(in, 0, kStartBytes + kPieces * kPieceBytes);
-  if (text.size() >= size) return text;
-  text.resize(kStartBytes);
-  CutAtLineEnd(text);
-  if (text.find('\0') != std::string::npos) return text;  // UTF-16, whose lines cannot be found in the middle
-  const uint64_t distance = (size - kStartBytes) / kPieces;
-  for (size_t i = 0; i < kPieces; ++i) {
-    std::string piece = ReadPiece(in, kStartBytes + i * distance, kPieceBytes);
-    CutAtLineEnd(piece);
-    text += piece.substr(std::min(piece.find('\n'), piece.size() - 1) + 1);
-  }
-  return text;
-}
 
 symbolon::Json ColumnJson(const identity::SampleColumn& column, const identity::Proposal& proposal) {
   using symbolon::Json;  // the documents of this room have another one
@@ -69,7 +30,8 @@ symbolon::Json ColumnJson(const identity::SampleColumn& column, const identity::
     one["attribute"] = field->slot->name;
     one["sure"] = field->sure;
     if (!field->format.empty()) one["format"] = field->format;
-    if (field->calendar == identity::Calendar::kBuddhist) one["calendar"] = "buddhist";
+    if (field->calendar != identity::Calendar::kGregorian)
+      one["calendar"] = identity::CalendarName(field->calendar);
     for (const auto& [text, value] : field->values) values[text] = value ? Json(*value) : Json(nullptr);
   }
   one["values"] = values;
@@ -83,23 +45,26 @@ symbolon::Json ColumnJson(const identity::SampleColumn& column, const identity::
 
 }  // namespace
 
-absl::StatusOr<identity::TableSample> ReadSample(const std::string& file) {
-  ASSIGN_OR_RETURN(const std::string text, ReadSomeLines(file));
-  RETURN_IF_ERROR(RefuseWorkbook(text));
-  return identity::ReadTableSample(text);
-}
-
 absl::StatusOr<identity::Proposal> ProposeForFile(const std::string& file, identity::ProposalOptions options,
                                                   const std::string& profile_file) {
-  ASSIGN_OR_RETURN(identity::TableSample table, ReadSample(file));
+  ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
+  ASSIGN_OR_RETURN(identity::TableSample table,
+                   identity::ReadTableSample(source->AsTable(), options.answers));
   options.find_provinces = ProvinceCodes;
-  std::optional<identity::Mapping> before;
+  options.current_year = fmt::gmtime(std::time(nullptr)).tm_year + 1900;
+  std::optional<Remembered> before;
   if (!profile_file.empty()) {
     ASSIGN_OR_RETURN(before, RememberedMapping(profile_file, table));
   }
-  if (before && (options.record_type.empty() || options.record_type == before->type->name)) {
-    options.record_type = before->type->name;
-    options.before = &*before;
+  if (before && (options.record_type.empty() || options.record_type == before->mapping.type->name)) {
+    options.record_type = before->mapping.type->name;
+    options.before = &before->mapping;
+    options.before_is_answered = before->is_answered;
+    const std::string& encoding = before->mapping.table.encoding;
+    if (before->is_answered && std::ranges::count(table.encodings, encoding) > 0 &&
+        options.answers.emplace("encoding", encoding).second) {
+      ASSIGN_OR_RETURN(table, identity::ReadTableSample(source->AsTable(), options.answers));
+    }
   } else if (!profile_file.empty()) {
     ASSIGN_OR_RETURN(const identity::Proposal guess, identity::ProposeMapping(table, options));
     AddWhatWasSaid(profile_file, guess, options);
@@ -107,9 +72,22 @@ absl::StatusOr<identity::Proposal> ProposeForFile(const std::string& file, ident
   return identity::ProposeMapping(std::move(table), options);
 }
 
+symbolon::Json ToJson(const identity::Question& question) {
+  symbolon::Json choices = symbolon::Json::array();
+  for (const auto& [answer, reads] : question.choices)
+    choices.push_back({{"answer", answer}, {"reads", reads}});
+  return {{"id", question.id},         {"kind", question.kind_name()},
+          {"column", question.column}, {"text", question.text},
+          {"choices", choices},        {"answer", question.answer},
+          {"open", question.open},     {"sentence", question.Sentence(true)}};
+}
+
 symbolon::Json ToJson(const identity::Proposal& proposal) {
   using symbolon::Json;
-  Json columns = Json::array(), constants = Json::object(), missing = Json::array();
+  Json columns = Json::array(), constants = Json::object(), missing = Json::array(),
+       questions = Json::array();
+  for (const identity::Question& question : proposal.questions) questions.push_back(ToJson(question));
+  const identity::TableSettings& settings = proposal.table.settings;
   for (const identity::SampleColumn& column : proposal.table.columns)
     columns.push_back(ColumnJson(column, proposal));
   for (const identity::ProposedField& field : proposal.fields) {
@@ -117,14 +95,16 @@ symbolon::Json ToJson(const identity::Proposal& proposal) {
   }
   for (const identity::Slot* slot : proposal.missing) missing.push_back(slot->name);
   return {{"ok", true},
-          {"encoding", proposal.table.encoding},
-          {"delimiter", std::string(1, proposal.table.delimiter)},
+          {"encoding", settings.encoding},
+          {"delimiter", std::string(1, settings.delimiter.value_or(','))},
           {"header_line", proposal.table.header_line},
           {"record_type", proposal.type->name},
           {"keep_years", {{"value", proposal.keep_years}, {"sure", false}}},
           {"columns", columns},
           {"constants", constants},
           {"missing", missing},
+          {"placeholders", proposal.placeholders},
+          {"questions", questions},
           {"mapping", identity::MappingText(proposal)}};
 }
 

@@ -10,13 +10,11 @@
 
 namespace symbolon::office {
 
-// Reads the start of the file and pieces of the rest, so it takes less than a second for a file of any size.
-absl::StatusOr<identity::TableSample> ReadSample(const std::string& file);
-
 // With a profile, what the office has published before (remembered.h) counts more than a guess.
 absl::StatusOr<identity::Proposal> ProposeForFile(const std::string& file, identity::ProposalOptions options,
                                                   const std::string& profile_file = "");
 
+symbolon::Json ToJson(const identity::Question& question);
 // All that a page needs to show the proposal. It has cells of the table, which are personal data: only for the person who has
 // the table.
 symbolon::Json ToJson(const identity::Proposal& proposal);

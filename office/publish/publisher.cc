@@ -1,5 +1,6 @@
 #include "office/publish/publisher.h"
 
+#include <absl/strings/match.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -190,7 +191,9 @@ void Report(Survey& survey, PublishSummary& summary) {
 
 std::string BadRowsFile(const PublishOptions& options) {
   const Path file(options.file);
-  return (file.parent_path() / ("refused-" + file.filename().string())).string();
+  const bool is_workbook = absl::EqualsIgnoreCase(file.extension().string(), ".xlsx");
+  return (file.parent_path() / ("refused-" + file.filename().string() + (is_workbook ? ".csv" : "")))
+      .string();
 }
 
 }  // namespace

@@ -95,6 +95,7 @@ struct PublishSummary {
   std::vector<NumberedRecord> examples;  // the first kMostExamples good rows, as they are attested
   std::string refused_file;              // with skip_bad, if there were any
   std::string twice_file;                // of a watched folder, if somebody seems to be registered twice
+  std::string warnings_file;             // of a watched folder, if there are other warnings
   std::vector<PublishedBatch> batches;
 };
 
@@ -102,6 +103,7 @@ struct PublishOptions {
   std::string file;
   std::string mapping_file;
   std::string record_type;  // must be the mapping's; empty: whatever the mapping says
+  std::string sheet{};      // of a workbook; empty: the mapping's
   uint32_t batch_size = 4096;
   bool skip_bad = false;  // publish the good rows; bad ones go to refused-<file>.csv beside the file
   bool correct = false;   // rows that have changed replace what was published; otherwise they are bad

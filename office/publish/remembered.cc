@@ -9,7 +9,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "office/publish/propose.h"
+#include "office/publish/file_source.h"
 #include "office/publish/survey.h"
 #include "storage/disk/atomic_file.h"
 
@@ -17,35 +17,37 @@ namespace symbolon::office {
 namespace {
 
 constexpr size_t kMostRemembered = 1 << 20;
+constexpr char kAnsweredEnding[] = ".answered.toml";
 
 std::filesystem::path FolderFor(const std::string& profile_file) {
   return std::filesystem::path(profile_file).parent_path() / "mappings";
 }
 
 // A file of refused rows has one more column, with the reasons.
-std::filesystem::path FileFor(const std::string& profile_file, const identity::TableSample& table) {
+std::filesystem::path FileFor(const std::string& profile_file, const std::vector<std::string>& columns,
+                              bool is_answered) {
   std::set<std::string> names;
-  for (const identity::SampleColumn& column : table.columns) names.insert(column.name);
+  for (const std::string& name : columns) names.insert(is_answered ? identity::ColumnKey(name) : name);
   names.erase("");
   std::erase_if(names, [](const std::string& name) { return name.starts_with(kReasonsSign); });
   std::string all;
   for (const std::string& name : names) all += name + '\n';
   const std::string short_name = ToHex(View(Sha256(all))).substr(0, 16);
-  return FolderFor(profile_file) / (short_name + ".toml");
+  return FolderFor(profile_file) / (short_name + (is_answered ? kAnsweredEnding : ".toml"));
 }
 
 // The newest first.
-std::vector<identity::Mapping> AllRemembered(const std::string& profile_file) {
+std::vector<Remembered> AllRemembered(const std::string& profile_file) {
   std::error_code error;
   std::vector<std::pair<std::filesystem::file_time_type, std::string>> files;
   for (const auto& file : std::filesystem::directory_iterator(FolderFor(profile_file), error))
     files.emplace_back(file.last_write_time(error), file.path().string());
   std::sort(files.rbegin(), files.rend());
-  std::vector<identity::Mapping> mappings;
+  std::vector<Remembered> mappings;
   for (const auto& [time, file] : files) {
     const absl::StatusOr<Bytes> text = storage::ReadWholeFile(file, kMostRemembered);
     absl::StatusOr<identity::Mapping> mapping = identity::ParseMapping(text.value_or(""), file);
-    if (mapping.ok()) mappings.push_back(*std::move(mapping));
+    if (mapping.ok()) mappings.push_back({*std::move(mapping), file.ends_with(kAnsweredEnding)});
   }
   return mappings;
 }
@@ -62,11 +64,16 @@ bool CanBeChosen(const identity::FieldMapping& said, const identity::Mapping& ma
   });
 }
 
-void AddTexts(const identity::FieldMapping& said, const identity::TableSample& table,
+void AddTexts(const identity::FieldMapping& said, bool is_answered, const identity::TableSample& table,
               identity::ProposalOptions& options) {
   if (!said.values || said.columns.size() != 1) return;
   const auto column = std::ranges::find(table.columns, said.columns.front(), &identity::SampleColumn::name);
   if (column == table.columns.end()) return;
+  // M is a woman beside H, and a man beside F.
+  const bool has_same_codes = std::ranges::all_of(column->values, [&](const auto& value) {
+    return said.values->contains(value.first) || identity::IsNone(value.first);
+  });
+  if (said.slot->type == identity::ValueType::kSex && !(is_answered && has_same_codes)) return;
   for (const auto& [text, rows] : column->values) {
     const auto value = said.values->find(text);
     if (value != said.values->end() && !identity::HasNoWord(text))
@@ -76,39 +83,52 @@ void AddTexts(const identity::FieldMapping& said, const identity::TableSample& t
 
 }  // namespace
 
-absl::StatusOr<std::optional<identity::Mapping>> RememberedMapping(const std::string& profile_file,
-                                                                   const identity::TableSample& table) {
-  const std::string file = FileFor(profile_file, table).string();
-  if (!storage::FileExists(file)) return std::nullopt;
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMostRemembered));
-  return identity::ParseMapping(text, file);
+absl::StatusOr<std::optional<Remembered>> RememberedMapping(const std::string& profile_file,
+                                                            const identity::TableSample& table) {
+  std::vector<std::string> names;
+  std::ranges::transform(table.columns, std::back_inserter(names), &identity::SampleColumn::name);
+  for (const bool is_answered : {true, false}) {
+    const std::string file = FileFor(profile_file, names, is_answered).string();
+    if (!storage::FileExists(file)) continue;
+    ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMostRemembered));
+    ASSIGN_OR_RETURN(identity::Mapping mapping, identity::ParseMapping(text, file));
+    return Remembered{std::move(mapping), is_answered};
+  }
+  return std::nullopt;
 }
 
 void AddWhatWasSaid(const std::string& profile_file, const identity::Proposal& guess,
                     identity::ProposalOptions& options) {
-  for (const identity::Mapping& mapping : AllRemembered(profile_file)) {
+  for (const auto& [mapping, is_answered] : AllRemembered(profile_file)) {
     if (mapping.type != guess.type) continue;
     for (const identity::FieldMapping& said : mapping.fields) {
       const identity::ProposedField* now = guess.FieldFor(*said.slot);
       if (now != nullptr && now->columns == said.columns) {
-        AddTexts(said, guess.table, options);
+        AddTexts(said, is_answered, guess.table, options);
         continue;
       }
       const auto is_chosen = [&](const auto& one) { return one.second == said.slot->name; };
       const bool is_known = (now != nullptr && now->sure) || std::ranges::any_of(options.chosen, is_chosen);
       if (is_known || !CanBeChosen(said, mapping, guess.table)) continue;
       for (const std::string& column : said.columns) options.chosen.emplace(column, said.slot->name);
-      AddTexts(said, guess.table, options);
+      AddTexts(said, is_answered, guess.table, options);
     }
   }
 }
 
 absl::Status RememberMapping(const std::string& profile_file, const std::string& table_file,
                              const std::string& mapping_file) {
-  ASSIGN_OR_RETURN(const identity::TableSample table, ReadSample(table_file));
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(mapping_file, kMostRemembered));
-  const std::filesystem::path file = FileFor(profile_file, table);
+  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(mapping_file, kMostRemembered));
+  ASSIGN_OR_RETURN(const identity::Mapping mapping, identity::ParseMapping(text, mapping_file));
+  ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(table_file));
+  ASSIGN_OR_RETURN(const std::unique_ptr<identity::Table> table,
+                   identity::OpenTableFor(mapping, source->AsTable()));
+  bool is_answered = true;
+  for (size_t at = 0; (at = text.find(identity::kOpenQuestion, at)) != Bytes::npos; is_answered = false)
+    text.erase(at, text.find('\n', at) - at);
+  const std::filesystem::path file = FileFor(profile_file, table->header().fields, is_answered);
   std::error_code error;
+  if (!is_answered) std::filesystem::remove(FileFor(profile_file, table->header().fields, true), error);
   std::filesystem::create_directory(file.parent_path(), error);
   if (error) return storage::ErrnoStatus(error.value(), "making", file.parent_path().string());
   return storage::WriteFileAtomically(file.string(), text);

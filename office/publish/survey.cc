@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "base/status_macros.h"
+#include "identity/import/table/spreadsheet_text.h"
 #include "office/chip/chip_slots.h"
 #include "office/publish/file_source.h"
 #include "storage/disk/atomic_file.h"
@@ -64,20 +65,17 @@ void Note(const identity::RecordReader& records, Refused refused, std::vector<Re
 void NoteBadRow(const identity::RecordReader& records, const identity::ImportedRow& row,
                 const std::string& other, Survey& survey) {
   ++survey.bad;
-  Excerpt bad{.line = row.line};
+  BadRow bad{.line = row.line};
   const auto add = [&](Refused refused) {
     bad.reasons += (bad.reasons.empty() ? "" : " ") + refused.Text();
     Note(records, std::move(refused), survey.sums, survey.refusals);
   };
   for (const identity::Refusal& r : row.refusals) {
     add(AsRefused(r));
-    survey.unreadable |=
-        r.reason == identity::RejectCode::kBadEncoding || r.reason == identity::RejectCode::kEmptyFile ||
-        r.reason == identity::RejectCode::kNoHeader || r.reason == identity::RejectCode::kMissingColumn ||
-        r.reason == identity::RejectCode::kDuplicateColumn;
+    survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
   if (!other.empty()) add({row.line, "", other, Why(other)});
-  survey.excerpts.push_back(std::move(bad));
+  survey.bad_rows.push_back(std::move(bad));
 }
 
 void NoteGoodRow(const identity::RecordReader& records, const identity::Mapping& mapping,
@@ -88,8 +86,8 @@ void NoteGoodRow(const identity::RecordReader& records, const identity::Mapping&
     const bool is_family = field.slot->presence == identity::Presence::kRequiredOneName;
     if (!is_birth && !is_family) continue;
     // A single name is the family name, whatever its column.
-    const bool has_it = is_family ? !records.AsItStands(field.ReportedColumn()).value.empty()
-                                  : row.record->values[field.slot->number].has_value();
+    const bool has_it =
+        is_family ? records.IsFilled(field) : row.record->values[field.slot->number].has_value();
     if (has_it) continue;
     const char* const reason = is_birth ? kNoBirthDate : kNoFamilyName;
     Note(records, {row.line, field.ReportedColumn(), reason, Why(reason)}, survey.warnings, survey.odd);
@@ -111,66 +109,37 @@ void ForgetWhatIsUsual(Survey& survey) {
   std::erase_if(survey.warnings, is_usual);
 }
 
-std::string Quoted(const std::string& text) {
-  std::string out = "\"";
-  for (char c : text) {
-    out += c;
-    if (c == '"') out += c;
+// What the file has instead, where that helps.
+void NameWhatIsThere(const identity::Table& table, Survey& survey) {
+  std::vector<std::string> sheets;
+  for (const identity::Table::SheetFit& sheet : table.sheets()) sheets.push_back(sheet.name);
+  for (ReasonSum& sum : survey.sums) {
+    if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn))
+      sum.why += fmt::format(" The file has: {}.", fmt::join(table.header().fields, "; "));
+    if (sum.reason == identity::ReasonName(identity::RejectCode::kSeveralSheets))
+      sum.why += fmt::format(" Add --sheet with one of: {}.", fmt::join(sheets, "; "));
   }
-  return out + "\"";
 }
 
-// Reads the physical lines of a file, ended by LF, CR LF or CR, in UTF-8 and with their ends.
-class Lines {
- public:
-  Lines(FileSource& source, identity::TextDecoder decoder) : source_(source), decoder_(std::move(decoder)) {}
-
-  // False at the end of the file.
-  absl::StatusOr<bool> Next(std::string& line) {
-    line.clear();
-    while (true) {
-      if (position_ == text_.size()) {
-        if (at_end_) return !line.empty();
-        RETURN_IF_ERROR(Refill());
-        continue;
-      }
-      const char c = text_[position_];
-      if (line.ends_with('\n') || (line.ends_with('\r') && c != '\n')) return true;
-      line += c;
-      ++position_;
-    }
+// A column that is misread spoils rows that have no fault of their own.
+void NoteDoubts(const identity::RecordReader& records, Survey& survey) {
+  for (const identity::Refusal& doubt : records.Doubts()) {
+    const Refused refused = AsRefused(doubt);
+    survey.sums.insert(survey.sums.begin(),
+                       {refused.column, refused.reason, refused.why, 1, std::to_string(doubt.line)});
+    survey.refusals.insert(survey.refusals.begin(), refused);
+    survey.unreadable = true;
+    survey.bad += std::exchange(survey.good, 0);
+    survey.examples.clear();
   }
-
- private:
-  absl::Status Refill() {
-    char raw[1 << 16];
-    ASSIGN_OR_RETURN(const size_t size, source_.Read(raw, sizeof raw));
-    at_end_ = size == 0;
-    text_.clear();
-    position_ = 0;
-    if (decoder_.Decode(ByteView(raw, size), at_end_, text_)) return absl::OkStatus();
-    return absl::FailedPreconditionError("the file changed while it was being read; run again");
-  }
-
-  FileSource& source_;
-  identity::TextDecoder decoder_;
-  std::string text_;
-  size_t position_ = 0;
-  bool at_end_ = false;
-};
+}
 
 }  // namespace
-
-// Since 2007 it is a ZIP file, and before it was an OLE file.
-absl::Status RefuseWorkbook(ByteView start) {
-  if (!start.starts_with("PK\x03\x04") && !start.starts_with("\xD0\xCF\x11\xE0")) return absl::OkStatus();
-  return absl::InvalidArgumentError(
-      "this is a workbook, not a CSV file: open it in the spreadsheet program, and save it as \"CSV UTF-8\"");
-}
 
 absl::StatusOr<identity::Mapping> LoadMapping(const PublishOptions& options) {
   ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(options.mapping_file, kMaxMappingBytes));
   ASSIGN_OR_RETURN(identity::Mapping mapping, identity::ParseMapping(text, options.mapping_file));
+  if (!options.sheet.empty()) mapping.table.sheet = options.sheet;
   if (!options.record_type.empty() && options.record_type != mapping.type->name) {
     return absl::InvalidArgumentError(fmt::format("{} maps to record type {}, not {}", options.mapping_file,
                                                   mapping.type->name, options.record_type));
@@ -186,13 +155,7 @@ absl::StatusOr<std::unique_ptr<identity::RecordReader>> OpenRecords(FileSource& 
   options.current_year = fmt::gmtime(now).tm_year + 1900;
   options.today = fmt::format("{:%Y-%m-%d}", fmt::gmtime(now + kFirstToday));
   options.read_chip = SetChipSlots;
-  bool first = true;
-  return identity::RecordReader::Create(
-      mapping, options, [&source, first](char* buffer, size_t size) mutable -> absl::StatusOr<size_t> {
-        ASSIGN_OR_RETURN(const size_t n, source.Read(buffer, size));
-        if (std::exchange(first, false)) RETURN_IF_ERROR(RefuseWorkbook({buffer, n}));
-        return n;
-      });
+  return identity::RecordReader::Create(mapping, options, source.AsTable());
 }
 
 absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mapping& mapping,
@@ -200,13 +163,10 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mappi
   ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(file));
   ASSIGN_OR_RETURN(std::unique_ptr<identity::RecordReader> records, OpenRecords(*source, mapping));
   Survey survey;
-  survey.excerpts.push_back({.reasons = kReasonsHeading});  // the header
   identity::ImportedRow row;
   while (true) {
     ASSIGN_OR_RETURN(const bool more, records->Next(row));
     if (!more) break;
-    if (survey.excerpts.front().line == 0) survey.excerpts.front().line = records->header_line();
-    if (survey.excerpts.back().next_line == 0) survey.excerpts.back().next_line = row.line;
     std::string other;
     if (row.ok()) {
       ASSIGN_OR_RETURN(other, check(row));
@@ -218,11 +178,8 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mappi
     }
   }
   ForgetWhatIsUsual(survey);
-  for (ReasonSum& sum : survey.sums) {
-    if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn))
-      sum.why += fmt::format(" The file has: {}.", fmt::join(records->columns(), "; "));
-  }
-  survey.delimiter = records->delimiter();
+  NoteDoubts(*records, survey);
+  NameWhatIsThere(records->table(), survey);
   survey.digest = source->Finish();
   return survey;
 }
@@ -230,20 +187,26 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mappi
 absl::Status WriteBadRows(const std::string& file, const identity::Mapping& mapping, const Survey& survey,
                           const std::string& out) {
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(identity::TextDecoder decoder, identity::TextDecoder::Create(mapping.encoding));
-  Lines lines(*source, std::move(decoder));
-  std::string text(kByteOrderMark), line;
-  uint64_t number = 0;
-  for (const Excerpt& excerpt : survey.excerpts) {
-    std::string raw;
-    while (excerpt.next_line == 0 || number + 1 < excerpt.next_line) {
-      ASSIGN_OR_RETURN(const bool more, lines.Next(line));
-      if (!more) break;
-      if (++number >= excerpt.line) raw += line;
+  ASSIGN_OR_RETURN(const std::unique_ptr<identity::Table> table,
+                   identity::OpenTableFor(mapping, source->AsTable()));
+  const std::vector<std::string>& names = table->header().fields;
+  // The reasons of an earlier round are out of date.
+  const bool has_reasons = !names.empty() && names.front().starts_with(kReasonsSign);
+  std::string text(kByteOrderMark);
+  const auto add = [&](const std::string& reasons, std::vector<std::string> cells) {
+    if (table->is_workbook()) cells.resize(names.size());  // notes beside the table
+    if (has_reasons && !cells.empty()) cells.erase(cells.begin());
+    cells.insert(cells.begin(), reasons);
+    text += identity::SpreadsheetLine(cells, table->delimiter());
+  };
+  add(kReasonsHeading, names);
+  identity::TableRow row;
+  for (const BadRow& bad : survey.bad_rows) {
+    while (row.line < bad.line) {
+      ASSIGN_OR_RETURN(const bool more, table->Next(row));
+      if (!more) return absl::FailedPreconditionError("the file changed while it was being read; run again");
     }
-    const size_t first = std::min(raw.find_first_not_of("\r\n"), raw.size());
-    raw = raw.substr(first, raw.find_last_not_of("\r\n") + 1 - first);
-    text += Quoted(excerpt.reasons) + survey.delimiter + raw + "\r\n";
+    add(bad.reasons, row.fields);
   }
   return storage::WriteFileAtomically(out, text, 0600);
 }

@@ -27,10 +27,8 @@ inline constexpr char kNoFamilyName[] = "no_family_name";
 // The name of the column with the reasons in a file of bad rows begins with this sign.
 inline constexpr std::string_view kReasonsSign = "⚠";
 
-// A piece of the file, to be written again: the header, or a bad row.
-struct Excerpt {
-  uint64_t line = 0;       // first physical line
-  uint64_t next_line = 0;  // first physical line after it; 0: to the end
+struct BadRow {
+  uint64_t line = 0;
   std::string reasons{};
 };
 
@@ -41,26 +39,22 @@ struct Survey {
   std::vector<ReasonSum> sums;           // of all refusals
   std::vector<Refused> odd;              // about good rows, likewise
   std::vector<ReasonSum> warnings;       // of all these
-  std::vector<Excerpt> excerpts;         // the header and all bad rows
+  std::vector<BadRow> bad_rows;          // all
   std::vector<NumberedRecord> examples;  // the first good ones
-  // The header, or the encoding of what follows, cannot be read: there are no good rows to go on with.
+  // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.
   bool unreadable = false;
-  char delimiter = ',';
   Digest digest{};
 };
 
 absl::StatusOr<identity::Mapping> LoadMapping(const PublishOptions& options);
-
-// An error for a file of Excel or LibreOffice, by its first bytes.
-absl::Status RefuseWorkbook(ByteView start);
 
 // Reads the file through the mapping; `check` gets every good row and may refuse it with a reason.
 using RowCheck = std::function<absl::StatusOr<std::string>(identity::ImportedRow&)>;  // "" is good
 absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mapping& mapping,
                                   const RowCheck& check);
 
-// Writes the survey's excerpts as they stand in the file, in UTF-8, with the reasons in a new first column. The same mapping reads the
-// result, because of its byte order mark.
+// Writes the header and the survey's bad rows as CSV in UTF-8, with the reasons in a new first column. No cell is a formula
+// (spreadsheet_text.h). The same mapping reads the result, because of its byte order mark.
 absl::Status WriteBadRows(const std::string& file, const identity::Mapping& mapping, const Survey& survey,
                           const std::string& out);
 

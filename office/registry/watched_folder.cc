@@ -1,5 +1,6 @@
 #include "office/registry/watched_folder.h"
 
+#include <absl/strings/match.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -20,18 +21,26 @@ constexpr char kDone[] = "done";
 constexpr char kRefused[] = "refused";
 constexpr char kBadRowsPrefix[] = "refused-";  // the publisher's
 constexpr char kTwicePrefix[] = "twice-";
+constexpr char kWarningsPrefix[] = "warnings-";
 
-bool IsCsv(const Path& file) {
-  std::string ending = file.extension().string();
-  std::transform(ending.begin(), ending.end(), ending.begin(),
-                 [](unsigned char c) { return std::tolower(c); });
-  return ending == ".csv" && !file.filename().string().starts_with('.');
+bool IsWorkbook(const Path& file) {
+  return absl::EqualsIgnoreCase(file.extension().string(), ".xlsx");
 }
 
-bool EndsWithALine(const Path& file) {
+// Spreadsheet programs put a hidden file, or one that begins with "~$", beside the one that is open.
+bool IsTable(const Path& file) {
+  const std::string name = file.filename().string();
+  const bool is_text = absl::EndsWithIgnoreCase(name, ".csv") || absl::EndsWithIgnoreCase(name, ".tsv");
+  return (is_text || IsWorkbook(file)) && !name.starts_with('.') && !name.starts_with("~$");
+}
+
+// With a whole line, or with the last record of a ZIP file.
+bool LooksComplete(const Path& file) {
+  constexpr int kZipEndBytes = 22;
+  const std::string_view end = IsWorkbook(file) ? "PK\x05\x06" : "\n";
   std::ifstream in(file, std::ios::binary);
-  in.seekg(-1, std::ios::end);
-  return in.get() == '\n';
+  in.seekg(IsWorkbook(file) ? -kZipEndBytes : -1, std::ios::end);
+  return std::ranges::all_of(end, [&](char c) { return in.get() == c; });
 }
 
 // A register may give every day's export the same name. None is lost. Returns the new path.
@@ -50,8 +59,20 @@ absl::StatusOr<std::string> MoveTo(const Path& folder, const Path& file) {
 // The bad rows of another file, when the program ended before it had moved them.
 bool IsLeftOver(const Path& file) {
   const std::string name = file.filename().string();
-  return name.starts_with(kBadRowsPrefix) &&
-         storage::FileExists((file.parent_path() / name.substr(sizeof kBadRowsPrefix - 1)).string());
+  if (!name.starts_with(kBadRowsPrefix)) return false;
+  const Path of = file.parent_path() / name.substr(sizeof kBadRowsPrefix - 1);
+  return storage::FileExists(of.string()) ||
+         (IsWorkbook(of.stem()) && storage::FileExists((of.parent_path() / of.stem()).string()));
+}
+
+// Nobody looks at a check here. Empty: there are none.
+std::string OtherWarnings(const PublishSummary& summary) {
+  std::string text;
+  for (const ReasonSum& sum : summary.warnings) {
+    if (sum.reason != identity::ReasonName(identity::RejectCode::kSamePerson))
+      text += fmt::format("{}, lines {} ({} in all): {}\n", sum.column, sum.lines, sum.rows, sum.why);
+  }
+  return text.empty() ? text : "These rows were published, but may have mistakes.\n" + text;
 }
 
 // For the people of the office. Empty: nobody.
@@ -84,13 +105,13 @@ absl::StatusOr<std::unique_ptr<WatchedFolder>> WatchedFolder::Open(WatchSettings
 absl::StatusOr<std::string> WatchedFolder::Next() {
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(Below(kPublishing), error)) {
-    if (IsCsv(entry.path()) && !IsLeftOver(entry.path())) return entry.path().string();
+    if (IsTable(entry.path()) && !IsLeftOver(entry.path())) return entry.path().string();
   }
   std::map<std::string, Seen> now;
   std::string complete;
   for (const auto& entry : std::filesystem::directory_iterator(settings_.folder, error)) {
     std::error_code gone;
-    if (!IsCsv(entry.path()) || !entry.is_regular_file(gone)) continue;
+    if (!IsTable(entry.path()) || !entry.is_regular_file(gone)) continue;
     const uint64_t size = entry.file_size(gone);
     if (gone) continue;
     const std::string name = entry.path().string();
@@ -98,7 +119,7 @@ absl::StatusOr<std::string> WatchedFolder::Next() {
     const bool same = before != seen_.end() && before->second.size == size;
     now[name] = same ? before->second : Seen{size, NowMs()};
     if (size == 0) continue;
-    const uint64_t rest_ms = EndsWithALine(entry.path()) ? kAtRestMs : kAtRestInALineMs;
+    const uint64_t rest_ms = LooksComplete(entry.path()) ? kAtRestMs : kAtRestInALineMs;
     if (NowMs() >= now[name].since_ms + rest_ms) complete = name;
   }
   if (error) return absl::FailedPreconditionError(fmt::format("{}: {}", settings_.folder, error.message()));
@@ -126,7 +147,7 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(const std::string& file, R
     return absl::UnavailableError(
         fmt::format("{} grew while it was published: the rest follows", Path(file).filename().string()));
   }
-  if (summary.refused > 0 && summary.refused_file.empty()) {  // not even the header is good
+  if (summary.refused > 0 && summary.refused_file.empty()) {  // the whole file is refused
     std::string why;
     for (const Refused& refused : summary.refusals)
       why += fmt::format("line {}, {}\n", refused.line, refused.Text());
@@ -137,6 +158,12 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(const std::string& file, R
     ASSIGN_OR_RETURN(summary.refused_file, MoveTo(Below(kRefused), summary.refused_file));
   }
   const Path to = Below(summary.refused > 0 ? kRefused : kDone);
+  if (const std::string text = OtherWarnings(summary);
+      !text.empty() && summary.attested + summary.unchanged > 0) {
+    const Path warnings = Below(kPublishing) / (kWarningsPrefix + Path(file).stem().string() + ".txt");
+    RETURN_IF_ERROR(storage::WriteFileAtomically(warnings.string(), text, 0600));
+    ASSIGN_OR_RETURN(summary.warnings_file, MoveTo(to, warnings));
+  }
   if (storage::FileExists(twice.string())) {
     ASSIGN_OR_RETURN(summary.twice_file, MoveTo(to, twice));
   }

@@ -88,6 +88,33 @@ test('what a person has said about a table is known the next time', async () => 
   await button(page, 'Publish 3 records').waitFor();
 });
 
+test('nothing is published before each question is answered', async () => {
+  const page = await start();
+  const text = 'No.,Registered,Surname,First names,Sex,Born,Nationality\nQ1,05/04/2024,Dvo\xf8\xe1k,Anouk,V,03/04/2024,Czechia\nQ2,06/04/2024,Null,Piet,M,02/04/2024,Martian\n';
+  await choose(page, { name: 'questions.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
+  await heading(page, 'Questions about this table').waitFor();
+  await checkAccess(page);
+  const answers = [
+    ['Which spelling is right?', 'Dvořák (windows-1250)'],
+    ['“03/04/2024” means', '4 March 2024 (month first)'],
+    ['“05/04/2024” means', '4 May 2024 (month first)'],
+    ['“M” means', 'Male'],
+    ['“V” means', 'Female'],
+    ['“Null” means', 'Just that: publish it as it is'],
+    ['“Martian” means', 'A mistake: leave these rows out'],
+  ];
+  for (const [i, [question, label]] of answers.entries()) {
+    await page.getByText(new RegExp(`^Answer ${answers.length - i} question`)).waitFor();
+    assert.ok(await button(page, 'Publish the 1 good row').isDisabled());
+    await page.getByLabel(question).selectOption({ label });
+  }
+  await button(page, 'Publish the 1 good row').click();
+  await heading(page, '1 record is attested').waitFor();
+  const { attributes } = JSON.parse(symbolon('--json', 'records', 'show', 'Q1', '--profile', profile));
+  assert.deepEqual([attributes.family_name, attributes.sex, attributes.birth_date], ['Dvořák', 'F', '2024-03-04']);
+  await button(page, 'Choose another file').click();
+});
+
 test('records that were corrected in the register are compared first', async () => {
   const page = await start();
   await choose(page, table([ROWS[0].replace('Ibarra', 'Cotacachi'), ...ROWS.slice(1)]));

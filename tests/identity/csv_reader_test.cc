@@ -24,7 +24,7 @@ ChunkSource From(std::string bytes, size_t step) {
 std::vector<std::string> Rows(const std::string& bytes, char delimiter, size_t step) {
   CsvReader reader(From(bytes, step), TextDecoder::Create("utf-8").value(), delimiter);
   std::vector<std::string> out;
-  CsvRow row;
+  TableRow row;
   while (reader.Next(row).value()) {
     std::string shown = std::to_string(row.line);
     for (const std::string& field : row.fields) shown += "|" + field;
@@ -77,17 +77,16 @@ TEST(CsvReader, ABadByteEndsTheFileAtItsLine) {
   EXPECT_THAT(Rows("a\n\xe0\xb8"), ElementsAre("1|a", "2 !bad_encoding@0"));
 }
 
-TEST(CsvReader, LongFieldsAndRowsAreRefusedNotKept) {
+TEST(CsvReader, LongFieldsAndRowsEndTheFile) {
   const std::string limit(kMaxFieldBytes, 'x');
   EXPECT_EQ(Rows("a," + limit + "\nb\n", ',', 1 << 16).front(), "1|a|" + limit);
-  EXPECT_THAT(Rows("a," + limit + "x\nb,c\n", ',', 1 << 16), ElementsAre("1 !field_too_long@1", "2|b|c"));
+  EXPECT_THAT(Rows("a," + limit + "x\nb,c\n", ',', 1 << 16), ElementsAre("1 !field_too_long@1"));
   std::string wide;
   for (int i = 0; i < 20; ++i) wide += limit + ",";
-  EXPECT_THAT(Rows(wide + "\nb,c\n", ',', 1 << 16), ElementsAre("1 !row_too_long@16", "2|b|c"));
+  EXPECT_THAT(Rows(wide + "\nb,c\n", ',', 1 << 16), ElementsAre("1 !row_too_long@16"));
 }
 
-// 64 MiB of one field, made as they are read: only a bounded part is ever held.
-TEST(CsvReader, AnEndlessFieldNeedsBoundedMemory) {
+TEST(CsvReader, AnEndlessFieldIsRefusedAsSoonAsItPassesTheLimit) {
   size_t given = 0;
   CsvReader reader(
       [&](char* buffer, size_t size) -> absl::StatusOr<size_t> {
@@ -98,26 +97,22 @@ TEST(CsvReader, AnEndlessFieldNeedsBoundedMemory) {
         return size;
       },
       TextDecoder::Create("utf-8").value(), ',');
-  CsvRow row;
+  TableRow row;
   ASSERT_TRUE(reader.Next(row).value());
   EXPECT_EQ(row.problem, RejectCode::kFieldTooLong);
-  EXPECT_LE(row.fields.at(0).capacity(), 2 * kMaxFieldBytes);
   EXPECT_FALSE(reader.Next(row).value());
+  EXPECT_LE(given, 2 * kMaxFieldBytes);
 }
 
-TEST(CsvReader, EndlessColumnsAreCountedNotKept) {
-  CsvReader reader(From(std::string(1000000, ',') + "\na\n", 1 << 16), TextDecoder::Create("utf-8").value(),
-                   ',');
-  CsvRow row;
-  ASSERT_TRUE(reader.Next(row).value());
-  EXPECT_EQ(row.column_count, 1000001u);
-  EXPECT_EQ(row.fields.size(), kMaxColumns);
+TEST(CsvReader, TooManyColumnsEndTheFile) {
+  EXPECT_EQ(Rows(std::string(kMaxColumns - 1, ',') + "\na\n").back(), "2|a");
+  EXPECT_THAT(Rows(std::string(kMaxColumns, ',') + "\na\n"), ElementsAre("1 !too_many_columns@4096"));
 }
 
 TEST(CsvReader, AFailingSourceIsReported) {
   CsvReader reader([](char*, size_t) -> absl::StatusOr<size_t> { return absl::UnavailableError("disk"); },
                    TextDecoder::Create("utf-8").value(), ',');
-  CsvRow row;
+  TableRow row;
   EXPECT_EQ(reader.Next(row).status().message(), "disk");
 }
 

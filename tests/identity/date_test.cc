@@ -22,7 +22,7 @@ TEST(DateFormat, OnlyUnambiguousFormatsAreTaken) {
        {"YYYY-MM-DD", "DD/MM/YYYY", "MM/DD/YYYY", "DD MONTH YYYY", "DD.MM.YYYY", "MM/YYYY", "YYYY", "MRZ"}) {
     EXPECT_TRUE(DateFormat::Parse(good)) << good;
   }
-  for (const char* bad : {"", "DD/MM", "DD/YYYY", "DD/MM/YY", "YYYYMMDD", "DD/DD/YYYY", "MM MONTH YYYY",
+  for (const char* bad : {"", "DD/MM", "DD/YYYY", "DD/MM/YY", "YYYYDDMM", "DD/DD/YYYY", "MM MONTH YYYY",
                           "yyyy-mm-dd", "DD/MM/YYYYY", "%d/%m/%Y", "auto"}) {
     EXPECT_FALSE(DateFormat::Parse(bad)) << bad;
   }

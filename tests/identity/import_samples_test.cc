@@ -31,13 +31,7 @@ std::vector<ImportedRow> ImportSample(const std::string& csv_file, const std::st
   auto mapping = ParseMapping(Contents(mapping_file), mapping_file);
   EXPECT_TRUE(mapping.ok()) << mapping.status();
   const std::string bytes = Contents(csv_file);
-  size_t position = 0;
-  auto reader =
-      RecordReader::Create(*std::move(mapping), {}, [&](char* buffer, size_t size) -> absl::StatusOr<size_t> {
-        const size_t n = bytes.copy(buffer, std::min<size_t>(size, 1000), position);
-        position += n;
-        return n;
-      }).value();
+  auto reader = RecordReader::Create(*std::move(mapping), {}, FileOfBytes(bytes)).value();
   std::vector<ImportedRow> rows;
   ImportedRow row;
   while (reader->Next(row).value()) rows.push_back(std::move(row));

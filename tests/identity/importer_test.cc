@@ -49,14 +49,8 @@ struct Read {
 };
 
 Read Import(const std::string& csv, const std::string& mapping = kMapping) {
-  size_t position = 0;
   auto reader = RecordReader::Create(ParseMapping(mapping, "m.toml").value(),
-                                     {.fingerprint_key = {}, .current_year = 2024},
-                                     [&](char* buffer, size_t size) -> absl::StatusOr<size_t> {
-                                       const size_t n = csv.copy(buffer, size, position);
-                                       position += n;
-                                       return n;
-                                     })
+                                     {.fingerprint_key = {}, .current_year = 2024}, FileOfBytes(csv))
                     .value();
   Read read;
   ImportedRow row;
@@ -189,7 +183,7 @@ TEST(Importer, CommasSemicolonsAndTabsSeparateColumns) {
   }
   std::string declared = kMapping;
   declared.replace(declared.find("[csv]\n"), 6, "[csv]\ndelimiter = \";\"\n");
-  EXPECT_THAT(Import(kHeader, declared).Refused(), ElementsAre("1  no_header"));
+  EXPECT_THAT(Import(kHeader, declared).Refused(), IsEmpty());
 }
 
 // What a spreadsheet does to a table, and what a clerk may mix up.
@@ -234,12 +228,13 @@ TEST(Importer, QuotesNewlinesAndUnmappedColumns) {
 }
 
 TEST(Importer, UnreadableRowsNameTheColumn) {
-  const std::string huge(10u << 20, 'x');
-  const Read read = Import(kHeader + "1,2024-01-15," + huge + ",B,,boy,,\n2,2024-01-15,a\"b,B,,boy,,\n" +
-                           std::string("3,2024-01-15,A,B\0,,boy,,\n", 25) + "4,2024-01-15,A,B,,boy,,\n");
+  const std::string huge(1u << 20, 'x');
+  const Read read =
+      Import(kHeader + "1,2024-01-15,a\"b,B,,boy,,\n" + std::string("2,2024-01-15,A,B\0,,boy,,\n", 25) +
+             "3,2024-01-15,A,B,,boy,,\n4,2024-01-15," + huge + ",B,,boy,,\n");
   EXPECT_THAT(read.Refused(),
-              ElementsAre("2 family field_too_long", "3 family bad_quoting", "4 given bad_character"));
-  EXPECT_TRUE(read.rows.at(3).ok());
+              ElementsAre("2 family bad_quoting", "3 given bad_character", "5 family field_too_long"));
+  EXPECT_TRUE(read.rows.at(2).ok());
 }
 
 TEST(Importer, ABadByteEndsTheFile) {

@@ -29,8 +29,8 @@ TEST(Mapping, TheCsvTableIsNotNeeded) {
           .value();
   EXPECT_EQ(m.type->name, "birth");
   EXPECT_EQ(m.type->version, 1);
-  EXPECT_EQ(m.encoding, "utf-8");
-  EXPECT_FALSE(m.delimiter);
+  EXPECT_EQ(m.table.encoding, "utf-8");
+  EXPECT_FALSE(m.table.delimiter);
   ASSERT_EQ(m.fields.size(), 4u);
   EXPECT_EQ(m.fields[0].columns, std::vector<std::string>{"g"});
 }
@@ -52,7 +52,7 @@ TEST(Mapping, EverySetting) {
           "sex = { column = \"s\", values = { \"ชาย\" = \"M\", \"หญิง\" = \"F\" } }\n",
           "m.toml")
           .value();
-  EXPECT_EQ(m.delimiter, '\t');
+  EXPECT_EQ(m.table.delimiter, '\t');
   EXPECT_EQ(m.placeholders, (std::vector<std::string>{"-", "n/a"}));
   ASSERT_EQ(m.fields.size(), 7u);
   EXPECT_EQ(m.fields[0].slot->name, "given_name");  // in slot order
@@ -144,7 +144,7 @@ TEST(Mapping, SettingsThatDoNotFitTheSlotAreRefused) {
 
 TEST(Mapping, CsvSettingsAreChecked) {
   for (const char* bad :
-       {"encoding = \"utf-7\"", "encoding = 8", "delimiter = \"|\"", "delimiter = \",,\"", "quote = \"'\""}) {
+       {"encoding = \"utf-7\"", "encoding = 8", "delimiter = \":\"", "delimiter = \",,\"", "quote = \"'\""}) {
     EXPECT_EQ(Error("version = 1\nkeep_years = 9\nrecord_type = \"birth\"\n[csv]\n" + std::string(bad) +
                     "\n[fields]\n" + kKey)
                   .substr(0, 14),

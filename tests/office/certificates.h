@@ -31,13 +31,7 @@ inline std::vector<identity::Record> SampleRecords(const std::string& name) {
   const std::string path = SYMBOLON_SOURCE_DIR "/samples/" + name;
   auto mapping = identity::ParseMapping(FileContents(path + ".mapping.toml"), name);
   const std::string bytes = FileContents(path + ".csv");
-  size_t position = 0;
-  const auto source = [&](char* buffer, size_t size) -> absl::StatusOr<size_t> {
-    const size_t n = bytes.copy(buffer, size, position);
-    position += n;
-    return n;
-  };
-  auto reader = identity::RecordReader::Create(*std::move(mapping), {}, source).value();
+  auto reader = identity::RecordReader::Create(*std::move(mapping), {}, identity::FileOfBytes(bytes)).value();
   std::vector<identity::Record> records;
   identity::ImportedRow row;
   while (reader->Next(row).value()) records.push_back(row.record.value());

@@ -112,13 +112,5 @@ sex = { column = "Sex" }
   std::filesystem::remove(file);
 }
 
-TEST(Survey, AWorkbookIsNoTable) {
-  const std::string file = ::testing::TempDir() + "symbolon-book.xlsx";
-  ASSERT_TRUE(storage::WriteFileAtomically(file, "PK\x03\x04...").ok());
-  const auto survey = SurveyFile(file, MappingFor("utf-8"), [](const auto&) { return ""; });
-  EXPECT_NE(survey.status().message().find("workbook"), std::string::npos) << survey.status();
-  std::filesystem::remove(file);
-}
-
 }  // namespace
 }  // namespace symbolon::office

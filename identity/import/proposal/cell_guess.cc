@@ -98,13 +98,6 @@ std::optional<std::string> TokenCell(const std::string& text, const Slot& slot) 
   return std::nullopt;
 }
 
-// "M" is "mujer" where men are "H" or "V".
-void CorrectWomen(Translations& sexes) {
-  const bool any_woman =
-      std::any_of(sexes.begin(), sexes.end(), [](const auto& one) { return one.second == "F"; });
-  if (!any_woman && sexes.contains("M") && (sexes.contains("H") || sexes.contains("V"))) sexes["M"] = "F";
-}
-
 }  // namespace
 
 bool HasNoWord(std::string_view text) {
@@ -112,7 +105,26 @@ bool HasNoWord(std::string_view text) {
 }
 
 bool IsNone(std::string_view text) {
-  return HasNoWord(text) || SaysCell(text, "none");
+  if (HasNoWord(text))
+    return text.find("??") == std::string_view::npos && text.find("\uFFFD") == std::string_view::npos;
+  return text == "\\N" || SaysCell(text, "none") ||
+         (text.find('/') != std::string_view::npos && IsPerhapsNone(text));
+}
+
+bool IsPerhapsNone(std::string_view text) {
+  constexpr size_t kLongest = 32;  // saves folding most names
+  return text.size() <= kLongest && !text.starts_with('#') && SaysCell(text, "perhaps_none");
+}
+
+bool IsProgramsNone(std::string_view text) {
+  constexpr std::string_view kSpellings[] = {"\\N", "NULL", "null", "(null)", "<null>", "NA",       "<NA>",
+                                             "NaN", "nan",  "NaT",  "None",   "nil",    "undefined"};
+  return std::ranges::find(kSpellings, text) != std::end(kSpellings);
+}
+
+bool BeginsWithTotal(std::string_view text) {
+  const std::string words = Folded(text);
+  return SaysCell(words, "total") || SaysCell(words.substr(0, words.find(' ')), "total");
 }
 
 bool IsYes(std::string_view text) {
@@ -143,7 +155,6 @@ Translations TranslateCells(const SampleColumn& column, const Slot& slot, const 
   if (!provinces.empty() && find_provinces) {
     for (const auto& [name, code] : find_provinces(provinces, country)) all[name] = code;
   }
-  if (slot.type == ValueType::kSex) CorrectWomen(all);
   return all;
 }
 

@@ -8,26 +8,22 @@
 #include <string_view>
 #include <vector>
 
-#include "identity/canonical/date.h"
 #include "identity/catalogue/catalogue.h"
 #include "identity/import/proposal/table_sample.h"
 
 namespace symbolon::identity {
 
-// "?" and "-" have neither a letter nor a digit. They never stand for a value.
+// "?" and "-" have neither a letter nor a digit.
 bool HasNoWord(std::string_view text);
-// Whether the text says that there is no value: "-", "N/A", "desconocido".
+// Whether the text can only say that there is no value: "-", "N/A", "\N", "desconocido". "???" was a word once.
 bool IsNone(std::string_view text);
+// "Null" and "NA" may say the same, or be a name.
+bool IsPerhapsNone(std::string_view text);
+// Spelled exactly as a database or a language for statistics writes "no value". Fast enough for every cell.
+bool IsProgramsNone(std::string_view text);
 bool IsYes(std::string_view text);
-
-struct DateGuess {
-  std::string format;  // for a mapping file; empty if the column has no dates
-  Calendar calendar = Calendar::kGregorian;
-  bool sure = true;  // 03/04/2024 alone does not tell which is the month
-};
-
-// For each column. The columns are compared, because a program writes all its dates alike.
-std::vector<DateGuess> GuessDates(const std::vector<SampleColumn>& columns);
+// "Total", "Total: 25"
+bool BeginsWithTotal(std::string_view text);
 
 // Texts and what they become. Nothing: it is not known.
 using Translations = std::map<std::string, std::optional<std::string>>;
@@ -36,7 +32,7 @@ using Translations = std::map<std::string, std::optional<std::string>>;
 using FindProvinces = std::function<std::map<std::string, std::string>(const std::vector<std::string>& names,
                                                                        const std::string& country)>;
 
-// Translates every text of the column for a slot that holds a code or a token. `sure` becomes false if a text was only similar
+// Translates every text of the column for a slot that holds a code or a token (for letters that stand for a sex, see sex_guess.h). `sure` becomes false if a text was only similar
 // to a known one.
 Translations TranslateCells(const SampleColumn& column, const Slot& slot, const std::string& country,
                             const FindProvinces& find_provinces, bool& sure);

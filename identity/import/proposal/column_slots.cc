@@ -37,8 +37,11 @@ bool AllCells(const SampleColumn& column, const Check& check) {
                      [&](const auto& value) { return IsNone(value.first) || check(value.first); });
 }
 
-std::vector<std::string> EndingsFor(const SampleColumn& column, const DateGuess& date) {
+std::vector<std::string> EndingsFor(const SampleColumn& column, const DateGuess& date,
+                                    const ColumnMeaning& meaning) {
   if (column.filled == 0) return {"", "_date", "_number"};
+  // "Entry" has a number, and "Registered" a day.
+  if (date.may_be_numbers && !meaning.letters.starts_with("REGISTERED")) return {"", "_number", "_date"};
   if (!date.format.empty()) return {"", "_date"};
   if (AllCells(column, [](const std::string& c) { return CanonicalSubdivision(c).ok(); }))
     return {"", "_subdivision"};
@@ -62,7 +65,7 @@ ColumnFacts::ColumnFacts(const SampleColumn& of, const std::string& name, DateGu
     : column(&of),
       meaning(MeaningOf(name)),
       date(std::move(dates)),
-      endings(EndingsFor(of, date)),
+      endings(EndingsFor(of, date, meaning)),
       is_chosen(chosen) {}
 
 NamePart NamePartOf(const ColumnFacts& facts) {

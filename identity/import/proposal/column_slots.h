@@ -7,6 +7,7 @@
 #include "identity/catalogue/catalogue.h"
 #include "identity/import/proposal/cell_guess.h"
 #include "identity/import/proposal/column_meaning.h"
+#include "identity/import/proposal/date_guess.h"
 
 namespace symbolon::identity {
 

@@ -1,89 +1,303 @@
-#include <array>
+#include "identity/import/proposal/date_guess.h"
 
+#include <absl/strings/ascii.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "base/status_macros.h"
 #include "identity/import/proposal/cell_guess.h"
+#include "identity/import/proposal/vocabulary.h"
+#include "identity/import/written_date.h"
 
 namespace symbolon::identity {
 namespace {
 
 constexpr size_t kEnoughDates = 1000;
 constexpr size_t kNoDatesAfter = 50;
+// One cell in this many may be a mistake, and is no evidence.
+constexpr size_t kOneMistakeIn = 10;
 
-struct Reading {
-  const char* parts[3];
-  Calendar calendar;
-};
+using Texts = std::vector<std::string>;
 
-// If a column can be read in several ways, the first one is the most usual.
-constexpr Reading kReadings[] = {
-    {{"DD", "MM", "YYYY"}, Calendar::kGregorian}, {{"MM", "DD", "YYYY"}, Calendar::kGregorian},
-    {{"YYYY", "MM", "DD"}, Calendar::kGregorian}, {{"DD", "MM", "YYYY"}, Calendar::kBuddhist},
-    {{"YYYY", "MM", "DD"}, Calendar::kBuddhist},
-};
-
-// The number of dates that can be read in each way.
-using Readable = std::array<size_t, std::size(kReadings)>;
-
-std::string FormatOf(const Reading& reading, char separator) {
-  return std::string(reading.parts[0]) + separator + reading.parts[1] + separator + reading.parts[2];
-}
-
-// Nothing is readable if the column does not have mostly full dates: years alone are no dates.
-Readable CountReadable(const SampleColumn& column) {
-  Readable counts{};
-  size_t seen = 0, full = 0;
-  for (const auto& [text, rows] : column.values) {
-    if (IsNone(text)) continue;
-    if (++seen > kEnoughDates || (seen > kNoDatesAfter && full == 0)) break;
-    bool is_full = false;
-    for (size_t i = 0; i < counts.size(); ++i) {
-      const Canonical<Bytes> date =
-          CanonicalDate(text, *DateFormat::Parse(FormatOf(kReadings[i], '-')), kReadings[i].calendar);
-      if (!date.ok()) continue;
-      ++counts[i];
-      is_full |= date->find('X') == Bytes::npos;
-    }
-    full += is_full;
+// Spread over the column: a sorted register begins with the first days of a month.
+Texts DateTextsOf(const SampleColumn& column) {
+  Texts texts;
+  const size_t step = column.values.size() / kEnoughDates + 1;
+  for (size_t i = 0; i < column.values.size(); i += step) {
+    const std::string& text = column.values[i].first;
+    const bool has_no_digit = std::ranges::none_of(text, absl::ascii_isdigit);
+    if (!has_no_digit || !(IsNone(text) || IsPerhapsNone(text))) texts.push_back(text);
   }
-  return full * 2 > std::min(seen, kEnoughDates) ? counts : Readable{};
+  return texts;
 }
 
-char SeparatorOf(const SampleColumn& column) {
-  for (const auto& [text, rows] : column.values) {
+// What one reading makes of a column.
+struct DateTrial {
+  DateReading reading;
+  Texts dates{};  // empty where it reads none
+  size_t readable = 0;
+  bool has_real_date = false;  // years alone are no dates, and 12/2023 may be a number
+};
+
+DateTrial TryReading(const Texts& texts, DateReading reading) {
+  DateTrial trial{std::move(reading), Texts(texts.size())};
+  const DateFormat format = DateFormat::Parse(trial.reading.format).value_or(DateFormat());
+  for (size_t i = 0; i < texts.size() && (i < kNoDatesAfter || trial.readable > 0); ++i) {
+    const Canonical<Bytes> date = ReadDate(texts[i], format, trial.reading.calendar);
+    if (!date.ok()) continue;
+    trial.dates[i] = *date;
+    ++trial.readable;
+    trial.has_real_date |=
+        date->find('X') == Bytes::npos || (texts[i].size() >= 8 && !date->starts_with('X'));
+  }
+  return trial;
+}
+
+bool HasYearLast(const std::string& text) {
+  const WrittenOrder order = OrderOf(text, Calendar::kEthiopian);  // it has the most months
+  return order != WrittenOrder::kNothing && order != WrittenOrder::kYearFirst &&
+         order != WrittenOrder::kYearFirstEither;
+}
+
+// The formats that have the separator of the texts. The most usual one comes first. Where the texts show no order of
+// day and month, the mapping must not state one for later tables.
+Texts FormatsFor(const Texts& texts) {
+  std::map<char, size_t> separators;
+  size_t compact = 0;
+  for (const std::string& text : texts) {
     const size_t at = text.find_first_of("/-. ");
-    if (at != std::string::npos && !IsNone(text)) return text[at];
+    compact += std::min(text.size(), text.find_first_not_of("0123456789")) >= 7;
+    if (at != std::string::npos) ++separators[text[at]];
   }
-  return '/';
+  if (compact * 2 > texts.size()) return {"YYYYMMDD", "DDMMYYYY", "MMDDYYYY"};
+  const auto most = std::ranges::max_element(separators, {}, [](const auto& one) { return one.second; });
+  const std::string s(1, most == separators.end() ? '/' : most->first);
+  const std::string day_first = "DD" + s + "MM" + s + "YYYY", month_first = "MM" + s + "DD" + s + "YYYY";
+  if (std::ranges::any_of(texts, HasYearLast)) return {day_first, month_first, "YYYY-MM-DD"};
+  return {"YYYY-MM-DD", day_first};
+}
+
+bool HasScript(const std::vector<SampleColumn>& columns, char32_t first, char32_t last) {
+  const auto has = [&](const std::string& text) {
+    const Canonical<std::u32string> points = DecodeUtf8(text);
+    return points.ok() && std::ranges::any_of(*points, [&](char32_t c) { return c >= first && c <= last; });
+  };
+  // A few foreigners' names say nothing about the office.
+  return std::ranges::any_of(columns, [&](const SampleColumn& column) {
+    const auto some =
+        column.values.begin() + static_cast<std::ptrdiff_t>(std::min(column.values.size(), kNoDatesAfter));
+    return has(column.name) ||
+           std::count_if(column.values.begin(), some, [&](const auto& value) { return has(value.first); }) *
+                   2 >
+               some - column.values.begin();
+  });
+}
+
+// "Date of birth (E.C.)"
+bool NamesEthiopia(const std::vector<SampleColumn>& columns) {
+  return std::ranges::any_of(columns, [](const SampleColumn& column) {
+    const std::string words = " " + Folded(column.name) + " ";
+    const std::string first = column.values.empty() ? "" : Folded(column.values.front().first);
+    return first == "ETH" || first.starts_with("ETHIOPIA") ||
+           std::ranges::any_of(
+               std::initializer_list<const char*>{" E C ", " EC ", " ETHIOPIAN ", " KEBELE ", " WOREDA "},
+               [&](const char* word) { return words.find(word) != std::string::npos; });
+  });
+}
+
+class DateGuesser {
+ public:
+  DateGuesser(const std::vector<SampleColumn>& columns, const DateHints& hints)
+      : current_year_(hints.current_year),
+        in_ethiopia_(hints.country == "ETH" || HasScript(columns, 0x1200, 0x137F) || NamesEthiopia(columns)),
+        in_nepal_(hints.country == "NPL" || HasScript(columns, 0x0900, 0x097F)) {}
+
+  DateGuess Of(const SampleColumn& column) const {
+    const Texts texts = DateTextsOf(column);
+    std::vector<DateTrial> trials;
+    const Texts formats = FormatsFor(texts);
+    for (const Calendar calendar :
+         {Calendar::kGregorian, Calendar::kBuddhist, Calendar::kSolarHijri, Calendar::kEthiopian}) {
+      for (const std::string& format : formats) trials.push_back(TryReading(texts, {format, calendar}));
+    }
+    std::ranges::stable_sort(trials, std::greater(), &DateTrial::readable);
+    DropUnlikelyEthiopian(trials);
+    if (!trials.front().has_real_date || trials.front().readable * 2 < texts.size())
+      return OfDayNumbers(texts);
+    DateGuess guess;
+    std::vector<const DateTrial*> open;
+    for (const DateTrial& trial : trials) {
+      const auto is_within = [&](const DateTrial* better) { return IsWithin(trial, *better); };
+      if (!open.empty() && (std::ranges::any_of(open, is_within) || !IsRival(trial, trials.front())))
+        continue;
+      open.push_back(&trial);
+      guess.readings.push_back(trial.reading);
+    }
+    guess.sure = open.size() == 1 && IsCalendarEvident(trials.front(), texts);
+    static_cast<DateReading&>(guess) = guess.readings.front();
+    return guess;
+  }
+
+  // Years around 1400 may be those of the lunar Hijri calendar, which has no 31st day. Nepal's years look Gregorian.
+  bool IsCalendarEvident(const DateTrial& trial, const Texts& texts) const {
+    if (trial.reading.calendar != Calendar::kSolarHijri) return !in_nepal_;
+    return std::ranges::any_of(texts, [&](const std::string& text) {
+      const std::string words = " " + Folded(text) + " ";
+      const bool has_name = words.find_first_not_of("0123456789 T") != std::string::npos;
+      return trial.reading.Read(text).ok() && (has_name || words.find(" 31 ") != std::string::npos);
+    });
+  }
+
+ private:
+  // Its years look Gregorian. Outside Ethiopia, only a 13th month or a 30 February speaks for it.
+  void DropUnlikelyEthiopian(std::vector<DateTrial>& trials) const {
+    if (in_ethiopia_) return;
+    const auto other = std::ranges::find_if(
+        trials, [](const DateTrial& trial) { return trial.reading.calendar != Calendar::kEthiopian; });
+    const size_t otherwise = other->readable;
+    const std::string next_year = std::to_string(current_year_ + 1);
+    std::erase_if(trials, [&](const DateTrial& trial) {
+      if (trial.reading.calendar != Calendar::kEthiopian) return false;
+      return trial.readable <= otherwise || (current_year_ > 0 && std::ranges::max(trial.dates) >= next_year);
+    });
+  }
+
+  // It reads no date that `better` does not read in the same way.
+  static bool IsWithin(const DateTrial& trial, const DateTrial& better) {
+    const bool has_other_order =
+        trial.readable == better.readable && trial.reading.calendar == better.reading.calendar &&
+        !better.reading.format.starts_with('Y') && !trial.reading.format.starts_with('Y');
+    // 01/01/2024 is the same in both orders, but the next table has other dates.
+    return !has_other_order &&
+           std::ranges::equal(trial.dates, better.dates,
+                              [](const auto& a, const auto& b) { return a.empty() || a == b; });
+  }
+
+  // The dates that only the best reading has must be many more than those that only this one has, and not just a stray one.
+  static bool IsRival(const DateTrial& trial, const DateTrial& best) {
+    size_t only_best = 0, only_this = 0, different = 0;
+    for (size_t i = 0; i < best.dates.size(); ++i) {
+      only_best += !best.dates[i].empty() && trial.dates[i].empty();
+      only_this += best.dates[i].empty() && !trial.dates[i].empty();
+      different += !best.dates[i].empty() && !trial.dates[i].empty() && best.dates[i] != trial.dates[i];
+    }
+    const bool has_other_calendar = trial.reading.calendar != best.reading.calendar;
+    // Few days tell the Ethiopian calendar from the Gregorian one: the 31st, and the 13th month.
+    if (has_other_calendar && different > 0)
+      return only_best <=
+                 only_this * kOneMistakeIn + (best.reading.calendar == Calendar::kEthiopian ? 1 : 0) ||
+             only_best * kEnoughDates < different * kOneMistakeIn;
+    if (only_best == 0) return true;
+    return different > 0 && (only_this * kOneMistakeIn > only_best || only_best * kOneMistakeIn < different);
+  }
+
+  static DateGuess OfDayNumbers(const Texts& texts) {
+    DateGuess guess;
+    const DateTrial trial = TryReading(texts, {"DAYS1900"});
+    const size_t long_ones = std::ranges::count_if(texts, [](const std::string& text) {
+      return std::min(text.size(), text.find_first_not_of("0123456789")) == 5 && text.front() != '0';
+    });
+    if (trial.readable * 2 <= texts.size() || long_ones * 2 <= texts.size()) return guess;
+    guess.readings = {{"DAYS1900"}, {"DAYS1904"}};
+    guess.format = "DAYS1900";
+    guess.sure = false;
+    guess.may_be_numbers = true;
+    return guess;
+  }
+
+  int current_year_;
+  bool in_ethiopia_;
+  bool in_nepal_;
+};
+
+std::string OrderNamed(const DateReading& reading) {
+  return DateFormat::Parse(reading.format).value_or(DateFormat()).order();
+}
+
+// Where a column leaves only the order of day and month open, the other columns may show it.
+void FollowOtherColumns(DateGuess& guess, const std::set<std::string>& orders, bool is_calendar_evident) {
+  if (guess.sure || guess.may_be_numbers || orders.size() != 1) return;
+  const auto others = std::ranges::stable_partition(
+      guess.readings, [&](const DateReading& reading) { return OrderNamed(reading) == *orders.begin(); });
+  guess.sure = is_calendar_evident && others.begin() - guess.readings.begin() == 1;
+  static_cast<DateReading&>(guess) = guess.readings.front();
 }
 
 }  // namespace
 
-std::vector<DateGuess> GuessDates(const std::vector<SampleColumn>& columns) {
-  std::vector<Readable> readable;
-  Readable total{};  // of the columns that can be read in one way only
-  for (const SampleColumn& column : columns) {
-    const Readable& counts = readable.emplace_back(CountReadable(column));
-    const size_t most = *std::max_element(counts.begin(), counts.end());
-    if (std::count(counts.begin(), counts.end(), most) > 1) continue;
-    total[std::find(counts.begin(), counts.end(), most) - counts.begin()] += most;
-  }
+std::string DateReading::Name() const {
+  return calendar == Calendar::kGregorian ? format : format + " " + std::string(CalendarName(calendar));
+}
+
+std::optional<DateReading> DateReading::Named(const std::string& name) {
+  const size_t space = name.rfind(' ');
+  const std::optional<Calendar> calendar = CalendarNamed(name.substr(space + 1));
+  DateReading reading{calendar ? name.substr(0, space) : name, calendar.value_or(Calendar::kGregorian)};
+  const std::optional<DateFormat> format = DateFormat::Parse(reading.format);
+  return format && !format->is_mrz() ? std::optional(reading) : std::nullopt;
+}
+
+Canonical<Bytes> DateReading::Read(const std::string& text) const {
+  return ReadDate(text, DateFormat::Parse(format).value_or(DateFormat()), calendar);
+}
+
+std::vector<DateGuess> GuessDates(const std::vector<SampleColumn>& columns, const DateHints& hints) {
+  const DateGuesser guesser(columns, hints);
   std::vector<DateGuess> guesses;
-  for (size_t i = 0; i < columns.size(); ++i) {
-    DateGuess& guess = guesses.emplace_back();
-    const Readable& counts = readable[i];
-    const size_t most = *std::max_element(counts.begin(), counts.end());
-    if (most == 0) continue;
-    std::vector<size_t> ways, by_others;
-    for (size_t way = 0; way < counts.size(); ++way) {
-      if (counts[way] != most) continue;
-      ways.push_back(way);
-      if (total[way] > 0) by_others.push_back(way);
+  std::set<std::string> orders;
+  for (const SampleColumn& column : columns) {
+    const DateGuess& guess = guesses.emplace_back(column.filled == 0 ? DateGuess() : guesser.Of(column));
+    const bool shows_order = std::ranges::any_of(column.values, [&](const auto& value) {
+      const WrittenOrder order =
+          guess.format.empty() ? WrittenOrder::kNothing : OrderOf(value.first, guess.calendar);
+      return order == WrittenOrder::kDayFirst || order == WrittenOrder::kMonthFirst;
+    });
+    // A column that has both orders leaves the others in doubt, too.
+    for (const DateReading& reading : guess.readings) {
+      if (shows_order && !reading.format.starts_with('Y')) orders.insert(OrderNamed(reading));
     }
-    guess.sure = ways.size() == 1 || by_others.size() == 1;
-    const Reading& reading = kReadings[by_others.empty() ? ways.front() : by_others.front()];
-    guess.format = FormatOf(reading, SeparatorOf(columns[i]));
-    guess.calendar = reading.calendar;
+  }
+  for (size_t i = 0; i < columns.size(); ++i) {
+    if (guesses[i].sure) continue;
+    FollowOtherColumns(guesses[i], orders, guesser.IsCalendarEvident({guesses[i]}, DateTextsOf(columns[i])));
   }
   return guesses;
+}
+
+absl::StatusOr<Question> DateQuestion(const SampleColumn& column, const DateGuess& guess,
+                                      const Answers& answers) {
+  Question question{.kind = Question::Kind::kDate,
+                    .id = "date:" + column.name,
+                    .column = column.name,
+                    .answer = guess.Name()};
+  std::vector<DateReading> readings = guess.readings;
+  const auto said = answers.find(question.id);
+  for (const auto& more :
+       {DateReading::Named(guess.Name()), DateReading::Named(said == answers.end() ? "" : said->second)}) {
+    if (more && std::ranges::count(readings, more->Name(), &DateReading::Name) == 0)
+      readings.push_back(*more);
+  }
+  // The text that shows the difference best.
+  size_t most = 0;
+  for (const std::string& text : DateTextsOf(column)) {
+    std::set<std::string> dates;
+    for (const DateReading& reading : readings) {
+      const Canonical<Bytes> date = reading.Read(text);
+      if (date.ok()) dates.insert(*date);
+    }
+    if (dates.size() <= most && !question.text.empty()) continue;
+    most = dates.size();
+    question.text = text;
+  }
+  for (const DateReading& reading : readings) {
+    const Canonical<Bytes> date = reading.Read(question.text);
+    question.choices.push_back({reading.Name(), date.ok() ? *date : ""});
+  }
+  question.choices.push_back({"other"});
+  RETURN_IF_ERROR(question.Take(answers));
+  return question;
 }
 
 }  // namespace symbolon::identity

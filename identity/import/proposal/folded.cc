@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <sstream>
 
 #include "identity/canonical/text.h"
@@ -94,6 +95,21 @@ const std::vector<Words>& ColumnWords() {
 const std::vector<Words>& CellWords() {
   static const std::vector<Words> words = ReadWords(kCellTable);
   return words;
+}
+
+std::string LanguageOfHeader(std::string_view names) {
+  static const std::vector<Words> languages = ReadWords(kLanguageTable);
+  const std::string header = " " + Folded(names) + " ";
+  std::string best;
+  std::ptrdiff_t most = 0;
+  for (const Words& language : languages) {
+    const std::ptrdiff_t count = std::ranges::count_if(language.words, [&](const std::string& word) {
+      return header.find(" " + word + " ") != std::string::npos;
+    });
+    if (count >= most) best = count > most ? language.meaning : "";
+    most = std::max(most, count);
+  }
+  return best;
 }
 
 }  // namespace symbolon::identity

@@ -1,5 +1,7 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "identity/import/proposal/proposal.h"
 
 namespace symbolon::identity {
@@ -32,9 +34,11 @@ std::vector<std::string> SettingsOf(const ProposedField& field) {
   if (!field.constant.empty()) all.push_back("const = " + TomlString(field.constant));
   if (field.columns.size() == 1) all.push_back("column = " + TomlString(field.columns.front()));
   if (field.columns.size() > 1) all.push_back("columns = " + TomlList(field.columns));
-  if (field.join != " ") all.push_back("join = " + TomlString(field.join));
+  if (field.columns.size() > 1 && field.join != " ") all.push_back("join = " + TomlString(field.join));
   if (!field.format.empty()) all.push_back("format = " + TomlString(field.format));
-  if (field.calendar == Calendar::kBuddhist) all.emplace_back("calendar = \"buddhist\"");
+  if (field.calendar != Calendar::kGregorian)
+    all.push_back("calendar = " + TomlString(CalendarName(field.calendar)));
+  if (!field.placeholders.empty()) all.push_back("placeholders = " + TomlList(field.placeholders));
   if (!field.lang.empty()) all.push_back("lang = " + TomlString(field.lang));
   if (!field.year_only_if.first.empty())
     all.push_back("drop_below_year_if = " + TomlList({field.year_only_if.first, field.year_only_if.second}));
@@ -42,15 +46,36 @@ std::vector<std::string> SettingsOf(const ProposedField& field) {
   return all;
 }
 
-std::string FieldLine(const ProposedField& field) {
-  return fmt::format("{} = {{ {} }}{}\n", field.slot->name, fmt::join(SettingsOf(field), ", "),
-                     field.sure ? "" : "   # please check");
+// The comment at the end of a line about which these questions are open.
+std::string CommentFor(const std::vector<const Question*>& questions) {
+  std::string text;
+  for (const Question* question : questions) {
+    if (question->open)
+      text += (text.empty() ? "   " + std::string(kOpenQuestion) : " ") + question->Sentence(true);
+  }
+  std::erase_if(text, [](char c) { return c >= 0 && c < ' '; });
+  return text;
 }
 
-std::string FieldWithValues(const ProposedField& field) {
-  std::string text = fmt::format("\n[fields.{}]{}\n{}\n[fields.{}.values]\n", field.slot->name,
-                                 field.sure ? "" : "   # please check", fmt::join(SettingsOf(field), "\n"),
-                                 field.slot->name);
+std::string CommentFor(const Proposal& proposal, Question::Kind kind) {
+  const auto found = std::ranges::find(proposal.questions, kind, &Question::kind);
+  return found == proposal.questions.end() ? "" : CommentFor({&*found});
+}
+
+std::string CommentFor(const Proposal& proposal, const ProposedField& field) {
+  std::vector<const Question*> questions;
+  for (const size_t at : field.questions) questions.push_back(&proposal.questions[at]);
+  const std::string comment = CommentFor(questions);
+  return comment.empty() && !field.sure ? "   # please check" : comment;
+}
+
+std::string FieldLine(const ProposedField& field, const std::string& comment) {
+  return fmt::format("{} = {{ {} }}{}\n", field.slot->name, fmt::join(SettingsOf(field), ", "), comment);
+}
+
+std::string FieldWithValues(const ProposedField& field, const std::string& comment) {
+  std::string text = fmt::format("\n[fields.{}]{}\n{}\n[fields.{}.values]\n", field.slot->name, comment,
+                                 fmt::join(SettingsOf(field), "\n"), field.slot->name);
   for (const auto& [from, to] : field.values) {
     text += to ? fmt::format("{} = {}\n", TomlString(from), TomlString(*to))
                : fmt::format("# {} = \"\"   # please fill in the code, and remove the # at the start\n",
@@ -62,23 +87,29 @@ std::string FieldWithValues(const ProposedField& field) {
 }  // namespace
 
 std::string MappingText(const Proposal& proposal) {
+  const TableSettings& table = proposal.table.settings;
+  std::string top = proposal.ef_sod.empty() ? "" : fmt::format("ef_sod = {}\n", TomlString(proposal.ef_sod));
+  if (!table.sheet.empty())
+    top +=
+        fmt::format("sheet = {}{}\n", TomlString(table.sheet), CommentFor(proposal, Question::Kind::kSheet));
+  const std::string csv =
+      fmt::format("[csv]\nencoding = {}{}\ndelimiter = {}\n\n", TomlString(table.encoding),
+                  CommentFor(proposal, Question::Kind::kEncoding),
+                  TomlString(std::string(1, table.delimiter.value_or(','))));
   std::string text = fmt::format(
       "# Proposed from the names and cells of the columns. Please check it: what is published can never be "
       "changed.\n"
       "version = 1\nrecord_type = {}\n{}"
       "keep_years = {}   # a guess: for how many years does your law allow you to keep these records?\n\n"
-      "[csv]\nencoding = {}\ndelimiter = {}\n\n[placeholders]   # texts that mean \"none\"\nvalues = "
-      "{}\n\n[fields]\n",
-      TomlString(proposal.type->name),
-      proposal.ef_sod.empty() ? "" : fmt::format("ef_sod = {}\n", TomlString(proposal.ef_sod)),
-      proposal.keep_years, TomlString(proposal.table.encoding),
-      TomlString(std::string(1, proposal.table.delimiter)), TomlList(proposal.placeholders));
+      "{}[placeholders]   # texts that mean \"none\"\nvalues = {}\n\n[fields]\n",
+      TomlString(proposal.type->name), top, proposal.keep_years, proposal.table.is_workbook ? "" : csv,
+      TomlList(proposal.placeholders));
   std::string with_values;
   for (const ProposedField& field : proposal.fields) {
     if (field.values.empty()) {
-      text += FieldLine(field);
+      text += FieldLine(field, CommentFor(proposal, field));
     } else {
-      with_values += FieldWithValues(field);
+      with_values += FieldWithValues(field, CommentFor(proposal, field));
     }
   }
   for (const Slot* slot : proposal.missing) {

@@ -106,7 +106,8 @@ class NamesOfPerson {
       given_latin_ = std::exchange(given_, {});
     }
     if (given_.empty()) {
-      if (SomeRowIsEmpty(whole_, table_) && needs_name_) given_ = given_latin_;
+      const bool is_register_latin = family_.empty() || !IsInAnotherAlphabet(*family_.front()->column);
+      if (SomeRowIsEmpty(whole_, table_) && needs_name_ && is_register_latin) given_ = given_latin_;
       given_.insert(given_.end(), whole_.begin(), whole_.end());
     } else if (family_.empty()) {
       family_ = whole_;
@@ -126,6 +127,8 @@ class NamesOfPerson {
       field.columns.push_back(column->column->name);
       // A middle name is a given name in Kenya, but not in the Philippines.
       field.sure &= column->meaning.sure && NamePartOf(*column) != NamePart::kMiddle;
+      const bool is_said = column->is_chosen && columns.front()->is_chosen;
+      field.join_is_guess |= column != columns.front() && !ComesSecond(column) && !is_said;
     }
   }
 

@@ -7,13 +7,14 @@
 namespace symbolon::identity {
 namespace {
 
+// A line, or all lines in one cell. A few cells may be mistyped.
 bool IsMrzLine(const SampleColumn& column) {
-  return !column.values.empty() &&
-         std::all_of(column.values.begin(), column.values.end(), [](const auto& value) {
-           const std::string& text = value.first;
-           return (text.size() == 30 || text.size() == 36 || text.size() == 44) &&
-                  text.find('<') != std::string::npos;
-         });
+  const size_t lines = std::ranges::count_if(column.values, [](const auto& value) {
+    const std::string line = value.first.substr(0, value.first.find(' '));
+    return (line.size() == 30 || line.size() == 36 || line.size() == 44) &&
+           line.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789<") == std::string::npos;
+  });
+  return lines > 0 && lines * 2 >= column.values.size();
 }
 
 std::string WithoutFiller(std::string_view field) {
@@ -48,6 +49,7 @@ void AddPassportFields(Proposal& proposal) {
   for (const std::vector<std::string>& row : proposal.table.rows) {
     std::string lines;
     for (const size_t position : positions) lines += (lines.empty() ? "" : "\n") + row[position];
+    std::ranges::replace(lines, ' ', '\n');
     const Canonical<Bytes> mrz = CanonicalMrz(lines);
     if (!mrz.ok()) continue;
     for (auto& [name, value] : ReadMrz(*mrz)) told[name].insert(std::move(value));

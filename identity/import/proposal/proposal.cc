@@ -3,21 +3,18 @@
 #include <algorithm>
 #include <set>
 
+#include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/value.h"
 #include "identity/import/proposal/column_slots.h"
 #include "identity/import/proposal/proposal_steps.h"
+#include "identity/import/proposal/sex_guess.h"
 
 namespace symbolon::identity {
 namespace {
 
 constexpr size_t kMostTexts = 200;   // that a person would translate
 constexpr size_t kMostCodes = 1000;  // with all ways of writing them
-
-bool IsDateSlot(const Slot& slot) {
-  return slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate ||
-         slot.type == ValueType::kBirthDate;
-}
 
 bool HasTranslation(const Slot& slot) {
   return slot.type == ValueType::kCountry || slot.type == ValueType::kPastCountry ||
@@ -47,8 +44,8 @@ class Proposer {
       if (guess.slot == nullptr || (guess.slot->type == ValueType::kSubdivision) != provinces) continue;
       Candidate candidate = CandidateFrom(facts, guess);
       // A person can still translate a few texts, or find out what is wrong with the dates.
-      const bool can_help = IsDateSlot(*guess.slot) || (HasTranslation(*guess.slot) && guess.sure &&
-                                                        facts.column->values.size() <= kMostTexts);
+      const bool can_help = HoldsDate(*guess.slot) || (HasTranslation(*guess.slot) && guess.sure &&
+                                                       facts.column->values.size() <= kMostTexts);
       if (candidate.understood < 0.5 && !can_help && !facts.is_chosen) continue;
       const auto [found, is_new] = best.try_emplace(guess.slot, candidate);
       if (!is_new && candidate.rank() > found->second.rank()) found->second = std::move(candidate);
@@ -72,7 +69,7 @@ class Proposer {
     const Slot* missing = nullptr;
     for (const Slot& slot : result_.type->slots) {
       const bool is_birth = result_.type->name == "birth" && slot.name == "birth_date";
-      if (!IsDateSlot(slot) || (slot.presence != Presence::kRequired && !is_birth)) continue;
+      if (!HoldsDate(slot) || (slot.presence != Presence::kRequired && !is_birth)) continue;
       if (result_.FieldFor(slot) != nullptr || options_.Lacks(slot)) continue;
       if (missing != nullptr) return;
       missing = &slot;
@@ -81,7 +78,7 @@ class Proposer {
     for (const ColumnFacts& facts : columns_) {
       const bool is_free = facts.column->usable && !facts.is_chosen && facts.meaning.whose.empty() &&
                            result_.FieldOf(facts.column->name) == nullptr;
-      if (!is_free || facts.date.format.empty()) continue;
+      if (!is_free || facts.date.format.empty() || facts.date.may_be_numbers) continue;
       if (found != nullptr) return;
       found = &facts;
     }
@@ -103,10 +100,10 @@ class Proposer {
     const bool is_key = guess.slot->number == result_.type->key_slot;
     if (facts.is_chosen) candidate.preference = is_key ? -3 : 3;
     ProposedField& field = candidate.field;
-    if (IsDateSlot(*guess.slot)) {
+    if (HoldsDate(*guess.slot)) {
       field.format = facts.date.format;
       field.calendar = facts.date.calendar;
-      field.sure &= facts.date.sure && !field.format.empty();
+      field.sure &= !field.format.empty();
       candidate.understood = field.format.empty() ? 0 : 1;
     } else if (HasTranslation(*guess.slot) && facts.column->values.size() > kMostCodes) {
       candidate.understood = 0;
@@ -114,6 +111,7 @@ class Proposer {
     } else if (HasTranslation(*guess.slot)) {
       field.values =
           TranslateCells(*facts.column, *guess.slot, Country(), options_.find_provinces, field.sure);
+      if (guess.slot->type == ValueType::kSex) GuessSexCodes(field.values, result_.table.Language());
       candidate.understood = UnderstoodPart(*facts.column, field);
       field.sure &= candidate.understood == 1;
       if (HasCodes(field)) field.values.clear();
@@ -139,8 +137,7 @@ class Proposer {
   }
 
   Canonical<Bytes> DateIn(const ColumnFacts& dates, const std::vector<std::string>& row) const {
-    return CanonicalDate(row[static_cast<size_t>(&dates - columns_.data())],
-                         *DateFormat::Parse(dates.date.format), dates.date.calendar);
+    return dates.date.Read(row[static_cast<size_t>(&dates - columns_.data())]);
   }
 
   // Words or letters for men and women, and nothing else. Numbers can mean anything.
@@ -149,8 +146,9 @@ class Proposer {
     if (column.values.size() > kMostWords) return false;
     bool sure = true;
     std::set<std::optional<std::string>> found;
-    for (const auto& [text, code] : TranslateCells(column, sex, "", {}, sure))
-      found.insert(CanonicalInteger(text).ok() ? std::nullopt : code);
+    Translations sexes = TranslateCells(column, sex, "", {}, sure);
+    GuessSexCodes(sexes, "");
+    for (const auto& [text, code] : sexes) found.insert(CanonicalInteger(text).ok() ? std::nullopt : code);
     return found.contains("M") && found.contains("F") && !found.contains(std::nullopt);
   }
 
@@ -187,17 +185,6 @@ class Proposer {
   Proposal& result_;
 };
 
-std::vector<std::string> PlaceholdersOf(const Proposal& proposal) {
-  std::set<std::string> found = {"-", "N/A", "n/a"};
-  for (const SampleColumn& column : proposal.table.columns) {
-    if (proposal.FieldOf(column.name) == nullptr) continue;
-    for (const auto& [text, rows] : column.values) {
-      if (IsNone(text)) found.insert(text);
-    }
-  }
-  return {found.begin(), found.end()};
-}
-
 std::vector<const Slot*> MissingOf(const Proposal& proposal, const ProposalOptions& options) {
   const bool was_published = options.before != nullptr && options.before->type == proposal.type;
   std::vector<const Slot*> missing;
@@ -205,7 +192,8 @@ std::vector<const Slot*> MissingOf(const Proposal& proposal, const ProposalOptio
     const bool is_needed =
         slot.presence == Presence::kRequired ||
         // Some old registers lack it, but a person has to say so.
-        (slot.name == "birth_date" && !was_published && !options.Lacks(slot)) ||
+        (slot.name == "birth_date" && !(was_published && options.before->Find(slot) == nullptr) &&
+         !options.Lacks(slot)) ||
         (slot.presence == Presence::kRequiredOneName && proposal.FieldFor((&slot)[1]) == nullptr);
     if (is_needed && proposal.FieldFor(slot) == nullptr) missing.push_back(&slot);
   }
@@ -239,6 +227,18 @@ const ProposedField* Proposal::FieldOf(const std::string& column) const {
   return column.empty() || found == fields.rend() ? nullptr : &*found;
 }
 
+const SampleColumn* Proposal::OnlyColumnOf(const ProposedField& field) const {
+  if (field.columns.size() != 1) return nullptr;
+  const auto found = std::ranges::find(table.columns, field.columns.front(), &SampleColumn::name);
+  return found == table.columns.end() ? nullptr : &*found;
+}
+
+void Proposal::Ask(Question question, ProposedField& about) {
+  about.sure &= !question.open;
+  about.questions.push_back(questions.size());
+  questions.push_back(std::move(question));
+}
+
 void Proposal::Add(ProposedField field) {
   const auto after = std::find_if(fields.begin(), fields.end(), [&](const ProposedField& other) {
     return other.slot->number > field.slot->number;
@@ -249,7 +249,9 @@ void Proposal::Add(ProposedField field) {
 absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions& options) {
   Proposal result;
   result.table = std::move(table);
-  std::vector<DateGuess> dates = GuessDates(result.table.columns);
+  result.questions = result.table.questions;
+  ASSIGN_OR_RETURN(const std::vector<Question> nones, EmptyPlaceholders(options.answers, result.table));
+  std::vector<DateGuess> dates = GuessDates(result.table.columns, {options.country, options.current_year});
   std::vector<ColumnFacts> columns;
   for (size_t i = 0; i < dates.size(); ++i) {
     const SampleColumn& column = result.table.columns[i];
@@ -266,6 +268,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   proposer.AddColumns(/*provinces=*/false);
   proposer.AddColumns(/*provinces=*/true);  // the other columns have told the country
   proposer.AddSexByCells();
+  if (options.before == nullptr) RETURN_IF_ERROR(AddDividedDates(columns, options, result));
   proposer.AddDateByCells();
   AddPassportFields(result);
   AddWhatGoesWithoutSaying(proposer.Country(), result);
@@ -274,6 +277,8 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   result.placeholders = PlaceholdersOf(result);
   KeepWhatWasSaid(options, result);
   TranslateAsChosen(options, result);
+  RETURN_IF_ERROR(AskAboutFields(columns, options, result));
+  RETURN_IF_ERROR(AskAboutPlaceholders(nones, options, result));
   if (options.keep_years > 0) result.keep_years = options.keep_years;
   result.missing = MissingOf(result, options);
   return result;

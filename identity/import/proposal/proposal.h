@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,11 @@ struct ProposedField {
   std::pair<std::string, std::string>
       year_only_if{};  // a column, and its text in rows with an estimated date
   bool sure = true;
+  std::vector<std::string> placeholders{};  // of this field alone
+  bool join_is_guess = false;               // nothing shows that its columns belong together
+  bool is_remembered = false;               // it is from ProposalOptions::before
+  std::set<std::string> said_values{};      // the texts that it translated there
+  std::vector<size_t> questions{};          // positions in Proposal::questions
 };
 
 struct Proposal {
@@ -38,11 +44,15 @@ struct Proposal {
   std::string ef_sod;                 // the column with the chip's security object; empty for none
   // Every record needs them, but no column seems to have them. A table may lack the date of birth, if a person says so.
   std::vector<const Slot*> missing;
+  // Also those that are answered. Until then, the mapping goes by a guess.
+  std::vector<Question> questions;
 
   // nullptr if there is none.
   const ProposedField* FieldFor(const Slot& slot) const;
   const ProposedField* FieldOf(const std::string& column) const;
+  const SampleColumn* OnlyColumnOf(const ProposedField& field) const;
   void Add(ProposedField field);
+  void Ask(Question question, ProposedField& about);
 };
 
 struct ProposalOptions {
@@ -59,11 +69,16 @@ struct ProposalOptions {
   // The mapping file with which the office has published such a table before. It counts more than a guess, and less than what
   // is chosen.
   const Mapping* before = nullptr;
+  bool before_is_answered = true;  // if not, it may have guesses that nobody was asked about
+  Answers answers{};
+  int current_year = 0;  // 0: not known
 };
 
 absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions& options);
 
 // The mapping file. Comments say what has to be checked or filled in.
 std::string MappingText(const Proposal& proposal);
+// Begins the comment about a question that is open. The rest of its line may show personal data.
+inline constexpr std::string_view kOpenQuestion = "# please check: ";
 
 }  // namespace symbolon::identity

@@ -25,6 +25,22 @@ void AddWhatGoesWithoutSaying(const std::string& country, Proposal& proposal);
 // An estimated date is often entered as 1 January, and another column says so.
 void MarkEstimatedDates(const std::vector<ColumnFacts>& columns, Proposal& proposal);
 
+// A date whose day, month and year have a column each.
+absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
+                             Proposal& proposal);
+
+// Before all other steps: empties the cells whose text is guessed or said to mean "none", although it could be a value. Returns a
+// question for each such text, also of columns that will not be used.
+absl::StatusOr<std::vector<Question>> EmptyPlaceholders(const Answers& answers, TableSample& table);
+// The texts of the fields that can only mean "none".
+std::vector<std::string> PlaceholdersOf(const Proposal& proposal);
+// After all other steps: raises those of `questions` that concern a field, and asks about dates such as 1 January 1900.
+absl::Status AskAboutPlaceholders(const std::vector<Question>& questions, const ProposalOptions& options,
+                                  Proposal& proposal);
+// Asks about joined columns, dates and codes for sexes, and follows the answers.
+absl::Status AskAboutFields(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
+                            Proposal& proposal);
+
 // Takes over what the office's mapping file says (ProposalOptions::before).
 void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal);
 // What a person has said about texts (ProposalOptions::chosen_values).

@@ -40,7 +40,8 @@ bool IsPartOfRegister(const ColumnFacts& facts) {
   const std::string& what = facts.meaning.what;
   const bool is_part = what == "year" || what == "registration_year" ||
                        what.find("book") != std::string::npos || what.find("office") != std::string::npos;
-  return is_part && facts.column->usable && facts.column->filled > 0 && facts.date.format.empty() &&
+  return is_part && facts.column->usable && facts.column->filled > 0 &&
+         (facts.date.format.empty() || facts.date.may_be_numbers) &&
          AllTexts(*facts.column, [](const std::string& text) { return CanonicalNumber(text).ok(); });
 }
 
@@ -92,6 +93,7 @@ void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal) 
   const auto guessed = std::ranges::find_if(
       columns, [&](const ColumnFacts& facts) { return facts.column->name == field->columns.front(); });
   KeyColumns key = ChosenColumns(columns, proposal, static_cast<size_t>(guessed - columns.begin()));
+  const KeyColumns chosen = key;
   if (std::ranges::all_of(key, [&](size_t i) { return OnlyCounts(*columns[i].column); })) {
     for (size_t i = 0; i < columns.size(); ++i) {
       if (IsPartOfRegister(columns[i])) key.insert(i);
@@ -103,6 +105,10 @@ void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal) 
     if (!more) break;
     key.insert(*more);
   }
+  // Numbers that begin again show that more belongs to them, unless it is a second column that is called a number.
+  const bool is_needed = CountRepeated(proposal.table, chosen) > kFewRepeated;
+  field->join_is_guess = std::ranges::any_of(
+      key, [&](size_t i) { return !chosen.contains(i) && !(is_needed && IsPartOfRegister(columns[i])); });
   field->columns.clear();
   for (const size_t position : key) field->columns.push_back(columns[position].column->name);
 }

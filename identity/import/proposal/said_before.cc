@@ -6,29 +6,29 @@
 namespace symbolon::identity {
 namespace {
 
-// "DD/MM/YYYY" reads the same dates as "DD.MM.YYYY".
-std::string FormatText(const DateFormat& format) {
-  if (format.is_mrz()) return "MRZ";
-  std::string text;
-  for (const char part : format.order())
-    text += (text.empty() ? "" : "/") + std::string(part == 'Y' ? "YYYY" : part == 'M' ? "MM" : "DD");
-  return text;
+// The table may have the name in another letter case by now.
+std::string NameInTable(const std::string& said, const TableSample& table) {
+  const auto alike = std::ranges::find(table.columns, ColumnKey(said),
+                                       [](const SampleColumn& c) { return ColumnKey(c.name); });
+  const bool is_there = std::ranges::count(table.columns, said, &SampleColumn::name) > 0;
+  return is_there || alike == table.columns.end() ? said : alike->name;
 }
 
-bool IsDate(const Slot& slot) {
-  return slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate ||
-         slot.type == ValueType::kBirthDate;
-}
-
-ProposedField FieldFrom(const FieldMapping& said) {
-  ProposedField field{.slot = said.slot, .columns = said.columns, .constant = said.constant.value_or("")};
+ProposedField FieldFrom(const FieldMapping& said, const TableSample& table) {
+  ProposedField field{.slot = said.slot,
+                      .constant = said.constant.value_or(""),
+                      .placeholders = said.placeholders,
+                      .is_remembered = true};
+  for (const std::string& column : said.columns) field.columns.push_back(NameInTable(column, table));
   field.join = said.join;
-  if (IsDate(*said.slot) && !said.constant) field.format = FormatText(said.date_format);
+  if (HoldsDate(*said.slot) && !said.constant) field.format = said.date_format.text();
   field.calendar = said.calendar;
   field.lang = said.lang;
   if (said.values) field.values.insert(said.values->begin(), said.values->end());
   std::erase_if(field.values, [](const auto& value) { return HasNoWord(value.first); });
-  field.year_only_if = said.drop_below_year_if.value_or(std::pair<std::string, std::string>());
+  for (const auto& [text, value] : field.values) field.said_values.insert(text);
+  if (const auto& mark = said.drop_below_year_if)
+    field.year_only_if = {NameInTable(mark->first, table), mark->second};
   return field;
 }
 
@@ -47,14 +47,18 @@ void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal) {
   proposal.keep_years = before.keep_years;
   proposal.ef_sod = before.ef_sod;
   std::erase_if(proposal.placeholders, [&](const std::string& text) {
-    return !HasNoWord(text) || std::ranges::find(before.placeholders, text) != before.placeholders.end();
+    return std::ranges::find(before.placeholders, text) != before.placeholders.end();
   });
   proposal.placeholders.insert(proposal.placeholders.end(), before.placeholders.begin(),
                                before.placeholders.end());
   std::vector<ProposedField> guessed;
   guessed.swap(proposal.fields);
   for (const FieldMapping& said : before.fields) {
-    ProposedField field = FieldFrom(said);
+    ProposedField field = FieldFrom(said, proposal.table);
+    field.join_is_guess =
+        !options.before_is_answered && std::ranges::any_of(guessed, [&](const ProposedField& guess) {
+          return guess.slot == field.slot && (guess.join_is_guess || guess.columns != field.columns);
+        });
     if (IsChosen(field, options)) continue;
     // Texts that were in no table before.
     const auto same = std::find_if(guessed.begin(), guessed.end(), [&](const ProposedField& guess) {
@@ -76,7 +80,7 @@ void TranslateAsChosen(const ProposalOptions& options, Proposal& proposal) {
   for (const auto& [text, value] : options.chosen_values) {
     const auto field = std::find_if(proposal.fields.begin(), proposal.fields.end(),
                                     [&](const ProposedField& f) { return f.slot->name == text.first; });
-    if (field == proposal.fields.end()) continue;
+    if (field == proposal.fields.end() || field->slot->type == ValueType::kSex) continue;  // AskAboutFields()
     // With a table of values, all other texts have to be in it too.
     for (const SampleColumn& column : proposal.table.columns) {
       if (!field->values.empty() || field->columns != std::vector{column.name}) continue;

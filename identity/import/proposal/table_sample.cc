@@ -1,61 +1,27 @@
 #include "identity/import/proposal/table_sample.h"
 
 #include <absl/container/flat_hash_map.h>
+#include <absl/container/flat_hash_set.h>
+#include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 
 #include "base/status_macros.h"
 #include "identity/canonical/text.h"
-#include "identity/import/csv_reader.h"
-#include "identity/import/importer.h"
+#include "identity/import/proposal/cell_guess.h"
+#include "identity/import/proposal/column_meaning.h"
+#include "identity/import/proposal/encoding_guess.h"
+#include "identity/import/proposal/vocabulary.h"
+#include "identity/import/sum_row.h"
 
 namespace symbolon::identity {
 namespace {
 
-constexpr size_t kRowsForShape = 200;
 constexpr size_t kMaxSampleRows = 10'000;
-
-absl::StatusOr<std::vector<CsvRow>> ReadSampleRows(ByteView bytes, const std::string& encoding,
-                                                   char delimiter, size_t limit) {
-  ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
-  CsvReader reader(
-      [&bytes](char* buffer, size_t size) -> absl::StatusOr<size_t> {
-        const size_t n = bytes.copy(buffer, size);
-        bytes.remove_prefix(n);
-        return n;
-      },
-      std::move(decoder), delimiter);
-  std::vector<CsvRow> rows;
-  for (CsvRow row; rows.size() < limit; rows.push_back(std::move(row))) {
-    ASSIGN_OR_RETURN(const bool more, reader.Next(row));
-    if (!more) break;
-  }
-  return rows;
-}
-
-// How many columns most rows have. Those without a delimiter are titles or remarks.
-struct Shape {
-  size_t columns = 0;
-  size_t rows = 0;
-};
-
-Shape ShapeOf(const std::vector<CsvRow>& rows) {
-  std::map<size_t, size_t> counts;
-  for (const CsvRow& row : rows) {
-    if (!row.problem && row.column_count > 1) ++counts[row.column_count];
-  }
-  Shape most;
-  for (const auto& [columns, count] : counts) {
-    if (count * columns > most.rows * most.columns) most = {columns, count};
-  }
-  return most;
-}
-
-size_t CountFilled(const std::vector<std::string>& cells) {
-  return std::count_if(cells.begin(), cells.end(),
-                       [](const std::string& c) { return c.find_first_not_of(' ') != std::string::npos; });
-}
+constexpr size_t kMaxSampleBytes =
+    size_t{32} << 20;                // for the rows from everywhere, and again for those with a rare text
+constexpr size_t kRowsInARun = 100;  // repeated numbers stand near each other
+constexpr size_t kFewTexts = 300;
 
 std::string CleanCell(const std::string& cell) {
   const Canonical<Bytes> text = CanonicalText(cell);
@@ -67,33 +33,115 @@ bool HasNoLetter(const std::string& text) {
   return !points.ok() || std::none_of(points->begin(), points->end(), IsLetter);
 }
 
-// The first line that is as wide as the table. Spreadsheets fill up the line of a title with empty cells.
-absl::StatusOr<size_t> FindHeader(const std::vector<CsvRow>& rows, size_t columns) {
-  for (size_t i = 0; i < std::min(rows.size(), kMaxRowsAboveHeader + 1); ++i) {
-    const std::vector<std::string>& cells = rows[i].fields;
-    if (rows[i].problem || cells.size() != columns || CountFilled(cells) * 2 <= columns) continue;
-    const size_t without_letters = std::count_if(cells.begin(), cells.end(), HasNoLetter);
-    if (without_letters * 3 > columns) break;  // dates and numbers: these are records already
-    return i;
+size_t CountFilled(const std::vector<std::string>& cells) {
+  return cells.size() - static_cast<size_t>(std::ranges::count(cells, ""));
+}
+
+// Chooses the rows of the sample while they pass by.
+class Sampler {
+ public:
+  explicit Sampler(size_t columns) : texts_(columns) {}
+
+  void See(std::vector<std::string>& cells) {
+    cells.resize(texts_.size());
+    if (IsSumRow(cells, cells.size())) return;
+    const uint64_t run = seen_++ / kRowsInARun;
+    const bool is_rare = HasRareText(cells) && rare_bytes_ < kMaxSampleBytes;
+    if (!is_rare && run % every_ != 0) return;
+    Kept& kept = kept_.emplace_back(Kept{is_rare ? 0 : run});
+    std::ranges::transform(cells, std::back_inserter(kept.cells), CleanCell);
+    for (const std::string& cell : kept.cells) kept.bytes += sizeof cell + cell.size();
+    (is_rare ? rare_bytes_ : bytes_) += kept.bytes;
+    if (is_rare || (++rows_ < kMaxSampleRows && bytes_ < kMaxSampleBytes) || run == 0) return;
+    every_ *= 2;
+    std::erase_if(kept_, [&](const Kept& old) {
+      if (old.run % every_ == 0) return false;
+      --rows_;
+      bytes_ -= old.bytes;
+      return true;
+    });
+  }
+
+  // Remarks and sums without a word fill hardly any cells.
+  std::vector<std::vector<std::string>> Rows() {
+    size_t fullest = 0;
+    for (const Kept& kept : kept_) fullest = std::max(fullest, CountFilled(kept.cells));
+    std::vector<std::vector<std::string>> rows;
+    for (Kept& kept : kept_) {
+      const size_t filled = CountFilled(kept.cells);
+      if (filled > 2 || filled * 2 >= fullest) rows.push_back(std::move(kept.cells));
+    }
+    return rows;
+  }
+
+ private:
+  struct Kept {
+    uint64_t run = 0;  // 0: it stays
+    size_t bytes = 0;
+    std::vector<std::string> cells{};
+  };
+
+  // A code or a placeholder may be in one row of a million.
+  bool HasRareText(const std::vector<std::string>& cells) {
+    bool found = false;
+    for (size_t i = 0; i < cells.size(); ++i) {
+      if (cells[i].empty() || cells[i].size() > kMaxTextBytes || rare_bytes_ >= kMaxSampleBytes) continue;
+      if (texts_[i].size() < kFewTexts || IsProgramsNone(cells[i]))
+        found |= texts_[i].insert(cells[i]).second;
+    }
+    return found;
+  }
+
+  std::vector<absl::flat_hash_set<std::string>> texts_;
+  std::vector<Kept> kept_;
+  uint64_t seen_ = 0;
+  uint64_t every_ = 1;  // of the runs
+  size_t rows_ = 0;
+  size_t bytes_ = 0;
+  size_t rare_bytes_ = 0;
+};
+
+absl::Status WhyNoSample(const TableRow& row) {
+  if (row.problem == RejectCode::kNoHeader) {
+    return absl::InvalidArgumentError(
+        "no line has names for the columns: write a name above each column, such as \"Date of birth\"");
   }
   return absl::InvalidArgumentError(
-      "no line has names for the columns: write a name above each column, such as \"Date of birth\"");
+      fmt::format("line {}: {}", row.line, ReasonSentence(row.problem.value_or(RejectCode::kNoHeader))));
 }
 
-void ReadColumns(const CsvRow& header, TableSample& table) {
-  for (const std::string& cell : header.fields) table.columns.push_back({.name = CleanCell(cell)});
-  for (SampleColumn& column : table.columns) {
-    column.usable = !column.name.empty() &&
-                    std::count_if(table.columns.begin(), table.columns.end(),
-                                  [&](const SampleColumn& other) { return other.name == column.name; }) == 1;
-  }
+// A sheet with notes or a list of codes is no rival of the register.
+absl::Status AskForSheet(const Table& table, const Answers& answers, TableSample& sample) {
+  size_t best = 0;
+  for (const Table::SheetFit& sheet : table.sheets()) best = std::max(best, sheet.score);
+  const auto rivals =
+      std::ranges::count_if(table.sheets(), [&](const auto& sheet) { return sheet.score * 2 > best; });
+  if (rivals < 2 && !(table.is_workbook() && answers.contains("sheet"))) return absl::OkStatus();
+  Question question{
+      .kind = Question::Kind::kSheet, .id = "sheet", .text = table.sheet(), .answer = table.sheet()};
+  for (const Table::SheetFit& sheet : table.sheets()) question.choices.push_back({sheet.name});
+  RETURN_IF_ERROR(question.Take(answers));
+  sample.settings.sheet = table.sheet();
+  sample.questions.push_back(std::move(question));
+  return absl::OkStatus();
 }
 
-void CountValues(TableSample& table) {
-  for (size_t i = 0; i < table.columns.size(); ++i) {
-    SampleColumn& column = table.columns[i];
+void ReadColumns(const TableRow& header, TableSample& table) {
+  absl::flat_hash_map<std::string, size_t> counts;
+  for (const std::string& name : header.fields) ++counts[name];
+  for (const std::string& name : header.fields)
+    table.columns.push_back({.name = name, .usable = !name.empty() && counts[name] == 1});
+}
+
+}  // namespace
+
+void TableSample::CountValues() {
+  for (size_t i = 0; i < columns.size(); ++i) {
+    SampleColumn& column = columns[i];
+    column.values.clear();
+    column.filled = 0;
     absl::flat_hash_map<std::string_view, size_t> positions;
-    for (const std::vector<std::string>& row : table.rows) {
+    for (const std::vector<std::string>& row : rows) {
       if (row[i].empty()) continue;
       ++column.filled;
       const auto [found, is_new] = positions.emplace(row[i], column.values.size());
@@ -103,36 +151,54 @@ void CountValues(TableSample& table) {
   }
 }
 
-}  // namespace
+std::string TableSample::Language() const {
+  std::string names;
+  for (const SampleColumn& column : columns) names += column.name + " ";
+  return LanguageOfHeader(names);
+}
 
-absl::StatusOr<TableSample> ReadTableSample(ByteView bytes) {
-  TableSample table;
-  table.encoding = EncodingOf(bytes);
-  Shape shape;
-  for (const char delimiter : {',', ';', '\t'}) {
-    ASSIGN_OR_RETURN(const std::vector<CsvRow> some,
-                     ReadSampleRows(bytes, table.encoding, delimiter, kRowsForShape));
-    const Shape other = ShapeOf(some);
-    if (other.rows * other.columns <= shape.rows * shape.columns) continue;
-    shape = other;
-    table.delimiter = delimiter;
+size_t RegisterHeaderScore(const std::vector<std::string>& names) {
+  size_t words = 0, numbers = 0, known = 0;
+  for (const std::string& name : names) {
+    if (name.empty()) continue;
+    ++(HasNoLetter(name) ? numbers : words);
+    const ColumnMeaning meaning = MeaningOf(name);
+    known += meaning.sure && meaning.parts > 0;
   }
-  if (shape.columns == 0) {
-    return absl::InvalidArgumentError(
-        "this is not a table with columns: export it from the register as \"CSV UTF-8\"");
+  // With many dates and numbers, it is a record already.
+  return words < 2 || numbers * 2 > words ? 0 : words + known - numbers;
+}
+
+absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers& answers,
+                                            const HeaderScore& score) {
+  TableSample sample;
+  ASSIGN_OR_RETURN(EncodingGuess encoding, GuessEncoding(file, answers));
+  sample.settings.encoding = encoding.encoding;
+  sample.encodings = std::move(encoding.as_good);
+  if (encoding.question) sample.questions.push_back(*std::move(encoding.question));
+  const auto sheet = answers.find("sheet");
+  ASSIGN_OR_RETURN(
+      const std::unique_ptr<Table> table,
+      Table::Open(file, {encoding.encoding, {}, sheet == answers.end() ? "" : sheet->second}, score));
+  RETURN_IF_ERROR(AskForSheet(*table, answers, sample));
+  if (table->header().problem) return WhyNoSample(table->header());
+  sample.is_workbook = table->is_workbook();
+  sample.settings.delimiter = table->delimiter();
+  sample.header_line = table->header().line;
+  ReadColumns(table->header(), sample);
+  Sampler sampler(sample.columns.size());
+  for (TableRow row;;) {
+    ASSIGN_OR_RETURN(const bool more, table->Next(row));
+    if (!more) break;
+    if (!row.problem) {
+      sampler.See(row.fields);
+    } else if (IsOfWholeFile(*row.problem) && row.problem != RejectCode::kBadEncoding) {
+      return WhyNoSample(row);
+    }
   }
-  ASSIGN_OR_RETURN(const std::vector<CsvRow> rows,
-                   ReadSampleRows(bytes, table.encoding, table.delimiter, kMaxSampleRows));
-  ASSIGN_OR_RETURN(const size_t header, FindHeader(rows, shape.columns));
-  table.header_line = rows[header].line;
-  ReadColumns(rows[header], table);
-  for (size_t i = header + 1; i < rows.size(); ++i) {
-    if (rows[i].problem || rows[i].fields.size() != shape.columns) continue;
-    std::transform(rows[i].fields.begin(), rows[i].fields.end(),
-                   std::back_inserter(table.rows.emplace_back()), CleanCell);
-  }
-  CountValues(table);
-  return table;
+  sample.rows = sampler.Rows();
+  sample.CountValues();
+  return sample;
 }
 
 }  // namespace symbolon::identity

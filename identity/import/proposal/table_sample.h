@@ -1,6 +1,6 @@
 #pragma once
-// Reads a table of which nothing is known, to find out what it is: its encoding, its delimiter, where its columns are named,
-// and what is in them.
+// Reads a table of which nothing is known, to find out what it is: its encoding or its sheet, its delimiter, where its columns
+// are named, and what is in them.
 
 #include <absl/status/statusor.h>
 
@@ -8,7 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/bytes.h"
+#include "identity/import/proposal/question.h"
+#include "identity/import/table/table.h"
 
 namespace symbolon::identity {
 
@@ -21,18 +22,27 @@ struct SampleColumn {
 };
 
 struct TableSample {
-  std::string encoding;  // for a mapping file
-  char delimiter = ',';
+  TableSettings settings;  // for a mapping file; they name a sheet only if several have records
+  bool is_workbook = false;
   uint64_t header_line = 1;
   std::vector<SampleColumn> columns;
   std::vector<std::vector<std::string>> rows;  // cells as CanonicalText() gives them
+  std::vector<Question> questions;             // about the sheet and the encoding
+  std::vector<std::string> encodings;          // if that is a question: those that are as good as the guess
+
+  // Sets `values` and `filled` from the rows.
+  void CountValues();
+  // Of the header (ISO 639); empty if it does not show it.
+  std::string Language() const;
 };
 
-// `bytes` are whole lines of the file: the first ones, and as many others as are wanted. Returns InvalidArgument if they are no
-// table, or if no line has names for the columns.
-absl::StatusOr<TableSample> ReadTableSample(ByteView bytes);
+// How much a row looks like the header of a register.
+size_t RegisterHeaderScore(const std::vector<std::string>& names);
 
-// The encoding in which the text most probably is.
-std::string EncodingOf(ByteView bytes);
+// Reads the whole file, because registers are sorted by year or place. It keeps rows from everywhere, and each text of the
+// columns that have few, in at most 64 MiB. Sums and remarks are left out. Returns InvalidArgument if the file is no table,
+// is past a limit, or has no line with names for the columns.
+absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers& answers = {},
+                                            const HeaderScore& score = RegisterHeaderScore);
 
 }  // namespace symbolon::identity

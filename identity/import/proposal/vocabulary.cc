@@ -126,6 +126,7 @@ number: number, no, num, nr, n, n o, numéro, número, رقم, เลขที�
   nomor
 type: type, kind, tipo, نوع, ประเภท, ধরন, loại, uri, aina, jenis
 order: order, rank, rang, ordre, orden, ordem, ترتيب, ลำดับ, ক্রম, thứ tự, ayos, urutan
+month: month, mois, mes, شهر, เดือน, মাস, tháng, buwan, mwezi, bulan
 year: year, année, año, anio, ano, سنة, ปี, সাল, বছর, năm, taon, mwaka, tahun
 book: book, volume, tome, libro, tomo, folio, livro, سجل, สมุด, বই, quyển, aklat, kitabu, buku
 estimated: estimated, approximate, estimée, estimada, aproximada
@@ -141,13 +142,20 @@ nothing: 1, 2, 3, er, 256, sha, of, the, in, on, at, and, or, for, s, to, code, 
 )";
 
 const std::string_view kCellTable = R"(
-none: n a, s d, s i, s n, null, unknown, not known, not stated, inconnu, inconnue, non renseigné, non déclaré,
+none: unknown, not known, not stated, inconnu, inconnue, non renseigné, non déclaré,
   desconocido, desconocida, sin datos, no consta, ignorado, desconhecido, desconhecida, não consta, غير معروف,
   مجهول, لا يوجد, ไม่ทราบ, ไม่ปรากฏ, অজ্ঞাত, không rõ, hindi alam, haijulikani, tidak diketahui
+# These may be a name, initials or a code, too.
+perhaps_none: n a, s d, s i, s n, n d, n n, nn, n k, null, na, nan, nat, none, nil, undefined, missing, blank, empty, unk,
+  xx, xxx, xxxx, fnu, lnu, nmn, not available, not applicable, néant, aucun, ninguno, nenhum, ไม่มี, không có, wala,
+  hakuna, tidak ada
+total: total, totals, grand total, subtotal, sub total, sum, count, totaux, total général, sous total, somme, suma,
+  totales, total general, soma, totais, total geral, مجموع, إجمالي, รวม, รวมทั้งหมด, รวมทั้งสิ้น, মোট, সর্বমোট, tổng, tổng cộng,
+  tổng số, kabuuan, jumla, jumlah
 M: male, man, boy, masc, homme, masculin, garçon, hombre, varón, masculino, niño, homem, menino, ذكر, ชาย, ช, পুরুষ, ছেলে,
-  nam, lalaki, mwanamume, mwanaume, mvulana, wa kiume, kiume, me, laki laki, laki, pria, h, v, l
+  nam, lalaki, mwanamume, mwanaume, mvulana, wa kiume, kiume, me, laki laki, laki, pria
 F: female, woman, girl, fem, femme, féminin, fille, mujer, femenino, niña, feminino, mulher, menina, أنثى, หญิง, ญ, মহিলা,
-  নারী, মেয়ে, nữ, babae, mwanamke, msichana, wa kike, kike, ke, perempuan, wanita, p
+  নারী, মেয়ে, nữ, babae, mwanamke, msichana, wa kike, kike, ke, perempuan, wanita, hembra
 X: unspecified, undetermined, indeterminate, unknown, other, intersex, non précisé, indéterminé, autre, inconnu,
   no especificado, indeterminado, otro, desconocido, outro, ignorado, غير محدد, ไม่ระบุ, ไม่ทราบ, অনির্দিষ্ট, অন্যান্য,
   অজ্ঞাত, không xác định, hindi tinukoy, haijulikani, tidak diketahui
@@ -198,6 +206,20 @@ conv_1951: 1951
 conv_1954: 1954
 oau_1969: oau 1969, oau
 declaration: declared, déclaré, declarado
+)";
+
+// Words that only one of the languages has in the names of columns.
+const std::string_view kLanguageTable = R"(
+en: birth, born, surname, forename, forenames, names, gender, registration, registered, death, dob
+fr: nom, prénom, prénoms, naissance, sexe, acte, décès, père, mère, lieu, enregistrement
+es: apellido, apellidos, nombre, nombres, fecha, nacimiento, inscripción, defunción, padre, madre
+pt: nome, nomes, apelido, apelidos, sobrenome, nascimento, registo, assento, mãe, pai, óbito
+ar: اسم, تاريخ, ميلاد, ولادة, جنس, رقم
+th: ชื่อ, ชื่อสกุล, นามสกุล, เพศ, วันเกิด, สัญชาติ, วันที่จดทะเบียน
+vi: ngày, sinh, giới, tên
+fil: pangalan, apelyido, kasarian, petsa, kapanganakan
+sw: jina, majina, tarehe, jinsia, jinsi, kuzaliwa
+id: nama, tanggal, tgl, lahir, kelamin, nomor
 )";
 
 }  // namespace symbolon::identity

@@ -22,9 +22,12 @@ struct Words {
 const std::vector<Words>& ColumnWords();
 // Of cells: the meaning is a token such as "twin", a country, "yes" or "none".
 const std::vector<Words>& CellWords();
+// The language (ISO 639) that most words of a header belong to; empty if none has most.
+std::string LanguageOfHeader(std::string_view names);
 
 // The tables as they are written.
 extern const std::string_view kColumnTable;
 extern const std::string_view kCellTable;
+extern const std::string_view kLanguageTable;
 
 }  // namespace symbolon::identity

@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type About, type Command, DeskError, finish, type Job, jobs, type Json, newFile, read, run, saveAs, send } from '../desk';
-import { Columns, type Proposal, type Said } from '../parts/columns';
+import { changed, Columns, countOpen, type Proposal, type Said } from '../parts/columns';
 import { type Checked, Corrections, Examples, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, type Sum, totals, Twice } from '../parts/findings';
 import { Print } from '../parts/print';
+import { Questions } from '../parts/questions';
 import { Heading } from '../parts/heading';
 import { Trouble } from '../parts/trouble';
 import { Passphrase, runWithVault } from '../parts/vault';
@@ -13,10 +14,11 @@ interface Table {
   file: string; // as the desk calls it
   mapping: string;
   proposal: Proposal;
+  wrong: Said['wrong'];
   checked?: Checked;
 }
 
-const NOTHING_SAID: Said = { column: {}, value: {} };
+const NOTHING_SAID: Said = { column: {}, value: {}, answer: {}, wrong: {} };
 
 // What the page shows when somebody comes back from another page.
 interface Shown {
@@ -30,15 +32,15 @@ const LEFT = 'left';
 
 /** Finds out what the columns mean, and then whether all rows are good. */
 async function look(name: string, file: string, said: Said): Promise<Table> {
-  const { column, value, ...others } = said;
+  const { column, value, answer, wrong, ...others } = said;
   const pairs = (all: Record<string, string>) => Object.entries(all).map(([what, is]) => `${what}=${is}`);
   const mapping = newFile('toml');
   const proposed = await run({
     command: 'publish',
     words: [file],
-    options: { propose: mapping, ...others, column: pairs(column), value: pairs(value) },
+    options: { propose: mapping, ...others, column: pairs(column), value: pairs(value), answer: pairs(answer) },
   });
-  const table: Table = { name, file, mapping, proposal: proposed.objects[0] };
+  const table: Table = { name, file, mapping, proposal: proposed.objects[0], wrong };
   if (table.proposal.missing.length > 0) return table;
   const { objects } = await runWithVault({ command: 'publish', words: [file], options: { mapping, check: true, correct: true } });
   return { ...table, checked: objects[0] };
@@ -73,8 +75,10 @@ interface ReviewProps {
   onFile: OnFile;
 }
 function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
-  const { checked, proposal } = table;
-  const isAsking = proposal.columns.some(({ attribute, values }) => attribute && Object.values(values).includes(null));
+  const { checked, proposal, wrong } = table;
+  const open = countOpen(proposal, wrong);
+  const isAsking = proposal.questions.length > 0 || proposal.columns.some(({ attribute, values }) => attribute && Object.values(values).includes(null));
+  const waits = busy || open > 0;
   const fresh = checked ? freshIn(checked) : 0;
   const canCorrect = checked && checked.corrected > 0 && !haveLostZeros(checked);
   const leftOut = { 'skip-bad': true };
@@ -93,21 +97,23 @@ function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
       </section>
       {/* What a text means is asked before its rows are called wrong. */}
       {checked && !isAsking && <Problems checked={checked} />}
-      <Columns proposal={proposal} onSay={onSay} />
+      <Questions questions={proposal.questions} onAnswer={(id, to) => onSay((said) => ({ ...said, answer: changed(said.answer, id, to) }))} />
+      <Columns proposal={proposal} wrong={wrong} onSay={onSay} />
       {checked && isAsking && <Problems checked={checked} />}
       {checked && checked.kept.length > 0 && <Kept checked={checked} />}
       {checked && checked.twice.length > 0 && <Twice checked={checked} />}
       {checked && checked.corrected > 0 && <Corrections checked={checked} />}
       {checked && checked.examples.length > 0 && <Examples checked={checked} />}
       <section>
-        {fresh === 0 && !canCorrect && <p>{t(checked ? 'register.nothing' : 'register.not_yet')}</p>}
+        {open > 0 && <p>{counted('question.open', open)}</p>}
+        {open === 0 && fresh === 0 && !canCorrect && <p>{t(checked ? 'register.nothing' : 'register.not_yet')}</p>}
         {canCorrect && <p>{t('register.final')}</p>}
         <div class="choices">
           {canCorrect && (
             <button
               type="button"
               class={mayBeOlder(checked) ? 'quiet' : undefined}
-              disabled={busy}
+              disabled={waits}
               onClick={() => onPublish({ correct: true, ...(checked.refused > 0 && leftOut) })}
             >
               {fresh > 0
@@ -119,7 +125,7 @@ function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
             <button
               type="button"
               class={canCorrect && !mayBeOlder(checked) ? 'quiet' : undefined}
-              disabled={busy}
+              disabled={waits}
               onClick={() => onPublish(checked!.refused + checked!.corrected > 0 ? leftOut : {})}
             >
               {counted(checked!.refused > 0 ? 'register.publish_good' : canCorrect ? 'register.publish_new' : 'register.publish', fresh)}

@@ -1,7 +1,8 @@
 import { useRef } from 'preact/hooks';
 import { t, word } from '../words';
-import { labelOf, labelOfValue, RECORD_TYPES, type Slot, slotsOf } from './catalogue';
+import { labelOf, labelOfValue, RECORD_TYPES, type Slot, shown, slotsOf } from './catalogue';
 import { type Choice, countries } from './choices';
+import type { Question } from './questions';
 import { SelectField } from './select_field';
 
 interface Column {
@@ -18,7 +19,9 @@ export interface Proposal {
   record_type: string;
   keep_years: { value: number };
   columns: Column[];
+  constants: Record<string, string>;
   missing: string[];
+  questions: Question[];
 }
 
 /** What a person has said about it, in the words of the command's options. */
@@ -27,6 +30,8 @@ export interface Said {
   'keep-years'?: string;
   column: Record<string, string>; // the column '' has what the table does not have
   value: Record<string, string>;
+  answer: Record<string, string>;
+  wrong: Record<string, string>; // texts that mean nothing, so that their rows are left out; no option has this
 }
 
 function choicesFor(slot: Slot, column: Column): Choice[] {
@@ -59,20 +64,44 @@ function Field({ label, hint, choices, none, ...field }: FieldProps) {
 
 interface Props {
   proposal: Proposal;
+  wrong: Said['wrong'];
   onSay: (say: (said: Said) => Said) => void;
 }
 
 /** Without the entry if `to` is empty: the choice is taken back. */
-function changed(all: Record<string, string>, key: string, to: string): Record<string, string> {
+export function changed(all: Record<string, string>, key: string, to: string): Record<string, string> {
   const { [key]: _, ...others } = all;
   return to ? { ...others, [key]: to } : others;
 }
 
+const WRONG = '!';
+
 /** The texts of a column that stand for something else. Codes that are understood need no look. */
-function Texts({ column, slot, onSay }: { column: Column; slot: Slot; onSay: Props['onSay'] }) {
-  const choices = choicesFor(slot, column);
-  const texts = Object.entries(column.values).filter(([, value]) => slot.values || value === null);
-  if (choices.length === 0) return null;
+function textsOf(column: Column, slot: Slot, { questions }: Proposal) {
+  const isAsked = (text: string) => questions.some((one) => one.kind === 'sex' && one.column === column.name && one.text === text);
+  const texts = Object.entries(column.values).filter(([text, value]) => (slot.values || value === null) && !isAsked(text));
+  return texts.length > 0 && choicesFor(slot, column).length > 0 ? texts : [];
+}
+
+/** How many questions a person has not answered yet. */
+export function countOpen(proposal: Proposal, wrong: Said['wrong']): number {
+  const slots = slotsOf(proposal.record_type);
+  const unknown = proposal.columns.flatMap((column) => {
+    const slot = slots.find(({ name }) => name === column.attribute);
+    return slot ? textsOf(column, slot, proposal).filter(([text, value]) => value === null && !wrong[`${slot.name}:${text}`]) : [];
+  });
+  return proposal.questions.filter(({ open }) => open).length + unknown.length;
+}
+
+function Texts({ column, slot, proposal, wrong, onSay }: Props & { column: Column; slot: Slot }) {
+  const texts = textsOf(column, slot, proposal);
+  const choices = texts.length > 0 ? choicesFor(slot, column) : [];
+  const choose = (key: string, to: string) =>
+    onSay((said) => ({
+      ...said,
+      value: changed(said.value, key, to === WRONG ? '' : to),
+      wrong: changed(said.wrong, key, to === WRONG ? to : ''),
+    }));
   return (
     <>
       {texts.map(([text, value], i) => (
@@ -81,10 +110,10 @@ function Texts({ column, slot, onSay }: { column: Column; slot: Slot; onSay: Pro
           id={`text-${slot.name}-${i}`}
           label={t('register.text', { text })}
           hint={column.name}
-          value={value ?? ''}
-          choices={choices}
+          value={value ?? wrong[`${slot.name}:${text}`] ?? ''}
+          choices={value === null ? [[WRONG, t('question.wrong')], ...choices] : choices}
           none={t('register.choose')}
-          onChoose={(to) => onSay((said) => ({ ...said, value: changed(said.value, `${slot.name}:${text}`, to) }))}
+          onChoose={(to) => choose(`${slot.name}:${text}`, to)}
         />
       ))}
     </>
@@ -94,22 +123,25 @@ function Texts({ column, slot, onSay }: { column: Column; slot: Slot; onSay: Pro
 const isDoubtful = ({ attribute, sure, values }: Column) => attribute !== null && (!sure || Object.values(values).includes(null));
 
 /** What the program asks about a table. It stays in its place when it is answered, so that the next click meets what it is meant for. */
-function useQuestions({ record_type, columns, missing }: Proposal) {
-  const table = [record_type, ...columns.map(({ name }) => name)].join('\n');
+function useQuestions({ record_type, columns: all, missing, questions: asked }: Proposal) {
+  // What a column holds is not in doubt just because there is a question about its cells.
+  const columns = all.filter(({ name }) => !asked.some(({ column }) => column === name));
+  const table = [record_type, ...all.map(({ name }) => name)].join('\n');
   const questions = useRef({ table: '', missing: [] as string[], doubtful: [] as string[], others: false });
   if (questions.current.table !== table)
     questions.current = { table, missing, doubtful: columns.filter(isDoubtful).map(({ name }) => name), others: false };
   const { current } = questions;
   current.missing = [...current.missing, ...missing.filter((attribute) => !current.missing.includes(attribute))];
   const isOther = ({ name, attribute }: Column) => !current.doubtful.includes(name) && !current.missing.includes(attribute ?? '');
-  current.others ||= columns.some((column) => isOther(column) && Object.values(column.values).includes(null));
+  const hasUnknown = ({ attribute, values }: Column) => !attribute?.endsWith('sex') && Object.values(values).includes(null);
+  current.others ||= all.some((column) => isOther(column) && hasUnknown(column));
   return current;
 }
 
 const TABLE_LACKS_IT = '=';
 
 /** What no column seems to have. */
-function Missing({ attributes, proposal, onSay }: Props & { attributes: string[] }) {
+function Missing({ attributes, proposal, wrong, onSay }: Props & { attributes: string[] }) {
   const slots = slotsOf(proposal.record_type).filter(({ name }) => attributes.includes(name));
   const columns = proposal.columns.filter(({ name }) => name).map(({ name }): Choice => [name, name]);
   const choose = (attribute: string, answer: string) =>
@@ -134,7 +166,7 @@ function Missing({ attributes, proposal, onSay }: Props & { attributes: string[]
               none={t('register.choose')}
               onChoose={(answer) => choose(slot.name, answer)}
             />
-            {column && <Texts column={column} slot={slot} onSay={onSay} />}
+            {column && <Texts column={column} slot={slot} proposal={proposal} wrong={wrong} onSay={onSay} />}
           </div>
         );
       })}
@@ -144,7 +176,7 @@ function Missing({ attributes, proposal, onSay }: Props & { attributes: string[]
 }
 
 /** What each column means. What the program is not sure about comes first; the rest is there for those who look for it. */
-export function Columns({ proposal, onSay }: Props) {
+export function Columns({ proposal, wrong, onSay }: Props) {
   const questions = useQuestions(proposal);
   const slots = slotsOf(proposal.record_type);
   const attributes = slots.map(({ name }): Choice => [
@@ -165,22 +197,24 @@ export function Columns({ proposal, onSay }: Props) {
           none={t('register.not_used')}
           onChoose={(attribute) => onSay((said) => ({ ...said, column: { ...said.column, [column.name]: attribute } }))}
         />
-        {slot && !questions.missing.includes(slot.name) && <Texts column={column} slot={slot} onSay={onSay} />}
+        {slot && !questions.missing.includes(slot.name) && <Texts column={column} slot={slot} proposal={proposal} wrong={wrong} onSay={onSay} />}
       </div>
     );
   };
   const doubtful = named.filter(({ name }) => questions.doubtful.includes(name));
   const others = named.filter((column) => !doubtful.includes(column));
   const unpublished = named.filter(({ attribute, samples }) => attribute === null && samples.length > 0);
+  const constants = Object.entries(proposal.constants).map(([name, value]) => `${labelOf(name)}: ${shown(proposal.record_type, name, value)}`);
   return (
     <section>
-      {questions.missing.length > 0 && <Missing attributes={questions.missing} proposal={proposal} onSay={onSay} />}
+      {questions.missing.length > 0 && <Missing attributes={questions.missing} proposal={proposal} wrong={wrong} onSay={onSay} />}
       {doubtful.length > 0 && (
         <>
           <h2>{t('register.doubtful')}</h2>
           {doubtful.map(show)}
         </>
       )}
+      {constants.length > 0 && <p dir="auto">{t('register.constants', { values: constants.join(t('register.comma')) })}</p>}
       {unpublished.length > 0 && <p dir="auto">{t('register.unpublished', { columns: unpublished.map(({ name }) => name).join(', ') })}</p>}
       <details open={questions.others}>
         <summary>{t('register.columns')}</summary>

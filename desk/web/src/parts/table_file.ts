@@ -1,7 +1,7 @@
 // A table as a file for spreadsheets (CSV).
 
 // A spreadsheet would run such a cell as a formula. The apostrophe says that it is text.
-const asText = (cell: string) => (/^[=+\-@\t\r]/.test(cell) ? "'" + cell : cell);
+const asText = (cell: string) => (/^([\t\r]|\s*[=+\-@＝＋－＠])/.test(cell) ? "'" + cell : cell);
 
 export function tableFile(rows: string[][]): Blob {
   const lines = rows.map((row) => row.map((cell) => `"${asText(cell).replace(/"/g, '""')}"`).join(','));

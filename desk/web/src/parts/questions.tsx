@@ -1,0 +1,81 @@
+// What a table does not show, and a person has to say before it is published.
+import { day, type Key, t, word } from '../words';
+import type { Choice } from './choices';
+import { SelectField } from './select_field';
+
+export interface Question {
+  id: string;
+  kind: 'sheet' | 'encoding' | 'date' | 'sex' | 'none' | 'join';
+  column: string;
+  text: string;
+  choices: { answer: string; reads: string }[];
+  answer: string;
+  open: boolean;
+}
+
+/** "DD/MM/YYYY buddhist" in words, with the day that it gives. */
+function dateChoice(answer: string, reads: string): string {
+  if (answer === 'other') return t('question.date_other');
+  const [, format, calendar] = /^(.*?)(?: ([a-z_]+))?$/.exec(answer)!;
+  const order = format.startsWith('DAYS') ? format.toLowerCase() : format[0].toLowerCase();
+  const how = [word('question.order', order), calendar && word('question.calendar', calendar)].filter(Boolean).join(t('register.comma'));
+  return reads ? `${day(reads)} (${how})` : how;
+}
+
+function nameOf({ kind }: Question, answer: string, reads: string): string {
+  switch (kind) {
+    case 'sheet':
+      return answer;
+    case 'encoding':
+      return `${reads} (${answer})`;
+    case 'date':
+      return dateChoice(answer, reads);
+    case 'sex':
+      return answer === 'wrong' ? t('question.wrong') : word('value', answer);
+    case 'none':
+      return t(answer === 'yes' ? 'question.none_yes' : 'question.none_no');
+    case 'join':
+      return answer === 'all' ? t('question.join_all', { reads }) : t('question.join_one', { column: answer, reads });
+  }
+}
+
+const LABELS: Record<Question['kind'], Key> = {
+  sheet: 'question.sheet',
+  encoding: 'question.encoding',
+  date: 'register.text',
+  sex: 'register.text',
+  none: 'register.text',
+  join: 'question.join',
+};
+
+interface Props {
+  questions: Question[];
+  /** `answer` is empty when it is taken back. */
+  onAnswer: (id: string, answer: string) => void;
+}
+
+/** No guess is chosen beforehand: a person would pass over it. */
+export function Questions({ questions, onAnswer }: Props) {
+  if (questions.length === 0) return null;
+  return (
+    <section>
+      <h2>{t('question.title')}</h2>
+      <p>{t('question.why')}</p>
+      {questions.map((question, i) => (
+        <SelectField
+          key={question.id}
+          id={`question-${i}`}
+          label={
+            <>
+              <strong>{t(LABELS[question.kind], { text: question.text })}</strong>
+              {question.column && <span class="hint">{question.column}</span>}
+            </>
+          }
+          value={question.open ? '' : question.answer}
+          choices={[['', t('register.choose')], ...question.choices.map(({ answer, reads }): Choice => [answer, nameOf(question, answer, reads)])]}
+          onChoose={(answer) => onAnswer(question.id, answer)}
+        />
+      ))}
+    </section>
+  );
+}

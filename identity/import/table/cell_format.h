@@ -1,0 +1,37 @@
+#pragma once
+// The number format of a workbook's cell (ECMA-376 part 1, 18.8.30 and 18.8.31). Only the format tells that a number
+// is a date, or has zeros in front.
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "identity/canonical/date.h"
+#include "identity/import/table/table_row.h"
+
+namespace symbolon::identity {
+
+class CellFormat {
+ public:
+  // "General".
+  CellFormat() = default;
+  // Of a code such as "dd/mm/yyyy" or "000\-0000". A code that is not understood is "General".
+  explicit CellFormat(std::string_view code);
+  static CellFormat BuiltIn(uint32_t id);
+
+  // Sets `text` to the number as the cell shows it, but never rounded, and a date in the form of ISO 8601. A number
+  // of more than 15 digits has lost its last ones, and is written with an exponent.
+  CellKind Show(double value, DayCount days, std::string& text) const;
+
+ private:
+  std::string ShowWhole(uint64_t value) const;
+
+  enum class Date : uint8_t { kNo, kYear, kMonth, kDay };  // the smallest part that is shown
+  Date date_ = Date::kNo;
+  std::string digits_;                     // '0' or '#' for each place before the decimal point
+  std::vector<std::string> literals_{""};  // before each of these places, and after the last
+  size_t decimals_ = 0;
+};
+
+}  // namespace symbolon::identity

@@ -1,0 +1,224 @@
+#include "identity/import/table/table.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "base/status_macros.h"
+#include "identity/canonical/text.h"
+#include "identity/import/csv_reader.h"
+#include "identity/import/table/evident_encoding.h"
+#include "identity/import/table/spreadsheet_text.h"
+#include "identity/import/table/workbook.h"
+
+namespace symbolon::identity {
+namespace {
+
+constexpr size_t kStartBytes = size_t{256} * 1024;
+constexpr std::string_view kZipStart = "PK\x03\x04";
+
+absl::StatusOr<std::string> StartOf(const TableFile& file) {
+  std::string start(kStartBytes, '\0');
+  size_t size = 0;
+  for (size_t count = 1; count > 0 && size < start.size(); size += count) {
+    ASSIGN_OR_RETURN(count, file.read(size, start.data() + size, start.size() - size));
+  }
+  start.resize(size);
+  return start;
+}
+
+// The start that was read already, and then the rest of `file`. So a pipe is read only once.
+ChunkSource StartAndRest(std::string start, TableFile file) {
+  return [start = std::move(start), file = std::move(file), at = uint64_t{0}](
+             char* buffer, size_t size) mutable -> absl::StatusOr<size_t> {
+    ASSIGN_OR_RETURN(const size_t count,
+                     at < start.size() ? start.copy(buffer, size, at) : file.read(at, buffer, size));
+    at += count;
+    return count;
+  };
+}
+
+// Spreadsheets write empty rows above and below a table.
+absl::StatusOr<bool> NextFilled(RowSource& rows, TableRow& row) {
+  const auto is_empty = [](const std::string& cell) {
+    return cell.find_first_not_of(" \t") == std::string::npos;
+  };
+  do {
+    ASSIGN_OR_RETURN(const bool more, rows.Next(row));
+    if (!more) return false;
+  } while (!row.problem && std::ranges::all_of(row.fields, is_empty));
+  std::ranges::for_each(row.fields, RemoveTextMark);
+  return true;
+}
+
+std::string AsColumnName(const std::string& cell) {
+  const Canonical<Bytes> name = CanonicalText(cell);
+  return name.ok() ? *name : "";
+}
+
+std::vector<std::string> AsColumnNames(const TableRow& row) {
+  std::vector<std::string> names;
+  std::ranges::transform(row.fields, std::back_inserter(names), AsColumnName);
+  return names;
+}
+
+}  // namespace
+
+// The first rows of a table, and which of them is its header.
+struct Table::Top {
+  std::deque<TableRow> rows;
+  size_t header = 0;
+  size_t score = 0;
+
+  static absl::StatusOr<Top> Read(RowSource& source, const HeaderScore& score_of) {
+    Top top;
+    while (top.rows.size() < kMaxRowsAboveHeader + 2) {
+      TableRow row;
+      ASSIGN_OR_RETURN(const bool more, NextFilled(source, row));
+      if (!more) break;
+      const bool can_be = !row.problem && top.rows.size() <= kMaxRowsAboveHeader;
+      const size_t score = can_be ? score_of(AsColumnNames(row)) : 0;
+      if (score > top.score) {
+        top.score = score;
+        top.header = top.rows.size();
+      }
+      top.rows.push_back(std::move(row));
+    }
+    return top;
+  }
+
+  bool HasRecords() const { return score > 0 && header + 1 < rows.size(); }
+
+  // With the right delimiter, the rows are as wide as the header. Without a header, it at least shows a limit.
+  std::tuple<size_t, size_t, bool> Rank() const {
+    const auto is_as_wide = [&](const TableRow& row) {
+      return score > 0 && row.fields.size() == rows[header].fields.size();
+    };
+    return {score, static_cast<size_t>(std::ranges::count_if(rows, is_as_wide)),
+            !rows.empty() && rows.back().problem == RejectCode::kTooManyColumns};
+  }
+
+  TableRow WhyNoHeader() const {
+    TableRow why;
+    why.line = 1;
+    why.problem = RejectCode::kEmptyFile;
+    if (rows.empty()) return why;
+    const std::optional<RejectCode>& last = rows.back().problem;
+    const TableRow& cause = last && IsOfWholeFile(*last) ? rows.back() : rows.front();
+    why.line = cause.line;
+    why.problem = cause.problem.value_or(RejectCode::kNoHeader);
+    return why;
+  }
+};
+
+std::string ColumnKey(const std::string& name) {
+  const Canonical<std::u32string> points = DecodeUtf8(name);
+  if (!points.ok()) return name;
+  std::u32string key = Nfc(ToUpper(*points));
+  std::ranges::replace(key, U'_', U' ');
+  std::ranges::replace(key, U'İ', U'I');  // the Turkish capital of i
+  return EncodeUtf8(key);
+}
+
+bool IsBinaryFile(ByteView start) {
+  // OLE holds xls files and encrypted workbooks. The last is gzip.
+  constexpr std::string_view kStarts[] = {kZipStart, "\xD0\xCF\x11\xE0", "%PDF-", "\x1F\x8B"};
+  return std::ranges::any_of(kStarts, [&](std::string_view known) { return start.starts_with(known); });
+}
+
+Table::Table() = default;
+Table::~Table() = default;
+
+absl::StatusOr<std::unique_ptr<Table>> Table::Open(const TableFile& file, const TableSettings& settings,
+                                                   const HeaderScore& score) {
+  std::unique_ptr<Table> table(new Table());
+  ASSIGN_OR_RETURN(std::string start, StartOf(file));
+  const absl::Status opened = start.starts_with(kZipStart) ? table->OpenWorkbook(file, settings, score)
+                              : IsBinaryFile(start)
+                                  ? Rejected(RejectCode::kOtherFileType)
+                                  : table->OpenText(file, std::move(start), settings, score);
+  if (opened.ok()) return table;
+  table->header_.line = 1;
+  table->header_.problem = RejectOf(opened);
+  if (!table->header_.problem) return opened;
+  return table;
+}
+
+absl::Status Table::OpenText(const TableFile& file, std::string start, const TableSettings& settings,
+                             const HeaderScore& score) {
+  const std::string encoding = EvidentEncoding(start, settings.encoding);
+  std::vector<char> delimiters(std::begin(kDelimiters), std::end(kDelimiters));
+  std::ranges::stable_partition(delimiters, [&](char c) { return c == settings.delimiter; });
+  std::optional<Top> best;
+  for (const char delimiter : delimiters) {
+    ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
+    CsvReader trial(StartAndRest(start, FileOfBytes("")), std::move(decoder), delimiter);
+    ASSIGN_OR_RETURN(Top top, Top::Read(trial, score));
+    if (best && top.Rank() <= best->Rank()) continue;
+    best = std::move(top);
+    delimiter_ = delimiter;
+  }
+  ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
+  return Begin(
+      std::make_unique<CsvReader>(StartAndRest(std::move(start), file), std::move(decoder), delimiter_),
+      score);
+}
+
+absl::Status Table::OpenWorkbook(const TableFile& file, const TableSettings& settings,
+                                 const HeaderScore& score) {
+  if (file.size == 0)
+    return absl::InvalidArgumentError("a workbook cannot be read from a pipe: name its file");
+  ASSIGN_OR_RETURN(workbook_, Workbook::Open(file));
+  const Workbook::Sheet* chosen = &workbook_->sheets().front();
+  std::tuple<bool, bool, size_t, bool> best;
+  for (const Workbook::Sheet& sheet : workbook_->sheets()) {
+    const bool is_named = ColumnKey(sheet.name) == ColumnKey(settings.sheet);
+    if (sheet.hidden && !is_named) continue;
+    ASSIGN_OR_RETURN(const Top top, Top::Read(*workbook_->Read(sheet), score));
+    // A sheet that cannot be read may be the one with the records.
+    if (top.score == 0 && !top.rows.empty() && top.rows.back().problem)
+      return Rejected(top.WhyNoHeader().problem.value_or(RejectCode::kBadWorkbook));
+    if (top.HasRecords()) sheets_.push_back({sheet.name, top.score});
+    const std::tuple rank(is_named, top.HasRecords(), top.score, !top.rows.empty());
+    if (rank <= best) continue;
+    best = rank;
+    chosen = &sheet;
+  }
+  sheet_ = chosen->name;
+  return Begin(workbook_->Read(*chosen), score);
+}
+
+absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& score) {
+  ASSIGN_OR_RETURN(Top top, Top::Read(*rows, score));
+  if (top.score == 0) {
+    header_ = top.WhyNoHeader();
+    return absl::OkStatus();
+  }
+  header_.line = top.rows[top.header].line;
+  header_.fields = AsColumnNames(top.rows[top.header]);
+  ahead_ = std::move(top.rows);
+  ahead_.erase(ahead_.begin(), ahead_.begin() + static_cast<std::ptrdiff_t>(top.header + 1));
+  rows_ = std::move(rows);
+  return absl::OkStatus();
+}
+
+absl::StatusOr<bool> Table::Next(TableRow& row) {
+  const size_t columns = header_.fields.size();
+  do {
+    if (ahead_.empty()) {
+      ASSIGN_OR_RETURN(const bool more, rows_ == nullptr ? false : NextFilled(*rows_, row));
+      if (!more) return false;
+    } else {
+      row = std::move(ahead_.front());
+      ahead_.pop_front();
+    }
+  } while (!row.problem && row.fields == header_.fields);  // reports have it on each page
+  if (row.problem) return true;
+  if (is_workbook()) {
+    row.fields.resize(std::max(columns, row.fields.size()));
+  } else if (row.fields.size() != columns) {
+    row.problem = RejectCode::kWrongColumnCount;
+  }
+  return true;
+}
+
+}  // namespace symbolon::identity

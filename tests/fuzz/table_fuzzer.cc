@@ -1,0 +1,44 @@
+// libFuzzer target for tables: a mapping is proposed for the input, and the input is read with it. An input with "<row"
+// is put into a workbook as a sheet, because a mutation of packed bytes would only ever fail their checksum.
+
+#include <cstdlib>
+
+#include "identity/import/importer.h"
+#include "identity/import/proposal/proposal.h"
+#include "tests/identity/xlsx.h"
+
+namespace {
+
+namespace identity = symbolon::identity;
+
+// The first line is the format of style 1, and the second the shared string 0.
+std::string WorkbookWith(const std::string& input) {
+  const size_t first = input.find('\n'), second = input.find('\n', first + 1);
+  identity::Xlsx book;
+  book.Number("0", "[x]" + input.substr(0, first));
+  book.Number("0", "14");
+  book.SharedXml(input.substr(first + 1, second - first));
+  book.AddSheet("One", input.substr(second + 1));
+  return book.File();
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  std::string input(reinterpret_cast<const char*>(data), size);
+  if (!identity::IsBinaryFile(input) && input.find("<row") != std::string::npos) input = WorkbookWith(input);
+  auto sample = identity::ReadTableSample(identity::FileOfBytes(input));
+  if (!sample.ok()) return 0;
+  const auto proposal = identity::ProposeMapping(
+      *std::move(sample), {.record_type = "", .country = "KEN", .find_provinces = {}, .current_year = 2026});
+  if (!proposal.ok()) std::abort();
+  auto mapping = identity::ParseMapping(identity::MappingText(*proposal), "m.toml");
+  if (!mapping.ok()) return 0;  // a column is missing
+  const auto reader =
+      identity::RecordReader::Create(*std::move(mapping), {}, identity::FileOfBytes(input)).value();
+  for (identity::ImportedRow row; reader->Next(row).value();) {
+    if (row.ok() != row.record.has_value()) std::abort();
+  }
+  reader->Doubts();
+  return 0;
+}

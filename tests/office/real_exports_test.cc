@@ -1,0 +1,413 @@
+// Traits of real registries' exports. Each is read rightly, asked about, or refused with its cause.
+
+#include <absl/strings/str_replace.h>
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include <filesystem>
+
+#include "identity/canonical/mrz.h"
+#include "office/publish/propose.h"
+#include "office/publish/remembered.h"
+#include "office/publish/survey.h"
+#include "storage/disk/atomic_file.h"
+#include "tests/identity/encoded.h"
+#include "tests/identity/xlsx.h"
+
+namespace symbolon::office {
+namespace {
+
+using identity::Encoded;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+using ::testing::Not;
+using Lines = std::vector<std::string>;
+
+const std::string kBirthHeader = "Entry No.,Registered on,Surname,Given names,Sex,Date of birth\n";
+const std::string kEarlierMapping = R"(
+version = 1
+record_type = "birth"
+keep_years = 100
+[csv]
+encoding = "utf-8"
+delimiter = ","
+[fields]
+registration_number = { column = "Entry No." }
+registration_date = { column = "Registered on", format = "DD/MM/YYYY" }
+family_name = { column = "Surname" }
+given_name = { column = "Given names" }
+sex = { column = "Sex" }
+birth_date = { column = "Date of birth", format = "DD/MM/YYYY" }
+)";
+
+// A table in which one column has these cells.
+std::string BirthsWith(size_t column, const Lines& cells) {
+  std::string text = kBirthHeader;
+  for (size_t i = 0; i < cells.size(); ++i) {
+    Lines row = {
+        std::to_string(i + 1), "2025-06-17", "Moyo", "Kim " + std::string(1, static_cast<char>('A' + i)), "F",
+        "2015-05-19"};
+    row[column] = cells[i];
+    text += fmt::format("{}\n", fmt::join(row, ","));
+  }
+  return text;
+}
+constexpr size_t kNumberColumn = 0, kSurnameColumn = 2, kSexColumn = 4, kBornColumn = 5;
+
+class RealExport : public ::testing::Test {
+ protected:
+  void SetUp() override { std::filesystem::create_directories(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
+
+  // Proposes a mapping, and reads the table with it. Returns the open questions as "id=guess".
+  Lines Propose(const std::string& table, const identity::Answers& answers = {},
+                const std::string& country = "") {
+    EXPECT_TRUE(storage::WriteFileAtomically(file_, table).ok());
+    const identity::Proposal proposal =
+        ProposeForFile(file_,
+                       {.record_type = "", .country = country, .find_provinces = {}, .answers = answers},
+                       folder_ + "client.toml")
+            .value();
+    Lines open;
+    for (const identity::Question& question : proposal.questions) {
+      if (question.open) open.push_back(question.id + "=" + question.answer);
+    }
+    Read(table, identity::MappingText(proposal));
+    return open;
+  }
+
+  void Read(const std::string& table, const std::string& mapping = kEarlierMapping) {
+    ASSERT_TRUE(storage::WriteFileAtomically(file_, table).ok());
+    mapping_ = mapping;
+    const auto parsed = identity::ParseMapping(mapping, "m.toml");
+    ASSERT_TRUE(parsed.ok()) << parsed.status() << mapping;
+    survey_ = SurveyFile(file_, *parsed, [](const auto&) { return ""; }).value();
+  }
+
+  // As after publishing the last table.
+  void Remember() {
+    ASSERT_TRUE(storage::WriteFileAtomically(folder_ + "m.toml", mapping_).ok());
+    ASSERT_TRUE(RememberMapping(folder_ + "client.toml", file_, folder_ + "m.toml").ok());
+  }
+
+  Lines Values(const char* attribute) const {
+    Lines values;
+    for (const NumberedRecord& example : survey_.examples) values.emplace_back(example.record.Get(attribute));
+    return values;
+  }
+  static Lines Listed(const std::vector<Refused>& rows) {
+    Lines lines;
+    for (const Refused& row : rows) {
+      if (row.reason != "needs_latin")
+        lines.push_back(fmt::format("{} {} {}", row.line, row.column, row.reason));
+    }
+    return lines;
+  }
+  Lines Refusals() const { return Listed(survey_.refusals); }
+  Lines Warnings() const { return Listed(survey_.odd); }
+
+  const std::string folder_ = fmt::format("{}symbolon-exports-{}/", ::testing::TempDir(), getpid());
+  const std::string file_ = folder_ + "table";
+  std::string mapping_;
+  Survey survey_;
+};
+
+TEST_F(RealExport, LettersAndDigitsForSexesAreAskedAbout) {
+  EXPECT_THAT(Propose(BirthsWith(kSexColumn, {"V", "M", "V"})), ElementsAre("sex:M=M", "sex:V=F"));
+  EXPECT_THAT(Values("sex"), ElementsAre("F", "M", "F"));
+  EXPECT_THAT(mapping_, HasSubstr("please check: Which sex is \"M\""));
+  EXPECT_THAT(Propose(BirthsWith(kSexColumn, {"V", "M"}), {{"sex:V", "M"}, {"sex:M", "F"}}), IsEmpty());
+  EXPECT_THAT(Values("sex"), ElementsAre("M", "F"));
+  EXPECT_THAT(Propose(BirthsWith(kSexColumn, {"0", "1", "0"})), ElementsAre("sex:0=F", "sex:1=M"));
+  EXPECT_THAT(Values("sex"), ElementsAre("F", "M", "F"));
+  EXPECT_THAT(Propose(BirthsWith(kSexColumn, {"2", "1", "9"})), ElementsAre("sex:1=M", "sex:2=F", "sex:9=X"));
+  EXPECT_THAT(Propose(BirthsWith(kSexColumn, {"m", "F", "X", "Girl"})), IsEmpty());
+}
+
+TEST_F(RealExport, ASpanishTableShowsWhatVAndMMean) {
+  const std::string header = "Acta,Fecha de registro,Apellidos,Nombres,Sexo,Fecha de nacimiento\n";
+  const std::string woman = "2,2025-06-17,Paz,Eva,M,2025-06-01\n";
+  EXPECT_THAT(Propose(header + "1,2025-06-17,Paz,Luis,V,2025-06-01\n" + woman), IsEmpty());
+  EXPECT_THAT(Values("sex"), ElementsAre("M", "F"));
+  EXPECT_THAT(Propose(header + woman), ElementsAre("sex:M=M"));  // mujer, or masculino
+}
+
+TEST_F(RealExport, AGuessedEncodingIsAskedAboutWithANameAsItIsRead) {
+  EXPECT_THAT(Propose(Encoded(BirthsWith(kSurnameColumn, {"Dvořák", "Černý"}), "windows-1250")),
+              ElementsAre("encoding=windows-1250"));
+  EXPECT_THAT(Values("family_name_latin"), ElementsAre("DVORAK", "CERNY"));
+  EXPECT_THAT(mapping_, ::testing::ContainsRegex("encoding = .*please check.*Dvořák"));
+  const std::pair<const char*, Lines> others[] = {
+      {"windows-1256", {"الخطيب", "سلمى", "نصار"}}, {"windows-1251", {"Бондаренко", "Олена"}},
+      {"windows-874", {"ศรีสุข", "วงศ์ใหญ่"}},          {"windows-1254", {"Yılmaz", "Şahin", "Doğan"}},
+      {"windows-1253", {"Παπαδόπουλος", "Ελένη"}},  {"windows-1257", {"Bērziņš", "Kalniņa"}},
+      {"macintosh", {"Muñoz", "Pérez", "García"}},  {"ibm850", {"Muñoz", "Pérez", "García"}},
+      {"windows-1252", {"Sørensen", "Müller"}}};
+  for (const auto& [encoding, names] : others) {
+    Propose(Encoded(BirthsWith(kSurnameColumn, names), encoding));
+    EXPECT_EQ(Values("family_name"), names) << encoding;
+  }
+}
+
+TEST_F(RealExport, AnAnswerIsRememberedButAGuessIsNot) {
+  const std::string table =
+      Encoded(BirthsWith(kSexColumn, {"V", "M"}) + "3,2025-06-17,Dvořák,Jan,M,2015-05-19\n", "windows-1250");
+  const Lines open = Propose(table);
+  ASSERT_THAT(open, ElementsAre("encoding=windows-1250", "sex:M=M", "sex:V=F"));
+  Remember();
+  EXPECT_EQ(Propose(table), open);
+  for (const auto& file : std::filesystem::directory_iterator(folder_ + "mappings"))
+    EXPECT_THAT(storage::ReadWholeFile(file.path(), 1 << 20).value(), Not(HasSubstr("Dvo")));
+
+  Propose(table, {{"encoding", "windows-1250"}, {"sex:V", "M"}, {"sex:M", "F"}});
+  Remember();
+  EXPECT_THAT(Propose(absl::StrReplaceAll(table, {{"Surname", "SURNAME"}})), IsEmpty());
+  EXPECT_THAT(Values("sex"), ElementsAre("M", "F", "F"));
+  // Beside F, M is no woman.
+  Propose(BirthsWith(kSexColumn, {"F", "M"}));
+  EXPECT_THAT(Values("sex"), ElementsAre("F", "M"));
+}
+
+TEST_F(RealExport, DamagedLettersAreWarnedOf) {
+  Propose(BirthsWith(kSurnameColumn, {"Moyo", "Tr?n", "K\uFFFDhler", "MuÃ±oz", "GarcÃ\u00ADa", "????",
+                                      "Dvoøák", "Ren&eacute;e"}));
+  EXPECT_THAT(Warnings(), ::testing::SizeIs(7));
+  EXPECT_THAT(Warnings(), ::testing::Each(::testing::EndsWith("Surname damaged_letters")));
+  Read(BirthsWith(kSurnameColumn, {"Nguyễn", "N’Diaye", "McDonald", "Ó hÓgáin-Müller", "Conceição", "ใจดี",
+                                   "রহমান", "عبد الرحمن", "山田 はな", "ÂNGELO"}));
+  EXPECT_THAT(Warnings(), IsEmpty());
+}
+
+TEST_F(RealExport, NullMayBeAName) {
+  const std::string table = BirthsWith(kSurnameColumn, {"Moyo", "Null", "Zulu"});
+  EXPECT_THAT(Propose(table), ElementsAre("none:Surname:Null=no"));
+  EXPECT_THAT(Values("family_name_latin"), ElementsAre("MOYO", "NULL", "ZULU"));
+  EXPECT_THAT(Propose(table, {{"none:Surname:Null", "yes"}}), IsEmpty());
+  EXPECT_THAT(Warnings(), ElementsAre("3 Surname no_family_name"));
+}
+
+TEST_F(RealExport, DatabasesHaveTheirOwnWordsForNone) {
+  const std::string table =
+      "Entry No.,Registered on,Surname,First name,Middle name,Sex,Date of birth,Father's surname\n"
+      "1,2025-06-17,Moyo,Tom,Lee,M,2025-06-01,Moyo\n2,2025-06-17,Zulu,Eva,\\N,F,2025-06-02,\\N\n"
+      "3,2025-06-17,Dube,Ida,NA,F,NA,NA\n";
+  EXPECT_THAT(Propose(table),
+              ElementsAre("join:given_name=all", "none:Middle name:NA=yes", "none:Father's surname:NA=yes"));
+  EXPECT_THAT(Values("given_name_latin"), ElementsAre("TOM<LEE", "EVA", "IDA"));
+  EXPECT_THAT(Values("parents_known"), ElementsAre("father", "none", "none"));
+  EXPECT_THAT(Propose(table, {{"join:given_name", "First name"}, {"none:Father's surname:NA", "no"}}),
+              IsEmpty());
+  EXPECT_THAT(Values("given_name"), ElementsAre("Tom", "Eva", "Ida"));
+  EXPECT_THAT(Values("father_family_name"), ElementsAre("Moyo", "", "NA"));
+  Read(BirthsWith(kSurnameColumn, {"\\N", "Na"}));
+  EXPECT_THAT(Warnings(), ElementsAre("2 Surname looks_like_none"));
+}
+
+TEST_F(RealExport, TitlesSumsAndEmptyRowsDoNotChangeAProposal) {
+  const std::string table =
+      "เลขทะเบียนเกิด,วันที่จดทะเบียน,ชื่อ,ชื่อสกุล,first_name_en,surname_en,เพศ,วันเกิด\n"
+      "7,25/03/2566,สุดา,ศรีสุข,Suda,Srisuk,หญิง,21/03/2566\n8,26/03/2566,วิชัย,ทองดี,Wichai,Thongdee,ชาย,22/03/"
+      "2566\n";
+  EXPECT_THAT(Propose(table), IsEmpty());
+  const std::string plain = mapping_;
+  for (const std::string& other :
+       {table + ",,,,,,,\n,,,,,,,\n", "ทะเบียนเกิด,,,,,,,\n,,,,,,,\n" + table, table + "รวม,2,,,,,,\n",
+        table + "15,,,,,,,\nPrinted by the night shift\n"}) {
+    Propose(other);
+    EXPECT_EQ(mapping_, plain) << other;
+    EXPECT_THAT(Values("given_name"), ElementsAre("สุดา", "วิชัย"));
+    EXPECT_THAT(Values("given_name_latin"), ElementsAre("SUDA", "WICHAI"));
+  }
+}
+
+TEST_F(RealExport, ADayDoesNotBecomeTheMissingMonth) {
+  const std::string table =
+      "Entry No.,Registered on,Surname,Given names,Sex,Birth day,Birth month,Birth year\n"
+      "1,17/06/2025,Moyo,Eva,F,9,4,2025\n2,17/06/2025,Zulu,Tom,M,7,,1968\n3,17/06/2025,Dube,Ida,F,,7,1968\n";
+  Read(table, absl::StrReplaceAll(kEarlierMapping,
+                                  {{R"(column = "Date of birth")",
+                                    R"(columns = ["Birth day", "Birth month", "Birth year"], join = "/")"}}));
+  EXPECT_THAT(Refusals(), ElementsAre("3 Birth day+Birth month+Birth year day_without_month"));
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2025-04-09", "1968-07-XX"));
+  EXPECT_THAT(Propose(table), IsEmpty());
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2025-04-09", "1968-07-XX"));
+}
+
+TEST_F(RealExport, StandInDatesAreAbsentOnceTheClerkSaysSo) {
+  const std::string table = BirthsWith(kBornColumn, {"19/05/2025", "01/01/1900", "1/1/1900", "30/12/1899"});
+  EXPECT_THAT(Propose(table),
+              ElementsAre("none:Date of birth:01/01/1900=no", "none:Date of birth:30/12/1899=no"));
+  EXPECT_THAT(Warnings(), ElementsAre("3 Date of birth stand_in_date", "4 Date of birth stand_in_date",
+                                      "5 Date of birth stand_in_date"));
+  Propose(table, {{"none:Date of birth:01/01/1900", "yes"}, {"none:Date of birth:30/12/1899", "yes"}});
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2025-05-19", "", "", ""));
+}
+
+TEST_F(RealExport, CommonSpellingsOfDatesNeedNoQuestion) {
+  const std::pair<Lines, Lines> cases[] = {
+      {{"20250409", "19510000", "19470800"}, {"2025-04-09", "1951-XX-XX", "1947-08-XX"}},
+      {{"2025-04-09 00:00:00", "2025-04-10T23:15:02.500Z"}, {"2025-04-09", "2025-04-10"}},
+      {{"19/04/2025", "00/00/1991", "00/08/1989", "00/00/1977"},
+       {"2025-04-19", "1991-XX-XX", "1989-08-XX", "1977-XX-XX"}},
+      {{"9 avril 2025", "1er mai 2025"}, {"2025-04-09", "2025-05-01"}},
+      {{"1403/06/31", "1402/10/22"}, {"2024-09-21", "2024-01-12"}}};
+  for (const auto& [cells, dates] : cases) {
+    EXPECT_THAT(Propose(BirthsWith(kBornColumn, cells)), IsEmpty()) << cells[0];
+    EXPECT_EQ(Values("birth_date"), dates);
+  }
+}
+
+TEST_F(RealExport, OrderCalendarAndDayNumbersAreAskedAbout) {
+  const auto asked = [&](const Lines& cells, const char* country = "") {
+    return fmt::format("{}", fmt::join(Propose(BirthsWith(kBornColumn, cells), {}, country), " "));
+  };
+  EXPECT_EQ(asked({"45756", "45757"}), "date:Date of birth=DAYS1900");
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2025-04-09", "2025-04-10"));
+  EXPECT_EQ(asked({"03/04/2025", "05/04/2025"}), "date:Date of birth=DD/MM/YYYY");
+  EXPECT_EQ(asked({"13/04/2025", "04/14/2025", "05/04/2025"}), "date:Date of birth=DD/MM/YYYY");
+  EXPECT_EQ(asked({"1402/10/22"}), "date:Date of birth=YYYY-MM-DD solar_hijri");  // or the lunar one
+  EXPECT_THAT(asked({"13/05/2016"}, "ETH"), HasSubstr("date:Date of birth=DD/MM/YYYY"));
+  EXPECT_EQ(asked({"23/05/2016", "04/13/2015"}), "date:Date of birth=DD/MM/YYYY ethiopian");
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2024-02-01", "2023-09-09"));
+}
+
+TEST_F(RealExport, AnEarlierMappingFitsAnotherSeparatorLetterCaseEncodingAndFileType) {
+  const std::string table = kBirthHeader + "0007,17/06/2025,Köhler,Renée,F,09/04/2025\n";
+  const auto with = [&](const char* delimiter) { return absl::StrReplaceAll(table, {{",", delimiter}}); };
+  identity::Xlsx book;
+  book.AddSheet(
+      "Births",
+      book.Texts({"ENTRY NO.", "registered on", "Surname", "Given_names", "Sex", "Date of birth"}) +
+          identity::Xlsx::Row({book.Number("7", "0000"), book.Number("45825", "14"), book.Shared("Köhler"),
+                               book.Shared("Renée"), book.Shared("F"), book.Number("45756", "14")}));
+  for (const std::string& other :
+       {"sep=;\n" + with(";"), with(";"), with("|"), Encoded("\uFEFF" + with("\t"), "utf-16le"),
+        Encoded(table, "utf-16be"), book.File()}) {
+    for (const char* const encoding : {"utf-8", "windows-1252", "utf-16le"}) {
+      Read(other, absl::StrReplaceAll(kEarlierMapping, {{"utf-8", encoding}}));
+      ASSERT_THAT(Values("registration_number"), ElementsAre("0007")) << encoding << other;
+      EXPECT_THAT(Values("family_name"), ElementsAre("Köhler"));
+      EXPECT_THAT(Values("birth_date"), ElementsAre("2025-04-09"));
+    }
+  }
+}
+
+TEST_F(RealExport, TheMappingOfAWorkbookFitsItsCsvIfThatShowsTheOrderOfDayAndMonth) {
+  const std::string mapping = absl::StrReplaceAll(kEarlierMapping, {{"DD/MM/YYYY", "YYYY-MM-DD"}});
+  Read(BirthsWith(kBornColumn, {"04/09/2024", "04/19/2024"}), mapping);
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2024-04-09", "2024-04-19"));
+  Read(BirthsWith(kBornColumn, {"04/09/2024"}), mapping);
+  EXPECT_THAT(Refusals(), ElementsAre("2 Date of birth unclear_date_order"));
+}
+
+// Otherwise --skip-bad and the watched folder would publish the rows that seem good.
+TEST_F(RealExport, AColumnThatContradictsItsMappingRefusesTheWholeFile) {
+  const std::pair<std::string, const char*> cases[] = {
+      {BirthsWith(kBornColumn, {"04/09/2024", "04/19/2024"}), "3 Date of birth other_date_order"},
+      {BirthsWith(kBornColumn, {"2024-09-04", "19/04/2024"}), "2 Date of birth dates_partly_converted"},
+      {BirthsWith(kSexColumn, {"M", "H"}), "3 Sex other_sex_codes"}};
+  for (const auto& [table, refusal] : cases) {
+    Read(table);
+    EXPECT_EQ(Refusals().at(0), refusal);
+    EXPECT_TRUE(survey_.unreadable);
+  }
+  Read(BirthsWith(kSexColumn, {"0", "1"}));
+  EXPECT_THAT(Warnings(), ElementsAre("2 Sex zero_for_sex"));
+}
+
+TEST_F(RealExport, SeveralSheetsWithRecordsAreAskedAbout) {
+  identity::Xlsx book;
+  for (const std::string year : {"2023", "2024"}) {
+    book.AddSheet(
+        year, book.Texts({"Entry No.", "Registered on", "Surname", "Given names", "Sex", "Date of birth"}) +
+                  book.Texts({"1/" + year, year + "-06-17", "Moyo", "Eva", "F", year + "-05-19"}));
+  }
+  EXPECT_THAT(Propose(book.File()), ElementsAre("sheet=2023"));
+  EXPECT_THAT(Propose(book.File(), {{"sheet", "2024"}}), IsEmpty());
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2024-05-19"));
+  Read(book.File());
+  EXPECT_THAT(Refusals(), ElementsAre("1  several_sheets"));
+}
+
+TEST_F(RealExport, WhatASpreadsheetHasSpoiltIsRefused) {
+  identity::Xlsx book;
+  std::string rows =
+      book.Texts({"Entry No.", "Registered on", "Surname", "Given names", "Sex", "Date of birth"});
+  for (const std::string& number :
+       {book.Number("44927", "17"), book.Number("20239913999000001"), std::string("<c><f>A2+1</f></c>")})
+    rows += identity::Xlsx::Row(
+        {number, book.Shared("17/06/2025"), book.Shared("Moyo"), "<c/>", book.Shared("F")});
+  book.AddSheet("Births", rows);
+  Read(book.File());
+  EXPECT_THAT(Refusals(), ElementsAre("2 Entry No. unexpected_date", "3 Entry No. changed_number",
+                                      "4 Entry No. formula_without_result"));
+  Read(BirthsWith(kNumberColumn, {"Jan-23"}));
+  EXPECT_THAT(Refusals(), ElementsAre("2 Entry No. unexpected_date"));
+}
+
+const std::string kPassportHeader =
+    "MRZ 1,MRZ 2,Passport No.,Surname,Given names,Sex,Date of birth,Nationality,Date of expiry\n";
+
+// The two cells with the lines of a Kenyan passport's zone.
+std::string ZoneCells(std::string name, const std::string& number, const std::string& born, char sex,
+                      const std::string& expires) {
+  const auto checked = [](const std::string& field) { return field + identity::MrzCheckDigit(field); };
+  name.resize(39, '<');
+  const std::string end = checked(expires) + checked(std::string(14, '<'));
+  return "P<KEN" + name + "," + checked(number) + "KEN" + checked(born) + sex + end +
+         identity::MrzCheckDigit(checked(number) + checked(born) + end) + ",";
+}
+
+TEST_F(RealExport, AZoneMustBelongToItsRowAndASumIsNoRecord) {
+  const std::string his = ZoneCells("OTIENO<<JUERGEN", "AK9000011", "790423", 'M', "310914"),
+                    hers = ZoneCells("WAMBUI<<GRACE<NJERI", "AK9000022", "881130", 'F', "330115");
+  const std::string he = "AK9000011,Otieno,Jürgen,M,23/04/1979,KEN,14/09/2031\n",
+                    she = "AK9000022,Wambui,Grace,F,30/11/1988,KEN,15/01/2033\n";
+  Propose(kPassportHeader + his + he + hers + she);
+  const std::string plain = mapping_;
+  EXPECT_THAT(Values("mrz_format"), ElementsAre("td3", "td3"));
+  EXPECT_THAT(Warnings(), IsEmpty());
+  Propose(kPassportHeader + his + he + hers + she + "Total,2,,,,,,,\n");
+  EXPECT_EQ(mapping_, plain);
+  EXPECT_THAT(Refusals(), ElementsAre("4  sum_row"));
+
+  Propose(kPassportHeader + hers + he + his + she);
+  EXPECT_EQ(survey_.bad, 2u);
+  for (const char* const column : {"Passport No.", "Date of birth", "Sex", "Date of expiry", "Surname"})
+    EXPECT_THAT(Refusals(), ::testing::Contains(fmt::format("2 {} mrz_contradicts_row", column)));
+  // The first line has no check digit.
+  Read(kPassportHeader + hers.substr(0, 45) + his.substr(45) + he, plain);
+  EXPECT_THAT(Refusals(), ElementsAre("2 Surname mrz_contradicts_row", "2 Given names mrz_contradicts_row"));
+  Read(kPassportHeader + absl::StrReplaceAll(his, {{"790423", "790424"}}) + he, plain);
+  EXPECT_THAT(Refusals(), ElementsAre("2 MRZ 1+MRZ 2 bad_check_digit"));
+}
+
+TEST_F(RealExport, RefusedRowsAreTextInASpreadsheetAndComeBackWithoutTheMark) {
+  Read("=Note," + kBirthHeader +
+       "=SUM(B1:B9),1,17/06/2025,@Moyo,-Eva,Q,19/05/2025\n\" +x;=y\",2,17/06/2025,'t "
+       "Hart,+Tom,Q,19/05/2025\n");
+  ASSERT_TRUE(
+      WriteBadRows(file_, identity::ParseMapping(mapping_, "").value(), survey_, folder_ + "bad").ok());
+  const std::string bad = storage::ReadWholeFile(folder_ + "bad", 1 << 20).value();
+  for (const char* const cells : {",'=Note,Entry No.", ",'=SUM(B1:B9),1,17/06/2025,'@Moyo,'-Eva,Q",
+                                  ",\"' +x;=y\",2,17/06/2025,'t Hart,'+Tom,"})
+    EXPECT_THAT(bad, HasSubstr(cells));
+  Read(absl::StrReplaceAll(bad, {{",Q,", ",F,"}}));
+  EXPECT_THAT(Values("family_name"), ElementsAre("@Moyo", "'t Hart"));
+  EXPECT_THAT(Values("given_name"), ElementsAre("-Eva", "+Tom"));
+}
+
+TEST_F(RealExport, TooManyColumnsAreNamedAsTheCause) {
+  for (const size_t columns : {4100, 100'000}) {
+    Read(absl::StrReplaceAll(BirthsWith(kSexColumn, {"F"}), {{"\n", std::string(columns - 6, ',') + "\n"}}));
+    EXPECT_THAT(Refusals(), ElementsAre("1  too_many_columns"));
+    EXPECT_THAT(std::string(ProposeForFile(file_, {}).status().message()),
+                HasSubstr("more than 4,096 columns"));
+  }
+}
+
+}  // namespace
+}  // namespace symbolon::office
