@@ -137,11 +137,10 @@ absl::StatusOr<ExitCode> Run(const Console& console, const LookupArguments& o) {
 void AddLookup(CLI::App& app, Context& context) {
   auto o = std::make_shared<LookupArguments>();
   CLI::App* lookup =
-      app.add_subcommand("lookup", "Find the record of a person without documents, by what the person says");
-  auto* said = lookup->add_option(
-      "ATTRIBUTE=VALUE", o->said,
-      "What is known, such as birth_date=2018-02-09. Without it you are asked, and others on "
-      "this machine do not see it");
+      app.add_subcommand("lookup", "Blind look-up: find the record of a person without documents");
+  auto* said = lookup->add_option("ATTRIBUTE=VALUE", o->said,
+                                  "Known attributes, such as birth_date=2018-02-09. Omit them to be "
+                                  "prompted, which keeps them out of the process list");
   lookup
       ->add_option("--issuer", o->issuers,
                    "Agency that may have the record, such as BGD-ORG; may be repeated")
@@ -155,16 +154,16 @@ void AddLookup(CLI::App& app, Context& context) {
       ->capture_default_str();
   lookup
       ->add_option("--purpose", o->purpose,
-                   "Why you ask, as the issuer's rules call it, such as registration")
+                   "Purpose of the query, as the issuer's quotas name it, such as registration")
       ->required();
-  lookup->add_flag("--linearizable", o->linearizable, "Wait for everything acknowledged anywhere until now");
-  auto* table = lookup
-                    ->add_option("--table", o->table.file,
-                                 "CSV file with many people; its first line has names of attributes")
-                    ->excludes(said);
+  lookup->add_flag("--linearizable", o->linearizable,
+                   "Linearizable read: include every change acknowledged so far");
+  auto* table =
+      lookup->add_option("--table", o->table.file, "Table of people; its header names the attributes")
+          ->excludes(said);
   auto* answers = lookup
                       ->add_option("--answers", o->table.answers,
-                                   "File for the answers; what is in it is not asked again")
+                                   "File for the answers; a rerun skips the rows already answered")
                       ->needs(table);
   table->needs(answers);
   lookup
@@ -172,7 +171,7 @@ void AddLookup(CLI::App& app, Context& context) {
                    "QUESTION=ANSWER: settle the table's sheet, encoding, dates or sex codes")
       ->needs(table)
       ->allow_extra_args(false);
-  lookup->add_option("--profile", o->profile, "client.toml of a verifier or registrar")
+  lookup->add_option("--profile", o->profile, "Verifier's or registrar's client profile")
       ->capture_default_str();
   OnRun(lookup, context, [=](const Console& console) { return Run(console, *o); });
 }

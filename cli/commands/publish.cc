@@ -280,26 +280,28 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
 
 void AddPublish(CLI::App& app, Context& context) {
   auto o = std::make_shared<PublishArguments>();
-  CLI::App* publish = app.add_subcommand("publish", "Attest the records of a registry's CSV file");
-  publish->add_option("FILE", o->publish.file, "CSV file")->required();
+  CLI::App* publish =
+      app.add_subcommand("publish", "Publish commitments to the records of a CSV or xlsx table");
+  publish->add_option("FILE", o->publish.file, "CSV or xlsx file")->required();
   CLI::Option* mapping = publish->add_option("--mapping", o->publish.mapping_file,
                                              "Mapping file (TOML): how columns become attributes");
   publish->add_option("--propose", o->propose, "Write a mapping file for this table; publishes nothing")
       ->excludes(mapping);
-  publish->add_option("--column", o->columns, "COLUMN=ATTRIBUTE: what --propose has not understood");
-  publish->add_option("--value", o->values, "ATTRIBUTE:TEXT=VALUE, such as sex:Varon=M: likewise");
+  publish->add_option("--column", o->columns, "COLUMN=ATTRIBUTE: map a column for --propose");
+  publish->add_option("--value", o->values,
+                      "ATTRIBUTE:TEXT=VALUE, such as sex:Varon=M: map a value for --propose");
   publish->add_option("--answer", o->answers, "QUESTION=ANSWER: answer a question of --propose")
       ->allow_extra_args(false);
   publish->add_option("--sheet", o->publish.sheet, "Sheet of the workbook, if several have records");
-  publish->add_option("--keep-years", o->keep_years, "How long the law allows to keep the records: likewise")
+  publish->add_option("--keep-years", o->keep_years, "Retention period in years, for --propose")
       ->check(CLI::Range(1, 200));
   publish->add_option("--type", o->publish.record_type, "Record type, as a check against the mapping's");
   AddOfficeOptions(*publish, o->office);
-  publish->add_option("--batch-size", o->publish.batch_size, "Records signed together")
+  publish->add_option("--batch-size", o->publish.batch_size, "Records per signed batch")
       ->capture_default_str()
       ->check(CLI::Range(1, 4096));
   publish->add_flag("--skip-bad", o->publish.skip_bad,
-                    "Publish the good rows, write the bad ones to a file with reasons");
+                    "Publish the valid rows; write the rejected ones to a file, with reasons");
   publish->add_flag("--correct", o->publish.correct,
                     "Rows that have changed since they were published replace the old version");
   publish->add_flag("--again", o->publish.again, "Attest also what was revoked or erased before");
@@ -309,7 +311,7 @@ void AddPublish(CLI::App& app, Context& context) {
                     "Never when a second office uses the same key");
   publish->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
   publish->add_flag("--check", o->check_only,
-                    "Only check the file; sends nothing. With --correct, shows what has changed");
+                    "Dry run: validate the file and send nothing. With --correct, show what has changed");
   OnRun(publish, context, [=](const Console& console) { return Run(console, *o); });
 }
 

@@ -201,33 +201,33 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
 
 void AddVerify(CLI::App& app, Context& context) {
   auto o = std::make_shared<VerifyArguments>();
-  CLI::App* verify = app.add_subcommand(
-      "verify", "Check what somebody shows: a presentation, a verifiable credential or a seal");
+  CLI::App* verify =
+      app.add_subcommand("verify", "Verify a presentation, an SD-JWT credential or a VDS-NC seal");
   verify
       ->add_option("PRESENTATION", o->presentation,
-                   "File with it, or - for a scanner: it checks one person after another")
+                   "File to verify, or - to read one after another from standard input (a scanner)")
       ->required();
   verify->add_flag("--lines", o->lines, "The file has many presentations, one on each line");
   auto* profile =
-      verify->add_option("--profile", o->profile, "client.toml of a verifier")->capture_default_str();
-  auto* offline = verify->add_flag("--offline", o->offline, "Without any network, with --trust");
+      verify->add_option("--profile", o->profile, "Verifier's client profile")->capture_default_str();
+  auto* offline = verify->add_flag("--offline", o->offline, "Verify offline, against the trust bundle");
   verify->add_option("--trust", o->trust, "Trust bundle, for --offline")
       ->capture_default_str()
       ->needs(offline);
-  verify->add_option("--max-trust-age", o->max_trust_age_days, "Days after which the trust bundle is too old")
+  verify->add_option("--max-trust-age", o->max_trust_age_days, "Maximum age of the trust bundle, in days")
       ->check(CLI::Range(uint64_t{0}, kMaxAgeDays))
       ->capture_default_str()
       ->needs(offline);
-  verify->add_flag("--linearizable", o->linearizable, "Wait for everything acknowledged anywhere until now")
-      ->excludes(offline);
   verify
-      ->add_option("--max-age", o->max_age_seconds, "Seconds after which knowledge of the status is too old")
+      ->add_flag("--linearizable", o->linearizable,
+                 "Linearizable read: include every change acknowledged so far")
+      ->excludes(offline);
+  verify->add_option("--max-age", o->max_age_seconds, "Maximum age of the status proof, in seconds")
       ->check(CLI::Range(uint64_t{0}, kMaxAgeDays * 86400))
       ->capture_default_str();
-  verify->add_option("--signatures", o->signatures,
-                     "How many nodes must have signed the status (default: more than half of the voters)");
+  verify->add_option("--signatures", o->signatures, "Voter signatures required (default: a majority)");
   verify->add_option("--chip", o->chip.dg1,
-                     "Data group 1 of the passport's chip, just read: it must be the record's (dg1_hash)");
+                     "DG1 file read from the passport's chip; must match the disclosed dg1_hash");
   auto* sod = verify->add_option(
       "--sod", o->chip.sod,
       "The security object (EF.SOD) of the same chip: it must fit every disclosed chip attribute");

@@ -71,7 +71,8 @@ bool HasSignAmongLetters(const std::u32string& word) {
   constexpr std::u32string_view kOnlyAtEnds = U"°ºª№«»„“”–—";
   for (size_t i = 1; i + 1 < word.size(); ++i) {
     const bool goes_on = IsSmall(word[i + 1]) || (i > 1 && IsCapital(word[i - 1]) && IsCapital(word[i + 1]));
-    if (goes_on && IsLetter(word[i - 1]) && kOnlyAtEnds.find(word[i]) != std::u32string_view::npos) return true;
+    if (goes_on && IsLetter(word[i - 1]) && kOnlyAtEnds.find(word[i]) != std::u32string_view::npos)
+      return true;
   }
   return false;
 }
@@ -130,7 +131,8 @@ std::vector<std::u32string> WordsOf(ByteView text) {
 
 bool IsDamagedWord(const std::u32string& word) {
   if (std::ranges::all_of(word, [](char32_t c) { return c < 0x80; })) return false;
-  return HasStraySign(word) || HasSignAmongLetters(word) || HasStrayCapital(word) || MixesScripts(word) || HasLettersOfNoLanguage(word);
+  return HasStraySign(word) || HasSignAmongLetters(word) || HasStrayCapital(word) || MixesScripts(word) ||
+         HasLettersOfNoLanguage(word);
 }
 
 size_t CountDamagedWords(ByteView text) {

@@ -1,4 +1,4 @@
-"""The stories of docs/stories about people who have no documents with them, with five agencies and nothing but the command line."""
+"""Stories about people who have no documents with them, with five agencies and nothing but the command line."""
 import csv
 import os
 import shutil
@@ -47,7 +47,6 @@ class Lookup(unittest.TestCase):
         return symbolon('journal', command, *more, '--profile', self.net.profile(agency, 'auditor'))
 
     def test_a_child_without_papers(self):
-        """US-03"""
         asked = ['--issuer', 'BGD-ORG', '--type', 'birth', '--purpose', 'registration', '--profile',
                  self.net.profile('UNHCR-REG', 'verifier')]
         # Typed, and so nobody else on the machine can see it.
@@ -77,7 +76,6 @@ class Lookup(unittest.TestCase):
             self.assertIn('could learn for whom', told.out)
 
     def test_a_stateless_person_whose_birthday_is_unknown(self):
-        """US-04"""
         too_little = look(self.net, 'PHL-PSA', 'THA-DOPA', 'birth', 'strict', *MALI)
         self.assertEqual(too_little.code, 2, too_little.out)
         guess = look(self.net, 'PHL-PSA', 'THA-DOPA', 'birth', 'no_place', *MALI, 'birth_date=1987-05-12')
@@ -92,7 +90,6 @@ class Lookup(unittest.TestCase):
             self.assertEqual(self.net.records(agency, 'tag').json['tagged'], 0)
 
     def test_ten_thousand_visas_in_one_night(self):
-        """US-06"""
         permit(self.net, 'VNM-XNC', '--budget', 'PHL-PSA:travel_document:document:visa:30')
         table, answers = self.net.folder / 'applications.csv', self.net.folder / 'answers.csv'
         with (SAMPLES / 'travel_documents_vnm.csv').open(encoding='utf-8-sig', newline='') as source:
@@ -131,7 +128,6 @@ class Lookup(unittest.TestCase):
         self.assertEqual([o['answer'] for o in checked.objects], ['verified'] * 3, checked.out)
 
     def test_a_stolen_passport(self):
-        """US-07 and US-08"""
         passport = ('issuing_state=VNM', 'document_number=X9014002')
         shown = self.net.present('VNM-XNC', 'X9014002', 'document_number', '--offline')
         trust = self.net.folder / 'trust.json'
@@ -149,7 +145,6 @@ class Lookup(unittest.TestCase):
         self.assertEqual(symbolon('verify', shown, '--offline', '--trust', trust, '--max-age', 0).json['reason'], 'too_old')
 
     def test_old_and_new_certificates_are_found_by_the_same_words(self):
-        """US-02 and US-09"""
         rahman = ('family_name=Rahman', 'birth_date=2023-08-05', 'sex=F')
         before = records_of(look(self.net, 'PHL-PSA', 'BGD-ORG', 'birth', 'no_place', *rahman, 'given_name=Ayesha Siddika'))
         self.net.records('BGD-ORG', 'correct', '20239913999000001', '--set', 'given_name_latin=TANVIR', '--yes')
@@ -165,7 +160,6 @@ class Lookup(unittest.TestCase):
         self.assertEqual((both.code, sorted(records_of(both).values())), (0, ['revoked', 'valid']), both.out)
 
     def test_a_child_who_was_registered_twice(self):
-        """US-10"""
         lines = (SAMPLES / 'births_tha.csv').read_text(encoding='utf-8-sig').splitlines()
         mapping = SAMPLES / 'births_tha.mapping.toml'
 
@@ -187,7 +181,6 @@ class Lookup(unittest.TestCase):
         self.assertEqual(look(self.net, 'THA-DOPA', 'PHL-PSA,THA-DOPA', 'birth', 'no_place', *child).code, 4)
 
     def test_who_has_asked_so_much(self):
-        """US-11"""
         permit(self.net, 'BGD-ORG', '--add', 'birth:birth_year_only', '--budget', 'VNM-XNC:birth:birth_year_only:visa:1000')
         table = self.net.folder / 'curious.csv'
         people = [f'Khatun,{name},{year},F,BGD' for name in ('Ayesha', 'Nusrat', 'Fatema') for year in range(1930, 2020)]

@@ -75,8 +75,9 @@ absl::StatusOr<std::vector<Question>> EmptyPlaceholders(const Answers& answers, 
   for (size_t i = 0; i < table.columns.size(); ++i) {
     for (const auto& [text, rows] : table.columns[i].values) {
       if (!IsPerhapsNone(text) || IsNone(text)) continue;
-      Question& question =
-          questions.emplace_back(NoneQuestion(table.columns[i].name, text, !IsWrittenAsName(text) && !IsAmongCountryCodes(text, table.columns[i])));
+      Question& question = questions.emplace_back(
+          NoneQuestion(table.columns[i].name, text,
+                       !IsWrittenAsName(text) && !IsAmongCountryCodes(text, table.columns[i])));
       RETURN_IF_ERROR(question.Take(answers));
       if (question.answer == "no") continue;
       for (std::vector<std::string>& row : table.rows) {

@@ -31,7 +31,8 @@ std::string EvidentEncoding(ByteView start, const std::string& declared) {
   for (size_t i = 0; i < first.size(); ++i) zeros[i % 2] += first[i] == '\0';
   // At least the delimiters are ASCII. A stray zero in another encoding is a fault of its row.
   const auto [fewer, more] = std::minmax(zeros[0], zeros[1]);
-  if (more > 1 && more * 32 > first.size() && fewer * 4 < more) return zeros[1] > zeros[0] ? "utf-16le" : "utf-16be";
+  if (more > 1 && more * 32 > first.size() && fewer * 4 < more)
+    return zeros[1] > zeros[0] ? "utf-16le" : "utf-16be";
   if (IsWide(declared)) return more > 0 ? declared : "utf-8";
   if (declared == "utf-8") return declared;
   // A few letters of a code page can be valid UTF-8 by chance. Then they give no words.
