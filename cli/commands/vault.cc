@@ -11,6 +11,7 @@
 #include "cli/office.h"
 #include "cli/passphrase.h"
 #include "client/files.h"
+#include "office/publish/known.h"
 #include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
@@ -97,14 +98,15 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
   }
   if (count > 0) {
     console.Line(fmt::format(
-        "  {} published, corrected or issued again since the backup, and cannot be shown any more",
-        count == 1 ? "1 record was" : fmt::format("{} records were", count)));
+        "  {} published, corrected or issued again with your key, and cannot be shown from this vault: {}",
+        count == 1 ? "1 record was" : fmt::format("{} records were", count), office::WhenSigned(lost)));
   }
   if (!found.ok())
     console.Note("what was published since the backup is not known yet: " +
                  std::string(found.status().message()));
   if (count > 0 || !found.ok()) {
-    console.Line(fmt::format("  next{}: symbolon publish TABLE --mapping FILE --revoke-lost",
+    console.Line(fmt::format("  {}", office::kSecondOffice));
+    console.Line(fmt::format("  Otherwise next{}: symbolon publish TABLE --mapping FILE --revoke-lost",
                              found.ok() ? "" : ", when that node answers"));
     console.Line(
         "        with the whole register as it is today. Everybody whom it attests anew needs a new "

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/by_hand.h"
@@ -44,9 +46,10 @@ std::optional<Comparison> CompareWith(HeldRecord held, uint64_t id, identity::Re
   return Comparison{known, id, std::move(held), kept_by_hand};
 }
 
+constexpr size_t kMostListed = 10;
+
 // Without personal data: services write it into their logs.
 std::string WhatIsLost(const Lost& lost) {
-  constexpr size_t kMostNumbers = 10;
   uint64_t count = 0;
   std::vector<std::string> numbers, changes;
   for (const LostBatch& batch : lost.batches) {
@@ -56,16 +59,16 @@ std::string WhatIsLost(const Lost& lost) {
                                        : fmt::format("{} to {}", batch.first_attestation, last));
   }
   for (const LostChange& change : lost.changes)
-    changes.push_back(
-        fmt::format("attestation {} is {}", change.attestation, ledger::StatusName(change.status)));
+    changes.push_back(fmt::format("attestation {} is {} since {}", change.attestation,
+                                  ledger::StatusName(change.status), TimeText(change.time_ms)));
   for (std::vector<std::string>* const list : {&numbers, &changes}) {
-    if (list->size() > kMostNumbers) list->resize(kMostNumbers), list->push_back("...");
+    if (list->size() > kMostListed) list->resize(kMostListed), list->push_back("...");
   }
   std::vector<std::string> all;
   if (count > 0) {
-    all.push_back(fmt::format("Signed with your key, but not in your vault: {} {} ({}), from {} to {}.",
-                              count, count == 1 ? "attestation" : "attestations", fmt::join(numbers, ", "),
-                              TimeText(lost.batches.front().time_ms), TimeText(lost.batches.back().time_ms)));
+    all.push_back(fmt::format("Signed with your key, but not in your vault: {} {} ({}), {}.", count,
+                              count == 1 ? "attestation" : "attestations", fmt::join(numbers, ", "),
+                              WhenSigned(lost)));
   }
   if (!changes.empty()) {
     all.push_back(
@@ -78,17 +81,30 @@ std::string WhatIsLost(const Lost& lost) {
 
 }  // namespace
 
+std::string WhenSigned(const Lost& lost) {
+  std::vector<std::string> times;
+  for (const LostBatch& batch : lost.batches) times.push_back(TimeText(batch.time_ms));
+  times.erase(std::unique(times.begin(), times.end()), times.end());
+  // The last time tells whether somebody is still at work.
+  if (times.size() > kMostListed) {
+    times.erase(times.begin() + kMostListed - 1, times.end() - 1);
+    times.insert(times.end() - 1, "...");
+  }
+  return fmt::format("in {} {} signed at {}", lost.batches.size(),
+                     lost.batches.size() == 1 ? "batch" : "batches", fmt::join(times, ", "));
+}
+
 absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
   ASSIGN_OR_RETURN(const Lost lost, registrar.FindLost());
   if (lost.empty()) return absl::OkStatus();
   return absl::FailedPreconditionError(fmt::format(
-      "{} Have you just restored your newest backup? Then publish the whole register with --revoke-lost. "
-      "Is {} an old copy of the vault, or a new one? Then bring back the right one, or a backup (symbolon "
-      "records restore). If it is the right one, somebody else has your key: do at once what "
-      "docs/operating.md "
-      "says about a stolen key. `symbolon publish` with --revoke-lost lists everything, and asks before it "
-      "revokes what the vault lacks",
-      WhatIsLost(lost), vault.file()));
+      "{} {} If there is no second office: is {} an old copy of the vault, or a new one? Then bring back the "
+      "right one, or a backup (symbolon records restore). Have you just restored your newest backup? Then "
+      "publish the whole register with --revoke-lost. If it is the right vault, somebody else has your key: "
+      "do "
+      "at once what docs/operating.md says about a stolen key. `symbolon publish` with --revoke-lost lists "
+      "everything, and asks before it revokes what the vault lacks",
+      WhatIsLost(lost), kSecondOffice, vault.file()));
 }
 
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const AskAboutLost& revoke_lost) {
@@ -99,7 +115,9 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
     ASSIGN_OR_RETURN(const Lost lost, registrar.FindLost());
     if (!lost.empty()) {
       std::string question = WhatIsLost(lost);
-      if (!lost.batches.empty()) question += " What is not in your vault will be revoked. This is final.";
+      if (!lost.batches.empty())
+        question +=
+            fmt::format(" {} What is not in your vault will be revoked. This is final.", kSecondOffice);
       if (!lost.changes.empty()) question += " The list says how to repair what was changed.";
       RETURN_IF_ERROR(revoke_lost(lost, question));
       RETURN_IF_ERROR(registrar.RevokeLost(lost));

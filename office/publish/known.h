@@ -4,6 +4,8 @@
 #include <absl/status/statusor.h>
 
 #include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "office/publish/registrar.h"
@@ -18,7 +20,19 @@ struct Begun {
   std::vector<PublishedBatch> batches;  // of earlier programs
 };
 
-// FailedPrecondition when the office's keys have signed what the vault does not know: it is an old copy, or somebody else has a key.
+// Goes before every advice to revoke what the vault lacks.
+inline constexpr std::string_view kSecondOffice =
+    "Does a second office use the same key? Ask whether it published at that time. If so, these are its "
+    "records: "
+    "revoke nothing, and publish from that office only, because one key serves one vault. Revoking is for "
+    "ever, "
+    "and would end all certificates of that office.";
+
+// "in 2 batches signed at TIME, TIME", by the ledger's clock. There must be a batch.
+std::string WhenSigned(const Lost& lost);
+
+// FailedPrecondition when the office's keys have signed what the vault does not know: a second office uses them, the vault is
+// an old copy, or a key was stolen.
 absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault);
 
 // Erases what may no longer be kept, and sends what earlier programs had begun. Revokes what the vault lacks if `revoke_lost` says so,

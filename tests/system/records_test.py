@@ -1,6 +1,7 @@
 """What a registry office does with records that it has published: find, correct, issue again, revoke, erase, and bring back."""
 import os
 import pty
+import shutil
 import subprocess
 import unittest
 
@@ -100,6 +101,32 @@ class Records(unittest.TestCase):
         self.do('reissue', '980000000003', '--yes')
         self.assertEqual(self.answer(old), 'replaced')
         self.assertEqual(self.answer(self.net.present(ISSUER, '980000000003')), 'accepted')
+
+    def test_a_second_office_with_the_same_key_is_warned_before_it_revokes(self):
+        folder = self.registrar.parent.with_name('second')
+        shutil.copytree(self.registrar.parent, folder, ignore=shutil.ignore_patterns('records.vault*'))
+        second = ('--profile', folder / 'client.toml')
+        csv, mapping = write_births(folder, 2, first=100)
+        publish = ('publish', csv, '--mapping', mapping, *second)
+        certificate = self.net.present(ISSUER, '980000000001')
+
+        def assert_warns(text, before):
+            self.assertRegex(text, r'1 batch signed at \d+-\d\d-\d\d \d\d:\d\d:\d\d UTC')
+            for words in ('second office', 'Revoking is for ever'):
+                self.assertIn(words, text.partition(before)[0])
+            self.assertIn(before, text)
+
+        assert_warns(symbolon(*publish).json['error']['message'], before='--revoke-lost')
+        assert_warns(at_terminal('no', *publish, '--revoke-lost')[1], before='Type yes')
+        (folder / 'passphrase').write_text('nobody will guess this\n')
+        passphrase = ('--backup-passphrase-file', folder / 'passphrase')
+        self.net.must('records', 'backup', '--out', folder / 'backup', *passphrase, *second)
+        assert_warns(at_terminal('', 'records', 'restore', folder / 'backup', *passphrase, *second)[1], before='--revoke-lost')
+        # Until here the first office has lost nothing, and works on.
+        self.assertEqual(self.answer(certificate), 'accepted')
+        self.assertEqual(self.counts(), (0, 20, 0))
+        assert_warns(symbolon(*publish, '--revoke-lost', '--yes').err, before='will be revoked')
+        self.assertEqual(self.answer(certificate), 'revoked')
 
     def test_what_is_erased_does_not_come_back(self):
         """Also by a backup, and also with the vault's key."""
