@@ -12,6 +12,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "cli/office_sync.h"
 #include "cli/passphrase.h"
 #include "client/connect.h"
 #include "client/files.h"
@@ -108,6 +109,8 @@ class OfficeService {
     ASSIGN_OR_RETURN(parts.vault, OpenVault());
     ASSIGN_OR_RETURN(parts.queue, office::EventQueue::Open(*parts.vault));
     parts.opencrvs.emplace(*settings.opencrvs);
+    for (const office::EventForm& form : settings.opencrvs->country.forms)
+      parts.event_types.insert(form.event);
     parts.status_lists = profile_.status_lists_url;
     if (!parts.status_lists.empty()) {
       ASSIGN_OR_RETURN(parts.signer, LoadSigner(options_.office.profile));
@@ -131,15 +134,17 @@ class OfficeService {
   }
 
   absl::Status WorkOnEvents() {
-    ASSIGN_OR_RETURN(const office::EventWorker::Done done, worker_->Work());
-    if (done.published + done.corrected + done.revoked == 0) return absl::OkStatus();
-    console_.Good(fmt::format("records of OpenCRVS: {} published, {} corrected, {} revoked", done.published,
-                              done.corrected, done.revoked));
-    console_.Object({{"ok", true},
-                     {"published", done.published},
-                     {"corrected", done.corrected},
-                     {"revoked", done.revoked}});
-    return absl::OkStatus();
+    office::EventWorker::Done done;
+    absl::Status status = worker_->Work(done);
+    for (const auto& [event, problem] : done.new_problems) {
+      console_.Bad(fmt::format("event {} of OpenCRVS waits: {}", event, problem));
+      console_.Object({{"ok", false}, {"event", event}, {"problem", problem}});
+    }
+    if (done.records.changes() == 0) return status;
+    console_.Good("records of OpenCRVS: " + ChangesText(done.records));
+    console_.Object(ChangesJson(done.records));
+    UpdateStatusLists(console_, options_.office.profile, profile_, *vault_, done.records);
+    return status;
   }
 
   absl::Status WorkOnFolder() {
@@ -202,8 +207,8 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const ServiceOptions& o) 
 
 void AddOffice(CLI::App& app, Context& context) {
   auto o = std::make_shared<ServiceOptions>();
-  CLI::App* office =
-      app.add_subcommand("office", "Run beside a registry, and publish what it registers (docs/opencrvs.md)");
+  CLI::App* office = app.add_subcommand(
+      "office", "Run a connector that publishes a civil registry's events (docs/opencrvs.md)");
   AddOfficeOptions(*office, o->office);
   office->add_option("--config", o->config, "office.toml");
   auto* watch =
@@ -211,7 +216,13 @@ void AddOffice(CLI::App& app, Context& context) {
   auto* mapping = office->add_option("--mapping", o->watch.mapping_file, "Mapping file (TOML) for them");
   watch->needs(mapping);
   mapping->needs(watch);
-  OnRun(office, context, [=](const Console& console) { return Serve(console, *o); });
+  office->require_subcommand(0, 1);
+  AddOfficeSync(*office, context, o->office, o->config);
+  OnRun(office, context, [o, office, &context](const Console& console) -> absl::StatusOr<ExitCode> {
+    // This runs after a subcommand, too.
+    if (!office->get_subcommands().empty()) return static_cast<ExitCode>(context.exit_code);
+    return Serve(console, *o);
+  });
 }
 
 }  // namespace symbolon::cli

@@ -272,6 +272,17 @@ absl::StatusOr<ExitCode> Suspend(const Console& console, const RecordsOptions& o
                                  ? "The certificate of this record will be refused until you reinstate it."
                                  : "The certificate of this record will be valid again."));
   const uint64_t number = *found.version.attestation;
+  // From now on it is this office's decision, which the register does not undo by reinstating.
+  const identity::RecordType& type = *found.held.record.type;
+  ASSIGN_OR_RETURN(const office::InRegister noted, office.vault->StandingInRegister(type, found.held.number));
+  if (noted != office::InRegister::kValid) {
+    RETURN_IF_ERROR(office.vault->SetStandingInRegister(
+        type, found.held.number,
+        suspend ? office::InRegister::kRevokedAndSuspendedHere : office::InRegister::kValid));
+    if (!suspend)
+      console.Doubtful(
+          "OpenCRVS has revoked this registration: reinstate it there, or it will be suspended again");
+  }
   RETURN_IF_ERROR(office.registrar->ChangeStatus({{number, status, std::nullopt}}));
   console.Good(fmt::format("attestation {} is {}", number, ledger::StatusName(status)));
   SayWhenWalletsLearnIt(console, office);
@@ -287,6 +298,12 @@ absl::StatusOr<ExitCode> Replace(const Console& console, const RecordsOptions& o
   if (found.version.standing != Standing::kValid) {
     return absl::FailedPreconditionError(
         "this record was revoked: publish it from the register with --again");
+  }
+  ASSIGN_OR_RETURN(const office::InRegister in_register,
+                   office.vault->StandingInRegister(*found.held.record.type, found.held.number));
+  if (in_register != office::InRegister::kValid) {
+    return absl::FailedPreconditionError(
+        "OpenCRVS has revoked this registration, and a new version would be valid: reinstate it there first");
   }
   HeldRecord next{found.held.number, found.held.record, {},
                   found.version.id,  Standing::kValid,  found.held.by_hand};

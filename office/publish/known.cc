@@ -102,7 +102,7 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
       "right one, or a backup (symbolon records restore). Have you just restored your newest backup? Then "
       "publish the whole register with --revoke-lost. If it is the right vault, somebody else has your key: "
       "do "
-      "at once what docs/operating.md says about a stolen key. `symbolon publish` with --revoke-lost lists "
+      "at once what docs/runbooks.md says about a stolen key. `symbolon publish` with --revoke-lost lists "
       "everything, and asks before it revokes what the vault lacks",
       WhatIsLost(lost), kSecondOffice, vault.file()));
 }
@@ -129,7 +129,7 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
 
 // A spreadsheet may have removed zeros, so 0012 and 12 are the same record if they are about the same person. Otherwise they
 // are two, since some registers count that way.
-absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number) {
+absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number) {
   ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.WithNumber(*record.type, number));
   std::vector<std::pair<uint64_t, HeldRecord>> other_zeros;
   Comparison otherwise;
@@ -154,6 +154,14 @@ absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& reco
     if (found) return *std::move(found);
   }
   return otherwise;
+}
+
+absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number) {
+  ASSIGN_OR_RETURN(Comparison found, CompareWithVersions(vault, record, number));
+  if (found.known != Known::kNew && found.known != Known::kChanged) return found;
+  ASSIGN_OR_RETURN(const InRegister standing, vault.StandingInRegister(*record.type, number));
+  if (standing == InRegister::kValid) return found;
+  return Comparison{Known::kEnded, found.newest, {}};
 }
 
 }  // namespace symbolon::office

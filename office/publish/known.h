@@ -58,6 +58,10 @@ struct Comparison {
 
 // `number` is that of the record, with its parts. What was corrected by hand since the register was written stays, also in
 // `record`.
+absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number);
+
+// The same for a row of a table, which does not say whether its register has revoked it. Then it has ended, because a new version
+// would be valid.
 absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number);
 
 }  // namespace symbolon::office

@@ -67,6 +67,12 @@ absl::Status EventQueue::Postpone(const QueuedEvent& event, uint64_t until_ms, s
   return set.Run();
 }
 
+absl::Status EventQueue::Forget(std::string_view event) {
+  ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM events WHERE event = ? RETURNING 1"));
+  ASSIGN_OR_RETURN(const bool found, remove.Bind(0, RowOf(event)).Step());
+  return found ? remove.Run() : absl::NotFoundError("no event with this id waits");
+}
+
 absl::Status EventQueue::RetryProblems() {
   return database_->Execute("UPDATE events SET due = 0 WHERE problem <> x''");
 }

@@ -36,6 +36,9 @@ class EventQueue {
   absl::Status Remove(const QueuedEvent& event);
   absl::Status Postpone(const QueuedEvent& event, uint64_t until_ms, std::string_view problem);
 
+  // For a person who knows that the event will never be readable. NotFound if it does not wait.
+  absl::Status Forget(std::string_view event);
+
   // After the settings have changed, the problems may be gone.
   absl::Status RetryProblems();
 

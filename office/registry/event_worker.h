@@ -1,25 +1,25 @@
 #pragma once
-// Brings what OpenCRVS has registered, corrected or archived to the ledger.
+// Works off the queue of events: reads each from OpenCRVS, and lets the ledger follow (reconciler.h).
 
 #include <absl/status/status.h>
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "office/publish/known.h"
 #include "office/registry/event_queue.h"
 #include "office/registry/opencrvs_client.h"
 #include "office/registry/opencrvs_event.h"
+#include "office/registry/reconciler.h"
 
 namespace symbolon::office {
 
 // Others work with the same batch key, so a registrar is opened only while there is something to do.
 using OpenRegistrar = std::function<absl::StatusOr<std::unique_ptr<Registrar>>()>;
 
-// Looks at each event as it is in OpenCRVS now, so it does not matter in which order or how often OpenCRVS tells of it. Not
-// thread-safe.
+// An event leaves the queue only when the ledger has followed it. Not thread-safe.
 class EventWorker {
  public:
   // What is passed by reference must outlive the worker.
@@ -32,33 +32,25 @@ class EventWorker {
         open_registrar_(std::move(open_registrar)) {}
 
   struct Done {
-    uint64_t published = 0;
-    uint64_t corrected = 0;
-    uint64_t revoked = 0;
+    Reconciled records;
+    EventProblems new_problems;
   };
-  // Handles events that are due. With an error they stay in the queue: call it again after a while.
-  absl::StatusOr<Done> Work();
+  // Handles events that are due. With an error some stay in the queue: call it again after a while. `done` is right then, too.
+  absl::Status Work(Done& done);
 
  private:
-  struct Waiting {
-    QueuedEvent event;
-    HeldRecord record;
-  };
-
-  absl::Status Look(const QueuedEvent& event);
-  absl::Status Decide(const QueuedEvent& event, RegisteredEvent found);
-  absl::Status Publish(Registrar& registrar);
-  absl::Status PostponeFor(const QueuedEvent& event, uint64_t at_most_ms, std::string_view problem);
+  absl::StatusOr<RegisteredEvent> Read(const std::string& event);
+  absl::Status Follow(const std::vector<QueuedEvent>& due, Reconciler& reconciler, Done& done);
+  absl::Status NoteRevocationsOffline();
+  absl::Status PostponeFor(const QueuedEvent& event, uint64_t at_most_ms, const std::string& problem,
+                           Done& done);
 
   Vault& vault_;
   EventQueue& queue_;
   const OpenCrvsEvents& events_;
   OpenCrvsClient client_;
   const OpenRegistrar open_registrar_;
-  // Of this round.
-  Done done_;
-  std::vector<Waiting> waiting_;  // to be attested
-  std::vector<QueuedEvent> settled_;
+  std::map<std::string, uint64_t> read_offline_;  // events, and how often OpenCRVS had told of them then
 };
 
 }  // namespace symbolon::office

@@ -17,17 +17,23 @@ constexpr int64_t kAskForKeyEveryS = 60;
 constexpr int64_t kOneDayS = 24 * 60 * 60;
 constexpr size_t kProblemsShown = 50;
 
-// After these there may be something to publish, correct or revoke. Who prints a certificate shows that the record should be
-// published by now, in case this program was not there when it was registered.
-constexpr std::string_view kActionsThatCount[] = {"REGISTER", "APPROVE_CORRECTION", "ARCHIVE",
-                                                  "MARK_AS_DUPLICATE", "PRINT_CERTIFICATE"};
+// After these there may be something to publish, correct, suspend or reinstate. A trigger does not say which custom action it is
+// for. Who prints a certificate shows that the record should be published by now, in case this program was not there when it was
+// registered.
+constexpr std::string_view kActionsThatCount[] = {"REGISTER", "APPROVE_CORRECTION", "CUSTOM",
+                                                  "ARCHIVE",  "MARK_AS_DUPLICATE",  "PRINT_CERTIFICATE"};
 
-// The action in a path: /trigger/events/birth/actions/REGISTER. OpenCRVS's own texts write the beginning in three ways.
-std::optional<std::string> ActionOf(std::string_view path) {
+struct Trigger {
+  std::string event_type;
+  std::string action;
+};
+
+// /trigger/events/birth/actions/REGISTER. OpenCRVS's own texts write the beginning in three ways.
+std::optional<Trigger> TriggerOf(std::string_view path) {
   std::vector<std::string> parts = absl::StrSplit(absl::string_view(path.data(), path.size()), '/');
   if (parts.size() == 6 && (parts[1] == "trigger" || parts[1] == "triggers")) parts.erase(parts.begin() + 1);
   if (parts.size() != 5 || parts[1] != "events" || parts[3] != "actions") return std::nullopt;
-  return parts[4];
+  return Trigger{parts[2], parts[4]};
 }
 
 int HttpStatusOf(const absl::Status& status) {
@@ -40,6 +46,8 @@ int HttpStatusOf(const absl::Status& status) {
       return 400;
     case absl::StatusCode::kFailedPrecondition:
       return 409;
+    case absl::StatusCode::kOutOfRange:
+      return 422;
     case absl::StatusCode::kResourceExhausted:
       return 429;
     case absl::StatusCode::kUnavailable:
@@ -94,9 +102,9 @@ absl::StatusOr<Json> Front::CheckToken(std::string_view authorization) {
 }
 
 absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
-  const std::optional<std::string> action = ActionOf(post.path);
+  const std::optional<Trigger> trigger = TriggerOf(post.path);
   const bool for_paper = post.path == kPaperPath && parts_.signer;
-  if (parts_.queue == nullptr || (!action && !for_paper))
+  if (parts_.queue == nullptr || (!trigger && !for_paper))
     return absl::NotFoundError("nothing is configured for this path: see docs/opencrvs.md");
   ASSIGN_OR_RETURN(const Json claims, CheckToken(post.authorization));
   if (for_paper) {
@@ -110,8 +118,9 @@ absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
                                                            request, now, wrong_requests_));
     return http::Response{.body = std::move(credential)};
   }
-  const auto* const counts = std::find(std::begin(kActionsThatCount), std::end(kActionsThatCount), *action);
-  if (counts != std::end(kActionsThatCount)) {
+  // The client's scope hides events of other types, so they would wait for ever.
+  if (parts_.event_types.contains(trigger->event_type) &&
+      std::ranges::find(kActionsThatCount, trigger->action) != std::end(kActionsThatCount)) {
     const std::string* event = FindString(claims, "eventId");
     if (event == nullptr)
       return absl::InvalidArgumentError("the token names no event: pass on the one of the trigger");

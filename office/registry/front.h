@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "http/server.h"
@@ -25,6 +26,7 @@ class Front {
     std::unique_ptr<Vault> vault;
     std::unique_ptr<EventQueue> queue;  // null: OpenCRVS is not configured
     std::optional<OpenCrvsClient> opencrvs;
+    std::set<std::string> event_types;     // whose triggers count
     std::optional<DocumentSigner> signer;  // for paper credentials
     std::string status_lists;
   };

@@ -1,6 +1,10 @@
 #include "office/registry/opencrvs_client.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
 
 #include "base/secret.h"
 #include "base/status_macros.h"
@@ -12,6 +16,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr size_t kMaxSecretFile = 4 << 10;
+constexpr uint64_t kEventsPerPage = 200;
 
 // For forms (application/x-www-form-urlencoded).
 std::string Escaped(std::string_view text) {
@@ -23,11 +28,63 @@ std::string Escaped(std::string_view text) {
   return out;
 }
 
+absl::Status BusyOrBroken(const std::string& address, int status) {
+  return absl::UnavailableError(
+      fmt::format("OpenCRVS {} (HTTP {} from {})",
+                  status == 429 ? "asks this office to slow down" : "is out of order", status, address));
+}
+
+std::optional<absl::Time> TimeIn(const Json* object, std::string_view name) {
+  const std::string* text = object != nullptr ? FindString(*object, name) : nullptr;
+  absl::Time time;
+  std::string why;
+  if (text == nullptr || !absl::ParseTime(absl::RFC3339_full, *text, &time, &why)) return std::nullopt;
+  return absl::FromUnixMillis(absl::ToUnixMillis(time));  // as its index has it
+}
+
+// A range needs both ends.
+Json FromThenOn(absl::Time time) {
+  const std::string first = time == absl::InfinitePast()
+                                ? "1000-01-01T00:00:00.000Z"
+                                : absl::FormatTime("%E4Y-%m-%dT%H:%M:%E3SZ", time, absl::UTCTimeZone());
+  return {{"type", "range"}, {"gte", first}, {"lte", "9999-01-01T00:00:00.000Z"}};
+}
+
+// OpenCRVS's index refuses offsets past 10,000. So each page begins at the time where the last one ended.
+std::string QueryFor(const EventSearch& search) {
+  Json clause = {{"eventType", search.event},
+                 {"status", {{"type", "exact"}, {"term", "REGISTERED"}}},
+                 {"createdAt", FromThenOn(search.created)}};
+  if (search.changed_since) clause["updatedAt"] = FromThenOn(*search.changed_since);
+  const auto by = [](const char* field) { return Json{{"field", field}, {"direction", "asc"}}; };
+  return Json{{"query", {{"type", "and"}, {"clauses", Json::array({clause})}}},
+              {"sort", Json::array({by("createdAt"), by("id")})},
+              {"limit", kEventsPerPage},
+              {"offset", search.created_then}}
+      .dump();
+}
+
+ListedEvent ReadListed(const Json& result, const std::string& id) {
+  const Json* statuses = FindObject(result, "legalStatuses");
+  const Json* registered = statuses != nullptr ? FindObject(*statuses, "REGISTERED") : nullptr;
+  const std::string* number = registered != nullptr ? FindString(*registered, "registrationNumber") : nullptr;
+  const std::optional<absl::Time> accepted = TimeIn(registered, "acceptedAt");
+  const std::optional<absl::Time> updated = TimeIn(&result, "updatedAt");
+  return {id, number != nullptr ? *number : "", !accepted || !updated || *updated > *accepted};
+}
+
 }  // namespace
 
+bool ConcernsAllEvents(const absl::Status& status) {
+  return absl::IsUnavailable(status) || absl::IsUnauthenticated(status) || absl::IsPermissionDenied(status);
+}
+
 absl::Status OpenCrvsClient::LogIn() {
-  RETURN_IF_ERROR(storage::CheckPrivate(settings_.client_secret_file));
-  ASSIGN_OR_RETURN(std::string secret, storage::ReadWholeFile(settings_.client_secret_file, kMaxSecretFile));
+  const absl::Status is_private = storage::CheckPrivate(settings_.client_secret_file);
+  absl::StatusOr<std::string> read =
+      is_private.ok() ? storage::ReadWholeFile(settings_.client_secret_file, kMaxSecretFile) : is_private;
+  if (!read.ok()) return absl::UnauthenticatedError(read.status().message());
+  std::string& secret = *read;
   const WipeOnExit wipe(secret);
   std::string form =
       fmt::format("grant_type=client_credentials&client_id={}&client_secret={}", Escaped(settings_.client_id),
@@ -36,33 +93,102 @@ absl::Status OpenCrvsClient::LogIn() {
   ASSIGN_OR_RETURN(const http::Answer answer, http::Ask({.url = settings_.auth + "/token",
                                                          .content_type = "application/x-www-form-urlencoded",
                                                          .body = form}));
+  if (answer.status == 429 || answer.status >= 500) return BusyOrBroken(settings_.auth, answer.status);
   const absl::StatusOr<Json> json = ReadJson(answer.body, "the answer of OpenCRVS");
   const std::string* token = json.ok() ? FindString(*json, "access_token") : nullptr;
-  if (answer.status != 200 || token == nullptr) {
+  if (answer.status == 400 || answer.status == 401 || answer.status == 403) {
     return absl::UnauthenticatedError(fmt::format(
         "OpenCRVS does not let this office in (HTTP {}): is client_id right, and the secret in {}?",
         answer.status, settings_.client_secret_file));
+  }
+  if (answer.status != 200 || token == nullptr) {
+    return absl::UnauthenticatedError(
+        fmt::format("{}/token gives no token (HTTP {}): is `auth` the address of OpenCRVS's auth service?",
+                    settings_.auth, answer.status));
   }
   token_ = *token;
   return absl::OkStatus();
 }
 
-absl::StatusOr<Json> OpenCrvsClient::GetEvent(const std::string& id) {
+// The first form is that of OpenCRVS's sources, the second that of its manual.
+std::string OpenCrvsClient::ScopeText(std::string_view scope) const {
+  std::vector<std::string> types;
+  for (const EventForm& form : settings_.country.forms) types.push_back(form.event);
+  return fmt::format("type={0}&event={1} (also written {0}[event={2}])", scope, fmt::join(types, ","),
+                     fmt::join(types, "|"));
+}
+
+absl::StatusOr<Json> OpenCrvsClient::AskEvents(const std::string& path, const std::string& body,
+                                               std::string_view scope) {
+  http::Answer answer;
   // A token lives for some minutes. Whether it still does, the answer says.
-  for (const bool again : {false, true}) {
+  for (int attempt = 0; attempt < 2; ++attempt) {
     if (token_.empty()) RETURN_IF_ERROR(LogIn());
-    ASSIGN_OR_RETURN(const http::Answer answer, http::Ask({.url = settings_.events + "/events/" + Escaped(id),
-                                                           .authorization = "Bearer " + token_}));
-    if (answer.status == 200) return ReadJson(answer.body, "an event of OpenCRVS");
-    if (answer.status == 404) return absl::NotFoundError("OpenCRVS has no such event");
+    ASSIGN_OR_RETURN(answer, http::Ask({.url = settings_.events + path,
+                                        .authorization = "Bearer " + token_,
+                                        .content_type = body.empty() ? "" : "application/json",
+                                        .body = body}));
+    if (answer.status != 401) break;
     token_.clear();
-    if (again || answer.status != 401) {
-      return absl::FailedPreconditionError(fmt::format(
-          "OpenCRVS does not give the record of an event (HTTP {}): may this client read records?",
-          answer.status));
-    }
   }
-  return absl::InternalError("unreachable");
+  const std::string address =
+      fmt::format("is `events` ({}) the address of its events service?", settings_.events);
+  switch (answer.status) {
+    case 200: {
+      absl::StatusOr<Json> json = ReadJson(answer.body, "the answer of OpenCRVS");
+      if (json.ok()) return json;
+      return absl::InvalidArgumentError(fmt::format("{}: {}", std::string(json.status().message()), address));
+    }
+    case 401:
+      return absl::UnauthenticatedError(
+          fmt::format("OpenCRVS refuses the token that {} gave (HTTP 401): {}", settings_.auth, address));
+    case 403:
+      token_.clear();  // it has the scopes of the time when it was given
+      return absl::PermissionDeniedError(
+          fmt::format("OpenCRVS refuses this client (HTTP 403): it needs the scope {}", ScopeText(scope)));
+    case 404:
+      return absl::NotFoundError(fmt::format(
+          "OpenCRVS shows nothing (HTTP 404): has this client the scope {}, for all areas? And {}",
+          ScopeText(scope), address));
+    case 500:  // may be about this one event, which must not hold up the others
+      return absl::InternalError(BusyOrBroken(settings_.events, answer.status).message());
+    default:
+      if (answer.status == 429 || answer.status > 500) return BusyOrBroken(settings_.events, answer.status);
+      return absl::FailedPreconditionError(
+          fmt::format("OpenCRVS answers HTTP {}: {}", answer.status, address));
+  }
+}
+
+absl::StatusOr<Json> OpenCrvsClient::GetEvent(const std::string& id) {
+  return AskEvents("/events/" + Escaped(id), "", "record.read");
+}
+
+absl::StatusOr<std::vector<ListedEvent>> OpenCrvsClient::NextPage(EventSearch& search) {
+  const absl::StatusOr<Json> answer = AskEvents("/events/search", QueryFor(search), "record.search");
+  if (absl::IsInternal(answer.status())) return absl::UnavailableError(answer.status().message());
+  RETURN_IF_ERROR(answer.status());
+  const absl::Status no_list = absl::InvalidArgumentError(
+      fmt::format("{}/events/search gives no list of events in the order asked for", settings_.events));
+  if (!answer->is_object() || !answer->contains("results") || !answer->at("results").is_array())
+    return no_list;
+  const Json& results = answer->at("results");
+  // `total` counts what the offset has skipped, too.
+  const auto total = static_cast<uint64_t>(std::max<int64_t>(FindInteger(*answer, "total").value_or(0), 0));
+  const uint64_t passed = search.created_then + results.size();
+  if (!results.empty() && total < passed) return no_list;
+  EventSearch next = search;
+  next.left = total - std::min(total, passed);
+  std::vector<ListedEvent> page;
+  for (const Json& result : results) {
+    const std::string* id = FindString(result, "id");
+    const std::optional<absl::Time> created = TimeIn(&result, "createdAt");
+    if (id == nullptr || id->empty() || !created || *created < next.created) return no_list;
+    next.created_then = *created == next.created ? next.created_then + 1 : 1;
+    next.created = *created;
+    page.push_back(ReadListed(result, *id));
+  }
+  search = std::move(next);
+  return page;
 }
 
 absl::StatusOr<std::string> OpenCrvsClient::GetPublicKey() const {

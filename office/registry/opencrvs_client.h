@@ -1,29 +1,58 @@
 #pragma once
-// What this office asks OpenCRVS: for the record of an event.
+// What this office asks OpenCRVS: for the record of an event, and which events are registered.
 
 #include <absl/status/statusor.h>
+#include <absl/time/time.h>
 
+#include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "office/documents/json.h"
 #include "office/registry/settings.h"
 
 namespace symbolon::office {
 
-// Not thread-safe.
+struct ListedEvent {
+  std::string id;
+  std::string registration_number;
+  bool changed_after_registration = true;  // also by printing a certificate
+};
+
+// A walk through the registered events of one type, in the order in which they were created.
+struct EventSearch {
+  std::string event;
+  std::optional<absl::Time> changed_since = {};
+  // How far it has come.
+  absl::Time created = absl::InfinitePast();  // of the last event
+  uint64_t created_then = 0;                  // so many of those before were created in the same millisecond
+  uint64_t left = 0;                          // events behind the last one
+};
+
+// Whether there is no use in asking for other events now: OpenCRVS is away or busy, or does not let this office read.
+bool ConcernsAllEvents(const absl::Status& status);
+
+// Errors say what to look after. Not thread-safe.
 class OpenCrvsClient {
  public:
   explicit OpenCrvsClient(OpenCrvsSettings settings) : settings_(std::move(settings)) {}
 
-  // OpenCRVS notes in the record that this client has read it, so ask only when there is something to learn. NotFound: there is
-  // no such event. Unavailable and Unauthenticated: there is no use in asking for others now.
+  // OpenCRVS notes in the record that this client has read it, so ask only when there is something to learn. NotFound also when
+  // the client's scope hides the event.
   absl::StatusOr<Json> GetEvent(const std::string& id);
+
+  // Up to 200 events, and none at the end. OpenCRVS leaves out what the client's scope hides. After an error `search` is as before.
+  absl::StatusOr<std::vector<ListedEvent>> NextPage(EventSearch& search);
 
   // The key with which the auth service signs, in PEM form.
   absl::StatusOr<std::string> GetPublicKey() const;
 
  private:
   absl::Status LogIn();
+  // With a body it is a POST.
+  absl::StatusOr<Json> AskEvents(const std::string& path, const std::string& body, std::string_view scope);
+  std::string ScopeText(std::string_view scope) const;
 
   const OpenCrvsSettings settings_;
   std::string token_;

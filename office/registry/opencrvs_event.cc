@@ -11,32 +11,6 @@
 namespace symbolon::office {
 namespace {
 
-// Where an event was: the field that says what kind of place, and for each kind the field that says which one.
-struct PlaceFields {
-  const char* kind;
-  std::map<std::string_view, const char*> of_kind;
-};
-
-struct EventType {
-  const char* name;
-  const char* fields;
-  PlaceFields place;
-};
-
-const EventType kEventTypes[] = {
-    {"birth",
-     kBirthFields,
-     {"child.placeOfBirth",
-      {{"HEALTH_FACILITY", "child.birthLocation"},
-       {"PRIVATE_HOME", "child.birthLocation.privateHome"},
-       {"OTHER", "child.birthLocation.other"}}}},
-    // The usual residence of somebody who has died is an address, which is not read.
-    {"death",
-     kDeathFields,
-     {"eventDetails.placeOfDeath",
-      {{"HEALTH_FACILITY", "eventDetails.deathLocation"}, {"OTHER", "eventDetails.deathLocationOther"}}}},
-};
-
 std::string TextOf(const Json& object, std::string_view name) {
   const std::string* text = FindString(object, name);
   return text != nullptr ? *text : "";
@@ -70,12 +44,22 @@ class Actions {
     return nullptr;
   }
 
-  bool AnyUndecided() const {
+  std::vector<const Json*> Undecided() const {
     std::set<std::string> decided;
     for (const Json* action : sorted_) decided.insert(TextOf(*action, "originalActionId"));
-    return std::any_of(sorted_.begin(), sorted_.end(), [&](const Json* action) {
-      return TextOf(*action, "status") == "Requested" && !decided.contains(TextOf(*action, "id"));
-    });
+    std::vector<const Json*> undecided;
+    for (const Json* action : sorted_) {
+      if (TextOf(*action, "status") == "Requested" && !decided.contains(TextOf(*action, "id")))
+        undecided.push_back(action);
+    }
+    return undecided;
+  }
+
+  // Empty if it is no custom action.
+  std::string CustomType(const Json& action) const {
+    if (TextOf(action, "type") != "CUSTOM") return "";
+    const Json* request = action.contains("customActionType") ? &action : Named(action, "originalActionId");
+    return request != nullptr ? TextOf(*request, "customActionType") : "";
   }
 
  private:
@@ -93,12 +77,16 @@ class Declaration {
     Merge(action);
   }
 
-  // "field" or "field/member".
-  std::string Value(const std::string& column) const {
-    const size_t slash = column.find('/');
-    if (slash == std::string::npos) return TextOf(fields_, column);
-    const Json* value = FindObject(fields_, column.substr(0, slash));
-    return value != nullptr ? TextOf(*value, column.substr(slash + 1)) : "";
+  // "field", "field/member" or deeper. Empty unless it is a text or a whole number.
+  std::string Value(std::string_view column) const {
+    const Json* object = &fields_;
+    for (size_t slash = column.find('/'); slash != std::string_view::npos; slash = column.find('/')) {
+      object = FindObject(*object, column.substr(0, slash));
+      if (object == nullptr) return "";
+      column.remove_prefix(slash + 1);
+    }
+    const std::optional<int64_t> number = FindInteger(*object, column);
+    return number ? std::to_string(*number) : TextOf(*object, column);
   }
 
   bool IsTrue(const std::string& field) const {
@@ -116,18 +104,23 @@ class Declaration {
     }
   }
 
-  const std::set<std::string> wanted_;
+  std::set<std::string> wanted_;
   Json fields_ = Json::object();
 };
 
-std::set<std::string> FieldsOf(const EventType& type, const identity::Mapping& mapping) {
-  std::set<std::string> fields = {type.place.kind, "mother.detailsNotAvailable",
-                                  "father.detailsNotAvailable"};
-  for (const auto& [kind, field] : type.place.of_kind) fields.insert(field);
-  for (const identity::FieldMapping& slot : mapping.fields) {
-    for (const std::string& column : slot.columns) fields.insert(column.substr(0, column.find('/')));
-  }
+std::set<std::string> FieldsOf(const EventForm& form) {
+  std::set<std::string> fields;
+  const auto add = [&](const std::string& column) { fields.insert(column.substr(0, column.find('/'))); };
+  add(form.place_kind);
+  for (const auto& [kind, field] : form.place_fields) add(field);
+  for (const auto& [person, field] : form.unknown_if) add(field);
+  for (const auto& [attribute, columns] : form.fields) std::ranges::for_each(columns, add);
   return fields;
+}
+
+std::string CountryCode(const CountrySettings& settings, const std::string& code) {
+  const auto own = settings.countries.find(code);
+  return own != settings.countries.end() ? own->second : code;
 }
 
 struct PlaceOfEvent {
@@ -135,18 +128,56 @@ struct PlaceOfEvent {
   std::string area;  // ISO 3166-2
 };
 
-PlaceOfEvent FindPlace(const EventType& type, const Declaration& declaration,
-                       const std::map<std::string, std::string>& places) {
-  const auto field = type.place.of_kind.find(declaration.Value(type.place.kind));
-  if (field == type.place.of_kind.end()) return {};
-  const std::string where = field->second;
+PlaceOfEvent FindPlace(const EventForm& form, const Declaration& declaration,
+                       const CountrySettings& settings) {
+  const auto field = form.place_fields.find(declaration.Value(form.place_kind));
+  if (field == form.place_fields.end()) return {};
+  const std::string& where = field->second;
   // A facility is a text, an address an object.
   const std::string facility = declaration.Value(where);
   const auto known =
-      places.find(facility.empty() ? declaration.Value(where + "/administrativeArea") : facility);
-  PlaceOfEvent place{declaration.Value(where + "/country"), known != places.end() ? known->second : ""};
+      settings.places.find(facility.empty() ? declaration.Value(where + "/administrativeArea") : facility);
+  PlaceOfEvent place{CountryCode(settings, declaration.Value(where + "/country")),
+                     known != settings.places.end() ? known->second : ""};
   if (place.country.empty()) place.country = place.area.substr(0, 2);
   return place;
+}
+
+using EventCells = std::map<std::string, std::string>;  // by the columns of the mapping
+
+EventCells CellsOf(const EventForm& form, const identity::Mapping& mapping, const Declaration& declaration,
+                   const CountrySettings& settings) {
+  const PlaceOfEvent place = FindPlace(form, declaration, settings);
+  EventCells cells = {{kCountryOfEvent, place.country}, {kAreaOfEvent, place.area}};
+  for (const identity::FieldMapping& field : mapping.fields) {
+    const std::string_view name = field.slot->name;
+    const auto unknown_if = form.unknown_if.find(std::string(name.substr(0, name.find('_'))));
+    const bool unknown = unknown_if != form.unknown_if.end() && declaration.IsTrue(unknown_if->second);
+    for (const std::string& column : field.columns) {
+      const std::string value = unknown ? "" : declaration.Value(column);
+      cells.emplace(column,
+                    field.slot->type == identity::ValueType::kCountry ? CountryCode(settings, value) : value);
+    }
+  }
+  return cells;
+}
+
+std::vector<const identity::Slot*> SlotsThatDiffer(const identity::Mapping& mapping,
+                                                   const std::vector<EventCells>& states) {
+  std::vector<const identity::Slot*> slots;
+  for (const identity::FieldMapping& field : mapping.fields) {
+    const auto differs = [&](const EventCells& cells) {
+      return std::ranges::any_of(field.columns, [&](const std::string& column) {
+        return cells.at(column) != states.back().at(column);
+      });
+    };
+    if (std::ranges::any_of(states, differs)) slots.push_back(field.slot);
+  }
+  return slots;
+}
+
+bool HasAction(const std::vector<std::string>& names, const std::string& action) {
+  return std::ranges::find(names, action) != names.end();
 }
 
 // A registration in the evening has another date in UTC.
@@ -161,13 +192,9 @@ std::string DateIn(const absl::TimeZone& zone, const std::string& time) {
 
 absl::StatusOr<std::unique_ptr<OpenCrvsEvents>> OpenCrvsEvents::Create(CountrySettings settings) {
   auto events = std::unique_ptr<OpenCrvsEvents>(new OpenCrvsEvents(std::move(settings)));
-  for (const EventType& type : kEventTypes) {
-    ASSIGN_OR_RETURN(
-        identity::Mapping mapping,
-        identity::ParseMapping(fmt::format("version = 1\nrecord_type = \"{}\"\nkeep_years = {}\n[fields]{}",
-                                           type.name, events->settings_.keep_years, type.fields),
-                               fmt::format("the fields of a {} in OpenCRVS", type.name)));
-    events->types_[type.name] = JsonRecords::Create(std::move(mapping));
+  for (const EventForm& form : events->settings_.forms) {
+    ASSIGN_OR_RETURN(identity::Mapping mapping, MappingOf(form, events->settings_.keep_years));
+    events->types_[form.event] = JsonRecords::Create(std::move(mapping));
   }
   return events;
 }
@@ -179,45 +206,55 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const Json& event) const {
   }
   const Actions actions(*list);
   RegisteredEvent result;
-  result.undecided = actions.AnyUndecided();
-  const std::string name = TextOf(event, "type");
-  const auto* const type = std::find_if(std::begin(kEventTypes), std::end(kEventTypes),
-                                        [&](const EventType& known) { return known.name == name; });
-  if (type == std::end(kEventTypes)) return result;
+  const auto form = std::ranges::find(settings_.forms, TextOf(event, "type"), &EventForm::event);
+  if (form == settings_.forms.end()) return result;
+  for (const Json* request : actions.Undecided()) {
+    const std::string custom = actions.CustomType(*request);
+    result.undecided = true;
+    result.revocation_undecided |=
+        HasAction(settings_.suspend_actions, custom) || HasAction(settings_.reinstate_actions, custom);
+  }
 
-  const JsonRecords& records = *types_.at(name);
-  Declaration declaration(FieldsOf(*type, records.mapping()));
+  const JsonRecords& records = *types_.at(form->event);
+  Declaration declaration(FieldsOf(*form));
+  std::vector<EventCells> states;  // since the registration
   std::string number;
   std::string date;
+  bool revoked = false;
+  bool ended = false;
   for (const Json* action : actions.Accepted()) {
     const std::string kind = TextOf(*action, "type");
     // A correction that was only asked for changes nothing.
     if (kind == "REQUEST_CORRECTION" || kind == "REJECT_CORRECTION" || kind == "PRINT_CERTIFICATE") continue;
     if (kind == "APPROVE_CORRECTION") {
       if (const Json* request = actions.Named(*action, "requestId")) declaration.Apply(actions, *request);
-      result.corrected = true;
     }
     declaration.Apply(actions, *action);
     if (kind == "REGISTER" && !TextOf(*action, "registrationNumber").empty()) {
       number = TextOf(*action, "registrationNumber");
       date = DateIn(settings_.time_zone, TextOf(*action, "createdAt"));
-      result.state = RegisteredEvent::State::kRegistered;
     }
-    const bool ends = kind == "ARCHIVE" || kind == "MARK_AS_DUPLICATE";
-    if (ends && !number.empty()) result.state = RegisteredEvent::State::kEnded;
+    const std::string custom = actions.CustomType(*action);
+    if (HasAction(settings_.suspend_actions, custom) || HasAction(settings_.reinstate_actions, custom)) {
+      revoked = HasAction(settings_.suspend_actions, custom);
+    } else if (!custom.empty() && !number.empty()) {
+      result.other_actions.insert(custom);
+    }
+    if (number.empty()) continue;
+    ended |= kind == "ARCHIVE" || kind == "MARK_AS_DUPLICATE";
+    EventCells cells = CellsOf(*form, records.mapping(), declaration, settings_);
+    if (states.empty() || cells != states.back()) states.push_back(std::move(cells));
   }
-  if (result.state == RegisteredEvent::State::kNotRegistered) return result;
+  if (number.empty()) return result;
 
-  const PlaceOfEvent place = FindPlace(*type, declaration, settings_.places);
-  result.type = records.mapping().type;
-  result.row = records.Read([&](const std::string& column) -> std::string {
-    if (column == kRegistrationNumber) return number;
-    if (column == kRegistrationDate) return date;
-    if (column == kCountryOfEvent) return place.country;
-    if (column == kAreaOfEvent) return place.area;
-    const bool unknown_parent =
-        declaration.IsTrue(column.substr(0, column.find('.')) + ".detailsNotAvailable");
-    return unknown_parent ? "" : declaration.Value(column);
+  using State = RegisteredEvent::State;
+  result.state = ended ? State::kEnded : revoked ? State::kRevoked : State::kRegistered;
+  result.corrected = SlotsThatDiffer(records.mapping(), states);
+  result.type = form->type;
+  result.row = records.Read([&](const std::string& column) {
+    return column == kRegistrationNumber ? number
+           : column == kRegistrationDate ? date
+                                         : states.back().at(column);
   });
   return result;
 }

@@ -6,10 +6,13 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "office/documents/json.h"
 #include "office/registry/json_records.h"
+#include "office/registry/opencrvs_form.h"
 
 namespace symbolon::office {
 
@@ -18,18 +21,28 @@ struct CountrySettings {
   uint64_t keep_years = 0;
   absl::TimeZone time_zone;                   // in which a registration has its date
   std::map<std::string, std::string> places;  // OpenCRVS's id of an area or a facility → ISO 3166-2
+  std::map<std::string, std::string>
+      countries;  // a code of OpenCRVS's own → ISO 3166-1; empty: it is left out
+  std::vector<EventForm> forms;
+  // OpenCRVS has no revocation of its own: a country makes custom actions. These are those of the reference country.
+  std::vector<std::string> suspend_actions = {"REVOKE_REGISTRATION"};
+  std::vector<std::string> reinstate_actions = {"REINSTATE_REVOKE_REGISTRATION"};
 };
 
 struct RegisteredEvent {
   enum class State : uint8_t {
     kNotRegistered,  // also when it is of a type that is not published
     kRegistered,
-    kEnded,  // archived, or marked as a duplicate
+    kRevoked,  // until it is reinstated
+    kEnded,  // archived, or marked as a duplicate. OpenCRVS refuses both once an event is registered, but imports any history.
   };
   State state = State::kNotRegistered;
-  bool corrected = false;  // a correction was approved
+  // The attributes whose fields were different at some time since the registration.
+  std::vector<const identity::Slot*> corrected;
   // An action was requested, and nobody has accepted or rejected it yet. So the event may soon say more.
   bool undecided = false;
+  bool revocation_undecided = false;    // it is one that suspends or reinstates
+  std::set<std::string> other_actions;  // custom actions since the registration that do neither
   // Unless kNotRegistered: the record, or why there is none.
   const identity::RecordType* type = nullptr;
   identity::ImportedRow row;
@@ -49,7 +62,7 @@ class OpenCrvsEvents {
   explicit OpenCrvsEvents(CountrySettings settings) : settings_(std::move(settings)) {}
 
   const CountrySettings settings_;
-  std::map<std::string, std::unique_ptr<JsonRecords>> types_;  // by the event's type
+  std::map<std::string, std::unique_ptr<JsonRecords>> types_;  // by EventForm::event
 };
 
 }  // namespace symbolon::office

@@ -1,54 +1,63 @@
 #pragma once
-// How the fields of OpenCRVS become attributes. A column is a field of the declaration; behind a slash stands a member of its
-// value. What no line names is never read: informants, addresses, telephone numbers, causes of death, documents.
+// The forms of OpenCRVS's reference country, in the words of office.toml. A country changes what is different in its own. What
+// no line names is never read: informants, addresses, telephone numbers, causes of death, documents.
 
 namespace symbolon::office {
 
-// These columns are computed (opencrvs_event.cc).
+// These fields are computed (opencrvs_event.cc).
 inline constexpr char kRegistrationNumber[] = "REGISTRATION_NUMBER";
 inline constexpr char kRegistrationDate[] = "REGISTRATION_DATE";
 inline constexpr char kCountryOfEvent[] = "COUNTRY";
 inline constexpr char kAreaOfEvent[] = "AREA";
 
-inline constexpr char kBirthFields[] = R"(
-registration_number = { column = "REGISTRATION_NUMBER" }
-registration_date = { column = "REGISTRATION_DATE" }
-family_name = { column = "child.name/surname" }
-given_name = { columns = ["child.name/firstname", "child.name/middlename"] }
-birth_date = { column = "child.dob" }
-sex = { column = "child.gender" }
-birth_country = { column = "COUNTRY" }
-birth_subdivision = { column = "AREA" }
-mother_family_name = { column = "mother.name/surname" }
-mother_given_name = { columns = ["mother.name/firstname", "mother.name/middlename"] }
-mother_nationality = { column = "mother.nationality" }
-mother_personal_number = { column = "mother.nid" }
-father_family_name = { column = "father.name/surname" }
-father_given_name = { columns = ["father.name/firstname", "father.name/middlename"] }
-father_nationality = { column = "father.nationality" }
-father_personal_number = { column = "father.nid" }
-[fields.birth_type]
-column = "child.birthType"
-values = { SINGLE = "single", TWIN = "twin", TRIPLET = "triplet", QUADRUPLET = "quadruplet", HIGHER_MULTIPLE_DELIVERY = "higher_multiple" }
-)";
+// The usual residence of somebody who has died is an address, which is not read.
+inline constexpr char kDefaultForms[] = R"(
+[birth]
+event = "birth"
+place_kind = "child.placeOfBirth"
+place_fields = { HEALTH_FACILITY = "child.birthLocation", PRIVATE_HOME = "child.birthLocation.privateHome", OTHER = "child.birthLocation.other" }
+unknown_if = { mother = "mother.detailsNotAvailable", father = "father.detailsNotAvailable" }
+[birth.fields]
+registration_date = "REGISTRATION_DATE"
+family_name = "child.name/surname"
+given_name = ["child.name/firstname", "child.name/middlename"]
+birth_date = "child.dob"
+sex = "child.gender"
+personal_number = "child.nid"
+birth_country = "COUNTRY"
+birth_subdivision = "AREA"
+birth_type = "child.birthType"
+mother_family_name = "mother.name/surname"
+mother_given_name = ["mother.name/firstname", "mother.name/middlename"]
+mother_nationality = "mother.nationality"
+mother_personal_number = "mother.nid"
+father_family_name = "father.name/surname"
+father_given_name = ["father.name/firstname", "father.name/middlename"]
+father_nationality = "father.nationality"
+father_personal_number = "father.nid"
+[birth.values]
+birth_type = { SINGLE = "single", TWIN = "twin", TRIPLET = "triplet", QUADRUPLET = "quadruplet", HIGHER_MULTIPLE_DELIVERY = "higher_multiple" }
 
-inline constexpr char kDeathFields[] = R"(
-registration_number = { column = "REGISTRATION_NUMBER" }
-registration_date = { column = "REGISTRATION_DATE" }
-family_name = { column = "deceased.name/surname" }
-given_name = { columns = ["deceased.name/firstname", "deceased.name/middlename"] }
-birth_date = { column = "deceased.dob" }
-sex = { column = "deceased.gender" }
-personal_number = { column = "deceased.nid" }
-death_date = { column = "eventDetails.date" }
-death_country = { column = "COUNTRY" }
-death_subdivision = { column = "AREA" }
-[fields.death_place_type]
-column = "eventDetails.placeOfDeath"
-values = { HEALTH_FACILITY = "health_facility", DECEASED_USUAL_RESIDENCE = "residence", OTHER = "other" }
-[fields.marital_status]
-column = "deceased.maritalStatus"
-values = { SINGLE = "single", MARRIED = "married", WIDOWED = "widowed", DIVORCED = "divorced", SEPARATED = "separated", NOT_STATED = "unknown" }
+[death]
+event = "death"
+place_kind = "eventDetails.placeOfDeath"
+place_fields = { HEALTH_FACILITY = "eventDetails.deathLocation", OTHER = "eventDetails.deathLocationOther" }
+[death.fields]
+registration_date = "REGISTRATION_DATE"
+family_name = "deceased.name/surname"
+given_name = ["deceased.name/firstname", "deceased.name/middlename"]
+birth_date = "deceased.dob"
+sex = "deceased.gender"
+nationality = "deceased.nationality"
+personal_number = "deceased.nid"
+marital_status = "deceased.maritalStatus"
+death_date = "eventDetails.date"
+death_country = "COUNTRY"
+death_subdivision = "AREA"
+death_place_type = "eventDetails.placeOfDeath"
+[death.values]
+marital_status = { SINGLE = "single", MARRIED = "married", WIDOWED = "widowed", DIVORCED = "divorced", SEPARATED = "separated", NOT_STATED = "unknown" }
+death_place_type = { HEALTH_FACILITY = "health_facility", DECEASED_USUAL_RESIDENCE = "residence", OTHER = "other" }
 )";
 
 }  // namespace symbolon::office

@@ -2,11 +2,16 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <vector>
+
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/value.h"
 #include "office/documents/claims.h"
+#include "office/documents/jwt.h"
+#include "office/documents/publish_lists.h"
 #include "office/documents/sd_jwt.h"
 #include "office/documents/sd_jwt_vc.h"
 
@@ -14,6 +19,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr int kMaxWrongRequests = 10;
+constexpr int64_t kPaperDayS = int64_t{24} * 60 * 60;
 
 // Of the certificate, by their names in the request.
 constexpr std::pair<const char*, const char*> kShownOnPaper[] = {
@@ -34,6 +40,32 @@ bool IsAsPrinted(const identity::Record& record, const Json& subject) {
   return true;
 }
 
+// As IssueSdJwtVc, but with digests of the printed claims only. Those of the others would take 1,000 bytes, for claims that nobody
+// can ever show.
+absl::StatusOr<std::string> SignPrintedClaims(const identity::Record& record, const DocumentSigner& signer,
+                                              const StatusReference& status, int64_t now_s) {
+  std::string disclosures;
+  const WipeOnExit wipe(disclosures);
+  std::vector<std::string> digests;
+  for (const auto& [printed, attribute] : kShownOnPaper) {
+    const identity::Slot& slot = *identity::FindSlot(*record.type, attribute);
+    ASSIGN_OR_RETURN(const std::optional<Json> value, ClaimValue(record, slot));
+    if (!value) continue;
+    const std::string disclosure = MakeDisclosure(ClaimName(slot), *value);
+    digests.push_back(DisclosureDigest(disclosure));
+    disclosures += disclosure + "~";
+  }
+  std::ranges::sort(digests);
+  ASSIGN_OR_RETURN(const std::string token, SignJwt(signer, kCredentialTyp,
+                                                    {{"iss", signer.agency()},
+                                                     {"iat", now_s - now_s % kPaperDayS},
+                                                     {"vct", CredentialType(*record.type)},
+                                                     {"status", StatusClaim(status)},
+                                                     {"_sd_alg", "sha-256"},
+                                                     {"_sd", digests}}));
+  return token + "~" + disclosures;
+}
+
 }  // namespace
 
 absl::StatusOr<std::string> IssueForPaper(Vault& vault, const DocumentSigner& signer,
@@ -46,12 +78,16 @@ absl::StatusOr<std::string> IssueForPaper(Vault& vault, const DocumentSigner& si
   if (!number.ok())
     return absl::InvalidArgumentError("the request has no registration number (credentialSubject.rn)");
   const absl::Status not_yet = absl::UnavailableError(
-      "this record is still on its way to the ledger: print the certificate again in a minute");
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> id,
-                   vault.Newest(*identity::FindRecordType("birth"), *number));
-  if (!id) return not_yet;
+      "this record is still on its way to the ledger: print the certificate again in a minute. If that does "
+      "not "
+      "help, the page of `symbolon office` says why");
   const absl::Status revoked =
       absl::FailedPreconditionError("this record was revoked, so it gets no certificate");
+  const identity::RecordType& birth = *identity::FindRecordType("birth");
+  ASSIGN_OR_RETURN(const InRegister in_register, vault.StandingInRegister(birth, *number));
+  if (in_register != InRegister::kValid) return revoked;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.Newest(birth, *number));
+  if (!id) return not_yet;
   ASSIGN_OR_RETURN(const Version version, vault.Get(*id));
   if (version.erased) return revoked;
   if (!version.attestation) return not_yet;
@@ -64,20 +100,17 @@ absl::StatusOr<std::string> IssueForPaper(Vault& vault, const DocumentSigner& si
     return not_yet;
   }
   if (version.standing != Standing::kValid) return revoked;
+  ASSIGN_OR_RETURN(const bool suspended, vault.IsSuspended(*version.attestation));
+  if (suspended) return absl::FailedPreconditionError("this record is suspended, so it gets no certificate");
 
-  const StatusPlace place = StatusPlaceOf(vault.key().StatusListSecret(), *id);
-  ASSIGN_OR_RETURN(std::string all,
-                   IssueSdJwtVc(held.record, signer,
-                                {.now_s = now_s,
-                                 .status = {fmt::format("{}/{}", status_lists, place.list), place.index}}));
-  const WipeOnExit wipe(all);
-  std::vector<std::string> shown;
-  for (const auto& [printed, attribute] : kShownOnPaper) {
-    const identity::Slot& slot = *identity::FindSlot(*held.record.type, attribute);
-    ASSIGN_OR_RETURN(const std::optional<Json> value, ClaimValue(held.record, slot));
-    if (value) shown.push_back(ClaimName(slot));
-  }
-  return SelectDisclosures(all, shown);
+  ASSIGN_OR_RETURN(std::string credential,
+                   SignPrintedClaims(held.record, signer, StatusOfRecord(vault, *id, status_lists), now_s));
+  if (credential.size() <= kMaxPaperBytes) return credential;
+  const WipeOnExit wipe(credential);
+  return absl::OutOfRangeError(fmt::format(
+      "the credential has {} bytes, and a QR code holds {}: print this certificate without the code. The "
+      "signer's certificate has {} bytes and `status_lists` {}; shorter ones leave more room for names",
+      credential.size(), kMaxPaperBytes, signer.certificate().size(), status_lists.size()));
 }
 
 }  // namespace symbolon::office

@@ -12,14 +12,17 @@
 
 namespace symbolon::office {
 
+// OpenCRVS draws the code at error correction level L, where the largest holds so many bytes.
+inline constexpr size_t kMaxPaperBytes = 2953;
+
 // How often a request did not fit a record, by the record's id in the vault.
 using WrongRequests = std::map<uint64_t, int>;
 
 // Answers what OpenCRVS sends to VERIFIABLE_CREDENTIALS_RAW_JWT_SIGN_URL. The credential says what the vault has, never what the
 // request says. `status_lists` is the address below which the office publishes its status lists. Unavailable as long as the
 // record, exactly as the certificate shows it, is not on the ledger: nobody could revoke such a paper. FailedPrecondition when
-// it was revoked. ResourceExhausted after ten wrong requests for one record: somebody may be trying dates of birth. Clear
-// `wrong` every day.
+// it is revoked or suspended, here or in OpenCRVS. OutOfRange when it would not fit into the code. ResourceExhausted after ten
+// wrong requests for one record: somebody may be trying dates of birth. Clear `wrong` every day.
 absl::StatusOr<std::string> IssueForPaper(Vault& vault, const DocumentSigner& signer,
                                           const std::string& status_lists, const Json& request, int64_t now_s,
                                           WrongRequests& wrong);

@@ -1,9 +1,11 @@
 #include "office/registry/settings.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "base/status_macros.h"
 #include "base/toml_table.h"
+#include "identity/canonical/country.h"
 #include "identity/canonical/subdivision.h"
 #include "storage/disk/atomic_file.h"
 
@@ -20,12 +22,38 @@ absl::StatusOr<std::string> ReadUrl(const TomlTable& table, const char* key) {
   return url;
 }
 
+absl::Status ReadActions(const TomlTable& table, CountrySettings& settings) {
+  for (const auto& [key, actions] : {std::pair("suspend_actions", &settings.suspend_actions),
+                                     {"reinstate_actions", &settings.reinstate_actions}}) {
+    if (!table.Has(key)) continue;
+    ASSIGN_OR_RETURN(*actions, table.Strings(key));
+    if (std::ranges::find(*actions, "") != actions->end()) return table.Error(key, "has an empty name");
+  }
+  const auto both = std::ranges::find_first_of(settings.suspend_actions, settings.reinstate_actions);
+  if (both == settings.suspend_actions.end()) return absl::OkStatus();
+  return table.Error(table.Has("suspend_actions") ? "suspend_actions" : "reinstate_actions",
+                     "names " + *both + ", which would both suspend and reinstate");
+}
+
+absl::Status ReadCountries(const TomlTable& file, CountrySettings& settings) {
+  if (!file.Has("countries")) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const TomlTable countries, file.Table("countries"));
+  for (const std::string& own : countries.Keys()) {
+    ASSIGN_OR_RETURN(const std::string code, countries.String(own));
+    if (!code.empty() && !identity::CanonicalCountry(code).ok())
+      return countries.Error(own, "is neither a code of ISO 3166-1 such as BGD, nor \"\" to leave it out");
+    settings.countries[own] = code;
+  }
+  return absl::OkStatus();
+}
+
 class SettingsReader {
  public:
   explicit SettingsReader(const std::string& file) : folder_(std::filesystem::absolute(file).parent_path()) {}
 
   absl::StatusOr<OfficeSettings> Read(const TomlTable& file) const {
-    RETURN_IF_ERROR(file.OnlyThese({"listen", "certificate", "private_key", "opencrvs", "places", "watch"}));
+    RETURN_IF_ERROR(
+        file.OnlyThese({"listen", "certificate", "private_key", "opencrvs", "places", "countries", "watch"}));
     OfficeSettings settings;
     ASSIGN_OR_RETURN(settings.listen, file.StringOr("listen", settings.listen));
     ASSIGN_OR_RETURN(settings.certificate_file, FileOr(file, "certificate"));
@@ -57,8 +85,9 @@ class SettingsReader {
 
   absl::StatusOr<OpenCrvsSettings> ReadOpenCrvs(const TomlTable& file) const {
     ASSIGN_OR_RETURN(const TomlTable table, file.Table("opencrvs"));
-    RETURN_IF_ERROR(table.OnlyThese(
-        {"auth", "events", "client_id", "client_secret_file", "public_key", "keep_years", "time_zone"}));
+    RETURN_IF_ERROR(
+        table.OnlyThese({"auth", "events", "client_id", "client_secret_file", "public_key", "keep_years",
+                         "time_zone", "suspend_actions", "reinstate_actions", "birth", "death"}));
     OpenCrvsSettings settings;
     ASSIGN_OR_RETURN(settings.auth, ReadUrl(table, "auth"));
     ASSIGN_OR_RETURN(settings.events, ReadUrl(table, "events"));
@@ -70,6 +99,9 @@ class SettingsReader {
     ASSIGN_OR_RETURN(const std::string zone, table.String("time_zone"));
     if (!absl::LoadTimeZone(zone, &settings.country.time_zone))
       return table.Error("time_zone", "is not a time zone such as Asia/Dhaka");
+    RETURN_IF_ERROR(ReadActions(table, settings.country));
+    RETURN_IF_ERROR(ReadCountries(file, settings.country));
+    ASSIGN_OR_RETURN(settings.country.forms, ReadEventForms(table));
     if (!file.Has("places")) return settings;
     ASSIGN_OR_RETURN(const TomlTable places, file.Table("places"));
     for (const std::string& id : places.Keys()) {

@@ -524,6 +524,42 @@ absl::Status Vault::SetSuspended(uint64_t attestation, bool suspended) {
   return set.Bind(0, attestation).Run();
 }
 
+uint64_t Vault::RevokedHash(const identity::RecordType& type, ByteView number) const {
+  return key_.NumberHash(fmt::format("revoked {}:{}", type.name, number));
+}
+
+absl::StatusOr<InRegister> Vault::StandingInRegister(const identity::RecordType& type, ByteView number) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT value FROM settings WHERE name = 'revoked ' || ?"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, RevokedHash(type, number)).Step());
+  return found ? static_cast<InRegister>(get.Integer(0)) : InRegister::kValid;
+}
+
+absl::Status Vault::SetStandingInRegister(const identity::RecordType& type, ByteView number,
+                                          InRegister standing) {
+  const bool valid = standing == InRegister::kValid;
+  ASSIGN_OR_RETURN(Statement set,
+                   database_->Use(valid ? "DELETE FROM settings WHERE name = 'revoked ' || ?"
+                                        : "INSERT OR REPLACE INTO settings VALUES ('revoked ' || ?, ?)"));
+  if (!valid) set.Bind(1, static_cast<uint64_t>(standing));
+  return set.Bind(0, RevokedHash(type, number)).Run();
+}
+
+absl::Status Vault::NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute) {
+  ASSIGN_OR_RETURN(const uint64_t next, NextId());
+  ASSIGN_OR_RETURN(Statement set,
+                   database_->Use("INSERT OR IGNORE INTO settings VALUES ('reads ' || ? || ' ' || ?, ?)"));
+  return set.Bind(0, type.name).Bind(1, attribute).Bind(2, next).Run();
+}
+
+absl::StatusOr<uint64_t> Vault::FirstIdWithAttribute(const identity::RecordType& type,
+                                                     std::string_view attribute) {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT value FROM settings WHERE name = 'reads ' || ? || ' ' || ?"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, type.name).Bind(1, attribute).Step());
+  if (found) return get.Integer(0);
+  return NextId();
+}
+
 absl::Status Vault::AddLost(ByteView signed_batch, uint32_t count, uint64_t entry_index,
                             uint64_t first_attestation, uint64_t time_ms) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));

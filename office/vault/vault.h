@@ -57,6 +57,13 @@ struct DueChange {
   std::optional<uint64_t> successor;  // the attestation that takes its place
 };
 
+// What the register itself says of a registration, as far as the office has heard.
+enum class InRegister : uint8_t {
+  kValid = 0,
+  kRevoked = 1,                  // so its record is suspended until the register reinstates it
+  kRevokedAndSuspendedHere = 2,  // the office has its own reason, so the record stays suspended then
+};
+
 class Vault {
  public:
   // Makes the vault if there is none and `create` is set. NotFound if there is none, and it is not.
@@ -140,6 +147,13 @@ class Vault {
   // Whether the office itself has suspended an attestation.
   absl::StatusOr<bool> IsSuspended(uint64_t attestation);
   absl::Status SetSuspended(uint64_t attestation, bool suspended);
+  // By the number with its parts, whether or not the vault has the record.
+  absl::StatusOr<InRegister> StandingInRegister(const identity::RecordType& type, ByteView number);
+  absl::Status SetStandingInRegister(const identity::RecordType& type, ByteView number, InRegister standing);
+  // From now on, records get this attribute from the register. Only the first call counts.
+  absl::Status NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute);
+  // Versions with smaller ids are from before that call.
+  absl::StatusOr<uint64_t> FirstIdWithAttribute(const identity::RecordType& type, std::string_view attribute);
   // A batch of which the vault has nothing. Its ids are used up.
   absl::Status AddLost(ByteView signed_batch, uint32_t count, uint64_t entry_index,
                        uint64_t first_attestation, uint64_t time_ms);
@@ -159,6 +173,7 @@ class Vault {
       : database_(std::move(database)), key_(std::move(key)) {}
   absl::StatusOr<std::vector<DueChange>> List(uint64_t after, size_t most, bool only_valid);
   uint64_t ExactHash(const identity::RecordType& type, ByteView number) const;
+  uint64_t RevokedHash(const identity::RecordType& type, ByteView number) const;
   absl::StatusOr<BatchRow> BatchOf(uint64_t id);
   absl::Status AddRecord(uint64_t id, const HeldRecord& held);
   absl::Status Remove(uint64_t first);

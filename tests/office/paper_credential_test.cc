@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "identity/canonical/value.h"
 #include "office/documents/sd_jwt_vc.h"
 #include "tests/office/document_office.h"
 
@@ -25,11 +26,12 @@ class PaperCredentialTest : public testing::Test {
   ~PaperCredentialTest() override { std::filesystem::remove_all(folder_); }
 
   // As OpenCRVS asks, for a certificate with this given name.
-  absl::StatusOr<std::string> Issue(const char* given_name) {
+  absl::StatusOr<std::string> Issue(const char* given_name,
+                                    const std::string& lists = "https://registry.example/status") {
     const Json subject = {
         {"rn", "910256700002"}, {"gn", given_name}, {"fn", "ใจดี"}, {"dob", "2024-01-XX"}, {"sex", "M"}};
     return IssueForPaper(
-        *vault_, signer_, "https://registry.example/status",
+        *vault_, signer_, lists,
         {{"issuerDid", "did:web:other"}, {"credentialData", {{"credentialSubject", subject}}}}, kOfficeNow,
         wrong_);
   }
@@ -59,6 +61,39 @@ TEST_F(PaperCredentialTest, SaysWhatTheVaultHasAndCanBeRevoked) {
     EXPECT_TRUE(absl::IsUnavailable(Issue(other).status())) << other;
   ASSERT_TRUE(vault_->Decide(batch_.first, Standing::kToRevoke).ok());
   EXPECT_TRUE(absl::IsFailedPrecondition(Issue("กาญจน์").status()));
+}
+
+TEST_F(PaperCredentialTest, TheLongestNamesFitIntoTheCode) {
+  std::string name;
+  while (
+      identity::CanonicalValue(*identity::FindSlot(*batch_.records[0].record.type, "given_name"), name + "ম")
+          .ok())
+    name += "ম";
+  VaultBatch batch;
+  batch.keep_until_ms = UINT32_MAX;
+  batch.records.push_back({"7",
+                           identity::RecordWith("birth", {{"family_name", name},
+                                                          {"given_name", name},
+                                                          {"birth_date", "2024-01-02"},
+                                                          {"registration_number", "7"}}),
+                           {},
+                           {},
+                           Standing::kValid});
+  ASSERT_TRUE(vault_->Add(batch).ok());
+  ASSERT_TRUE(vault_->Confirm(batch.first, "receipt", 3, 7).ok());
+  const Json subject = {{"rn", "7"}, {"gn", name}, {"fn", name}, {"dob", "2024-01-02"}};
+  const std::string text =
+      Must(IssueForPaper(*vault_, signer_, "https://registry.example/status",
+                         {{"credentialData", {{"credentialSubject", subject}}}}, kOfficeNow, wrong_));
+  EXPECT_LE(text.size(), 2953u);
+  EXPECT_EQ(Must(VerifySdJwtVc(text, office_.registry(), {.now_s = kOfficeNow})).claims["family_name"], name);
+}
+
+TEST_F(PaperCredentialTest, WhatDoesNotFitIsRefused) {
+  ASSERT_TRUE(vault_->Confirm(batch_.first, "receipt", 3, 7).ok());
+  const absl::Status status = Issue("กาญจน์", "https://registry.example/" + std::string(1500, 'x')).status();
+  EXPECT_TRUE(absl::IsOutOfRange(status)) << status;
+  EXPECT_NE(status.message().find("a QR code holds 2953"), std::string::npos) << status;
 }
 
 TEST_F(PaperCredentialTest, NobodyCanTryAllNamesOrDates) {

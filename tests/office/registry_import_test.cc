@@ -1,6 +1,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
+#include <filesystem>
 #include <fstream>
 #include <sstream>
 
@@ -55,6 +57,19 @@ class OpenCrvsEventTest : public testing::Test {
     return *read;
   }
 
+  // Of an office.toml with these lines behind those that every [opencrvs] has.
+  static absl::StatusOr<CountrySettings> SettingsWith(const std::string& more) {
+    const std::string file = testing::TempDir() + "symbolon-office-" + std::to_string(getpid()) + ".toml";
+    std::ofstream(file) << "[opencrvs]\nauth = 'https://a'\nevents = 'https://e'\nclient_id = 'c'\n"
+                           "client_secret_file = 's'\nkeep_years = 1\ntime_zone = 'UTC'\n"
+                        << more;
+    const auto settings = LoadOfficeSettings(file);
+    std::filesystem::remove(file);
+    if (!settings.ok()) return settings.status();
+    return settings->opencrvs->country;
+  }
+  void Use(const std::string& more) { events_ = OpenCrvsEvents::Create(SettingsWith(more).value()).value(); }
+
   const Json samples_ = Sample("opencrvs_birth_events.json");
   std::unique_ptr<OpenCrvsEvents> events_;
 };
@@ -63,9 +78,9 @@ TEST_F(OpenCrvsEventTest, SaysWhatIsRegistered) {
   std::vector<RegisteredState> states;
   for (const Json& event : samples_) states.push_back(Read(event).state);
   std::vector<RegisteredState> expected(7, RegisteredState::kRegistered);
-  // Only notified, only requested, and archived after it was registered.
+  // Only notified, only requested, and revoked after it was registered.
   expected.insert(expected.end(), {RegisteredState::kNotRegistered, RegisteredState::kNotRegistered,
-                                   RegisteredState::kEnded});
+                                   RegisteredState::kRevoked});
   EXPECT_EQ(states, expected);
   EXPECT_TRUE(Read(samples_[8]).undecided);
   ExpectFoundAs("opencrvs:1", *Read(samples_[0]).row.record);
@@ -86,10 +101,11 @@ TEST_F(OpenCrvsEventTest, HasTheAttributesOfABirth) {
 TEST_F(OpenCrvsEventTest, ACorrectionCountsWhenItIsApproved) {
   Json event = samples_[2];
   EXPECT_EQ(Read(event).row.record->Get("given_name"), "Tanvir");
-  EXPECT_TRUE(Read(event).corrected);
+  EXPECT_THAT(Read(event).corrected,
+              testing::ElementsAre(identity::FindSlot(*Read(event).type, "given_name")));
   event["actions"].erase(event["actions"].size() - 1);
   EXPECT_EQ(Read(event).row.record->Get("given_name"), "Tanveer");
-  EXPECT_FALSE(Read(event).corrected);
+  EXPECT_THAT(Read(event).corrected, testing::IsEmpty());
 }
 
 // OpenCRVS 2 answers a request with a second action. Then only the request has the values.
@@ -121,6 +137,7 @@ TEST_F(OpenCrvsEventTest, ReadsDeathsWithoutTheirCause) {
       {"deceased.gender", "female"},
       {"deceased.dob", "1935-01-01"},
       {"deceased.nid", "99-12"},
+      {"deceased.nationality", "PHL"},
       {"deceased.maritalStatus", "WIDOWED"},
       {"deceased.address", {{"country", "BGD"}, {"streetLevelDetails", {{"street", "Lane"}}}}},
       {"eventDetails.date", "2024-08-19"},
@@ -142,7 +159,8 @@ TEST_F(OpenCrvsEventTest, ReadsDeathsWithoutTheirCause) {
   const std::pair<const char*, const char*> expected[] = {
       {"family_name_latin", "REYES"}, {"given_name", "Ana Luz"},     {"personal_number", "9912"},
       {"death_date", "2024-08-19"},   {"death_place_type", "other"}, {"death_subdivision", "BD-13"},
-      {"death_country", "BGD"},       {"marital_status", "widowed"}, {"age_at_death", "89"}};
+      {"death_country", "BGD"},       {"marital_status", "widowed"}, {"age_at_death", "89"},
+      {"nationality", "PHL"}};
   for (const auto& [name, value] : expected) EXPECT_EQ(death.Get(name), value) << name;
   for (const auto& value : death.values) {
     const std::string text = value.value_or("");
@@ -160,6 +178,100 @@ TEST_F(OpenCrvsEventTest, RefusesWhatIsNoEventOrHasNoCanonicalForm) {
   EXPECT_FALSE(read.row.ok());
   EXPECT_THAT(Reasons(read.row.refusals), HasSubstr("child.dob: bad_date"));
   EXPECT_THAT(Reasons(read.row.refusals), testing::Not(HasSubstr("2023-02-30")));
+}
+
+TEST_F(OpenCrvsEventTest, TheLastAcceptedRevocationOrReinstatementCounts) {
+  Json event = samples_[0];
+  const auto after = [&](Json action) {
+    action.update({{"id", std::to_string(event["actions"].size())},
+                   {"createdAt", "2025-01-0" + std::to_string(event["actions"].size()) + "T00:00:00.000Z"}});
+    action.emplace("type", "CUSTOM");
+    event["actions"].push_back(action);
+    return Read(event);
+  };
+  const RegisteredEvent requested =
+      after({{"status", "Requested"}, {"customActionType", "REVOKE_REGISTRATION"}});
+  EXPECT_EQ(requested.state, RegisteredState::kRegistered);
+  EXPECT_TRUE(requested.revocation_undecided);
+  const RegisteredEvent rejected = after({{"status", "Rejected"}, {"originalActionId", "3"}});
+  EXPECT_EQ(rejected.state, RegisteredState::kRegistered);
+  EXPECT_FALSE(rejected.undecided);
+  EXPECT_EQ(after({{"status", "Accepted"}, {"customActionType", "REVOKE_REGISTRATION"}}).state,
+            RegisteredState::kRevoked);
+  EXPECT_EQ(after({{"status", "Accepted"}, {"customActionType", "ANNUL"}}).state, RegisteredState::kRevoked);
+  EXPECT_EQ(after({{"status", "Accepted"}, {"customActionType", "REINSTATE_REVOKE_REGISTRATION"}}).state,
+            RegisteredState::kRegistered);
+  std::reverse(event["actions"].begin(), event["actions"].end());
+  EXPECT_EQ(Read(event).state, RegisteredState::kRegistered);
+
+  Use("suspend_actions = ['ANNUL']\nreinstate_actions = ['RESTORE']");
+  EXPECT_EQ(Read(event).state, RegisteredState::kRevoked);
+  // Only a history that was imported can have this.
+  EXPECT_EQ(after({{"status", "Accepted"}, {"type", "ARCHIVE"}}).state, RegisteredState::kEnded);
+}
+
+TEST_F(OpenCrvsEventTest, TheSampleSettingsShowTheDefaults) {
+  const CountrySettings defaults = SettingsWith("").value();
+  EXPECT_TRUE(events_->settings().forms == defaults.forms);
+  EXPECT_EQ(events_->settings().suspend_actions, defaults.suspend_actions);
+  EXPECT_EQ(events_->settings().reinstate_actions, defaults.reinstate_actions);
+}
+
+TEST_F(OpenCrvsEventTest, ACountryHasFormsAndCodesOfItsOwn) {
+  Use(R"(
+[opencrvs.birth]
+event = "naissance"
+place_kind = "lieu.type"
+place_fields = { DOMICILE = "lieu.adresse" }
+unknown_if = { father = "pere.inconnu" }
+fields = { sex = "enfant.sexe", birth_order = "enfant.rang", birth_place = "lieu.adresse/rue/ville", mother_given_name = "" }
+values.sex = { FILLE = "F", GARCON = "M" }
+[countries]
+FAR = "ZMB"
+NOW = ""
+)");
+  EXPECT_EQ(Read(samples_[0]).state, RegisteredState::kNotRegistered);
+  Json event = samples_[0];
+  event["type"] = "naissance";
+  event["actions"][1]["declaration"].update(
+      {{"enfant.sexe", "GARCON"},
+       {"enfant.rang", 2},
+       {"child.nid", "77-1"},
+       {"lieu.type", "DOMICILE"},
+       {"lieu.adresse", {{"country", "FAR"}, {"rue", {{"ville", "Ibombo"}}}}},
+       {"mother.nationality", "NOW"},
+       {"pere.inconnu", true}});
+  const Record record = *Read(event).row.record;
+  const std::pair<const char*, const char*> expected[] = {{"sex", "M"},
+                                                          {"birth_order", "2"},
+                                                          {"personal_number", "771"},
+                                                          {"birth_country", "ZMB"},
+                                                          {"birth_place", "Ibombo"},
+                                                          {"mother_family_name", "Akter"},
+                                                          {"mother_given_name", ""},
+                                                          {"mother_nationality", ""},
+                                                          {"parents_known", "mother"}};
+  for (const auto& [name, value] : expected) EXPECT_EQ(record.Get(name), value) << name;
+}
+
+TEST_F(OpenCrvsEventTest, WrongSettingsAreRefusedWithTheirCause) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"birth.fields.surname = 'x'", "is no attribute of a birth"},
+      {"birth.fields.sex = 1", "must be the id of a field"},
+      {"birth.fields.registration_number = 'x'", "always that of OpenCRVS"},
+      {"birth.fields.birth_year = 'x'", "cannot come from a field"},
+      {"birth.fields.sex = ''", "sex, which every birth needs"},
+      {"birth.values.birth_type = { A = 'sextuplet' }", "cannot be \"sextuplet\""},
+      {"birth.unknown_if = { uncle = 'x' }", "of whom a birth says nothing"},
+      {"death.event = 'birth'", "of another type"},
+      {"reinstate_actions = ['REVOKE_REGISTRATION']", "both suspend and reinstate"},
+      {"[countries]\nFAR = 'FAR'", "ISO 3166-1"}};
+  for (const auto& [lines, cause] : cases) {
+    const auto settings = SettingsWith(lines);
+    const absl::Status status =
+        settings.ok() ? OpenCrvsEvents::Create(*settings).status() : settings.status();
+    EXPECT_THAT(std::string(status.message()), HasSubstr(cause)) << lines;
+  }
 }
 
 constexpr char kOsiaCards[] = R"(

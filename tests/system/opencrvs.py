@@ -1,6 +1,12 @@
-"""OpenCRVS 2 as far as a country's configuration and its clients see it: signed tokens, triggers, and the record of an event."""
+"""OpenCRVS 2 as far as a country's configuration and its clients see it: tokens, scopes, triggers, events and the search.
+
+The rules are those of opencrvs-core v2.0.0 (packages/commons/src/events/state, packages/events/src/router/event), and for custom
+actions those of the reference country (opencrvs-farajaland, src/events/birth). Assignments, edits and rejected declarations are
+left out.
+"""
 import base64
 import copy
+import datetime
 import http.server
 import itertools
 import json
@@ -15,8 +21,96 @@ import uuid
 CLIENT, SECRET = 'symbolon', 'a secret + with & signs'
 # The documentation and the sources name the path in different ways.
 PATHS = ('/trigger/events/{}/actions/{}', '/triggers/events/{}/actions/{}', '/events/{}/actions/{}')
-# For these OpenCRVS asks the country's configuration first.
-CONFIRMED = {'NOTIFY', 'DECLARE', 'REGISTER', 'ARCHIVE', 'PRINT_CERTIFICATE', 'REQUEST_CORRECTION', 'APPROVE_CORRECTION'}
+SCOPES = ('type=record.read&event=birth,death', 'type=record.search&event=birth,death')
+REVOKE, REINSTATE = 'REVOKE_REGISTRATION', 'REINSTATE_REVOKE_REGISTRATION'
+STATUS_AFTER = {'CREATE': 'CREATED', 'NOTIFY': 'NOTIFIED', 'DECLARE': 'DECLARED', 'REGISTER': 'REGISTERED', 'ARCHIVE': 'ARCHIVED'}
+AVAILABLE = {
+    None: {'CREATE'},
+    'CREATED': {'NOTIFY', 'DECLARE', 'CUSTOM'},
+    'NOTIFIED': {'MARK_AS_DUPLICATE', 'ARCHIVE', 'CUSTOM'},
+    'DECLARED': {'REGISTER', 'MARK_AS_DUPLICATE', 'ARCHIVE', 'CUSTOM'},
+    'REGISTERED': {'PRINT_CERTIFICATE', 'REQUEST_CORRECTION', 'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM'},
+    'ARCHIVED': {'CUSTOM'},
+}
+# For all others OpenCRVS asks the country's configuration first.
+UNCONFIRMED = {'CREATE', 'MARK_AS_DUPLICATE'}
+
+
+class Conflict(Exception):
+    """OpenCRVS answers a registrar's action with 409."""
+
+
+def accepted(event):
+    return [action for action in event['actions'] if action['status'] == 'Accepted' and action['type'] != 'READ']
+
+
+def status_of(event):
+    return next((STATUS_AFTER[a['type']] for a in reversed(accepted(event)) if a['type'] in STATUS_AFTER), None)
+
+
+def flags_of(event):
+    flags = set()
+    for action in accepted(event):
+        name = action.get('customActionType', action['type'])
+        for flag, sets, clears in (('revoked', REVOKE, [REINSTATE]),
+                                   ('correction-requested', 'REQUEST_CORRECTION', ['APPROVE_CORRECTION', 'REJECT_CORRECTION']),
+                                   ('potential-duplicate', 'DUPLICATE_DETECTED', ['MARK_AS_DUPLICATE', 'MARK_AS_NOT_DUPLICATE'])):
+            if name == sets:
+                flags.add(flag)
+            elif name in clears:
+                flags.discard(flag)
+    newest = {action['type']: action['status'] for action in event['actions']}
+    return flags | {f'{kind}:{status}'.lower() for kind, status in newest.items() if status != 'Accepted'}
+
+
+def check_allowed(event, action):
+    status, flags = status_of(event), flags_of(event)
+    revoked, correcting = 'revoked' in flags, 'correction-requested' in flags
+    conditions = {
+        'REGISTER': 'potential-duplicate' not in flags,
+        'MARK_AS_DUPLICATE': 'potential-duplicate' in flags,
+        'PRINT_CERTIFICATE': not correcting and not revoked,
+        'REQUEST_CORRECTION': not correcting and not revoked,
+        'APPROVE_CORRECTION': correcting,
+        'REJECT_CORRECTION': correcting,
+        REVOKE: status == 'REGISTERED' and not correcting and not revoked,
+        REINSTATE: revoked,
+    }
+    name = action.get('customActionType', action['type'])
+    if action['type'] not in AVAILABLE[status] or any(flag.endswith(':requested') for flag in flags) or not conditions.get(name, True):
+        raise Conflict(f'{name} of an event that is {status} with {sorted(flags)}')
+
+
+def append(event, action):
+    """Each action is later than the one before."""
+    times = [datetime.datetime.fromisoformat(a['createdAt']) + datetime.timedelta(milliseconds=1) for a in event['actions'][-1:]]
+    times += [datetime.datetime.fromisoformat(action['createdAt'])] if 'createdAt' in action else []
+    at = max(times).isoformat(timespec='milliseconds').replace('+00:00', 'Z')
+    event['actions'].append({'id': str(uuid.uuid4()), 'status': 'Accepted', 'declaration': {}, **action, 'createdAt': at})
+    return event['actions'][-1]
+
+
+def index_of(event):
+    """What the search knows of an event. The real one has its declaration, too."""
+    actions = accepted(event)
+    registered = [{'acceptedAt': a['createdAt'], 'registrationNumber': a['registrationNumber']} for a in actions if a['type'] == 'REGISTER']
+    return {'id': event['id'], 'type': event['type'], 'status': status_of(event), 'flags': sorted(flags_of(event)),
+            'createdAt': actions[0]['createdAt'], 'updatedAt': actions[-1]['createdAt'],
+            'legalStatuses': {'REGISTERED': registered[0]} if registered else {}}
+
+
+def matches(index, clause):
+    """KeyError for what the schema of queries refuses, or this mock does not know."""
+    within = lambda key: {'range': clause[key]['gte'] <= index[key] <= clause[key]['lte']}[clause[key]['type']]
+    tests = {'eventType': lambda _: index['type'] == clause['eventType'], 'createdAt': within, 'updatedAt': within,
+             'status': lambda _: {'exact': index['status'] == clause['status']['term']}[clause['status']['type']]}
+    return all([tests[key](key) for key in clause])
+
+
+def types_in(scopes, wanted):
+    """The event types that these scopes open. A scope in another form than a query string does not count."""
+    decoded = [urllib.parse.parse_qs(scope) for scope in scopes]
+    return {kind for scope in decoded if scope.get('type') == [wanted] for kind in scope['event'][0].split(',')}
 
 
 def base64url(data):
@@ -39,6 +133,9 @@ class OpenCrvs:
     def __init__(self, folder, office):
         """`office` is the address to which the country's configuration passes triggers on."""
         self.office, self.events = office, {}
+        self.scopes = SCOPES  # of the client; a token has those of the time when it was given
+        self.trouble = {}  # beginning of a path: the status with which it is answered
+        self.most_results = 10_000  # offset and limit together
         self.paths = itertools.cycle(PATHS)
         self.key = folder / 'auth.key'
         subprocess.run(['openssl', 'genpkey', '-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048', '-out', self.key], check=True, capture_output=True)
@@ -46,24 +143,16 @@ class OpenCrvs:
         crvs = self
 
         class Handler(http.server.BaseHTTPRequestHandler):
-            def answer(self, status, body):
+            def answer(self):
+                body = self.rfile.read(int(self.headers['Content-Length'] or 0))
+                status, answer = crvs.answer(f'{self.command} {self.path}', self.headers['Authorization'], body)
+                text = answer if isinstance(answer, bytes) else json.dumps(answer).encode()
                 self.send_response(status)
-                self.send_header('Content-Length', str(len(body)))
+                self.send_header('Content-Length', str(len(text)))
                 self.end_headers()
-                self.wfile.write(body)
+                self.wfile.write(text)
 
-            def do_GET(self):
-                if self.path == '/auth/.well-known':
-                    return self.answer(200, crvs.public_key)
-                if self.headers['Authorization'] != 'Bearer ' + crvs.client_token:
-                    return self.answer(401, b'')
-                event = crvs.events.get(self.path.removeprefix('/api/events/events/'))
-                return self.answer(200 if event else 404, json.dumps(event).encode())
-
-            def do_POST(self):
-                form = urllib.parse.parse_qs(self.rfile.read(int(self.headers['Content-Length'])).decode())
-                good = form == {'grant_type': ['client_credentials'], 'client_id': [CLIENT], 'client_secret': [SECRET]}
-                self.answer(200 if good and self.path == '/auth/token' else 401, json.dumps({'access_token': crvs.client_token}).encode())
+            do_GET = do_POST = answer
 
             def log_message(self, *_):
                 pass
@@ -79,7 +168,51 @@ class OpenCrvs:
 
     def log_clients_out(self):
         """Tokens of clients live for some minutes."""
-        self.client_token = uuid.uuid4().hex
+        self.client_tokens = {}
+
+    def answer(self, request, authorization, body):
+        for path, status in list(self.trouble.items()):
+            if request.split()[1].startswith(path):
+                return status, {}
+        if request == 'GET /auth/.well-known':
+            return 200, self.public_key
+        if request == 'POST /auth/token':
+            if urllib.parse.parse_qs(body.decode()) != {'grant_type': ['client_credentials'], 'client_id': [CLIENT], 'client_secret': [SECRET]}:
+                return 401, {'error': 'invalid_client'}
+            token = uuid.uuid4().hex
+            self.client_tokens['Bearer ' + token] = self.scopes
+            return 200, {'access_token': token, 'token_type': 'Bearer'}
+        searches = request == 'POST /api/events/events/search'
+        if not searches and not request.startswith('GET /api/events/events/'):
+            return 404, {}
+        scopes = self.client_tokens.get(authorization)
+        if scopes is None:
+            return 401, {}
+        types = types_in(scopes, 'record.search' if searches else 'record.read')
+        if not types:
+            return 403, {}
+        try:
+            return self.search(json.loads(body), types) if searches else self.read(str(uuid.UUID(request.rpartition('/')[2])), types)
+        except (KeyError, ValueError):
+            return 400, {}
+
+    def read(self, event_id, types):
+        event = self.events.get(event_id)
+        if not event or event['type'] not in types:
+            return 404, {}
+        append(event, {'type': 'READ'})
+        return 200, event
+
+    def search(self, request, types):
+        offset, limit = request.get('offset', 0), request.get('limit', 100)
+        if offset + limit > self.most_results:
+            return 500, {}
+        together = {'and': all, 'or': any}[request['query']['type']]
+        found = [index for index in map(index_of, list(self.events.values()))
+                 if index['type'] in types and together(matches(index, clause) for clause in request['query']['clauses'])]
+        for order in reversed(request.get('sort', [{'field': 'updatedAt', 'direction': 'desc'}])):
+            found.sort(key=lambda index: index[order['field']], reverse=order['direction'] == 'desc')
+        return 200, {'results': found[offset:offset + limit], 'total': len(found)}
 
     def token(self, key=None, **claims):
         claims = {'iss': 'opencrvs:auth-service', 'sub': 'a user', 'aud': ['opencrvs:gateway-user', 'opencrvs:countryconfig-user'],
@@ -89,7 +222,9 @@ class OpenCrvs:
         return signed + '.' + base64url(signature.stdout)
 
     def trigger(self, event, action):
-        """What the country's configuration passes on. It tries again until it has an answer."""
+        """What the country's configuration passes on. It tries again until it has an answer. Without `office` it is lost."""
+        if not self.office:
+            return
         token = self.token(eventId=event['id'], actionId=event['actions'][-1]['id'], userType='user')
         for _ in range(300):
             status, text = post(self.office + next(self.paths).format(event['type'], action), token, event)
@@ -99,14 +234,38 @@ class OpenCrvs:
         raise AssertionError(f'no answer to a trigger: {status} {text}')
 
     def act(self, sample, action):
-        """A registrar's action of a sample event: asked for, passed on, accepted. The second entry has no values."""
-        event = self.events.setdefault(sample['id'], {**sample, 'actions': []})
-        if action['type'] not in CONFIRMED:
-            event['actions'].append(action)
+        """A registrar's action on an event: requested, passed on, and decided unless its status is Requested."""
+        event = self.events.get(sample['id'], {**sample, 'actions': []})
+        check_allowed(event, action)
+        if action['type'] in UNCONFIRMED:
+            append(event, action)
+            self.events[event['id']] = event
             return
         request = {**copy.deepcopy(action), 'id': str(uuid.uuid4()), 'status': 'Requested'}
         request.pop('registrationNumber', None)
-        event['actions'].append(request)
+        append(event, request)
         self.trigger(event, action['type'])
-        if action['status'] == 'Accepted':
-            event['actions'].append({**action, 'declaration': {}, 'originalActionId': request['id']})
+        if action.get('status') != 'Requested':
+            self.decide(sample, action)
+
+    def decide(self, sample, action):
+        """The answer to the last request. It has no values, and no trigger tells of it."""
+        event = self.events[sample['id']]
+        request = [a for a in event['actions'] if a['status'] == 'Requested'][-1]
+        return append(event, {**action, 'declaration': {}, 'originalActionId': request['id']})
+
+    def custom(self, sample, name, status='Accepted'):
+        self.act(sample, {'type': 'CUSTOM', 'customActionType': name, 'status': status})
+
+    def correct(self, sample, declaration):
+        request = str(uuid.uuid4())
+        self.act(sample, {'type': 'REQUEST_CORRECTION', 'id': request, 'declaration': declaration})
+        self.act(sample, {'type': 'APPROVE_CORRECTION', 'requestId': request})
+
+    def register(self, number, declaration, kind='birth', at='2024-08-20T05:00:00.000Z'):
+        """A new event, up to its registration."""
+        sample = {'id': str(uuid.uuid4()), 'type': kind}
+        for action in ({'type': 'CREATE', 'createdAt': at}, {'type': 'DECLARE', 'declaration': declaration},
+                       {'type': 'REGISTER', 'registrationNumber': number}):
+            self.act(sample, action)
+        return sample

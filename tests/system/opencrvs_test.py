@@ -1,27 +1,25 @@
-"""What OpenCRVS registers, corrects and archives arrives on the ledger, whatever happens in between."""
+"""What OpenCRVS registers, corrects, revokes and reinstates arrives on the ledger, whatever happens in between."""
 import json
 import os
 import random
-import socket
+import shutil
 import subprocess
 import time
 import unittest
 
 from leak_test import forms
 from network import BIN, ONE_NODE, SAMPLES, Network, symbolon, wait_until, write_births
-from opencrvs import CLIENT, SECRET, OpenCrvs, post
+from opencrvs import CLIENT, REINSTATE, REVOKE, SCOPES, SECRET, Conflict, OpenCrvs, post
+from web_test import free_port, open_web_port
 
 ISSUER = 'THA-DOPA'
 NUMBER = 'BGD99R00000{:02}'.format
 EVENTS = json.loads((SAMPLES / 'opencrvs_birth_events.json').read_text())
+BIRTH = EVENTS[0]['actions'][1]['declaration']
+DEATH = {'deceased.name': {'firstname': 'Ana', 'surname': 'Reyes'}, 'deceased.gender': 'female', 'deceased.dob': '1935-01-01',
+         'eventDetails.date': '2024-08-19'}
 PLACES = (SAMPLES / 'office.toml').read_text().partition('[places]')[2]
 PERSONAL = ['Ayesha Siddika', 'AYESHA<SIDDIKA', 'Tanveer', 'TANVEER', 'Marie-Thérèse', "D'Rozario", 'Sumaiya', 'SUMAIYA', NUMBER(1), NUMBER(10)]
-
-
-def free_port():
-    with socket.socket() as s:
-        s.bind(('127.0.0.1', 0))
-        return s.getsockname()[1]
 
 
 class Office(unittest.TestCase):
@@ -80,12 +78,29 @@ client_secret_file = "opencrvs.secret"
 keep_years = 100
 time_zone = "Asia/Dhaka"
 [places]{PLACES}''')
+        self.settings = self.config.read_text()
         self.captured = self.net.folder / 'captured'
         self.start_registry()
 
     def start_registry(self):
         self.start('--config', self.config,
                    env={'LD_PRELOAD': os.environ['SYMBOLON_TLS_TAP_LIBRARY'], 'SYMBOLON_TLS_TAP': str(self.captured)})
+
+    def restart_with(self, more_settings):
+        self.kill()
+        self.config.write_text(self.settings + more_settings)
+        self.start_registry()
+
+    def settle(self):
+        wait_until(lambda: 'that wait: 0\n' in self.page(), 'an empty queue')
+
+    def status(self, number):
+        return self.net.records(ISSUER, 'show', number).json['status']
+
+    def sync(self, *more, code=0):
+        done = symbolon('office', 'sync', '--config', self.config, '--profile', self.registrar, *more)
+        self.assertEqual(done.code, code, done.out + done.err)
+        return {key: value for key, value in done.json.items() if value and key not in ('ok', 'checked_only')}
 
     def act(self, number, *kinds):
         """Actions of a sample event, by their types."""
@@ -120,16 +135,19 @@ time_zone = "Asia/Dhaka"
         self.start_registry()
         self.published(NUMBER(4), NUMBER(10))
         wait_until(lambda: self.reason(certificate) == 'replaced', 'the correction')
-        archived = self.net.present(ISSUER, NUMBER(10), 'given_name')
+        revoked = self.net.present(ISSUER, NUMBER(10), 'given_name')
 
         # Our network is away, and no registrar waits for it.
         self.net.must('network', 'down', self.net.path)
         self.register(5, 6, 7)
-        self.act(10, 'MARK_AS_DUPLICATE', 'ARCHIVE')
+        for kind in ('MARK_AS_DUPLICATE', 'ARCHIVE'):
+            self.assertRaises(Conflict, self.crvs.act, EVENTS[9], {'type': kind})
+        self.act(10, 'PRINT_CERTIFICATE', 'CUSTOM')
+        wait_until(lambda: self.paper(rn=NUMBER(10), gn='Sumaiya', fn='Islam', dob='2024-04-22')[0] == 409, 'the end of its codes')
         wait_until(lambda: post(self.url + '/', self.crvs.token(), {})[0] == 404 and '"ok":false' in self.log.read_text(), 'a remark')
         self.net.must('network', 'up', self.net.path)
         self.published(*map(NUMBER, (5, 6, 7)))
-        wait_until(lambda: self.reason(archived) == 'revoked', 'the end of an archived record')
+        wait_until(lambda: self.reason(revoked) == 'suspended', 'the revocation')
 
         # All triggers come once more, in another order.
         again = [(event, action['type']) for event in self.crvs.events.values() for action in event['actions'] if 'originalActionId' in action]
@@ -142,6 +160,7 @@ time_zone = "Asia/Dhaka"
         # Eight registrations and one correction. Events 8 and 9 were never registered.
         self.assertEqual(self.net.audit(ISSUER).json['attestations'], 9)
         self.assertEqual([self.standing(NUMBER(n)) for n in (8, 9)], [[], []])
+        self.assertEqual(self.reason(revoked), 'suspended')
         self.check_paper()
         self.check_leaks()
 
@@ -152,7 +171,6 @@ time_zone = "Asia/Dhaka"
         status, credential = self.paper(rn=NUMBER(3), gn='Tanvir', fn='Hossain', dob='2024-02-01')
         self.assertEqual(status, 200, credential)
         self.assertEqual(len(credential.split('.')), 3)
-        self.assertLess(len(credential), 2953)  # what fits into a QR code
         self.assertEqual(credential.count('~'), 5)  # four disclosures
         # The old name, a revoked record, and one that nobody has registered.
         self.assertEqual(self.paper(rn=NUMBER(3), gn='Tanveer')[0], 503)
@@ -171,6 +189,140 @@ time_zone = "Asia/Dhaka"
             for disguise in forms(value):
                 for place, data in looked_at.items():
                     self.assertNotIn(disguise, data, f'{value} found in {place}')
+
+    def test_a_revocation_suspends_until_it_is_undone(self):
+        self.registrar.write_text(self.registrar.read_text().replace('https://registry.example/status', open_web_port(self.net) + '/statuslists'))
+        self.restart_with('')
+        numbers = plain, by_hand, rejected, late, unseen = 'QWKZHTRMBXPA', 'A1', 'A2', 'A3', 'A4'
+        events = {number: self.crvs.register(number, BIRTH) for number in numbers[:4]}
+        self.settle()
+        paper = lambda number: self.paper(rn=number, gn='Ayesha', fn='Rahman', dob='2023-08-05')
+        code = self.net.folder / 'code'
+        code.write_text(paper(plain)[1])
+
+        def printed_code():
+            verifier = self.net.profile(ISSUER, 'verifier')
+            shutil.rmtree(verifier.with_name('statuslists'), ignore_errors=True)
+            return symbolon('verify', code, '--profile', verifier).json['reason']
+
+        self.net.records(ISSUER, 'suspend', by_hand, '--yes')
+        self.assertEqual(paper(by_hand)[0], 409)
+
+        self.crvs.office = None
+        events[unseen] = self.crvs.register(unseen, BIRTH)
+        self.crvs.office = self.url
+        self.crvs.custom(events[late], REVOKE, 'Requested')
+        self.crvs.custom(events[rejected], REVOKE, 'Rejected')
+        self.crvs.custom(events[rejected], 'ISSUE_CERTIFIED_COPY')
+        for number in (plain, by_hand, unseen):
+            self.crvs.custom(events[number], REVOKE)
+        wait_until(lambda: 'that wait: 1\n' in self.page(), 'all but the request')
+        self.assertEqual([self.status(number) for number in numbers[:4]], ['suspended', 'suspended', 'valid', 'valid'])
+        self.assertEqual(self.standing(unseen), [])
+        self.assertEqual([paper(number)[0] for number in numbers], [409, 409, 200, 200, 409])
+        wait_until(lambda: printed_code() == 'suspended', 'new status lists')
+        self.crvs.decide(events[late], {'type': 'CUSTOM', 'customActionType': REVOKE})
+
+        # Neither a new certificate nor an export of the register gets round it.
+        self.assertIn('OpenCRVS has revoked', self.net.records(ISSUER, 'reissue', plain, '--yes').out)
+        csv, mapping = write_births(self.net.folder, 0)
+        csv.write_text(csv.read_text() + ''.join(f'{n},2024-08-20,Rahman,Ayesha,F,2023-08-05,Dhaka,\n' for n in (plain, unseen)))
+        done = self.net.publish(ISSUER, csv, mapping, '--correct', '--yes').json
+        self.assertEqual((done['attested'], done['ended']), (0, 2))
+
+        for number in (plain, by_hand, unseen):
+            self.crvs.custom(events[number], REINSTATE)
+        self.settle()
+        self.assertEqual([self.status(number) for number in numbers], ['valid', 'suspended', 'valid', 'suspended', 'valid'])
+        self.assertEqual(paper(plain)[0], 200)
+        wait_until(lambda: printed_code() == 'accepted', 'new status lists')
+
+    def test_new_settings_replace_no_record(self):
+        self.restart_with('[opencrvs.birth.fields]\npersonal_number = ""\n')
+        renamed, numbered, odd = (self.crvs.register(number, {**BIRTH, 'child.nid': nid}) for number, nid in (('A1', '71'), ('A2', None), ('A3', 'none')))
+        self.crvs.correct(renamed, {'child.name': {'firstname': 'Aisha'}})
+        self.crvs.correct(numbered, {'child.nid': '72'})
+        self.settle()
+        before = self.net.audit(ISSUER).json['attestations']
+
+        self.restart_with('')
+        for event in (renamed, numbered, odd):
+            self.crvs.act(event, {'type': 'PRINT_CERTIFICATE'})
+        later = self.crvs.register('A4', BIRTH)
+        self.settle()
+        self.assertEqual(self.sync('--yes'), {'registered': 4, 'different': 3})
+        self.assertEqual(self.net.audit(ISSUER).json['attestations'], before + 1)
+
+        # A correction brings the new attribute along. For a record that was published since, it is one like any other.
+        self.crvs.correct(renamed, {'child.dob': '2023-08-06'})
+        self.crvs.correct(later, {'child.nid': '74'})
+        self.settle()
+        shown = [self.net.records(ISSUER, 'show', number).json['attributes'] for number in ('A1', 'A2', 'A4')]
+        self.assertEqual([attributes.get('personal_number') for attributes in shown], ['71', None, '74'])
+
+    def test_what_cannot_be_read_waits_and_the_page_says_why(self):
+        def shows(*words):
+            self.crvs.trigger(self.crvs.events[hidden['id']], 'REGISTER')
+            wait_until(lambda: all(word in self.page() for word in words), f'{words} on the page')
+
+        self.crvs.scopes = ['type=record.read&event=birth']
+        self.crvs.register('M1', {}, 'marriage')
+        hidden = self.crvs.register('D1', DEATH, 'death')
+        shows('that wait: 1\n', hidden['id'], '404', SCOPES[0], 'record.read[event=birth|death]', self.crvs.url + '/api/events')
+        wait_until(lambda: hidden['id'] in self.log.read_text(), 'a line in the log')
+        for path, status, words in (('/api', 500, 'out of order (HTTP 500'), ('/auth/token', 429, 'slow down (HTTP 429')):
+            self.crvs.trouble = {path: status}
+            self.crvs.log_clients_out()
+            shows(words)
+            self.assertNotIn('secret', self.page())
+        self.assertEqual(symbolon('office', 'forget', hidden['id'], '--profile', self.registrar).code, 0)
+        self.settle()
+
+        self.crvs.trouble, self.crvs.scopes = {}, ['type=record.read&event=death']
+        self.crvs.register('B1', {**BIRTH, 'mother.nationality': 'FAR'})
+        wait_until(lambda: '404' in self.page(), 'a birth that is hidden')
+        self.crvs.scopes = SCOPES
+        self.crvs.log_clients_out()
+        wait_until(lambda: '[countries]' in self.page(), 'advice about FAR')
+        self.restart_with('[countries]\nFAR = ""\n')
+        self.published('B1')
+
+    def test_sync_makes_up_for_lost_triggers(self):
+        revoked, corrected, untouched = (self.crvs.register(number, BIRTH) for number in ('A1', 'A2', 'A3'))
+        self.settle()
+        self.net.publish(ISSUER, *write_births(self.net.folder, 1))
+        self.crvs.office = None
+        self.crvs.custom(revoked, REVOKE)
+        self.crvs.correct(corrected, {'child.dob': '2023-08-06'})
+        self.crvs.custom(corrected, 'ANNUL')
+        # More than one search gives, and many of one millisecond.
+        self.crvs.most_results = 300
+        for i in range(330):
+            self.crvs.register(f'B{i}', BIRTH, at=f'2024-09-0{1 + i % 4}T05:00:00.000Z')
+        bad = self.crvs.register('C1', {**BIRTH, 'child.dob': '2023-02-30'})
+
+        self.crvs.scopes = SCOPES[:1]
+        self.assertIn('type=record.search&event=birth,death', self.sync('--check', code=3)['error']['message'])
+        self.crvs.scopes = SCOPES
+        self.assertIn('--yes', self.sync(code=2)['error']['message'])
+        always = {'registered': 334, 'not_listed': 1, 'other_actions': {'ANNUL': 1}}
+        for flag, code, status in (('--check', 1, 'valid'), ('--yes', 0, 'suspended')):
+            self.assertEqual(self.sync(flag, '--no-new', code=code), {**always, 'suspended': 1, 'corrected': 1, 'left_out': 331})
+            self.assertEqual(self.status('A1'), status)
+        self.assertEqual(self.sync('--yes', '--since', '2024-09-04'), {'registered': 82, 'published': 82})
+        done = self.sync('--yes', code=1)
+        self.assertEqual([problem['event'] for problem in done.pop('problems')], [bad['id']])
+        self.assertEqual(done, {**always, 'published': 248})
+        wait_until(lambda: 'child.dob: bad_date' in self.page(), 'the service to show the problem')
+
+        self.kill()  # it would try that event again by itself
+        self.crvs.custom(revoked, REINSTATE)
+        self.crvs.correct(bad, {'child.dob': '2023-02-28'})
+        self.assertEqual(self.sync('--yes'), {**always, 'reinstated': 1, 'published': 1})
+        self.assertEqual(self.sync('--check'), always)
+        self.assertEqual(self.net.audit(ISSUER).json['attestations'], 336)
+        # OpenCRVS notes every reading in the record.
+        self.assertEqual([action['type'] for action in self.crvs.events[untouched['id']]['actions']].count('READ'), 1)
 
     def test_only_opencrvs_is_heard(self):
         event = {'id': 'x', 'type': 'birth', 'actions': []}

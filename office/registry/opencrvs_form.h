@@ -1,0 +1,39 @@
+#pragma once
+// How the fields of a country's forms in OpenCRVS become attributes: [opencrvs.birth] and [opencrvs.death] of office.toml.
+
+#include <absl/status/statusor.h>
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/toml_table.h"
+#include "identity/import/mapping.h"
+
+namespace symbolon::office {
+
+// A field is named by its id. Behind a slash stands a member of its value: "child.name/surname".
+struct EventForm {
+  using Texts = std::map<std::string, std::string>;
+
+  const identity::RecordType* type = nullptr;
+  std::string event;                                       // OpenCRVS's id of the event type
+  std::map<std::string, std::vector<std::string>> fields;  // by attribute; several are joined with spaces
+  std::map<std::string, Texts> values;                     // by attribute: what the options of its field mean
+  std::string place_kind;                                  // the field that says in what kind of place it was
+  Texts place_fields;                                      // by that kind: the field that says in which one
+  Texts unknown_if;  // "mother" → the field that is true when her attributes are to be left out
+  // Attributes that were not always read. So records may be published without them, although OpenCRVS had them.
+  std::set<std::string> added_attributes;
+
+  bool operator==(const EventForm&) const = default;
+};
+
+// The defaults, with what the table [opencrvs] changes. Types whose `event` is empty are left out.
+absl::StatusOr<std::vector<EventForm>> ReadEventForms(const TomlTable& opencrvs);
+
+// Its columns are the fields. InvalidArgument when the form gives no records, say because it has no field for the name.
+absl::StatusOr<identity::Mapping> MappingOf(const EventForm& form, uint64_t keep_years);
+
+}  // namespace symbolon::office

@@ -1,0 +1,236 @@
+#include "office/registry/reconciler.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+
+namespace symbolon::office {
+namespace {
+
+using EventState = RegisteredEvent::State;
+
+constexpr char kNumberOfAnother[] =
+    "its registration number is that of somebody else, in the vault or in another event: compare the two";
+constexpr char kCorrectionWaits[] =
+    "it was corrected, but this office has suspended the record, and the corrected one would be valid: "
+    "`symbolon records reinstate`, then `symbolon office sync`";
+
+// Often the record is right, and the settings are not the country's.
+std::string WhyNotPublished(const RegisteredEvent& found) {
+  const auto has = [&](identity::RejectCode code) {
+    return std::ranges::find(found.row.refusals, code, &identity::Refusal::reason) !=
+           found.row.refusals.end();
+  };
+  std::string text = Reasons(found.row.refusals);
+  if (has(identity::RejectCode::kBadCountry))
+    text += " A code of OpenCRVS's own, such as FAR, needs a line under [countries] in office.toml.";
+  if (has(identity::RejectCode::kMissingValue) || has(identity::RejectCode::kNoName))
+    text +=
+        fmt::format(" Other ids of fields go under [opencrvs.{}.fields] in office.toml.", found.type->name);
+  if (has(identity::RejectCode::kUnknownValue) || has(identity::RejectCode::kBadSex))
+    text += fmt::format(" Other options go under [opencrvs.{}.values] in office.toml.", found.type->name);
+  return text;
+}
+
+bool IsLive(const std::optional<Version>& version) {
+  return version && version->attestation && version->standing == Standing::kValid;
+}
+
+}  // namespace
+
+absl::StatusOr<std::optional<Version>> FindRegistration(Vault& vault, const identity::RecordType& type,
+                                                        ByteView number) {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.Newest(type, number));
+  if (!id) return std::nullopt;
+  ASSIGN_OR_RETURN(const Version version, vault.Get(*id));
+  if (version.erased) return version;
+  ASSIGN_OR_RETURN(const HeldRecord held, vault.Record(*id));
+  return held.number == number ? std::optional(version) : std::nullopt;
+}
+
+absl::Status NoteRevocation(Vault& vault, const RegisteredEvent& found) {
+  ASSIGN_OR_RETURN(const InRegister noted, vault.StandingInRegister(*found.type, found.row.key));
+  if (noted != InRegister::kValid) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.Newest(*found.type, found.row.key));
+  bool suspended_here = false;
+  if (id) {
+    ASSIGN_OR_RETURN(const Version version, vault.Get(*id));
+    if (IsLive(version)) {
+      ASSIGN_OR_RETURN(suspended_here, vault.IsSuspended(*version.attestation));
+    }
+  }
+  return vault.SetStandingInRegister(
+      *found.type, found.row.key,
+      suspended_here ? InRegister::kRevokedAndSuspendedHere : InRegister::kRevoked);
+}
+
+absl::Status Reconciler::Begin() {
+  if (registrar_ == nullptr) return absl::OkStatus();
+  RETURN_IF_ERROR(BeginPublishing(*registrar_, vault_).status());
+  for (const EventForm& form : events_.settings().forms) {
+    for (const std::string& attribute : form.added_attributes)
+      RETURN_IF_ERROR(vault_.NoteAttributeIsRead(*form.type, attribute));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, bool publish_new) {
+  if (found.state == EventState::kNotRegistered) return absl::OkStatus();
+  Comparison known;
+  std::optional<Version> version;
+  if (found.row.ok()) {
+    ASSIGN_OR_RETURN(known, CompareWithVersions(vault_, *found.row.record, found.row.key));
+    if (known.newest) {
+      ASSIGN_OR_RETURN(version, vault_.Get(*known.newest));
+    }
+  } else if (!found.row.key.empty()) {
+    ASSIGN_OR_RETURN(version, FindRegistration(vault_, *found.type, found.row.key));
+  }
+  bool corrected = false;
+  if (known.known == Known::kChanged || known.known == Known::kOtherPerson) {
+    // The number is the system's own, so after a correction it says whose record this is, whatever has changed.
+    ASSIGN_OR_RETURN(corrected, IsCorrection(found, *version));
+    if (known.known == Known::kOtherPerson && !corrected) {
+      problems_[event] = kNumberOfAnother;
+      return absl::OkStatus();
+    }
+  }
+  if (found.state != EventState::kRegistered) return End(found, version);
+
+  ASSIGN_OR_RETURN(const bool suspended_here, Reinstate(found, version));
+  if (!version && !publish_new) return absl::OkStatus();
+  if (version && (!IsLive(version) || version->erased || suspended_here)) {
+    ++done_.ended_here;
+    if (corrected) problems_[event] = kCorrectionWaits;
+  } else if (!found.row.ok() && (!version || !found.corrected.empty())) {
+    problems_[event] = WhyNotPublished(found);
+  } else if (!version || corrected) {
+    Gather(event, std::move(found), known);
+  } else if (known.known != Known::kUnchanged) {
+    ++done_.different;
+  }
+  return absl::OkStatus();
+}
+
+// A record also looks different when the office has named more places or fields. Then it stays as it is, even if it was corrected
+// once: its certificates must not become invalid.
+absl::StatusOr<bool> Reconciler::IsCorrection(const RegisteredEvent& found, const Version& version) {
+  if (found.corrected.empty()) return false;
+  ASSIGN_OR_RETURN(const HeldRecord held, vault_.Record(version.id));
+  const EventForm& form = *std::ranges::find(events_.settings().forms, found.type, &EventForm::type);
+  for (const identity::Slot* const slot : found.corrected) {
+    const std::optional<Bytes>& published = held.record.values[slot->number];
+    if (published == found.row.record->values[slot->number]) continue;
+    if (published || !form.added_attributes.contains(std::string(slot->name))) return true;
+    ASSIGN_OR_RETURN(const uint64_t first, vault_.FirstIdWithAttribute(*found.type, slot->name));
+    if (version.id >= first) return true;
+  }
+  return false;
+}
+
+absl::Status Reconciler::End(const RegisteredEvent& found, const std::optional<Version>& version) {
+  if (found.state == EventState::kEnded) {
+    if (!IsLive(version)) return absl::OkStatus();
+    ++done_.revoked;
+    return registrar_ == nullptr ? absl::OkStatus() : vault_.Decide(version->id, Standing::kToRevoke);
+  }
+  if (registrar_ != nullptr) RETURN_IF_ERROR(NoteRevocation(vault_, found));
+  if (IsLive(version)) to_suspend_.push_back(*version->attestation);
+  return absl::OkStatus();
+}
+
+// Returns whether the record stays suspended. The note goes last: without it, a suspension is the office's own.
+absl::StatusOr<bool> Reconciler::Reinstate(const RegisteredEvent& found,
+                                           const std::optional<Version>& version) {
+  ASSIGN_OR_RETURN(const InRegister noted, vault_.StandingInRegister(*found.type, found.row.key));
+  const bool lift = noted == InRegister::kRevoked && IsLive(version);
+  if (lift) {
+    ASSIGN_OR_RETURN(const uint64_t changed, SetStatus({*version->attestation}, ledger::Status::kValid));
+    done_.reinstated += changed;
+  }
+  if (noted != InRegister::kValid && registrar_ != nullptr)
+    RETURN_IF_ERROR(vault_.SetStandingInRegister(*found.type, found.row.key, InRegister::kValid));
+  if (lift || !IsLive(version)) return false;
+  return vault_.IsSuspended(*version->attestation);
+}
+
+// Returns how many had another status. The vault notes a status before the ledger has it, so only the ledger can tell.
+absl::StatusOr<uint64_t> Reconciler::SetStatus(const std::vector<uint64_t>& attestations,
+                                               ledger::Status status) {
+  uint64_t changed = 0;
+  if (registrar_ == nullptr || attestations.empty()) {
+    for (const uint64_t attestation : attestations) {
+      ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestation));
+      if (suspended != (status == ledger::Status::kSuspended)) ++changed;
+    }
+    return changed;
+  }
+  api::AsOf as_of;
+  ASSIGN_OR_RETURN(
+      const std::vector<api::AttestationStatus> now,
+      registrar_->client().GetStatus(attestations, {api::Freshness::Mode::kLinearizable, 0}, &as_of));
+  std::vector<ledger::StatusChange> changes;
+  for (size_t i = 0; i < attestations.size(); ++i) {
+    if (now[i] == api::AttestationStatus::kRevoked)
+      continue;  // with a stolen key; the ledger would refuse them all
+    if (now[i] != static_cast<api::AttestationStatus>(status)) ++changed;
+    changes.push_back({attestations[i], status, std::nullopt});
+  }
+  if (!changes.empty()) RETURN_IF_ERROR(registrar_->ChangeStatus(std::move(changes)));
+  return changed;
+}
+
+void Reconciler::Gather(const std::string& event, RegisteredEvent found, const Comparison& known) {
+  const bool repeated = std::ranges::any_of(waiting_, [&](const Waiting& other) {
+    return other.record.record.type == found.type && other.record.number == found.row.key;
+  });
+  if (repeated) {
+    problems_[event] = kNumberOfAnother;
+    return;
+  }
+  HeldRecord held{std::move(found.row.key), *std::move(found.row.record), {}, known.newest, Standing::kValid};
+  if (known.kept_by_hand) held.by_hand = known.before->by_hand;
+  waiting_.push_back({event, std::move(held)});
+}
+
+// What ends a certificate goes first: it must not wait for a record that the ledger refuses.
+absl::Status Reconciler::Finish() {
+  std::ranges::sort(to_suspend_);
+  to_suspend_.erase(std::unique(to_suspend_.begin(), to_suspend_.end()), to_suspend_.end());
+  ASSIGN_OR_RETURN(const uint64_t suspended, SetStatus(to_suspend_, ledger::Status::kSuspended));
+  done_.suspended += suspended;
+  RETURN_IF_ERROR(PublishGathered());
+  return registrar_ == nullptr ? absl::OkStatus() : registrar_->TellDecisions();
+}
+
+absl::Status Reconciler::PublishGathered() {
+  const uint64_t keep_until_ms = NowMs() + events_.settings().keep_years * kMsPerYear;
+  // One batch has records of one type.
+  for (const EventForm& form : events_.settings().forms) {
+    std::vector<std::string> events;
+    std::vector<HeldRecord> records;
+    uint64_t corrected = 0;
+    for (Waiting& waiting : waiting_) {
+      if (waiting.event.empty() || waiting.record.record.type != form.type) continue;
+      if (waiting.record.replaces) ++corrected;
+      events.push_back(std::exchange(waiting.event, ""));
+      records.push_back(std::move(waiting.record));
+    }
+    if (!records.empty() && registrar_ != nullptr) {
+      const absl::Status attested = registrar_->Attest(std::move(records), keep_until_ms).status();
+      if (!attested.ok()) {
+        for (const std::string& event : events) problems_[event] = std::string(attested.message());
+        return attested;
+      }
+    }
+    done_.published += events.size() - corrected;
+    done_.corrected += corrected;
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::office

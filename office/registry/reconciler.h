@@ -1,0 +1,84 @@
+#pragma once
+// Makes vault and ledger say what events of OpenCRVS say. Only the present state of an event counts, so it does not matter how
+// often, or in which order, events are given. What was begun when a program ended is finished when its event is given again.
+//
+//   in OpenCRVS    here
+//   registered     published
+//   corrected      replaced, if the correction makes the difference. New settings alone replace nothing.
+//   revoked        suspended; if it is not published yet, it stays so
+//   reinstated     valid again, unless the office has suspended it itself
+
+#include <absl/status/statusor.h>
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "office/publish/known.h"
+#include "office/registry/opencrvs_event.h"
+
+namespace symbolon::office {
+
+// Numbers of records.
+struct Reconciled {
+  uint64_t published = 0;
+  uint64_t corrected = 0;
+  uint64_t suspended = 0;
+  uint64_t reinstated = 0;
+  uint64_t revoked = 0;
+  // These are left as they are.
+  uint64_t different = 0;   // not by a correction
+  uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
+
+  uint64_t changes() const { return published + corrected + suspended + reinstated + revoked; }
+};
+
+// Why events cannot be followed, by their ids. The texts have no values of records.
+using EventProblems = std::map<std::string, std::string>;
+
+// The newest version with exactly this number, or one that was erased and may have had it.
+absl::StatusOr<std::optional<Version>> FindRegistration(Vault& vault, const identity::RecordType& type,
+                                                        ByteView number);
+
+// Needs no network. From now on the registration gets no paper credential, and tables do not publish it.
+absl::Status NoteRevocation(Vault& vault, const RegisteredEvent& found);
+
+// For one round of at most 1,000 events. Read them while the registrar is open: else another program may act on a later state
+// first. Not thread-safe.
+class Reconciler {
+ public:
+  // Without a registrar nothing is changed, and `done` counts what would be. All must outlive the reconciler.
+  Reconciler(Vault& vault, const OpenCrvsEvents& events, Registrar* registrar, Reconciled& done)
+      : vault_(vault), events_(events), registrar_(registrar), done_(done) {}
+
+  absl::Status Begin();
+  absl::Status Take(const std::string& event, RegisteredEvent found, bool publish_new = true);
+  // With an error, the events must be given again.
+  absl::Status Finish();
+
+  const EventProblems& problems() const { return problems_; }
+
+ private:
+  struct Waiting {
+    std::string event;
+    HeldRecord record;
+  };
+
+  absl::StatusOr<bool> IsCorrection(const RegisteredEvent& found, const Version& version);
+  absl::Status End(const RegisteredEvent& found, const std::optional<Version>& version);
+  absl::StatusOr<bool> Reinstate(const RegisteredEvent& found, const std::optional<Version>& version);
+  absl::StatusOr<uint64_t> SetStatus(const std::vector<uint64_t>& attestations, ledger::Status status);
+  void Gather(const std::string& event, RegisteredEvent found, const Comparison& known);
+  absl::Status PublishGathered();
+
+  Vault& vault_;
+  const OpenCrvsEvents& events_;
+  Registrar* const registrar_;
+  Reconciled& done_;
+  std::vector<Waiting> waiting_;      // to be attested
+  std::vector<uint64_t> to_suspend_;  // attestations
+  EventProblems problems_;
+};
+
+}  // namespace symbolon::office

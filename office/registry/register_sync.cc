@@ -1,0 +1,140 @@
+#include "office/registry/register_sync.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "client/patience.h"
+#include "identity/canonical/number.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr int kWaitForOpenCrvsMs = 30'000;
+constexpr size_t kVersionsAtOnce = 1000;
+
+template <typename F>
+auto AskWhileBusy(const F& ask) {
+  Patience patience(kWaitForOpenCrvsMs);
+  while (true) {
+    auto answer = ask();
+    if (!absl::IsUnavailable(answer.status()) || !patience.Wait()) return answer;
+  }
+}
+
+class RegisterSync {
+ public:
+  RegisterSync(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client, const SyncOptions& options,
+               SyncSummary& summary)
+      : vault_(vault), events_(events), client_(client), options_(options), summary_(summary) {}
+
+  absl::Status Run() {
+    ASSIGN_OR_RETURN(const uint64_t next_id, vault_.NextId());
+    listed_.resize(next_id);
+    if (options_.open_registrar) {
+      ASSIGN_OR_RETURN(queue_, EventQueue::Open(vault_));
+    }
+    for (const EventForm& form : events_.settings().forms) RETURN_IF_ERROR(Compare(form));
+    // What the service could not do may be done by now.
+    if (queue_) RETURN_IF_ERROR(queue_->RetryProblems());
+    return options_.since ? absl::OkStatus() : CountNotListed();
+  }
+
+ private:
+  absl::Status Compare(const EventForm& form) {
+    EventSearch search{.event = form.event, .changed_since = options_.since};
+    while (true) {
+      ASSIGN_OR_RETURN(const std::vector<ListedEvent> page,
+                       AskWhileBusy([&] { return client_.NextPage(search); }));
+      if (page.empty()) return absl::OkStatus();
+      std::vector<std::string> to_read;
+      for (const ListedEvent& event : page) {
+        ASSIGN_OR_RETURN(const bool read, MustRead(*form.type, event));
+        if (read) to_read.push_back(event.id);
+      }
+      if (!to_read.empty()) RETURN_IF_ERROR(Follow(to_read));
+      summary_.registered += page.size();
+      options_.on_progress(summary_.registered, summary_.registered + search.left);
+    }
+  }
+
+  absl::StatusOr<bool> MustRead(const identity::RecordType& type, const ListedEvent& event) {
+    const auto number = identity::NumberInParts(event.registration_number);
+    if (!number.ok()) return true;  // and say what is wrong
+    ASSIGN_OR_RETURN(const std::optional<uint64_t> newest, vault_.Newest(type, *number));
+    if (newest && *newest < listed_.size()) listed_[*newest] = true;
+    ASSIGN_OR_RETURN(const std::optional<Version> version, FindRegistration(vault_, type, *number));
+    if (!version && !options_.publish_new) {
+      ++summary_.left_out;
+      return newest.has_value();  // a table may have published it without its zeros
+    }
+    return !version || event.changed_after_registration;
+  }
+
+  // The batch key is held for one page, so that the service has its turn in between.
+  absl::Status Follow(const std::vector<std::string>& ids) {
+    std::unique_ptr<Registrar> registrar;
+    if (options_.open_registrar) {
+      ASSIGN_OR_RETURN(registrar, options_.open_registrar());
+    }
+    Reconciler reconciler(vault_, events_, registrar.get(), summary_.records);
+    RETURN_IF_ERROR(reconciler.Begin());
+    EventProblems problems;
+    for (const std::string& id : ids) {
+      const absl::StatusOr<Json> json = AskWhileBusy([&] { return client_.GetEvent(id); });
+      absl::StatusOr<RegisteredEvent> found = json.ok() ? events_.Read(*json) : json.status();
+      if (ConcernsAllEvents(found.status())) return found.status();
+      if (!found.ok()) {
+        problems[id] = std::string(found.status().message());
+        continue;
+      }
+      for (const std::string& action : found->other_actions) ++summary_.other_actions[action];
+      if (found->undecided && queue_) RETURN_IF_ERROR(queue_->Add(id, NowMs()));
+      RETURN_IF_ERROR(reconciler.Take(id, *std::move(found), options_.publish_new));
+    }
+    RETURN_IF_ERROR(reconciler.Finish());
+    problems.insert(reconciler.problems().begin(), reconciler.problems().end());
+    for (const auto& [id, problem] : problems) {
+      if (queue_) RETURN_IF_ERROR(queue_->Add(id, NowMs()));
+    }
+    summary_.problems.merge(problems);
+    return absl::OkStatus();
+  }
+
+  absl::Status CountNotListed() {
+    const std::vector<EventForm>& forms = events_.settings().forms;
+    for (uint64_t last = 0;;) {
+      ASSIGN_OR_RETURN(const std::vector<DueChange> valid, vault_.Valid(last, kVersionsAtOnce));
+      if (valid.empty()) return absl::OkStatus();
+      last = valid.back().id;
+      for (const DueChange& version : valid) {
+        if (version.id >= listed_.size() || listed_[version.id]) continue;
+        const absl::StatusOr<HeldRecord> held = vault_.Record(version.id);
+        if (absl::IsNotFound(held.status())) continue;  // its time is over
+        RETURN_IF_ERROR(held.status());
+        if (std::ranges::find(forms, held->record.type, &EventForm::type) != forms.end())
+          ++summary_.not_listed;
+      }
+    }
+  }
+
+  Vault& vault_;
+  const OpenCrvsEvents& events_;
+  OpenCrvsClient& client_;
+  const SyncOptions& options_;
+  SyncSummary& summary_;
+  std::unique_ptr<EventQueue> queue_;  // null when nothing is changed
+  std::vector<bool> listed_;           // by id, of the versions that were there at the start
+};
+
+}  // namespace
+
+absl::Status SyncWithOpenCrvs(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client,
+                              const SyncOptions& options, SyncSummary& summary) {
+  return RegisterSync(vault, events, client, options, summary).Run();
+}
+
+}  // namespace symbolon::office

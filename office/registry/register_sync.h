@@ -1,0 +1,43 @@
+#pragma once
+// Compares the vault with all that OpenCRVS has registered, and makes up for triggers that never came (reconciler.h). It may run
+// beside the service, and may be ended at any moment.
+
+#include <absl/status/status.h>
+#include <absl/time/time.h>
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "office/registry/event_worker.h"
+
+namespace symbolon::office {
+
+struct SyncOptions {
+  OpenRegistrar open_registrar;     // none: nothing is changed, and the summary says what would be
+  bool publish_new = true;          // else registrations that the vault lacks are only counted
+  std::optional<absl::Time> since;  // only events in which something has happened since then
+  std::function<void(uint64_t done, uint64_t total)> on_progress = [](uint64_t, uint64_t) {};
+};
+
+struct SyncSummary {
+  uint64_t registered = 0;  // events that OpenCRVS has listed
+  Reconciled records;
+  uint64_t left_out = 0;  // without `publish_new`
+  // Valid records of the vault that OpenCRVS has not listed: they are from tables, or the client's scope hides them. Not
+  // counted with `since`.
+  uint64_t not_listed = 0;
+  EventProblems
+      problems;  // these events are in the queue afterwards, so that the service shows them and tries again
+  // Custom actions on registered events that the settings do not name, and how many events have them. One of them may be the
+  // country's revocation.
+  std::map<std::string, uint64_t> other_actions;
+};
+
+// An event that the vault has is read only if something has happened in it since its registration. With an error, `summary` says
+// what was done until then.
+absl::Status SyncWithOpenCrvs(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client,
+                              const SyncOptions& options, SyncSummary& summary);
+
+}  // namespace symbolon::office
