@@ -177,8 +177,8 @@ std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
 
 // What the verdict is about.
 std::string ChipPart(const ChipCheck& check) {
-  if (check.verdict == ledger::kChipSignerRevoked) return "";
-  if (check.verdict == ledger::kChipNotChecked) {
+  if (check.verdict == ledger::Verdict::kChipSignerRevoked) return "";
+  if (check.verdict == ledger::Verdict::kChipNotChecked) {
     return check.signer.state == office::SignerCheck::State::kTrusted ? WordsFor(check.revocation.state).text
                                                                       : WordsFor(check.signer.state).text;
   }

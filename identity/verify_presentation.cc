@@ -6,7 +6,6 @@
 #include "ledger/merkle/hash.h"
 #include "ledger/merkle/multiproof.h"
 #include "ledger/proofs/receipt.h"
-#include "ledger/state/chip_verdicts.h"
 
 namespace symbolon::identity {
 namespace {
@@ -114,7 +113,6 @@ Verdict JudgeStatus(const PresentationFacts& facts, const VerifyOptions& options
 }
 
 Answer PresentationResult::answer() const {
-  if (reason == ledger::kChipNotChecked) return Answer::kNotChecked;
   switch (reason) {
     case Verdict::kAccepted:
       return Answer::kVerified;
@@ -129,6 +127,7 @@ Answer PresentationResult::answer() const {
     case Verdict::kRulesUnknown:
     case Verdict::kUnknownRecordType:  // of a newer program, perhaps
     case Verdict::kNeedsNode:
+    case Verdict::kChipNotChecked:
       return Answer::kNotChecked;
     case Verdict::kMalformedPresentation:
       return Answer::kUnreadable;

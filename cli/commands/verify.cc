@@ -10,7 +10,6 @@
 #include "cli/commands/command.h"
 #include "client/connect.h"
 #include "client/files.h"
-#include "ledger/state/chip_verdicts.h"
 #include "office/documents/check_document.h"
 #include "storage/disk/atomic_file.h"
 
@@ -95,7 +94,7 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
   if (result.reason == ledger::Verdict::kIssuerSuspended) {
     return "only the members can end this: call the office, or ask for another document";
   }
-  if (result.reason == ledger::kChipNotChecked) {
+  if (result.reason == ledger::Verdict::kChipNotChecked) {
     return "this does not show a forgery: inspect the passport itself, and get the state's current "
            "certificates";
   }

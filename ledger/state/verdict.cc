@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "ledger/state/chip_verdicts.h"
-
 namespace symbolon::ledger {
 namespace {
 
@@ -131,9 +129,9 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kIssuerSuspended, "issuer_suspended",
      "The record is genuine, but the members of the network have suspended its issuer: ask for another "
      "proof."},
-    {kChipNotChecked, "chip_not_checked",
+    {Verdict::kChipNotChecked, "chip_not_checked",
      "The record is genuine, but the signer of this chip cannot be checked."},
-    {kChipSignerRevoked, "chip_signer_revoked",
+    {Verdict::kChipSignerRevoked, "chip_signer_revoked",
      "The record is genuine, but the state has revoked the signer of this chip."},
 });
 

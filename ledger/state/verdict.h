@@ -120,6 +120,8 @@ enum class Verdict : uint16_t {
   kDg1Mismatch = 250,
   kExpired = 251,
   kIssuerSuspended = 252,
+  kChipNotChecked = 253,
+  kChipSignerRevoked = 254,
 };
 
 struct VerdictInfo {

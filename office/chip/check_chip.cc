@@ -63,12 +63,12 @@ ledger::Verdict ChipVerdict(const ChipCheck& check) {
                        });
   const State signer = check.signer.state;
   if (differs || signer == State::kBadSignature) return ledger::Verdict::kDg1Mismatch;
-  if (check.revocation.state == RevocationCheck::State::kRevoked) return ledger::kChipSignerRevoked;
+  if (check.revocation.state == RevocationCheck::State::kRevoked) return ledger::Verdict::kChipSignerRevoked;
   const bool is_settled =
       signer == State::kNotRead || signer == State::kNotChecked || signer == State::kTrusted;
   return is_settled && check.revocation.state != RevocationCheck::State::kUnverified
              ? ledger::Verdict::kAccepted
-             : ledger::kChipNotChecked;
+             : ledger::Verdict::kChipNotChecked;
 }
 
 }  // namespace

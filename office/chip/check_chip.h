@@ -3,7 +3,6 @@
 // authentication (ICAO Doc 9303-11), which is the reader's work, finds that.
 
 #include "identity/verify_presentation.h"
-#include "ledger/state/chip_verdicts.h"
 #include "office/chip/document_signer.h"
 
 namespace symbolon::office {

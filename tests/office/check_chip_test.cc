@@ -159,7 +159,7 @@ TEST_F(ChipTest, ASignerForWhomNobodyAnswersIsNeitherGreenNorForged) {
       {with({.from = -50}), Signer::kSigningTime}};
   for (size_t i = 0; i < std::size(cases); ++i) {
     EXPECT_EQ(cases[i].first.signer.state, cases[i].second) << i;
-    EXPECT_EQ(cases[i].first.verdict, ledger::kChipNotChecked) << i;
+    EXPECT_EQ(cases[i].first.verdict, ledger::Verdict::kChipNotChecked) << i;
   }
   // That does not excuse another person's chip.
   EXPECT_EQ(Compare({std::nullopt, sod_}, {{"dg1_hash", portrait_}}, {Der(namesake)}).value().verdict,
@@ -205,11 +205,11 @@ TEST_F(ChipTest, ARevokedSignerIsRefused) {
        {Crl(csca_, {7, 2}), Pem(Crl(csca_, {2}), "X509 CRL"), Crl(renamed, {2}), Crl(csca_, {1}),
         Crl(csca_, {2}, -10, /*delta=*/true), Crl(csca_, {}, -1) + Crl(csca_, {2})}) {
     const ChipCheck check = Check(signer_, {Der(csca_), Der(renamed), crl});
-    EXPECT_EQ(check.verdict, ledger::kChipSignerRevoked);
+    EXPECT_EQ(check.verdict, ledger::Verdict::kChipSignerRevoked);
     EXPECT_EQ(check.revocation.revoked_at_ms, kNowMs - 11 * kDayMs);
   }
   const Party expired = Certify(signer_.key, {.until = -1}, &csca_);
-  EXPECT_EQ(Check(expired, {Der(csca_), Crl(csca_, {2}, -300)}).verdict, ledger::kChipSignerRevoked);
+  EXPECT_EQ(Check(expired, {Der(csca_), Crl(csca_, {2}, -300)}).verdict, ledger::Verdict::kChipSignerRevoked);
 }
 
 TEST_F(ChipTest, OnlyAListOfTheSignersCscaCounts) {
@@ -222,9 +222,9 @@ TEST_F(ChipTest, OnlyAListOfTheSignersCscaCounts) {
       {Crl(csca_, {7}, -10, /*delta=*/true), Revocation::kNotChecked, Verdict::kAccepted},
       {Crl(thai, {2}), Revocation::kNotChecked, Verdict::kAccepted},
       {Crl(cards, {7}), Revocation::kNotChecked, Verdict::kAccepted},
-      {Crl(cards, {2}), Revocation::kUnverified, ledger::kChipNotChecked},
-      {Crl(unknown, {2}), Revocation::kUnverified, ledger::kChipNotChecked},
-      {Crl(unknown, {}), Revocation::kUnverified, ledger::kChipNotChecked}};
+      {Crl(cards, {2}), Revocation::kUnverified, ledger::Verdict::kChipNotChecked},
+      {Crl(unknown, {2}), Revocation::kUnverified, ledger::Verdict::kChipNotChecked},
+      {Crl(unknown, {}), Revocation::kUnverified, ledger::Verdict::kChipNotChecked}};
   for (size_t i = 0; i < std::size(cases); ++i) {
     const auto& [crl, state, verdict] = cases[i];
     const ChipCheck check = Check(signer_, {Der(csca_), Der(thai), Der(cards), crl});
