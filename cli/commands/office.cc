@@ -157,12 +157,15 @@ class OfficeService {
     if (done.refused > 0) console_.Bad(fmt::format("{} bad rows: see {}", done.refused, done.refused_file));
     if (!done.twice_file.empty())
       console_.Doubtful(fmt::format("somebody seems to be registered twice: see {}", done.twice_file));
+    if (!done.warnings_file.empty())
+      console_.Doubtful(fmt::format("some rows may have mistakes: see {}", done.warnings_file));
     console_.Object({{"ok", done.refused == 0},
                      {"file", name},
                      {"attested", done.attested},
                      {"unchanged", done.unchanged},
                      {"refused", done.refused},
-                     {"twice_file", done.twice_file}});
+                     {"twice_file", done.twice_file},
+                     {"warnings_file", done.warnings_file}});
     return absl::OkStatus();
   }
 
@@ -212,7 +215,7 @@ void AddOffice(CLI::App& app, Context& context) {
   AddOfficeOptions(*office, o->office);
   office->add_option("--config", o->config, "office.toml");
   auto* watch =
-      office->add_option("--watch", o->watch.folder, "Publish the CSV files that are put into this folder");
+      office->add_option("--watch", o->watch.folder, "Publish the tables that are put into this directory");
   auto* mapping = office->add_option("--mapping", o->watch.mapping_file, "Mapping file (TOML) for them");
   watch->needs(mapping);
   mapping->needs(watch);

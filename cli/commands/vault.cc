@@ -143,22 +143,23 @@ absl::StatusOr<ExitCode> ChangePassphrase(const Console& console, const VaultOpt
 
 void AddVault(CLI::App& records, Context& context) {
   auto o = std::make_shared<VaultOptions>();
-  CLI::App* backup = records.add_subcommand("backup", "Copy all records into one encrypted file");
+  CLI::App* backup = records.add_subcommand("backup", "Back up the vault to one encrypted file");
   backup->add_option("--out", o->backup, "File to write")->required();
   backup->add_option("--backup-passphrase-file", o->backup_passphrase_file,
                      "File whose first line is the backup's passphrase (default: asks)");
   AddOfficeOptions(*backup, o->office);
   OnRun(backup, context, [=](const Console& console) { return BackUp(console, *o); });
 
-  CLI::App* restore = records.add_subcommand("restore", "Bring the records of a backup back");
+  CLI::App* restore = records.add_subcommand("restore", "Restore the vault from a backup");
   restore->add_option("BACKUP", o->backup, "File that `records backup` wrote")->required();
   restore->add_option("--backup-passphrase-file", o->backup_passphrase_file,
                       "File whose first line is the backup's passphrase (default: asks)");
   AddOfficeOptions(*restore, o->office);
   OnRun(restore, context, [=](const Console& console) { return Restore(console, *o); });
 
-  CLI::App* passphrase = records.add_subcommand("passphrase", "Open the vault with a passphrase from now on");
-  passphrase->add_flag("--remove", o->remove_passphrase, "Open it with the key file again");
+  CLI::App* passphrase =
+      records.add_subcommand("passphrase", "Protect the vault with a passphrase instead of the key file");
+  passphrase->add_flag("--remove", o->remove_passphrase, "Go back to the key file");
   passphrase->add_option("--new-passphrase-file", o->backup_passphrase_file,
                          "File whose first line is the new passphrase (default: asks)");
   AddOfficeOptions(*passphrase, o->office);

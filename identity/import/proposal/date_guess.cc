@@ -219,9 +219,10 @@ std::string OrderNamed(const DateReading& reading) {
 // Where a column leaves only the order of day and month open, the other columns may show it.
 void FollowOtherColumns(DateGuess& guess, const std::set<std::string>& orders, bool is_calendar_evident) {
   if (guess.sure || guess.may_be_numbers || orders.size() != 1) return;
-  const auto others = std::ranges::stable_partition(
-      guess.readings, [&](const DateReading& reading) { return OrderNamed(reading) == *orders.begin(); });
-  guess.sure = is_calendar_evident && others.begin() - guess.readings.begin() == 1;
+  const auto others = std::stable_partition(
+      guess.readings.begin(), guess.readings.end(),
+      [&](const DateReading& reading) { return OrderNamed(reading) == *orders.begin(); });
+  guess.sure = is_calendar_evident && others - guess.readings.begin() == 1;
   static_cast<DateReading&>(guess) = guess.readings.front();
 }
 

@@ -77,7 +77,8 @@ void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal) {
 }
 
 void TranslateAsChosen(const ProposalOptions& options, Proposal& proposal) {
-  for (const auto& [text, value] : options.chosen_values) {
+  for (const auto& choice : options.chosen_values) {
+    const auto& text = choice.first;
     const auto field = std::find_if(proposal.fields.begin(), proposal.fields.end(),
                                     [&](const ProposedField& f) { return f.slot->name == text.first; });
     if (field == proposal.fields.end() || field->slot->type == ValueType::kSex) continue;  // AskAboutFields()
@@ -89,7 +90,7 @@ void TranslateAsChosen(const ProposalOptions& options, Proposal& proposal) {
         field->values[cell] = same.ok() ? std::optional(*same) : std::nullopt;
       }
     }
-    field->values[text.second] = value;
+    field->values[text.second] = choice.second;
   }
 }
 

@@ -147,7 +147,8 @@ absl::Status Table::OpenText(const TableFile& file, std::string start, const Tab
                              const HeaderScore& score) {
   const std::string encoding = EvidentEncoding(start, settings.encoding);
   std::vector<char> delimiters(std::begin(kDelimiters), std::end(kDelimiters));
-  std::ranges::stable_partition(delimiters, [&](char c) { return c == settings.delimiter; });
+  std::stable_partition(delimiters.begin(), delimiters.end(),
+                        [&](char c) { return c == settings.delimiter; });
   std::optional<Top> best;
   for (const char delimiter : delimiters) {
     ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
