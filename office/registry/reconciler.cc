@@ -221,7 +221,7 @@ absl::Status Reconciler::PublishGathered() {
       records.push_back(std::move(waiting.record));
     }
     if (!records.empty() && registrar_ != nullptr) {
-      const absl::Status attested = registrar_->Attest(std::move(records), keep_until_ms).status();
+      absl::Status attested = registrar_->Attest(std::move(records), keep_until_ms).status();
       if (!attested.ok()) {
         for (const std::string& event : events) problems_[event] = std::string(attested.message());
         return attested;
