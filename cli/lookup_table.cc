@@ -80,12 +80,16 @@ absl::StatusOr<identity::PeopleTable> OpenPeople(const Console& console, office:
                                                  const identity::Answers& said) {
   ASSIGN_OR_RETURN(identity::PeopleTable people,
                    identity::PeopleTable::Open(source.AsTable(), TypeOfPerson(type), said));
-  std::string questions;
+  std::vector<std::string> ids;
   for (const identity::Question& question : people.open_questions()) {
-    for (const std::string& line : QuestionLines(console, question)) questions += "\n" + line;
+    for (const std::string& line : QuestionLines(console, question)) console.Note(line);
+    std::vector<std::string> choices;
+    for (const identity::Question::Choice& choice : question.choices) choices.push_back(choice.answer);
+    ids.push_back(fmt::format("'{}={}'", question.id, fmt::join(choices, "|")));
   }
-  if (questions.empty()) return people;
-  return absl::InvalidArgumentError("the table does not show this; add your answers:" + questions);
+  if (ids.empty()) return people;
+  return absl::InvalidArgumentError(
+      fmt::format("the table does not show how to read it: add --answer {}", fmt::join(ids, " --answer ")));
 }
 
 // One question after the other.
@@ -166,7 +170,7 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
     if (go_on && (!more || rows.size() == api::kMaxLookups)) {
       ASSIGN_OR_RETURN(go_on, asker.Ask(std::exchange(rows, {})));
     }
-    if (!more) return summary;
+    if (!more) break;
     on_progress(++summary.people);
     if (answers.Has(line)) {
       ++summary.before;
@@ -179,6 +183,8 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
       ++summary.not_answered;
     }
   }
+  RETURN_IF_ERROR(answers.Write());  // bad lines after the last question
+  return summary;
 }
 
 }  // namespace symbolon::cli

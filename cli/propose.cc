@@ -4,12 +4,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "base/status_macros.h"
 #include "cli/confirm.h"
 #include "client/profile.h"
 #include "identity/canonical/iso3166.h"
 #include "office/publish/propose.h"
+#include "office/publish/survey.h"
 #include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
@@ -52,8 +54,8 @@ void PrintQuestions(const Console& console, const identity::Proposal& proposal,
   }
   if (std::ranges::none_of(proposal.questions, &identity::Question::open)) return;
   console.Doubtful(
-      "The table does not show this, and the file has a guess. Please check it there, or propose again with "
-      "your answers:");
+      "The table does not show this, so the file has a guess. Check it there, or delete the file and propose "
+      "again with your answers:");
   for (const identity::Question& question : proposal.questions) {
     if (!question.open) continue;
     for (const std::string& line : QuestionLines(console, question)) console.Line(line);
@@ -86,6 +88,20 @@ void PrintDoubts(const Console& console, const identity::Proposal& proposal) {
 
 }  // namespace
 
+absl::StatusOr<size_t> WarnOfGuesses(const Console& console, const std::string& mapping_file) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(mapping_file, error)) return 0;  // a pipe can be read only once
+  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(mapping_file, office::kMaxMappingBytes));
+  std::vector<size_t> lines;
+  for (size_t at = text.find(identity::kOpenQuestion); at != Bytes::npos;
+       at = text.find(identity::kOpenQuestion, at + 1))
+    lines.push_back(1 + std::ranges::count(ByteView(text).substr(0, at), '\n'));
+  if (lines.empty()) return 0;
+  console.Doubtful(fmt::format("{} still has guesses, in {} {}. Check each, and then delete its comment",
+                               mapping_file, lines.size() == 1 ? "line" : "lines", fmt::join(lines, ", ")));
+  return lines.size();
+}
+
 std::vector<std::string> QuestionLines(const Console& console, const identity::Question& question) {
   const bool with_values = IsPersonThere(console);
   std::vector<std::string> lines = {"  " + question.Sentence(with_values)};
@@ -100,7 +116,7 @@ std::vector<std::string> QuestionLines(const Console& console, const identity::Q
 
 absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOptions& options) {
   if (storage::FileExists(options.mapping_file))
-    return absl::AlreadyExistsError(options.mapping_file + " exists: name another file");
+    return absl::AlreadyExistsError(options.mapping_file + " exists: delete it, or name another file");
   identity::ProposalOptions known{.record_type = options.record_type, .country = "", .find_provinces = {}};
   ASSIGN_OR_RETURN(known.country, CountryOf(options.profile));
   RETURN_IF_ERROR(ReadChoices(options, known));

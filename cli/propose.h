@@ -1,7 +1,7 @@
 #pragma once
 // `symbolon publish FILE --propose`: writes a mapping file for a table, and says what a person has to check in it.
 
-#include <absl/status/status.h>
+#include <absl/status/statusor.h>
 
 #include <string>
 #include <vector>
@@ -24,6 +24,9 @@ struct ProposeMappingOptions {
 };
 
 absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOptions& options);
+
+// Says which lines of a proposed mapping file still have an open question, and returns their number.
+absl::StatusOr<size_t> WarnOfGuesses(const Console& console, const std::string& mapping_file);
 
 // Lines that ask the question, and show the option for each answer. Only a person at a terminal sees names and dates in them.
 std::vector<std::string> QuestionLines(const Console& console, const identity::Question& question);

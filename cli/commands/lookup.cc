@@ -100,19 +100,23 @@ absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArgument
   if (wish.issuers.size() != 1 || wish.profiles.size() != 1)
     return absl::InvalidArgumentError(
         "a table is looked up at one issuer, and in one way: give --issuer and --by once");
+  const std::string needs = fmt::format("{} needs {}", wish.profiles[0]->name,
+                                        fmt::join(AttributesAsked(*wish.type, *wish.profiles[0]), ", "));
   std::optional<Progress> progress(std::in_place, console, "looking up", 0);
   ASSIGN_OR_RETURN(const TableSummary s, LookUpTable(console, profile, std::move(wish), o.table,
                                                      [&](uint64_t done) { progress->Set(done); }));
   progress.reset();
-  console.Good(fmt::format("{} of {} people have one valid record; {} were answered before", s.one, s.people,
-                           s.before));
+  const std::string found = fmt::format("{} of {} people have one valid record; {} were answered before",
+                                        s.one, s.people, s.before);
+  s.one + s.before > 0 ? console.Good(found) : console.Doubtful(found);
   if (s.other > 0) console.Doubtful(fmt::format("{} have none, several, or one that is not valid", s.other));
-  if (s.bad > 0) console.Bad(fmt::format("{} lines have a mistake, or say too little", s.bad));
+  if (s.bad > 0)
+    console.Bad(fmt::format("lines that have a mistake, or say too little: {} ({})", s.bad, needs));
   if (s.not_answered > 0) {
-    console.Bad(fmt::format(
-        "{} were not answered: the issuer's node is away, or permits no more questions today. Run the "
-        "same command again later: it goes on where it was",
-        s.not_answered));
+    console.Bad(
+        fmt::format("{} were not answered: the issuer's node is away, or permits no such questions, or no "
+                    "more today. Run the same command again later: it goes on where it was",
+                    s.not_answered));
   }
   console.Line(fmt::format("  the answers are in {}", o.table.answers));
   console.Object({{"ok", s.not_answered == 0},

@@ -249,8 +249,12 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
     return absl::InvalidArgumentError(
         "add --mapping FILE. If you have no mapping file yet, --propose FILE writes one for this table");
   }
+  ASSIGN_OR_RETURN(const size_t guesses, WarnOfGuesses(console, o.publish.mapping_file));
+  if (guesses > 0 && !o.check_only && !o.yes && IsPersonThere(console))
+    RETURN_IF_ERROR(Confirm(console, "The records will be published with these guesses.", "add --yes"));
   ASSIGN_OR_RETURN(const office::PublishSummary s, o.check_only ? Check(console, o) : Publish(console, o));
   Json json = ToJson(s, o.check_only);
+  json["unchecked_guesses"] = guesses;
   if (o.check_only) AddRecordsTo(json, s);
   console.Object(json);
   if (o.check_only && !s.examples.empty() && IsPersonThere(console)) {

@@ -40,7 +40,7 @@ constexpr std::array kReasons = std::to_array<Reason>({
     {RejectCode::kBadSubdivision, "bad_subdivision",
      "This province is not known. Correct the cell, or say what the word means."},
     {RejectCode::kBadNumber, "bad_number",
-     "This is no number, because it has no digits or is too long. If there is none, leave the cell empty."},
+     "This is no number: it is a word such as N/A, or too long. If there is none, leave the cell empty."},
     {RejectCode::kBadInteger, "bad_integer", "This must be a whole number."},
     {RejectCode::kBadBytes, "bad_bytes",
      "This is not the contents of a chip in hexadecimal. Is this the right column?"},

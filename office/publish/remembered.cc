@@ -16,7 +16,6 @@
 namespace symbolon::office {
 namespace {
 
-constexpr size_t kMostRemembered = 1 << 20;
 constexpr char kAnsweredEnding[] = ".answered.toml";
 
 std::filesystem::path FolderFor(const std::string& profile_file) {
@@ -45,7 +44,7 @@ std::vector<Remembered> AllRemembered(const std::string& profile_file) {
   std::sort(files.rbegin(), files.rend());
   std::vector<Remembered> mappings;
   for (const auto& [time, file] : files) {
-    const absl::StatusOr<Bytes> text = storage::ReadWholeFile(file, kMostRemembered);
+    const absl::StatusOr<Bytes> text = storage::ReadWholeFile(file, kMaxMappingBytes);
     absl::StatusOr<identity::Mapping> mapping = identity::ParseMapping(text.value_or(""), file);
     if (mapping.ok()) mappings.push_back({*std::move(mapping), file.ends_with(kAnsweredEnding)});
   }
@@ -90,7 +89,7 @@ absl::StatusOr<std::optional<Remembered>> RememberedMapping(const std::string& p
   for (const bool is_answered : {true, false}) {
     const std::string file = FileFor(profile_file, names, is_answered).string();
     if (!storage::FileExists(file)) continue;
-    ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMostRemembered));
+    ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMaxMappingBytes));
     ASSIGN_OR_RETURN(identity::Mapping mapping, identity::ParseMapping(text, file));
     return Remembered{std::move(mapping), is_answered};
   }
@@ -118,7 +117,7 @@ void AddWhatWasSaid(const std::string& profile_file, const identity::Proposal& g
 
 absl::Status RememberMapping(const std::string& profile_file, const std::string& table_file,
                              const std::string& mapping_file) {
-  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(mapping_file, kMostRemembered));
+  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(mapping_file, kMaxMappingBytes));
   ASSIGN_OR_RETURN(const identity::Mapping mapping, identity::ParseMapping(text, mapping_file));
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(table_file));
   ASSIGN_OR_RETURN(const std::unique_ptr<identity::Table> table,

@@ -16,7 +16,6 @@
 namespace symbolon::office {
 namespace {
 
-constexpr size_t kMaxMappingBytes = 1 << 20;
 constexpr uint64_t kLinesInSum = 5;
 constexpr std::time_t kFirstToday = 14 * 3600;               // where days begin first, it is UTC+14
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // also Excel needs it

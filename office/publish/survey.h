@@ -24,6 +24,8 @@ inline constexpr char kReasonOtherPerson[] = "other_person";
 inline constexpr char kNoBirthDate[] = "no_birth_date";
 inline constexpr char kNoFamilyName[] = "no_family_name";
 
+inline constexpr size_t kMaxMappingBytes = 1 << 20;
+
 // The name of the column with the reasons in a file of bad rows begins with this sign.
 inline constexpr std::string_view kReasonsSign = "⚠";
 

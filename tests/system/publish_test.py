@@ -36,6 +36,15 @@ class Proposing(unittest.TestCase):
         checked = symbolon('publish', self.table, '--mapping', self.mapping, '--check')
         self.assertEqual((checked.code, checked.json['rows']), (0, 14), checked.out)
 
+    def test_a_guess_is_reported_until_it_is_answered(self):
+        table = self.folder / 'births.csv'
+        table.write_text('No.,Registered,Surname,Sex,Born\n1,2024-05-17,Moyo,F,03/04/2024\n')
+        for answers, guesses, born in ([], 1, '2024-04-03'), (['--answer', 'date:Born=MM/DD/YYYY'], 0, '2024-03-04'):
+            self.mapping.unlink(missing_ok=True)
+            symbolon('publish', table, '--propose', self.mapping, *answers)
+            checked = symbolon('publish', table, '--mapping', self.mapping, '--check').json
+            self.assertEqual((checked['unchecked_guesses'], checked['examples'][0]['birth_date']), (guesses, born))
+
     def test_no_file_is_overwritten(self):
         self.mapping.write_text('mine')
         self.assertEqual(symbolon('publish', self.table, '--propose', self.mapping).code, 2)

@@ -91,7 +91,7 @@ function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
         <p dir="auto">{table.name}</p>
         {checked && (
           <p>
-            <strong>{totals(checked)}</strong>
+            <strong>{open > 0 ? counted('question.open', open) : totals(checked)}</strong>
           </p>
         )}
       </section>
@@ -105,7 +105,7 @@ function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
       {checked && checked.corrected > 0 && <Corrections checked={checked} />}
       {checked && checked.examples.length > 0 && <Examples checked={checked} />}
       <section>
-        {open > 0 && <p>{counted('question.open', open)}</p>}
+        {open > 0 && <p>{t('question.first')}</p>}
         {open === 0 && fresh === 0 && !canCorrect && <p>{t(checked ? 'register.nothing' : 'register.not_yet')}</p>}
         {canCorrect && <p>{t('register.final')}</p>}
         <div class="choices">

@@ -68,7 +68,7 @@ export function Questions({ questions, onAnswer }: Props) {
           label={
             <>
               <strong>{t(LABELS[question.kind], { text: question.text })}</strong>
-              {question.column && <span class="hint">{question.column}</span>}
+              {question.kind !== 'sheet' && <span class="hint">{question.column || question.text}</span>}
             </>
           }
           value={question.open ? '' : question.answer}
