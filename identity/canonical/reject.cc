@@ -121,6 +121,11 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "0 is read as \"not known\" (ISO/IEC 5218). If your register means a sex by it, say which."},
     {RejectCode::kNameNotInMrz, "name_not_in_mrz",
      "The machine-readable zone does not have this name. Is it the zone of a relative?"},
+    {RejectCode::kIncompleteNumber, "incomplete_number",
+     "One of the columns that make up the number is empty."},
+    {RejectCode::kYearAsDay, "year_as_day",
+     "A spreadsheet shows a year that is typed into a date cell as a day of 1905. Compare it with the "
+     "register."},
     {RejectCode::kUnexpectedDate, "unexpected_date",
      "The spreadsheet has made a date of this cell, as it does with 1/2023. Give the column the format "
      "\"Text\", and enter the value again."},

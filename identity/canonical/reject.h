@@ -40,19 +40,21 @@ enum class RejectCode : uint8_t {
   kBadSod,             // not the security object of a chip, or one that was altered
   kDg1Mismatch,        // the chip has another machine-readable zone
   // A record.
-  kMissingValue,     // a required slot has no value
-  kUnexpectedValue,  // a reserved slot has a value
-  kNotCanonical,     // the value is not in canonical form
-  kBeforeBirth,      // a date is before a date of birth in the same record
-  kInFuture,         // what is said to have happened is still to come
-  kNeedsLatin,       // a warning: the record gets no look-up tags
-  kWholeName,        // a warning: several names, but no given name
-  kSamePerson,       // a warning: an earlier row is about somebody with the same name, birth date and mother
-  kDamagedLetters,   // a warning: Nguy?n, PeÃ±a
-  kStandInDate,      // a warning: 1900-01-01
-  kLooksLikeNone,    // a warning: NULL, or a placeholder in another letter case
-  kZeroForSex,       // a warning: 0 is X, but many registers mean one of the sexes
-  kNameNotInMrz,     // a warning: one of the two names is not in the zone
+  kMissingValue,      // a required slot has no value
+  kUnexpectedValue,   // a reserved slot has a value
+  kNotCanonical,      // the value is not in canonical form
+  kBeforeBirth,       // a date is before a date of birth in the same record
+  kInFuture,          // what is said to have happened is still to come
+  kNeedsLatin,        // a warning: the record gets no look-up tags
+  kWholeName,         // a warning: several names, but no given name
+  kSamePerson,        // a warning: an earlier row is about somebody with the same name, birth date and mother
+  kDamagedLetters,    // a warning: Nguy?n, PeÃ±a
+  kStandInDate,       // a warning: 1900-01-01
+  kLooksLikeNone,     // a warning: NULL, or a placeholder in another letter case
+  kZeroForSex,        // a warning: 0 is X, but many registers mean one of the sexes
+  kNameNotInMrz,      // a warning: one of the two names is not in the zone
+  kIncompleteNumber,  // a warning: one of the columns of the record's number is empty
+  kYearAsDay,         // a warning: 1987 in a date cell is 9 June 1905
   // A file.
   kUnknownValue,      // not in the mapping's table of values
   kChangedNumber,     // a spreadsheet has made it 1.20034E+08 or 12.0

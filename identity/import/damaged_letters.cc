@@ -91,6 +91,16 @@ bool HasStraySign(const std::u32string& word) {
   return false;
 }
 
+// "Yýlmaz" and "Ayþe" are Turkish read as Windows-1252. Icelandic, which has these letters, begins its syllables with þ.
+bool LooksLikeMisreadTurkish(const std::u32string& word) {
+  constexpr std::u32string_view kVowels = U"aeiouyýöü";
+  const size_t thorn = word.find(U'þ', 1), y = word.find(U'ý');
+  return (thorn != std::u32string::npos &&
+          (thorn + 1 == word.size() || kVowels.find(word[thorn - 1]) != std::u32string_view::npos) &&
+          word.find_first_of(U"áéíóú") == std::u32string::npos) ||
+         (y != std::u32string::npos && y > 0 && (word[y - 1] == U'Y' || word[y - 1] == U'y'));
+}
+
 // "Dvoøák": no language has both ø and á.
 bool HasLettersOfNoLanguage(const std::u32string& word) {
   const auto is_western = [](char32_t c) {
@@ -99,6 +109,15 @@ bool HasLettersOfNoLanguage(const std::u32string& word) {
   if (!std::ranges::all_of(word, is_western)) return false;
   return std::ranges::none_of(kLanguagesWithWesternLetters,
                               [&](const char* language) { return FitsAlphabet(word, language); });
+}
+
+// "MU#OZ", "Jos_"
+bool HasSignForLetter(ByteView text) {
+  for (size_t at = text.find_first_of("#_", 1); at != ByteView::npos; at = text.find_first_of("#_", at + 1)) {
+    const bool letter_follows = at + 1 < text.size() && absl::ascii_isalpha(text[at + 1]);
+    if (absl::ascii_isalpha(text[at - 1]) && (letter_follows || text[at] == '_')) return true;
+  }
+  return false;
 }
 
 // "&eacute;", "&#233;"
@@ -132,7 +151,7 @@ std::vector<std::u32string> WordsOf(ByteView text) {
 bool IsDamagedWord(const std::u32string& word) {
   if (std::ranges::all_of(word, [](char32_t c) { return c < 0x80; })) return false;
   return HasStraySign(word) || HasSignAmongLetters(word) || HasStrayCapital(word) || MixesScripts(word) ||
-         HasLettersOfNoLanguage(word);
+         LooksLikeMisreadTurkish(word) || HasLettersOfNoLanguage(word);
 }
 
 size_t CountDamagedWords(ByteView text) {
@@ -140,7 +159,7 @@ size_t CountDamagedWords(ByteView text) {
 }
 
 bool HasDamagedLetters(ByteView text) {
-  if (text.find('?') != ByteView::npos || HasEntity(text)) return true;
+  if (text.find('?') != ByteView::npos || HasSignForLetter(text) || HasEntity(text)) return true;
   return !std::ranges::all_of(text, absl::ascii_isascii) && CountDamagedWords(text) > 0;
 }
 

@@ -36,6 +36,10 @@ constexpr std::pair<const char*, int> kMoreMonths[] = {
     {"Pebruari", 2}, {"Agt", 8},      {"Ags", 8},  {"Nopember", 11}, {"Aprili", 4},
     {"জানুয়ারি", 1},  {"ফেব্রুয়ারি", 2}, {"আগষ্ট", 8}, {"يونيه", 6},     {"يوليه", 7}};
 
+constexpr std::pair<const char*, int> kMoreEthiopicMonths[] = {{"Tikimt", 2}, {"Hidar", 3},   {"Tahisas", 4},
+                                                               {"Tir", 5},    {"Miyazya", 8}, {"Miyazia", 8},
+                                                               {"Ginbot", 9}, {"Nehase", 12}, {"Pagume", 13}};
+
 std::string FoldedSymbol(const icu::UnicodeString& symbol) {
   std::string text;
   return Folded(symbol.toUTF8String(text));
@@ -73,7 +77,11 @@ const MonthNumbers& MonthsOf(Calendar calendar) {
     return persian;
   }
   if (calendar == Calendar::kEthiopian) {
-    static const MonthNumbers ethiopic = MonthsOf(kEthiopicLocales, "ethiopic");
+    static const MonthNumbers ethiopic = [] {
+      MonthNumbers months = MonthsOf(kEthiopicLocales, "ethiopic");
+      for (const auto& [name, month] : kMoreEthiopicMonths) AddMonth(Folded(name), month, months);
+      return months;
+    }();
     return ethiopic;
   }
   static const MonthNumbers gregorian = [] {

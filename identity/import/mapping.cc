@@ -6,6 +6,7 @@
 #include "base/toml_table.h"
 #include "identity/canonical/value.h"
 #include "identity/import/text_decoder.h"
+#include "identity/import/zone_check.h"
 #include "identity/validate.h"
 
 namespace symbolon::identity {
@@ -71,6 +72,14 @@ absl::Status ReadPlaceholders(const TomlTable& file, Mapping& mapping) {
 }
 
 absl::Status ReadSource(const TomlTable& table, FieldMapping& field) {
+  if (table.Has("from")) {
+    ASSIGN_OR_RETURN(const std::string from, table.String("from"));
+    field.from_mrz = from == "mrz" && table.Keys().size() == 1 &&
+                     std::ranges::count(kAttributesInZone, field.slot->name) > 0;
+    if (field.from_mrz) return absl::OkStatus();
+    return table.Error("from", fmt::format("must be \"mrz\", and the only setting. It is for {}",
+                                           fmt::join(kAttributesInZone, ", ")));
+  }
   if (table.Has("column") + table.Has("columns") + table.Has("const") != 1) {
     return table.Error("column", "give exactly one of column, columns and const");
   }
@@ -186,12 +195,14 @@ absl::StatusOr<FieldMapping> ReadField(const TomlTable& fields, const RecordType
   if (field.slot->presence == Presence::kReserved)
     return fields.Error(slot_name, "is reserved; it cannot be mapped");
   ASSIGN_OR_RETURN(const TomlTable table, fields.Table(slot_name));
-  RETURN_IF_ERROR(table.OnlyThese({"column", "columns", "join", "const", "values", "format", "calendar",
-                                   "lang", "drop_below_year_if", "encoding", "placeholders"}));
+  RETURN_IF_ERROR(table.OnlyThese({"column", "columns", "join", "const", "from", "values", "format",
+                                   "calendar", "lang", "drop_below_year_if", "encoding", "placeholders"}));
   if (table.Has("placeholders")) {
     ASSIGN_OR_RETURN(field.placeholders, ComparableList(table, "placeholders"));
   }
   RETURN_IF_ERROR(ReadSource(table, field));
+  if (field.from_mrz && FindSlot(type, "mrz") == nullptr)
+    return table.Error("from", "is only for travel documents");
   RETURN_IF_ERROR(ReadDateSettings(table, field));
   RETURN_IF_ERROR(ReadTypeSettings(table, field));
   RETURN_IF_ERROR(ReadValues(table, field));

@@ -27,6 +27,7 @@ struct FieldMapping {
   std::vector<std::string> columns;  // names as CanonicalText() gives them; empty for a constant
   std::string join = " ";            // put between columns that are not empty
   std::optional<std::string> constant;
+  bool from_mrz = false;  // the machine-readable zone of the row has the value
 
   // Translates the text of the column. A text that is not in the table is refused, unless it is empty.
   std::optional<std::map<std::string, std::string>> values;

@@ -8,6 +8,7 @@
 #include "identity/derive.h"
 #include "identity/import/damaged_letters.h"
 #include "identity/import/proposal/cell_guess.h"
+#include "identity/import/proposal/vocabulary.h"
 #include "identity/import/written_date.h"
 #include "identity/import/zone_check.h"
 #include "identity/validate.h"
@@ -20,7 +21,7 @@ Canonical<Bytes> CellText(const Slot& slot, const std::string& cell) {
   if (slot.type != ValueType::kMrz) return CanonicalText(cell);
   const size_t first = cell.find_first_not_of(" \t\r\n");
   if (first == std::string::npos) return Bytes();
-  return Bytes(cell.substr(first, cell.find_last_not_of(" \t\r\n") - first + 1));
+  return ZoneInLines(cell.substr(first, cell.find_last_not_of(" \t\r\n") - first + 1));
 }
 
 bool IsInLatinLetters(ByteView name) {
@@ -88,7 +89,9 @@ std::vector<NameSlots> PeopleOf(const RecordType& type) {
 RowMapper::RowMapper(const Mapping& mapping, const std::unordered_map<std::string, size_t>& header,
                      int current_year, ChipReader read_chip)
     : mapping_(mapping), header_(header), current_year_(current_year), read_chip_(std::move(read_chip)) {
-  like_none_ = {"UNKNOWN", "INCONNU", "DESCONOCIDO", "DESCONHECIDO"};
+  for (const Words& row : CellWords()) {
+    if (row.meaning == "none") like_none_.insert(row.words.begin(), row.words.end());
+  }
   for (const std::string& text : mapping.placeholders) like_none_.insert(absl::AsciiStrToUpper(text));
 }
 
@@ -122,6 +125,7 @@ class RowMapper::Row {
         SetCanonical(field, *raw);
       }
     }
+    MapFromZone();
     for (const NameSlots& person : PeopleOf(*record_.type)) MapName(person);
     if (!mapper_.mapping_.ef_sod.empty()) MapChip();
   }
@@ -176,6 +180,16 @@ class RowMapper::Row {
     if (std::ranges::find(warnings_, warning) == warnings_.end()) warnings_.push_back(std::move(warning));
   }
 
+  // Without a zone, its own refusal says enough.
+  void MapFromZone() {
+    for (const FieldMapping& field : mapper_.mapping_.fields) {
+      if (!field.from_mrz) continue;
+      const Bytes mrz(record_.Get("mrz"));
+      refused_[field.slot->number] = mrz.empty();
+      if (!mrz.empty()) SetCanonical(field, ValueInZone(mrz, field.slot->name));
+    }
+  }
+
   void CheckZone() {
     const ZoneDifferences differences = CompareWithZone(record_);
     const auto column = [&](const Slot* slot) {
@@ -220,6 +234,7 @@ class RowMapper::Row {
   // What would be published as it stands, but is seldom meant.
   void WarnOfText(const FieldMapping& field, const std::string& column, const Bytes& text) {
     const ValueType type = field.slot->type;
+    if (type == ValueType::kNumber && IsProgramsNone(text)) Warn(column, RejectCode::kLooksLikeNone);
     if (type == ValueType::kSex && text == "0") Warn(column, RejectCode::kZeroForSex);
     if (type == ValueType::kPastCountry || type == ValueType::kCountry) {
       if (text == "NA") Warn(column, RejectCode::kLooksLikeNone);  // it would be Namibia
@@ -263,6 +278,8 @@ class RowMapper::Row {
       joined += *text;
     }
     if (joined.empty()) return joined;
+    if (filled < field.columns.size() && field.slot->number == record_.type->key_slot)
+      Warn(field.ReportedColumn(), RejectCode::kIncompleteNumber);
     if (!field.values) {
       // Day, month and year in columns of their own: without the month, the day must not take its place.
       const bool has_parts = HoldsDate(*field.slot) && !field.date_format.is_mrz() &&
@@ -312,6 +329,9 @@ class RowMapper::Row {
       if (ColumnKey(*mark) == ColumnKey(when)) bytes = bytes.substr(0, 4) + "-XX-XX";
     }
     if (is_written_date && IsStandInDate(bytes)) Warn(field.ReportedColumn(), RejectCode::kStandInDate);
+    // The days with the numbers 1900 to 2030.
+    if (is_written_date && bytes >= "1905-03-14" && bytes <= "1905-07-22")
+      Warn(field.ReportedColumn(), RejectCode::kYearAsDay);
     if (field.slot->number == record_.type->key_slot) key_ = *NumberInParts(raw);
     record_.values[field.slot->number] = std::move(bytes);
   }

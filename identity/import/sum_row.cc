@@ -12,7 +12,7 @@ bool IsSumRow(const std::vector<std::string>& cells, size_t columns) {
   for (const std::string& cell : cells) {
     if (cell.empty()) continue;
     if (filled++ == 0) first = &cell;
-    texts += cell.find_first_not_of("0123456789., ") != std::string::npos;
+    texts += cell.find_first_not_of("0123456789.,/- ") != std::string::npos;
   }
   // Sum is a family name, too.
   return first != nullptr && (texts == 1 || filled * 3 <= columns) && BeginsWithTotal(*first);

@@ -37,6 +37,11 @@ std::string WithoutTime(const std::string& text) {
   if (EndOfDigits(text, 0) == kCompactDigits + 6 ||
       (EndOfDigits(text, 0) == kCompactDigits && text.size() > kCompactDigits && text[kCompactDigits] == 'T'))
     return text.substr(0, kCompactDigits);
+  // "14h30" and "14.30", after a whole date.
+  const size_t hour = text.rfind(' ') + 1, sign = EndOfDigits(text, hour);
+  if (hour > kCompactDigits && sign > hour && sign <= hour + 2 && sign < text.size() &&
+      (text[sign] == 'h' || text[sign] == '.') && EndOfDigits(text, sign + 1) == sign + 3)
+    return text.substr(0, hour - 1);
   for (size_t colon = text.find(':', 1); colon != std::string::npos; colon = text.find(':', colon + 1)) {
     const size_t start = text.find_last_not_of(kDecimalDigits, colon - 1) + 1;
     if (start == colon || colon - start > 2 || EndOfDigits(text, colon + 1) != colon + 3) continue;
@@ -96,8 +101,9 @@ Canonical<Bytes> ReadWithWords(const std::string& text, const DateFormat& format
   const std::string& era = calendar == Calendar::kBuddhist    ? buddhist_era
                            : calendar == Calendar::kEthiopian ? ethiopian_era
                                                               : common_era;
-  const std::vector<std::string> words =
-      absl::StrSplit(absl::StrReplaceAll(Folded(text), {{era, " "}}), ' ', absl::SkipEmpty());
+  std::string folded = absl::StrReplaceAll(Folded(text) + " ", {{era, " "}});
+  if (calendar == Calendar::kEthiopian) absl::StrReplaceAll({{" E C ", " "}, {" EC ", " "}}, &folded);
+  const std::vector<std::string> words = absl::StrSplit(folded, ' ', absl::SkipEmpty());
   std::vector<std::string> numbers;
   std::string name;
   bool counts_months = false;
@@ -156,6 +162,15 @@ Canonical<Bytes> ReadDate(ByteView text, const DateFormat& format, Calendar cale
     return ReadCompact(day, format, calendar);
   if (format.is_compact() && format.order() == "YMD" && day.size() == 6 && IsAllDigits(day))
     return CanonicalDate(day.insert(4, "/"), {}, calendar);
+  if (day.size() == 6 && IsAllDigits(day)) return RejectCode::kTwoDigitYear;
+  if (day.starts_with("0001-01-01") || day.starts_with("9999-12-31") || day.ends_with("/0001") ||
+      day.ends_with("/9999"))
+    return RejectCode::kStandInDate;
+  // Statisticians write 99 for a day or month that is not known.
+  for (size_t at = 0; at < day.size(); at = EndOfDigits(day, at) + 1) {
+    if (day.size() == 10 && EndOfDigits(day, at) == at + 2 && day.compare(at, 2, "99") == 0)
+      day.replace(at, 2, "00");
+  }
   date = CanonicalDate(day, format, calendar);
   if (date.ok()) return date;
   if (day.find_first_not_of("0123456789X?_-/. ") != std::string::npos) {

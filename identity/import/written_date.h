@@ -10,7 +10,7 @@ namespace symbolon::identity {
 
 // Gives what CanonicalDate() gives, where that reads the text. `format` decides only what the text leaves open: a date
 // that begins with its year or names its month is read in any format. The day is the one that is written, whatever
-// time and zone follow. `format` must not be MRZ. Also refuses with kDayNumber and kUnclearDateOrder.
+// time and zone follow. `format` must not be MRZ. Also refuses with kDayNumber, kUnclearDateOrder and kStandInDate.
 Canonical<Bytes> ReadDate(ByteView text, const DateFormat& format, Calendar calendar);
 
 // What the numbers of a date show about their order.

@@ -21,13 +21,26 @@ struct ZoneFields {
 ZoneFields FieldsOfZone(const Bytes& mrz) {
   const std::vector<std::string> lines = absl::StrSplit(mrz, '\n');
   const std::string &first = lines[0], &second = lines[1];
-  // A long number goes on in the optional data. The row's number need only contain its first nine characters.
+  // A long number goes on in the optional data, and has its check digit there.
+  const auto number = [](const std::string& line, size_t at, size_t optional) {
+    std::string all = line.substr(at, 9);
+    const size_t end = line.find('<', optional);
+    if (line[at + 9] == '<' && end > optional)
+      all += line.substr(optional, std::min(end, line.size()) - optional - 1);
+    std::erase(all, '<');
+    return all;
+  };
   if (lines.size() == 3) {
-    return {first.substr(2, 3),  lines[2], first.substr(5, 9), second.substr(15, 3), second.substr(0, 6),
+    return {first.substr(2, 3),  lines[2], number(first, 5, 15), second.substr(15, 3), second.substr(0, 6),
             second.substr(8, 6), second[7]};
   }
-  return {first.substr(2, 3),   first.substr(5),      second.substr(0, 9), second.substr(10, 3),
-          second.substr(13, 6), second.substr(21, 6), second[20]};
+  return {first.substr(2, 3),
+          first.substr(5),
+          number(second, 0, 28),
+          second.substr(10, 3),
+          second.substr(13, 6),
+          second.substr(21, 6),
+          second[20]};
 }
 
 bool ZoneHasOtherDate(const std::string& zone, ByteView date) {
@@ -77,12 +90,31 @@ bool SharesComponent(const Bytes& name, const std::string& zone) {
 
 }  // namespace
 
+Bytes ZoneInLines(ByteView cell) {
+  Bytes lines(cell);
+  if (lines.find('\n') != Bytes::npos) return lines;
+  std::erase(lines, ' ');
+  const size_t width = lines.size() == 90 ? 30 : lines.size() / 2;
+  if (lines.size() != 90 && lines.size() != 88 && lines.size() != 72) return Bytes(cell);
+  for (size_t at = lines.size() - width; at > 0; at -= width) lines.insert(at, "\n");
+  return lines;
+}
+
+Bytes ValueInZone(const Bytes& mrz, std::string_view attribute) {
+  const ZoneFields zone = FieldsOfZone(mrz);
+  const auto before_filler = [](const Bytes& field) { return field.substr(0, field.find('<')); };
+  if (attribute == "mrz_format") return Bytes(MrzFormatName(mrz));
+  if (attribute == "document_code") return before_filler(mrz.substr(0, 2));
+  if (attribute == "issuing_state") return before_filler(zone.state);
+  if (attribute == "nationality") return before_filler(zone.nationality);
+  return attribute == "document_number" ? zone.number : "";
+}
+
 ZoneDifferences CompareWithZone(const Record& record) {
   const Slot* const zone_slot = FindSlot(*record.type, "mrz");
   const Bytes mrz = zone_slot == nullptr ? "" : record.values[zone_slot->number].value_or("");
   if (MrzFormatName(mrz).empty()) return {};
-  ZoneFields zone = FieldsOfZone(mrz);
-  std::erase(zone.number, '<');
+  const ZoneFields zone = FieldsOfZone(mrz);
   ZoneDifferences found;
   const auto check = [&](const char* attribute, const auto& differs, std::vector<const Slot*>& list) {
     const Slot* const slot = FindSlot(*record.type, attribute);

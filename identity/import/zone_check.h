@@ -14,6 +14,15 @@ struct ZoneDifferences {
   std::vector<const Slot*> doubtful;
 };
 
+// With line ends between its lines, also if a cell has spaces there, or nothing.
+Bytes ZoneInLines(ByteView cell);
+
+// What a canonical zone says about document_code, issuing_state, document_number, nationality or mrz_format. Empty for
+// any other attribute.
+Bytes ValueInZone(const Bytes& mrz, std::string_view attribute);
+inline constexpr std::string_view kAttributesInZone[] = {"nationality", "document_code", "issuing_state",
+                                                         "document_number", "mrz_format"};
+
 // Nothing for a record without a zone. What either side leaves unknown is no difference.
 ZoneDifferences CompareWithZone(const Record& record);
 

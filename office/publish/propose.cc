@@ -91,7 +91,7 @@ symbolon::Json ToJson(const identity::Proposal& proposal) {
   for (const identity::SampleColumn& column : proposal.table.columns)
     columns.push_back(ColumnJson(column, proposal));
   for (const identity::ProposedField& field : proposal.fields) {
-    if (field.columns.empty()) constants[std::string(field.slot->name)] = field.constant;
+    if (!field.constant.empty()) constants[std::string(field.slot->name)] = field.constant;
   }
   for (const identity::Slot* slot : proposal.missing) missing.push_back(slot->name);
   return {{"ok", true},

@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "base/status_macros.h"
+#include "identity/import/damaged_letters.h"
 #include "identity/import/table/spreadsheet_text.h"
 #include "office/chip/chip_slots.h"
 #include "office/publish/file_source.h"
@@ -115,6 +116,9 @@ void NameWhatIsThere(const identity::Table& table, Survey& survey) {
   for (ReasonSum& sum : survey.sums) {
     if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn))
       sum.why += fmt::format(" The file has: {}.", fmt::join(table.header().fields, "; "));
+    if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn) &&
+        std::ranges::any_of(table.header().fields, identity::HasDamagedLetters))
+      sum.why += " Its letters look misread: does it have another encoding than the mapping says?";
     if (sum.reason == identity::ReasonName(identity::RejectCode::kSeveralSheets))
       sum.why += fmt::format(" Add --sheet with one of: {}.", fmt::join(sheets, "; "));
   }

@@ -1,4 +1,4 @@
-// libFuzzer target for tables: a mapping is proposed for the input, and the input is read with it. An input with "<row"
+// libFuzzer target for tables: the input is read with a fixed mapping, and with one that is proposed for it. An input with "<row"
 // is put into a workbook as a sheet, because a mutation of packed bytes would only ever fail their checksum.
 
 #include <cstdlib>
@@ -11,6 +11,20 @@ namespace {
 
 namespace identity = symbolon::identity;
 
+constexpr char kMapping[] = R"(
+version = 1
+record_type = "birth"
+keep_years = 9
+[csv]
+encoding = "windows-1252"
+[fields]
+registration_number = { column = "No" }
+registration_date = { column = "Registered", format = "DAYS1900" }
+family_name = { column = "Surname" }
+sex = { column = "Sex" }
+birth_date = { column = "Born", format = "DD/MM/YYYY" }
+)";
+
 // The first line is the format of style 1, and the second the shared string 0.
 std::string WorkbookWith(const std::string& input) {
   const size_t first = input.find('\n'), second = input.find('\n', first + 1);
@@ -22,23 +36,29 @@ std::string WorkbookWith(const std::string& input) {
   return book.File();
 }
 
+void ReadAllRows(identity::Mapping mapping, const std::string& file) {
+  const auto reader =
+      identity::RecordReader::Create(std::move(mapping), {}, identity::FileOfBytes(file)).value();
+  for (identity::ImportedRow row; reader->Next(row).value();) {
+    if (row.ok() != row.record.has_value()) std::abort();
+  }
+  reader->Doubts();
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
+  static const identity::Mapping fixed = identity::ParseMapping(kMapping, "m.toml").value();
   std::string input(reinterpret_cast<const char*>(data), size);
   if (!identity::IsBinaryFile(input) && input.find("<row") != std::string::npos) input = WorkbookWith(input);
+  ReadAllRows(fixed, input);
+  if (size % 16 != 0) return 0;  // a proposal takes twenty times as long
   auto sample = identity::ReadTableSample(identity::FileOfBytes(input));
   if (!sample.ok()) return 0;
   const auto proposal = identity::ProposeMapping(
       *std::move(sample), {.record_type = "", .country = "KEN", .find_provinces = {}, .current_year = 2026});
   if (!proposal.ok()) std::abort();
   auto mapping = identity::ParseMapping(identity::MappingText(*proposal), "m.toml");
-  if (!mapping.ok()) return 0;  // a column is missing
-  const auto reader =
-      identity::RecordReader::Create(*std::move(mapping), {}, identity::FileOfBytes(input)).value();
-  for (identity::ImportedRow row; reader->Next(row).value();) {
-    if (row.ok() != row.record.has_value()) std::abort();
-  }
-  reader->Doubts();
+  if (mapping.ok()) ReadAllRows(*std::move(mapping), input);  // otherwise a column is missing
   return 0;
 }

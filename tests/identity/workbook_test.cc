@@ -61,6 +61,7 @@ TEST(Workbook, ZerosMayExistOnlyInTheFormat) {
   EXPECT_EQ(NumberShown("123456", "0000"), "123456");
   EXPECT_EQ(NumberShown("1234567", R"(000\-00\-0000)"), "001-23-4567");
   EXPECT_EQ(NumberShown("12", R"("B/"0000;[Red]-0)"), "B/0012");
+  EXPECT_EQ(NumberShown("123456", "[<=9999]0000;00-0000"), "12-3456");
   EXPECT_EQ(NumberShown("1234567", "#,##0"), "1234567");
   EXPECT_EQ(NumberShown("12", "0.00"), "12");
   EXPECT_EQ(NumberShown("3.1", "0.00"), "3.10");

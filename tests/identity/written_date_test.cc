@@ -47,6 +47,7 @@ TEST(WrittenDate, ADateThatShowsItsOrderIsReadInAnyFormat) {
 TEST(WrittenDate, TheFormatDecidesWhatIsOpen) {
   EXPECT_EQ(DateRead("03/02/2024 9:15 PM", "DD/MM/YYYY"), "2024-02-03");
   EXPECT_EQ(DateRead("03/02/2024 9:15 PM", "MM/DD/YYYY"), "2024-03-02");
+  EXPECT_EQ(DateRead("03/02/2024 à 14h30", "DD/MM/YYYY"), "2024-02-03");
   EXPECT_EQ(DateRead("03022024", "DD/MM/YYYY"), "2024-02-03");
   EXPECT_EQ(DateRead("3022024", "MMDDYYYY"), "2024-03-02");
   EXPECT_EQ(DateRead("45343", "DAYS1900"), "2024-02-21");
@@ -57,6 +58,7 @@ TEST(WrittenDate, TheFormatDecidesWhatIsOpen) {
 
 TEST(WrittenDate, PartsMayBeUnknown) {
   EXPECT_EQ(DateRead("19420000", "YYYYMMDD"), "1942-XX-XX");
+  EXPECT_EQ(DateRead("99/99/1980", "DD/MM/YYYY"), "1980-XX-XX");
   EXPECT_EQ(DateRead("193806", "YYYYMMDD"), "1938-06-XX");
   EXPECT_EQ(DateRead("May 1987", "DD/MM/YYYY"), "1987-05-XX");
   EXPECT_EQ(DateRead("tháng 5 năm 1987", "DD/MM/YYYY"), "1987-05-XX");

@@ -173,8 +173,8 @@ TEST_F(RealExport, AnAnswerIsRememberedButAGuessIsNot) {
 
 TEST_F(RealExport, DamagedLettersAreWarnedOf) {
   Propose(BirthsWith(kSurnameColumn, {"Moyo", "Tr?n", "K\uFFFDhler", "MuÃ±oz", "GarcÃ\u00ADa", "????",
-                                      "Dvoøák", "Ren&eacute;e"}));
-  EXPECT_THAT(Warnings(), ::testing::SizeIs(7));
+                                      "Dvoøák", "Ren&eacute;e", "NU#EZ", "Ayþe"}));
+  EXPECT_THAT(Warnings(), ::testing::SizeIs(9));
   EXPECT_THAT(Warnings(), ::testing::Each(::testing::EndsWith("Surname damaged_letters")));
   Read(BirthsWith(kSurnameColumn, {"Nguyễn", "N’Diaye", "McDonald", "Ó hÓgáin-Müller", "Conceição", "ใจดี",
                                    "রহমান", "عبد الرحمن", "山田 はな", "ÂNGELO"}));
@@ -272,6 +272,38 @@ TEST_F(RealExport, OrderCalendarAndDayNumbersAreAskedAbout) {
   EXPECT_THAT(asked({"13/05/2016"}, "ETH"), HasSubstr("date:Date of birth=DD/MM/YYYY"));
   EXPECT_EQ(asked({"23/05/2016", "04/13/2015"}), "date:Date of birth=DD/MM/YYYY ethiopian");
   EXPECT_THAT(Values("birth_date"), ElementsAre("2024-02-01", "2023-09-09"));
+}
+
+TEST_F(RealExport, ARegisterHasOneCalendarAndItsHeaderMayNameTheOrder) {
+  const std::string rows = "1,20/09/2016,Bekele,Hana,F,13/06/2008\n";
+  const Lines both = {"date:Date of birth=DD/MM/YYYY ethiopian", "date:Registered on=DD/MM/YYYY ethiopian"};
+  EXPECT_EQ(Propose(kBirthHeader + rows + "2,20/09/2016,Alemu,Abel,M,30/02/2006\n"), both);
+  EXPECT_EQ(Propose("Births of 2016 E.C.\n" + kBirthHeader + rows), both);
+  EXPECT_THAT(Values("registration_date"), ElementsAre("2024-05-28"));
+  Propose(absl::StrReplaceAll(kBirthHeader, {{"birth", "birth (MM/DD/YYYY)"}}) +
+          "1,25/06/2024,Moyo,Eva,F,02/03/2024\n");
+  EXPECT_THAT(Values("birth_date"), ElementsAre("2024-02-03"));
+}
+
+TEST_F(RealExport, AHeaderMayHaveTwoRowsAndRemarksBelowIt) {
+  EXPECT_THAT(
+      Propose(
+          "Entry No.,Registered on,Child,,,,Mother,\n,,Surname,Given names,Sex,Date of birth,Surname,Given "
+          "names\n"
+          "1,2,3,4,5,6,7,8\n1,17/06/2025,Moyo,Eva,F,19/05/2025,Dube,Ida\n2,17/06/2025,Zulu,Tom,M,20/05/"
+          "2025,not recorded,\n"
+          "3,17/06/2025,Zulu,Tim,M,21/05/2025,,\nPrepared by:,the night shift,,,Date:,06/30/2025,,\n\x1A"),
+      IsEmpty());
+  EXPECT_THAT(Values("family_name"), ElementsAre("Moyo", "Zulu", "Zulu"));
+  EXPECT_THAT(Values("mother_family_name"), ElementsAre("Dube", "", ""));
+}
+
+TEST_F(RealExport, APartOfTheNumberOrAYearInADateCellIsMissed) {
+  Read("Year," + kBirthHeader +
+           "2025,1,17/06/2025,Moyo,Eva,F,09/06/1905\n,2,17/06/2025,Zulu,Tom,M,19/05/2025\n",
+       absl::StrReplaceAll(kEarlierMapping,
+                           {{R"(column = "Entry No.")", R"(columns = ["Year", "Entry No."])"}}));
+  EXPECT_THAT(Warnings(), ElementsAre("2 Date of birth year_as_day", "3 Year+Entry No. incomplete_number"));
 }
 
 TEST_F(RealExport, AnEarlierMappingFitsAnotherSeparatorLetterCaseEncodingAndFileType) {
@@ -383,6 +415,17 @@ TEST_F(RealExport, AZoneMustBelongToItsRowAndASumIsNoRecord) {
   EXPECT_THAT(Refusals(), ElementsAre("2 Surname mrz_contradicts_row", "2 Given names mrz_contradicts_row"));
   Read(kPassportHeader + absl::StrReplaceAll(his, {{"790423", "790424"}}) + he, plain);
   EXPECT_THAT(Refusals(), ElementsAre("2 MRZ 1+MRZ 2 bad_check_digit"));
+}
+
+TEST_F(RealExport, TheZoneGivesWhatNoColumnHasAlsoFromOneCell) {
+  const std::string his = ZoneCells("OTIENO<<PAUL", "AK9000011", "790423", 'M', "310914");
+  std::string hers = ZoneCells("WAMBUI<<GRACE", "AK9000022", "881130", 'F', "330115");
+  hers[1] = 'D';
+  Propose("MRZ,Surname,Given names,Sex,Date of birth,Date of expiry\n" + his.substr(0, 44) + his.substr(45) +
+          "Otieno,Paul,M,23/04/1979,14/09/2031\n" + hers.replace(44, 1, " ") +
+          "Wambui,Grace,F,30/11/1988,15/01/2033\n");
+  EXPECT_THAT(Values("document_code"), ElementsAre("P", "PD"));
+  EXPECT_THAT(Values("document_number"), ElementsAre("AK9000011", "AK9000022"));
 }
 
 TEST_F(RealExport, RefusedRowsAreTextInASpreadsheetAndComeBackWithoutTheMark) {

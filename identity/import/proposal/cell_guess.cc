@@ -1,5 +1,7 @@
 #include "identity/import/proposal/cell_guess.h"
 
+#include <absl/strings/ascii.h>
+
 #include <algorithm>
 
 #include "identity/canonical/country.h"
@@ -112,6 +114,16 @@ bool IsNone(std::string_view text) {
 }
 
 bool IsPerhapsNone(std::string_view text) {
+  // "not in the book". In "No Min-woo" and "Sin Mei", a capital follows.
+  constexpr std::string_view kDenials[] = {"not ", "no ",  "non ",   "sin ",  "sans ",
+                                           "sem ", "não ", "tidak ", "hindi "};
+  const std::string small = absl::AsciiStrToLower(std::string(text.substr(0, 1))) +
+                            std::string(text.substr(std::min<size_t>(1, text.size())));
+  if (std::ranges::any_of(kDenials, [&](std::string_view word) {
+        return small.starts_with(word) && small.size() > word.size() &&
+               absl::ascii_islower(small[word.size()]);
+      }))
+    return true;
   constexpr size_t kLongest = 32;  // saves folding most names
   return text.size() <= kLongest && !text.starts_with('#') && SaysCell(text, "perhaps_none");
 }

@@ -95,24 +95,45 @@ bool HasScript(const std::vector<SampleColumn>& columns, char32_t first, char32_
   });
 }
 
+bool HasAnyOf(const std::string& text, std::initializer_list<const char*> words) {
+  const std::string folded = " " + Folded(text) + " ";
+  return std::ranges::any_of(words, [&](const char* word) { return folded.find(word) != std::string::npos; });
+}
+
 // "Date of birth (E.C.)"
-bool NamesEthiopia(const std::vector<SampleColumn>& columns) {
-  return std::ranges::any_of(columns, [](const SampleColumn& column) {
-    const std::string words = " " + Folded(column.name) + " ";
-    const std::string first = column.values.empty() ? "" : Folded(column.values.front().first);
-    return first == "ETH" || first.starts_with("ETHIOPIA") ||
-           std::ranges::any_of(
-               std::initializer_list<const char*>{" E C ", " EC ", " ETHIOPIAN ", " KEBELE ", " WOREDA "},
-               [&](const char* word) { return words.find(word) != std::string::npos; });
-  });
+bool NamesEthiopianCalendar(const std::string& text) {
+  return HasAnyOf(text, {" E C ", " EC ", " ETHIOPIAN CAL", " ETHIOPIAN DATE", " ዓ ም "});
+}
+
+bool NamesEthiopia(const std::string& text) {
+  return HasAnyOf(text, {" ETH ", " ETHIOPIA", " ADDIS ", " KEBELE ", " WOREDA "});
+}
+
+// "Born (MM/DD/YYYY)". Empty if the name does not say it.
+std::string OrderInName(const std::string& name) {
+  if (HasAnyOf(name, {" DD MM ", " DDMM", " JJ MM ", " D M "})) return "DMY";
+  return HasAnyOf(name, {" MM DD YY", " MM DD AA", " MMDDYY", " M D Y"}) ? "MDY" : "";
 }
 
 class DateGuesser {
  public:
-  DateGuesser(const std::vector<SampleColumn>& columns, const DateHints& hints)
+  DateGuesser(const TableSample& table, const DateHints& hints)
       : current_year_(hints.current_year),
-        in_ethiopia_(hints.country == "ETH" || HasScript(columns, 0x1200, 0x137F) || NamesEthiopia(columns)),
-        in_nepal_(hints.country == "NPL" || HasScript(columns, 0x0900, 0x097F)) {}
+        prefers_ethiopian_(NamesEthiopianCalendar(table.title)),
+        in_ethiopia_(hints.country == "ETH" || HasScript(table.columns, 0x1200, 0x137F) ||
+                     NamesEthiopia(table.title)),
+        in_nepal_(hints.country == "NPL" || HasScript(table.columns, 0x0900, 0x097F)) {
+    for (const SampleColumn& column : table.columns) {
+      prefers_ethiopian_ |= NamesEthiopianCalendar(column.name);
+      in_ethiopia_ |= NamesEthiopia(column.name) ||
+                      (!column.values.empty() && NamesEthiopia(column.values.front().first));
+    }
+    in_ethiopia_ |= prefers_ethiopian_;
+    // A register has one calendar. If one column is Ethiopian, the others probably are, too.
+    prefers_ethiopian_ |= std::ranges::any_of(table.columns, [&](const SampleColumn& column) {
+      return column.filled > 0 && Of(column).calendar == Calendar::kEthiopian;
+    });
+  }
 
   DateGuess Of(const SampleColumn& column) const {
     const Texts texts = DateTextsOf(column);
@@ -122,7 +143,9 @@ class DateGuesser {
          {Calendar::kGregorian, Calendar::kBuddhist, Calendar::kSolarHijri, Calendar::kEthiopian}) {
       for (const std::string& format : formats) trials.push_back(TryReading(texts, {format, calendar}));
     }
-    std::ranges::stable_sort(trials, std::greater(), &DateTrial::readable);
+    std::ranges::stable_sort(trials, std::greater(), [&](const DateTrial& trial) {
+      return std::pair(trial.readable, prefers_ethiopian_ && trial.reading.calendar == Calendar::kEthiopian);
+    });
     DropUnlikelyEthiopian(trials);
     if (!trials.front().has_real_date || trials.front().readable * 2 < texts.size())
       return OfDayNumbers(texts);
@@ -142,6 +165,7 @@ class DateGuesser {
 
   // Years around 1400 may be those of the lunar Hijri calendar, which has no 31st day. Nepal's years look Gregorian.
   bool IsCalendarEvident(const DateTrial& trial, const Texts& texts) const {
+    if (trial.reading.calendar == Calendar::kEthiopian) return in_ethiopia_;
     if (trial.reading.calendar != Calendar::kSolarHijri) return !in_nepal_;
     return std::ranges::any_of(texts, [&](const std::string& text) {
       const std::string words = " " + Folded(text) + " ";
@@ -160,7 +184,8 @@ class DateGuesser {
     const std::string next_year = std::to_string(current_year_ + 1);
     std::erase_if(trials, [&](const DateTrial& trial) {
       if (trial.reading.calendar != Calendar::kEthiopian) return false;
-      return trial.readable <= otherwise || (current_year_ > 0 && std::ranges::max(trial.dates) >= next_year);
+      return (trial.readable <= otherwise && !prefers_ethiopian_) ||
+             (current_year_ > 0 && std::ranges::max(trial.dates) >= next_year);
     });
   }
 
@@ -208,6 +233,7 @@ class DateGuesser {
   }
 
   int current_year_;
+  bool prefers_ethiopian_;
   bool in_ethiopia_;
   bool in_nepal_;
 };
@@ -216,8 +242,8 @@ std::string OrderNamed(const DateReading& reading) {
   return DateFormat::Parse(reading.format).value_or(DateFormat()).order();
 }
 
-// Where a column leaves only the order of day and month open, the other columns may show it.
-void FollowOtherColumns(DateGuess& guess, const std::set<std::string>& orders, bool is_calendar_evident) {
+// Where a column leaves only the order of day and month open, its name or the other columns may show it.
+void FollowOrder(DateGuess& guess, const std::set<std::string>& orders, bool is_calendar_evident) {
   if (guess.sure || guess.may_be_numbers || orders.size() != 1) return;
   const auto others = std::stable_partition(
       guess.readings.begin(), guess.readings.end(),
@@ -244,8 +270,9 @@ Canonical<Bytes> DateReading::Read(const std::string& text) const {
   return ReadDate(text, DateFormat::Parse(format).value_or(DateFormat()), calendar);
 }
 
-std::vector<DateGuess> GuessDates(const std::vector<SampleColumn>& columns, const DateHints& hints) {
-  const DateGuesser guesser(columns, hints);
+std::vector<DateGuess> GuessDates(const TableSample& table, const DateHints& hints) {
+  const std::vector<SampleColumn>& columns = table.columns;
+  const DateGuesser guesser(table, hints);
   std::vector<DateGuess> guesses;
   std::set<std::string> orders;
   for (const SampleColumn& column : columns) {
@@ -262,7 +289,9 @@ std::vector<DateGuess> GuessDates(const std::vector<SampleColumn>& columns, cons
   }
   for (size_t i = 0; i < columns.size(); ++i) {
     if (guesses[i].sure) continue;
-    FollowOtherColumns(guesses[i], orders, guesser.IsCalendarEvident({guesses[i]}, DateTextsOf(columns[i])));
+    const std::string named = OrderInName(columns[i].name);
+    FollowOrder(guesses[i], named.empty() ? orders : std::set{named},
+                guesser.IsCalendarEvident({guesses[i]}, DateTextsOf(columns[i])));
   }
   return guesses;
 }

@@ -37,7 +37,7 @@ struct DateHints {
 };
 
 // For each column. The columns are compared, because a program writes all its dates alike.
-std::vector<DateGuess> GuessDates(const std::vector<SampleColumn>& columns, const DateHints& hints);
+std::vector<DateGuess> GuessDates(const TableSample& table, const DateHints& hints);
 
 // The question about a column, with the answer if there is one. Any format and calendar of a mapping file is taken.
 absl::StatusOr<Question> DateQuestion(const SampleColumn& column, const DateGuess& guess,

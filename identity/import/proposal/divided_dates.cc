@@ -17,9 +17,16 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
       });
     };
     const auto day = part("date"), year = part("year");
-    const SlotGuess guess =
+    SlotGuess guess =
         day == columns.end() || year == columns.end() ? SlotGuess() : SlotOf(*day, *proposal.type);
     if (guess.slot == nullptr || !HoldsDate(*guess.slot)) continue;
+    // Beside "Date of registration", a bare "Day" is that of the birth.
+    const auto is_taken = [&](const Slot* slot) {
+      const ProposedField* const other = slot == nullptr ? nullptr : proposal.FieldFor(*slot);
+      return slot == nullptr || (other != nullptr && !other->format.empty());
+    };
+    if (is_taken(guess.slot)) guess = {FindSlot(*proposal.type, "birth_date"), false};
+    if (is_taken(guess.slot)) continue;
     ProposedField field{.slot = guess.slot,
                         .columns = {year->column->name, month.column->name, day->column->name},
                         .join = "/",
@@ -33,8 +40,7 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
       if (!date.empty()) date = row[position(*year)] + "/" + row[position(month)] + "/" + date;
     }
     joined.CountValues();
-    const DateGuess dates =
-        GuessDates(joined.columns, {options.country, options.current_year})[position(*day)];
+    const DateGuess dates = GuessDates(joined, {options.country, options.current_year})[position(*day)];
     field.calendar = dates.calendar;
     if (!dates.sure) {
       ASSIGN_OR_RETURN(Question question,

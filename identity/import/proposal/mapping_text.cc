@@ -32,6 +32,7 @@ std::string TomlList(const std::vector<std::string>& texts) {
 std::vector<std::string> SettingsOf(const ProposedField& field) {
   std::vector<std::string> all;
   if (!field.constant.empty()) all.push_back("const = " + TomlString(field.constant));
+  if (field.from_mrz) all.emplace_back("from = \"mrz\"");
   if (field.columns.size() == 1) all.push_back("column = " + TomlString(field.columns.front()));
   if (field.columns.size() > 1) all.push_back("columns = " + TomlList(field.columns));
   if (field.columns.size() > 1 && field.join != " ") all.push_back("join = " + TomlString(field.join));

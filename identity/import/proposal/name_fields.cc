@@ -116,8 +116,9 @@ class NamesOfPerson {
 
   void Put(const std::string& name, NameColumns columns, bool sure) {
     if (columns.empty()) return;
-    std::stable_partition(columns.begin(), columns.end(),
-                          [](const ColumnFacts* c) { return !ComesSecond(c); });
+    std::stable_partition(columns.begin(), columns.end(), [](const ColumnFacts* c) {
+      return !ComesSecond(c) && NamePartOf(*c) != NamePart::kMiddle;
+    });
     const Slot* slot = FindSlot(type_, whose_ + name);
     if (slot == nullptr) slot = FindSlot(type_, whose_ + name + "_latin");
     const bool taken =

@@ -16,6 +16,14 @@ bool IsWrittenAsName(const std::string& text) {
          text.size() <= 4;
 }
 
+// "Unspecified" is a sex, and a father who is not known.
+bool IsWordForSexX(const std::string& text, const SampleColumn& column) {
+  const Slot& sex = *FindSlot(*FindRecordType("birth"), "sex");
+  bool sure = true;
+  return MeaningOf(column.name).what == "sex" &&
+         TranslateCells({.name = "", .values = {{text, 1}}}, sex, "", {}, sure)[text] == "X";
+}
+
 // NA is Namibia, and XXX a nationality that is not known.
 bool IsAmongCountryCodes(const std::string& text, const SampleColumn& column) {
   const auto is_code = [&](const auto& value) {
@@ -74,7 +82,7 @@ absl::StatusOr<std::vector<Question>> EmptyPlaceholders(const Answers& answers, 
   std::vector<Question> questions;
   for (size_t i = 0; i < table.columns.size(); ++i) {
     for (const auto& [text, rows] : table.columns[i].values) {
-      if (!IsPerhapsNone(text) || IsNone(text)) continue;
+      if (!IsPerhapsNone(text) || IsNone(text) || IsWordForSexX(text, table.columns[i])) continue;
       Question& question = questions.emplace_back(
           NoneQuestion(table.columns[i].name, text,
                        !IsWrittenAsName(text) && !IsAmongCountryCodes(text, table.columns[i])));

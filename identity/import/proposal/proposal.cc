@@ -251,7 +251,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   result.table = std::move(table);
   result.questions = result.table.questions;
   ASSIGN_OR_RETURN(const std::vector<Question> nones, EmptyPlaceholders(options.answers, result.table));
-  std::vector<DateGuess> dates = GuessDates(result.table.columns, {options.country, options.current_year});
+  std::vector<DateGuess> dates = GuessDates(result.table, {options.country, options.current_year});
   std::vector<ColumnFacts> columns;
   for (size_t i = 0; i < dates.size(); ++i) {
     const SampleColumn& column = result.table.columns[i];

@@ -18,8 +18,9 @@ namespace symbolon::identity {
 
 struct ProposedField {
   const Slot* slot = nullptr;
-  std::vector<std::string> columns{};  // empty for a constant
+  std::vector<std::string> columns{};  // empty for a constant, or a value of the machine-readable zone
   std::string constant{};
+  bool from_mrz = false;
   std::string join = " ";
   std::string format{};  // of a date
   Calendar calendar = Calendar::kGregorian;

@@ -89,7 +89,7 @@ KeyColumns ChosenColumns(const std::vector<ColumnFacts>& columns, const Proposal
 void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal) {
   const auto field = std::ranges::find_if(
       proposal.fields, [&](const ProposedField& f) { return f.slot == &KeySlot(proposal); });
-  if (field == proposal.fields.end()) return;
+  if (field == proposal.fields.end() || field->columns.empty()) return;
   const auto guessed = std::ranges::find_if(
       columns, [&](const ColumnFacts& facts) { return facts.column->name == field->columns.front(); });
   KeyColumns key = ChosenColumns(columns, proposal, static_cast<size_t>(guessed - columns.begin()));

@@ -17,6 +17,7 @@ std::string NameInTable(const std::string& said, const TableSample& table) {
 ProposedField FieldFrom(const FieldMapping& said, const TableSample& table) {
   ProposedField field{.slot = said.slot,
                       .constant = said.constant.value_or(""),
+                      .from_mrz = said.from_mrz,
                       .placeholders = said.placeholders,
                       .is_remembered = true};
   for (const std::string& column : said.columns) field.columns.push_back(NameInTable(column, table));

@@ -37,6 +37,13 @@ size_t CountFilled(const std::vector<std::string>& cells) {
   return cells.size() - static_cast<size_t>(std::ranges::count(cells, ""));
 }
 
+bool HasLettersAndDigits(const std::vector<std::string>& cells) {
+  const auto has_digit = [](const std::string& cell) {
+    return std::ranges::any_of(*DecodeUtf8(cell), IsNumber);
+  };
+  return !std::ranges::all_of(cells, HasNoLetter) && std::ranges::any_of(cells, has_digit);
+}
+
 // Chooses the rows of the sample while they pass by.
 class Sampler {
  public:
@@ -62,14 +69,20 @@ class Sampler {
     });
   }
 
-  // Remarks and sums without a word fill hardly any cells.
+  // Remarks, signatures and rows that number the columns fill hardly any cells, or lack the letters or the digits that
+  // most rows have.
   std::vector<std::vector<std::string>> Rows() {
-    size_t fullest = 0;
-    for (const Kept& kept : kept_) fullest = std::max(fullest, CountFilled(kept.cells));
+    size_t fullest = 0, with_both = 0;
+    for (const Kept& kept : kept_) {
+      fullest = std::max(fullest, CountFilled(kept.cells));
+      with_both += HasLettersAndDigits(kept.cells);
+    }
     std::vector<std::vector<std::string>> rows;
     for (Kept& kept : kept_) {
       const size_t filled = CountFilled(kept.cells);
-      if (filled > 2 || filled * 2 >= fullest) rows.push_back(std::move(kept.cells));
+      const bool is_remark = (filled <= 2 && filled * 2 < fullest) || kept.cells.front().ends_with(':') ||
+                             (with_both * 2 > kept_.size() && !HasLettersAndDigits(kept.cells));
+      if (!is_remark) rows.push_back(std::move(kept.cells));
     }
     return rows;
   }
@@ -104,7 +117,8 @@ class Sampler {
 absl::Status WhyNoSample(const TableRow& row) {
   if (row.problem == RejectCode::kNoHeader) {
     return absl::InvalidArgumentError(
-        "no line has names for the columns: write a name above each column, such as \"Date of birth\"");
+        "none of the first ten lines has names for the columns: write a name above each column, such as "
+        "\"Date of birth\", and delete a long title");
   }
   return absl::InvalidArgumentError(
       fmt::format("line {}: {}", row.line, ReasonSentence(row.problem.value_or(RejectCode::kNoHeader))));
@@ -159,8 +173,9 @@ std::string TableSample::Language() const {
 
 size_t RegisterHeaderScore(const std::vector<std::string>& names) {
   size_t words = 0, numbers = 0, known = 0;
+  absl::flat_hash_set<std::string> seen;  // a name that is there twice is of no use
   for (const std::string& name : names) {
-    if (name.empty()) continue;
+    if (name.empty() || (!seen.insert(name).second && !HasNoLetter(name))) continue;
     ++(HasNoLetter(name) ? numbers : words);
     const ColumnMeaning meaning = MeaningOf(name);
     known += meaning.sure && meaning.parts > 0;
@@ -184,6 +199,7 @@ absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers
   if (table->header().problem) return WhyNoSample(table->header());
   sample.is_workbook = table->is_workbook();
   sample.settings.delimiter = table->delimiter();
+  sample.title = table->title();
   sample.header_line = table->header().line;
   ReadColumns(table->header(), sample);
   Sampler sampler(sample.columns.size());

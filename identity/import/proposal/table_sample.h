@@ -24,6 +24,7 @@ struct SampleColumn {
 struct TableSample {
   TableSettings settings;  // for a mapping file; they name a sheet only if several have records
   bool is_workbook = false;
+  std::string title;  // what stands above the header
   uint64_t header_line = 1;
   std::vector<SampleColumn> columns;
   std::vector<std::vector<std::string>> rows;  // cells as CanonicalText() gives them

@@ -142,12 +142,15 @@ nothing: 1, 2, 3, er, 256, sha, of, the, in, on, at, and, or, for, s, to, code, 
 )";
 
 const std::string_view kCellTable = R"(
-none: unknown, not known, not stated, inconnu, inconnue, non renseigné, non déclaré,
+none: not recorded, not given, not provided, not declared, not specified, no data, no father, no name, non dénommé,
+  non dénommée, non communiqué, sans objet, se ignora, no declarado, no declarada, no aplica, no registra,
+  sin dato, sin información, não informado, não informada, não declarado, incógnito, অজানা, জানা নেই, unknown, not known, not stated, inconnu, inconnue, non renseigné, non déclaré,
   desconocido, desconocida, sin datos, no consta, ignorado, desconhecido, desconhecida, não consta, غير معروف,
   مجهول, لا يوجد, ไม่ทราบ, ไม่ปรากฏ, অজ্ঞাত, không rõ, hindi alam, haijulikani, tidak diketahui
 # These may be a name, initials or a code, too.
 perhaps_none: n a, s d, s i, s n, n d, n n, nn, n k, null, na, nan, nat, none, nil, undefined, missing, blank, empty, unk,
-  xx, xxx, xxxx, fnu, lnu, nmn, not available, not applicable, néant, aucun, ninguno, nenhum, ไม่มี, không có, wala,
+  xx, xxx, xxxx, fnu, lnu, nmn, not available, not applicable, unspecified, no especificado, ไม่ระบุ, unnamed, unbekannt, onbekend, ignoto, неизвестно,
+  néant, aucun, ninguno, nenhum, ไม่มี, không có, wala,
   hakuna, tidak ada
 total: total, totals, grand total, subtotal, sub total, sum, count, totaux, total général, sous total, somme, suma,
   totales, total general, soma, totais, total geral, مجموع, إجمالي, รวม, รวมทั้งหมด, รวมทั้งสิ้น, মোট, সর্বমোট, tổng, tổng cộng,

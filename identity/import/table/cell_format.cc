@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 
 namespace symbolon::identity {
@@ -41,10 +42,30 @@ std::vector<FormatSign> SignsOf(std::string_view code) {
 
 CellFormat::CellFormat(std::string_view code) {
   if (code.size() > kMaxFormatBytes) return;
+  ReadSection(code);
+  if (!code.starts_with("[<") && !code.starts_with("[>")) return;
+  const bool is_included = code.substr(2).starts_with('=');
+  double bound = 0;
+  std::from_chars(code.data() + (is_included ? 3 : 2), code.data() + code.size(), bound);
+  const bool is_upper = code[1] == '<';
+  (is_upper ? most_ : least_) = is_included ? bound : std::nextafter(bound, is_upper ? -HUGE_VAL : HUGE_VAL);
+  const size_t next = code.find(';');
+  otherwise_ = std::make_shared<CellFormat>(next == std::string_view::npos ? "" : code.substr(next + 1));
+}
+
+void CellFormat::ReadSection(std::string_view code) {
   const std::vector<FormatSign> signs = SignsOf(code);
   std::string active;
   for (const FormatSign& sign : signs) active += sign.literal ? "" : std::string(1, sign.c);
   const auto has = [&](const char* any) { return active.find_first_of(any) != std::string::npos; };
+  std::string* frame = &before_text_;
+  for (const FormatSign& sign : has("@") ? signs : std::vector<FormatSign>()) {
+    if (!sign.literal && sign.c == '@') {
+      frame = &after_text_;
+    } else {
+      *frame += sign.c;
+    }
+  }
   if (absl::StrContains(active, "general") || absl::StrContains(active, "e+") || has("%?@")) return;
   // "b" and "e" are years of other eras. Beside hours or seconds, "m" is the minutes.
   const bool month = has("m") && !has("hs");
@@ -94,7 +115,12 @@ std::string CellFormat::ShowWhole(uint64_t value) const {
   return shown;
 }
 
+void CellFormat::Frame(std::string& text) const {
+  if (!before_text_.empty() || !after_text_.empty()) text = before_text_ + text + after_text_;
+}
+
 CellKind CellFormat::Show(double value, DayCount days, std::string& text) const {
+  if (otherwise_ != nullptr && (value < least_ || value > most_)) return otherwise_->Show(value, days, text);
   const std::optional<DateParts> day = date_ == Date::kNo ? std::nullopt : DayOfNumber(value, days);
   if (day) {
     text = FormatDate(*day);

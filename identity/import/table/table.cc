@@ -1,6 +1,7 @@
 #include "identity/import/table/table.h"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 
 #include "base/status_macros.h"
@@ -40,7 +41,7 @@ ChunkSource StartAndRest(std::string start, TableFile file) {
 // Spreadsheets write empty rows above and below a table.
 absl::StatusOr<bool> NextFilled(RowSource& rows, TableRow& row) {
   const auto is_empty = [](const std::string& cell) {
-    return cell.find_first_not_of(" \t") == std::string::npos;
+    return cell.find_first_not_of(" \t\x1A") == std::string::npos;  // DOS ends a file with 1A
   };
   do {
     ASSIGN_OR_RETURN(const bool more, rows.Next(row));
@@ -61,12 +62,29 @@ std::vector<std::string> AsColumnNames(const TableRow& row) {
   return names;
 }
 
+// "Mother" stands above "Surname" and "Given names", in merged cells. Only names that occur twice show such a header.
+std::vector<std::string> WithRowAbove(std::vector<std::string> names, std::vector<std::string> above) {
+  std::set<std::string> seen;
+  const bool repeats = std::ranges::any_of(
+      names, [&](const std::string& name) { return !name.empty() && !seen.insert(name).second; });
+  if (!repeats) return names;
+  names.resize(std::max(names.size(), above.size()));
+  above.resize(names.size());
+  std::string group;
+  for (size_t i = 0; i < names.size(); ++i) {
+    if (!above[i].empty()) group = names[i].empty() ? "" : above[i] + " ";
+    names[i] = names[i].empty() ? above[i] : AsColumnName(group + names[i]);
+  }
+  return names;
+}
+
 }  // namespace
 
 // The first rows of a table, and which of them is its header.
 struct Table::Top {
   std::deque<TableRow> rows;
   size_t header = 0;
+  std::vector<std::string> names;
   size_t score = 0;
 
   static absl::StatusOr<Top> Read(RowSource& source, const HeaderScore& score_of) {
@@ -75,15 +93,25 @@ struct Table::Top {
       TableRow row;
       ASSIGN_OR_RETURN(const bool more, NextFilled(source, row));
       if (!more) break;
-      const bool can_be = !row.problem && top.rows.size() <= kMaxRowsAboveHeader;
-      const size_t score = can_be ? score_of(AsColumnNames(row)) : 0;
-      if (score > top.score) {
-        top.score = score;
-        top.header = top.rows.size();
+      if (!row.problem && top.rows.size() <= kMaxRowsAboveHeader) {
+        const std::vector<std::string> alone = AsColumnNames(row);
+        top.Try(alone, score_of);
+        const std::vector<std::string> both =
+            top.rows.empty() ? alone : WithRowAbove(alone, AsColumnNames(top.rows.back()));
+        if (both != alone) top.Try(both, score_of);
       }
       top.rows.push_back(std::move(row));
     }
     return top;
+  }
+
+  // For the row that is read next.
+  void Try(const std::vector<std::string>& candidate, const HeaderScore& score_of) {
+    const size_t other = score_of(candidate);
+    if (other <= score) return;
+    score = other;
+    header = rows.size();
+    names = candidate;
   }
 
   bool HasRecords() const { return score > 0 && header + 1 < rows.size(); }
@@ -120,8 +148,10 @@ std::string ColumnKey(const std::string& name) {
 }
 
 bool IsBinaryFile(ByteView start) {
-  // OLE holds xls files and encrypted workbooks. The last is gzip.
-  constexpr std::string_view kStarts[] = {kZipStart, "\xD0\xCF\x11\xE0", "%PDF-", "\x1F\x8B"};
+  // OLE holds xls files and encrypted workbooks. Then comes gzip. Some programs call a web page an xls file.
+  constexpr std::string_view kStarts[] = {kZipStart, "\xD0\xCF\x11\xE0", "\x1F\x8B", "%PDF-",     "<html",
+                                          "<HTML",   "<table",           "<TABLE",   "<!DOCTYPE", "<!doctype",
+                                          "<?xml"};
   return std::ranges::any_of(kStarts, [&](std::string_view known) { return start.starts_with(known); });
 }
 
@@ -195,7 +225,11 @@ absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& sc
     return absl::OkStatus();
   }
   header_.line = top.rows[top.header].line;
-  header_.fields = AsColumnNames(top.rows[top.header]);
+  header_.fields = std::move(top.names);
+  header_row_ = AsColumnNames(top.rows[top.header]);
+  for (size_t i = 0; i < top.header; ++i) {
+    for (const std::string& cell : AsColumnNames(top.rows[i])) title_ += cell.empty() ? "" : cell + " ";
+  }
   ahead_ = std::move(top.rows);
   ahead_.erase(ahead_.begin(), ahead_.begin() + static_cast<std::ptrdiff_t>(top.header + 1));
   rows_ = std::move(rows);
@@ -204,6 +238,14 @@ absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& sc
 
 absl::StatusOr<bool> Table::Next(TableRow& row) {
   const size_t columns = header_.fields.size();
+  // Reports have it on each page, and joined files with a byte order mark.
+  const auto is_header = [&] {
+    const auto holds = [](const std::string& cell, const std::string& name) {
+      return cell.find(name) != std::string::npos;
+    };
+    return !row.problem && std::ranges::equal(row.fields, header_row_, holds) &&
+           AsColumnNames(row) == header_row_;
+  };
   do {
     if (ahead_.empty()) {
       ASSIGN_OR_RETURN(const bool more, rows_ == nullptr ? false : NextFilled(*rows_, row));
@@ -212,7 +254,7 @@ absl::StatusOr<bool> Table::Next(TableRow& row) {
       row = std::move(ahead_.front());
       ahead_.pop_front();
     }
-  } while (!row.problem && row.fields == header_.fields);  // reports have it on each page
+  } while (is_header());
   if (row.problem) return true;
   if (is_workbook()) {
     row.fields.resize(std::max(columns, row.fields.size()));

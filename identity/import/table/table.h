@@ -36,7 +36,7 @@ using HeaderScore = std::function<size_t(const std::vector<std::string>& names)>
 // The form in which names of columns are the same: letter case does not matter, and '_' is a space.
 std::string ColumnKey(const std::string& name);
 
-// Whether a file that begins so is no text, but a workbook or another known kind of file.
+// Whether a file that begins so is no CSV, but a workbook or another known kind of file.
 bool IsBinaryFile(ByteView start);
 
 // One file. Not thread-safe.
@@ -47,7 +47,7 @@ class Table {
     size_t score = 0;
   };
 
-  // Reads as far as the header: the first of the top rows that has the highest score. If there is none, header() has the
+  // Reads as far as the header: the first of the top rows that has the highest score, alone or with the row above it. If there is none, header() has the
   // problem. An error comes from the file's `read`, or is InvalidArgument for an encoding that is not known.
   static absl::StatusOr<std::unique_ptr<Table>> Open(const TableFile& file, const TableSettings& settings,
                                                      const HeaderScore& score);
@@ -61,6 +61,8 @@ class Table {
   // (spreadsheet_text.h) removed. A row without a problem is as wide as the header, or wider in a workbook.
   absl::StatusOr<bool> Next(TableRow& row);
 
+  // The text of the rows above the header.
+  const std::string& title() const { return title_; }
   bool is_workbook() const { return workbook_ != nullptr; }
   char delimiter() const { return delimiter_; }
   // The sheet that is read: the one of the settings if the workbook has it, else the first with the highest score.
@@ -79,7 +81,9 @@ class Table {
   std::unique_ptr<Workbook> workbook_;
   std::unique_ptr<RowSource> rows_;
   std::deque<TableRow> ahead_;  // read in search of the header
+  std::string title_;
   TableRow header_;
+  std::vector<std::string> header_row_;  // its last row, if it has two
   char delimiter_ = ',';
   std::string sheet_;
   std::vector<SheetFit> sheets_;

@@ -282,12 +282,14 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
     }
     if (type_ == "s") {
       ReadSharedString();
+      if (!collected_.empty()) Format().Frame(collected_);
     } else if (type_ == "b") {
       collected_ = IsXmlTrue(collected_) ? "TRUE" : "FALSE";
     } else if (type_ == "e") {
       if (collected_ != "#N/A") collected_ = "#VALUE!";  // each program has errors of its own
     } else {
       Unescape(collected_);
+      Format().Frame(collected_);
     }
     return CellKind::kText;
   }
@@ -295,9 +297,12 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
   CellKind ReadNumber() {
     const std::optional<double> number = XmlNumber<double>(collected_);
     if (!number) problem = RejectCode::kBadWorkbook;
+    return Format().Show(number.value_or(0), book_.days_, collected_);
+  }
+
+  const CellFormat& Format() const {
     static const CellFormat general;
-    const CellFormat& format = style_ < book_.styles_.size() ? *book_.styles_[style_] : general;
-    return format.Show(number.value_or(0), book_.days_, collected_);
+    return style_ < book_.styles_.size() ? *book_.styles_[style_] : general;
   }
 
   void ReadSharedString() {
