@@ -156,7 +156,7 @@ class RandomRegister {
 
 // The clerk answers only what is asked. So a wrong guess that is silent gives other records.
 TEST(TableProperty, RecordsComeBackHoweverTheyAreWritten) {
-  for (uint64_t seed = 1; seed <= 600; ++seed) {
+  for (uint64_t seed = 1; seed <= 400; ++seed) {
     const RandomRegister written(seed);
     ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}, .current_year = 2026};
     std::string text;

@@ -277,7 +277,9 @@ TEST_F(RealExport, OrderCalendarAndDayNumbersAreAskedAbout) {
 TEST_F(RealExport, ARegisterHasOneCalendarAndItsHeaderMayNameTheOrder) {
   const std::string rows = "1,20/09/2016,Bekele,Hana,F,13/06/2008\n";
   const Lines both = {"date:Date of birth=DD/MM/YYYY ethiopian", "date:Registered on=DD/MM/YYYY ethiopian"};
-  EXPECT_EQ(Propose(kBirthHeader + rows + "2,20/09/2016,Alemu,Abel,M,30/02/2006\n"), both);
+  EXPECT_EQ(Propose(kBirthHeader + rows + "2,20/09/2016,Alemu,Abel,M,05/13/2006\n"), both);
+  EXPECT_THAT(Propose(kBirthHeader + rows + "2,20/09/2016,Alemu,Abel,M,30/02/2006\n"),
+              ElementsAre("date:Date of birth=DD/MM/YYYY", "date:Registered on=DD/MM/YYYY"));
   EXPECT_EQ(Propose("Births of 2016 E.C.\n" + kBirthHeader + rows), both);
   EXPECT_THAT(Values("registration_date"), ElementsAre("2024-05-28"));
   Propose(absl::StrReplaceAll(kBirthHeader, {{"birth", "birth (MM/DD/YYYY)"}}) +
@@ -290,7 +292,7 @@ TEST_F(RealExport, AHeaderMayHaveTwoRowsAndRemarksBelowIt) {
       Propose(
           "Entry No.,Registered on,Child,,,,Mother,\n,,Surname,Given names,Sex,Date of birth,Surname,Given "
           "names\n"
-          "1,2,3,4,5,6,7,8\n1,17/06/2025,Moyo,Eva,F,19/05/2025,Dube,Ida\n2,17/06/2025,Zulu,Tom,M,20/05/"
+          "1,2,3,4,5,6,7,8\n4,17/06/2025,Moyo,Eva,F,19/05/2025,Dube,Ida\n2,17/06/2025,Zulu,Tom,M,20/05/"
           "2025,not recorded,\n"
           "3,17/06/2025,Zulu,Tim,M,21/05/2025,,\nPrepared by:,the night shift,,,Date:,06/30/2025,,\n\x1A"),
       IsEmpty());

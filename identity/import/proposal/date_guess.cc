@@ -129,10 +129,15 @@ class DateGuesser {
                       (!column.values.empty() && NamesEthiopia(column.values.front().first));
     }
     in_ethiopia_ |= prefers_ethiopian_;
-    // A register has one calendar. If one column is Ethiopian, the others probably are, too.
-    prefers_ethiopian_ |= std::ranges::any_of(table.columns, [&](const SampleColumn& column) {
-      return column.filled > 0 && Of(column).calendar == Calendar::kEthiopian;
-    });
+    // A register has one calendar. What one column may be, or is guessed to be, holds for the others too.
+    bool may_be = false, is_guessed = false;
+    for (const SampleColumn& column : table.columns) {
+      const DateGuess guess = column.filled == 0 ? DateGuess() : Of(column);
+      may_be |= std::ranges::count(guess.readings, Calendar::kEthiopian, &DateReading::calendar) > 0;
+      is_guessed |= guess.calendar == Calendar::kEthiopian;
+    }
+    may_be_ethiopian_ = may_be;
+    prefers_ethiopian_ |= is_guessed;
   }
 
   DateGuess Of(const SampleColumn& column) const {
@@ -159,6 +164,14 @@ class DateGuesser {
       guess.readings.push_back(trial.reading);
     }
     guess.sure = open.size() == 1 && IsCalendarEvident(trials.front(), texts);
+    if (guess.readings.front().calendar == Calendar::kEthiopian && !guess.sure) {
+      // It stays a choice. And one 30 February is more often a slip than another calendar.
+      const DateReading gregorian{guess.readings.front().format};
+      std::erase_if(guess.readings,
+                    [&](const DateReading& reading) { return reading.Name() == gregorian.Name(); });
+      const bool is_slip = !prefers_ethiopian_ && !in_ethiopia_ && HasOneSlipIn(gregorian, texts);
+      guess.readings.insert(guess.readings.begin() + (is_slip ? 0 : 1), gregorian);
+    }
     static_cast<DateReading&>(guess) = guess.readings.front();
     return guess;
   }
@@ -184,9 +197,19 @@ class DateGuesser {
     const std::string next_year = std::to_string(current_year_ + 1);
     std::erase_if(trials, [&](const DateTrial& trial) {
       if (trial.reading.calendar != Calendar::kEthiopian) return false;
-      return (trial.readable <= otherwise && !prefers_ethiopian_) ||
+      return (trial.readable <= otherwise && !may_be_ethiopian_) ||
              (current_year_ > 0 && std::ranges::max(trial.dates) >= next_year);
     });
+  }
+
+  // A 13th month is none: that of the Ethiopian calendar lies in September.
+  static bool HasOneSlipIn(const DateReading& gregorian, const Texts& texts) {
+    size_t slips = 0;
+    for (const std::string& text : texts) {
+      const Canonical<Bytes> other = DateReading{gregorian.format, Calendar::kEthiopian}.Read(text);
+      if (other.ok() && !gregorian.Read(text).ok()) slips += other->substr(5, 2) == "09" ? 2 : 1;
+    }
+    return slips == 1;
   }
 
   // It reads no date that `better` does not read in the same way.
@@ -234,6 +257,7 @@ class DateGuesser {
 
   int current_year_;
   bool prefers_ethiopian_;
+  bool may_be_ethiopian_ = false;
   bool in_ethiopia_;
   bool in_nepal_;
 };

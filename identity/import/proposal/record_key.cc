@@ -96,7 +96,8 @@ void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal) 
   const KeyColumns chosen = key;
   if (std::ranges::all_of(key, [&](size_t i) { return OnlyCounts(*columns[i].column); })) {
     for (size_t i = 0; i < columns.size(); ++i) {
-      if (IsPartOfRegister(columns[i])) key.insert(i);
+      const ProposedField* const other = proposal.FieldOf(columns[i].column->name);
+      if (IsPartOfRegister(columns[i]) && (other == nullptr || !HoldsDate(*other->slot))) key.insert(i);
     }
   }
   while (CountRepeated(proposal.table, key) > kFewRepeated) {
