@@ -103,6 +103,9 @@ absl::StatusOr<EncodingEvidence> GatherEvidence(const TableFile& file) {
     text.erase(0, end);
     if (count == 0 || IsBinaryFile(evidence.start)) break;
   }
+  if (text.size() > kMaxRowBytes && !std::ranges::all_of(text, absl::ascii_isascii))
+    evidence.cells.push_back(
+        text.substr(0, kMaxTextBytes));  // or its first bad byte would hide the real cause
   return evidence;
 }
 

@@ -13,7 +13,7 @@ namespace {
 
 constexpr char kRejectPayload[] = "symbolon/reject";
 constexpr size_t kFeedBytes = 4096;
-constexpr uint64_t kUnpackedBytesAtAnyRatio = uint64_t{2} << 20;
+constexpr uint64_t kUnpackedBytesAtAnyRatio = uint64_t{1} << 20;
 constexpr size_t kMaxXmlDepth = 64;
 constexpr size_t kMaxXmlTagBytes = size_t{1} << 20;  // expat keeps a tag in memory until it is complete
 
@@ -119,6 +119,7 @@ absl::StatusOr<std::unique_ptr<Package>> Package::Open(TableFile file) {
     if (stat.size > left) return Rejected(RejectCode::kWorkbookTooLarge);
     left -= stat.size;
   }
+  package->source_->packed = 0;  // the search for the directory has unpacked nothing
   return package;
 }
 
