@@ -43,7 +43,8 @@ absl::StatusOr<std::optional<absl::Time>> StartOfDay(const std::string& day, con
   return absl::FromCivil(civil, zone);
 }
 
-void PrintSync(const Console& console, const office::SyncSummary& s, bool check, bool ok) {
+void PrintSync(const Console& console, const office::SyncSummary& s, const absl::Status& lists, bool check,
+               bool ok) {
   const auto remark = [&](uint64_t count, const char* what) {
     if (count > 0) console.Line(fmt::format("  {} {}", count, what));
   };
@@ -90,6 +91,10 @@ void PrintSync(const Console& console, const office::SyncSummary& s, bool check,
                {"not_listed", s.not_listed},
                {"other_actions", s.other_actions},
                {"problems", problems}});
+  if (!lists.ok()) {
+    console.Bad(std::string(lists.message()));
+    json["status_lists_problem"] = std::string(lists.message());
+  }
   console.Object(json);
 }
 
@@ -110,7 +115,11 @@ absl::StatusOr<ExitCode> SyncRegister(const Console& console, const OfficeOption
             o.no_new ? "" : " Every registration that the vault lacks will be published, however old it is."),
         "add --yes"));
   }
-  if (!o.check) {
+  std::unique_ptr<api::Client> ledger;
+  if (o.check) {
+    ASSIGN_OR_RETURN(ledger, Connect(office.profile));
+    options.ledger = ledger.get();
+  } else {
     options.open_registrar = [&]() -> absl::StatusOr<std::unique_ptr<office::Registrar>> {
       ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(office.profile));
       office::RegistrarOptions registrar;
@@ -128,13 +137,15 @@ absl::StatusOr<ExitCode> SyncRegister(const Console& console, const OfficeOption
   office::SyncSummary summary;
   const absl::Status status = office::SyncWithOpenCrvs(*office.vault, *events, client, options, summary);
   progress.reset();
-  if (!o.check)
-    UpdateStatusLists(console, office_options.profile, office.profile, *office.vault, summary.records);
+  // Even if nothing has changed: an earlier program may have been ended before it signed them.
+  const absl::Status lists = o.check ? absl::OkStatus()
+                                     : SignStatusListsAnew(office_options.profile, office.profile,
+                                                           *office.vault, options.open_registrar);
   if (!status.ok() && (o.check || summary.records.changes() == 0)) return status;
   if (!status.ok())
     return Annotate(status, fmt::format("stopped after {}; run it again", ChangesText(summary.records)));
-  const bool ok = summary.problems.empty() && !(o.check && summary.records.changes() > 0);
-  PrintSync(console, summary, o.check, ok);
+  const bool ok = lists.ok() && summary.problems.empty() && !(o.check && summary.records.changes() > 0);
+  PrintSync(console, summary, lists, o.check, ok);
   return ok ? kOk : kNotVerified;
 }
 
@@ -146,14 +157,6 @@ absl::StatusOr<ExitCode> ForgetEvent(const Console& console, const OfficeOptions
   console.Good("the event waits no more. Its next trigger brings it back");
   console.Object({{"ok", true}, {"event", event}});
   return kOk;
-}
-
-absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientProfile& profile,
-                                 office::Vault& vault) {
-  ASSIGN_OR_RETURN(const office::DocumentSigner signer, LoadSigner(profile_file));
-  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
-  const auto now_s = static_cast<int64_t>(NowMs() / 1000);
-  return office::PublishStatusLists(vault, *client, signer, profile.status_lists_url, now_s).status();
 }
 
 }  // namespace
@@ -172,13 +175,20 @@ Json ChangesJson(const office::Reconciled& done) {
           {"reinstated", done.reinstated}};
 }
 
-void UpdateStatusLists(const Console& console, const std::string& profile_file, const ClientProfile& profile,
-                       office::Vault& vault, const office::Reconciled& done) {
-  if (profile.status_lists_url.empty() || done.suspended + done.reinstated + done.revoked == 0) return;
-  const absl::Status signed_anew = SignStatusListsAnew(profile_file, profile, vault);
-  if (signed_anew.ok()) return;
-  console.Error(
-      Annotate(signed_anew, "printed codes keep their old status until `symbolon signer lists` has run"));
+absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientProfile& profile,
+                                 office::Vault& vault, const office::OpenRegistrar& open_registrar) {
+  if (profile.status_lists_url.empty()) return absl::OkStatus();
+  const auto sign = [&]() -> absl::Status {
+    ASSIGN_OR_RETURN(const office::DocumentSigner signer, LoadSigner(profile_file));
+    ASSIGN_OR_RETURN(const std::unique_ptr<office::Registrar> registrar, open_registrar());
+    RETURN_IF_ERROR(office::BeginPublishing(*registrar, vault).status());
+    const auto now_s = static_cast<int64_t>(NowMs() / 1000);
+    return office::PublishStatusLists(vault, registrar->client(), signer, profile.status_lists_url, now_s)
+        .status();
+  };
+  const absl::Status status = sign();
+  return status.ok() ? status
+                     : Annotate(status, "printed codes keep their old status until the lists are signed");
 }
 
 void AddOfficeSync(CLI::App& office, Context& context, OfficeOptions& options, std::string& config) {

@@ -5,7 +5,7 @@
 
 #include "cli/commands/command.h"
 #include "cli/office.h"
-#include "office/registry/reconciler.h"
+#include "office/registry/event_worker.h"
 
 namespace symbolon::cli {
 
@@ -15,9 +15,9 @@ void AddOfficeSync(CLI::App& office, Context& context, OfficeOptions& options, s
 std::string ChangesText(const office::Reconciled& done);
 Json ChangesJson(const office::Reconciled& done);
 
-// Paper credentials are checked against status lists, so these are signed anew after a suspension or reinstatement. A failure is
-// only told: the daily `symbolon signer lists` makes up for it.
-void UpdateStatusLists(const Console& console, const std::string& profile_file, const ClientProfile& profile,
-                       office::Vault& vault, const office::Reconciled& done);
+// Paper credentials are checked against status lists, so these must follow each suspension and reinstatement. The registrar
+// keeps others from changing a status meanwhile. FailedPrecondition if the vault lacks records: its lists would be wrong.
+absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientProfile& profile,
+                                 office::Vault& vault, const office::OpenRegistrar& open_registrar);
 
 }  // namespace symbolon::cli

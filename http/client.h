@@ -2,8 +2,8 @@
 // Requests to other web servers: those of an office's other programs, and those that have the ledger.
 //
 // Up to five redirects are followed, never from https to http or to another protocol. A request with credentials or a body is
-// not sent on to another origin. https_proxy, http_proxy, all_proxy and no_proxy count as they do for curl, but loopback is
-// never asked through a proxy. Answers in gzip are unpacked.
+// not sent on to another origin. https_proxy, http_proxy, all_proxy and no_proxy count as they do for curl, but no proxy gets a
+// request for loopback, or a plain-http one with credentials or a body. Answers in gzip are unpacked.
 
 #include <absl/status/statusor.h>
 

@@ -28,6 +28,7 @@ constexpr auto kLookEvery = std::chrono::milliseconds(500);
 constexpr auto kLongestPause = std::chrono::seconds(30);
 constexpr int kNetworkPatienceMs = 10'000;  // then the next look is another try
 constexpr char kEventsPart[] = "records of OpenCRVS";
+constexpr char kListsPart[] = "status lists";
 constexpr char kFolderPart[] = "watched folder";
 
 struct ServiceOptions {
@@ -72,6 +73,7 @@ class OfficeService {
     while (true) {
       bool well = true;
       if (worker_) well &= Note(kEventsPart, WorkOnEvents());
+      if (worker_ && !profile_.status_lists_url.empty()) well &= Note(kListsPart, WorkOnLists());
       if (folder_) well &= Note(kFolderPart, WorkOnFolder());
       pause = well ? kLookEvery : std::min<std::chrono::milliseconds>(2 * pause, kLongestPause);
       std::this_thread::sleep_for(pause);
@@ -140,11 +142,19 @@ class OfficeService {
       console_.Bad(fmt::format("event {} of OpenCRVS waits: {}", event, problem));
       console_.Object({{"ok", false}, {"event", event}, {"problem", problem}});
     }
+    lists_are_due_ |= done.records.lists_are_due;
     if (done.records.changes() == 0) return status;
     console_.Good("records of OpenCRVS: " + ChangesText(done.records));
     console_.Object(ChangesJson(done.records));
-    UpdateStatusLists(console_, options_.office.profile, profile_, *vault_, done.records);
     return status;
+  }
+
+  absl::Status WorkOnLists() {
+    if (!lists_are_due_) return absl::OkStatus();
+    RETURN_IF_ERROR(SignStatusListsAnew(options_.office.profile, profile_, *vault_,
+                                        [this] { return OpenRegistrar(kListsPart); }));
+    lists_are_due_ = false;
+    return absl::OkStatus();
   }
 
   absl::Status WorkOnFolder() {
@@ -192,6 +202,7 @@ class OfficeService {
   std::unique_ptr<office::OpenCrvsEvents> events_;
   std::unique_ptr<office::EventQueue> queue_;
   std::optional<office::EventWorker> worker_;
+  bool lists_are_due_ = true;  // the program before may have been ended before it signed them
   office::Health health_;
   std::map<std::string, absl::Status> said_;
   std::optional<office::Front> front_;

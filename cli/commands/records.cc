@@ -267,21 +267,25 @@ absl::StatusOr<ExitCode> Suspend(const Console& console, const RecordsOptions& o
     return absl::FailedPreconditionError("this record is revoked");
   }
   const bool suspend = status == ledger::Status::kSuspended;
-  RETURN_IF_ERROR(AskWhether(console, o, found,
-                             suspend
-                                 ? "The certificate of this record will be refused until you reinstate it."
-                                 : "The certificate of this record will be valid again."));
-  const uint64_t number = *found.version.attestation;
-  // From now on it is this office's decision, which the register does not undo by reinstating.
   const identity::RecordType& type = *found.held.record.type;
   ASSIGN_OR_RETURN(const office::InRegister noted, office.vault->StandingInRegister(type, found.held.number));
-  if (noted != office::InRegister::kValid) {
+  if (!suspend && noted == office::InRegister::kRevoked)
+    return absl::FailedPreconditionError("OpenCRVS has revoked this registration: reinstate it there");
+  const bool revoked_there = noted != office::InRegister::kValid;
+  RETURN_IF_ERROR(AskWhether(
+      console, o, found,
+      suspend         ? "The certificate of this record will be refused until you reinstate it."
+      : revoked_there ? "The certificate of this record will be valid again when OpenCRVS reinstates it."
+                      : "The certificate of this record will be valid again."));
+  const uint64_t number = *found.version.attestation;
+  // The office and the register each lift only their own suspension.
+  if (revoked_there) {
     RETURN_IF_ERROR(office.vault->SetStandingInRegister(
         type, found.held.number,
-        suspend ? office::InRegister::kRevokedAndSuspendedHere : office::InRegister::kValid));
+        suspend ? office::InRegister::kRevokedAndSuspendedHere : office::InRegister::kRevoked));
     if (!suspend)
-      console.Doubtful(
-          "OpenCRVS has revoked this registration: reinstate it there, or it will be suspended again");
+      console.Doubtful("your own suspension is lifted, but OpenCRVS has revoked this registration");
+    status = ledger::Status::kSuspended;
   }
   RETURN_IF_ERROR(office.registrar->ChangeStatus({{number, status, std::nullopt}}));
   console.Good(fmt::format("attestation {} is {}", number, ledger::StatusName(status)));

@@ -68,9 +68,14 @@ absl::StatusOr<std::unique_ptr<curl_slist, ReleaseList>> HeadersOf(const Request
   return list;
 }
 
+// A proxy would ask its own machine for loopback, and without TLS it would read credentials and data.
+bool MayUseProxy(const Url& url, const Request& request) {
+  return !url.loopback && (url.tls || (request.content_type.empty() && request.authorization.empty()));
+}
+
 // The variable that may name a proxy for this URL, or nothing. libcurl does not tell whether it has used one.
-std::string ProxyVariableFor(const Url& url) {
-  if (url.loopback) return "";
+std::string ProxyVariableFor(const Url& url, const Request& request) {
+  if (!MayUseProxy(url, request)) return "";
   for (const char* name : {url.tls ? "https_proxy" : "http_proxy", url.tls ? "HTTPS_PROXY" : "http_proxy",
                            "all_proxy", "ALL_PROXY"}) {
     if (const char* value = std::getenv(name); value != nullptr && *value != '\0') return name;
@@ -125,8 +130,8 @@ absl::Status Transfer::Send() {
   ASSIGN_OR_RETURN(headers_, HeadersOf(*request_, post_));
   Settings settings(handle());
   settings.Set(CURLOPT_URL, url_.text.c_str()).Set(CURLOPT_HTTPHEADER, headers_.get());
-  // A proxy would ask its own machine. Null leaves the choice to the environment.
-  settings.Set(CURLOPT_PROXY, url_.loopback ? "" : nullptr);
+  // Null leaves the choice to the environment.
+  settings.Set(CURLOPT_PROXY, MayUseProxy(url_, *request_) ? nullptr : "");
   if (post_) {
     // libcurl makes no copy of it, which the caller could not wipe.
     settings.Set(CURLOPT_POSTFIELDSIZE_LARGE, static_cast<curl_off_t>(request_->body.size()))
@@ -196,7 +201,7 @@ absl::Status Transfer::NoAnswer(CURLcode result) const {
 
 absl::Status Transfer::Failure(const std::string& why) const {
   // Before an answer, the cause may as well be the proxy.
-  const std::string variable = answer_.status == 0 && !too_large_ ? ProxyVariableFor(url_) : "";
+  const std::string variable = answer_.status == 0 && !too_large_ ? ProxyVariableFor(url_, *request_) : "";
   return absl::UnavailableError(
       fmt::format("{}: {}{}", url_.server, why, variable.empty() ? "" : " (" + variable + " is set)"));
 }

@@ -1,5 +1,7 @@
 #include "office/chip/signed_data.h"
 
+#include <openssl/rsa.h>
+
 #include <algorithm>
 
 namespace symbolon::office::pki {
@@ -24,8 +26,54 @@ std::optional<uint64_t> SigningTime(const CMS_SignerInfo* info) {
   return std::nullopt;
 }
 
+// The SET of the signed attributes, in the order in which they came.
+Bytes SignedAttributes(const CMS_SignerInfo* info) {
+  Bytes attributes;
+  for (int i = 0; i < CMS_signed_get_attr_count(info); ++i) {
+    unsigned char* der = nullptr;
+    const int size = i2d_X509_ATTRIBUTE(CMS_signed_get_attr(info, i), &der);
+    if (size > 0) attributes.append(reinterpret_cast<const char*>(der), size);
+    OPENSSL_free(der);
+  }
+  unsigned char header[8];
+  unsigned char* end = header;
+  ASN1_put_object(&end, /*constructed=*/1, static_cast<int>(attributes.size()), V_ASN1_SET, V_ASN1_UNIVERSAL);
+  return Bytes(header, end) + attributes;
+}
+
+const EVP_MD* MaskDigest(const X509_ALGOR& pss) {
+  const Owned<RSA_PSS_PARAMS, RSA_PSS_PARAMS_free> parameters(
+      static_cast<RSA_PSS_PARAMS*>(ASN1_TYPE_unpack_sequence(ASN1_ITEM_rptr(RSA_PSS_PARAMS), pss.parameter)));
+  if (!parameters) return nullptr;
+  if (parameters->maskGenAlgorithm == nullptr) return EVP_sha1();
+  const Owned<X509_ALGOR, X509_ALGOR_free> hash(static_cast<X509_ALGOR*>(
+      ASN1_TYPE_unpack_sequence(ASN1_ITEM_rptr(X509_ALGOR), parameters->maskGenAlgorithm->parameter)));
+  return hash ? EVP_get_digestbyobj(hash->algorithm) : nullptr;
+}
+
+// An RSA-PSS signature shows how long its salt is. OpenSSL's CMS insists on the length that is declared, which nobody has signed.
+bool FitsWithAnySalt(CMS_SignerInfo* info, ByteView content) {
+  EVP_PKEY* key = nullptr;
+  X509_ALGOR *hash = nullptr, *algorithm = nullptr;
+  CMS_SignerInfo_get0_algs(info, &key, nullptr, &hash, &algorithm);
+  if (OBJ_obj2nid(algorithm->algorithm) != NID_rsassaPss) return false;
+  const EVP_MD* const digest = EVP_get_digestbyobj(hash->algorithm);
+  const EVP_MD* const mask = MaskDigest(*algorithm);
+  const Bytes message = CMS_signed_get_attr_count(info) >= 0 ? SignedAttributes(info) : Bytes(content);
+  const ASN1_OCTET_STRING* const signature = CMS_SignerInfo_get0_signature(info);
+  const Owned<EVP_MD_CTX, EVP_MD_CTX_free> context(EVP_MD_CTX_new());
+  EVP_PKEY_CTX* options = nullptr;
+  return digest != nullptr && mask != nullptr && context &&
+         EVP_DigestVerifyInit(context.get(), &options, digest, nullptr, key) == 1 &&
+         EVP_PKEY_CTX_set_rsa_padding(options, RSA_PKCS1_PSS_PADDING) > 0 &&
+         EVP_PKEY_CTX_set_rsa_mgf1_md(options, mask) > 0 &&
+         EVP_PKEY_CTX_set_rsa_pss_saltlen(options, RSA_PSS_SALTLEN_AUTO) > 0 &&
+         EVP_DigestVerify(context.get(), ASN1_STRING_get0_data(signature), ASN1_STRING_length(signature),
+                          Data(message), message.size()) == 1;
+}
+
 // `digests` has hashed the content.
-Signature CheckOne(CMS_SignerInfo* info, BIO* digests, std::vector<Certificate> candidates,
+Signature CheckOne(CMS_SignerInfo* info, ByteView content, BIO* digests, std::vector<Certificate> candidates,
                    std::span<const Certificate> others) {
   using State = Signature::State;
   Signature out{State::kNoCertificate, nullptr, SigningTime(info)};
@@ -46,17 +94,15 @@ Signature CheckOne(CMS_SignerInfo* info, BIO* digests, std::vector<Certificate> 
   std::stable_partition(candidates.begin(), candidates.end(), is_meant);
   candidates.resize(std::min(candidates.size(), kMaxCandidates));
   for (const Certificate& candidate : candidates) {
-    const bool has_key = X509_get0_pubkey(candidate.get()) != nullptr;
-    if (has_key) {
+    int fits = -1;  // as OpenSSL says that it could not check
+    if (X509_get0_pubkey(candidate.get()) != nullptr) {
       CMS_SignerInfo_set1_signer_cert(info, candidate.get());
-      if ((has_attributes ? CMS_SignerInfo_verify(info) : CMS_SignerInfo_verify_content(info, digests)) ==
-          1) {
-        return {State::kValid, candidate, out.signed_at_ms};
-      }
+      fits = has_attributes ? CMS_SignerInfo_verify(info) : CMS_SignerInfo_verify_content(info, digests);
+      if (fits == 1 || FitsWithAnySalt(info, content)) return {State::kValid, candidate, out.signed_at_ms};
     }
     if (!is_meant(candidate)) continue;
     out.state =
-        has_key && OBJ_obj2nid(algorithm->algorithm) != NID_undef ? State::kAltered : State::kUnsupported;
+        fits == 0 && OBJ_obj2nid(algorithm->algorithm) != NID_undef ? State::kAltered : State::kUnsupported;
   }
   return out;
 }
@@ -106,7 +152,7 @@ Signature SignedData::Check(std::span<const Certificate> others) {
   }
   for (int i = 0; digests && i < std::min(signatures(), kMaxSignatures); ++i) {
     CMS_SignerInfo* const info = sk_CMS_SignerInfo_value(CMS_get0_SignerInfos(cms_.get()), i);
-    const Signature one = CheckOne(info, digests.get(), certificates(), others);
+    const Signature one = CheckOne(info, content(), digests.get(), certificates(), others);
     if (i == 0 || one.signer) first = one;
     if (one.signer) break;
   }

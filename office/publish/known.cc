@@ -158,10 +158,16 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
 
 absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number) {
   ASSIGN_OR_RETURN(Comparison found, CompareWithVersions(vault, record, number));
-  if (found.known != Known::kNew && found.known != Known::kChanged) return found;
-  ASSIGN_OR_RETURN(const InRegister standing, vault.StandingInRegister(*record.type, number));
+  if (found.known == Known::kUnchanged || found.known == Known::kOtherPerson) return found;
+  ASSIGN_OR_RETURN(InRegister standing, vault.StandingInRegister(*record.type, number));
+  if (standing == InRegister::kValid && found.newest) {  // the row may have other zeros than the register
+    const absl::StatusOr<HeldRecord> held = vault.Record(*found.newest);
+    if (absl::IsNotFound(held.status())) return found;
+    RETURN_IF_ERROR(held.status());
+    ASSIGN_OR_RETURN(standing, vault.StandingInRegister(*record.type, held->number));
+  }
   if (standing == InRegister::kValid) return found;
-  return Comparison{Known::kEnded, found.newest, {}};
+  return Comparison{Known::kRevokedInRegister, found.newest, {}};
 }
 
 }  // namespace symbolon::office

@@ -47,6 +47,7 @@ enum class Known : uint8_t {
   kChanged,
   kEnded,
   kOtherPerson,  // the number belongs to the valid record of somebody else, so this is no correction of it
+  kRevokedInRegister,  // OpenCRVS has revoked it, so no row may give it a new version
 };
 
 struct Comparison {
@@ -60,8 +61,7 @@ struct Comparison {
 // `record`.
 absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number);
 
-// The same for a row of a table, which does not say whether its register has revoked it. Then it has ended, because a new version
-// would be valid.
+// The same for a row of a table, which does not say whether its register has revoked it.
 absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number);
 
 }  // namespace symbolon::office

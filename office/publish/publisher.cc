@@ -143,13 +143,14 @@ class Publisher {
     if (!row.ok()) return options_.skip_bad ? absl::OkStatus() : FileChanged();
     ASSIGN_OR_RETURN(const Comparison found, CompareWithVault(vault_, *row.record, row.key));
     const Known known = found.known;
-    const bool left_out = known == Known::kOtherPerson || (known == Known::kEnded && !options_.again) ||
-                          (known == Known::kChanged && !options_.correct);
+    const bool ended = known == Known::kRevokedInRegister || (known == Known::kEnded && !options_.again);
+    const bool left_out =
+        ended || known == Known::kOtherPerson || (known == Known::kChanged && !options_.correct);
     if (known == Known::kUnchanged) {
       ASSIGN_OR_RETURN(const bool counted, WasFinishedNow(*found.newest));
       if (!counted) ++summary_.unchanged;
     }
-    if (known == Known::kEnded && left_out) ++summary_.ended;
+    if (ended) ++summary_.ended;
     if (known == Known::kUnchanged || left_out) return absl::OkStatus();
     HeldRecord held{std::move(row.key), *std::move(row.record), {}, {}, Standing::kValid};
     if (known == Known::kChanged) {
@@ -208,7 +209,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     NoteKept(row, found, summary);
     RETURN_IF_ERROR(NoteTwice(*vault, row, found, summary));
     summary.unchanged += found.known == Known::kUnchanged ? 1 : 0;
-    summary.ended += found.known == Known::kEnded ? 1 : 0;
+    summary.ended += found.known == Known::kEnded || found.known == Known::kRevokedInRegister ? 1 : 0;
     if (found.known == Known::kChanged) NoteCorrection(row, found, summary);
     return "";
   };

@@ -21,14 +21,17 @@ absl::Status EventWorker::Work(Done& done) {
   ASSIGN_OR_RETURN(const std::vector<QueuedEvent> due, queue_.Due(NowMs(), kEventsPerRound));
   if (due.empty()) return absl::OkStatus();
   const absl::StatusOr<std::unique_ptr<Registrar>> registrar = open_registrar_();
-  Reconciler reconciler(vault_, events_, registrar.ok() ? registrar->get() : nullptr, done.records);
-  const absl::Status begun = registrar.ok() ? reconciler.Begin() : registrar.status();
-  if (!begun.ok()) {
-    RETURN_IF_ERROR(NoteRevocationsOffline());
-    return begun;
+  absl::Status begun = registrar.status();
+  if (registrar.ok()) {
+    Reconciler reconciler(vault_, events_, **registrar, done.records);
+    begun = reconciler.Begin();
+    if (begun.ok()) {
+      read_offline_.clear();
+      return Follow(due, reconciler, done);
+    }
   }
-  read_offline_.clear();
-  return Follow(due, reconciler, done);
+  RETURN_IF_ERROR(NoteRevocationsOffline());
+  return begun;
 }
 
 absl::StatusOr<RegisteredEvent> EventWorker::Read(const std::string& event) {

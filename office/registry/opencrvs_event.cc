@@ -251,11 +251,16 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const Json& event) const {
   result.state = ended ? State::kEnded : revoked ? State::kRevoked : State::kRegistered;
   result.corrected = SlotsThatDiffer(records.mapping(), states);
   result.type = form->type;
-  result.row = records.Read([&](const std::string& column) {
-    return column == kRegistrationNumber ? number
-           : column == kRegistrationDate ? date
-                                         : states.back().at(column);
-  });
+  EventCells& cells = states.back();
+  cells[kRegistrationNumber] = number;
+  cells[kRegistrationDate] = date;
+  const auto read = [&] { return records.Read([&](const std::string& column) { return cells.at(column); }); };
+  result.row = read();
+  if (const auto spare = form->fields.find(form->dispensable_attribute);
+      !result.row.ok() && spare != form->fields.end()) {
+    for (const std::string& column : spare->second) cells[column].clear();
+    result.row = read();
+  }
   return result;
 }
 

@@ -90,6 +90,7 @@ absl::StatusOr<std::vector<EventForm>> ReadEventForms(const TomlTable& opencrvs)
     EventForm form;
     form.type = identity::FindRecordType(name);
     RETURN_IF_ERROR(ReadFormInto(defaults, form));
+    form.dispensable_attribute = not_always_read;
     auto always_read = form.fields;
     always_read.erase(not_always_read);
     RETURN_IF_ERROR(ReadFormInto(opencrvs, form));

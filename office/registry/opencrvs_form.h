@@ -26,6 +26,8 @@ struct EventForm {
   Texts unknown_if;  // "mother" → the field that is true when her attributes are to be left out
   // Attributes that were not always read. So records may be published without them, although OpenCRVS had them.
   std::set<std::string> added_attributes;
+  // The default among them. It is left out when it cannot be read, so that an upgrade holds no event back.
+  std::string dispensable_attribute;
 
   bool operator==(const EventForm&) const = default;
 };

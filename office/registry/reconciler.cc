@@ -104,6 +104,7 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
   ASSIGN_OR_RETURN(const bool suspended_here, Reinstate(found, version));
   if (!version && !publish_new) return absl::OkStatus();
   if (version && (!IsLive(version) || version->erased || suspended_here)) {
+    if (!version->attestation) return absl::OkStatus();  // on its way
     ++done_.ended_here;
     if (corrected) problems_[event] = kCorrectionWaits;
   } else if (!found.row.ok() && (!version || !found.corrected.empty())) {
@@ -116,8 +117,8 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
   return absl::OkStatus();
 }
 
-// A record also looks different when the office has named more places or fields. Then it stays as it is, even if it was corrected
-// once: its certificates must not become invalid.
+// A record also looks different when the office has named more places or fields. Then it stays as it is, even if another attribute
+// was corrected once: its certificates must not become invalid.
 absl::StatusOr<bool> Reconciler::IsCorrection(const RegisteredEvent& found, const Version& version) {
   if (found.corrected.empty()) return false;
   ASSIGN_OR_RETURN(const HeldRecord held, vault_.Record(version.id));
@@ -133,6 +134,7 @@ absl::StatusOr<bool> Reconciler::IsCorrection(const RegisteredEvent& found, cons
 }
 
 absl::Status Reconciler::End(const RegisteredEvent& found, const std::optional<Version>& version) {
+  if (version) done_.lists_are_due = true;
   if (found.state == EventState::kEnded) {
     if (!IsLive(version)) return absl::OkStatus();
     ++done_.revoked;
@@ -149,6 +151,7 @@ absl::StatusOr<bool> Reconciler::Reinstate(const RegisteredEvent& found,
   ASSIGN_OR_RETURN(const InRegister noted, vault_.StandingInRegister(*found.type, found.row.key));
   const bool lift = noted == InRegister::kRevoked && IsLive(version);
   if (lift) {
+    done_.lists_are_due = true;
     ASSIGN_OR_RETURN(const uint64_t changed, SetStatus({*version->attestation}, ledger::Status::kValid));
     done_.reinstated += changed;
   }
@@ -162,17 +165,10 @@ absl::StatusOr<bool> Reconciler::Reinstate(const RegisteredEvent& found,
 absl::StatusOr<uint64_t> Reconciler::SetStatus(const std::vector<uint64_t>& attestations,
                                                ledger::Status status) {
   uint64_t changed = 0;
-  if (registrar_ == nullptr || attestations.empty()) {
-    for (const uint64_t attestation : attestations) {
-      ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestation));
-      if (suspended != (status == ledger::Status::kSuspended)) ++changed;
-    }
-    return changed;
-  }
+  if (attestations.empty()) return changed;
   api::AsOf as_of;
-  ASSIGN_OR_RETURN(
-      const std::vector<api::AttestationStatus> now,
-      registrar_->client().GetStatus(attestations, {api::Freshness::Mode::kLinearizable, 0}, &as_of));
+  ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now,
+                   ledger_.GetStatus(attestations, {api::Freshness::Mode::kLinearizable, 0}, &as_of));
   std::vector<ledger::StatusChange> changes;
   for (size_t i = 0; i < attestations.size(); ++i) {
     if (now[i] == api::AttestationStatus::kRevoked)
@@ -180,7 +176,8 @@ absl::StatusOr<uint64_t> Reconciler::SetStatus(const std::vector<uint64_t>& atte
     if (now[i] != static_cast<api::AttestationStatus>(status)) ++changed;
     changes.push_back({attestations[i], status, std::nullopt});
   }
-  if (!changes.empty()) RETURN_IF_ERROR(registrar_->ChangeStatus(std::move(changes)));
+  if (!changes.empty() && registrar_ != nullptr)
+    RETURN_IF_ERROR(registrar_->ChangeStatus(std::move(changes)));
   return changed;
 }
 

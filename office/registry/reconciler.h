@@ -4,7 +4,8 @@
 //
 //   in OpenCRVS    here
 //   registered     published
-//   corrected      replaced, if the correction makes the difference. New settings alone replace nothing.
+//   corrected      replaced, if the correction makes the difference. New settings replace nothing, unless they
+//                  change an attribute that was corrected once.
 //   revoked        suspended; if it is not published yet, it stays so
 //   reinstated     valid again, unless the office has suspended it itself
 
@@ -30,6 +31,8 @@ struct Reconciled {
   // These are left as they are.
   uint64_t different = 0;   // not by a correction
   uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
+  // Status lists may be out of date. Also when nothing was changed now: an attempt that failed may have reached the ledger.
+  bool lists_are_due = false;
 
   uint64_t changes() const { return published + corrected + suspended + reinstated + revoked; }
 };
@@ -48,9 +51,12 @@ absl::Status NoteRevocation(Vault& vault, const RegisteredEvent& found);
 // first. Not thread-safe.
 class Reconciler {
  public:
-  // Without a registrar nothing is changed, and `done` counts what would be. All must outlive the reconciler.
-  Reconciler(Vault& vault, const OpenCrvsEvents& events, Registrar* registrar, Reconciled& done)
-      : vault_(vault), events_(events), registrar_(registrar), done_(done) {}
+  // All arguments must outlive the reconciler.
+  Reconciler(Vault& vault, const OpenCrvsEvents& events, Registrar& registrar, Reconciled& done)
+      : vault_(vault), events_(events), ledger_(registrar.client()), registrar_(&registrar), done_(done) {}
+  // Changes nothing: `done` counts what would be done.
+  Reconciler(Vault& vault, const OpenCrvsEvents& events, api::Client& ledger, Reconciled& done)
+      : vault_(vault), events_(events), ledger_(ledger), registrar_(nullptr), done_(done) {}
 
   absl::Status Begin();
   absl::Status Take(const std::string& event, RegisteredEvent found, bool publish_new = true);
@@ -74,6 +80,7 @@ class Reconciler {
 
   Vault& vault_;
   const OpenCrvsEvents& events_;
+  api::Client& ledger_;
   Registrar* const registrar_;
   Reconciled& done_;
   std::vector<Waiting> waiting_;      // to be attested

@@ -37,6 +37,7 @@ class RegisterSync {
     if (options_.open_registrar) {
       ASSIGN_OR_RETURN(queue_, EventQueue::Open(vault_));
     }
+    RETURN_IF_ERROR(FinishWhatWasBegun());
     for (const EventForm& form : events_.settings().forms) RETURN_IF_ERROR(Compare(form));
     // What the service could not do may be done by now.
     if (queue_) RETURN_IF_ERROR(queue_->RetryProblems());
@@ -44,6 +45,24 @@ class RegisterSync {
   }
 
  private:
+  // After a kill the vault may agree with OpenCRVS, and the ledger not know it yet.
+  absl::Status FinishWhatWasBegun() {
+    Reconciled begun;
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> pending, vault_.Pending());
+    for (const uint64_t first : pending) {
+      const absl::StatusOr<VaultBatch> batch = vault_.PendingBatch(first);
+      if (absl::IsNotFound(batch.status())) continue;  // the service was faster
+      RETURN_IF_ERROR(batch.status());
+      for (const HeldRecord& held : batch->records) ++(held.replaces ? begun.corrected : begun.published);
+    }
+    ASSIGN_OR_RETURN(const std::vector<DueChange> due, vault_.Due(kVersionsAtOnce));
+    for (const DueChange& change : due) ++(change.successor ? begun.corrected : begun.revoked);
+    if (begun.changes() == 0) return absl::OkStatus();
+    RETURN_IF_ERROR(Follow({}));
+    summary_.records = begun;
+    return absl::OkStatus();
+  }
+
   absl::Status Compare(const EventForm& form) {
     EventSearch search{.event = form.event, .changed_since = options_.since};
     while (true) {
@@ -80,7 +99,8 @@ class RegisterSync {
     if (options_.open_registrar) {
       ASSIGN_OR_RETURN(registrar, options_.open_registrar());
     }
-    Reconciler reconciler(vault_, events_, registrar.get(), summary_.records);
+    Reconciler reconciler = registrar ? Reconciler(vault_, events_, *registrar, summary_.records)
+                                      : Reconciler(vault_, events_, *options_.ledger, summary_.records);
     RETURN_IF_ERROR(reconciler.Begin());
     EventProblems problems;
     for (const std::string& id : ids) {

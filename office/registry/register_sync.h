@@ -16,6 +16,7 @@ namespace symbolon::office {
 
 struct SyncOptions {
   OpenRegistrar open_registrar;     // none: nothing is changed, and the summary says what would be
+  api::Client* ledger = nullptr;    // needed without `open_registrar`
   bool publish_new = true;          // else registrations that the vault lacks are only counted
   std::optional<absl::Time> since;  // only events in which something has happened since then
   std::function<void(uint64_t done, uint64_t total)> on_progress = [](uint64_t, uint64_t) {};

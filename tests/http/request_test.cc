@@ -197,6 +197,18 @@ TEST_F(RequestTest, AsksThroughTheProxyUnlessTheHostIsExceptedOrLoopback) {
   EXPECT_EQ(Outcome({.url = far}), "/list");
 }
 
+TEST_F(RequestTest, GivesAProxyNoCredentialsOrDataInClear) {
+  const ScriptedServer proxy(Echo);
+  const std::string far = FarUrlOf(server_);
+  for (const char* variable : {"http_proxy", "all_proxy"}) {
+    Set(variable, proxy.Url());
+    EXPECT_EQ(Outcome({.url = far, .authorization = "Bearer secret"}), "/list");
+    EXPECT_EQ(Outcome({.url = far, .content_type = "text/plain", .body = "secret"}), "/list");
+    Set(variable, "");
+  }
+  EXPECT_TRUE(proxy.requests().empty());
+}
+
 TEST_F(RequestTest, HttpsGoesThroughATunnel) {
   const ScriptedServer proxy(Echo, IdentityOf("lists.example"));
   Set("https_proxy", fmt::format("http://127.0.0.1:{}", proxy.port()));

@@ -168,6 +168,25 @@ TEST_F(OpenCrvsEventTest, ReadsDeathsWithoutTheirCause) {
   }
 }
 
+TEST_F(OpenCrvsEventTest, LeavesOutAChildsNumberOrADeceasedsNationalityThatCannotBeRead) {
+  Json event = samples_[0];
+  Json& declaration = event["actions"][1]["declaration"];
+  declaration["child.nid"] = "none";
+  EXPECT_EQ(Read(event).row.record.value().Get("personal_number"), "");
+  declaration["mother.nationality"] = "FAR";
+  EXPECT_THAT(Reasons(events_->Read(event)->row.refusals), HasSubstr("mother.nationality: bad_country"));
+
+  event["type"] = "death";
+  declaration = {{"deceased.name", {{"firstname", "Ana"}, {"surname", "Reyes"}}},
+                 {"deceased.gender", "female"},
+                 {"deceased.dob", "1935-01-01"},
+                 {"deceased.nationality", "FAR"},
+                 {"eventDetails.date", "2023-01-19"}};
+  EXPECT_EQ(Read(event).row.record.value().Get("nationality"), "");
+  Use("[countries]\nFAR = 'ZMB'\n");
+  EXPECT_EQ(Read(event).row.record.value().Get("nationality"), "ZMB");
+}
+
 TEST_F(OpenCrvsEventTest, RefusesWhatIsNoEventOrHasNoCanonicalForm) {
   for (const char* text : {"[]", "{}", "1", R"({"type": "birth", "actions": {}})"}) {
     EXPECT_FALSE(events_->Read(Json::parse(text)).ok()) << text;

@@ -61,6 +61,41 @@ TEST_F(SecurityObjectTest, TheEnvelopesOfRealPassportsAreReadAndTheirChangesNoti
   EXPECT_TRUE(ReadSecurityObject(EfSod(lds_, signer_, {.second = &stranger})).value().signature.signer);
 }
 
+TEST_F(SecurityObjectTest, AWrongSaltLengthIsNoForgeryAndUnusableParametersCannotBeChecked) {
+  const Party rsa = Certify(RsaKey(), {}, &csca_);
+  for (const unsigned flags : {0, CMS_NOATTR}) {
+    Bytes file = EfSod(lds_, rsa, {.pss = true, .flags = flags});
+    const size_t signature = file.size() - EVP_PKEY_get_size(rsa.key.get());
+    const size_t salt = signature - 5;  // its last byte stands before the signature's header
+    file[salt] ^= 1;
+    EXPECT_EQ(ReadSecurityObject(file).value().signature.state, pki::Signature::State::kValid) << flags;
+    for (const size_t at : {file.find(hash_), signature + 9}) {
+      Bytes altered = file;
+      altered[at] ^= 1;
+      EXPECT_EQ(ReadSecurityObject(altered).status().code(), absl::StatusCode::kDataLoss) << flags << at;
+    }
+    file[file.rfind("\x60\x86\x48\x01\x65\x03\x04\x02\x01", salt) + 8] = 99;  // the mask's hash is unknown
+    EXPECT_EQ(ReadSecurityObject(file).value().signature.state, pki::Signature::State::kUnsupported) << flags;
+  }
+}
+
+TEST_F(SecurityObjectTest, NoChangeOfASignatureGoesUnnoticed) {
+  const Party rsa = Certify(RsaKey(), {}, &csca_);
+  for (const auto& [signer, pss] : {std::pair(&signer_, false), {&rsa, false}, {&rsa, true}}) {
+    for (const unsigned flags : {0, CMS_NOATTR}) {
+      const Bytes file = EfSod(lds_, *signer, {.pss = pss, .flags = flags});
+      // An ECDSA signature has a structure, which is damaged too. It follows the algorithm and a header.
+      const size_t first = signer == &rsa ? file.size() - EVP_PKEY_get_size(rsa.key.get())
+                                          : file.rfind("\x2a\x86\x48\xce\x3d\x04\x03\x02") + 10;
+      for (const size_t at : {first, first + 1, first + 2, first + 4, file.size() - 1}) {
+        Bytes altered = file;
+        altered[at] ^= '\x80';
+        EXPECT_EQ(ReadSecurityObject(altered).status().code(), absl::StatusCode::kDataLoss) << at - first;
+      }
+    }
+  }
+}
+
 TEST_F(SecurityObjectTest, AReadersPaddingIsNoPartOfTheFile) {
   const Bytes file = EfSod(lds_, signer_);
   EXPECT_EQ(ReadSecurityObject(file + Bytes(99, '\0')).value().hash, Sha256(file));

@@ -1,8 +1,10 @@
 """What OpenCRVS registers, corrects, revokes and reinstates arrives on the ledger, whatever happens in between."""
+import contextlib
 import json
 import os
 import random
 import shutil
+import sqlite3
 import subprocess
 import time
 import unittest
@@ -117,6 +119,11 @@ time_zone = "Asia/Dhaka"
         request = {'issuerDid': 'did:web:x', 'credentialData': {'type': ['VerifiableCredential'], 'credentialSubject': subject}}
         return post(self.url + '/credentials/paper', self.crvs.token(), request)
 
+    def printed(self, code):
+        verifier = self.net.profile(ISSUER, 'verifier')
+        shutil.rmtree(verifier.with_name('statuslists'), ignore_errors=True)
+        return symbolon('verify', code, '--profile', verifier).json['reason']
+
     def test_every_event_ends_as_it_should(self):
         self.register(1, 2, 3)
         self.published(NUMBER(1), NUMBER(2), NUMBER(3))
@@ -200,11 +207,6 @@ time_zone = "Asia/Dhaka"
         code = self.net.folder / 'code'
         code.write_text(paper(plain)[1])
 
-        def printed_code():
-            verifier = self.net.profile(ISSUER, 'verifier')
-            shutil.rmtree(verifier.with_name('statuslists'), ignore_errors=True)
-            return symbolon('verify', code, '--profile', verifier).json['reason']
-
         self.net.records(ISSUER, 'suspend', by_hand, '--yes')
         self.assertEqual(paper(by_hand)[0], 409)
 
@@ -220,7 +222,7 @@ time_zone = "Asia/Dhaka"
         self.assertEqual([self.status(number) for number in numbers[:4]], ['suspended', 'suspended', 'valid', 'valid'])
         self.assertEqual(self.standing(unseen), [])
         self.assertEqual([paper(number)[0] for number in numbers], [409, 409, 200, 200, 409])
-        wait_until(lambda: printed_code() == 'suspended', 'new status lists')
+        wait_until(lambda: self.printed(code) == 'suspended', 'new status lists')
         self.crvs.decide(events[late], {'type': 'CUSTOM', 'customActionType': REVOKE})
 
         # Neither a new certificate nor an export of the register gets round it.
@@ -229,13 +231,68 @@ time_zone = "Asia/Dhaka"
         csv.write_text(csv.read_text() + ''.join(f'{n},2024-08-20,Rahman,Ayesha,F,2023-08-05,Dhaka,\n' for n in (plain, unseen)))
         done = self.net.publish(ISSUER, csv, mapping, '--correct', '--yes').json
         self.assertEqual((done['attested'], done['ended']), (0, 2))
+        done = self.net.publish(ISSUER, csv, mapping, '--again', '--yes').json
+        self.assertEqual((done['attested'], done['ended']), (0, 2))
+        self.assertIn('OpenCRVS has revoked', self.net.records(ISSUER, 'reinstate', plain, '--yes').out)
+        self.assertEqual(self.status(plain), 'suspended')
+
+        # The office lifts its own suspension only.
+        self.net.records(ISSUER, 'suspend', plain, '--yes')
+        self.assertEqual(self.net.records(ISSUER, 'reinstate', plain, '--yes').json['status'], 'suspended')
+        self.assertEqual((self.status(plain), paper(plain)[0]), ('suspended', 409))
 
         for number in (plain, by_hand, unseen):
             self.crvs.custom(events[number], REINSTATE)
         self.settle()
         self.assertEqual([self.status(number) for number in numbers], ['valid', 'suspended', 'valid', 'suspended', 'valid'])
         self.assertEqual(paper(plain)[0], 200)
-        wait_until(lambda: printed_code() == 'accepted', 'new status lists')
+        wait_until(lambda: self.printed(code) == 'accepted', 'new status lists')
+
+    def test_what_a_kill_or_a_failure_left_undone_is_made_up_for(self):
+        self.registrar.write_text(self.registrar.read_text().replace('https://registry.example/status', open_web_port(self.net) + '/statuslists'))
+        self.restart_with('')
+        event = self.crvs.register('012', BIRTH)
+        self.settle()
+        code = self.net.folder / 'code'
+        code.write_text(self.paper(rn='012', gn='Ayesha', fn='Rahman', dob='2023-08-05')[1])
+
+        # The ledger has a suspension that the lists lack, and the service starts.
+        self.kill()
+        self.net.records(ISSUER, 'suspend', '012', '--yes')
+        self.start_registry()
+        wait_until(lambda: 'status lists: works' in self.page(), 'the lists')
+        self.assertEqual(self.printed(code), 'suspended')
+        self.net.records(ISSUER, 'reinstate', '012', '--yes')
+        self.assertEqual(self.sync('--yes'), {'registered': 1})
+        self.assertEqual(self.printed(code), 'accepted')
+
+        key = self.registrar.with_name('signer.key')
+        away = key.rename(key.with_name('away'))
+        self.crvs.custom(event, REVOKE)
+        wait_until(lambda: 'status lists: printed codes keep their old status' in self.page(), 'the failure on the page')
+        self.assertIn('signer.key', self.sync('--yes', code=1)['status_lists_problem'])
+        away.rename(key)
+        wait_until(lambda: 'all is well' in self.page(), 'another try')
+        self.assertEqual(self.printed(code), 'suspended')
+
+        # A spreadsheet's loss of zeros does not bring it back.
+        csv, mapping = write_births(self.net.folder, 0)
+        csv.write_text(csv.read_text() + '12,2024-08-20,Rahman,Ayesha,F,2023-08-05,Dhaka,\n')
+        done = self.net.publish(ISSUER, csv, mapping, '--correct', '--again', '--yes').json
+        self.assertEqual((done['attested'], done['ended']), (0, 1))
+
+        # The vault has noted a suspension that never reached the ledger.
+        self.crvs.custom(event, REINSTATE)
+        self.settle()
+        self.kill()
+        self.crvs.office = None
+        self.crvs.custom(event, REVOKE)
+        attestation = self.net.records(ISSUER, 'show', '012').json['attestation_number']
+        with contextlib.closing(sqlite3.connect(self.registrar.with_name('records.vault'), isolation_level=None)) as vault:
+            vault.execute("INSERT INTO settings VALUES (?, x'')", (f'suspended {attestation}',))
+        for flag, exit_code, status in (('--check', 1, 'valid'), ('--yes', 0, 'suspended')):
+            self.assertEqual(self.sync(flag, code=exit_code), {'registered': 1, 'suspended': 1})
+            self.assertEqual(self.status('012'), status)
 
     def test_new_settings_replace_no_record(self):
         self.restart_with('[opencrvs.birth.fields]\npersonal_number = ""\n')
@@ -250,7 +307,7 @@ time_zone = "Asia/Dhaka"
             self.crvs.act(event, {'type': 'PRINT_CERTIFICATE'})
         later = self.crvs.register('A4', BIRTH)
         self.settle()
-        self.assertEqual(self.sync('--yes'), {'registered': 4, 'different': 3})
+        self.assertEqual(self.sync('--yes'), {'registered': 4, 'different': 2})
         self.assertEqual(self.net.audit(ISSUER).json['attestations'], before + 1)
 
         # A correction brings the new attribute along. For a record that was published since, it is one like any other.
