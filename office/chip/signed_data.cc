@@ -95,10 +95,12 @@ Signature CheckOne(CMS_SignerInfo* info, ByteView content, BIO* digests, std::ve
   candidates.resize(std::min(candidates.size(), kMaxCandidates));
   for (const Certificate& candidate : candidates) {
     int fits = -1;  // as OpenSSL says that it could not check
-    if (X509_get0_pubkey(candidate.get()) != nullptr) {
+    if (const EVP_PKEY* const key = X509_get0_pubkey(candidate.get())) {
       CMS_SignerInfo_set1_signer_cert(info, candidate.get());
       fits = has_attributes ? CMS_SignerInfo_verify(info) : CMS_SignerInfo_verify_content(info, digests);
       if (fits == 1 || FitsWithAnySalt(info, content)) return {State::kValid, candidate, out.signed_at_ms};
+      // An ECDSA signature whose structure is damaged gives an error, too.
+      if (EVP_PKEY_is_a(key, "EC") == 1) fits = 0;
     }
     if (!is_meant(candidate)) continue;
     out.state =

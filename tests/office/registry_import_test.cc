@@ -169,6 +169,7 @@ TEST_F(OpenCrvsEventTest, ReadsDeathsWithoutTheirCause) {
 }
 
 TEST_F(OpenCrvsEventTest, LeavesOutAChildsNumberOrADeceasedsNationalityThatCannotBeRead) {
+  Use("");  // without the sample's [countries]
   Json event = samples_[0];
   Json& declaration = event["actions"][1]["declaration"];
   declaration["child.nid"] = "none";

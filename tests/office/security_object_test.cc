@@ -66,7 +66,7 @@ TEST_F(SecurityObjectTest, AWrongSaltLengthIsNoForgeryAndUnusableParametersCanno
   for (const unsigned flags : {0, CMS_NOATTR}) {
     Bytes file = EfSod(lds_, rsa, {.pss = true, .flags = flags});
     const size_t signature = file.size() - EVP_PKEY_get_size(rsa.key.get());
-    const size_t salt = signature - 5;  // its last byte stands before the signature's header
+    const size_t salt = file.rfind("\xa2\x03\x02\x01", signature) + 4;  // saltLength [2] INTEGER
     file[salt] ^= 1;
     EXPECT_EQ(ReadSecurityObject(file).value().signature.state, pki::Signature::State::kValid) << flags;
     for (const size_t at : {file.find(hash_), signature + 9}) {
