@@ -192,8 +192,10 @@ void PrintResult(const Console& console, const office::PublishSummary& s) {
                              Rows(s.expired, "record was", "records were")));
   }
   if (s.ended > 0) {
-    console.Line(fmt::format("  {} left out: revoked or erased before (--again attests them anew)",
-                             Rows(s.ended, "row was", "rows were")));
+    console.Line(
+        fmt::format("  {} left out: revoked or erased before (--again attests them anew, unless OpenCRVS has "
+                    "revoked them)",
+                    Rows(s.ended, "row was", "rows were")));
   }
   PrintWarnings(console, s);
   const std::string corrected = s.corrected == 0 ? "" : fmt::format(" ({} corrected)", s.corrected);
