@@ -285,8 +285,9 @@ class RowMapper::Row {
       const bool has_parts = HoldsDate(*field.slot) && !field.date_format.is_mrz() &&
                              field.columns.size() > 1 &&
                              field.columns.size() == field.date_format.order().size();
+      if (!has_parts) return joined;
       const bool is_whole_date = filled == 1 && ReadDate(joined, field.date_format, field.calendar).ok();
-      return has_parts && !is_whole_date ? in_places : joined;
+      return is_whole_date ? joined : in_places;
     }
     const std::string* const found = field.Translate(joined);
     if (found == nullptr) {
