@@ -199,9 +199,8 @@ void RecordReader::CheckKey(const Record& record, ImportedRow& row) {
 void RecordReader::CheckTime(const Record& record, ImportedRow& row) const {
   if (today_.empty()) return;
   for (const Slot& slot : mapping_.type->slots) {
-    const bool has_happened = slot.name != "expiry_date" && slot.presence != Presence::kDerived &&
-                              (slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate ||
-                               slot.type == ValueType::kBirthDate);
+    const bool has_happened =
+        slot.name != "expiry_date" && slot.presence != Presence::kDerived && HoldsDate(slot);
     const std::optional<Bytes>& date = record.values[slot.number];
     if (!has_happened || !date) continue;
     const ByteView known = ByteView(*date).substr(0, date->find('X'));
