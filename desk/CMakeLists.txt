@@ -6,7 +6,8 @@ file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/*)
 add_custom_command(
   OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/pages.cc
   COMMAND ${web}/build ${pages} ${CMAKE_CURRENT_BINARY_DIR}/pages.cc
-  DEPENDS ${page_sources} ${web}/build ${web}/build.mjs ${web}/package-lock.json
+  DEPENDS ${page_sources} ${web}/build ${web}/build.mjs ${web}/package-lock.json ${web}/tsconfig.json
+          ${CMAKE_SOURCE_DIR}/samples/catalogue.json
   VERBATIM)
 symbolon_room(desk DEPENDS symbolon_office)
 target_sources(symbolon_desk PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/pages.cc)

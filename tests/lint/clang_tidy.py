@@ -1,0 +1,111 @@
+"""Runs clang-tidy on many files cheaply.
+
+Most of its time goes into the headers of libraries. So the files of a module are joined into one translation unit, and a
+unit's findings are kept until a file that it includes changes.
+"""
+import collections
+import concurrent.futures
+import hashlib
+import json
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+
+CONFIG = pathlib.Path(__file__).resolve().parents[2] / '.clang-tidy'
+# The analyzer gives up on a function after this many steps. Its default is 225,000, which most tests exhaust.
+ANALYZER_NODES = 10000
+FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
+COMPILE_ERROR = '[clang-diagnostic-error]'
+ENTRY_POINT = re.compile(rb'\b(main|LLVMFuzzerTestOneInput)\(')
+
+
+def flags_of_build(build):
+    """The include directories and macros of all targets together, so that files outside the build compile too."""
+    includes, macros = set(), {}
+    for entry in json.loads((build / 'compile_commands.json').read_text(encoding='utf-8')):
+        words = shlex.split(entry['command'])
+        for word, following in zip(words, words[1:]):
+            if word == '-isystem':
+                includes.add(word + following)
+            elif word.startswith('-I'):
+                includes.add(word)
+            elif word.startswith('-D') and word != '-DNDEBUG':
+                # A string such as the commit's name would spoil the cache.
+                macros.setdefault(word.partition('=')[0], re.sub(r'=".*"$', '="text"', word))
+    return sorted(includes) + sorted(macros.values())
+
+
+def units(root, files):
+    """The files that are checked together, the largest unit first."""
+    joined = collections.defaultdict(list)
+    for file in files:
+        parts = file.split('/')
+        alone = file.endswith('.c') or ENTRY_POINT.search((root / file).read_bytes())
+        joined[file if alone else '/'.join(parts[:2 if parts[0] == 'tests' else 1])].append(file)
+    return sorted(joined.values(), key=lambda unit: -sum((root / file).stat().st_size for file in unit))
+
+
+def split_findings(output):
+    """[(file, the finding with its notes)]"""
+    starts = list(FINDING.finditer(output))
+    ends = [start.start() for start in starts[1:]] + [len(output)]
+    return [(os.path.normpath(start[1] or ''), output[start.start():end].rstrip()) for start, end in zip(starts, ends)]
+
+
+class ClangTidy:
+    def __init__(self, root, build, files):
+        self.root = root
+        self.cache = build / 'lint' / 'clang-tidy'
+        self.cache.mkdir(parents=True, exist_ok=True)
+        self.flags = flags_of_build(build)
+        self.version = subprocess.run(['clang-tidy', '--version'], check=True, capture_output=True, text=True).stdout
+        self.checked = {str(root / file) for file in files}
+        self.digests = {}
+        for path in self.checked:  # now, so that an edit during the run is checked next time
+            self.digest(path)
+
+    def digest(self, path):
+        if path not in self.digests:
+            self.digests[path] = os.path.isfile(path) and hashlib.sha256(pathlib.Path(path).read_bytes()).hexdigest()
+        return self.digests[path]
+
+    def output(self, unit):
+        is_c = unit[0].endswith('.c')
+        flags = [*self.flags, '-std=gnu17' if is_c else '-std=c++20',
+                 '-Xclang', '-analyzer-config', '-Xclang', f'max-nodes={ANALYZER_NODES}']
+        key = hashlib.sha256(repr((unit, flags, self.version, self.digest(str(CONFIG)))).encode()).hexdigest()[:20]
+        # The analyzer looks into included source files only if the main file has this name.
+        source = self.cache / f'UnifiedSource-{key}{".c" if is_c else ".cc"}'
+        result, depfile = source.with_suffix('.json'), source.with_suffix('.d')
+        if result.exists():
+            kept = json.loads(result.read_text(encoding='utf-8'))
+            if all(self.digest(path) == digest for path, digest in kept['inputs'].items()):
+                return kept['output']
+
+        source.write_text(''.join(f'#include "{self.root / file}"\n' for file in unit), encoding='utf-8')
+        depfile.unlink(missing_ok=True)
+        done = subprocess.run(['clang-tidy', '--quiet', f'--config-file={CONFIG}', source, '--', *flags, f'-Wp,-MD,{depfile}'],
+                              check=False, capture_output=True, text=True, errors='replace')
+        if done.returncode != 0 and COMPILE_ERROR not in done.stdout:
+            raise RuntimeError(f'clang-tidy failed on {" ".join(unit)}:\n{done.stdout}{done.stderr}')
+        if depfile.exists():  # not if a header is missing
+            paths = shlex.split(depfile.read_text(encoding='utf-8').replace('\\\n', ' ').partition(': ')[2])
+            kept = {'inputs': {path: self.digest(path) for path in paths}, 'output': done.stdout}
+            depfile.write_text(json.dumps(kept), encoding='utf-8')
+            depfile.replace(result)
+        return done.stdout
+
+    def findings(self, unit):
+        output = self.output(unit)
+        if COMPILE_ERROR in output and len(unit) > 1:  # two files may use the same name
+            return self.findings(unit[:len(unit) // 2]) + self.findings(unit[len(unit) // 2:])
+        return [text for path, text in split_findings(output) if path in self.checked or COMPILE_ERROR in text]
+
+
+def check(root, build, files):
+    tidy = ClangTidy(root, build, files)
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as threads:
+        found = [text for texts in threads.map(tidy.findings, units(root, files)) for text in texts]
+    return list(dict.fromkeys(found))  # several units may include a header
