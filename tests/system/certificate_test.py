@@ -38,6 +38,7 @@ class CertificateTest(unittest.TestCase):
             network.must('network', 'up', network.path)
             grpc = int(re.search(r'listen = "127.0.0.1:(\d+)"', (node / 'node.toml').read_text()).group(1))
 
+            wait_until(lambda: symbolon('node', 'status', '--profile', operator / 'client.toml').code == 0, 'the node is well')
             processes = network.pids('THA-DOPA')
             done, lost = threading.Event(), []
 

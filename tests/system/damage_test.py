@@ -13,7 +13,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
 import damage  # noqa: E402
-from network import symbolon, wait_until, write_births  # noqa: E402
+from network import WAIT, symbolon, wait_for_text, wait_until, write_births  # noqa: E402
 from watcher import Watcher  # noqa: E402
 
 PUBLISHER, VICTIM = 0, 1
@@ -50,7 +50,7 @@ class ThreeNodes(unittest.TestCase):
             node.start()
         cls.watcher = cls.enterClassContext(Watcher(cls.bed))
         cls.victim = cls.bed.nodes[VICTIM]
-        cls.published = 0
+        cls.published = cls.entries = 0
         wait_until(lambda: len({s['leader'] for s in cls.watcher.states().values()} - {''}) == 1, 'a leader')
         for _ in range(4):
             cls.publish()
@@ -62,19 +62,23 @@ class ThreeNodes(unittest.TestCase):
         profile = cls.bed.network / cls.bed.nodes[PUBLISHER].agency / 'registrar' / 'client.toml'
         done = symbolon('publish', csv, '--mapping', mapping, '--profile', profile)
         assert done.code == 0, done.out + done.err
+        cls.entries = done.json['batches'][-1]['entry_index']
 
     def audit(self, node):
         return symbolon('audit', '--profile', self.bed.network / node.agency / 'auditor' / 'client.toml')
 
-    def last_commit(self):
-        return max(s['commit'] for s in self.watcher.states().values())
+    def state(self, node):
+        return self.watcher.states().get(node.agency)
 
-    def state(self):
-        return self.watcher.states().get(self.victim.agency)
+    def has_everything(self, node):
+        """It is a member, and can prove all that was published."""
+        state = self.state(node)
+        return state and state['standing'] == 'member' and state['head'] >= self.entries
 
     def harm_and_start(self, harm, gracefully):
         """Harms the victim's files while it is down and the others go on; returns what it has logged since."""
         self.publish()
+        wait_until(lambda: self.has_everything(self.victim) or not self.victim.running(), 'the node to have something to lose')
         if gracefully:
             self.victim.ask_to_stop()
             self.victim.await_stop()
@@ -83,9 +87,8 @@ class ThreeNodes(unittest.TestCase):
         harm(self.victim)
         self.publish()
         begin = self.victim.log.stat().st_size
-        wait_until(lambda: self.state() is None, 'the old process to be forgotten')
         self.victim.start()
-        return lambda: self.victim.log.read_text()[begin:]
+        return lambda: self.victim.log.read_bytes()[begin:].decode(errors='replace')
 
 
 class Damage(ThreeNodes):
@@ -94,13 +97,12 @@ class Damage(ThreeNodes):
 
         def is_back():
             self.assertTrue(self.victim.running(), log())
-            state = self.state()
-            return state and state['standing'] == 'member' and state['head'] >= self.last_commit()
-        wait_until(is_back, f'the node to come back: {log()[-2000:]}')
+            return self.has_everything(self.victim)
+        wait_until(is_back, lambda: f'the node to come back: {log()[-2000:]}')
         for words in said:
-            self.assertIn(words, log())
+            wait_for_text(log, words)
         self.publish()
-        wait_until(lambda: all(s['head'] == self.last_commit() for s in self.watcher.states().values()), 'all to agree')
+        wait_until(lambda: all(map(self.has_everything, self.bed.nodes)), 'all to agree')
         reports = [self.audit(node) for node in self.bed.nodes]
         for report in reports:
             self.assertEqual(report.code, 0, report.out + report.err)
@@ -159,17 +161,17 @@ class Lost(ThreeNodes):
             shutil.move(node.data, original)
             shutil.copytree(original, node.data)
         log = self.harm_and_start(harm, gracefully=True)
-        self.assertEqual(self.victim.process.wait(60), 1)
+        self.assertEqual(self.victim.process.wait(WAIT), 1)
         self.assertIn('Never start a copy or a backup', log())
         shutil.rmtree(self.victim.data)
         shutil.move(original, self.victim.data)
         self.victim.start()
-        wait_until(lambda: self.state() and self.state()['head'] >= self.last_commit(), f'the node to come back: {log()}')
+        wait_until(lambda: self.has_everything(self.victim), lambda: f'the node to come back: {log()}')
 
     def test_a_lost_store_or_mark_is_refused(self):
         kept = self.folder / 'kept'
         log = self.harm_and_start(lambda node: shutil.move(node.data, kept), gracefully=True)
-        self.assertEqual(self.victim.process.wait(60), 1)
+        self.assertEqual(self.victim.process.wait(WAIT), 1)
         self.assertIn('only a node that has never run may begin with nothing', log())
         self.assertFalse(self.victim.data.exists())
 
@@ -177,7 +179,7 @@ class Lost(ThreeNodes):
             shutil.move(kept, node.data)
             overwrite(node.data / 'MARK', 0, 1)
         log = self.harm_and_start(harm, gracefully=False)
-        self.assertEqual(self.victim.process.wait(60), 1)
+        self.assertEqual(self.victim.process.wait(WAIT), 1)
         self.assertIn('replace the node under a new identity', log())
 
 

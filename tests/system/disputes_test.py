@@ -38,6 +38,7 @@ class DisputesTest(unittest.TestCase):
             desk, trust = network.profile('THA-DOPA', 'verifier'), network.folder / 'trust.json'
             self.assertEqual(network.publish_sample('THA-DOPA', 'births_tha').code, 0)
             network.must('member', 'trust', '--profile', desk, '--out', trust)
+            signed = network.status('THA-DOPA')['head_size']
 
             network.must('network', 'down', network.path)
             node = network.path / 'THA-DOPA' / 'node'
@@ -45,10 +46,12 @@ class DisputesTest(unittest.TestCase):
             with subprocess.Popen([BIN / 'symbolond', '--config', node / 'node.toml', '--create'], stderr=subprocess.DEVNULL) as liar:
                 wait_until(lambda: network.status('THA-DOPA').get('head_size', 0) > 0, 'the node signs again')
                 liar.terminate()
-            for _ in range(3):  # each start adds an entry
-                network.must('network', 'up', network.path)
+
+            def is_longer_after_a_start():  # each one adds an entry
                 network.must('network', 'down', network.path)
-            network.must('network', 'up', network.path)
+                network.must('network', 'up', network.path)
+                return network.status('THA-DOPA')['head_size'] > signed
+            wait_until(is_longer_after_a_start, 'the other ledger is the longer one')
 
             refused = symbolon('member', 'trust', '--profile', desk, '--out', trust)
             self.assertNotEqual(refused.code, 0)

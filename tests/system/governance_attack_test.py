@@ -1,6 +1,7 @@
 """What somebody tries who has the real keys of one agency, one steward or one node, and programs of his own. Each message is made
 by hand, and the same code makes one that is taken. So the others are refused for what they say."""
 import base64
+import collections
 import json
 import shutil
 import subprocess
@@ -52,7 +53,9 @@ class Bed(unittest.TestCase):
         def is_answered():  # and not while the nodes elect a leader
             answers.append(self.attack('submit', '--profile', net.profile(by, 'registrar'), f'{kind}={file}'))
             return 'send again' not in answers[-1]
+        net.settle()
         wait_until(is_answered, 'an answer')
+        net.settle()
         return answers[-1]
 
     def is_elected(self, *arguments):
@@ -97,6 +100,16 @@ class Bed(unittest.TestCase):
 
     def audit(self):
         return net.must('audit', '--profile', net.profile(HONEST, 'auditor'))
+
+    def assert_rejected(self, transactions, verdicts):
+        """A dishonest leader writes them, and they get these verdicts."""
+        before = collections.Counter(self.audit()['rejected_entries'])
+        self.lead(*transactions)
+
+        def new():
+            return collections.Counter(self.audit()['rejected_entries']) - before
+        wait_until(lambda: new().total() >= len(verdicts), 'the ledger has them')
+        self.assertEqual(new(), collections.Counter(verdicts))
 
     # ---- members
 
@@ -188,12 +201,8 @@ class GovernanceAttacks(Bed):
         again = self.propose(CHANGE_AGENCY, terms.terms())
         self.assertIn('bad_steward_signature', self.hand_in('decision', self.decide(again, *stewards, signs=here)))
         # A dishonest leader looks at none of this, but all others do.
-        rejected = self.audit()['rejected_entries']
-        self.lead(('decision', taken), ('decision', self.decide(elsewhere, *stewards)))
-        wait_until(lambda: self.audit()['rejected_entries'] != rejected, 'the ledger has the two')
-        now = self.audit()['rejected_entries']
-        for verdict in ('other_registry_version', 'wrong_network'):
-            self.assertEqual(now[verdict], rejected.get(verdict, 0) + 1)
+        self.assert_rejected([('decision', taken), ('decision', self.decide(elsewhere, *stewards))],
+                             ['other_registry_version', 'wrong_network'])
         self.assertEqual((name(), self.members()['registry_version']), (before, version))
 
     def test_nobody_revokes_what_another_agency_has_attested(self):
@@ -205,12 +214,7 @@ class GovernanceAttacks(Bed):
         self.assertIn('not_issuers_attestation', self.hand_in('status', foreign))
         forged = Issuer(network_id, HONEST, 1, thief.key_file).revocation(self.sequences[HONEST], number)
         self.assertIn('may not submit for', self.hand_in('status', forged))
-        rejected = self.audit()['rejected_entries']
-        self.lead(('status', foreign), ('status', forged))
-        wait_until(lambda: self.audit()['rejected_entries'] != rejected, 'the ledger has the two')
-        now = self.audit()['rejected_entries']
-        for verdict in ('not_issuers_attestation', 'bad_signature'):
-            self.assertEqual(now[verdict], rejected.get(verdict, 0) + 1)
+        self.assert_rejected([('status', foreign), ('status', forged)], ['not_issuers_attestation', 'bad_signature'])
         self.assertEqual(self.hand_in('status', thief.revocation(self.sequences[DISHONEST], ledger.find(own)[1])), '')
         self.sequences[DISHONEST] += 1
         self.assertEqual((self.statuses()[number], self.statuses()[ledger.find(own)[1]]), (VALID, REVOKED))

@@ -6,7 +6,7 @@ import os
 import pathlib
 import unittest
 
-from network import MAPPING, THREE_NODES, Network, symbolon
+from network import MAPPING, THREE_NODES, Network, symbolon, wait_until
 
 # One marked value for each kind of attribute: as it stands in the file, and as its canonical form.
 MARKED = {'number': ['7314159265'], 'family': ['Zyxwvutson', 'ZYXWVUTSON'], 'given': ['Qplmarkeda', 'QPLMARKEDA'],
@@ -43,6 +43,7 @@ class Leak(unittest.TestCase):
         with Network(f'agreement = "{AGREEMENT}"\n{THREE_NODES}') as network:
             network.must('member', 'lookup-keys', '--profile', network.profile('THA-DOPA', 'registrar'), '--steward',
                          network.path / 'THA-DOPA' / 'steward' / 'steward.toml', '--budget', 'all:all:all:registration:9')
+            network.settle()
             founded = network.must('member', 'list', '--profile', network.profile('PHL-PSA', 'auditor'))
             self.assertEqual(founded['agreement'], AGREEMENT)
             captured = network.folder / 'captured'
@@ -73,6 +74,7 @@ class Leak(unittest.TestCase):
             first = published['batches'][0]['first_attestation']
             revoked = network.records('THA-DOPA', 'revoke', MARKED['number'][0] + '0', '--yes', env=env)
             self.assertIn(revoked.json['attestation_number'] - first, range(ROWS), revoked.out)
+            network.settle()
             network.must('status', first, '--profile', registrar, env=env)
             network.must('audit', '--profile', network.profile('PHL-PSA', 'auditor'), '--report', network.folder / 'report', env=env)
             network.must('export', '--profile', network.profile('PHL-PSA', 'auditor'), '--out', network.folder / 'export', env=env)
@@ -100,9 +102,12 @@ class Leak(unittest.TestCase):
             def written():
                 return sum(file.stat().st_size for file in (network.path / 'PHL-PSA' / 'node').rglob('*') if file.is_file())
 
-            before = written()
-            network.must('status', *[5] * 1000, '--profile', network.profile('PHL-PSA', 'verifier'))
-            self.assertLess(written() - before, 1000, 'not even a byte for each')
+            def writes_little():
+                before = written()
+                network.must('status', *[5] * 1000, '--profile', network.profile('PHL-PSA', 'verifier'))
+                return written() - before < 1000
+            network.settle()
+            wait_until(writes_little, 'not even a byte for each, once the node has stored the batch')
 
 
 if __name__ == '__main__':

@@ -17,6 +17,7 @@ def permit(net, agency, *more):
     """Who may ask is for the agency to say."""
     net.must('member', 'lookup-keys', '--profile', net.profile(agency, 'registrar'), '--steward',
              net.path / agency / 'steward' / 'steward.toml', *more)
+    net.settle()
 
 
 def look(net, who, issuer, kind, by, *said):
@@ -39,6 +40,7 @@ class Lookup(unittest.TestCase):
             permit(cls.net, agency, '--budget', 'all:all:all:registration:200')
             done = cls.net.publish_sample(agency, sample)
             assert done.code == 0, done.out + done.err
+        cls.net.settle()
         for agency in SAMPLE_OF:
             asked = symbolon('journal', 'show', '--profile', cls.net.profile(agency, 'auditor'))
             assert asked.json['rows'] == [], 'a host that gives a refugee a paper asks nobody: ' + asked.out

@@ -25,13 +25,7 @@ def silence(pids):
 
 def leader(operator):
     """The name of the leader's node, by the node of this profile."""
-    names = []
-
-    def is_known():
-        names.append(symbolon('node', 'status', '--profile', operator).json['leader'])
-        return names[-1]
-    wait_until(is_known, 'a leader')
-    return names[-1]
+    return wait_until(lambda: symbolon('node', 'status', '--profile', operator).json.get('leader'), 'a leader')
 
 
 def is_elected(liar, operator, others):

@@ -36,7 +36,8 @@ class Members(unittest.TestCase):
     def decide(self, *what):
         file = self.propose(*what)
         self.sign(file, 'THA-DOPA', 'UNHCR-REG')
-        return self.network.must('member', 'submit', file, '--profile', self.operator())
+        self.network.must('member', 'submit', file, '--profile', self.operator())
+        self.network.settle()
 
     def members(self):
         listed = self.network.must('member', 'list', '--profile', self.operator())
@@ -97,8 +98,9 @@ class Members(unittest.TestCase):
         verified = net.must('verify', presentation, '--profile', of['verifier'])
         self.assertTrue(verified['verified'])
         net.must('member', 'list', '--profile', of['operator'])
+        wait_until(lambda: net.status('THA-DOPA')['voters_reachable'] == 3, 'the new node hears all voters')
         status = net.status('THA-DOPA')
-        self.assertEqual((status['kind'], status['voters'], status['voters_reachable']), ('voter', 3, 3))
+        self.assertEqual((status['kind'], status['voters']), ('voter', 3))
 
         # Offline, with a bundle of today; the genesis alone does not know the node.
         seen = net.folder / 'seen'
@@ -220,6 +222,7 @@ class Members(unittest.TestCase):
         self.decide('policy', '--add-steward', steward.with_suffix('.json'))
         before = registrar.read_text()
         net.must('member', 'renew-key', '--profile', registrar, '--steward', steward)
+        net.settle()
         # Whoever began before the decision, and knows nothing of it, ends with the new key.
         registrar.write_text(before)
         pathlib.Path(f'{registrar}.members').unlink()
@@ -239,9 +242,10 @@ class Members(unittest.TestCase):
         kenya.must('network', 'up', kenya.path)
         self.assertEqual(submitted.wait(WAIT), 0)
         submitted.communicate()
+        net.settle()
         self.assertEqual(self.members()[0]['KEN-CRS-1'], ('voter', 'voter'))
         kenya.must('member', 'list', '--profile', kenya.profile('KEN-CRS', 'operator'))  # learns of the node
-        self.assertEqual(kenya.status('KEN-CRS')['node'], 'KEN-CRS-1')
+        wait_until(lambda: kenya.status('KEN-CRS').get('node') == 'KEN-CRS-1', 'the new node answers its operator')
 
         refused = symbolon('member', 'propose', 'remove-agency', 'KEN-CRS', '--profile', self.operator(), '--out', 'p')
         self.assertIn('still has nodes', refused.out)

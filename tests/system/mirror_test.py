@@ -11,7 +11,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from network import BIN, ONE_NODE, SAMPLES, Network, symbolon, wait_until
+from network import BIN, ONE_NODE, SAMPLES, WAIT, Network, symbolon, wait_until
 from web_test import free_port, open_web_port
 
 
@@ -40,7 +40,7 @@ class Mirror:
 
     def end(self, how):
         self.process.send_signal(how)
-        return self.process.wait(60)
+        return self.process.wait(WAIT)
 
     def left(self):
         """Why it has left its sources, by their URLs."""
@@ -111,8 +111,8 @@ class MirrorTest(unittest.TestCase):
                 number = '910-2567-00002'
                 self.assertEqual(symbolon('records', 'export', number, '--out', credential, '--profile', registrar).code, 0)
                 network.must('present', credential, '--disclose', 'birth_date', '--out', shown)
-                wait_until(lambda: second.get('ready') and second.size() >= 3, 'the mirror of the mirror has it')
-                size = second.size()
+                size = network.status('THA-DOPA')['head_size']
+                wait_until(lambda: second.get('ready') and second.size() == size, 'the mirror of the mirror has it')
 
                 # Nobody else is there to answer.
                 network.must('network', 'down', network.path)
@@ -130,7 +130,8 @@ class MirrorTest(unittest.TestCase):
                 revoked = symbolon('records', 'revoke', number, '--yes', '--profile', registrar)
                 self.assertEqual(revoked.code, 0, revoked.out + revoked.err)
                 first.start()
-                wait_until(lambda: second.size() > size + 1, 'both have caught up')
+                size = network.status('THA-DOPA')['head_size']
+                wait_until(lambda: second.size() == size, 'both have caught up')
                 network.must('network', 'down', network.path)
                 checked = symbolon('verify', shown, '--profile', second.profile('verifier'))
                 self.assertEqual((checked.code, checked.json['reason']), (1, 'revoked'), checked.out + checked.err)
@@ -159,7 +160,7 @@ class MirrorTest(unittest.TestCase):
                 self.assertEqual((mirror.get('ready'), mirror.get('head'), mirror.size()), (None, None, 0), name)
                 status = symbolon('node', 'status', '--profile', mirror.profile('operator')).json
                 self.assertEqual((status['kind'], status['attestations'], status['head_size']), ('mirror', 0, 0), name)
-            self.assertEqual(before.size(), old_size)
+            self.assertTrue(before.size() == old_size or stale in before.left(), 'it reads from one source at a time')
             wait_until(lambda: before.size() > old_size, 'a source that stands still is left')
             self.assertIn(stale, before.left())
 

@@ -38,11 +38,28 @@ def start(*arguments, env=None):
 
 
 def wait_until(condition, what):
-    deadline = time.monotonic() + WAIT
-    while not condition():
+    """Returns the first true value of `condition`. `what` is a text, or a function that gives one when the wait was in vain."""
+    deadline, pause = time.monotonic() + WAIT, 0.02
+    while not (value := condition()):
         if time.monotonic() > deadline:
-            raise AssertionError('gave up waiting: ' + what)
-        time.sleep(0.02)
+            raise AssertionError(f'gave up waiting: {what() if callable(what) else what}')
+        time.sleep(pause)
+        pause = min(1.2 * pause, 0.2)  # most conditions start a process
+    return value
+
+
+def wait_for_text(read, words):
+    """A log gets its line some time after the deed."""
+    wait_until(lambda: words in read(), lambda: f'{words} in:\n{read()[-4000:]}')
+
+
+def has_ended(pid):
+    """With all its threads, so that its locks and ports are free."""
+    process = pathlib.Path('/proc', str(pid))
+    try:
+        return len(list((process / 'task').iterdir())) <= 1 and 'State:\tZ' in (process / 'status').read_text()
+    except OSError:
+        return True
 
 
 class Network:
@@ -79,6 +96,17 @@ class Network:
     def status(self, agency, *node):
         """Also of a node that is not well."""
         return symbolon('node', 'status', *node, '--profile', self.profile(agency, 'operator')).json
+
+    def settle(self):
+        """Waits until each founding node that runs shows all that any of them has acknowledged. A client's own node does so at
+        once, the others a moment later."""
+        def head_size(agency):
+            status = self.status(agency)
+            return None if status.get('kind') == 'removed' else status.get('head_size', 0)
+        sizes = {folder.name: head_size(folder.name) for folder in self.path.iterdir() if folder.is_dir() and self.pids(folder.name)}
+        newest = max(size or 0 for size in sizes.values())
+        for agency in (agency for agency, size in sizes.items() if size is not None and size < newest):
+            wait_until(lambda a=agency: (size := head_size(a)) is None or size >= newest, f'{agency} to have {newest} entries')
 
     def profile(self, agency, role):
         return self.path / agency / role / 'client.toml'
@@ -120,6 +148,7 @@ class Network:
     def kill(self, agency, node='node'):
         for pid in self.pids(agency, node):
             os.kill(pid, signal.SIGKILL)
+            wait_until(lambda p=pid: has_ended(p), f'the node of {agency} to end')
 
     def audit(self, agency='THA-DOPA'):
         return symbolon('audit', '--profile', self.profile(agency, 'auditor'))

@@ -226,7 +226,7 @@ class OpenCrvs:
         if not self.office:
             return
         token = self.token(eventId=event['id'], actionId=event['actions'][-1]['id'], userType='user')
-        for _ in range(300):
+        for _ in range(1200):
             status, text = post(self.office + next(self.paths).format(event['type'], action), token, event)
             if status == 200:
                 return

@@ -10,7 +10,7 @@ import time
 import unittest
 
 from leak_test import forms
-from network import BIN, ONE_NODE, SAMPLES, Network, symbolon, wait_until, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, symbolon, wait_for_text, wait_until, write_births
 from opencrvs import CLIENT, REINSTATE, REVOKE, SCOPES, SECRET, Conflict, OpenCrvs, post
 from web_test import free_port, open_web_port
 
@@ -424,7 +424,7 @@ class Folder(Office):
             wait_until(lambda: len(list((inbox / 'done').glob('births*'))) > before, 'the file')
             told = [file.read_text().splitlines()[1:] for file in (inbox / 'done').glob('twice-*')]
             self.assertEqual(told, [['line 7: 97, and published before as 980000000003']])
-        self.assertIn('done/twice-births.txt', self.log.read_text())
+        wait_for_text(self.log.read_text, 'done/twice-births.txt')
         self.assertNotIn('980000000003', self.log.read_text())
         (inbox / 'births.csv').write_text('nothing that the mapping knows\n')
         wait_until((inbox / 'refused' / 'births.txt').exists, 'the reason')

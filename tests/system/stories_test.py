@@ -102,8 +102,9 @@ class Stories(unittest.TestCase):
         damaged = self.net.folder / 'damaged.txt'
         damaged.write_text(code.read_text()[:-20])
         self.assertEqual(self.offline(damaged, trust).code, 5)
-        with Network() as other:
-            self.assertEqual(self.offline(code, other.path / 'trust.json').code, 1)
+        other = self.net.folder / 'other'
+        self.net.must('network', 'init', '--out', other)
+        self.assertEqual(self.offline(code, other / 'trust.json').code, 1)
 
         self.do('THA-DOPA', 'revoke', TRAVELLER, '--yes')
         self.assertEqual(self.at_desk(code).json['reason'], 'revoked')
@@ -128,8 +129,7 @@ class Stories(unittest.TestCase):
             self.net.kill('BGD-ORG')
             self.assertEqual(self.net.publish_sample('UNHCR-REG', 'protection_status_unhcr', '--again').code, 0)
             self.net.must('network', 'up', self.net.path)
-        behind = self.net.status('THA-DOPA')['applied_index']
-        wait_until(lambda: self.net.status('BGD-ORG')['applied_index'] >= behind, 'the node in Dhaka has caught up')
+        self.net.settle()  # the node in Dhaka catches up
         export = self.net.folder / 'export'
         self.net.must('export', *auditor, '--out', export)
         self.assertEqual(symbolon('audit', '--bundle', export, '--trust', self.trust()).code, 0)

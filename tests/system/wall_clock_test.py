@@ -9,7 +9,7 @@ import unittest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
-from network import wait_until  # noqa: E402
+from network import wait_for_text, wait_until  # noqa: E402
 from watcher import Watcher  # noqa: E402
 
 DAY = 86_400
@@ -36,7 +36,7 @@ class WallClock(unittest.TestCase):
         for node in self.bed.nodes:
             node.set_clock(0)
         time.sleep(1)  # timers that were set before are due by now
-        leader = self.watcher.leader()
+        leader = wait_until(self.watcher.leader, 'a leader')
         follower = next(n for n in self.bed.nodes if n.agency != leader)
         follower.kill()
         wait_until(lambda: follower.agency not in self.watcher.states(), 'the node to be gone')
@@ -44,11 +44,12 @@ class WallClock(unittest.TestCase):
         self.await_all_agree()
 
     def test_a_leader_whose_slow_clock_makes_proofs_look_old_hands_over(self):
-        leader = self.bed.node(self.watcher.leader())
+        leader = self.bed.node(wait_until(self.watcher.leader, 'a leader'))
         for node in [n for n in self.bed.nodes if n is not leader][:2]:
             node.kill()
         leader.set_clock(DAY - 600)
-        wait_until(lambda: 'leadership_transfer' in leader.log.read_text(), 'the leader to hand over')
+        for event in ('leadership_transfer', 'clock_differs'):
+            wait_for_text(leader.log.read_text, event)
         self.assertEqual([n for n in self.bed.nodes if 'clock_differs' in n.log.read_text()], [leader])
 
 

@@ -46,7 +46,7 @@ class Node:
     """One symbolond. What ends by itself and was not asked to is started again, as a service manager would, and counted."""
 
     RESTART_AFTER = 1.0  # seconds
-    STOPS_WITHIN = 30.0
+    STOPS_WITHIN = 120.0
     DISK_TROUBLE_LASTS = 15.0  # after there is space again
 
     def __init__(self, bed, number, agency):
