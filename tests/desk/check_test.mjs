@@ -84,7 +84,8 @@ test('a hand scanner types, also when nothing has the focus', async () => {
   const code = execFileSync('zbarimg', ['-q', '--raw', join(network.folder, 'c.png')], { encoding: 'utf8' }).replace(/\n$/, '');
   const page = await open(officer.address);
   await page.locator('#code').blur();
-  await page.keyboard.type(code);
+  await page.keyboard.type(code.slice(0, 40));
+  await page.keyboard.insertText(code.slice(40)); // key by key it would take long
   await page.keyboard.press('Enter');
   assert.equal(await answer(page), 'Valid');
   await page.keyboard.type('something else');

@@ -1,21 +1,30 @@
 // What the tests of the pages share: a network of five agencies, desks, and a browser.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { chromium } from 'playwright-core';
+
+export { checkAccess, open } from './browser.mjs';
 
 export const samples = fileURLToPath(new URL('../../samples/', import.meta.url));
 const programs = process.env.SYMBOLON_BIN;
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
+const run = (...args) => execFileSync(join(programs, 'symbolon'), args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+
+/** What a registrar has changed is at all nodes when this returns. Without that, other agencies would see it a moment later. */
 export function symbolon(...args) {
-  return execFileSync(join(programs, 'symbolon'), args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
+  const said = run(...args);
+  const registrar = args.find((arg) => arg.endsWith('/registrar/client.toml'));
+  if (registrar && !args.some((arg) => ['show', 'export', 'certificate'].includes(arg))) {
+    const net = join(registrar, '../../..');
+    const operators = readdirSync(net).map((agency) => join(net, agency, 'operator', 'client.toml'));
+    for (const operator of operators.filter(existsSync)) run('status', '0', '--linearizable', '--profile', operator);
+  }
+  return said;
 }
 
 function commandOf(pid) {
@@ -26,14 +35,20 @@ function commandOf(pid) {
   }
 }
 
+/** Ends at once the nodes whose configuration is in this folder. */
+function killIn(folder) {
+  const isNode = (pid) => commandOf(pid).some((word) => word.startsWith(folder + '/') && word.endsWith('/node.toml'));
+  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) process.kill(Number(pid), 'SIGKILL');
+}
+
 /** Runs until the tests of the file are over. */
 export function startNetwork() {
   const folder = mkdtempSync(join(tmpdir(), 'symbolon-desk-'));
   const net = join(folder, 'net');
   symbolon('network', 'init', '--out', net);
   after(() => {
-    symbolon('network', 'down', net);
-    rmSync(folder, { recursive: true });
+    killIn(net);
+    rmSync(folder, { recursive: true, maxRetries: 10 });
   });
   symbolon('network', 'up', net);
   return {
@@ -41,11 +56,7 @@ export function startNetwork() {
     net,
     profile: (agency, role) => join(net, agency, role, 'client.toml'),
     /** Ends the agency's node at once. */
-    kill(agency) {
-      const config = join(net, agency, 'node', 'node.toml');
-      const [pid] = readdirSync('/proc').filter((name) => /^\d+$/.test(name) && commandOf(name).includes(config));
-      process.kill(Number(pid), 'SIGKILL');
-    },
+    kill: (agency) => killIn(join(net, agency)),
     publish(agency, sample) {
       const table = join(samples, sample);
       symbolon('publish', table + '.csv', '--mapping', table + '.mapping.toml', '--profile', this.profile(agency, 'registrar'));
@@ -60,34 +71,4 @@ export async function startDesk(profile) {
   const { ok, address, error } = JSON.parse(line);
   assert(ok, error?.message);
   return { address, process: desk };
-}
-
-const browsers = [];
-after(() => Promise.all(browsers.map((browser) => browser.close())));
-
-/** A page at this address. Errors in its scripts, and requests to others, fail the test. */
-export async function open(address, { args = [], ...context } = {}) {
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--no-sandbox', ...args] });
-  browsers.push(browser);
-  const page = await (await browser.newContext({ locale: 'en-GB', ...context })).newPage();
-  page.on('pageerror', (error) => assert.fail(`the page has failed: ${error.stack}`));
-  page.on('request', (request) => {
-    const { protocol, host } = new URL(request.url());
-    assert(['blob:', 'data:', 'about:'].includes(protocol) || host === new URL(address).host, `the page asks ${request.url()}`);
-  });
-  page.setDefaultTimeout(60_000);
-  await page.goto(address);
-  return page;
-}
-
-/** axe-core finds no problem, at the width of a desk and of a phone. */
-export async function checkAccess(page) {
-  for (const width of [1280, 390]) {
-    await page.setViewportSize({ width, height: 900 });
-    // The pages allow no scripts but their own, so the test brings this one as the browser's own.
-    const { violations } = await page.evaluate(`${axe}; axe.run()`);
-    assert.deepEqual(violations.map(({ id, nodes }) => [id, nodes.map((node) => node.html)]), []);
-    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-    assert.equal(overflow, 0, `the page is wider than ${width} pixels`);
-  }
 }

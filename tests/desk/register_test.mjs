@@ -141,16 +141,21 @@ test('the same number of somebody else is no correction', async () => {
 
 test('a page that is loaded anew shows the publication again', async () => {
   const page = await start();
-  const many = Array.from({ length: 24_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;Ana;Mujer;14.01.2024;Ibarra`);
+  const many = Array.from({ length: 8_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;Ana;Mujer;14.01.2024;Ibarra`);
   await choose(page, table(many, 'many.csv'));
   const started = page.waitForResponse((response) => response.url().endsWith('/api/run') && response.request().postData().includes('many.csv'));
-  await button(page, 'Publish 24,000 records').click();
+  await button(page, 'Publish 8,000 records').click();
   await started;
+  // However fast the machine is, the page hears of the end only when it has been looked at.
+  let goOn;
+  const lookedAt = new Promise((resolve) => (goOn = resolve));
+  await page.route('**/api/job', (route) => lookedAt.then(() => route.continue()).catch(() => {})); // the old page may be gone
   await page.reload();
   await heading(page, 'Publishing …').waitFor();
-  await checkAccess(page);
+  await checkAccess(page, { working: true });
   await page.getByText('many.csv').waitFor();
-  await heading(page, '24,000 records are attested').waitFor({ timeout: 120_000 });
+  goOn();
+  await heading(page, '8,000 records are attested').waitFor();
 });
 
 test('formulas and scripts in a table are text', async () => {

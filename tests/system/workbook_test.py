@@ -60,8 +60,9 @@ class Workbooks(unittest.TestCase):
                     wait_until((inbox / 'refused' / 'more.xlsx').exists, 'the workbook')
                 finally:
                     office.kill()
-            self.assertIn(",2,2024-02-14,'@Moyo,Eva,Q,", (inbox / 'refused' / 'refused-more.xlsx.csv').read_text(encoding='utf-8'))
-            self.assertIn('Surname, lines 2 ', (inbox / 'refused' / 'warnings-more.txt').read_text(encoding='utf-8'))
+            refused = inbox / 'refused'
+            self.assertIn(",2,2024-02-14,'@Moyo,Eva,Q,", (refused / 'refused-more.xlsx.csv').read_text(encoding='utf-8'))
+            self.assertIn('Surname, lines 2 ', (refused / 'warnings-more.txt').read_text(encoding='utf-8'))
 
 
 if __name__ == '__main__':

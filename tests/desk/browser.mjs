@@ -1,0 +1,112 @@
+// A browser that is as patient as a person: it presses, types and reads only when the page is at rest.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { after, afterEach } from 'node:test';
+import { chromium } from 'playwright-core';
+
+const BROWSER = '/usr/bin/chromium-headless-shell';
+const WAIT_MS = 120_000; // a bound for a broken product, not a measurement
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+/** Runs in each page before its own scripts. */
+function defineRest() {
+  let pending = 0;
+  let changes = 0;
+  // All that a request to the desk waits for, so that it has no gap from its beginning to its end.
+  const waits = [
+    [globalThis, ['fetch']],
+    [Response.prototype, ['text', 'json', 'arrayBuffer']],
+    [crypto.subtle ?? {}, ['importKey', 'sign']],
+  ];
+  for (const [owner, names] of waits) {
+    for (const name of names) {
+      const original = owner[name];
+      owner[name] = function (...args) {
+        pending++;
+        return original.apply(this, args).finally(() => (pending--, changes++));
+      };
+    }
+  }
+  new MutationObserver(() => changes++).observe(document, { subtree: true, childList: true });
+  const has = (selector) => document.querySelector(selector) !== null;
+  // Work that has opened a dialog waits for the person.
+  const works = () => pending > 0 || (has('[aria-busy=true]') && !has('dialog[open]'));
+  // Effects run after the next paint.
+  const paint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
+  globalThis.rest = async (limitMs) => {
+    const end = performance.now() + limitMs;
+    for (let quiet = 0; quiet < 2; ) {
+      const before = changes;
+      await (works() ? new Promise((resolve) => setTimeout(resolve, 20)) : paint());
+      quiet = changes === before && !works() && has('h1, [role=alert]') ? quiet + 1 : 0;
+      if (performance.now() > end) throw new Error('the page does not come to rest:\n' + document.body.innerText);
+    }
+  };
+}
+
+/** The page has a heading, has drawn all answers, and waits for no more. */
+const rest = (page) => page.evaluate((limitMs) => globalThis.rest(limitMs), WAIT_MS);
+
+function beginAtRest(owner, names, pageOf) {
+  for (const name of names) {
+    const original = owner[name];
+    owner[name] = async function (...args) {
+      await rest(pageOf(this));
+      return original.apply(this, args);
+    };
+  }
+}
+
+const patient = new WeakSet();
+function makePatient(page) {
+  beginAtRest(page, ['setInputFiles', 'fill', 'title'], () => page);
+  beginAtRest(page.keyboard, ['type', 'press'], () => page);
+  const locator = Object.getPrototypeOf(page.locator('html'));
+  if (patient.has(locator)) return;
+  patient.add(locator);
+  const usesThePage = (name) => locator[name].constructor.name === 'AsyncFunction' && !/^(_|waitFor$)/.test(name);
+  beginAtRest(locator, Object.getOwnPropertyNames(locator).filter(usesThePage), (one) => one.page());
+}
+
+const browsers = new Map(); // by their arguments
+const contexts = [];
+afterEach(() => Promise.all(contexts.splice(0).map((context) => context.close())));
+after(() => Promise.all([...browsers.values()].map(async (browser) => (await browser).close())));
+
+/** A page at this address, until the test is over. Errors in its scripts, and requests to others, fail the test. */
+export async function open(address, { args = [], ...settings } = {}) {
+  const key = args.join(' ');
+  if (!browsers.has(key)) browsers.set(key, chromium.launch({ executablePath: BROWSER, args: ['--disable-gpu', ...args] }));
+  const context = await (await browsers.get(key)).newContext({ locale: 'en-GB', ...settings });
+  contexts.push(context);
+  context.setDefaultTimeout(WAIT_MS);
+  await context.addInitScript(defineRest);
+  const page = await context.newPage();
+  makePatient(page);
+  page.on('pageerror', (error) => assert.fail(`the page has failed: ${error.stack}`));
+  page.on('request', (request) => {
+    const { protocol, host } = new URL(request.url());
+    assert(['blob:', 'data:', 'about:'].includes(protocol) || host === new URL(address).host, `the page asks ${request.url()}`);
+  });
+  await page.goto(address);
+  return page;
+}
+
+/** axe-core finds no problem, at the width of a desk and of a phone. `working`: the test keeps the page from its rest. */
+export async function checkAccess(page, { working = false } = {}) {
+  // The pages allow no scripts but their own, so the test brings this one as the browser's own.
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(`${axe}; undefined`);
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 900 });
+    if (!working) await rest(page);
+    const found = await page.evaluate(async () => {
+      const { violations } = await globalThis.axe.run({ resultTypes: ['violations'] });
+      return violations.map(({ id, nodes }) => [id, nodes.map((node) => node.html)]);
+    });
+    assert.deepEqual(found, []);
+    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    assert.equal(overflow, 0, `the page is wider than ${width} pixels`);
+  }
+}
