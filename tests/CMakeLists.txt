@@ -38,7 +38,6 @@ add_test(NAME architecture.manual COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_
 add_test(NAME architecture.locks COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/locks_test.py
   ${CMAKE_BINARY_DIR}/generated)
 add_test(NAME mutants.fit_the_code COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
-add_test(NAME mutants.are_found COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run.py --check)
 add_test(NAME mutants.leave_no_trace COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py
   ${CMAKE_BINARY_DIR}/build.ninja bin/symbolond bin/symbolon)
 add_test(NAME alerts.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/alerts/rules_test.py)

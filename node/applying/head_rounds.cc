@@ -98,8 +98,8 @@ void HeadRounds::Add(uint64_t size, const ledger::HeadSignature& signature, Mono
   if (!ledger::VerifyHeadSignature(bytes_, signature, voter->second)) return;
   signatures_.emplace(signature.node, signature);
   responding_.insert(signature.node);
-  if (FindBackdater(Signatures(), *voters_)) return;
-  if (!IsMajority() && signatures_.size() > voters_->size() / 2) majority_after_ = now - begun_;
+  if (!IsMajority() && HasEnoughSignatures() && !FindBackdater(Signatures(), *voters_))
+    majority_after_ = now - begun_;
 }
 
 std::vector<ledger::HeadSignature> HeadRounds::Signatures() const {
@@ -110,8 +110,8 @@ std::vector<ledger::HeadSignature> HeadRounds::Signatures() const {
 
 // A backdated head is better than none: the voter may only have a wrong clock, and the others may be down.
 std::optional<ledger::SignedHead> HeadRounds::Final(MonotonicTime now) const {
-  const bool has_waited = voters_ != nullptr && HasEnoughSignatures() && now >= Deadline();
-  if (!IsMajority() && !has_waited) return std::nullopt;
+  if (voters_ == nullptr || !HasEnoughSignatures()) return std::nullopt;
+  if (!IsMajority() && now < Deadline()) return std::nullopt;
   return ledger::SignedHead{head_, Signatures()};
 }
 

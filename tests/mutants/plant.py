@@ -26,6 +26,7 @@ class Bug:
         self.title = data["title"]
         self.expected = data["expected"]  # the detector that the list of bugs names first
         self.replacements = data["replace"]
+        self.files = [replacement["file"] for replacement in self.replacements]
 
     def changed_files(self):
         """{path: changed text}; ValueError when the bug no longer fits the code."""
