@@ -3,6 +3,6 @@ file(GLOB desk_tests CONFIGURE_DEPENDS *_test.mjs)
 foreach(test ${desk_tests})
   get_filename_component(name ${test} NAME_WE)
   add_test(NAME desk.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${test})
-  set_tests_properties(desk.${name} PROPERTIES LABELS system TIMEOUT 600
+  set_tests_properties(desk.${name} PROPERTIES LABELS system COST 30 TIMEOUT 900
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()

@@ -17,10 +17,13 @@ target_link_libraries(simulation_test PRIVATE symbolon_simulation GTest::gmock G
 gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 300)
 
-# Two halves, one for each core of a small machine: about a minute each.
+# 500 seeds must meet every kind of fault (must_see.cc).
+add_test(NAME simulation.seeds_0..500 COMMAND symbolon-sim --seeds 0..500)
+set_tests_properties(simulation.seeds_0..500 PROPERTIES LABELS simulation COST 30 TIMEOUT 1200)
+# scripts/long-tests: two halves, one for each core of a small machine.
 foreach(seeds 0..1000 1000..2000)
-  add_test(NAME simulation.seeds_${seeds} COMMAND symbolon-sim --seeds ${seeds})
-  set_tests_properties(simulation.seeds_${seeds} PROPERTIES LABELS simulation TIMEOUT 1200)
+  add_test(NAME long.seeds_${seeds} CONFIGURATIONS long COMMAND symbolon-sim --seeds ${seeds})
+  set_tests_properties(long.seeds_${seeds} PROPERTIES LABELS long TIMEOUT 1200)
 endforeach()
 # Two processes: addresses, and with them hash orders, differ between them.
 add_test(NAME simulation.one_seed_is_one_history

@@ -1,4 +1,4 @@
-# Real processes. Each file is one test; they run one at a time, since each starts a network of its own.
+# Real processes. Each file is one test; each has ports of its own, so two can run at a time.
 add_library(tls_tap MODULE tls_tap.c)
 target_link_libraries(tls_tap PRIVATE ${CMAKE_DL_LIBS})
 
@@ -15,13 +15,23 @@ endforeach()
 add_subdirectory(nemesis)
 add_subdirectory(attacker)
 
+set(environment SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>)
+set(python ${CMAKE_CURRENT_SOURCE_DIR}/own_ports ${Python3_EXECUTABLE})
 file(GLOB scripts CONFIGURE_DEPENDS *_test.py)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
-  add_test(NAME system.${name} COMMAND ${Python3_EXECUTABLE} ${script})
-  set_tests_properties(system.${name} PROPERTIES
-    ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>"
-    LABELS system RUN_SERIAL ON TIMEOUT 900)
+  add_test(NAME system.${name} COMMAND ${python} ${script})
+  # COST: they begin before the short tests, so that no core is idle at the end.
+  set_tests_properties(system.${name} PROPERTIES ENVIRONMENT "${environment}" LABELS system COST 30 TIMEOUT 900)
+endforeach()
+# It judges how long commits stall, under a load that takes all cores.
+set_property(TEST system.nemesis_test PROPERTY RUN_SERIAL ON)
+
+# scripts/long-tests. These limit times, so they run alone.
+foreach(name attack_test nemesis_test)
+  add_test(NAME long.${name} CONFIGURATIONS long COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
+  set_tests_properties(long.${name} PROPERTIES
+    ENVIRONMENT "${environment};SYMBOLON_LONG_TESTS=1" LABELS long RUN_SERIAL ON TIMEOUT 1800)
 endforeach()
 # Where namespaces cannot be had, the suite says so.
-set_property(TEST system.nemesis_test PROPERTY SKIP_RETURN_CODE 77)
+set_property(TEST system.nemesis_test long.nemesis_test PROPERTY SKIP_RETURN_CODE 77)

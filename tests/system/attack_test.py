@@ -1,6 +1,10 @@
 """One member's node lies to the others, with its real keys (attacker/), also as the leader that they have elected. When it is
 silent again, nobody is the worse for it: no process has ended, and whoever publishes, verifies or audits notices nothing. One
-network for each class; each test also runs alone."""
+network for each class; each test also runs alone.
+
+The suite has each kind of lie once: forgeries, rubbish, false entries, dropped transactions, double votes and two histories. It waits
+as long as it takes. scripts/long-tests has all lies, also those that the others bear for a minute. It limits the time until the network
+goes on, so it needs an idle machine."""
 import pathlib
 import sys
 import tempfile
@@ -11,14 +15,14 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
 from lying import is_elected, leader, silence, start_lying  # noqa: E402
-from network import symbolon, wait_until, write_births  # noqa: E402
+from network import LONG, WAIT, symbolon, wait_until, write_births  # noqa: E402
 
 AGENCIES = [(agency, 'birth') for agency, _ in beds.AGENCIES]
-LIES_WITHIN = 60  # seconds; a bound for an attacker that hangs, not a measurement
 # Ten election timeouts are enough, but for a machine that has other work.
 GOES_ON_WITHIN = 30 * beds.ELECTION_TIMEOUT
 NO_HEADS_WITHIN = 120 * beds.ELECTION_TIMEOUT
 ASKS_ANOTHER = ': asking '  # says a client whose node does not answer
+long_test = unittest.skipUnless(LONG, 'scripts/long-tests')
 
 
 class Attacks(unittest.TestCase):
@@ -78,7 +82,7 @@ class Attacks(unittest.TestCase):
         return liar
 
     def await_silence(self, liar):
-        self.assertEqual(liar.wait(LIES_WITHIN), 0)
+        self.assertEqual(liar.wait(WAIT), 0)
         return time.monotonic()
 
     # ---- the others
@@ -112,7 +116,8 @@ class Attacks(unittest.TestCase):
         number, _ = self.publish(self.honest[0])
         seconds = time.monotonic() - since
         print(f'{self.id()}: published after {seconds:.1f} s', flush=True)
-        self.assertLess(seconds, within)
+        if LONG:
+            self.assertLess(seconds, within)
         return number
 
     def assert_well(self, since):
@@ -123,24 +128,26 @@ class Attacks(unittest.TestCase):
             wait_until(lambda n=node: self.answer(n, 'verifier', 'verify', shown, '--linearizable'), f'{node} to verify what was published')
             self.publish(node, itself=True)
         for node in self.honest:
-            said = self.answer(node, 'verifier', 'status', *self.told, '--linearizable')
-            self.assertIsNotNone(said, f'{node} does not answer')
+            said = wait_until(lambda n=node: self.answer(n, 'verifier', 'status', *self.told, '--linearizable'), f'{node} to answer')
             self.assertEqual({s['attestation_number']: s['status'] for s in said.json['statuses']}, self.told, f'{node} says')
-            self.assertIsNotNone(self.answer(node, 'auditor', 'audit'), f'{node} cannot be audited')
+            self.await_head(node)
         self.assert_runs()
-
-
-class OneOfFive(Attacks):
-    members = 5
 
     def term(self):
         return symbolon('node', 'status', '--profile', self.profile(self.honest[0], 'operator')).json['term']
 
-    def assert_deaf(self, lie):
-        """Nobody believes a word of it."""
+    def assert_deaf(self, *lies):
+        """Nobody believes a word of them."""
         term = self.term()
-        self.assert_well(self.await_silence(self.lie(lie)))
+        for lie in lies:
+            since = self.await_silence(self.lie(lie))
+        self.assert_well(since)
         self.assertLess(self.term(), term + 100, 'it has begun a later term')
+
+
+@long_test
+class OneOfFive(Attacks):
+    members = 5
 
     def test_terms_that_tear_the_nodes_apart(self):
         self.assert_deaf('terms')
@@ -250,6 +257,12 @@ class OneOfThree(Attacks):
         self.told[attestation] = 'revoked'
         self.assert_well(since)
 
+    def test_forged_terms_heads_and_removals(self):
+        self.assert_deaf('terms', 'depose', 'removed', 'forged-head')
+
+    def test_a_false_header_and_a_false_commit(self):
+        self.assert_well(self.await_silence(self.lead('lead', 'header-term', 'commit')))
+
     def test_rubbish_of_a_leader(self):
         self.assert_well(self.await_silence(self.lead('rubbish-as-leader')))
 
@@ -266,15 +279,18 @@ class OneOfFour(Attacks):
             since = self.await_silence(liar)
         self.assert_well(since)
 
+    @long_test
     def test_another_entry_for_each_node(self):
         self.assert_well(self.await_silence(self.lead('different-entries')))
 
+    @long_test
     def test_what_each_node_has_alone_is_not_stored(self):
         self.assert_well(self.await_silence(self.lead('stored-alone')))
 
     def test_another_entry_for_each_half(self):
         self.assert_well(self.await_silence(self.lead('two-histories')))
 
+    @long_test
     def test_what_was_replaced_at_the_others_is_not_stored(self):
         self.assert_well(self.await_silence(self.lead('replaced')))
 

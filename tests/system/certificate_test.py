@@ -28,11 +28,10 @@ def shown_at(port, client):
 
 class CertificateTest(unittest.TestCase):
     def test_a_running_node_shows_the_renewed_certificate_and_no_request_is_lost(self):
-        with Network(ONE_NODE) as network:
+        with Network(ONE_NODE, up=False) as network:
             agency = network.path / 'THA-DOPA'
             node, operator = agency / 'node', agency / 'operator'
             web = free_port()
-            network.must('network', 'down', network.path)
             with open(node / 'node.toml', 'a', encoding='utf-8') as config:
                 config.write(f'\n[http]\nlisten = "127.0.0.1:{web}"\ncertificate = "tls.crt"\nprivate_key = "tls.key"\n')
             network.must('network', 'up', network.path)
@@ -74,8 +73,7 @@ class CertificateTest(unittest.TestCase):
             self.assertEqual(network.pids('THA-DOPA'), processes)
 
     def test_a_node_with_a_wrong_name_does_not_start_and_says_what_helps(self):
-        with Network(ONE_NODE) as network:
-            network.must('network', 'down', network.path)
+        with Network(ONE_NODE, up=False) as network:
             node, authority = network.path / 'THA-DOPA' / 'node', network.path / 'THA-DOPA' / 'authority'
             request = subprocess.run(['openssl', 'req', '-new', '-key', node / 'tls.key', '-subj', '/CN=other'],
                                      capture_output=True, check=True).stdout

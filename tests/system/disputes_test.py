@@ -64,7 +64,7 @@ class DisputesTest(unittest.TestCase):
             self.assertNotEqual(symbolon('evidence', 'verify', evidence, '--trust', trust).code, 0)
 
     def test_one_network_is_a_witness_of_another(self):
-        with Network(ONE_NODE) as log, Network(ONE_NODE.replace('one.', 'two.')) as witness:
+        with Network(ONE_NODE, up=False) as log, Network(ONE_NODE.replace('one.', 'two.'), up=False) as witness:
             log_web, witness_web = open_web_port(log), open_web_port(witness)
             keys = fetch(f'{log_web}/keys')[2].splitlines()
             log_keys = [key for key in keys if key.startswith('one.symbolon.example+')]

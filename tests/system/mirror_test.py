@@ -2,17 +2,20 @@
 import contextlib
 import http.server
 import json
+import os
 import shutil
 import signal
+import struct
 import subprocess
 import threading
-import time
 import unittest
 import urllib.error
 import urllib.request
 
 from network import BIN, ONE_NODE, SAMPLES, WAIT, Network, symbolon, wait_until
 from web_test import free_port, open_web_port
+
+WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # nemesis/wall_clock.c
 
 
 class Mirror:
@@ -26,6 +29,8 @@ class Mirror:
         with open(self.config, 'a', encoding='utf-8') as config:
             config.write(f'\n[http]\nlisten = "{self.web.removeprefix("http://")}"\n')
         self.log_file = network.folder / f'{name}.log'
+        self.clock = network.folder / f'{name}.clock'
+        self.clock.write_bytes(bytes(8))
 
     def __enter__(self):
         self.start()
@@ -34,9 +39,14 @@ class Mirror:
     def __exit__(self, *_):
         self.end(signal.SIGTERM)
 
+    def put_clock_forward(self, seconds):
+        with open(self.clock, 'r+b') as clock:
+            clock.write(struct.pack('=q', seconds * 10**9))
+
     def start(self):
+        env = {**os.environ, 'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(self.clock)}
         with open(self.log_file, 'a', encoding='utf-8') as log:
-            self.process = subprocess.Popen([BIN / 'symbolond', '--config', self.config], stderr=log)
+            self.process = subprocess.Popen([BIN / 'symbolond', '--config', self.config], stderr=log, env=env)
 
     def end(self, how):
         self.process.send_signal(how)
@@ -98,7 +108,7 @@ def altered(where):
 
 class MirrorTest(unittest.TestCase):
     def test_an_agency_works_with_its_mirror(self):
-        with Network(ONE_NODE) as network:
+        with Network(ONE_NODE, up=False) as network:
             node = open_web_port(network)
             with Mirror(network, 'FIRST', node) as first, Mirror(network, 'SECOND', first.web) as second:
                 wait_until(lambda: second.get('ready'), 'the mirror of the mirror is ready')
@@ -137,7 +147,7 @@ class MirrorTest(unittest.TestCase):
                 self.assertEqual((checked.code, checked.json['reason']), (1, 'revoked'), checked.out + checked.err)
 
     def test_nothing_false_gets_through(self):
-        with Network(ONE_NODE) as network, Network(ONE_NODE) as stranger, contextlib.ExitStack() as all_:
+        with Network(ONE_NODE, up=False) as network, Network(ONE_NODE, up=False) as stranger, contextlib.ExitStack() as all_:
             node, other = open_web_port(network), open_web_port(stranger)
             old = {}
             lies = {'ENTRY': altered('/tile/entries'), 'BODY': altered('/body'), 'HEAD': altered('/head'),
@@ -161,6 +171,7 @@ class MirrorTest(unittest.TestCase):
                 status = symbolon('node', 'status', '--profile', mirror.profile('operator')).json
                 self.assertEqual((status['kind'], status['attestations'], status['head_size']), ('mirror', 0, 0), name)
             self.assertTrue(before.size() == old_size or stale in before.left(), 'it reads from one source at a time')
+            before.put_clock_forward(30)
             wait_until(lambda: before.size() > old_size, 'a source that stands still is left')
             self.assertIn(stale, before.left())
 

@@ -1,19 +1,22 @@
-"""The nemesis for about a minute: every fault once, each for a moment, then what time is left for mixes. The long run is
+"""The nemesis with every fault once, each for a moment. The long tests go on to mixes of faults, and so does
 scripts/nemesis --minutes 60."""
 import pathlib
 import subprocess
 import sys
 import unittest
 
+from network import LONG
+
 NEMESIS = pathlib.Path(__file__).resolve().parent / 'nemesis' / 'nemesis.py'
 SEED = 5
+LENGTH = ('--minutes', '2', '--longest', '2.5') if LONG else ('--minutes', '0', '--longest', '1.5')
 SKIPPED = 77  # as ctest is told
 
 
 class Nemesis(unittest.TestCase):
     def test_nothing_is_wrong_after_every_fault(self):
-        done = subprocess.run([sys.executable, NEMESIS, '--minutes', '1', '--longest', '2.5', '--seed', str(SEED),
-                               '--plain-if-needed'], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+        done = subprocess.run([sys.executable, NEMESIS, *LENGTH, '--seed', str(SEED), '--plain-if-needed'],
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         print(done.stdout)
         self.assertEqual(done.returncode, 0)
         if 'going on with plain loopback' in done.stdout:

@@ -1,4 +1,5 @@
 """A network of real processes for the system tests: symbolon and symbolond as a person would run them."""
+import contextlib
 import json
 import os
 import pathlib
@@ -12,6 +13,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ['SYMBOLON_BIN'])
 SAMPLES = ROOT / 'samples'
 WAIT = 120  # seconds; a bound for a broken product, not a measurement
+LONG = 'SYMBOLON_LONG_TESTS' in os.environ  # scripts/long-tests
 
 
 class Result:
@@ -62,13 +64,33 @@ def has_ended(pid):
         return True
 
 
-class Network:
-    """The training network in a folder of its own. Use as a context manager."""
+def running_nodes():
+    """{process: the file of its configuration}, by whatever path it was started."""
+    found = {}
+    for process in pathlib.Path('/proc').glob('[0-9]*'):
+        try:
+            command = (process / 'cmdline').read_bytes().decode(errors='replace').split('\0')
+            if pathlib.Path(command[0]).name == 'symbolond':
+                found[int(process.name)] = (process / 'cwd' / command[2]).resolve()
+        except (OSError, IndexError):  # it has ended, or is another user's
+            pass
+    return found
 
-    def __init__(self, plan=None):
+
+def kill(pids):
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+    wait_until(lambda: all(map(has_ended, pids)), f'the processes {pids} to end')
+
+
+class Network:
+    """The training network in a folder of its own. Use as a context manager. Without `up` no node is started yet."""
+
+    def __init__(self, plan=None, up=True):
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix='symbolon-test-'))
         self.path = self.folder / 'network'
-        self.plan = plan
+        self.plan, self.up = plan, up
 
     def __enter__(self):
         arguments = ['network', 'init', '--out', self.path]
@@ -77,14 +99,16 @@ class Network:
             arguments += ['--config', self.folder / 'network.toml']
         try:
             self.must(*arguments)
-            self.must('network', 'up', self.path)
+            if self.up:
+                self.must('network', 'up', self.path)
         except BaseException:
             self.__exit__()
             raise
         return self
 
     def __exit__(self, *_):
-        symbolon('network', 'down', self.path)
+        # `network down` would wait for the last leader's attempt to hand over.
+        kill([pid for pid, config in running_nodes().items() if config.is_relative_to(self.folder.resolve())])
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def must(self, *arguments, **keywords):
@@ -134,21 +158,11 @@ class Network:
         return file
 
     def pids(self, agency, node='node'):
-        """The processes that run the agency's node in this folder, by whatever path they were started."""
-        config, found = self.path / agency / node / 'node.toml', []
-        for process in pathlib.Path('/proc').glob('[0-9]*'):
-            try:
-                command = (process / 'cmdline').read_bytes().decode().split('\0')
-                if pathlib.Path(command[0]).name == 'symbolond' and (process / 'cwd' / command[2]).resolve() == config.resolve():
-                    found.append(int(process.name))
-            except (OSError, IndexError):  # it has ended, or is another user's
-                pass
-        return found
+        """The processes that run the agency's node in this folder."""
+        return [pid for pid, config in running_nodes().items() if config == (self.path / agency / node / 'node.toml').resolve()]
 
     def kill(self, agency, node='node'):
-        for pid in self.pids(agency, node):
-            os.kill(pid, signal.SIGKILL)
-            wait_until(lambda p=pid: has_ended(p), f'the node of {agency} to end')
+        kill(self.pids(agency, node))
 
     def audit(self, agency='THA-DOPA'):
         return symbolon('audit', '--profile', self.profile(agency, 'auditor'))

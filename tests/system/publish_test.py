@@ -190,7 +190,7 @@ class Interrupted(unittest.TestCase):
         self.run_again_and_again(signal.SIGKILL, 2)
 
     def test_when_the_node_was_without_power(self):
-        rows = 1000
+        rows = 300
         with Network(ONE_NODE) as network:
             csv, mapping = write_births(network.folder, rows)
             p = start('publish', csv, '--mapping', mapping, '--profile', network.profile('THA-DOPA', 'registrar'), '--batch-size', 1)

@@ -25,6 +25,7 @@ def free_port():
 
 
 def open_web_port(network):
+    """Starts the node with one. A network that is not up yet saves an election."""
     address = f'http://127.0.0.1:{free_port()}'
     network.must('network', 'down', network.path)
     with open(network.path / 'THA-DOPA' / 'node' / 'node.toml', 'a', encoding='utf-8') as config:
@@ -40,7 +41,7 @@ def part(token, number):
 
 class WebTest(unittest.TestCase):
     def test_wallets_learn_which_documents_are_still_valid(self):
-        with Network(ONE_NODE) as network:
+        with Network(ONE_NODE, up=False) as network:
             lists = open_web_port(network) + '/statuslists'
             registrar = network.profile('THA-DOPA', 'registrar')
             registrar.write_text(f'status_lists = "{lists}"\n' + registrar.read_text())
@@ -70,7 +71,7 @@ class WebTest(unittest.TestCase):
             self.assertEqual([status(wanted), status(other)], [1, 0])
 
     def test_a_border_post_checks_what_wallets_show(self):
-        with Network(ONE_NODE) as network:
+        with Network(ONE_NODE, up=False) as network:
             lists = open_web_port(network) + '/statuslists'
             registrar, desk = (network.profile('THA-DOPA', role) for role in ('registrar', 'verifier'))
             registrar.write_text(f'status_lists = "{lists}"\n' + registrar.read_text())
@@ -131,7 +132,7 @@ class WebTest(unittest.TestCase):
             check(bound, 4, 'status_unknown', *offline)
 
     def test_anybody_can_follow_the_ledger(self):
-        with Network(ONE_NODE) as network:
+        with Network(ONE_NODE, up=False) as network:
             address = open_web_port(network)
             self.assertEqual(network.publish_sample('THA-DOPA', 'births_tha').code, 0)
 

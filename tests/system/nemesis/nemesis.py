@@ -39,7 +39,7 @@ class Nemesis(session.Session):
                   readers=self.options.readers, give_up_ms=GIVE_UP_MS) as load:
             end = time.monotonic() + 60 * self.options.minutes
             try:
-                while time.monotonic() < end:
+                while time.monotonic() < end if self.options.minutes else not self.schedule.has_done_each:
                     load.must_run()
                     if self.schedule.idle:
                         if self.schedule.mixes % MIXES_UNTIL_CALM == MIXES_UNTIL_CALM - 1:
@@ -88,7 +88,7 @@ class Nemesis(session.Session):
 
 def parse(argv):
     p = argparse.ArgumentParser(prog='scripts/nemesis', description=__doc__)
-    p.add_argument('--minutes', type=float, default=5, help='of faults (default 5)')
+    p.add_argument('--minutes', type=float, default=5, help='of faults (default 5); 0: until each has come once')
     p.add_argument('--seed', type=int, help='of all choices (default: another one each time)')
     p.add_argument('--faults', help=f'comma-separated; default: all: {", ".join(faults.ALL)}')
     p.add_argument('--longest', type=float, default=60, metavar='SECONDS', help='no fault lasts longer')

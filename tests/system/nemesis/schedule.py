@@ -60,6 +60,10 @@ class Schedule:
     def mixes(self):
         return self._mixes
 
+    @property
+    def has_done_each(self):
+        return self._mixes >= len(self._kinds) and self.idle
+
     def draw(self):
         """The next mix."""
         rng = random.Random(f'{self._seed}/{self._mixes}')
