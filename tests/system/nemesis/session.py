@@ -152,7 +152,7 @@ class Session:
                 yield f'symbolon audit at {node}: exit {audit.returncode}: {audit.stdout.strip()}'
             else:
                 report = json.loads(audit.stdout.splitlines()[-1])
-                del report['head'], report['head_time']  # its signatures are renewed all the time
+                del report['head'], report['head_time'], report['signed_by']  # its signatures are renewed all the time
                 reports.add(json.dumps(report))
         if len(reports) > 1:
             yield f'audits of the nodes differ: {reports}'
