@@ -1,0 +1,57 @@
+"""add_release.py SOURCE FOLDER: keeps the interface and stored data of the programs in SYMBOLON_BIN. See scripts/add-release."""
+import pathlib
+import re
+import shutil
+import sys
+import tempfile
+
+import interface
+import questions
+from stored import Stored, pack
+from tour import Tour
+
+from network import BIN
+
+
+def not_toured(tour, source):
+    """What the release has, and the tour has not shown. Settings and metrics are found in its sources."""
+    ran = {re.split(r' \(|:', fact.removeprefix('json symbolon '))[0] for fact in tour.facts if fact.startswith('json symbolon ')}
+    groups = {command.rpartition(' ')[0] for command in tour.commands}
+    yield from (f'command {command}' for command in sorted(tour.commands - ran - groups))
+    code = ''.join(file.read_text(encoding='utf-8') for file in source.rglob('*.cc')
+                   if file.relative_to(source).parts[0] not in ('tests', 'build'))
+    settings = {name for names in re.findall(r'OnlyThese\(\s*\{(.*?)\}', code, re.S) for name in re.findall(r'"(\w+)"', names)}
+    for kind, names in (('setting', settings), ('metric', set(re.findall(r'"((?:symbolon|process)_\w+)"', code)))):
+        shown = {word for fact in tour.facts if fact.startswith(kind) for word in re.findall(r'\w+', fact)}
+        yield from (f'{kind} {name}' for name in sorted(names - shown))
+
+
+def keep(source, folder):
+    with Tour(BIN, source) as tour:
+        tour.walk()
+        gaps = list(not_toured(tour, source))
+        if gaps:
+            sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
+        pack(folder / 'data.tar.xz', tour.addresses[0].partition(':')[0])
+    (folder / 'interface.txt').write_text('\n'.join(interface.listed(tour.facts)) + '\n', encoding='utf-8')
+    with Stored(BIN, folder) as stored:
+        (folder / 'answers.jsonl').write_text('\n'.join(questions.answers(stored)) + '\n', encoding='utf-8')
+    with Stored(BIN, folder) as stored:
+        unstable = list(stored.differences())
+    if unstable:
+        sys.exit('the release does not repeat its own answers; see MOVING in questions.py:\n  ' + '\n  '.join(unstable))
+    # Programs that use the installed headers must go on compiling.
+    if (source / 'examples').is_dir():
+        shutil.copytree(source / 'examples', folder / 'examples')
+
+
+if __name__ == '__main__':
+    checkout, release = (pathlib.Path(argument).resolve() for argument in sys.argv[1:])
+    if release.exists():
+        sys.exit(f'{release} exists: what a release has promised is never written anew')
+    with tempfile.TemporaryDirectory(prefix='symbolon-release-') as unfinished:
+        made = pathlib.Path(unfinished, release.name)
+        made.mkdir()
+        keep(checkout, made)
+        shutil.copytree(made, release)
+    print(f'added {release}')

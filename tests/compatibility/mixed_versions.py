@@ -1,0 +1,140 @@
+"""A release's programs beside today's. See scripts/mixed-versions, which sets SYMBOLON_RELEASE and SYMBOLON_RELEASED_BIN."""
+import concurrent.futures
+import os
+import pathlib
+import shlex
+import shutil
+import signal
+import subprocess
+import tempfile
+import threading
+import unittest
+
+from stored import Stored
+from tour_records import AUDITOR, REGISTRAR, VERIFIER
+from workplace import PHL, THA, VOTERS, profile, write
+
+from network import BIN, symbolon, wait_until, write_births
+
+RELEASE = pathlib.Path(os.environ['SYMBOLON_RELEASE'])
+OLD, NEW = pathlib.Path(os.environ['SYMBOLON_RELEASED_BIN']).resolve(), BIN.resolve()
+
+
+class MixedVersions(unittest.TestCase):
+    maxDiff = None
+
+    def assert_the_release_s_answers(self, clients, nodes):
+        with tempfile.TemporaryDirectory(prefix='symbolon-test-') as folder:
+            # `network up` starts the symbolond that is beside it.
+            shutil.copy(clients / 'symbolon', folder)
+            shutil.copy(nodes / 'symbolond', folder)
+            with Stored(pathlib.Path(folder), RELEASE) as stored:
+                self.assertEqual(list(stored.differences()), [])
+
+    def test_old_clients_against_new_nodes(self):
+        self.assert_the_release_s_answers(clients=OLD, nodes=NEW)
+
+    def test_new_clients_against_old_nodes(self):
+        self.assert_the_release_s_answers(clients=NEW, nodes=OLD)
+
+    def must(self, programs, line, code=0):
+        result = symbolon(*shlex.split(line), programs=programs, env=self.stored.env)
+        self.assertEqual(result.code, code, f'{programs}/symbolon {line}\n{result.out}{result.err}')
+        return result.json
+
+    def publish(self, programs, agency, row):
+        """Returns the new attestation's number."""
+        folder = pathlib.Path('new', agency)
+        folder.mkdir(exist_ok=True)
+        table, mapping = write_births(folder, 1, row)
+        (batch,) = self.must(programs, f'publish {table} --mapping {mapping} {profile(agency, "registrar")}')['batches']
+        return batch['first_attestation']
+
+    def upgrade(self, node):
+        where = node.parts[1:3]
+        (old,) = self.stored.net.pids(*where)
+        self.assertEqual(pathlib.Path(f'/proc/{old}/exe').resolve(), OLD / 'symbolond')
+        os.kill(old, signal.SIGTERM)
+        wait_until(lambda: not self.stored.net.pids(*where), f'{node} ends')
+        self.must(NEW, 'network up network')
+        (new,) = self.stored.net.pids(*where)
+        self.assertEqual(pathlib.Path(f'/proc/{new}/exe').resolve(), NEW / 'symbolond')
+
+    def test_a_rolling_upgrade_loses_no_write_and_both_versions_audit_it(self):
+        self.stored = self.enterContext(Stored(OLD, RELEASE))
+        self.stored.ask('network up network')
+        before = self.must(OLD, f'audit {AUDITOR} --report new/before.json')['attestations']
+        done, acknowledged = threading.Event(), {THA: [], PHL: []}
+
+        def write_on(programs, agency):
+            while not done.is_set():
+                acknowledged[agency].append(self.publish(programs, agency, 1000 + len(acknowledged[agency])))
+
+        def both_write_again():
+            so_far = {agency: len(numbers) + 1 for agency, numbers in acknowledged.items()}  # one may be under way
+            wait_until(lambda: any(writer.done() for writer in writers)
+                       or all(len(acknowledged[agency]) > count for agency, count in so_far.items()), 'more writes')
+
+        with concurrent.futures.ThreadPoolExecutor(2) as pool:
+            writers = [pool.submit(write_on, OLD, THA), pool.submit(write_on, NEW, PHL)]
+            try:
+                both_write_again()
+                for node in sorted(pathlib.Path('network').glob('*/node*/node.toml')):
+                    self.upgrade(node)
+                    both_write_again()
+            finally:
+                done.set()
+            for writer in writers:
+                writer.result()
+
+        self.stored.settle()
+        numbers = sorted(acknowledged[THA] + acknowledged[PHL])
+        self.assertEqual(numbers, list(range(before, before + len(numbers))))
+        for agency in VOTERS:
+            known = self.must(OLD, f'status {" ".join(map(str, numbers))} --linearizable {profile(agency, "verifier")}')
+            self.assertEqual([row['status'] for row in known['statuses']], ['valid'] * len(numbers))
+        self.must(NEW, f'export {AUDITOR} --out new/export')
+        audits = []
+        for programs in (OLD, NEW):
+            live = self.must(programs, f'audit {AUDITOR} --since new/before.json')
+            self.assertEqual(live['attestations'], before + len(numbers))
+            exported = self.must(programs, 'audit --bundle new/export --trust trust.json')
+            audits.append((live['status_root'], exported['root'], exported['status_root']))
+        self.assertEqual(*audits)
+        print(f'{len(numbers)} writes during the upgrade', flush=True)
+
+    def test_the_old_verifier_gives_new_papers_the_same_verdicts(self):
+        self.stored = self.enterContext(Stored(NEW, RELEASE))
+        self.stored.ask('network up network')
+        record = f'--attestation {self.publish(NEW, THA, 1000)}'
+        self.stored.settle()
+        for form in ('credential', 'sd-jwt', 'vds-nc'):
+            self.must(NEW, f'records export {record} --as {form} --out new/{form} {REGISTRAR}')
+        self.must(NEW, f'signer lists {REGISTRAR}')
+        for form, flag in (('short', ''), ('offline', '--offline'), ('full', '--full')):
+            self.must(NEW, f'present new/credential --disclose given_name,birth_date {flag} --out new/{form} {VERIFIER}')
+        self.must(NEW, f'records certificate {record} --out new/printed.png {REGISTRAR}')
+        write('new/printed', subprocess.check_output(['zbarimg', '--nodbus', '--raw', '-q', 'new/printed.png'], text=True))
+        desk = f'network/{THA}/verifier'  # it has fetched no status list yet
+        self.must(NEW, f'member trust {VERIFIER} --out {desk}/new-trust.json')
+        shutil.copy('trust.json', f'{desk}/old-trust.json')
+
+        def same(paper, how, code=0):
+            old, new = (self.must(programs, f'verify new/{paper} {how}', code) for programs in (OLD, NEW))
+            for field in ('reason', 'attributes', 'issuer'):
+                self.assertEqual(old[field], new[field], f'{paper} {how}')
+
+        online = f'--linearizable --profile {desk}/client.toml'
+        with_proof = ('offline', 'full', 'printed')
+        for paper in ('short', *with_proof, 'sd-jwt', 'vds-nc'):
+            same(paper, online)
+        for paper in (*with_proof, 'sd-jwt', 'vds-nc'):
+            for bundle in ('old', 'new'):
+                same(paper, f'--offline --trust {desk}/{bundle}-trust.json')
+        self.must(NEW, f'records revoke {record} --yes {REGISTRAR}')
+        for paper in ('short', *with_proof):
+            same(paper, online, code=1)
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)

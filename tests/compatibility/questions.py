@@ -1,0 +1,139 @@
+"""What a release is asked about its own stored data when it is added. Later versions get the same questions."""
+import glob
+import json
+import re
+
+from tour_members import OPERATOR
+from tour_records import AUDITOR, BIRTHS, KAN, LOOK_UP, NAMESAKE, REGISTRAR, TABLES, VERIFIER, table
+from tour_servers import MIRROR, OFFICE
+from workplace import PHL, THA, UNHCR, VOTERS, profile, steward
+
+# Wording and advice are not promised. Nor is how old something is at the moment.
+NOT_KEPT = {'sentence', 'part', 'message', 'says', 'details', 'detail', 'decision', 'who_must_sign', 'warnings', 'odd',
+            'age_seconds'}
+# Elections add entries and make clients send again, so these differ from run to run once the nodes have started.
+MOVING = {'entries', 'accepted_entries', 'newest_entries', 'root', 'head', 'head_size', 'signed_by', 'entry_index', 'as_of_index',
+          'decided_at', 'in_force_at', 'bytes', 'heads', 'existing'}
+TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
+
+
+class Interview:
+    def __init__(self, stored):
+        self.stored, self.lines, self.left_out = stored, [], NOT_KEPT
+
+    def stable(self, value):
+        if isinstance(value, list):
+            return [self.stable(inner) for inner in value]
+        if not isinstance(value, dict):
+            return value
+        return {key: self.stable(inner) for key, inner in value.items()
+                if key not in self.left_out and not (TIME.fullmatch(str(inner)) and inner >= self.stored.began)}
+
+    def ask(self, question, codes=(0,)):
+        result = self.stored.ask(question)
+        assert result.code in codes, f'{question}: exit {result.code}\n{result.out}{result.err}'
+        self.lines.append(json.dumps({'ask': question, 'exit': result.code, 'said': self.stable(result.objects)},
+                                     ensure_ascii=False, separators=(',', ':')))
+        return result.json if result.objects else None
+
+
+def registrar(agency):
+    return profile(agency, 'registrar') + ' --passphrase-file passphrase' * (agency == UNHCR)
+
+
+def papers():
+    return [file for file in sorted(glob.glob('papers/*')) if not file.endswith('.credential')]
+
+
+def without_nodes(ask):
+    """Returns the question for every status."""
+    audit = ask('audit --bundle export --trust trust.json --number 0 --number 1')
+    ask('audit --bundle export --trust trust.json --resume interrupted')
+    for node in sorted(glob.glob('network/*/node*/node.toml')):
+        folder = 'new/' + '-'.join(node.split('/')[1:3])
+        ask(f'export --node {node} --out {folder}')
+        ask(f'files {folder}/tile')
+        ask(f'audit --bundle {folder} --trust trust.json')
+    for entry in reversed(audit['newest_entries']):
+        if 'record_type' in entry and entry['agency'] in (THA, PHL):
+            for number in range(entry['first_attestation'], entry['first_attestation'] + entry['count']):
+                ask(f'records find --attestation {number} {registrar(entry["agency"])}', (0, 2))
+    for paper in papers():
+        ask(f'verify {paper} --offline --trust network/{PHL}/verifier/trust.json', range(5))
+    for credential in sorted(glob.glob('papers/*.credential')):
+        ask(f'present {credential}')
+    ask('verify papers/offline --offline --trust network/trust.json', range(5))
+    ask('evidence verify evidence/evidence --trust evidence/trust.json')
+    ask(f'journal show journal --trust trust.json --head network/{PHL}/verifier/client.toml.journals')
+    ask('journal show journal.file --trust trust.json')
+    ask('node restore backups/node --to new/node --passphrase-file passphrase')
+    ask('files new/node')
+    ask('publish tables/births_tha.csv --mapping tables/proposed.toml --check', (0, 2))
+    ask(f'publish {table("chips")} --check')
+
+    statuses = 'status ' + ' '.join(map(str, range(audit['attestations'])))
+    ask(f'start symbolond --config {MIRROR}')
+    ask(f'await status 0 --profile network/{THA}/verifier/mirror.toml')
+    ask(f'{statuses} --profile network/{THA}/verifier/mirror.toml')
+    return statuses
+
+
+def with_nodes(ask, statuses):
+    for agency in VOTERS:
+        ask(f'{statuses} --linearizable {profile(agency, "verifier")}')
+    ask(f'member list {OPERATOR}')
+    ask(f'audit {AUDITOR} --since report.json')
+    ask(f'audit {AUDITOR} --since export/head')
+    ask(f'journal show {AUDITOR} --head journal.file')
+    for paper in papers():
+        ask(f'verify {paper} --linearizable {VERIFIER}', (0, 1))
+    ask(f'holder report papers/corrected.credential {VERIFIER}', (1,))
+    # No row may seem to have changed: records keep their canonical form.
+    for name, agency in TABLES.items():
+        ask(f'publish {table(name)} {registrar(agency)}')
+
+    restored = f'--profile network/{THA}/registrar/to-restore.toml'
+    ask(f'records restore backups/vault --backup-passphrase-file passphrase {restored}')
+    ask(f'publish {table("births_tha")} --check --correct {restored}')
+    for name, number in BIRTHS.items():
+        ask(f'records show {number} {restored}', (2,) if name == 'erased' else (0,))
+    ask(f'records export {BIRTHS["valid"]} --out new/restored.credential {restored}')
+    ask(f'holder report new/restored.credential {VERIFIER}')
+
+
+def going_on(ask):
+    ask(f'{LOOK_UP} registration {KAN}')
+    ask(f'{LOOK_UP} registration {NAMESAKE} birth_date=2023-01-06', (4,))
+    ask(f'{LOOK_UP} registration --table tables/people.csv --answers tables/answers.csv')
+    ask(f'lookup issuing_state=VNM document_number=X9014002 --issuer {PHL} --type travel_document --by document '
+        f'--purpose registration --linearizable {profile(THA, "verifier")}')
+    ask(f'publish tables/later/births.csv --mapping tables/later/births.mapping.toml {REGISTRAR}')
+    ask(f'{LOOK_UP} registration {NAMESAKE} birth_date=2023-01-22')
+    ask(f'journal show {AUDITOR} --head journal.file')
+    ask(f'records reinstate {BIRTHS["suspended"]} --yes {REGISTRAR}')
+    ask(f'verify papers/suspended --linearizable {VERIFIER}')
+    ask(f'present papers/valid.credential --disclose given_name --full --out new/full {VERIFIER}')
+    ask('verify new/full --offline --trust trust.json')
+    ask(f'records export {BIRTHS["reinstated"]} --as sd-jwt --out new/sd-jwt {REGISTRAR}')
+    ask(f'signer lists {REGISTRAR}')
+    ask(f'verify new/sd-jwt {profile(THA, "verifier")}')
+    ask(f'records certificate {BIRTHS["valid"]} --language th --templates templates --out new/certificate.pdf {REGISTRAR}')
+    ask(f'records correct {BIRTHS["valid"]} --set birth_place=Elsewhere --yes {REGISTRAR}')
+    ask(f'verify papers/printed --linearizable {VERIFIER}', (1,))
+
+    ask(f'member sign proposals/remove --yes {steward(PHL)}')
+    ask(f'member submit proposals/remove {OPERATOR}')
+    ask('start ' + ' '.join(OFFICE))
+    ask(f'await records export BGD99R0000002 --out new/queued.credential {REGISTRAR}')
+    ask(f'records show BGD99R0000002 {REGISTRAR}')
+    ask(f'audit {AUDITOR} --since report.json')
+
+
+def answers(stored):
+    interview = Interview(stored)
+    statuses = without_nodes(interview.ask)
+    interview.left_out = NOT_KEPT | MOVING
+    interview.ask('network up network')
+    with_nodes(interview.ask, statuses)
+    going_on(interview.ask)
+    return interview.lines

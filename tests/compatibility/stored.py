@@ -1,0 +1,120 @@
+"""A release's stored data, brought back to life, and the answers that the release gave about them."""
+import datetime
+import errno
+import hashlib
+import json
+import pathlib
+import re
+import shlex
+import socket
+import struct
+import subprocess
+import time
+
+from workplace import Workplace, read, write
+
+from network import BIN, Result, wait_until
+from opencrvs import OpenCrvs
+
+WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # tests/system/nemesis/wall_clock.c
+HOUR = 3600
+
+
+def pack(archive, host):
+    """Of the current folder. PLACE tells a node that it runs on a copy."""
+    write('about.json', json.dumps({'host': host, 'made': int(time.time())}))
+    subprocess.run(['tar', '--owner=0', '--group=0', '--sort=name', '--exclude=./scratch', '--exclude=PLACE', '--exclude=LOG*',
+                    '--exclude=symbolond.log', '--no-wildcards-match-slash', '--exclude=./*.log', '-cJf', archive, '.'],
+                   check=True)
+
+
+class Stored(Workplace):
+    """The programs' clock starts at the same hour in every run, soon after the data were made. So nothing in them expires."""
+
+    def __init__(self, programs, release):
+        super().__init__(programs)
+        self.release = release
+
+    def __enter__(self):
+        super().__enter__()
+        try:
+            self.unpack()
+        except BaseException:
+            self.close()
+            raise
+        return self
+
+    def unpack(self):
+        subprocess.run(['tar', '--no-same-owner', '-xJf', self.release / 'data.tar.xz'], check=True)
+        pathlib.Path('new').mkdir()
+        about = json.loads(read('about.json'))
+        self.reserve(about['host'])
+        self.callback(self.run, ['network', 'down', 'network'])
+
+        assert WALL_CLOCK.exists(), f'{WALL_CLOCK} is missing: build the target wall_clock'
+        start = (about['made'] // HOUR + 2) * HOUR
+        self.began = datetime.datetime.fromtimestamp(start, datetime.UTC).strftime('%Y-%m-%d %H:%M:%S UTC')
+        pathlib.Path('clock').write_bytes(struct.pack('q', start * 10**9 - time.time_ns()))
+        self.env = {'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(pathlib.Path('clock').resolve())}
+
+        # No trigger comes and no search works, so the office knows of an event only by its queue.
+        crvs = OpenCrvs(pathlib.Path('new').resolve(), None)
+        self.callback(crvs.close)
+        crvs.events = json.loads(read('office/events.json'))
+        crvs.trouble['/api/events/events/search'] = 503
+        write('office/office.toml', re.sub(r'http://127\.0\.0\.1:\d+', crvs.url, read('office/office.toml')))
+
+    def reserve(self, host):
+        """Two runs with one release's data would need the same addresses. The second waits for the first."""
+        lock = self.enter_context(socket.socket(socket.AF_UNIX))
+        while True:
+            try:
+                return lock.bind('\0symbolon-compatibility-' + host)
+            except OSError as error:
+                if error.errno != errno.EADDRINUSE:
+                    raise
+                time.sleep(0.1)
+
+    def ask(self, question):
+        """A question is the arguments of `symbolon`, or one of:
+            start PROGRAM ARGUMENTS   runs until the end
+            await ARGUMENTS           is repeated until it succeeds
+            files FOLDER              their SHA-256 digests
+        """
+        first, *rest = words = shlex.split(question)
+        if first == 'start':
+            self.start(f'new/{rest[0]}.log', *rest)
+            return Result(0, '', '')
+        if first == 'await':
+            wait_until(lambda: self.run(rest).code == 0, question)
+            return Result(0, '', '')
+        if first == 'files':
+            files = sorted(file for file in pathlib.Path(*rest).rglob('*') if file.is_file())
+            return Result(0, json.dumps({str(file): hashlib.sha256(file.read_bytes()).hexdigest() for file in files}), '')
+        result = self.run(words)
+        if words[:2] == ['network', 'up']:
+            assert result.code == 0, result.out + result.err
+            self.settle()
+        return result
+
+    def differences(self):
+        """Between the release's answers and those of these programs."""
+        for line in read(self.release / 'answers.jsonl').splitlines():
+            kept = json.loads(line)
+            result = self.ask(kept['ask'])
+            if result.code != kept['exit']:
+                yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
+            else:
+                yield from (f'{kept["ask"]}: {what}' for what in missing(kept['said'], result.objects, 'output'))
+
+
+def missing(kept, now, path):
+    """Objects may have gained fields. All else must be equal."""
+    if isinstance(kept, dict) and isinstance(now, dict):
+        for key, value in kept.items():
+            yield from missing(value, now[key], f'{path}.{key}') if key in now else [f'{path}.{key} is gone']
+    elif isinstance(kept, list) and isinstance(now, list) and len(kept) == len(now):
+        for i, pair in enumerate(zip(kept, now)):
+            yield from missing(*pair, f'{path}[{i}]')
+    elif kept != now:
+        yield f'{path} is {now!r}, not {kept!r}'

@@ -1,0 +1,183 @@
+"""The tour's steps for registrars, holders, verifiers and auditors."""
+import csv
+import pathlib
+import shutil
+import subprocess
+
+from workplace import PHL, THA, UNHCR, profile, read, steward, write
+
+from network import write_births
+from web_test import HOLDER
+
+TABLES = {'births_tha': THA, 'births_bgd': PHL, 'identity_documents_phl': PHL, 'travel_documents_vnm': PHL,
+          'protection_status_unhcr': UNHCR}
+REGISTRAR, VERIFIER, AUDITOR = profile(THA, 'registrar'), profile(PHL, 'verifier'), profile(THA, 'auditor')
+# Births of births_tha.csv, by what becomes of them.
+BIRTHS = {'valid': '910-2567-00002', 'suspended': '910-2567-00003', 'revoked': '941-2564-00001', 'corrected': '980000000001',
+          'reissued': '980000000002', 'erased': '980000000003', 'reinstated': '980000000004'}
+OWN_TABLE = 'tables/births.csv --mapping tables/births.mapping.toml'
+LOOK_UP = f'lookup --issuer {THA} --type birth --by no_place --linearizable {VERIFIER} --purpose'
+KAN = 'family_name=Jaidee given_name=Kan birth_date=2024-01-12 sex=M'
+# What all rows of write_births have in common.
+NAMESAKE = 'family_name=Family given_name=Given sex=F'
+
+
+def table(name):
+    return f'tables/{name}.csv --mapping tables/{name}.mapping.toml'
+
+
+def publish(t):
+    t.must(f'member lookup-keys {REGISTRAR} {steward(THA)} --budget all:all:all:registration:200')
+    for name, agency in TABLES.items():
+        t.must(f'publish {table(name)} {profile(agency, "registrar")}')
+        t.accepted('mapping', f'tables/{name}.mapping.toml')
+    # These tags come after their records.
+    t.must(f'member lookup-keys {profile(PHL, "registrar")} {steward(PHL)} --budget all:all:all:registration:200')
+    t.must(f'records tag {profile(PHL, "registrar")}')
+    write_births(pathlib.Path('tables'), 6)
+    t.must(f'publish {OWN_TABLE} {REGISTRAR}')
+    t.settle()
+    t.must(f'publish tables/births_tha.csv --propose tables/proposed.toml --keep-years 100 {REGISTRAR}', 'propose')
+    write('scratch/unclear.csv', 'number,registered,family,given,sex,born,colour\n1,05/06/2024,Family,Given,Q,01/02/2023,red\n')
+    t.case('propose', f'publish scratch/unclear.csv --propose scratch/unclear.toml --type birth {REGISTRAR}')
+
+    # The settings that no sample has.
+    rare = [line for line in read('tables/travel_documents_vnm.mapping.toml').splitlines() if 'hash' not in line]
+    write('tables/chips.mapping.toml', 'ef_sod = "chip"\n' + '\n'.join(rare).replace(
+        '"ngay_sinh",', '"ngay_sinh", drop_below_year_if = ["noi_sinh", "?"],').replace('"ho" }', '"ho", lang = "vi" }'))
+    with open('tables/travel_documents_vnm.csv', encoding='utf-8', newline='') as source:
+        header, first, *_ = csv.reader(source)
+    write('tables/chips.csv', f'{",".join(header)},chip\n{",".join(first)},\n')
+    t.must(f'publish {table("chips")} --check', 'check')
+    t.accepted('mapping', 'tables/chips.mapping.toml')
+
+
+def hand_out(t):
+    """Papers of every kind, while all of them are valid."""
+    pathlib.Path('papers').mkdir()
+    t.must(f'signer new {REGISTRAR} --country TH')
+    t.must(f'signer renew {REGISTRAR}')
+    for name, number in BIRTHS.items():
+        t.paper(number, f'papers/{name}', REGISTRAR)
+    for name in ('valid', 'suspended', 'revoked'):
+        for form in ('sd-jwt', 'vds-nc'):
+            t.must(f'records export {BIRTHS[name]} --as {form} --out papers/{name}.{form} {REGISTRAR}')
+    t.must(f"records export {BIRTHS['valid']} --as sd-jwt --holder-key '{HOLDER}' --out papers/bound.sd-jwt {REGISTRAR}")
+    t.paper('X9014002', 'papers/passport', profile(PHL, 'registrar'))
+    t.paper('9999-0001-2258-0037', 'papers/card', profile(PHL, 'registrar'))
+    t.paper('--attestation 120', 'papers/refugee', profile(UNHCR, 'registrar'))
+    t.must('records template birth --language th --templates templates')
+    t.must(f'records certificate {BIRTHS["valid"]} --language th --templates templates --out scratch/printed.png {REGISTRAR}')
+    scanned = subprocess.run(['zbarimg', '--nodbus', '--raw', '-q', 'scratch/printed.png'], capture_output=True, check=True)
+    write('papers/printed', scanned.stdout.decode())
+    t.must('present papers/valid.credential', 'list')
+    t.must('present papers/valid.credential --disclose family_name_latin,birth_year --out papers/short --qr scratch/short.svg')
+    for form in ('offline', 'full'):
+        t.must(f'present papers/valid.credential --disclose given_name,birth_date --{form} --out papers/{form} {VERIFIER}', form)
+
+
+def change(t):
+    changed = [t.must(f'records revoke {BIRTHS["revoked"]} --yes {REGISTRAR}'),
+               t.must(f'records suspend {BIRTHS["suspended"]} --yes {REGISTRAR}')]
+    t.must(f'records correct {BIRTHS["corrected"]} --set birth_place=Elsewhere --yes {REGISTRAR}')
+    t.must(f'records reissue {BIRTHS["reissued"]} --yes {REGISTRAR}')
+    t.must(f'records erase {BIRTHS["erased"]} --yes {REGISTRAR}')
+    t.must(f'records suspend {BIRTHS["reinstated"]} --yes {REGISTRAR}')
+    changed.append(t.must(f'records reinstate {BIRTHS["reinstated"]} --yes {REGISTRAR}'))
+    t.must(f'signer lists {REGISTRAR}')
+    t.case('not confirmed', f'records revoke {BIRTHS["valid"]} {REGISTRAR}')
+    t.case('no such record', f'records show 0 {REGISTRAR}')
+    t.must(f'records show {BIRTHS["corrected"]} {REGISTRAR}')
+    t.must(f'records find {BIRTHS["corrected"]} {REGISTRAR}')
+    t.must(f'status {" ".join(str(said["attestation_number"]) for said in changed)} --linearizable {VERIFIER}')
+    t.case('no such attestation', f'status 100000 --linearizable {VERIFIER}')
+
+    # The next export has a changed row, a bad one, and two people who seem to be registered twice.
+    rows = read('tables/births.csv').replace('2023-01-07,Somewhere', '2023-01-07,Nearby')
+    write('scratch/next.csv', rows + '91,2024-05-06,Family,Given,F,2023-02-30,Somewhere,91\n'
+          '92,2024-05-06,Family,Given,F,2023-01-06,Somewhere,92\n93,2024-05-06,Other,One,M,2023-03-04,Somewhere,93\n'
+          '94,2024-05-06,Other,One,M,2023-03-04,Somewhere,94\n')
+    next_table = f'publish scratch/next.csv --mapping tables/births.mapping.toml --correct {REGISTRAR}'
+    t.case('check with findings', f'{next_table} --check')
+    t.case('bad rows', f'{next_table} --yes')
+    t.case('skip bad rows', f'{next_table} --yes --skip-bad')
+    t.settle()
+
+
+def verify(t):
+    t.must(f'member trust {VERIFIER} --out trust.json --list scratch/issuers')
+    t.wrote('trust bundle', 'trust.json')
+    t.wrote('list of issuers', 'scratch/issuers.json')
+    for name in ('short', 'full', 'printed', 'suspended', 'revoked', 'corrected', 'valid.sd-jwt', 'bound.sd-jwt', 'valid.vds-nc',
+                 'revoked.sd-jwt'):
+        t.case(name, f'verify papers/{name} --linearizable {VERIFIER}')
+    offline = '--offline --trust trust.json'
+    t.case('offline', f'verify papers/offline {offline}')
+    t.case('offline without statement', f'verify papers/short {offline}')
+    t.case('offline without status list', f'verify papers/valid.sd-jwt {offline}')
+    t.case('old statement', f'verify papers/offline {offline} --max-age 0')
+    t.case('old trust bundle', f'verify papers/offline {offline} --max-trust-age 0')
+    t.case('other network', f'verify evidence/paper {offline}')
+    write('scratch/forged', read('papers/valid.vds-nc').replace('KAN', 'TAN'))
+    t.case('forged', f'verify scratch/forged {offline}')
+    write('scratch/text', 'no paper\n')
+    t.case('unreadable', f'verify scratch/text {offline}')
+    t.case('no file', f'verify scratch/none {offline}')
+    write('scratch/lines', read('papers/short').strip() + '\n' + read('papers/revoked').strip() + '\n')
+    t.case('lines', f'verify scratch/lines --lines --linearizable {VERIFIER}')
+    t.must(f'holder report papers/valid.credential {VERIFIER}')
+    t.case('revoked', f'holder report papers/revoked.credential {VERIFIER}')
+
+
+def look_up(t):
+    t.must(f'{LOOK_UP} registration {KAN}')
+    t.case('nobody', f'{LOOK_UP} registration {NAMESAKE} birth_date=1999-09-09')
+    t.case('several', f'{LOOK_UP} registration {NAMESAKE} birth_date=2023-01-06')
+    t.case('not valid', f'{LOOK_UP} registration {NAMESAKE} birth_date=2023-01-04')
+    t.case('refused', f'{LOOK_UP} curiosity {KAN}')
+    t.case('too little', f'{LOOK_UP} registration sex=F')
+    write('tables/people.csv', 'family_name,given_name,birth_date,sex\nJaidee,Kan,2024-01-12,M\nJaidee,Nobody,2024-01-12,M\n')
+    t.must(f'{LOOK_UP} registration --table tables/people.csv --answers tables/answers.csv', 'table')
+
+    t.must(f'journal show {AUDITOR}')
+    t.must(f'journal verify {AUDITOR}')
+    t.must(f'journal export {AUDITOR} --out journal')
+    t.must(f'journal export {AUDITOR} --one-file --out journal.file')
+    shutil.copytree('journal', 'scratch/journal')
+    day = min(file for file in pathlib.Path('scratch/journal').iterdir() if file.name != 'head')
+    day.write_bytes(day.read_bytes().partition(b'\n')[2])
+    t.case('changed', 'journal verify scratch/journal --trust trust.json')
+    t.case('changed', 'journal show scratch/journal --trust trust.json')
+    t.case('not permitted', f'journal show {VERIFIER} --node {THA}-1')
+
+
+def keep(t):
+    """Backups, an export and audits."""
+    pathlib.Path('tables/later').mkdir()
+    write_births(pathlib.Path('tables/later'), 1, 21)  # for later versions; a larger batch would be shuffled
+    write('passphrase', 'seven words that protect nothing at all\n', 0o600)
+    pathlib.Path('backups').mkdir()
+    t.must(f'records backup --out backups/vault --backup-passphrase-file passphrase {REGISTRAR}')
+    t.must(f'node backup network/{THA}/node network/genesis --out backups/node --passphrase-file passphrase')
+    t.must('node restore backups/node --to scratch/restored --passphrase-file passphrase')
+    for name in ('restored', 'to-restore'):
+        write(f'network/{THA}/registrar/{name}.toml',
+              read(f'network/{THA}/registrar/client.toml').replace('records.vault', f'{name}.vault'))
+    t.must(f'records restore backups/vault --backup-passphrase-file passphrase --profile network/{THA}/registrar/restored.toml')
+    t.must(f'records passphrase --new-passphrase-file passphrase {profile(UNHCR, "registrar")}')
+    t.settle()
+    t.must(f'member trust {VERIFIER} --out trust.json')
+    shutil.copy('trust.json', f'network/{PHL}/verifier')  # beside the status lists that it has fetched
+    t.must(f'export {AUDITOR} --out export')
+    t.must(f'audit {AUDITOR} --number 0 --number 1 --report report.json')
+    t.wrote('audit report', 'report.json')
+    # An audit that cannot write its report keeps the file from which it goes on.
+    t.case('no folder for the report', 'audit --bundle export --trust trust.json --resume interrupted --report none/report.json')
+    assert pathlib.Path('interrupted').exists(), 'the audit has not saved how far it is'
+    shutil.copytree('export', 'scratch/export')
+    write('scratch/export/README', 'no part of an export\n')
+    body = min(file for file in pathlib.Path('scratch/export').glob('bod*/**/*') if file.is_file())
+    body.write_bytes(bytes(byte ^ 1 for byte in body.read_bytes()))
+    t.case('changed entry', 'audit --bundle scratch/export --trust trust.json')
+    body.unlink()
+    t.case('missing file', 'audit --bundle scratch/export --trust trust.json')
