@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(symbolon VERSION 0.1.0 LANGUAGES CXX C)
+project(symbolon VERSION 0.2.0 LANGUAGES CXX C)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -13,10 +13,12 @@ set(SYMBOLON_SANITIZE "" CACHE STRING "Value of -fsanitize= for everything (empt
 
 include(cmake/Dependencies.cmake)
 include(cmake/Compile.cmake)
+include(cmake/Version.cmake)
 
 # The rooms, bottom first. A room may include only rooms above it in this list
-# (tests/architecture_test.py holds the exact arrows).
+# (tests/architecture/rooms_test.py holds the exact arrows).
 add_subdirectory(base)
+add_subdirectory(files)
 add_subdirectory(proto)
 add_subdirectory(consensus)
 add_subdirectory(ledger)
@@ -27,6 +29,7 @@ add_subdirectory(api)
 add_subdirectory(http)
 add_subdirectory(node)
 add_subdirectory(client)
+add_subdirectory(sdk)
 add_subdirectory(office)
 add_subdirectory(desk)
 add_subdirectory(cli)

@@ -1,1 +1,12 @@
-symbolon_room(api DEPENDS symbolon_ledger symbolon_consensus symbolon_proto gRPC::grpc++ OpenSSL::Crypto)
+file(GLOB process CONFIGURE_DEPENDS process/*.cc)
+add_library(symbolon_process OBJECT ${process})
+target_link_libraries(symbolon_process PRIVATE symbolon_flags gRPC::grpc++)
+
+symbolon_room(api DEPENDS symbolon_ledger symbolon_consensus symbolon_proto gRPC::grpc++ OpenSSL::Crypto Boost::headers)
+# What changes the whole process goes into each program of this project that speaks gRPC, and into no library.
+get_target_property(sources symbolon_api SOURCES)
+list(REMOVE_ITEM sources ${process})
+set_target_properties(symbolon_api PROPERTIES SOURCES "${sources}")
+add_dependencies(symbolon_api symbolon_process)
+target_link_libraries(symbolon_api INTERFACE
+  $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:$<TARGET_OBJECTS:symbolon_process>> absl::synchronization ${CMAKE_DL_LIBS})

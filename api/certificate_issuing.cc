@@ -16,7 +16,6 @@ namespace symbolon::api {
 namespace {
 
 using internal::KeyPtr;
-using internal::OpenSslError;
 using internal::X509Ptr;
 
 constexpr int64_t kSecondsPerDay = 86400;
@@ -48,7 +47,7 @@ absl::Status CheckDnsName(const std::string& name) {
 
 // 128 random bits, as browsers' rules ask of public authorities.
 absl::Status SetRandomSerial(X509* certificate) {
-  const std::unique_ptr<BIGNUM, internal::Deleter<BN_free>> serial(BN_new());
+  const Owned<BIGNUM, BN_free> serial(BN_new());
   if (!serial || BN_rand(serial.get(), 127, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) != 1 ||
       BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(certificate)) == nullptr) {
     return OpenSslError("choosing a serial number");
@@ -102,7 +101,7 @@ absl::Status AddDnsName(X509* certificate, const std::string& name) {
   const unsigned flags = X509_CHECK_FLAG_NEVER_CHECK_SUBJECT;  // browsers do not either
   if (X509_check_host(certificate, name.data(), name.size(), flags, nullptr) == 1) return absl::OkStatus();
   RETURN_IF_ERROR(CheckDnsName(name));
-  using Names = std::unique_ptr<GENERAL_NAMES, internal::Deleter<GENERAL_NAMES_free>>;
+  using Names = Owned<GENERAL_NAMES, GENERAL_NAMES_free>;
   Names names(
       static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(certificate, NID_subject_alt_name, nullptr, nullptr)));
   if (!names) names.reset(GENERAL_NAMES_new());

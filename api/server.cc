@@ -15,7 +15,6 @@
 #include "api/internal/bounded.h"
 #include "api/internal/listener.h"
 #include "api/internal/openssl.h"
-#include "api/internal/process.h"
 #include "api/internal/runtime.h"
 #include "api/internal/server_credentials.h"
 #include "base/status_macros.h"
@@ -162,7 +161,6 @@ class GrpcServer final : public Server {
 
 absl::StatusOr<std::unique_ptr<Server>> Server::Start(ServerOptions options, Backend* backend) {
   RETURN_IF_ERROR(CheckOptions(options));
-  internal::SetUpProcess();
   auto server = std::make_unique<GrpcServer>(options, backend);
   RETURN_IF_ERROR(server->Listen());
   return server;

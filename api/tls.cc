@@ -22,12 +22,12 @@ std::string Date(int64_t seconds) {
 
 // What the other side of a connection does, but for the dates.
 absl::Status VerifyFor(int purpose, STACK_OF(X509) * chain, X509* authority) {
-  const std::unique_ptr<X509_STORE, internal::Deleter<X509_STORE_free>> trusted(X509_STORE_new());
-  const std::unique_ptr<X509_STORE_CTX, internal::Deleter<X509_STORE_CTX_free>> context(X509_STORE_CTX_new());
+  const Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
+  const Owned<X509_STORE_CTX, X509_STORE_CTX_free> context(X509_STORE_CTX_new());
   if (!trusted || !context || X509_STORE_add_cert(trusted.get(), authority) != 1 ||
       X509_STORE_CTX_init(context.get(), trusted.get(), sk_X509_value(chain, 0), chain) != 1 ||
       X509_STORE_CTX_set_purpose(context.get(), purpose) != 1) {
-    return internal::OpenSslError("preparing to check a certificate");
+    return OpenSslError("preparing to check a certificate");
   }
   X509_STORE_CTX_set_flags(context.get(), X509_V_FLAG_NO_CHECK_TIME | X509_V_FLAG_PARTIAL_CHAIN);
   const bool accepted = X509_verify_cert(context.get()) == 1;
@@ -58,7 +58,7 @@ absl::StatusOr<Bytes> CertificateDer(const std::string& certificate_pem) {
   ASSIGN_OR_RETURN(const auto certificate, internal::ReadCertificate(certificate_pem));
   unsigned char* der = nullptr;
   const int size = i2d_X509(certificate.get(), &der);
-  if (size <= 0) return internal::OpenSslError("encoding a certificate");
+  if (size <= 0) return OpenSslError("encoding a certificate");
   Bytes bytes(reinterpret_cast<const char*>(der), static_cast<size_t>(size));
   OPENSSL_free(der);
   if (bytes.size() > kMaxCertificateBytes) {

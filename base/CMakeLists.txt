@@ -1,1 +1,1 @@
-symbolon_room(base DEPENDS absl::status absl::statusor fmt::fmt OpenSSL::Crypto PkgConfig::sodium)
+symbolon_room(base DEPENDS absl::cord absl::status absl::statusor fmt::fmt OpenSSL::Crypto PkgConfig::sodium)

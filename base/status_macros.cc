@@ -2,11 +2,13 @@
 
 #include <string>
 
+#include "base/error_reason.h"
+
 namespace symbolon {
 
 absl::Status Annotate(const absl::Status& status, const std::string& context) {
   if (status.ok()) return status;
-  return absl::Status(status.code(), context + ": " + std::string(status.message()));
+  return WithReason({status.code(), context + ": " + std::string(status.message())}, ReasonOf(status));
 }
 
 }  // namespace symbolon

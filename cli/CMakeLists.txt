@@ -1,4 +1,3 @@
-symbolon_room(cli DEPENDS symbolon_desk)
-target_compile_definitions(symbolon_cli PRIVATE SYMBOLON_VERSION="${PROJECT_VERSION}")
+symbolon_room(cli DEPENDS symbolon_desk symbolon_storage)
 add_executable(symbolon main.cc)
-target_link_libraries(symbolon PRIVATE symbolon_cli)
+target_link_libraries(symbolon PRIVATE symbolon_cli symbolon_version)

@@ -11,7 +11,7 @@
 #include "base/passphrase_key.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -76,7 +76,7 @@ absl::StatusOr<std::vector<SavedFile>> Decode(ByteView bytes) {
 
 absl::StatusOr<std::vector<std::string>> WriteBackup(const std::vector<std::string>& paths,
                                                      const std::string& backup, ByteView passphrase) {
-  if (storage::FileExists(backup)) return absl::AlreadyExistsError(backup + " exists: name another file");
+  if (files::FileExists(backup)) return absl::AlreadyExistsError(backup + " exists: name another file");
   std::vector<std::string> names;
   Writer files;
   for (const std::string& path : paths) {
@@ -86,7 +86,7 @@ absl::StatusOr<std::vector<std::string>> WriteBackup(const std::vector<std::stri
       if (LeadsOut(name)) {
         return absl::InvalidArgumentError(file.string() + ": begin with / or stay below the current folder");
       }
-      ASSIGN_OR_RETURN(Bytes content, storage::ReadWholeFile(file, kMaxBytes));
+      ASSIGN_OR_RETURN(Bytes content, files::ReadWholeFile(file, kMaxBytes));
       const WipeOnExit wipe(content);
       const auto mode = static_cast<uint16_t>(fs::status(file).permissions() & fs::perms(0777));
       files.Vec16(name.string()).U16(mode).Vec32(content);
@@ -101,14 +101,14 @@ absl::StatusOr<std::vector<std::string>> WriteBackup(const std::vector<std::stri
   Bytes sealed(text.size() + crypto_secretbox_MACBYTES, '\0');
   crypto_secretbox_easy(reinterpret_cast<unsigned char*>(sealed.data()), Data(text), text.size(), kNonce,
                         key.data());
-  RETURN_IF_ERROR(storage::WriteFileAtomically(
-      backup, Writer().Label(kLabel).Raw(salt.view()).Raw(sealed).bytes(), 0600));
+  RETURN_IF_ERROR(
+      files::WriteFileAtomically(backup, Writer().Label(kLabel).Raw(salt.view()).Raw(sealed).bytes(), 0600));
   return names;
 }
 
 absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup, const std::string& folder,
                                                        ByteView passphrase) {
-  ASSIGN_OR_RETURN(const Bytes whole, storage::ReadWholeFile(backup, 2 * kMaxBytes));
+  ASSIGN_OR_RETURN(const Bytes whole, files::ReadWholeFile(backup, 2 * kMaxBytes));
   Reader in(whole, "backup");
   in.Label(kLabel);
   const ByteView salt = in.Raw(kPassphraseSaltBytes, "salt");
@@ -126,7 +126,7 @@ absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup
   }
   ASSIGN_OR_RETURN(std::vector<SavedFile> files, Decode(text));
   for (const SavedFile& file : files) {
-    if (const fs::path path = fs::path(folder) / file.name; storage::FileExists(path)) {
+    if (const fs::path path = fs::path(folder) / file.name; files::FileExists(path)) {
       return absl::AlreadyExistsError(fmt::format(
           "nothing was restored: {} exists, and nothing is overwritten; name another folder (--to)",
           path.string()));
@@ -136,8 +136,8 @@ absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup
   for (SavedFile& file : files) {
     const WipeOnExit wipe_content(file.content);
     const fs::path path = fs::path(folder) / file.name;
-    RETURN_IF_ERROR(storage::CreateDirectories(path.parent_path(), 0750));
-    RETURN_IF_ERROR(storage::WriteFileAtomically(path, file.content, file.mode));
+    RETURN_IF_ERROR(files::CreateDirectories(path.parent_path(), 0750));
+    RETURN_IF_ERROR(files::WriteFileAtomically(path, file.content, file.mode));
     written.push_back(path);
   }
   return written;

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "client/console.h"
+#include "cli/console.h"
 
 namespace symbolon::cli {
 

@@ -79,7 +79,7 @@ Json ToJson(const std::vector<LookupFinding>& findings) {
   Json json = {{"ok", found == Found::kOne}, {"found", FoundName(found)}, {"issuers", Json::array()}};
   for (const LookupFinding& finding : findings) {
     Json records = Json::array();
-    for (const PresentationResult& record : finding.records) records.push_back(ToJson(record));
+    for (const PresentationResult& record : finding.records) records.push_back(VerdictJson(record));
     json["issuers"].push_back(
         {{"issuer", finding.issuer}, {"answer", KindName(finding.kind)}, {"records", records}});
     Json& issuer = json["issuers"].back();

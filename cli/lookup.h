@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "cli/console.h"
 #include "cli/exit_codes.h"
-#include "client/console.h"
 #include "client/lookup.h"
 
 namespace symbolon::cli {

@@ -11,9 +11,9 @@
 #include "cli/lookup.h"
 #include "cli/propose.h"
 #include "client/described_person.h"
-#include "identity/import/people_table.h"
+#include "files/atomic_file.h"
+#include "office/import/people_table.h"
 #include "office/publish/file_source.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -27,7 +27,7 @@ struct Row {
 };
 
 // The first line of the answers. It says what was asked, because the same lines of another table are other people.
-absl::StatusOr<std::string> HeaderFor(const LookupTable& table, const identity::Answers& said,
+absl::StatusOr<std::string> HeaderFor(const LookupTable& table, const office::Answers& said,
                                       const LookupWish& wish) {
   ASSIGN_OR_RETURN(const std::unique_ptr<office::FileSource> source, office::FileSource::Open(table.file));
   RETURN_IF_ERROR(source->ReadAll());
@@ -44,8 +44,8 @@ class Answers {
   Answers(std::string file, std::string header) : file_(std::move(file)), header_(std::move(header)) {}
 
   absl::Status Read() {
-    if (!storage::FileExists(file_)) return absl::OkStatus();
-    ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file_, kMaxAnswerBytes));
+    if (!files::FileExists(file_)) return absl::OkStatus();
+    ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file_, kMaxAnswerBytes));
     if (!text.starts_with(header_)) {
       return absl::InvalidArgumentError(
           file_ + ": has the answers to another question, or for another table: name another file");
@@ -66,7 +66,7 @@ class Answers {
   absl::Status Write() const {
     std::string text = header_;
     for (const auto& [line, answer] : of_) text += fmt::format("{}{}\n", line, answer);
-    return storage::WriteFileAtomically(file_, text, 0600);
+    return files::WriteFileAtomically(file_, text, 0600);
   }
 
  private:
@@ -75,16 +75,16 @@ class Answers {
   std::map<uint64_t, std::string> of_;
 };
 
-absl::StatusOr<identity::PeopleTable> OpenPeople(const Console& console, office::FileSource& source,
-                                                 const identity::RecordType& type,
-                                                 const identity::Answers& said) {
-  ASSIGN_OR_RETURN(identity::PeopleTable people,
-                   identity::PeopleTable::Open(source.AsTable(), TypeOfPerson(type), said));
+absl::StatusOr<office::PeopleTable> OpenPeople(const Console& console, office::FileSource& source,
+                                               const identity::RecordType& type,
+                                               const office::Answers& said) {
+  ASSIGN_OR_RETURN(office::PeopleTable people,
+                   office::PeopleTable::Open(source.AsTable(), TypeOfPerson(type), said));
   std::vector<std::string> ids;
-  for (const identity::Question& question : people.open_questions()) {
+  for (const office::Question& question : people.open_questions()) {
     for (const std::string& line : QuestionLines(console, question)) console.Note(line);
     std::vector<std::string> choices;
-    for (const identity::Question::Choice& choice : question.choices) choices.push_back(choice.answer);
+    for (const office::Question::Choice& choice : question.choices) choices.push_back(choice.answer);
     ids.push_back(fmt::format("'{}={}'", question.id, fmt::join(choices, "|")));
   }
   if (ids.empty()) return people;
@@ -149,11 +149,11 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
                                          LookupWish wish, const LookupTable& table,
                                          const std::function<void(uint64_t)>& on_progress) {
   TableSummary summary;
-  identity::Answers said;
-  for (const std::string& one : table.said) RETURN_IF_ERROR(identity::AddAnswer(one, said));
+  office::Answers said;
+  for (const std::string& one : table.said) RETURN_IF_ERROR(office::AddAnswer(one, said));
   ASSIGN_OR_RETURN(const std::unique_ptr<office::FileSource> source, office::FileSource::Open(table.file));
   const identity::RecordType& type = *wish.type;
-  absl::StatusOr<identity::PeopleTable> people = OpenPeople(console, *source, type, said);
+  absl::StatusOr<office::PeopleTable> people = OpenPeople(console, *source, type, said);
   if (!people.ok()) return Annotate(people.status(), table.file);
   ASSIGN_OR_RETURN(std::string header, HeaderFor(table, said, wish));
   Answers answers(table.answers, std::move(header));

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "client/console.h"
+#include "cli/console.h"
 #include "client/lookup.h"
 
 namespace symbolon::cli {
@@ -18,7 +18,7 @@ struct LookupTable {
   std::string file;
   // CSV: line, answer, attestation. What has an answer there is not asked again. InvalidArgument if they are answers to something else.
   std::string answers;
-  // "QUESTION=ANSWER", about the table itself (identity/import/proposal/question.h).
+  // "QUESTION=ANSWER", about the table itself (office/import/proposal/question.h).
   std::vector<std::string> said{};
 };
 

@@ -1,8 +1,9 @@
 #include <sodium.h>
 
+#include "base/version.h"
 #include "cli/commands/command.h"
 
 int main(int argc, char** argv) {
   if (sodium_init() < 0) return symbolon::cli::kBadInput;
-  return symbolon::cli::RunProgram({argv + 1, argv + argc}, {});
+  return symbolon::cli::RunProgram({argv + 1, argv + argc}, {.version = symbolon::Version()});
 }

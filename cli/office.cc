@@ -23,7 +23,7 @@ std::string VaultKeyFile(const ClientProfile& profile) {
 
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs) {
   Office office;
-  ASSIGN_OR_RETURN(office.profile, LoadProfile(options.profile));
+  ASSIGN_OR_RETURN(office.profile, LoadProfile(options.profile, Remark));
   const office::Opener opener{VaultKeyFile(office.profile), [&console, &options] {
                                 return AskPassphrase(console, "vault", options.passphrase_file);
                               }};

@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
-#include "client/console.h"
+#include "cli/console.h"
+#include "client/documents/signer.h"
 #include "client/profile.h"
-#include "office/documents/signer.h"
 #include "office/publish/registrar.h"
 #include "office/vault/vault.h"
 
@@ -39,7 +39,7 @@ enum class OfficeNeeds : uint8_t {
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs);
 
 // signer.key and signer.crt beside the registrar's profile, as `symbolon signer new` makes them.
-absl::StatusOr<office::DocumentSigner> LoadSigner(const std::string& profile);
+absl::StatusOr<documents::DocumentSigner> LoadSigner(const std::string& profile);
 
 // The value as people read it, and which values differ between two versions of a record, on standard error.
 std::string Shown(const identity::Slot& slot, const std::optional<Bytes>& value);

@@ -12,7 +12,7 @@
 #include "cli/confirm.h"
 #include "client/connect.h"
 #include "client/files.h"
-#include "office/documents/publish_lists.h"
+#include "office/publish/publish_lists.h"
 #include "office/registry/register_sync.h"
 
 namespace symbolon::cli {
@@ -179,7 +179,7 @@ absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientPr
                                  office::Vault& vault, const office::OpenRegistrar& open_registrar) {
   if (profile.status_lists_url.empty()) return absl::OkStatus();
   const auto sign = [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(const office::DocumentSigner signer, LoadSigner(profile_file));
+    ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(profile_file));
     ASSIGN_OR_RETURN(const std::unique_ptr<office::Registrar> registrar, open_registrar());
     RETURN_IF_ERROR(office::BeginPublishing(*registrar, vault).status());
     const auto now_s = static_cast<int64_t>(NowMs() / 1000);

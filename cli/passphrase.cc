@@ -5,10 +5,11 @@
 
 #include <algorithm>
 
+#include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/confirm.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -19,7 +20,7 @@ constexpr size_t kMinPassphrase = 12;
 absl::StatusOr<std::string> Read(const Console& console, const std::string& of, const std::string& file,
                                  bool is_new) {
   if (!file.empty()) {
-    ASSIGN_OR_RETURN(std::string text, storage::ReadWholeFile(file, kMaxPassphrase));
+    ASSIGN_OR_RETURN(std::string text, files::ReadWholeFile(file, kMaxPassphrase));
     text.resize(std::min(text.find_first_of("\r\n"), text.size()));
     return text;
   }
@@ -39,7 +40,9 @@ absl::StatusOr<std::string> Read(const Console& console, const std::string& of, 
 
 absl::StatusOr<std::string> AskPassphrase(const Console& console, const std::string& of,
                                           const std::string& file) {
-  return Read(console, of, file, false);
+  absl::StatusOr<std::string> passphrase = Read(console, of, file, false);
+  if (!passphrase.ok()) return WithReason(passphrase.status(), "passphrase_needed");
+  return passphrase;
 }
 
 absl::StatusOr<std::string> NewPassphrase(const Console& console, const std::string& of,

@@ -7,9 +7,9 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/statements.h"
+#include "files/atomic_file.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/render.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -77,7 +77,7 @@ absl::StatusOr<bool> PrintCertificates(const Console& console, const Office& off
   office::Templates templates(o.templates);
   const auto print_picture = [&](const office::CertificatePage& page) -> absl::Status {
     ASSIGN_OR_RETURN(const Bytes picture, office::RenderPng(templates, page, kDotsPerInch));
-    return storage::WriteFileAtomically(o.out, picture, 0600);
+    return files::WriteFileAtomically(o.out, picture, 0600);
   };
   RETURN_IF_ERROR(is_picture ? print_all(print_picture) : office::RenderPdf(templates, o.out, print_all));
   return !statements.empty();

@@ -9,27 +9,26 @@
 #include "base/status_macros.h"
 #include "cli/confirm.h"
 #include "client/profile.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/iso3166.h"
 #include "office/publish/propose.h"
 #include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
 
 // THA-DOPA is an agency of Thailand.
 absl::StatusOr<std::string> CountryOf(const std::string& profile_file) {
-  if (!storage::FileExists(profile_file)) return "";
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  if (!files::FileExists(profile_file)) return "";
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
   const std::string start = profile.agency.substr(0, profile.agency.find('-'));
   return identity::IsAlpha3(start) ? start : "";
 }
 
 // Attributes have no ':' and values no '='. Names of columns and texts can have both.
-absl::Status ReadChoices(const ProposeMappingOptions& options, identity::ProposalOptions& known) {
+absl::Status ReadChoices(const ProposeMappingOptions& options, office::ProposalOptions& known) {
   known.keep_years = options.keep_years;
-  for (const std::string& answer : options.answers)
-    RETURN_IF_ERROR(identity::AddAnswer(answer, known.answers));
+  for (const std::string& answer : options.answers) RETURN_IF_ERROR(office::AddAnswer(answer, known.answers));
   // Without a column: the attribute that the table lacks.
   for (const std::string& choice : options.columns) {
     const size_t end = choice.rfind('=');
@@ -46,29 +45,29 @@ absl::Status ReadChoices(const ProposeMappingOptions& options, identity::Proposa
   return absl::OkStatus();
 }
 
-void PrintQuestions(const Console& console, const identity::Proposal& proposal,
-                    const identity::Answers& answers) {
+void PrintQuestions(const Console& console, const office::Proposal& proposal,
+                    const office::Answers& answers) {
   for (const auto& [id, answer] : answers) {
-    if (std::ranges::count(proposal.questions, id, &identity::Question::id) == 0)
+    if (std::ranges::count(proposal.questions, id, &office::Question::id) == 0)
       console.Doubtful(fmt::format("This table has no question \"{}\", so its answer is not used", id));
   }
-  if (std::ranges::none_of(proposal.questions, &identity::Question::open)) return;
+  if (std::ranges::none_of(proposal.questions, &office::Question::open)) return;
   console.Doubtful(
       "The table does not show this, so the file has a guess. Check it there, or delete the file and propose "
       "again with your answers:");
-  for (const identity::Question& question : proposal.questions) {
+  for (const office::Question& question : proposal.questions) {
     if (!question.open) continue;
     for (const std::string& line : QuestionLines(console, question)) console.Line(line);
   }
 }
 
 // Names of columns only, never what is in them.
-void PrintDoubts(const Console& console, const identity::Proposal& proposal) {
+void PrintDoubts(const Console& console, const office::Proposal& proposal) {
   console.Doubtful("Please check these in it:");
   console.Line(fmt::format("  keep_years = {}: a guess. Your law decides", proposal.keep_years));
   console.Line(
       fmt::format("  placeholders: \"{}\" mean \"none\"", fmt::join(proposal.placeholders, "\", \"")));
-  for (const identity::ProposedField& field : proposal.fields) {
+  for (const office::ProposedField& field : proposal.fields) {
     if (field.sure || !field.questions.empty()) continue;
     const std::string from = field.columns.empty() ? fmt::format("{} in all rows", field.constant)
                                                    : fmt::format("{}", fmt::join(field.columns, " and "));
@@ -80,7 +79,7 @@ void PrintDoubts(const Console& console, const identity::Proposal& proposal) {
                              can_lack ? fmt::format("If the table lacks it, add --column \"={}\"", slot->name)
                                       : "Every record needs it"));
   }
-  for (const identity::SampleColumn& column : proposal.table.columns) {
+  for (const office::SampleColumn& column : proposal.table.columns) {
     if (proposal.FieldOf(column.name) == nullptr && column.filled > 0)
       console.Line(fmt::format("  not used: {}", column.name));
   }
@@ -91,10 +90,10 @@ void PrintDoubts(const Console& console, const identity::Proposal& proposal) {
 absl::StatusOr<size_t> WarnOfGuesses(const Console& console, const std::string& mapping_file) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(mapping_file, error)) return 0;  // a pipe can be read only once
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(mapping_file, office::kMaxMappingBytes));
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(mapping_file, office::kMaxMappingBytes));
   std::vector<size_t> lines;
-  for (size_t at = text.find(identity::kOpenQuestion); at != Bytes::npos;
-       at = text.find(identity::kOpenQuestion, at + 1))
+  for (size_t at = text.find(office::kOpenQuestion); at != Bytes::npos;
+       at = text.find(office::kOpenQuestion, at + 1))
     lines.push_back(1 + std::ranges::count(ByteView(text).substr(0, at), '\n'));
   if (lines.empty()) return 0;
   console.Doubtful(fmt::format("{} still has guesses, in {} {}. Check each, and then delete its comment",
@@ -102,7 +101,7 @@ absl::StatusOr<size_t> WarnOfGuesses(const Console& console, const std::string& 
   return lines.size();
 }
 
-std::vector<std::string> QuestionLines(const Console& console, const identity::Question& question) {
+std::vector<std::string> QuestionLines(const Console& console, const office::Question& question) {
   const bool with_values = IsPersonThere(console);
   std::vector<std::string> lines = {"  " + question.Sentence(with_values)};
   for (const auto& [answer, reads] : question.choices) {
@@ -115,14 +114,14 @@ std::vector<std::string> QuestionLines(const Console& console, const identity::Q
 }
 
 absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOptions& options) {
-  if (storage::FileExists(options.mapping_file))
+  if (files::FileExists(options.mapping_file))
     return absl::AlreadyExistsError(options.mapping_file + " exists: delete it, or name another file");
-  identity::ProposalOptions known{.record_type = options.record_type, .country = "", .find_provinces = {}};
+  office::ProposalOptions known{.record_type = options.record_type, .country = "", .find_provinces = {}};
   ASSIGN_OR_RETURN(known.country, CountryOf(options.profile));
   RETURN_IF_ERROR(ReadChoices(options, known));
-  ASSIGN_OR_RETURN(const identity::Proposal proposal,
+  ASSIGN_OR_RETURN(const office::Proposal proposal,
                    office::ProposeForFile(options.table, known, options.profile));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(options.mapping_file, identity::MappingText(proposal)));
+  RETURN_IF_ERROR(files::WriteFileAtomically(options.mapping_file, office::MappingText(proposal)));
   console.Object(office::ToJson(proposal));
   console.Good(
       fmt::format("{} is written, for records of type {}", options.mapping_file, proposal.type->name));

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "client/console.h"
-#include "identity/import/proposal/question.h"
+#include "cli/console.h"
+#include "office/import/proposal/question.h"
 
 namespace symbolon::cli {
 
@@ -29,6 +29,6 @@ absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOpti
 absl::StatusOr<size_t> WarnOfGuesses(const Console& console, const std::string& mapping_file);
 
 // Lines that ask the question, and show the option for each answer. Only a person at a terminal sees names and dates in them.
-std::vector<std::string> QuestionLines(const Console& console, const identity::Question& question);
+std::vector<std::string> QuestionLines(const Console& console, const office::Question& question);
 
 }  // namespace symbolon::cli

@@ -1,25 +1,13 @@
 #pragma once
-// Verifying a presentation with a node's help, and saying what was found.
+// Saying what a verification has found.
 
-#include <absl/status/statusor.h>
-
-#include "api/client.h"
+#include "cli/console.h"
 #include "cli/exit_codes.h"
-#include "client/console.h"
-#include "identity/verify_presentation.h"
+#include "client/verify/result_json.h"
 
 namespace symbolon::cli {
 
-// Has the node prove the state of the attestation now, and judges by this proof alone. The node is told the attestation number.
-// If it says that the ledger does not know the number, or has rejected its batch, its word counts. `trust` follows the
-// members. `linearizable`: the node first waits for everything that was acknowledged anywhere until now.
-absl::StatusOr<identity::PresentationResult> VerifyOnline(identity::Presentation presentation,
-                                                          ledger::Trust& trust, api::Client& client,
-                                                          bool linearizable,
-                                                          const identity::VerifyOptions& options);
-
 ExitCode ExitCodeOf(identity::Answer answer);
-Json ToJson(const identity::PresentationResult& result);
 void Print(const Console& console, const identity::PresentationResult& result);
 
 }  // namespace symbolon::cli

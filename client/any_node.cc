@@ -12,8 +12,8 @@
 #include <string>
 #include <utility>
 
+#include "api/refusal.h"
 #include "base/status_macros.h"
-#include "client/console.h"
 #include "client/patience.h"
 #include "ledger/proofs/receipt.h"
 
@@ -35,16 +35,11 @@ const absl::Status& StatusOf(const absl::StatusOr<T>& answer) {
 
 // A removed node refuses everything, but gives no verdict.
 bool WasRemoved(const absl::Status& status) {
-  return absl::IsFailedPrecondition(status) && !IsRejected(status);
-}
-
-bool IsMirror(const absl::Status& status) {
-  return absl::IsFailedPrecondition(status) &&
-         std::string(status.message()).find(api::kMirror) != std::string::npos;
+  return absl::IsFailedPrecondition(status) && !api::IsRejected(status);
 }
 
 bool MayAnotherAnswer(const absl::Status& status) {
-  return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status) || WasRemoved(status);
+  return IsAway(status) || WasRemoved(status);
 }
 
 // What an answer claims without proof, as a text by which two answers are compared. Empty: nothing.
@@ -67,8 +62,9 @@ struct WasAccepted {
 
 class AnyNode final : public api::Client {
  public:
-  AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find, Doubts doubts)
-      : check_(std::move(check)), find_(std::move(find)), doubts_(std::move(doubts)) {
+  AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find, Doubts doubts,
+          Note note)
+      : check_(std::move(check)), find_(std::move(find)), doubts_(std::move(doubts)), note_(std::move(note)) {
     for (std::unique_ptr<api::Client>& node : nodes) nodes_.emplace_back(std::move(node), doubts_);
   }
 
@@ -331,15 +327,15 @@ class AnyNode final : public api::Client {
   }
 
   // Once for each node, however often a command tries again. That a mirror takes nothing new is no news, nor is a second opinion.
-  static void Tell(Node& from, const Node& to, const absl::Status& why) {
+  void Tell(Node& from, const Node& to, const absl::Status& why) const {
     const bool lies = absl::IsDataLoss(why);
-    if (IsMirror(why) || !(lies || MayAnotherAnswer(why)) || (lies ? from.accused : from.told).exchange(true))
+    if (api::IsMirror(why) || !(lies || MayAnotherAnswer(why)) ||
+        (lies ? from.accused : from.told).exchange(true))
       return;
     const std::string what = lies ? fmt::format("is not believed ({})", std::string(why.message()))
                              : WasRemoved(why) ? "was removed from the network"
                                                : "cannot answer now";
-    Console(false).Note(
-        fmt::format("{} {}: asking {}", from.client->NodeName(), what, to.client->NodeName()));
+    note_(fmt::format("{} {}: asking {}", from.client->NodeName(), what, to.client->NodeName()));
   }
 
   mutable std::mutex adding_;
@@ -348,14 +344,16 @@ class AnyNode final : public api::Client {
   const CheckNode check_;  // one call at a time, of all three
   const FindNodes find_;
   const Doubts doubts_;
+  const Note note_;
   std::mutex checking_;
 };
 
 }  // namespace
 
 std::unique_ptr<api::Client> AskAny(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check,
-                                    FindNodes find, Doubts doubts) {
-  return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find), std::move(doubts));
+                                    FindNodes find, Doubts doubts, Note note) {
+  return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find), std::move(doubts),
+                                   std::move(note));
 }
 
 }  // namespace symbolon

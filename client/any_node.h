@@ -7,11 +7,12 @@
 #include <vector>
 
 #include "api/client.h"
+#include "client/observer.h"
 
 namespace symbolon {
 
 // Asks the first node, and keeps to a node as long as it answers. When a node cannot be reached, is not ready or was
-// removed, the next one is asked, and a line on standard error says so. When none answers, the error is that of the
+// removed, the next one is asked, and `note` is told. When none answers, the error is that of the
 // node that was asked first.
 //
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.
@@ -37,6 +38,7 @@ struct Doubts {
 std::unique_ptr<api::Client> AskAny(
     std::vector<std::unique_ptr<api::Client>> nodes,
     CheckNode check = [](api::Client&) { return absl::OkStatus(); },
-    FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); }, Doubts doubts = {});
+    FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); }, Doubts doubts = {},
+    Note note = NoNote);
 
 }  // namespace symbolon

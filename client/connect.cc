@@ -11,14 +11,13 @@
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "client/any_node.h"
-#include "client/console.h"
 #include "client/files.h"
 #include "client/head_memory.h"
 #include "client/receipt_check.h"
 #include "client/revocation.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "ledger/proofs/attestation_proof.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
 
 namespace symbolon {
 namespace {
@@ -32,7 +31,7 @@ std::vector<ledger::Member> NodesToAsk(const ClientProfile& profile, const ledge
   std::vector<ledger::Member> nodes = trust.membership().in_force.members;
   const auto is_named = [&](const ledger::Member& node) { return node.name == profile.node; };
   if (!profile.node.empty() && profile.mirror.empty() && std::none_of(nodes.begin(), nodes.end(), is_named)) {
-    Console(false).Note(fmt::format("{} is no node that this client knows: asking others", profile.node));
+    profile.note(fmt::format("{} is no node that this client knows: asking others", profile.node));
   }
   std::erase_if(nodes, [&](const auto& node) { return place(node) == std::tuple(true, true, true); });
   std::stable_sort(nodes.begin(), nodes.end(),
@@ -51,16 +50,15 @@ absl::StatusOr<std::unique_ptr<api::Client>> Dial(const ClientProfile& profile,
         "`mirror`, or put a trust bundle beside the genesis (symbolon member trust)",
         agency));
   }
-  RETURN_IF_ERROR(storage::CheckPrivate(profile.private_key_file));
+  RETURN_IF_ERROR(files::CheckPrivate(profile.private_key_file));
   api::ClientOptions options;
   options.address = address;
   options.node_name = name;
   options.timeout_ms = timeout_ms;
   ASSIGN_OR_RETURN(options.trusted_authority, api::CertificatePem(of->ca_certificate));
   TlsIdentity identity;
-  ASSIGN_OR_RETURN(identity.certificate_chain,
-                   storage::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
-  ASSIGN_OR_RETURN(identity.private_key, storage::ReadWholeFile(profile.private_key_file, kMaxPemBytes));
+  ASSIGN_OR_RETURN(identity.certificate_chain, files::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
+  ASSIGN_OR_RETURN(identity.private_key, files::ReadWholeFile(profile.private_key_file, kMaxPemBytes));
   options.identity = std::move(identity);
   return api::Client::Create(std::move(options));
 }
@@ -146,7 +144,7 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
   };
   return AskAny(
       std::move(nodes), [memory](api::Client& node) { return memory->Check(node); }, find,
-      DoubtsOf(profile, memory));
+      DoubtsOf(profile, memory), profile.note);
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const std::string& node,

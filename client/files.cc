@@ -10,8 +10,8 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/console.h"
-#include "storage/disk/atomic_file.h"
+#include "client/json.h"
+#include "files/atomic_file.h"
 
 namespace symbolon {
 namespace {
@@ -57,7 +57,7 @@ bool IsNewer(const ledger::Trust& a, const ledger::Trust& b) {
 }  // namespace
 
 absl::StatusOr<identity::Credential> ReadCredentialFile(const std::string& file) {
-  ASSIGN_OR_RETURN(Bytes json, storage::ReadWholeFile(file, identity::kMaxCredentialText));
+  ASSIGN_OR_RETURN(Bytes json, files::ReadWholeFile(file, identity::kMaxCredentialText));
   WipeOnExit wipe(json);
   auto credential = identity::ReadCredential(json);
   if (!credential.ok()) return Annotate(credential.status(), file);
@@ -65,7 +65,7 @@ absl::StatusOr<identity::Credential> ReadCredentialFile(const std::string& file)
 }
 
 absl::StatusOr<std::string> ReadShownFile(const std::string& file) {
-  absl::StatusOr<Bytes> text = storage::ReadWholeFile(file, identity::kMaxPresentationText);
+  absl::StatusOr<Bytes> text = files::ReadWholeFile(file, identity::kMaxPresentationText);
   if (!absl::IsResourceExhausted(text.status())) return text;
   return absl::InvalidArgumentError(file + ": is longer than any presentation");
 }
@@ -77,20 +77,8 @@ absl::StatusOr<identity::Presentation> ReadPresentationFile(const std::string& f
   return presentation;
 }
 
-std::optional<std::string> NextScan() {
-  std::string line;
-  int c;
-  constexpr int kEndOfInput = 4;  // Ctrl-D, from a terminal that does not interpret it
-  while ((c = std::getchar()) != EOF && c != kEndOfInput) {
-    if (c == '\n' && !line.empty()) return line;
-    if (c != '\n' && c != '\r' && line.size() <= identity::kMaxPresentationText)
-      line.push_back(static_cast<char>(c));
-  }
-  return line.empty() ? std::nullopt : std::optional(line);
-}
-
 absl::Status WritePresentationFile(const std::string& file, const identity::Presentation& presentation) {
-  return storage::WriteFileAtomically(file, identity::PresentationLine(presentation) + "\n", 0600);
+  return files::WriteFileAtomically(file, identity::PresentationLine(presentation) + "\n", 0600);
 }
 
 absl::StatusOr<ledger::SignedHead> ReadHead(ByteView bytes, const ledger::Trust& trust,
@@ -103,7 +91,7 @@ absl::StatusOr<ledger::SignedHead> ReadHead(ByteView bytes, const ledger::Trust&
 }
 
 absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file) {
-  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(file, kMaxTrustBytes));
+  ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(file, kMaxTrustBytes));
   const absl::StatusOr<Json> json = ParseTrust(text);
   if (!json.ok()) return Annotate(json.status(), file);
   const absl::StatusOr<Bytes> genesis = BytesIn(json->value("genesis", Json()));
@@ -127,13 +115,13 @@ absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file) {
   return trust;
 }
 
-absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file) {
+absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file, const Note& note) {
   ASSIGN_OR_RETURN(ledger::Trust trust, ReadTrustFile(file));
   const std::string memory = file + ".newest";
   auto known = ReadTrustFile(memory);
   const bool is_known = known.ok() && known->network() == trust.network();
   if (is_known && IsNewer(*known, trust)) {
-    Console(false).Note(fmt::format("{} is older than what was there before: using {}", file, memory));
+    note(fmt::format("{} is older than what was there before: using {}", file, memory));
     return known;
   }
   // What no majority has signed may be made up, and would hide the truth from then on.
@@ -149,7 +137,7 @@ absl::Status WriteTrustFile(const std::string& file, ByteView genesis, const std
   Json json = {{"format", "symbolon-trust/v1"}, {"genesis", ToBase64(genesis)}};
   for (const Bytes& header : membership) json["membership"].push_back(ToBase64(header));
   if (!head.empty()) json["head"] = ToBase64(head);
-  return storage::WriteFileAtomically(file, json.dump(1) + "\n");
+  return files::WriteFileAtomically(file, json.dump(1) + "\n");
 }
 
 absl::Status RenewTrustFile(const std::string& file, const ledger::Trust& trust) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "client/observer.h"
 #include "identity/credential.h"
 #include "identity/presentation.h"
 #include "ledger/proofs/head.h"
@@ -26,8 +27,6 @@ absl::StatusOr<identity::Credential> ReadCredentialFile(const std::string& file)
 // What somebody shows, as a text. InvalidArgument when it is longer than any presentation.
 absl::StatusOr<std::string> ReadShownFile(const std::string& file);
 absl::StatusOr<identity::Presentation> ReadPresentationFile(const std::string& file);
-// The next line that a scanner types into standard input. Nothing at its end.
-std::optional<std::string> NextScan();
 absl::Status WritePresentationFile(const std::string& file, const identity::Presentation& presentation);
 
 // A signed head, when a majority of the voters has signed it by what is trusted. InvalidArgument otherwise;
@@ -39,7 +38,7 @@ absl::StatusOr<ledger::SignedHead> ReadHead(ByteView bytes, const ledger::Trust&
 absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file);
 // The same for a desk that cannot ask anybody. It remembers, beside the file, the newest bundle that was ever there. An older one that
 // is put in its place does not count: whoever brings it may want keys back that have ended, or an agency that was suspended.
-absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file);
+absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file, const Note& note = NoNote);
 // `membership`: the headers of all accepted decisions and configurations since the genesis (ledger::Follow).
 // `head` gives the bundle a date: the newest signed head. Empty: the bundle has none.
 absl::Status WriteTrustFile(const std::string& file, ByteView genesis, const std::vector<Bytes>& membership,

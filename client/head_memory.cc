@@ -4,10 +4,10 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/merkle/proof.h"
 #include "ledger/proofs/evidence.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon {
 namespace {
@@ -77,7 +77,7 @@ absl::Status HeadMemory::Accuse(api::Client& node, const ledger::SignedHead& hea
     return absl::DataLossError(what + ". It has no signatures for it: ask another node");
   }
   const std::string file = fmt::format("{}-{}", evidence_file_, head.head.size);
-  RETURN_IF_ERROR(storage::WriteFileAtomically(file, EncodeEvidence(trust.network(), *evidence)));
+  RETURN_IF_ERROR(files::WriteFileAtomically(file, EncodeEvidence(trust.network(), *evidence)));
   return absl::DataLossError(fmt::format(
       "{}. The evidence is in {}: give it to the operator of your node (docs/disputes.md)", what, file));
 }

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
 #include "ledger/journal/journal_line.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon {
 namespace {
@@ -26,7 +26,7 @@ JournalWitness::JournalWitness(const ClientProfile& profile, const ledger::Genes
       before_(Remembered()) {}
 
 std::optional<ledger::JournalHead> JournalWitness::Remembered() const {
-  const auto note = storage::ReadWholeFile(file_, kMaxHeadBytes);
+  const auto note = files::ReadWholeFile(file_, kMaxHeadBytes);
   const auto head = note.ok() ? ledger::VerifyJournalHead(*note, genesis_, node_) : note.status();
   return head.ok() ? std::optional(*head) : std::nullopt;
 }
@@ -44,9 +44,9 @@ absl::Status JournalWitness::Check(ByteView head, const ledger::Proof& proof) co
   // Another program has asked meanwhile. The next question will continue from its head.
   if (Remembered() != before_) return absl::OkStatus();
   // Who may not write here remembers nothing.
-  if (!storage::CreateDirectories(folder_).ok()) return absl::OkStatus();
+  if (!files::CreateDirectories(folder_).ok()) return absl::OkStatus();
   for (const std::string& file : {file_ + "." + ledger::JournalDayName(DayOf(*now)), file_})
-    storage::WriteFileAtomically(file, head).IgnoreError();
+    files::WriteFileAtomically(file, head).IgnoreError();
   return absl::OkStatus();
 }
 

@@ -1,10 +1,7 @@
 #include "client/patience.h"
 
 #include <algorithm>
-#include <string>
 #include <thread>
-
-#include "api/backend.h"
 
 namespace symbolon {
 namespace {
@@ -25,17 +22,15 @@ bool Patience::Wait() {
   return true;
 }
 
+bool IsAway(const absl::Status& status) {
+  return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status);
+}
+
 bool MayPass(const absl::Status& status) {
   return status.code() == absl::StatusCode::kUnavailable ||
          status.code() == absl::StatusCode::kDeadlineExceeded ||
          status.code() == absl::StatusCode::kResourceExhausted ||
          status.code() == absl::StatusCode::kOutOfRange;
-}
-
-// The client puts the node's address before the message.
-bool IsRejected(const absl::Status& status) {
-  return absl::IsFailedPrecondition(status) &&
-         std::string(status.message()).find(api::kRejected) != std::string::npos;
 }
 
 }  // namespace symbolon

@@ -20,8 +20,8 @@ class Patience {
 
 // Whether the same request may succeed later.
 bool MayPass(const absl::Status& status);
-// Whether it is the ledger's verdict, and not only a refusal of the node.
-bool IsRejected(const absl::Status& status);
+// Whether no node has answered.
+bool IsAway(const absl::Status& status);
 
 // Asks again while the node cannot answer for a moment.
 template <typename F>

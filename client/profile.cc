@@ -7,13 +7,13 @@
 #include "base/status_macros.h"
 #include "base/toml_table.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 
 namespace symbolon {
 
-absl::StatusOr<ClientProfile> LoadProfile(const std::string& file) {
-  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(file, kMaxProfileBytes));
+absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
+  ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(file, kMaxProfileBytes));
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(text, file));
   RETURN_IF_ERROR(top.OnlyThese(
       {"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault", "status_lists"}));
@@ -24,6 +24,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file) {
   };
 
   ClientProfile p;
+  p.note = std::move(note);
   ASSIGN_OR_RETURN(p.agency, top.String("agency"));
   ASSIGN_OR_RETURN(p.role, top.String("role"));
   if (top.Has("node")) {
@@ -59,7 +60,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file) {
 }
 
 absl::StatusOr<ledger::Trust> LoadTrust(const ClientProfile& profile) {
-  ASSIGN_OR_RETURN(Bytes genesis, storage::ReadWholeFile(profile.genesis_file, kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(Bytes genesis, files::ReadWholeFile(profile.genesis_file, kMaxGenesisBytes));
   auto trust = ledger::Trust::FromGenesis(genesis);
   if (!trust.ok()) return Annotate(trust.status(), profile.genesis_file);
   // Without the bundle, a client that is new or was away for long may know nodes only that have left.
@@ -109,7 +110,7 @@ absl::StatusOr<SigningKey> LoadBatchKey(const ClientProfile& profile) {
         fmt::format("the profile of {} {} has no [batch_key]: use the registrar's profile", profile.agency,
                     profile.role));
   }
-  return storage::ReadKeyFile(profile.batch_key_file);
+  return files::ReadKeyFile(profile.batch_key_file);
 }
 
 std::string RenewedKeyFile(const ClientProfile& profile, uint32_t id) {
@@ -125,8 +126,8 @@ absl::StatusOr<uint32_t> FindRenewedKey(const ClientProfile& profile, const ledg
   if (old != nullptr && is_valid(*old)) return 0;
   for (const ledger::BatchKey& key : agency->batch_keys) {
     const std::string file = RenewedKeyFile(profile, key.id);
-    if (!is_valid(key) || !storage::FileExists(file)) continue;
-    ASSIGN_OR_RETURN(const SigningKey held, storage::ReadKeyFile(file));
+    if (!is_valid(key) || !files::FileExists(file)) continue;
+    ASSIGN_OR_RETURN(const SigningKey held, files::ReadKeyFile(file));
     if (held.public_key() == key.key) return key.id;
   }
   return 0;

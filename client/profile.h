@@ -8,12 +8,14 @@
 
 #include "api/client.h"
 #include "base/ed25519.h"
+#include "client/observer.h"
 #include "ledger/proofs/trust.h"
 
 namespace symbolon {
 
 // Paths in a profile are relative to its folder; here they are resolved.
 struct ClientProfile {
+  Note note = NoNote;  // hears what happens to connections that are made by this profile
   std::string agency;
   std::string role;
   std::string node;    // is asked first; empty: the agency's own
@@ -28,12 +30,12 @@ struct ClientProfile {
   uint32_t batch_key_id = 0;  // registrars only; 0: none
   std::string batch_key_file;
   std::string vault_file;        // registrars only: the office's records (office/vault/vault.h)
-  std::string lookup_seed_file;  // beside it: from which its look-up keys come (storage/disk/seed_file.h)
+  std::string lookup_seed_file;  // beside it: from which its look-up keys come (files/seed_file.h)
   std::string status_lists_url;  // where everybody can read its status lists; empty: nowhere
 };
 
 // Errors name file, line and field.
-absl::StatusOr<ClientProfile> LoadProfile(const std::string& file);
+absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note = NoNote);
 
 // What the profile's genesis file proves, and who the members are since, as far as this client has learned or a trust bundle
 // beside the genesis says (trust.json).

@@ -12,13 +12,13 @@
 #include "desk/file_folder.h"
 #include "desk/pages.h"
 #include "desk/requests.h"
+#include "files/atomic_file.h"
 #include "http/server.h"
 #include "identity/canonical/iso3166.h"
 #include "office/certificate/in_words.h"
 #include "office/certificate/subdivision.h"
 #include "office/certificate/words.h"
 #include "office/publish/provinces.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::desk {
 namespace {
@@ -124,8 +124,8 @@ class LocalDesk final : public Desk {
                        .page_policy = kPagePolicy};
     if (!options.certificate_file.empty()) {
       TlsIdentity identity;
-      ASSIGN_OR_RETURN(identity.certificate_chain, storage::ReadWholeFile(options.certificate_file, kMaxPem));
-      ASSIGN_OR_RETURN(identity.private_key, storage::ReadWholeFile(options.private_key_file, kMaxPem));
+      ASSIGN_OR_RETURN(identity.certificate_chain, files::ReadWholeFile(options.certificate_file, kMaxPem));
+      ASSIGN_OR_RETURN(identity.private_key, files::ReadWholeFile(options.private_key_file, kMaxPem));
       http.tls.Renew(std::move(identity));
     }
     ASSIGN_OR_RETURN(
@@ -134,10 +134,10 @@ class LocalDesk final : public Desk {
     const std::string host = options.listen.substr(0, options.listen.rfind(':'));
     address_ = options.certificate_file.empty() ? "http://" + server_->address()
                                                 : fmt::format("https://{}:{}", host, server_->port());
-    const std::string language = storage::ReadWholeFile(language_file_, kMaxLanguage).value_or("");
+    const std::string language = files::ReadWholeFile(language_file_, kMaxLanguage).value_or("");
     address_ += fmt::format("/#{}{}{}", key_, language.empty() ? "" : "-", language);
     EveryMinute();
-    return storage::WriteFileAtomically(
+    return files::WriteFileAtomically(
         door(), fmt::format("<!doctype html><meta http-equiv=\"refresh\" content=\"0;url={}\">\n", address_),
         0600);
   }
@@ -208,14 +208,14 @@ class LocalDesk final : public Desk {
     return {{"agency", profile_.agency},
             {"role", profile_.role},
             {"issues_documents", !profile_.status_lists_url.empty()},
-            {"trust", storage::FileExists(trust_file_)}};
+            {"trust", files::FileExists(trust_file_)}};
   }
 
   // For the next desk with this profile.
   http::Response Remember(const std::string& language) {
     if (office::FindLanguage(language) == nullptr)
       return Refuse(absl::InvalidArgumentError("no such language"));
-    const absl::Status kept = storage::WriteFileAtomically(language_file_, language, 0600);
+    const absl::Status kept = files::WriteFileAtomically(language_file_, language, 0600);
     return kept.ok() ? Say(200, {}) : Refuse(kept);
   }
 
@@ -224,14 +224,14 @@ class LocalDesk final : public Desk {
     const std::string name = fmt::format("{}.{}", RandomName(8), ending);
     const absl::StatusOr<std::string> path = PathOf(files_.path(), name);
     if (!path.ok()) return Refuse(path.status());
-    const absl::Status kept = storage::WriteFileAtomically(*path, body, 0600);
+    const absl::Status kept = files::WriteFileAtomically(*path, body, 0600);
     return kept.ok() ? Say(200, {{"file", name}}) : Refuse(kept);
   }
 
   http::Response Read(const Json& asked) {
     const absl::StatusOr<std::string> path = PathOf(files_.path(), asked.value("file", Json()));
     if (!path.ok()) return Refuse(path.status());
-    absl::StatusOr<Bytes> contents = storage::ReadWholeFile(*path, kMaxFile);
+    absl::StatusOr<Bytes> contents = files::ReadWholeFile(*path, kMaxFile);
     if (!contents.ok()) return Say(404, {{"error", "this file is gone: make it again"}});
     return {.type = "application/octet-stream", .body = *std::move(contents)};
   }

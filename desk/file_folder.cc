@@ -8,7 +8,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::desk {
 namespace {
@@ -52,7 +52,7 @@ absl::StatusOr<FileFolder> FileFolder::Make() {
   std::string path = in_memory + "/" + name;
   if (mkdtemp(path.data()) == nullptr) {
     path = (fs::temp_directory_path() / name).string();
-    if (mkdtemp(path.data()) == nullptr) return storage::ErrnoStatus(errno, "making a folder", path);
+    if (mkdtemp(path.data()) == nullptr) return files::ErrnoStatus(errno, "making a folder", path);
   }
   return FileFolder(path);
 }

@@ -10,7 +10,7 @@
 #include <thread>
 #include <vector>
 
-#include "client/console.h"
+#include "client/json.h"
 
 namespace symbolon::desk {
 

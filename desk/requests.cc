@@ -12,6 +12,7 @@ namespace {
 
 enum class Takes : uint8_t {
   kFlag,
+  kTrust,  // a flag for the page; the command gets the desk's trust bundle
   kText,
   kName,  // of a node
   kFile
@@ -38,6 +39,7 @@ const std::vector<Command>& Commands() {
        "",
        kFile,
        {{"offline", kFlag},
+        {"or-offline", Takes::kTrust},
         {"lines", kFlag},
         {"linearizable", kFlag},
         {"chip", kFile},
@@ -147,6 +149,10 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
   for (const auto& [key, value] : options.items()) {
     const auto option = std::ranges::find(command->options, key, &Option::name);
     if (option == command->options.end()) return Unknown(key);
+    if (option->takes == Takes::kTrust) {
+      if (value == true) arguments.push_back(fmt::format("--{}={}", key, request.trust));
+      continue;
+    }
     if (option->takes == Takes::kFlag) {
       if (value == true) arguments.push_back("--" + key);
       continue;

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "client/console.h"
+#include "client/json.h"
 
 namespace symbolon::desk {
 

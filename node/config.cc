@@ -8,10 +8,10 @@
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "base/toml_table.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
+#include "files/seed_file.h"
 #include "ledger/checkpoint/checkpoint.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
-#include "storage/disk/seed_file.h"
 
 namespace symbolon::node {
 namespace {
@@ -118,7 +118,7 @@ absl::Status ReadVerification(const TomlTable& top, Config& config) {
 }
 
 absl::StatusOr<std::string> ReadPem(const std::string& path, const char* what) {
-  auto text = storage::ReadWholeFile(path, kMaxPemBytes);
+  auto text = files::ReadWholeFile(path, kMaxPemBytes);
   if (!text.ok()) return Annotate(text.status(), what);
   return text;
 }
@@ -126,7 +126,7 @@ absl::StatusOr<std::string> ReadPem(const std::string& path, const char* what) {
 // A mirror signs nothing. It gets a key that nobody knows.
 absl::StatusOr<SigningKey> ReadSigningKey(const Config& config, const std::string& file, const char* what) {
   if (config.is_mirror()) return SigningKey::Generate();
-  auto key = storage::ReadKeyFile(file);
+  auto key = files::ReadKeyFile(file);
   if (!key.ok()) return Annotate(key.status(), what);
   return key;
 }
@@ -279,7 +279,7 @@ absl::StatusOr<Config> ParseConfig(const std::string& text, const std::string& f
 }
 
 absl::StatusOr<Config> LoadConfig(const std::string& file_name) {
-  auto text = storage::ReadWholeFile(file_name, kMaxConfigBytes);
+  auto text = files::ReadWholeFile(file_name, kMaxConfigBytes);
   if (!text.ok()) return Annotate(text.status(), "configuration");
   return ParseConfig(*text, file_name);
 }
@@ -288,13 +288,13 @@ absl::StatusOr<TlsIdentity> ReadIdentity(const std::string& certificate_file,
                                          const std::string& private_key_file) {
   TlsIdentity identity;
   ASSIGN_OR_RETURN(identity.certificate_chain, ReadPem(certificate_file, "certificate"));
-  RETURN_IF_ERROR(storage::CheckPrivate(private_key_file));
+  RETURN_IF_ERROR(files::CheckPrivate(private_key_file));
   ASSIGN_OR_RETURN(identity.private_key, ReadPem(private_key_file, "private_key"));
   return identity;
 }
 
 absl::StatusOr<NodeFiles> LoadNodeFiles(const Config& config) {
-  auto genesis_bytes = storage::ReadWholeFile(config.genesis_file, kMaxGenesisBytes);
+  auto genesis_bytes = files::ReadWholeFile(config.genesis_file, kMaxGenesisBytes);
   if (!genesis_bytes.ok()) return Annotate(genesis_bytes.status(), "genesis");
   auto genesis = ledger::DecodeGenesis(*genesis_bytes);
   if (!genesis.ok()) return Annotate(genesis.status(), config.genesis_file);
@@ -319,7 +319,7 @@ absl::StatusOr<NodeFiles> LoadNodeFiles(const Config& config) {
                   .cosigning_key = std::move(cosigning_key),
                   .node_name = std::move(name)};
   if (!config.lookup_seed_file.empty()) {
-    ASSIGN_OR_RETURN(files.lookup_seeds, storage::ReadSeedFile(config.lookup_seed_file));
+    ASSIGN_OR_RETURN(files.lookup_seeds, files::ReadSeedFile(config.lookup_seed_file));
   }
   RETURN_IF_ERROR(ReadAuthorities(config, files));
   for (const Config::WitnessedLog& witnessed : config.witnessed_logs) {

@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/version.h"
 #include "node/config.h"
 #include "node/log.h"
 #include "node/node.h"
@@ -158,7 +159,7 @@ int main(int argc, char** argv) {
     std::fputs(symbolon::node::kUsage, stderr);
     return arguments.help ? 0 : 2;
   }
-  if (arguments.version) return std::puts("symbolond " SYMBOLON_VERSION) < 0;
+  if (arguments.version) return std::printf("symbolond %s\n", symbolon::Version()) < 0;
   if (arguments.check_config) return symbolon::node::CheckConfig(arguments.config);
   return symbolon::node::Run(arguments);
 }

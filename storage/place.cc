@@ -7,7 +7,7 @@
 #include <cerrno>
 
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/disk/disk.h"
 
 namespace symbolon::storage {
@@ -23,7 +23,7 @@ std::string PlacePath(const std::string& dir) {
 absl::StatusOr<int64_t> BirthOf(const std::string& path) {
   struct statx file {};
   if (::statx(AT_FDCWD, path.c_str(), 0, STATX_BTIME, &file) != 0) {
-    return ErrnoStatus(errno, "asking for the birth time of", path);
+    return files::ErrnoStatus(errno, "asking for the birth time of", path);
   }
   if ((file.stx_mask & STATX_BTIME) == 0) return 0;
   return file.stx_btime.tv_sec * 1'000'000'000 + file.stx_btime.tv_nsec;
@@ -40,8 +40,8 @@ absl::StatusOr<Bytes> Describe(const std::string& dir) {
 
 absl::Status CheckPlace(const std::string& dir, bool moved) {
   bool here = true;
-  if (FileExists(PlacePath(dir))) {
-    ASSIGN_OR_RETURN(const Bytes last, ReadWholeFile(PlacePath(dir), kMaxPlaceSize));
+  if (files::FileExists(PlacePath(dir))) {
+    ASSIGN_OR_RETURN(const Bytes last, files::ReadWholeFile(PlacePath(dir), kMaxPlaceSize));
     const auto now = Describe(dir);
     // Without its mark the node does not start, wherever it is. Empty: SettleHere was cut off.
     here = absl::IsNotFound(now.status()) || last.empty() || (now.ok() && last == *now);
@@ -62,7 +62,7 @@ absl::Status CheckPlace(const std::string& dir, bool moved) {
 }
 
 absl::Status SettleHere(const std::string& dir) {
-  RETURN_IF_ERROR(WriteFileAtomically(PlacePath(dir), "", 0600));
+  RETURN_IF_ERROR(files::WriteFileAtomically(PlacePath(dir), "", 0600));
   ASSIGN_OR_RETURN(const auto file, OperatingSystemDisk()->OpenFixed(PlacePath(dir)));
   ASSIGN_OR_RETURN(const Bytes here, Describe(dir));
   return file->Write(0, here);

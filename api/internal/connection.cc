@@ -5,7 +5,6 @@
 #include <grpcpp/security/credentials.h>
 
 #include "api/internal/openssl.h"
-#include "api/internal/process.h"
 #include "api/internal/status_conversion.h"
 #include "base/status_macros.h"
 
@@ -60,7 +59,6 @@ absl::StatusOr<std::shared_ptr<grpc::Channel>> Connect(const ClientOptions& opti
   RETURN_IF_ERROR(Annotate(CheckKeyBelongsTo(*identity), "this side's TLS certificate and key"));
   RETURN_IF_ERROR(
       Annotate(ReadCertificate(options.trusted_authority).status(), "the CA of the node's agency"));
-  SetUpProcess();
   grpc::SslCredentialsOptions tls;
   tls.pem_root_certs = options.trusted_authority;
   tls.pem_private_key = identity->private_key;

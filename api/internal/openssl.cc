@@ -30,13 +30,6 @@ int NoPassword(char*, int, int, void*) {
 
 }  // namespace
 
-absl::Status OpenSslError(const std::string& what) {
-  char reason[128] = "no reason given";
-  if (const unsigned long code = ERR_get_error(); code != 0) ERR_error_string_n(code, reason, sizeof reason);
-  ERR_clear_error();
-  return absl::InternalError(fmt::format("{}: {}", what, reason));
-}
-
 absl::StatusOr<X509Ptr> ReadCertificate(const std::string& pem) {
   const BioPtr bio = ReadOnly(pem);
   X509Ptr certificate(bio ? PEM_read_bio_X509(bio.get(), nullptr, NoPassword, nullptr) : nullptr);
@@ -107,7 +100,7 @@ absl::StatusOr<Digest> SpkiDigestOf(X509* certificate) {
 }
 
 absl::StatusOr<int64_t> ReadTime(const ASN1_TIME* time) {
-  const std::unique_ptr<ASN1_TIME, Deleter<ASN1_TIME_free>> epoch(ASN1_TIME_set(nullptr, 0));
+  const Owned<ASN1_TIME, ASN1_TIME_free> epoch(ASN1_TIME_set(nullptr, 0));
   int days = 0;
   int seconds = 0;
   if (!epoch || ASN1_TIME_diff(&days, &seconds, epoch.get(), time) != 1) {

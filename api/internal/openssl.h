@@ -1,5 +1,5 @@
 #pragma once
-// Owners of OpenSSL's objects, and its error queue as a Status.
+// Certificates and keys as OpenSSL's objects.
 
 #include <absl/status/statusor.h>
 #include <openssl/bio.h>
@@ -10,27 +10,17 @@
 #include <string>
 
 #include "base/bytes.h"
+#include "base/openssl.h"
 
 namespace symbolon::api::internal {
 
-template <auto Free>
-struct Deleter {
-  template <typename T>
-  void operator()(T* p) const {
-    Free(p);
-  }
-};
-
-using X509Ptr = std::unique_ptr<X509, Deleter<X509_free>>;
-using KeyPtr = std::unique_ptr<EVP_PKEY, Deleter<EVP_PKEY_free>>;
+using X509Ptr = Owned<X509, X509_free>;
+using KeyPtr = Owned<EVP_PKEY, EVP_PKEY_free>;
 struct FreeChain {
   void operator()(STACK_OF(X509) * chain) const { sk_X509_pop_free(chain, X509_free); }
 };
 using ChainPtr = std::unique_ptr<STACK_OF(X509), FreeChain>;
-using BioPtr = std::unique_ptr<BIO, Deleter<BIO_free_all>>;
-
-// `what` and OpenSSL's own reason, for errors that only a broken installation or a full memory brings.
-absl::Status OpenSslError(const std::string& what);
+using BioPtr = Owned<BIO, BIO_free_all>;
 
 // The first certificate of a PEM text.
 absl::StatusOr<X509Ptr> ReadCertificate(const std::string& pem);

@@ -3,6 +3,7 @@
 #include <array>
 #include <atomic>
 
+#include "api/refusal.h"
 #include "api/server.h"
 
 namespace symbolon::api {
@@ -52,7 +53,8 @@ absl::Status FromGrpc(const grpc::Status& status) {
 absl::Status FromCode(uint32_t code, std::string_view message) {
   if (code == 0) return absl::OkStatus();
   const bool known = code <= static_cast<uint32_t>(absl::StatusCode::kUnauthenticated);
-  return {known ? static_cast<absl::StatusCode>(code) : absl::StatusCode::kUnknown, BoundedMessage(message)};
+  return WithRefusalReason(
+      {known ? static_cast<absl::StatusCode>(code) : absl::StatusCode::kUnknown, BoundedMessage(message)});
 }
 
 }  // namespace symbolon::api::internal

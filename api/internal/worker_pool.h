@@ -1,37 +1,25 @@
 #pragma once
 // A few threads for work that may wait for the disk, so that gRPC's own never do.
 
-#include <absl/base/thread_annotations.h>
-
-#include <condition_variable>
-#include <deque>
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <functional>
-#include <mutex>
-#include <thread>
-#include <vector>
+#include <utility>
 
 namespace symbolon::api::internal {
 
 // Thread-safe. The queue is as long as callers let it be: each job has a Slot.
 class WorkerPool {
  public:
-  explicit WorkerPool(int threads);
-  ~WorkerPool();  // finishes what is queued
+  explicit WorkerPool(int threads) : pool_(threads) {}
+  ~WorkerPool() { pool_.join(); }  // finishes what is queued
   WorkerPool(const WorkerPool&) = delete;
   WorkerPool& operator=(const WorkerPool&) = delete;
 
-  void Run(std::function<void()> job);
+  void Run(std::function<void()> job) { boost::asio::post(pool_, std::move(job)); }
 
  private:
-  void Work();
-  // Waits for it. Null: the pool ends.
-  std::function<void()> Next();
-
-  std::mutex mutex_;
-  std::condition_variable_any wake_;
-  std::deque<std::function<void()>> jobs_ ABSL_GUARDED_BY(mutex_);
-  bool stopping_ ABSL_GUARDED_BY(mutex_) = false;
-  std::vector<std::thread> threads_;
+  boost::asio::thread_pool pool_;
 };
 
 }  // namespace symbolon::api::internal

@@ -1,4 +1,4 @@
-#include "cli/audit.h"
+#include "client/audit/audit.h"
 
 #include <fmt/format.h>
 
@@ -7,11 +7,11 @@
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "cli/audit_report.h"
 #include "cli/commands/command.h"
+#include "client/audit/audit_report.h"
 #include "client/files.h"
 #include "client/profile.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -50,9 +50,10 @@ void Print(const Console& console, const Audited& audit) {
 }
 
 absl::StatusOr<Audited> Run(const Console& console, const AuditOptions& o, Chronicle& chronicle) {
-  if (!o.bundle.empty()) return AuditBundle(console, o.bundle, o.trust, o.since, &chronicle, o.resume);
-  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile));
-  return AuditNode(console, profile, o.since, &chronicle, o.resume);
+  if (!o.bundle.empty())
+    return AuditBundle(console.Watch("auditing"), o.bundle, o.trust, o.since, &chronicle, o.resume);
+  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile, Remark));
+  return AuditNode(console.Watch("auditing"), profile, o.since, &chronicle, o.resume);
 }
 
 // The text for a printer, beside the JSON.
@@ -63,8 +64,8 @@ std::string TextFileOf(const std::string& report) {
 absl::Status WriteReport(const Audited& audit, const std::string& file) {
   // An issuer in it may be no UTF-8.
   const std::string json = AuditJson(audit).dump(1, ' ', false, Json::error_handler_t::replace);
-  RETURN_IF_ERROR(storage::WriteFileAtomically(file, json + "\n"));
-  return storage::WriteFileAtomically(TextFileOf(file), AuditText(audit));
+  RETURN_IF_ERROR(files::WriteFileAtomically(file, json + "\n"));
+  return files::WriteFileAtomically(TextFileOf(file), AuditText(audit));
 }
 
 absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {

@@ -18,7 +18,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   CLI::App app("Symbolon: a transparency log for civil registries", "symbolon");
   app.require_subcommand(1);
   app.fallthrough();
-  app.set_version_flag("--version", SYMBOLON_VERSION);
+  app.set_version_flag("--version", context.version);
   app.add_flag("--json", context.json, "Print one JSON object per line (docs/json-output.md)");
   AddDesk(app, context);
   AddNetwork(app, context);

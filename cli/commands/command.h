@@ -6,15 +6,19 @@
 #include <CLI/CLI.hpp>
 #include <functional>
 
+#include "cli/console.h"
 #include "cli/exit_codes.h"
-#include "client/console.h"
 
 namespace symbolon::cli {
 
+class KeptChecker;
+
 // What all commands share; lives as long as the parser.
 struct Context {
+  std::string version = {};
   bool json = false;
   std::function<void(const Json&)> take = {};  // instead of printing
+  KeptChecker* kept_checker = nullptr;         // if connections outlive the command
   int exit_code = kOk;
 };
 

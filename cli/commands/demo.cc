@@ -6,7 +6,7 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/demo/story.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -22,7 +22,7 @@ class TemporaryFolder {
  public:
   static absl::StatusOr<std::unique_ptr<TemporaryFolder>> Make() {
     std::string name = (std::filesystem::temp_directory_path() / "symbolon-demo-XXXXXX").string();
-    if (mkdtemp(name.data()) == nullptr) return storage::ErrnoStatus(errno, "creating", name);
+    if (mkdtemp(name.data()) == nullptr) return files::ErrnoStatus(errno, "creating", name);
     return std::unique_ptr<TemporaryFolder>(new TemporaryFolder(name));
   }
   ~TemporaryFolder() {

@@ -9,6 +9,7 @@
 
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "cli/kept_checker.h"
 
 namespace symbolon::cli {
 namespace {
@@ -33,8 +34,9 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
   sigemptyset(&ends);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-  const auto run = [](std::vector<std::string> arguments, const std::function<void(const Json&)>& take) {
-    return RunProgram(std::move(arguments), {.take = take});
+  KeptChecker kept;
+  const auto run = [&kept](std::vector<std::string> arguments, const std::function<void(const Json&)>& take) {
+    return RunProgram(std::move(arguments), {.take = take, .kept_checker = &kept});
   };
   ASSIGN_OR_RETURN(const std::unique_ptr<desk::Desk> desk, desk::Desk::Start(o.desk, run));
   console.Good("the desk is open at " + desk->address());

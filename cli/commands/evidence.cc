@@ -7,7 +7,7 @@
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -30,7 +30,7 @@ Json ShowHead(const Console& console, const ledger::Head& head,
 absl::StatusOr<ExitCode> Verify(const Console& console, const std::string& file,
                                 const std::string& trust_file) {
   ASSIGN_OR_RETURN(const ledger::Trust trust, ReadTrustFile(trust_file));
-  ASSIGN_OR_RETURN(const Bytes bytes, storage::ReadWholeFile(file, kMaxEvidenceFile));
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, kMaxEvidenceFile));
   const auto evidence = ledger::DecodeEvidence(bytes, trust.network());
   if (!evidence.ok()) {
     return absl::InvalidArgumentError(

@@ -1,9 +1,10 @@
-#include "cli/export.h"
+#include "client/audit/export.h"
 
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "cli/export_from_data.h"
 
 namespace symbolon::cli {
 namespace {
@@ -15,9 +16,9 @@ struct ExportOptions {
 };
 
 absl::StatusOr<ExportSummary> Run(const Console& console, const ExportOptions& o) {
-  if (!o.node.empty()) return ExportFromData(console, o.node, o.out);
-  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile));
-  return ExportFromNode(console, profile, o.out);
+  if (!o.node.empty()) return ExportFromData(console.Watch("exporting"), o.node, o.out);
+  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile, Remark));
+  return ExportFromNode(console.Watch("exporting"), profile, o.out);
 }
 
 absl::StatusOr<ExitCode> Export(const Console& console, const ExportOptions& o) {

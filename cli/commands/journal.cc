@@ -1,4 +1,4 @@
-#include "cli/journal.h"
+#include "client/audit/journal.h"
 
 #include <fmt/format.h>
 
@@ -6,14 +6,18 @@
 
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/lookup_profile.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
 
 struct JournalArguments {
-  JournalSource source;
+  JournalSource source = [] {
+    JournalSource with_remarks;
+    with_remarks.note = Remark;
+    return with_remarks;
+  }();
   std::string first;
   std::string last;
   std::string out;
@@ -142,7 +146,7 @@ class JournalWriter {
 
   absl::Status Finish() {
     if (file_) RETURN_IF_ERROR(file_->Finish());
-    return one_file_ ? absl::OkStatus() : storage::WriteFileAtomically(Path(out_) / "head", head_);
+    return one_file_ ? absl::OkStatus() : files::WriteFileAtomically(Path(out_) / "head", head_);
   }
 
  private:
@@ -151,20 +155,20 @@ class JournalWriter {
     return Begin(Path(out_) / ledger::JournalDayName(day), "");
   }
   absl::Status Begin(const std::string& path, ByteView first) {
-    ASSIGN_OR_RETURN(storage::GrowingFile file, storage::GrowingFile::Create(path, 0600));
+    ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, 0600));
     file_.emplace(std::move(file));
     return file_->Append(first);
   }
 
   const std::string out_;
   const bool one_file_;
-  std::optional<storage::GrowingFile> file_;
+  std::optional<files::GrowingFile> file_;
   uint32_t day_ = 0;
   Bytes head_;
 };
 
 absl::StatusOr<ExitCode> ExportJournal(const Console& console, const JournalArguments& o) {
-  if (!o.one_file) RETURN_IF_ERROR(storage::CreateDirectories(o.out));
+  if (!o.one_file) RETURN_IF_ERROR(files::CreateDirectories(o.out));
   JournalWriter writer(o);
   const auto facts = ReadJournal(
       o.source, [&](const api::JournalPage& page) { return writer.Write(page); },

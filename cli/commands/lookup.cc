@@ -130,7 +130,7 @@ absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArgument
 }
 
 absl::StatusOr<ExitCode> Run(const Console& console, const LookupArguments& o) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(LookupWish wish, ReadWish(o));
   return o.table.file.empty() ? OnePerson(console, o, profile, std::move(wish))
                               : ManyPeople(console, o, profile, std::move(wish));

@@ -8,20 +8,20 @@
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
-#include "cli/member/agency_change.h"
-#include "cli/member/lookup_keys.h"
-#include "cli/member/proposal_file.h"
-#include "cli/member/propose.h"
-#include "cli/member/renew_key.h"
-#include "cli/member/show.h"
-#include "cli/member/submit.h"
 #include "client/connect.h"
+#include "client/documents/trust_list.h"
 #include "client/files.h"
+#include "client/governance/agency_change.h"
+#include "client/governance/lookup_keys.h"
+#include "client/governance/proposal_file.h"
+#include "client/governance/propose.h"
+#include "client/governance/renew_key.h"
+#include "client/governance/show.h"
+#include "client/governance/submit.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/lookup_profile.h"
 #include "ledger/entries/action_words.h"
 #include "ledger/entries/record_types.h"
-#include "office/documents/trust_list.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -54,7 +54,7 @@ absl::StatusOr<ExitCode> SignAs(const Console& console, const std::string& file,
 
 absl::StatusOr<ExitCode> Show(const Console& console, const std::string& file, const std::string& profile) {
   ASSIGN_OR_RETURN(const ProposalFile proposal, ReadProposalFile(file));
-  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile));
+  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile, Remark));
   ASSIGN_OR_RETURN(const Json shown, DescribeProposal(proposal, now.trust.membership(), now.trust.genesis()));
   console.Line(shown["says"]);
   console.Line(
@@ -84,16 +84,16 @@ absl::StatusOr<ExitCode> Submit(const Console& console, const SubmitOptions& o) 
     RETURN_IF_ERROR(Annotate(AddSignatures(copy, proposal), o.files[i]));
   }
   ASSIGN_OR_RETURN(const ledger::Proposal decoded, proposal.Decode());
-  ASSIGN_OR_RETURN(MembersNow now, AskMembers(o.profile));
+  ASSIGN_OR_RETURN(MembersNow now, AskMembers(o.profile, Remark));
   ASSIGN_OR_RETURN(const ledger::Membership members, MembersFor(proposal, now.trust.genesis()));
-  const ledger::SignatureCount count = CountSignatures(proposal, decoded, members);
-  if (!count.IsEnough()) {
-    return absl::FailedPreconditionError(fmt::format(
-        "{}: {}; next: symbolon member sign {} --steward steward.toml", file, WhoMustSign(count), file));
+  const absl::StatusOr<Bytes> decision = AssembleDecision(proposal, members);
+  if (!decision.ok()) {
+    return absl::Status(decision.status().code(),
+                        fmt::format("{}: {}; next: symbolon member sign {} --steward steward.toml", file,
+                                    std::string(decision.status().message()), file));
   }
-  const Bytes decision = ledger::EncodeDecision(proposal.proposal, count.good);
   ASSIGN_OR_RETURN(const DecisionResult result,
-                   SubmitDecision(*now.client, now.trust, decision, o.timeout_s * 1000,
+                   SubmitDecision(*now.client, now.trust, *decision, o.timeout_s * 1000,
                                   [&](const std::string& what) { console.Note("waits for " + what); }));
   const std::string says = ledger::DescribeChange(decoded.action, *members.registry);
   console.Good(
@@ -196,7 +196,7 @@ Json ListAgencies(const Console& console, const ledger::Registry& registry) {
 }
 
 absl::StatusOr<ExitCode> List(const Console& console, const std::string& profile) {
-  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile));
+  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile, Remark));
   const ledger::Membership& members = now.trust.membership();
   const ledger::Registry& registry = *members.registry;
   console.Line(
@@ -251,7 +251,7 @@ absl::StatusOr<ExitCode> List(const Console& console, const std::string& profile
 
 absl::StatusOr<ExitCode> Trust(const Console& console, const std::string& profile_file,
                                const std::string& out, const std::string& list) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile, *client));
   if (!trust.date()) return absl::UnavailableError("no head is final yet: ask again");
@@ -260,8 +260,8 @@ absl::StatusOr<ExitCode> Trust(const Console& console, const std::string& profil
   const uint64_t version = trust.membership().version;
   console.Good(fmt::format("trust bundle in {}: version {} of the registry, as of {}", out, version, date));
   if (!list.empty()) {
-    RETURN_IF_ERROR(storage::WriteFileAtomically(list + ".pem", office::TrustListPem(trust)));
-    RETURN_IF_ERROR(storage::WriteFileAtomically(list + ".json", office::TrustListJson(trust)));
+    RETURN_IF_ERROR(files::WriteFileAtomically(list + ".pem", documents::TrustListPem(trust)));
+    RETURN_IF_ERROR(files::WriteFileAtomically(list + ".json", documents::TrustListJson(trust)));
     console.Good(fmt::format("who issues what, for software of others, in {}.pem and {}.json", list, list));
   }
   console.Object({{"ok", true}, {"trust", out}, {"registry_version", version}, {"as_of", date}});
@@ -270,7 +270,8 @@ absl::StatusOr<ExitCode> Trust(const Console& console, const std::string& profil
 
 absl::StatusOr<ExitCode> Renew(const Console& console, const std::string& profile,
                                const std::string& steward) {
-  ASSIGN_OR_RETURN(const RenewedKey renewed, RenewBatchKey(console, profile, steward));
+  ASSIGN_OR_RETURN(const RenewedKey renewed, RenewBatchKey(profile, steward, Remark));
+  console.Good(fmt::format("decided in entry {}", renewed.entry_index));
   console.Good(
       fmt::format("the office signs with batch key {} alone from now on, in {}. Valid no more: key {}",
                   renewed.new_id, renewed.file, fmt::join(renewed.old_ids, ", ")));
@@ -281,7 +282,8 @@ absl::StatusOr<ExitCode> Renew(const Console& console, const std::string& profil
 
 absl::StatusOr<ExitCode> Lookups(const Console& console, const std::string& profile,
                                  const std::string& steward, const LookupChange& change) {
-  ASSIGN_OR_RETURN(const LookupChanged changed, ChangeLookups(console, profile, steward, change));
+  ASSIGN_OR_RETURN(const LookupChanged changed, ChangeLookups(profile, steward, change, Remark));
+  if (changed.entry_index != 0) console.Good(fmt::format("decided in entry {}", changed.entry_index));
   const Json lookups = ListLookups(console, changed.rules);
   if (changed.new_seed) {
     console.Line(fmt::format(

@@ -4,9 +4,8 @@
 #include <cstdlib>
 
 #include "base/status_macros.h"
+#include "cli/announce_proposal.h"
 #include "cli/commands/command.h"
-#include "cli/member/agency_change.h"
-#include "cli/member/propose.h"
 #include "cli/network/add_mirror.h"
 #include "cli/network/add_node.h"
 #include "cli/network/agency_folder.h"
@@ -16,8 +15,9 @@
 #include "cli/network/plan.h"
 #include "cli/network/up.h"
 #include "client/files.h"
+#include "client/governance/agency_change.h"
+#include "files/atomic_file.h"
 #include "ledger/entries/action_words.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -27,7 +27,7 @@ constexpr size_t kMaxPlanBytes = 1 << 20;
 absl::StatusOr<ExitCode> Init(const Console& console, const std::string& config, const std::string& out) {
   std::string text = TrainingPlan();
   if (!config.empty()) {
-    ASSIGN_OR_RETURN(text, storage::ReadWholeFile(config, kMaxPlanBytes));
+    ASSIGN_OR_RETURN(text, files::ReadWholeFile(config, kMaxPlanBytes));
   }
   ASSIGN_OR_RETURN(NetworkPlan plan, ParseNetworkPlan(text, config.empty() ? "the training plan" : config));
   RETURN_IF_ERROR(InitNetwork(plan, text, out, NowMs()));
@@ -42,7 +42,7 @@ absl::StatusOr<ExitCode> Init(const Console& console, const std::string& config,
 std::string StartNewNode(const std::string& folder, bool service) {
   if (!service) return fmt::format("next: symbolon network up {}", folder);
   constexpr char kStart[] = "systemctl enable --now symbolon-node";
-  const bool has_systemd = storage::FileExists("/run/systemd/system");  // as sd_booted(3) says
+  const bool has_systemd = files::FileExists("/run/systemd/system");  // as sd_booted(3) says
   return has_systemd && std::system(kStart) == 0 ? "it runs: systemctl status symbolon-node"
                                                  : fmt::format("next: {}", kStart);
 }
@@ -51,7 +51,7 @@ std::string StartNewNode(const std::string& folder, bool service) {
 absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& folder,
                                   const std::string& profile, NewNode wanted) {
   const auto now =
-      AskMembers(profile.empty() ? Profile(folder, wanted.agency, "operator").string() : profile);
+      AskMembers(profile.empty() ? Profile(folder, wanted.agency, "operator").string() : profile, Remark);
   if (now.ok()) wanted.members = now->trust.registry();
   ASSIGN_OR_RETURN(const NewNodeFolder made,
                    AddNodeFolder(folder, wanted, static_cast<int64_t>(NowMs() / 1000)));
@@ -67,7 +67,7 @@ absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& fol
   const std::string proposal = ProposalFor(folder, wanted.agency, made.name).string();
   if (now.ok()) {
     ASSIGN_OR_RETURN(ledger::AddNode request, ReadNodeRequest(made.request.string()));
-    ASSIGN_OR_RETURN(const Json proposed, Propose(console, *now, std::move(request), proposal));
+    ASSIGN_OR_RETURN(const Json proposed, AnnounceProposal(console, *now, std::move(request), proposal));
     says.update(proposed);
   } else {
     console.Bad(fmt::format("no proposal yet: {}", std::string(now.status().message())));
@@ -84,7 +84,7 @@ absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& fol
 std::string AnyOperator(const Path& network) {
   for (const std::string& agency : AgenciesOf(network).value_or(std::vector<std::string>())) {
     const std::string profile = Profile(network, agency, "operator").string();
-    if (storage::FileExists(profile)) return profile;
+    if (files::FileExists(profile)) return profile;
   }
   return "";
 }
@@ -93,7 +93,7 @@ absl::StatusOr<ExitCode> MakeAgency(const Console& console, const std::string& f
                                     const std::string& profile, const AgencyPlan& plan) {
   const std::string member = profile.empty() ? AnyOperator(folder) : profile;
   absl::StatusOr<MembersNow> now = absl::NotFoundError("no member's profile is here");
-  if (!member.empty()) now = AskMembers(member);
+  if (!member.empty()) now = AskMembers(member, Remark);
   if (now.ok()) RETURN_IF_ERROR(CheckIsNew(plan.id, now->trust.registry()));
   ASSIGN_OR_RETURN(const ledger::Agency made,
                    AddAgencyFolder(folder, plan, static_cast<int64_t>(NowMs() / 1000)));
@@ -110,7 +110,8 @@ absl::StatusOr<ExitCode> MakeAgency(const Console& console, const std::string& f
   Json says = {{"ok", true}, {"agency", plan.id}, {"request", request}};
   if (now.ok()) {
     const std::string proposal = (Path(own) / (plan.id + ".proposal")).string();
-    ASSIGN_OR_RETURN(const Json proposed, Propose(console, *now, ledger::ChangeAgency{made}, proposal));
+    ASSIGN_OR_RETURN(const Json proposed,
+                     AnnounceProposal(console, *now, ledger::ChangeAgency{made}, proposal));
     says.update(proposed);
   } else {
     if (!member.empty()) console.Bad(fmt::format("no proposal yet: {}", std::string(now.status().message())));
@@ -146,7 +147,7 @@ absl::StatusOr<ExitCode> MakeKey(const Console& console, const std::string& netw
   const Path first = RoleDir(network, agency, role);
   const bool is_registrar = role == ledger::RoleName(ledger::Role::kRegistrar);
   // Which batch key is in force? Without the network, the folder's own knowledge must do.
-  if (is_registrar) AskMembers((first / "client.toml").string()).status().IgnoreError();
+  if (is_registrar) AskMembers((first / "client.toml").string(), Remark).status().IgnoreError();
   ASSIGN_OR_RETURN(const Path folder,
                    is_steward ? AddStewardFolder(network, agency)
                               : AddClientFolder(network, agency, role, static_cast<int64_t>(NowMs() / 1000)));
@@ -189,7 +190,7 @@ absl::StatusOr<ExitCode> Up(const Console& console, const std::string& folder) {
   ASSIGN_OR_RETURN(const ledger::Registry members, MembersKnownIn(folder));
   std::vector<std::string> agencies;
   for (const ledger::Agency& agency : members.agencies) {
-    const bool is_here = storage::FileExists((Path(folder) / agency.id).string());
+    const bool is_here = files::FileExists((Path(folder) / agency.id).string());
     if (is_here && agency.standing != ledger::Standing::kFormer) agencies.push_back(agency.id);
   }
   for (const NodeFolder& node : nodes) {  // some may have joined since
@@ -201,7 +202,7 @@ absl::StatusOr<ExitCode> Up(const Console& console, const std::string& folder) {
   for (const std::string& agency : agencies) {
     for (const char* role : {"registrar", "verifier", "auditor", "operator"}) {
       const Path profile = Profile(folder, agency, role);
-      if (!storage::FileExists(profile.string())) continue;
+      if (!files::FileExists(profile.string())) continue;
       console.Line("  " + profile.string());
       profiles.push_back(profile.string());
     }

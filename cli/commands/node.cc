@@ -8,7 +8,7 @@
 #include "cli/network/node_folder.h"
 #include "client/connect.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -66,17 +66,17 @@ Json ToJson(const api::NodeState& s) {
 
 absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& profile_file,
                                     const std::string& node) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node));
   auto state = client->State();
-  if (absl::IsPermissionDenied(state.status()) && storage::FileExists(node)) {
+  if (absl::IsPermissionDenied(state.status()) && files::FileExists(node)) {
     return absl::UnavailableError(fmt::format(
         "the node runs, but does not know {} yet. It answers when the stewards have admitted it and "
         "it has read the ledger: symbolon member submit waits for that",
         profile.agency));
   }
   ASSIGN_OR_RETURN(api::NodeState s, std::move(state));
-  ASSIGN_OR_RETURN(const Bytes own, storage::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
+  ASSIGN_OR_RETURN(const Bytes own, files::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
   ASSIGN_OR_RETURN(const int64_t own_end, api::CertificateExpiry(own));
   s.certificates.push_back({"client", static_cast<uint64_t>(own_end) * 1000});
   console.Object(ToJson(s));

@@ -16,10 +16,10 @@
 #include "cli/passphrase.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "office/registry/event_worker.h"
 #include "office/registry/front.h"
 #include "office/registry/watched_folder.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -56,7 +56,7 @@ class OfficeService {
 
   absl::Status Start() {
     ASSIGN_OR_RETURN(const office::OfficeSettings settings, ReadSettings(options_));
-    ASSIGN_OR_RETURN(profile_, LoadProfile(options_.office.profile));
+    ASSIGN_OR_RETURN(profile_, LoadProfile(options_.office.profile, Remark));
     ASSIGN_OR_RETURN(vault_, OpenVault());
     if (settings.watch) {
       ASSIGN_OR_RETURN(folder_, office::WatchedFolder::Open(*settings.watch));
@@ -123,8 +123,8 @@ class OfficeService {
     if (!settings.certificate_file.empty()) {
       TlsIdentity identity;
       ASSIGN_OR_RETURN(identity.certificate_chain,
-                       storage::ReadWholeFile(settings.certificate_file, kMaxPemBytes));
-      ASSIGN_OR_RETURN(identity.private_key, storage::ReadWholeFile(settings.private_key_file, kMaxPemBytes));
+                       files::ReadWholeFile(settings.certificate_file, kMaxPemBytes));
+      ASSIGN_OR_RETURN(identity.private_key, files::ReadWholeFile(settings.private_key_file, kMaxPemBytes));
       http.tls.Renew(std::move(identity));
     }
     ASSIGN_OR_RETURN(server_, http::Server::Start(std::move(http), [this](std::string_view path) {

@@ -11,6 +11,7 @@
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/statements.h"
+#include "client/verify/online.h"
 #include "office/certificate/code_path.h"
 
 namespace symbolon::cli {
@@ -29,7 +30,7 @@ struct PresentOptions {
 
 // A node's whole proof, for a court or an audit.
 absl::StatusOr<ledger::AttestationProof> FullProof(const PresentOptions& o, uint64_t number) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   ASSIGN_OR_RETURN(const api::Verified answer, client->Verify(number, {}));
   if (answer.proof.empty()) {
@@ -41,7 +42,7 @@ absl::StatusOr<ledger::AttestationProof> FullProof(const PresentOptions& o, uint
 // For a desk without a network: with what the voters say today, or with what the credential has.
 absl::Status AddStatement(const PresentOptions& o, ledger::SignedStatement& statement) {
   if (!o.profile.empty()) {
-    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
+    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
     ASSIGN_OR_RETURN(auto statements,
                      GetStatements(profile, {statement.statement.attestation_number}, o.signatures));
     statement = std::move(statements[0]);
@@ -133,13 +134,13 @@ absl::StatusOr<ExitCode> Report(const Console& console, const PresentOptions& o)
     if (credential.record.values[slot.number]) all.emplace_back(slot.name);
   }
   ASSIGN_OR_RETURN(identity::Presentation everything, identity::Present(credential, all));
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
   ASSIGN_OR_RETURN(const identity::PresentationResult result,
                    VerifyOnline(std::move(everything), trust, *client, false, {.now_ms = NowMs()}));
   Print(console, result);
-  console.Object(cli::ToJson(result));
+  console.Object(VerdictJson(result));
   return ExitCodeOf(result.answer());
 }
 

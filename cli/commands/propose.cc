@@ -1,16 +1,15 @@
 // symbolon member propose: what the stewards are asked to decide.
 
-#include "cli/member/propose.h"
-
 #include <fmt/format.h>
 
 #include <memory>
 
 #include "base/status_macros.h"
+#include "cli/announce_proposal.h"
 #include "cli/commands/command.h"
-#include "cli/member/agency_change.h"
 #include "cli/network/node_folder.h"
 #include "client/connect.h"
+#include "client/governance/agency_change.h"
 
 namespace symbolon::cli {
 namespace {
@@ -31,9 +30,9 @@ using MakeAction =
     std::function<absl::StatusOr<ledger::Action>(const ProposeOptions&, const ledger::Registry&)>;
 
 absl::StatusOr<ExitCode> ProposeAs(const Console& console, const ProposeOptions& o, const MakeAction& make) {
-  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(o.profile));
+  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(o.profile, Remark));
   ASSIGN_OR_RETURN(ledger::Action action, make(o, now.trust.registry()));
-  ASSIGN_OR_RETURN(const Json proposed, Propose(console, now, std::move(action), o.out));
+  ASSIGN_OR_RETURN(const Json proposed, AnnounceProposal(console, now, std::move(action), o.out));
   console.Object(proposed);
   return kOk;
 }

@@ -7,9 +7,9 @@
 #include "cli/office.h"
 #include "cli/propose.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "office/publish/publisher.h"
 #include "office/publish/remembered.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -230,8 +230,8 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
 // With --correct, also compares with what was published before, if anything was.
 absl::StatusOr<office::PublishSummary> Check(const Console& console, const PublishArguments& o) {
   if (!o.publish.correct) return office::CheckFile(o.publish, nullptr);
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
-  if (!storage::FileExists(profile.vault_file)) return office::CheckFile(o.publish, nullptr);
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile, Remark));
+  if (!files::FileExists(profile.vault_file)) return office::CheckFile(o.publish, nullptr);
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   return office::CheckFile(o.publish, office.vault.get());
 }

@@ -10,20 +10,20 @@
 #include "cli/office.h"
 #include "cli/reissue_all.h"
 #include "client/connect.h"
+#include "client/documents/claims.h"
+#include "client/documents/sd_jwt_vc.h"
+#include "client/documents/vds_nc.h"
 #include "client/files.h"
 #include "client/statements.h"
 #include "client/status_change.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/number.h"
 #include "identity/credential.h"
 #include "office/certificate/code_path.h"
-#include "office/documents/claims.h"
-#include "office/documents/publish_lists.h"
-#include "office/documents/sd_jwt_vc.h"
-#include "office/documents/vds_nc.h"
 #include "office/publish/by_hand.h"
 #include "office/publish/correct.h"
 #include "office/publish/known.h"
-#include "storage/disk/atomic_file.h"
+#include "office/publish/publish_lists.h"
 
 namespace symbolon::cli {
 namespace {
@@ -178,14 +178,14 @@ absl::StatusOr<std::string> AsDocument(const RecordsOptions& o, const Office& of
         o.office.profile + ": needs `status_lists`, where others learn whether a document is still valid");
   }
   const auto now_s = static_cast<int64_t>(NowMs() / 1000);
-  if (office::ExpiryOf(found.held.record).value_or(INT64_MAX) <= now_s)
+  if (documents::ExpiryOf(found.held.record).value_or(INT64_MAX) <= now_s)
     return absl::FailedPreconditionError(
         "this document has expired, so nobody would accept it in another form");
-  ASSIGN_OR_RETURN(const office::DocumentSigner signer, LoadSigner(o.office.profile));
-  const office::StatusReference status =
+  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(o.office.profile));
+  const documents::StatusReference status =
       office::StatusOfRecord(*office.vault, found.version.id, office.profile.status_lists_url);
-  if (o.as == "vds-nc") return office::IssueVdsNc(found.held.record, signer, status);
-  return office::IssueSdJwtVc(found.held.record, signer, {now_s, status, o.holder_key});
+  if (o.as == "vds-nc") return documents::IssueVdsNc(found.held.record, signer, status);
+  return documents::IssueSdJwtVc(found.held.record, signer, {now_s, status, o.holder_key});
 }
 
 absl::StatusOr<ExitCode> ExportRecord(const Console& console, const RecordsOptions& o) {
@@ -199,7 +199,7 @@ absl::StatusOr<ExitCode> ExportRecord(const Console& console, const RecordsOptio
                                                           : AsDocument(o, office, found));
   const WipeOnExit wipe(text);
   RETURN_IF_ERROR(o.out.ends_with(".svg") ? office::WriteCodePicture(o.out, text)
-                                          : storage::WriteFileAtomically(o.out, text, 0600));
+                                          : files::WriteFileAtomically(o.out, text, 0600));
   console.Good(fmt::format("{} in {}. It is for the holder alone: delete it here afterwards", o.as, o.out));
   console.Object({{"ok", true}, {"as", o.as}, {"file", o.out}});
   return kOk;

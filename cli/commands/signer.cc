@@ -1,4 +1,4 @@
-#include "office/documents/signer.h"
+#include "client/documents/signer.h"
 
 #include <fmt/format.h>
 
@@ -9,9 +9,9 @@
 #include "cli/office.h"
 #include "client/files.h"
 #include "client/profile.h"
-#include "office/documents/publish_lists.h"
+#include "files/atomic_file.h"
 #include "office/publish/known.h"
-#include "storage/disk/atomic_file.h"
+#include "office/publish/publish_lists.h"
 
 namespace symbolon::cli {
 namespace {
@@ -41,14 +41,14 @@ void TellExpiry(const Console& console, const Path& file, int64_t until_s) {
 }
 
 // A certificate for the key, from the authority that the network knows.
-absl::Status Certify(const Console& console, const SignerOptions& o, const office::P256Key& key) {
+absl::Status Certify(const Console& console, const SignerOptions& o, const documents::P256Key& key) {
   const bool two_letters =
       o.country.size() == 2 && o.country.find_first_not_of(kCountryLetters) == std::string::npos;
   if (!o.country.empty() && !two_letters) {
     return absl::InvalidArgumentError(
         "--country takes the two letters of ISO 3166-1, such as TH; UN for its agencies");
   }
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
   const Path beside = std::filesystem::absolute(o.profile).parent_path().parent_path() / "authority";
   const auto authority = ReadAuthority(o.authority.empty() ? beside : Path(o.authority));
@@ -58,14 +58,14 @@ absl::Status Certify(const Console& console, const SignerOptions& o, const offic
   ASSIGN_OR_RETURN(request.public_key, key.PublicPem());
   ASSIGN_OR_RETURN(const std::string certificate, api::IssueDocumentCertificate(*authority, request));
   ASSIGN_OR_RETURN(const Bytes der, api::CertificateDer(certificate));
-  const auto accepted = office::CheckSignerCertificate(der, trust.registry(), request.now_s);
+  const auto accepted = documents::CheckSignerCertificate(der, trust.registry(), request.now_s);
   if (!accepted.ok()) {
     return Annotate(accepted.status(),
                     "others would refuse what this signer signs; the authority must be the one "
                     "that the network has registered for " +
                         profile.agency);
   }
-  RETURN_IF_ERROR(storage::WriteFileAtomically(SignerCertificateOf(o).string(), certificate, 0644));
+  RETURN_IF_ERROR(files::WriteFileAtomically(SignerCertificateOf(o).string(), certificate, 0644));
   ASSIGN_OR_RETURN(const int64_t until, api::CertificateExpiry(certificate));
   TellExpiry(console, SignerCertificateOf(o), until);
   return absl::OkStatus();
@@ -73,7 +73,7 @@ absl::Status Certify(const Console& console, const SignerOptions& o, const offic
 
 absl::StatusOr<ExitCode> NewSigner(const Console& console, const SignerOptions& o) {
   const Path key_file = SignerKeyOf(o);
-  if (storage::FileExists(key_file.string())) {
+  if (files::FileExists(key_file.string())) {
     return absl::FailedPreconditionError(fmt::format(
         "{}: there is a signer already; to prolong its certificate, or to name another country: symbolon "
         "signer renew; for another key, move the file away first",
@@ -82,19 +82,19 @@ absl::StatusOr<ExitCode> NewSigner(const Console& console, const SignerOptions& 
   std::string key_text = o.token;
   const WipeOnExit wipe(key_text);
   if (key_text.empty()) {
-    ASSIGN_OR_RETURN(const office::P256Key fresh, office::P256Key::Generate());
+    ASSIGN_OR_RETURN(const documents::P256Key fresh, documents::P256Key::Generate());
     ASSIGN_OR_RETURN(key_text, fresh.PrivatePem());
   }
-  ASSIGN_OR_RETURN(const office::P256Key key, office::P256Key::Parse(key_text));
+  ASSIGN_OR_RETURN(const documents::P256Key key, documents::P256Key::Parse(key_text));
   RETURN_IF_ERROR(Certify(console, o, key));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(key_file.string(), key_text, 0600));
+  RETURN_IF_ERROR(files::WriteFileAtomically(key_file.string(), key_text, 0600));
   return kOk;
 }
 
 // For the same key. Without another country, what the old certificate says stays.
 absl::StatusOr<ExitCode> RenewSigner(const Console& console, const SignerOptions& o) {
   if (!o.country.empty()) {
-    ASSIGN_OR_RETURN(const office::P256Key key, office::P256Key::ReadFile(SignerKeyOf(o).string()));
+    ASSIGN_OR_RETURN(const documents::P256Key key, documents::P256Key::ReadFile(SignerKeyOf(o).string()));
     RETURN_IF_ERROR(Certify(console, o, key));
     return kOk;
   }
@@ -113,7 +113,7 @@ absl::StatusOr<ExitCode> PublishLists(const Console& console, const OfficeOption
         ": add the address under which everybody can read the lists, for example "
         "status_lists = \"https://id.example/statuslists\"");
   }
-  ASSIGN_OR_RETURN(const office::DocumentSigner signer, LoadSigner(o.profile));
+  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(o.profile));
   // An old copy of the vault would call a document valid by the record that has taken its place.
   RETURN_IF_ERROR(office::CheckNothingLost(*office.registrar, *office.vault));
   ASSIGN_OR_RETURN(const uint64_t count, office::PublishStatusLists(*office.vault, office.registrar->client(),
@@ -127,9 +127,9 @@ absl::StatusOr<ExitCode> PublishLists(const Console& console, const OfficeOption
 
 }  // namespace
 
-absl::StatusOr<office::DocumentSigner> LoadSigner(const std::string& profile) {
+absl::StatusOr<documents::DocumentSigner> LoadSigner(const std::string& profile) {
   const Path folder = Path(profile).parent_path();
-  return office::DocumentSigner::Load((folder / "signer.key").string(), (folder / "signer.crt").string());
+  return documents::DocumentSigner::Load((folder / "signer.key").string(), (folder / "signer.crt").string());
 }
 
 void AddSigner(CLI::App& app, Context& context) {

@@ -16,7 +16,7 @@ struct StatusOptions {
 };
 
 absl::StatusOr<ExitCode> Get(const Console& console, const StatusOptions& o) {
-  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile));
+  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   api::Freshness freshness;
   if (o.linearizable) freshness.mode = api::Freshness::Mode::kLinearizable;

@@ -11,8 +11,8 @@
 #include "cli/office.h"
 #include "cli/passphrase.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "office/publish/known.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -49,7 +49,7 @@ absl::StatusOr<bool> IsEmptyVault(const Console& console, const VaultOptions& o,
 
 // The copy opens with the backup's passphrase, and from then on with the key file.
 absl::Status CopyIntoPlace(const Console& console, const VaultOptions& o, const ClientProfile& profile) {
-  if (storage::FileExists(profile.vault_file)) {
+  if (files::FileExists(profile.vault_file)) {
     ASSIGN_OR_RETURN(const bool is_empty, IsEmptyVault(console, o, profile));
     if (!is_empty) {
       return absl::AlreadyExistsError(profile.vault_file +
@@ -74,11 +74,11 @@ absl::Status CopyIntoPlace(const Console& console, const VaultOptions& o, const 
   }
   std::filesystem::rename(unfinished, profile.vault_file, error);
   if (error) return absl::InternalError(fmt::format("renaming {}: {}", unfinished, error.message()));
-  return storage::SyncDirectory(std::filesystem::absolute(profile.vault_file).parent_path().string());
+  return files::SyncDirectory(std::filesystem::absolute(profile.vault_file).parent_path().string());
 }
 
 absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile, Remark));
   RETURN_IF_ERROR(CopyIntoPlace(console, o, profile));
   // The ledger knows what has happened since the backup was made.
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kRegistrar));

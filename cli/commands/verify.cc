@@ -6,12 +6,10 @@
 #include <sstream>
 
 #include "base/status_macros.h"
-#include "cli/chip.h"
 #include "cli/commands/command.h"
-#include "client/connect.h"
+#include "cli/kept_checker.h"
 #include "client/files.h"
-#include "office/documents/check_document.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -27,65 +25,12 @@ struct VerifyArguments {
   std::string profile = "client.toml";
   bool offline = false;
   std::string trust = "trust.json";
+  std::string or_offline;  // a trust bundle
   bool linearizable = false;
   uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / kMsPerSecond;
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
   size_t signatures = 0;
   ChipFiles chip;
-};
-
-identity::PresentationResult Unreadable(const absl::Status& why) {
-  return {ledger::Verdict::kMalformedPresentation, std::string(why.message()), std::nullopt};
-}
-
-// What a desk needs, made ready once for all whom it checks.
-class Desk {
- public:
-  static absl::StatusOr<Desk> Open(const Console& console, const VerifyArguments& o) {
-    Desk desk(o);
-    if (o.offline) {
-      ASSIGN_OR_RETURN(desk.trust_, ReadNewestTrustFile(o.trust));
-      if (!desk.trust_->date()) {
-        console.Note(
-            "this trust bundle has no date, so its age cannot be checked: it may name nodes that were "
-            "removed "
-            "long ago. `symbolon member trust` makes one with a date");
-      }
-      return desk;
-    }
-    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
-    ASSIGN_OR_RETURN(desk.client_, Connect(profile));
-    ASSIGN_OR_RETURN(desk.trust_, LoadTrust(profile, *desk.client_));
-    return desk;
-  }
-
-  // What somebody shows may be a presentation, a credential or a seal. Other texts are unreadable: that is an answer, too.
-  absl::StatusOr<identity::PresentationResult> Check(std::string_view text) {
-    const identity::VerifyOptions options{NowMs(), o_.max_age_seconds * kMsPerSecond,
-                                          o_.max_trust_age_days * kMsPerDay, o_.signatures};
-    if (office::IsDocument(text)) return office::CheckDocument(text, *trust_, lists_, options);
-    const auto presentation = identity::DecodePresentationText(text);
-    if (!presentation.ok()) return Unreadable(presentation.status());
-    if (!client_) return identity::VerifyPresentation(*presentation, *trust_, options);
-    return VerifyOnline(*presentation, *trust_, *client_, o_.linearizable, options);
-  }
-
-  bool IssuerHasLeft(const identity::PresentationResult& result) const {
-    if (!result.facts || result.reason == ledger::Verdict::kRevoked) return false;
-    const ledger::Agency* const issuer = trust_->registry().FindAgency(result.facts->issuer);
-    return issuer != nullptr && issuer->standing == ledger::Standing::kFormer;
-  }
-
- private:
-  // Status lists are beside the profile or the trust bundle. In one folder, what was asked for online also serves offline.
-  explicit Desk(const VerifyArguments& o)
-      : o_(o),
-        lists_((Path(o.offline ? o.trust : o.profile).parent_path() / "statuslists").string(), !o.offline) {}
-
-  const VerifyArguments& o_;
-  std::unique_ptr<api::Client> client_;  // none without a network
-  std::optional<ledger::Trust> trust_;
-  office::ListCache lists_;
 };
 
 std::string NextStep(const identity::PresentationResult& result, bool offline) {
@@ -109,30 +54,32 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
   return offline ? "ask online, or ask the holder for a newer presentation" : "ask again with --linearizable";
 }
 
-absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments& o, Desk& desk,
+absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments& o, PaperChecker& checker,
                                   const absl::StatusOr<std::string>& text) {
   if (!text.ok() && !absl::IsInvalidArgument(text.status())) return text.status();
-  ASSIGN_OR_RETURN(identity::PresentationResult result,
-                   text.ok() ? desk.Check(*text) : Unreadable(text.status()));
-  ASSIGN_OR_RETURN(const std::optional<ChipReport> chip, CompareChip(o.chip, NowMs(), result));
+  const CheckOptions options{
+      .limits = {0, o.max_age_seconds * kMsPerSecond, o.max_trust_age_days * kMsPerDay, o.signatures},
+      .linearizable = o.linearizable,
+      .chip = o.chip};
+  ASSIGN_OR_RETURN(const CheckedPaper paper,
+                   text.ok() ? checker.Check(*text, options) : UnreadablePaper(text.status()));
+  const identity::PresentationResult& result = paper.result;
   Print(console, result);
-  Json json = cli::ToJson(result);
-  if (chip) {
-    for (const std::string& line : chip->lines) console.Line(line);
-    json["chip"] = chip->json;
+  if (paper.chip) {
+    for (const std::string& line : paper.chip->lines) console.Line(line);
   }
-  if (desk.IssuerHasLeft(result)) {
+  if (paper.issuer_has_left)
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
-    json["issuer_has_left"] = true;
-  }
-  console.Object(json);
-  if (const std::string next = NextStep(result, o.offline); !next.empty()) console.Line("  next: " + next);
+  if (paper.fell_back) console.Line("  No node has answered: this was checked offline.");
+  console.Object(PaperJson(paper));
+  if (const std::string next = NextStep(result, o.offline || paper.fell_back); !next.empty())
+    console.Line("  next: " + next);
   return ExitCodeOf(result.answer());
 }
 
 // A file with a code on each line. When the node cannot be asked any more, the whole file can be checked again.
-absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArguments& o, Desk& desk) {
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(o.presentation, kMaxListBytes));
+absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(o.presentation, kMaxListBytes));
   std::istringstream in(text);
   std::vector<std::string> codes;
   for (std::string line; std::getline(in, line);) {
@@ -142,11 +89,24 @@ absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArgument
   Progress progress(console, "checking", codes.size());
   ExitCode worst = kOk;
   for (size_t i = 0; i < codes.size(); ++i) {
-    ASSIGN_OR_RETURN(const ExitCode code, CheckOne(console, o, desk, codes[i]));
+    ASSIGN_OR_RETURN(const ExitCode code, CheckOne(console, o, checker, codes[i]));
     if (code != kOk) worst = code;
     progress.Set(i + 1);
   }
   return worst;
+}
+
+// The next line that a scanner types into standard input. Nothing at its end.
+std::optional<std::string> NextScan() {
+  std::string line;
+  int c;
+  constexpr int kEndOfInput = 4;  // Ctrl-D, from a terminal that does not interpret it
+  while ((c = std::getchar()) != EOF && c != kEndOfInput) {
+    if (c == '\n' && !line.empty()) return line;
+    if (c != '\n' && c != '\r' && line.size() <= identity::kMaxPresentationText)
+      line.push_back(static_cast<char>(c));
+  }
+  return line.empty() ? std::nullopt : std::optional(line);
 }
 
 // What a scanner types is long and personal: it does not appear on the screen.
@@ -171,20 +131,25 @@ class HiddenTyping {
   const bool is_person_;
 };
 
-absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o) {
-  auto desk = Desk::Open(console, o);
-  if (!o.offline && ExitCodeOf(desk.status()) == kNotChecked) {
+absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
+  const absl::Status ready = checker.Refresh();
+  if (!o.offline && ExitCodeOf(ready) == kNotChecked) {
     console.Note("without the network, `symbolon verify --offline` may still tell");
   }
-  RETURN_IF_ERROR(desk.status());
-  if (o.lines) return CheckLines(console, o, *desk);
-  if (o.presentation != "-") return CheckOne(console, o, *desk, ReadShownFile(o.presentation));
+  RETURN_IF_ERROR(ready);
+  if (o.offline && !checker.trust()->date()) {
+    console.Note(
+        "this trust bundle has no date, so its age cannot be checked: it may name nodes that were "
+        "removed long ago. `symbolon member trust` makes one with a date");
+  }
+  if (o.lines) return CheckLines(console, o, checker);
+  if (o.presentation != "-") return CheckOne(console, o, checker, ReadShownFile(o.presentation));
   // A scanner types one line for each person.
   const HiddenTyping hidden;
   if (hidden.is_person()) console.Note("ready: scan a code (Ctrl-D ends)");
   std::optional<ExitCode> worst;
   while (const std::optional<std::string> line = NextScan()) {
-    const auto checked = CheckOne(console, o, *desk, *line);
+    const auto checked = CheckOne(console, o, checker, *line);
     if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
     const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
     if (!worst || code != kOk) worst = code;
@@ -192,7 +157,7 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
   }
   if (worst || hidden.is_person()) return worst.value_or(kOk);
   return CheckOne(
-      console, o, *desk,
+      console, o, checker,
       absl::InvalidArgumentError("nothing was read: take the picture again, with the whole code on it"));
 }
 
@@ -213,6 +178,8 @@ void AddVerify(CLI::App& app, Context& context) {
   verify->add_option("--trust", o->trust, "Trust bundle, for --offline")
       ->capture_default_str()
       ->needs(offline);
+  verify->add_option("--or-offline", o->or_offline, "Trust bundle to fall back to when no node answers")
+      ->excludes(offline);
   verify->add_option("--max-trust-age", o->max_trust_age_days, "Maximum age of the trust bundle, in days")
       ->check(CLI::Range(uint64_t{0}, kMaxAgeDays))
       ->capture_default_str()
@@ -240,7 +207,15 @@ void AddVerify(CLI::App& app, Context& context) {
       ->allow_extra_args(false)
       ->needs(csca);
   offline->excludes(profile);
-  OnRun(verify, context, [=](const Console& console) { return Verify(console, *o); });
+  OnRun(verify, context, [o, &context](const Console& console) {
+    KeptChecker own;
+    KeptChecker& kept = context.kept_checker != nullptr ? *context.kept_checker : own;
+    std::unique_ptr<PaperChecker> checker =
+        kept.Take(o->offline ? TrustSources{.bundle = o->trust} : TrustSources{o->profile, o->or_offline});
+    absl::StatusOr<ExitCode> code = Verify(console, *o, *checker);
+    kept.Keep(std::move(checker));
+    return code;
+  });
 }
 
 }  // namespace symbolon::cli

@@ -1,7 +1,7 @@
 // Chapters: the auditor replays everything. Then one bit on a disk is turned; it is found, and the other
 // nodes give the right one.
 
-#include "cli/audit.h"
+#include "client/audit/audit.h"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -10,25 +10,26 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/demo/stage.h"
-#include "cli/export.h"
+#include "cli/export_from_data.h"
 #include "cli/network/process.h"
 #include "cli/network/up.h"
+#include "client/audit/export.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
+#include "storage/store_files.h"
 
 namespace symbolon::cli {
 namespace {
 
 constexpr char kVictim[] = "VNM-XNC";
 constexpr int kRepairMs = 30000;
-constexpr int kLogLines = 200;  // more than a start writes
 constexpr size_t kMaxTableBytes = size_t{1} << 30;
 
 // The first file under `folder` that holds `bytes`, with one bit of them turned.
 absl::StatusOr<Path> FlipByte(const Path& folder, ByteView bytes) {
   for (const auto& item : std::filesystem::recursive_directory_iterator(folder)) {
     if (!item.is_regular_file()) continue;
-    ASSIGN_OR_RETURN(Bytes content, storage::ReadWholeFile(item.path().string(), kMaxTableBytes));
+    ASSIGN_OR_RETURN(Bytes content, files::ReadWholeFile(item.path().string(), kMaxTableBytes));
     const size_t at = content.find(bytes);
     if (at == std::string::npos) continue;
     const char changed = static_cast<char>(content[at] ^ 1);
@@ -52,7 +53,7 @@ absl::StatusOr<uint64_t> EntryOfBatch(const Stage& stage) {
 absl::Status TellAudit(Stage& stage) {
   stage.tell.Chapter("An auditor replays all of history");
   ASSIGN_OR_RETURN(ClientProfile profile, stage.ProfileOf("PHL-PSA", "auditor"));
-  ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console, profile, ""));
+  ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console.Watch("auditing"), profile, ""));
   const ledger::AuditReport& report = audit.report;
   stage.tell.Step(
       "audit", !report.finding,
@@ -79,10 +80,11 @@ absl::Status TellDamage(Stage& stage) {
                   {{"entry_index", index}});
 
   const Path out = stage.work / "export";
-  RETURN_IF_ERROR(
-      ExportFromData(stage.console, NodeConfig(stage.network, kVictim).string(), out.string()).status());
-  ASSIGN_OR_RETURN(const Audited bundle,
-                   AuditBundle(stage.console, out.string(), TrustFile(stage.network).string(), ""));
+  RETURN_IF_ERROR(ExportFromData(stage.console.Watch("exporting"),
+                                 NodeConfig(stage.network, kVictim).string(), out.string())
+                      .status());
+  ASSIGN_OR_RETURN(const Audited bundle, AuditBundle(stage.console.Watch("auditing"), out.string(),
+                                                     TrustFile(stage.network).string(), ""));
   const ledger::AuditReport& report = bundle.report;
   stage.tell.Step(
       "audit_finds_damage", report.finding && report.finding->entry_index == index,
@@ -94,12 +96,13 @@ absl::Status TellDamage(Stage& stage) {
 
   RETURN_IF_ERROR(StartNode(stage.network, kVictim));
   RETURN_IF_ERROR(WaitForApplied(stage.network, kVictim, before.applied_index, kRepairMs));
-  const std::string log = LogTail(NodeDir(stage.network, kVictim), kLogLines);
-  const bool told = log.find("is damaged and kept as") != std::string::npos;
+  storage::Options data;
+  data.dir = NodeData(stage.network, kVictim).string();
+  const bool kept = files::FileExists(storage::DamagedLogPath(data));
   ASSIGN_OR_RETURN(ClientProfile profile, stage.ProfileOf(kVictim, "auditor"));
-  ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console, profile, ""));
+  ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console.Watch("auditing"), profile, ""));
   const ledger::AuditReport& whole = audit.report;
-  stage.tell.Step("repair", told && !whole.finding && whole.entries >= before.applied_index,
+  stage.tell.Step("repair", kept && !whole.finding && whole.entries >= before.applied_index,
                   fmt::format("the node of {} starts, finds it, gets the entries from there on from the "
                               "leader and is whole: {} entries",
                               kVictim, whole.entries),

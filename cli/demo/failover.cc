@@ -7,12 +7,12 @@
 #include <thread>
 
 #include "base/status_macros.h"
-#include "cli/audit.h"
 #include "cli/demo/stage.h"
 #include "cli/demo/synthetic_births.h"
 #include "cli/network/up.h"
+#include "client/audit/audit.h"
+#include "files/atomic_file.h"
 #include "office/publish/publisher.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -23,7 +23,7 @@ constexpr int kWaitMs = 60000;
 // Attestations of one issuer in the whole ledger, as an auditor finds them.
 absl::StatusOr<uint64_t> AttestationsOf(const Stage& stage, const std::string& agency) {
   ASSIGN_OR_RETURN(ClientProfile profile, stage.ProfileOf(agency, "auditor"));
-  ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console, profile, ""));
+  ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console.Watch("auditing"), profile, ""));
   const ledger::AuditReport& report = audit.report;
   if (report.finding) return absl::DataLossError(report.finding->detail);
   const auto found = report.by_issuer.find(agency);
@@ -37,7 +37,7 @@ absl::StatusOr<office::PublishSummary> PublishWhileLeaderDies(const Stage& stage
   const Path csv = stage.work / "synthetic_births.csv";
   const Path mapping = stage.work / "synthetic_births.mapping.toml";
   RETURN_IF_ERROR(WriteSyntheticBirths(csv.string(), records, 1));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(mapping.string(), SyntheticBirthsMapping()));
+  RETURN_IF_ERROR(files::WriteFileAtomically(mapping.string(), SyntheticBirthsMapping()));
   ASSIGN_OR_RETURN(const Office office, stage.OfficeOf(publisher));
 
   absl::Status killed = absl::NotFoundError("the publication was over before the leader was killed");

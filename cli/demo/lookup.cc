@@ -6,8 +6,8 @@
 
 #include "base/status_macros.h"
 #include "cli/demo/stage.h"
-#include "cli/member/lookup_keys.h"
 #include "client/described_person.h"
+#include "client/governance/lookup_keys.h"
 #include "office/publish/tag_published.h"
 
 namespace symbolon::cli {

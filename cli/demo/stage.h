@@ -24,7 +24,7 @@ struct Stage {
   std::vector<std::string> agencies;
 
   absl::StatusOr<ClientProfile> ProfileOf(const std::string& agency, const std::string& role) const {
-    return LoadProfile(Profile(network, agency, role).string());
+    return LoadProfile(Profile(network, agency, role).string(), Remark);
   }
   absl::StatusOr<Office> OfficeOf(const std::string& agency) const {
     return OpenOffice(console, {Profile(network, agency, "registrar").string(), ""}, OfficeNeeds::kNewVault);

@@ -9,7 +9,7 @@
 #include "cli/network/process.h"
 #include "cli/network/up.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -34,7 +34,7 @@ absl::StatusOr<Path> FindSamples() {
   const Path self = std::filesystem::read_symlink("/proc/self/exe", error);
   for (Path folder = self.parent_path(); folder.has_relative_path(); folder = folder.parent_path()) {
     for (const Path& candidate : {folder / "samples", folder / "share" / "symbolon" / "samples"}) {
-      if (storage::FileExists((candidate / "births_tha.csv").string())) return candidate;
+      if (files::FileExists((candidate / "births_tha.csv").string())) return candidate;
     }
   }
   return absl::NotFoundError(
@@ -62,9 +62,9 @@ absl::StatusOr<bool> TellStory(const Console& console, const DemoOptions& option
   Stage stage{console, teller, options.folder / "network", options.folder / "work", {}, {}, {}};
   stage.certificate = options.certificate.empty() ? stage.work / "certificate.pdf" : options.certificate;
   ASSIGN_OR_RETURN(stage.samples, FindSamples());
-  RETURN_IF_ERROR(storage::CreateDirectories(stage.work.string(), 0750));
+  RETURN_IF_ERROR(files::CreateDirectories(stage.work.string(), 0750));
   const absl::Status told = TellAll(stage, options.records);
-  if (storage::FileExists(GenesisFile(stage.network).string()) && !options.keep_running) {
+  if (files::FileExists(GenesisFile(stage.network).string()) && !options.keep_running) {
     RETURN_IF_ERROR(NetworkDown(stage.network));
   }
   RETURN_IF_ERROR(told);

@@ -5,8 +5,8 @@
 
 #include <string>
 
+#include "cli/console.h"
 #include "cli/network/layout.h"
-#include "client/console.h"
 
 namespace symbolon::cli {
 

@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <memory>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -33,7 +33,7 @@ T Pick(T const (&list)[N], uint64_t word) {
 
 absl::Status WriteSyntheticBirths(const std::string& csv_file, uint64_t rows, uint64_t first) {
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> out(std::fopen(csv_file.c_str(), "wb"), &std::fclose);
-  if (!out) return storage::ErrnoStatus(errno, "creating", csv_file);
+  if (!out) return files::ErrnoStatus(errno, "creating", csv_file);
   std::string text = "number,registered,family,given,sex,born,province,mother_family,mother_given\n";
   for (uint64_t i = 0; i < rows; ++i) {
     const uint64_t r = Mix(first + i), s = Mix(r);
@@ -43,7 +43,7 @@ absl::Status WriteSyntheticBirths(const std::string& csv_file, uint64_t rows, ui
                         Pick(kPlaces, r >> 32), Pick(kFamilies, s >> 32), Pick(kGiven, r >> 40));
     if (text.size() > (1 << 20) || i + 1 == rows) {
       if (std::fwrite(text.data(), 1, text.size(), out.get()) != text.size()) {
-        return storage::ErrnoStatus(errno, "writing", csv_file);
+        return files::ErrnoStatus(errno, "writing", csv_file);
       }
       text.clear();
     }

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "client/console.h"
+#include "cli/console.h"
 
 namespace symbolon::cli {
 

@@ -7,6 +7,7 @@
 #include "cli/print_certificates.h"
 #include "cli/verify.h"
 #include "client/files.h"
+#include "client/verify/online.h"
 #include "identity/present.h"
 
 namespace symbolon::cli {

@@ -7,8 +7,8 @@
 #include "base/status_macros.h"
 #include "cli/network/certificates.h"
 #include "cli/network/free_ports.h"
+#include "files/atomic_file.h"
 #include "ledger/members/registry.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -39,7 +39,7 @@ absl::StatusOr<NewMirrorFolder> AddMirrorFolder(const Path& network, const NewMi
                    ReadAuthority(AuthorityDir(network, wanted.agency)));
   const Path folder = network / wanted.agency / made.name;
   made.config = folder / "mirror.toml";
-  if (storage::FileExists(folder.string())) {
+  if (files::FileExists(folder.string())) {
     return absl::AlreadyExistsError(
         fmt::format("{} exists: keys are never overwritten; give another --name", folder.string()));
   }
@@ -51,7 +51,7 @@ absl::StatusOr<NewMirrorFolder> AddMirrorFolder(const Path& network, const NewMi
                              .days = wanted.days})
                       .status());
   RETURN_IF_ERROR(
-      storage::WriteFileAtomically((folder / "authorities.pem").string(), authority.certificate, 0644));
+      files::WriteFileAtomically((folder / "authorities.pem").string(), authority.certificate, 0644));
   const std::string text = fmt::format(
       "# A mirror of {0}. All settings: docs/configuration.md.\n"
       "name = \"{1}\"\nagency = \"{0}\"\nauthorities = \"authorities.pem\"\n"
@@ -59,7 +59,7 @@ absl::StatusOr<NewMirrorFolder> AddMirrorFolder(const Path& network, const NewMi
       "certificate = \"tls.crt\"\nprivate_key = \"tls.key\"\n\n"
       "[mirror]\nsources = [\"{3}\"]\n",
       wanted.agency, made.name, made.address, fmt::join(wanted.sources, "\", \""));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(made.config.string(), text, 0644));
+  RETURN_IF_ERROR(files::WriteFileAtomically(made.config.string(), text, 0644));
   return made;
 }
 

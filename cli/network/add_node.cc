@@ -11,8 +11,8 @@
 #include "cli/network/certificates.h"
 #include "cli/network/free_ports.h"
 #include "cli/network/node_folder.h"
+#include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -59,12 +59,12 @@ absl::Status CheckServiceIsFree() {
     return absl::FailedPreconditionError(
         fmt::format("only root may write to {}: try again with sudo", kServiceDir.string()));
   }
-  if (!storage::FileExists(kServiceData.string())) {
+  if (!files::FileExists(kServiceData.string())) {
     return absl::FailedPreconditionError(fmt::format(
         "there is no {}: install the package symbolon-node on this machine first", kServiceData.string()));
   }
   const std::string config = ConfigIn(kServiceDir).string();
-  if (!storage::FileExists(config)) return absl::OkStatus();
+  if (!files::FileExists(config)) return absl::OkStatus();
   return absl::AlreadyExistsError(fmt::format(
       "{} exists: this machine has a node, and keys are never overwritten. If that node is lost or removed, "
       "move what is in {} and {} away first",
@@ -75,7 +75,7 @@ absl::Status CheckServiceIsFree() {
 absl::Status GiveToService() {
   struct stat service = {};
   if (stat(kServiceData.c_str(), &service) != 0) {
-    return storage::ErrnoStatus(errno, "reading", kServiceData.string());
+    return files::ErrnoStatus(errno, "reading", kServiceData.string());
   }
   std::vector<Path> files;
   for (const char* key : {"tls.key", "log.key", "cosigning.key"}) files.push_back(kServiceDir / key);
@@ -85,7 +85,7 @@ absl::Status GiveToService() {
   }
   for (const Path& file : files) {
     if (lchown(file.c_str(), service.st_uid, service.st_gid) != 0) {
-      return storage::ErrnoStatus(errno, "changing the owner of", file.string());
+      return files::ErrnoStatus(errno, "changing the owner of", file.string());
     }
   }
   return absl::OkStatus();
@@ -94,12 +94,11 @@ absl::Status GiveToService() {
 }  // namespace
 
 absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& wanted, int64_t now_s) {
-  ASSIGN_OR_RETURN(const Bytes bytes,
-                   storage::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
   ASSIGN_OR_RETURN(const ledger::Genesis genesis, ledger::DecodeGenesis(bytes));
   const ledger::Registry members = wanted.members.value_or(genesis.registry);
   if (members.FindAgency(wanted.agency) == nullptr &&
-      !storage::FileExists(AgencyRequestFile(network, wanted.agency).string())) {
+      !files::FileExists(AgencyRequestFile(network, wanted.agency).string())) {
     return absl::InvalidArgumentError(fmt::format("the network has no agency {}", wanted.agency));
   }
   ASSIGN_OR_RETURN(const std::vector<ledger::Node> known, KnownNodes(network, members));
@@ -119,7 +118,7 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
       plan.number, plan.name, plan.address, AddedNodeDir(network, plan.agency, plan.number), {}};
   Path data = made.folder / plan.data;
   if (const Path proposal = ProposalFor(network, plan.agency, plan.name);
-      storage::FileExists(proposal.string())) {
+      files::FileExists(proposal.string())) {
     return absl::AlreadyExistsError(
         fmt::format("{} exists: the node {} was added before, perhaps on another machine. Hand that proposal "
                     "in first, or give "
@@ -132,8 +131,8 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
     data = kServiceData;
     plan.data = data.string();
     plan.genesis = "genesis";
-    RETURN_IF_ERROR(storage::WriteFileAtomically(GenesisFile(made.folder).string(), bytes));
-  } else if (storage::FileExists(made.folder.string())) {
+    RETURN_IF_ERROR(files::WriteFileAtomically(GenesisFile(made.folder).string(), bytes));
+  } else if (files::FileExists(made.folder.string())) {
     return absl::AlreadyExistsError(
         fmt::format("{} exists: keys are never overwritten; give another --number", made.folder.string()));
   }

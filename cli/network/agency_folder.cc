@@ -6,29 +6,27 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/network/certificates.h"
-#include "client/console.h"
+#include "client/governance/requests.h"
+#include "client/json.h"
 #include "client/profile.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "ledger/entries/action_words.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
 
 namespace symbolon::cli {
 namespace {
 
-using storage::WriteFileAtomically;
+using files::WriteFileAtomically;
 
 constexpr uint32_t kFirstBatchKey = 1;
 constexpr uint32_t kFirstStewardKey = 1;
 // Replacing the authority replaces all certificates of the agency at once, so it lasts.
 constexpr int kAuthorityDays = 36500;
 constexpr int kClientDays = 825;
-constexpr char kAgencyFormat[] = "symbolon-agency/v1";
-constexpr char kStewardFormat[] = "symbolon-steward/v1";
-constexpr size_t kMaxRequestFile = 1 << 20;
 
 absl::Status MakeAuthority(const Path& folder, int64_t now_s, AgencyFolder& made) {
   ledger::Agency& agency = made.agency;
-  RETURN_IF_ERROR(storage::CreateDirectories(folder.string(), 0750));
+  RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
   ASSIGN_OR_RETURN(made.authority, api::CreateAuthority(agency.id, now_s, kAuthorityDays));
   RETURN_IF_ERROR(WriteFileAtomically((folder / "ca.crt").string(), made.authority.certificate));
   RETURN_IF_ERROR(WriteFileAtomically((folder / "ca.key").string(), made.authority.private_key, 0600));
@@ -62,8 +60,8 @@ absl::Status MakeFirstClient(const Path& folder, ledger::Role role, int64_t now_
   std::string tables;
   if (role == ledger::Role::kRegistrar) {
     const SigningKey key = SigningKey::Generate();
-    RETURN_IF_ERROR(storage::CreateDirectories(folder.string(), 0750));
-    RETURN_IF_ERROR(storage::WriteKeyFile((folder / "batch.key").string(), key));
+    RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
+    RETURN_IF_ERROR(files::WriteKeyFile((folder / "batch.key").string(), key));
     made.agency.batch_keys.push_back({kFirstBatchKey, key.public_key()});
     tables = BatchKeyTable(kFirstBatchKey, "batch.key");
   }
@@ -87,9 +85,9 @@ absl::Status MakeClients(const Path& network, const AgencyPlan& plan, int64_t no
 }
 
 absl::StatusOr<ledger::Steward> MakeSteward(const Path& folder, const std::string& agency, uint32_t key_id) {
-  RETURN_IF_ERROR(storage::CreateDirectories(folder.string(), 0750));
+  RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
   const SigningKey key = SigningKey::Generate();
-  RETURN_IF_ERROR(storage::WriteKeyFile((folder / "steward.key").string(), key));
+  RETURN_IF_ERROR(files::WriteKeyFile((folder / "steward.key").string(), key));
   const std::string text = fmt::format(
       "# The steward of {}.\nagency = \"{}\"\nkey_id = {}\nkey = \"steward.key\"\ngenesis = \"genesis\"\n",
       agency, agency, key_id);
@@ -105,27 +103,15 @@ absl::StatusOr<ledger::Steward> MakeSteward(const Path& folder, const std::strin
 // With it, the steward's folder is all that a machine without a network needs for signing.
 absl::Status CopyGenesis(const Path& network, const Path& steward) {
   ASSIGN_OR_RETURN(const Bytes genesis,
-                   storage::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
+                   files::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
   return WriteFileAtomically(GenesisFile(steward).string(), genesis);
 }
 
 // The first that is free: verifier-2, verifier-3, ...
 uint32_t NextFolder(const Path& network, const std::string& agency, const std::string& role) {
   uint32_t number = 2;
-  while (storage::FileExists(RoleDir(network, agency, fmt::format("{}-{}", role, number)).string())) ++number;
+  while (files::FileExists(RoleDir(network, agency, fmt::format("{}-{}", role, number)).string())) ++number;
   return number;
-}
-
-absl::StatusOr<Json> ReadRequest(const std::string& file, const char* format) {
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMaxRequestFile));
-  Json json = Json::parse(text, nullptr, false);
-  if (json.is_object() && json.value("format", Json()) == format) return json;
-  return absl::InvalidArgumentError(fmt::format("{}: has not the format {}", file, format));
-}
-
-std::string TextOf(const Json& json, const char* field) {
-  const Json value = json.value(field, Json());
-  return value.is_string() ? value.get<std::string>() : "";
 }
 
 }  // namespace
@@ -142,37 +128,16 @@ absl::StatusOr<AgencyFolder> MakeAgencyFolder(const Path& network, const AgencyP
   return made;
 }
 
-absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file) {
-  ASSIGN_OR_RETURN(const Json json, ReadRequest(file, kAgencyFormat));
-  const auto bytes = FromBase64(TextOf(json, "agency"));
-  if (!bytes.ok()) return Annotate(bytes.status(), file + ": field agency");
-  Reader in(*bytes, "agency");
-  ledger::Agency agency = ledger::DecodeAgency(in);
-  RETURN_IF_ERROR(Annotate(in.ExpectEnd(), file));
-  return agency;
-}
-
-absl::StatusOr<ledger::Steward> ReadStewardRequest(const std::string& file) {
-  ASSIGN_OR_RETURN(const Json json, ReadRequest(file, kStewardFormat));
-  const auto key = DigestFromHex(TextOf(json, "key"));
-  if (!key.ok()) return Annotate(key.status(), file + ": field key");
-  const Json key_id = json.value("key_id", Json());
-  if (!key_id.is_number_unsigned() || key_id.get<uint64_t>() > UINT32_MAX) {
-    return absl::InvalidArgumentError(file + ": field key_id is no key id");
-  }
-  return ledger::Steward{TextOf(json, "agency"), key_id.get<uint32_t>(), *key};
-}
-
 absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s) {
   if (!ledger::IsAgencyId(plan.id)) {
     return absl::InvalidArgumentError(fmt::format(
         "{}: an agency's id is a country and a name in capital letters, such as THA-DOPA", plan.id));
   }
-  if (!storage::FileExists(GenesisFile(network).string())) {
+  if (!files::FileExists(GenesisFile(network).string())) {
     return absl::NotFoundError(fmt::format(
         "there is no {}: copy it from any member, it is the same everywhere", GenesisFile(network).string()));
   }
-  if (const Path folder = network / plan.id; storage::FileExists(folder.string())) {
+  if (const Path folder = network / plan.id; files::FileExists(folder.string())) {
     return absl::AlreadyExistsError(fmt::format("{} exists: keys are never overwritten", folder.string()));
   }
   ASSIGN_OR_RETURN(AgencyFolder made, MakeAgencyFolder(network, plan, now_s, kClientDays));
@@ -209,7 +174,7 @@ absl::StatusOr<Path> AddClientFolder(const Path& network, const std::string& age
 }
 
 absl::StatusOr<Path> AddStewardFolder(const Path& network, const std::string& agency) {
-  if (!storage::FileExists((network / agency).string())) {
+  if (!files::FileExists((network / agency).string())) {
     return absl::NotFoundError(fmt::format("there is no folder {}", (network / agency).string()));
   }
   const uint32_t number = NextFolder(network, agency, "steward");

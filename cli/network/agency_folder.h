@@ -24,10 +24,6 @@ struct AgencyFolder {
 absl::StatusOr<AgencyFolder> MakeAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s,
                                               int days);
 
-// request.json and steward.json (docs/formats.md section 4.1). What they hold may come from anybody.
-absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file);
-absl::StatusOr<ledger::Steward> ReadStewardRequest(const std::string& file);
-
 // Adds the folder of an agency to that of a network, which holds at least its genesis. AlreadyExists when it is there: keys are
 // never overwritten. Nobody knows the agency before the stewards have admitted it.
 absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s);

@@ -7,15 +7,15 @@
 #include "cli/network/free_ports.h"
 #include "cli/network/node_folder.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
+#include "files/seed_file.h"
 #include "ledger/members/genesis.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/seed_file.h"
 
 namespace symbolon::cli {
 namespace {
 
 absl::Status WriteText(const Path& path, ByteView text) {
-  return storage::WriteFileAtomically(path.string(), text);
+  return files::WriteFileAtomically(path.string(), text);
 }
 
 // The registrar makes tags with it, and the node answers desks. Nobody may ask before the agency says so (symbolon member
@@ -23,8 +23,8 @@ absl::Status WriteText(const Path& path, ByteView text) {
 absl::Status MakeLookupSeed(const Path& network, const std::string& agency) {
   std::vector<Secret<32>> seeds;
   seeds.push_back(Secret<32>::Random());
-  RETURN_IF_ERROR(storage::WriteSeedFile(RoleDir(network, agency, "registrar") / "lookup.seed", seeds));
-  return storage::WriteSeedFile(NodeDir(network, agency) / "lookup.seed", seeds);
+  RETURN_IF_ERROR(files::WriteSeedFile(RoleDir(network, agency, "registrar") / "lookup.seed", seeds));
+  return files::WriteSeedFile(NodeDir(network, agency) / "lookup.seed", seeds);
 }
 
 absl::StatusOr<AgencyFolder> MakeFounder(const AgencyPlan& plan, const Path& network, uint64_t node_number,
@@ -48,7 +48,7 @@ absl::Status InitNetwork(const NetworkPlan& plan, const std::string& plan_text, 
     return absl::AlreadyExistsError(
         fmt::format("{} is not empty: keys are never overwritten; name another folder", network.string()));
   }
-  RETURN_IF_ERROR(storage::CreateDirectories(network.string()));
+  RETURN_IF_ERROR(files::CreateDirectories(network.string()));
   RETURN_IF_ERROR(WriteText(PlanFile(network), plan_text));
 
   ledger::Genesis genesis;

@@ -7,16 +7,16 @@
 #include "api/client.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "cli/console.h"
 #include "cli/network/certificates.h"
-#include "client/console.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "storage/store.h"
 
 namespace symbolon::cli {
 namespace {
 
-using storage::WriteFileAtomically;
+using files::WriteFileAtomically;
 
 constexpr char kRequestFormat[] = "symbolon-node/v1";
 constexpr size_t kMaxRequestBytes = 64 << 10;
@@ -57,8 +57,8 @@ absl::StatusOr<ledger::Node> MakeNodeFolder(const Path& folder, const NodePlan& 
   const SigningKey cosigning_key = SigningKey::Generate();
   node.log_key = log_key.public_key();
   node.cosigning_key = cosigning_key.public_key();
-  RETURN_IF_ERROR(storage::WriteKeyFile((folder / "log.key").string(), log_key));
-  RETURN_IF_ERROR(storage::WriteKeyFile((folder / "cosigning.key").string(), cosigning_key));
+  RETURN_IF_ERROR(files::WriteKeyFile((folder / "log.key").string(), log_key));
+  RETURN_IF_ERROR(files::WriteKeyFile((folder / "cosigning.key").string(), cosigning_key));
   if (!plan.founding) {
     RETURN_IF_ERROR(WriteFileAtomically((folder / "authorities.pem").string(), plan.authorities, 0644));
   }
@@ -89,7 +89,7 @@ absl::Status WriteNodeRequest(const Path& file, const ledger::AddNode& request) 
 }
 
 absl::StatusOr<ledger::AddNode> ReadNodeRequest(const std::string& file) {
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMaxRequestBytes));
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxRequestBytes));
   const Json json = ParseJson(text);
   const auto wrong = [&](const std::string& what) {
     return absl::InvalidArgumentError(fmt::format("{}: {}", file, what));
@@ -127,7 +127,7 @@ absl::StatusOr<std::unique_ptr<api::Client>> ConnectToNode(const ClientProfile& 
                                                            const std::string& node, int timeout_ms) {
   auto client = ConnectTo(profile, node, timeout_ms);
   if (!absl::IsNotFound(client.status())) return client;
-  if (!storage::FileExists(node)) {
+  if (!files::FileExists(node)) {
     return Annotate(client.status(), "one that is no member yet is named by its request.json");
   }
   ASSIGN_OR_RETURN(const ledger::AddNode request, ReadNodeRequest(node));

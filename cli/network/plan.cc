@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "base/toml_table.h"
+#include "client/governance/requests.h"
 #include "identity/catalogue/catalogue.h"
 
 namespace symbolon::cli {
@@ -67,18 +68,6 @@ absl::StatusOr<NetworkPlan> ParseNetworkPlan(const std::string& toml, const std:
   ASSIGN_OR_RETURN(int64_t threshold, table.IntegerOr("steward_threshold", 1, stewards, stewards / 2 + 1));
   plan.steward_threshold = static_cast<int>(threshold);
   return plan;
-}
-
-absl::StatusOr<std::vector<uint16_t>> RecordTypesNamed(const std::vector<std::string>& names) {
-  std::set<uint16_t> types;
-  for (const std::string& name : names) {
-    const identity::RecordType* const type = identity::FindRecordType(name);
-    if (type == nullptr) {
-      return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", name));
-    }
-    types.insert(type->type);
-  }
-  return std::vector<uint16_t>(types.begin(), types.end());
 }
 
 std::string TrainingPlan() {

@@ -31,9 +31,6 @@ struct NetworkPlan {
 // Refuses unknown fields, agencies named twice, unknown record types and roles; errors name file, line and field.
 absl::StatusOr<NetworkPlan> ParseNetworkPlan(const std::string& toml, const std::string& file_name);
 
-// Their numbers, ascending, each once. InvalidArgument for a name that is no record type.
-absl::StatusOr<std::vector<uint16_t>> RecordTypesNamed(const std::vector<std::string>& names);
-
 // THA-DOPA and BGD-ORG (births), PHL-PSA (identity documents), VNM-XNC (travel documents), UNHCR-REG
 // (protection status), every one with all four roles, on free ports of 127.0.0.1. As text, so that it can be
 // written out, read and changed.

@@ -9,11 +9,12 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "cli/console.h"
 #include "cli/network/node_folder.h"
 #include "cli/network/process.h"
 #include "client/connect.h"
+#include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -38,7 +39,7 @@ std::vector<NodeFolder> FoundingNodes(const Path& network, const std::vector<std
 // What a node says of itself, as its own operator asks.
 absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node) {
   const Path profile_file = Profile(node.dir.parent_path().parent_path(), node.agency, "operator");
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node.node, kCallTimeoutMs));
   return client->State();
 }
@@ -46,7 +47,7 @@ absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node) {
 // A node answers those whom the members have let in. Before they admit a new agency, and after one has left, its own node tells it
 // nothing.
 bool IsOfNoMember(const NodeFolder& node, const absl::Status& status) {
-  const bool was_added = storage::FileExists(NodeRequest(node.dir).string());
+  const bool was_added = files::FileExists(NodeRequest(node.dir).string());
   return absl::IsPermissionDenied(status) || (was_added && absl::IsNotFound(status));
 }
 
@@ -56,7 +57,7 @@ bool RunsIn(const Path& dir) {
 
 absl::Status StartIn(const Path& dir) {
   if (RunsIn(dir)) return absl::OkStatus();
-  if (!storage::FileExists(ConfigIn(dir).string())) {
+  if (!files::FileExists(ConfigIn(dir).string())) {
     return absl::NotFoundError(fmt::format("{} is missing", ConfigIn(dir).string()));
   }
   ASSIGN_OR_RETURN(Path program, Sibling("symbolond"));
@@ -130,7 +131,7 @@ absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes
 }  // namespace
 
 absl::StatusOr<std::vector<std::string>> AgenciesOf(const Path& network) {
-  ASSIGN_OR_RETURN(Bytes bytes, storage::ReadWholeFile(GenesisFile(network), kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(GenesisFile(network), kMaxGenesisBytes));
   ASSIGN_OR_RETURN(ledger::Genesis genesis, ledger::DecodeGenesis(bytes));
   std::vector<std::string> out;
   for (const ledger::Agency& agency : genesis.registry.agencies) {
@@ -141,11 +142,11 @@ absl::StatusOr<std::vector<std::string>> AgenciesOf(const Path& network) {
 
 absl::StatusOr<ledger::Registry> MembersKnownIn(const Path& network) {
   ASSIGN_OR_RETURN(const Bytes genesis,
-                   storage::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
+                   files::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
   ASSIGN_OR_RETURN(ledger::Trust newest, ledger::Trust::FromGenesis(genesis));
   std::error_code ignored;
   for (const auto& agency : std::filesystem::directory_iterator(network, ignored)) {
-    const auto profile = LoadProfile(Profile(network, agency.path().filename().string(), "operator"));
+    const auto profile = LoadProfile(Profile(network, agency.path().filename().string(), "operator"), Remark);
     if (!profile.ok()) continue;
     auto known = LoadTrust(*profile);
     if (known.ok() && known->membership().version > newest.membership().version) newest = *std::move(known);
@@ -157,7 +158,7 @@ absl::StatusOr<std::vector<NodeFolder>> NodesOf(const Path& network) {
   ASSIGN_OR_RETURN(const std::vector<std::string> agencies, AgenciesOf(network));
   std::vector<NodeFolder> nodes = FoundingNodes(network, agencies);
   // The folder may be that of one agency, which founded the network or joined it later.
-  std::erase_if(nodes, [](const NodeFolder& node) { return !storage::FileExists(node.dir.string()); });
+  std::erase_if(nodes, [](const NodeFolder& node) { return !files::FileExists(node.dir.string()); });
   for (const Path& request : NodeRequestsIn(network)) {
     const Path folder = request.parent_path();
     nodes.push_back({folder.parent_path().filename().string(), folder, request.string()});

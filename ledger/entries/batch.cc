@@ -1,19 +1,15 @@
 #include "ledger/entries/batch.h"
 
-#include <cstring>
-
 #include "base/encoding.h"
 #include "base/labels.h"
+#include "base/status_macros.h"
+#include "ledger/entries/signed_payload.h"
 
 namespace symbolon::ledger {
 
 Bytes EncodeBatchHeader(const BatchHeader& header) {
   Writer out;
-  out.Label(labels::kBatch)
-      .Fixed(header.network)
-      .Vec8(header.issuer)
-      .U32(header.key_id)
-      .U64(header.sequence)
+  WriteSigner(out.Label(labels::kBatch), header)
       .U16(header.record_type)
       .U8(header.version)
       .U32(header.count)
@@ -24,8 +20,7 @@ Bytes EncodeBatchHeader(const BatchHeader& header) {
 }
 
 Bytes SignBatch(const BatchHeader& header, const SigningKey& key) {
-  const Bytes bytes = EncodeBatchHeader(header);
-  return EncodeSignedBatch(bytes, key.Sign(bytes));
+  return WithSignature(EncodeBatchHeader(header), key);
 }
 
 Bytes EncodeSignedBatch(ByteView header_bytes, const Signature& signature) {
@@ -39,12 +34,7 @@ absl::StatusOr<SignedBatch> DecodeSignedBatch(ByteView payload) {
   SignedBatch result;
   BatchHeader& header = result.header;
   in.Label(labels::kBatch);
-  header.network = in.Fixed32("network");
-  header.issuer = in.Vec8("issuer");
-  header.key_id = in.U32("key id");
-  if (in.ok() && header.key_id == 0) in.Fail("key id", "key ids begin with 1");
-  header.sequence = in.U64("sequence");
-  if (in.ok() && header.sequence == 0) in.Fail("sequence", "sequences begin with 1");
+  ReadSigner(in, header);
   header.record_type = in.U16("record type");
   header.version = in.U8("version");
   header.count = in.U32("count");
@@ -52,10 +42,7 @@ absl::StatusOr<SignedBatch> DecodeSignedBatch(ByteView payload) {
   header.commitment_root = in.Fixed32("commitment root");
   header.tag_root = in.Fixed32("tag root");
   header.issue_time_s = in.U64("issue time");
-  result.signed_bytes = payload.substr(0, payload.size() - in.remaining());
-  const ByteView signature = in.Raw(result.signature.size(), "signature");
-  if (absl::Status end = in.ExpectEnd(); !end.ok()) return end;
-  std::memcpy(result.signature.data(), signature.data(), result.signature.size());
+  RETURN_IF_ERROR(ReadSignature(in, payload, result));
   return result;
 }
 

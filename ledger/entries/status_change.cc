@@ -5,6 +5,8 @@
 
 #include "base/encoding.h"
 #include "base/labels.h"
+#include "base/status_macros.h"
+#include "ledger/entries/signed_payload.h"
 
 namespace symbolon::ledger {
 namespace {
@@ -41,12 +43,7 @@ std::string_view StatusName(Status status) {
 
 Bytes EncodeStatusTransaction(const StatusTransaction& transaction) {
   Writer out;
-  out.Label(labels::kStatus)
-      .Fixed(transaction.network)
-      .Vec8(transaction.issuer)
-      .U32(transaction.key_id)
-      .U64(transaction.sequence)
-      .U16(static_cast<uint16_t>(transaction.changes.size()));
+  WriteSigner(out.Label(labels::kStatus), transaction).U16(static_cast<uint16_t>(transaction.changes.size()));
   for (const StatusChange& change : transaction.changes) {
     out.U64(change.attestation_number)
         .U8(static_cast<uint8_t>(change.status))
@@ -56,14 +53,7 @@ Bytes EncodeStatusTransaction(const StatusTransaction& transaction) {
 }
 
 Bytes SignStatusTransaction(const StatusTransaction& transaction, const SigningKey& key) {
-  const Bytes bytes = EncodeStatusTransaction(transaction);
-  return EncodeSignedStatusTransaction(bytes, key.Sign(bytes));
-}
-
-Bytes EncodeSignedStatusTransaction(ByteView transaction_bytes, const Signature& signature) {
-  Bytes out(transaction_bytes);
-  out.append(View(signature));
-  return out;
+  return WithSignature(EncodeStatusTransaction(transaction), key);
 }
 
 absl::StatusOr<SignedStatusTransaction> DecodeSignedStatusTransaction(ByteView payload) {
@@ -71,12 +61,7 @@ absl::StatusOr<SignedStatusTransaction> DecodeSignedStatusTransaction(ByteView p
   SignedStatusTransaction result;
   StatusTransaction& transaction = result.transaction;
   in.Label(labels::kStatus);
-  transaction.network = in.Fixed32("network");
-  transaction.issuer = in.Vec8("issuer");
-  transaction.key_id = in.U32("key id");
-  if (in.ok() && transaction.key_id == 0) in.Fail("key id", "key ids begin with 1");
-  transaction.sequence = in.U64("sequence");
-  if (in.ok() && transaction.sequence == 0) in.Fail("sequence", "sequences begin with 1");
+  ReadSigner(in, transaction);
   const uint16_t count = in.U16("changes");
   if (in.ok() && (count == 0 || count > kMaxStatusChanges))
     in.Fail("changes", "number of changes out of range");
@@ -88,10 +73,7 @@ absl::StatusOr<SignedStatusTransaction> DecodeSignedStatusTransaction(ByteView p
     }
     transaction.changes.push_back(change);
   }
-  result.signed_bytes = payload.substr(0, payload.size() - in.remaining());
-  const ByteView signature = in.Raw(result.signature.size(), "signature");
-  if (absl::Status end = in.ExpectEnd(); !end.ok()) return end;
-  std::memcpy(result.signature.data(), signature.data(), result.signature.size());
+  RETURN_IF_ERROR(ReadSignature(in, payload, result));
   return result;
 }
 

@@ -45,7 +45,6 @@ struct SignedStatusTransaction {
 
 Bytes EncodeStatusTransaction(const StatusTransaction& transaction);
 Bytes SignStatusTransaction(const StatusTransaction& transaction, const SigningKey& key);
-Bytes EncodeSignedStatusTransaction(ByteView transaction_bytes, const Signature& signature);
 // InvalidArgument unless the payload is exactly one signed status transaction within the limits, with changes
 // in order. Does not verify; whether the changes may be made is for the state to say.
 absl::StatusOr<SignedStatusTransaction> DecodeSignedStatusTransaction(ByteView payload);

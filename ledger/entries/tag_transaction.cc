@@ -1,19 +1,15 @@
 #include "ledger/entries/tag_transaction.h"
 
-#include <cstring>
-
 #include "base/encoding.h"
 #include "base/labels.h"
+#include "base/status_macros.h"
+#include "ledger/entries/signed_payload.h"
 
 namespace symbolon::ledger {
 
 Bytes EncodeTagTransaction(const TagTransaction& transaction) {
-  return Writer()
-      .Label(labels::kTags)
-      .Fixed(transaction.network)
-      .Vec8(transaction.issuer)
-      .U32(transaction.key_id)
-      .U64(transaction.sequence)
+  Writer out;
+  return WriteSigner(out.Label(labels::kTags), transaction)
       .U64(transaction.first_attestation_number)
       .U32(transaction.count)
       .Fixed(transaction.tag_root)
@@ -21,14 +17,7 @@ Bytes EncodeTagTransaction(const TagTransaction& transaction) {
 }
 
 Bytes SignTagTransaction(const TagTransaction& transaction, const SigningKey& key) {
-  const Bytes bytes = EncodeTagTransaction(transaction);
-  return EncodeSignedTagTransaction(bytes, key.Sign(bytes));
-}
-
-Bytes EncodeSignedTagTransaction(ByteView transaction_bytes, const Signature& signature) {
-  Bytes out(transaction_bytes);
-  out.append(View(signature));
-  return out;
+  return WithSignature(EncodeTagTransaction(transaction), key);
 }
 
 absl::StatusOr<SignedTagTransaction> DecodeSignedTagTransaction(ByteView payload) {
@@ -36,22 +25,14 @@ absl::StatusOr<SignedTagTransaction> DecodeSignedTagTransaction(ByteView payload
   SignedTagTransaction result;
   TagTransaction& transaction = result.transaction;
   in.Label(labels::kTags);
-  transaction.network = in.Fixed32("network");
-  transaction.issuer = in.Vec8("issuer");
-  transaction.key_id = in.U32("key id");
-  if (in.ok() && transaction.key_id == 0) in.Fail("key id", "key ids begin with 1");
-  transaction.sequence = in.U64("sequence");
-  if (in.ok() && transaction.sequence == 0) in.Fail("sequence", "sequences begin with 1");
+  ReadSigner(in, transaction);
   transaction.first_attestation_number = in.U64("first attestation number");
   transaction.count = in.U32("count");
   if (in.ok() && (transaction.count == 0 || transaction.count > kMaxBatchCount)) {
     in.Fail("count", "out of range");
   }
   transaction.tag_root = in.Fixed32("tag root");
-  result.signed_bytes = payload.substr(0, payload.size() - in.remaining());
-  const ByteView signature = in.Raw(result.signature.size(), "signature");
-  if (absl::Status end = in.ExpectEnd(); !end.ok()) return end;
-  std::memcpy(result.signature.data(), signature.data(), result.signature.size());
+  RETURN_IF_ERROR(ReadSignature(in, payload, result));
   return result;
 }
 

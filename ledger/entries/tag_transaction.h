@@ -35,8 +35,6 @@ struct SignedTagTransaction {
 
 Bytes EncodeTagTransaction(const TagTransaction& transaction);
 Bytes SignTagTransaction(const TagTransaction& transaction, const SigningKey& key);
-// With a signature made elsewhere over EncodeTagTransaction's bytes.
-Bytes EncodeSignedTagTransaction(ByteView transaction_bytes, const Signature& signature);
 // InvalidArgument unless the payload is exactly one signed tag transaction within the limits. Does not verify.
 absl::StatusOr<SignedTagTransaction> DecodeSignedTagTransaction(ByteView payload);
 

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <memory>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -73,7 +73,7 @@ absl::Status WriteCodePicture(const std::string& file, const std::string& text) 
       "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0} {0}\" shape-rendering=\"crispEdges\">"
       "<path fill=\"#fff\" d=\"M0 0h{0}v{0}H0z\"/><path stroke=\"#000\" d=\"{1}\"/></svg>\n",
       ModulesOf(code), PathOf(*code));
-  return storage::WriteFileAtomically(file, picture, 0600);
+  return files::WriteFileAtomically(file, picture, 0600);
 }
 
 }  // namespace symbolon::office

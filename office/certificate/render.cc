@@ -6,9 +6,9 @@
 #include <memory>
 
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
 #include "office/certificate/drawing_libraries.h"
 #include "office/certificate/fill.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -65,7 +65,7 @@ absl::Status CairoError(cairo_status_t status) {
 
 // Takes what Cairo writes, and keeps the first error for the caller.
 struct PdfOutput {
-  storage::GrowingFile file;
+  files::GrowingFile file;
   absl::Status status;
 
   static cairo_status_t Write(void* self, const unsigned char* data, unsigned int size) {
@@ -85,7 +85,7 @@ cairo_status_t AppendPng(void* png, const unsigned char* data, unsigned int size
 absl::Status RenderPdf(Templates& templates, const std::string& file,
                        const std::function<absl::Status(const PrintPage& print)>& pages) {
   RETURN_IF_ERROR(LoadDrawingLibraries());
-  ASSIGN_OR_RETURN(storage::GrowingFile growing, storage::GrowingFile::Create(file, 0600));
+  ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file, 0600));
   PdfOutput output{std::move(growing), absl::OkStatus()};
   const Drawn<cairo_surface_t> surface(cairo_pdf_surface_create_for_stream(&PdfOutput::Write, &output, 1, 1));
   const Drawn<cairo_t> drawing(cairo_create(surface.get()));

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
 #include "office/certificate/fill.h"
 #include "office/certificate/master_page.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -32,10 +32,10 @@ absl::StatusOr<const SvgNode*> Templates::Find(const identity::RecordType& type,
   if (const auto found = read_.find(name); found != read_.end()) return &found->second;
 
   const std::string path = folder_ + "/" + name;
-  const bool own = !folder_.empty() && storage::FileExists(path);
+  const bool own = !folder_.empty() && files::FileExists(path);
   std::string text;
   if (own) {
-    ASSIGN_OR_RETURN(text, storage::ReadWholeFile(path, kLargestTemplate));
+    ASSIGN_OR_RETURN(text, files::ReadWholeFile(path, kLargestTemplate));
   } else {
     text = MasterPage(type, *known);
   }
@@ -49,11 +49,11 @@ absl::StatusOr<std::string> WriteTemplate(const std::string& folder, const ident
                                           const std::string& language) {
   ASSIGN_OR_RETURN(const Language* const known, LanguageOf(language));
   const std::string path = folder + "/" + FileNameOf(type, language);
-  if (storage::FileExists(path)) {
+  if (files::FileExists(path)) {
     return absl::AlreadyExistsError(fmt::format("{} is there already; to begin anew, move it away", path));
   }
-  RETURN_IF_ERROR(storage::CreateDirectories(folder));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(path, MasterPage(type, *known)));
+  RETURN_IF_ERROR(files::CreateDirectories(folder));
+  RETURN_IF_ERROR(files::WriteFileAtomically(path, MasterPage(type, *known)));
   return path;
 }
 

@@ -7,7 +7,7 @@
 #include <cerrno>
 
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::office {
 
@@ -21,11 +21,11 @@ FileSource::~FileSource() {
 
 absl::StatusOr<std::unique_ptr<FileSource>> FileSource::Open(const std::string& file) {
   const int fd = open(file.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) return storage::ErrnoStatus(errno, "opening", file);
+  if (fd < 0) return files::ErrnoStatus(errno, "opening", file);
   return std::unique_ptr<FileSource>(new FileSource(file, fd));
 }
 
-identity::TableFile FileSource::AsTable() {
+TableFile FileSource::AsTable() {
   struct stat about {};
   const bool is_regular = fstat(fd_, &about) == 0 && S_ISREG(about.st_mode);
   return {[this](uint64_t at, char* buffer, size_t size) { return Read(at, buffer, size); },
@@ -43,12 +43,12 @@ absl::Status FileSource::ReadAll() {
 absl::StatusOr<size_t> FileSource::Read(uint64_t at, char* buffer, size_t size) {
   // A pipe cannot seek.
   if (at != position_ && lseek(fd_, static_cast<off_t>(at), SEEK_SET) < 0)
-    return storage::ErrnoStatus(errno, "reading", file_);
+    return files::ErrnoStatus(errno, "reading", file_);
   position_ = at;
   while (true) {
     const ssize_t n = read(fd_, buffer, size);
     if (n < 0 && errno == EINTR) continue;
-    if (n < 0) return storage::ErrnoStatus(errno, "reading", file_);
+    if (n < 0) return files::ErrnoStatus(errno, "reading", file_);
     crypto_generichash_update(&hash_, reinterpret_cast<unsigned char*>(buffer), static_cast<size_t>(n));
     position_ += static_cast<uint64_t>(n);
     return static_cast<size_t>(n);

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/bytes.h"
-#include "identity/import/table/table_row.h"
+#include "office/import/table/table_row.h"
 
 namespace symbolon::office {
 
@@ -20,7 +20,7 @@ class FileSource {
   FileSource& operator=(const FileSource&) = delete;
 
   // Valid as long as this object.
-  identity::TableFile AsTable();
+  TableFile AsTable();
   // Reads all of the file, for its hash.
   absl::Status ReadAll();
   // Of everything read so far, in the order of reading; ends the hash.

@@ -6,8 +6,8 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "files/seed_file.h"
 #include "ledger/entries/batch_limits.h"
-#include "storage/disk/seed_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -67,7 +67,7 @@ absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile&
           "{} has keys for look-ups that this program does not know: install a newer version", agency->id));
     }
     if (seeds.empty()) {
-      auto read = storage::ReadSeedFile(profile.lookup_seed_file);
+      auto read = files::ReadSeedFile(profile.lookup_seed_file);
       if (!read.ok()) {
         return absl::FailedPreconditionError(
             fmt::format("{}. Without it nobody would find the new records by look-up: copy it from where "

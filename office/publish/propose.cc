@@ -15,9 +15,8 @@ namespace {
 
 constexpr size_t kSamples = 5;
 
-symbolon::Json ColumnJson(const identity::SampleColumn& column, const identity::Proposal& proposal) {
-  using symbolon::Json;  // the documents of this room have another one
-  const identity::ProposedField* field = proposal.FieldOf(column.name);
+Json ColumnJson(const SampleColumn& column, const Proposal& proposal) {
+  const ProposedField* field = proposal.FieldOf(column.name);
   Json samples = Json::array(), values = Json::object();
   for (size_t i = 0; i < std::min(kSamples, column.values.size()); ++i)
     samples.push_back(column.values[i].first);
@@ -45,11 +44,10 @@ symbolon::Json ColumnJson(const identity::SampleColumn& column, const identity::
 
 }  // namespace
 
-absl::StatusOr<identity::Proposal> ProposeForFile(const std::string& file, identity::ProposalOptions options,
-                                                  const std::string& profile_file) {
+absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
+                                        const std::string& profile_file) {
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(identity::TableSample table,
-                   identity::ReadTableSample(source->AsTable(), options.answers));
+  ASSIGN_OR_RETURN(TableSample table, ReadTableSample(source->AsTable(), options.answers));
   options.find_provinces = ProvinceCodes;
   options.current_year = fmt::gmtime(std::time(nullptr)).tm_year + 1900;
   std::optional<Remembered> before;
@@ -63,17 +61,17 @@ absl::StatusOr<identity::Proposal> ProposeForFile(const std::string& file, ident
     const std::string& encoding = before->mapping.table.encoding;
     if (before->is_answered && std::ranges::count(table.encodings, encoding) > 0 &&
         options.answers.emplace("encoding", encoding).second) {
-      ASSIGN_OR_RETURN(table, identity::ReadTableSample(source->AsTable(), options.answers));
+      ASSIGN_OR_RETURN(table, ReadTableSample(source->AsTable(), options.answers));
     }
   } else if (!profile_file.empty()) {
-    ASSIGN_OR_RETURN(const identity::Proposal guess, identity::ProposeMapping(table, options));
+    ASSIGN_OR_RETURN(const Proposal guess, ProposeMapping(table, options));
     AddWhatWasSaid(profile_file, guess, options);
   }
-  return identity::ProposeMapping(std::move(table), options);
+  return ProposeMapping(std::move(table), options);
 }
 
-symbolon::Json ToJson(const identity::Question& question) {
-  symbolon::Json choices = symbolon::Json::array();
+Json ToJson(const Question& question) {
+  Json choices = Json::array();
   for (const auto& [answer, reads] : question.choices)
     choices.push_back({{"answer", answer}, {"reads", reads}});
   return {{"id", question.id},         {"kind", question.kind_name()},
@@ -82,15 +80,13 @@ symbolon::Json ToJson(const identity::Question& question) {
           {"open", question.open},     {"sentence", question.Sentence(true)}};
 }
 
-symbolon::Json ToJson(const identity::Proposal& proposal) {
-  using symbolon::Json;
+Json ToJson(const Proposal& proposal) {
   Json columns = Json::array(), constants = Json::object(), missing = Json::array(),
        questions = Json::array();
-  for (const identity::Question& question : proposal.questions) questions.push_back(ToJson(question));
-  const identity::TableSettings& settings = proposal.table.settings;
-  for (const identity::SampleColumn& column : proposal.table.columns)
-    columns.push_back(ColumnJson(column, proposal));
-  for (const identity::ProposedField& field : proposal.fields) {
+  for (const Question& question : proposal.questions) questions.push_back(ToJson(question));
+  const TableSettings& settings = proposal.table.settings;
+  for (const SampleColumn& column : proposal.table.columns) columns.push_back(ColumnJson(column, proposal));
+  for (const ProposedField& field : proposal.fields) {
     if (!field.constant.empty()) constants[std::string(field.slot->name)] = field.constant;
   }
   for (const identity::Slot* slot : proposal.missing) missing.push_back(slot->name);
@@ -105,7 +101,7 @@ symbolon::Json ToJson(const identity::Proposal& proposal) {
           {"missing", missing},
           {"placeholders", proposal.placeholders},
           {"questions", questions},
-          {"mapping", identity::MappingText(proposal)}};
+          {"mapping", MappingText(proposal)}};
 }
 
 }  // namespace symbolon::office

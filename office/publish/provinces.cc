@@ -6,9 +6,9 @@
 #include <sstream>
 
 #include "identity/canonical/iso3166.h"
-#include "identity/import/proposal/vocabulary.h"
 #include "office/certificate/subdivision.h"
 #include "office/certificate/words.h"
+#include "office/import/proposal/vocabulary.h"
 
 namespace symbolon::office {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 using WordSet = std::set<std::string>;
 
 WordSet WordsOf(const std::string& text) {
-  std::istringstream folded(identity::Folded(text));
+  std::istringstream folded(Folded(text));
   WordSet words;
   for (std::string word; folded >> word;) words.insert(word);
   return words;
@@ -52,7 +52,7 @@ std::string CountryWith(const std::vector<std::string>& names) {
 
 // "Murang'a" and "Muranga" are the same.
 std::string LettersOfName(const std::string& name) {
-  std::string letters = identity::Folded(name);
+  std::string letters = Folded(name);
   std::erase(letters, ' ');
   return letters;
 }

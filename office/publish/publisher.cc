@@ -11,15 +11,15 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "office/publish/file_source.h"
 #include "office/publish/known.h"
 #include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
 
-void NoteCorrection(const identity::ImportedRow& row, Comparison& found, PublishSummary& summary) {
+void NoteCorrection(const ImportedRow& row, Comparison& found, PublishSummary& summary) {
   ++summary.corrected;
   if (summary.corrections.size() == kMaxShown) return;
   HeldRecord& before = *found.before;
@@ -29,14 +29,13 @@ void NoteCorrection(const identity::ImportedRow& row, Comparison& found, Publish
                                  before.replaces.has_value()});
 }
 
-void NoteKept(const identity::ImportedRow& row, const Comparison& found, PublishSummary& summary) {
+void NoteKept(const ImportedRow& row, const Comparison& found, PublishSummary& summary) {
   if (found.kept_by_hand && summary.kept.size() < kMaxShown)
     summary.kept.push_back({row.line, found.before->by_hand->time_ms, {row.key, *row.record}});
 }
 
 // Each pair is told once: with both numbers if the other record is published, and by the lines if both are new.
-absl::Status NoteTwice(Vault& vault, identity::ImportedRow& row, const Comparison& found,
-                       PublishSummary& summary) {
+absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, PublishSummary& summary) {
   std::optional<Bytes> other;
   if (found.known == Known::kNew) {
     ASSIGN_OR_RETURN(other, vault.SamePerson(*row.record, row.key));
@@ -67,7 +66,7 @@ class Publisher {
   }
 
   // The survey's question about each good row: a reason to refuse it, or "".
-  absl::StatusOr<std::string> Check(identity::ImportedRow& row) {
+  absl::StatusOr<std::string> Check(ImportedRow& row) {
     if (++checked_ % options_.batch_size == 0) RETURN_IF_ERROR(LetOthersWork());
     ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, *row.record, row.key));
     if (found.known == Known::kEnded && options_.again) brought_back_.push_back(row.line);
@@ -101,11 +100,11 @@ class Publisher {
                                               summary_.corrected == 1 ? "version" : "versions"));
   }
 
-  absl::Status PublishRows(const identity::Mapping& mapping, const Survey& survey) {
+  absl::Status PublishRows(const Mapping& mapping, const Survey& survey) {
     keep_until_ms_ = NowMs() + mapping.keep_years * kMsPerYear;
     ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
-    ASSIGN_OR_RETURN(std::unique_ptr<identity::RecordReader> records, OpenRecords(*source, mapping));
-    identity::ImportedRow row;
+    ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
+    ImportedRow row;
     for (uint64_t done = 0;; ++done) {
       ASSIGN_OR_RETURN(const bool more, records->Next(row));
       if (!more) break;
@@ -139,7 +138,7 @@ class Publisher {
         fmt::format("{} changed while it was being published; run again when it is at rest", options_.file));
   }
 
-  absl::Status Take(identity::ImportedRow& row) {
+  absl::Status Take(ImportedRow& row) {
     if (!row.ok()) return options_.skip_bad ? absl::OkStatus() : FileChanged();
     ASSIGN_OR_RETURN(const Comparison found, CompareWithVault(vault_, *row.record, row.key));
     const Known known = found.known;
@@ -200,9 +199,9 @@ std::string BadRowsFile(const PublishOptions& options) {
 }  // namespace
 
 absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* vault) {
-  ASSIGN_OR_RETURN(const identity::Mapping mapping, LoadMapping(options));
+  ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
   PublishSummary summary;
-  const auto compare = [&](identity::ImportedRow& row) -> absl::StatusOr<std::string> {
+  const auto compare = [&](ImportedRow& row) -> absl::StatusOr<std::string> {
     if (vault == nullptr) return "";
     ASSIGN_OR_RETURN(Comparison found, CompareWithVault(*vault, *row.record, row.key));
     if (found.known == Known::kOtherPerson) return kReasonOtherPerson;
@@ -219,12 +218,11 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
 }
 
 absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options) {
-  ASSIGN_OR_RETURN(const identity::Mapping mapping, LoadMapping(options));
+  ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
   Publisher publisher(registrar, vault, options);
   RETURN_IF_ERROR(publisher.Begin());
-  ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, [&](identity::ImportedRow& row) {
-                     return publisher.Check(row);
-                   }));
+  ASSIGN_OR_RETURN(Survey survey,
+                   SurveyFile(options.file, mapping, [&](ImportedRow& row) { return publisher.Check(row); }));
   PublishSummary& summary = publisher.summary();
   Report(survey, summary);
   if (survey.bad > 0) {

@@ -15,8 +15,8 @@
 #include <string>
 #include <vector>
 
-#include "identity/import/importer.h"
 #include "identity/record.h"
+#include "office/import/importer.h"
 #include "office/publish/registrar.h"
 
 namespace symbolon::office {
@@ -29,11 +29,11 @@ inline constexpr size_t kMostExamples = 10;
 // Why a row is bad, or what is odd about it.
 struct Refused {
   uint64_t line = 0;
-  std::string column;             // empty for the whole row
-  std::string reason;             // a code
-  std::string why;                // the same in a sentence
-  uint64_t earlier_line = 0;      // the row that has the same, if that is the reason
-  identity::RowAsItStands row{};  // personal data: only for the person who has the file
+  std::string column;         // empty for the whole row
+  std::string reason;         // a code
+  std::string why;            // the same in a sentence
+  uint64_t earlier_line = 0;  // the row that has the same, if that is the reason
+  RowAsItStands row{};        // personal data: only for the person who has the file
 
   std::string Text() const {
     const std::string other = earlier_line == 0 ? "" : " See line " + std::to_string(earlier_line) + ".";

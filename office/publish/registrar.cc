@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "api/refusal.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/files.h"
@@ -16,27 +17,25 @@
 #include "client/receipt_check.h"
 #include "client/revocation.h"
 #include "client/status_change.h"
+#include "files/atomic_file.h"
 #include "identity/commit.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
 #include "office/publish/lookup_tags.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
 
 absl::Status WaitForLock(int fd, const std::string& path) {
   while (flock(fd, LOCK_EX) != 0) {
-    if (errno != EINTR) return storage::ErrnoStatus(errno, "locking", path);
+    if (errno != EINTR) return files::ErrnoStatus(errno, "locking", path);
   }
   return absl::OkStatus();
 }
 
-// Of a rejected transaction.
-bool IsEndedKey(const absl::Status& rejected) {
-  const std::string_view ended = ledger::VerdictName(ledger::Verdict::kKeyNotValid);
-  return std::string(rejected.message()).find(ended) != std::string::npos;
+bool IsEndedKey(const absl::Status& status) {
+  return api::IsRejectedAs(status, ledger::Verdict::kKeyNotValid);
 }
 
 absl::Status WithNextStep(const absl::Status& rejected) {
@@ -67,8 +66,8 @@ absl::StatusOr<std::unique_ptr<Registrar>> Registrar::Open(const ClientProfile& 
   ASSIGN_OR_RETURN(registrar->trust_, LoadTrust(profile));
   RETURN_IF_ERROR(registrar->LoadKey());
   const std::string folder = Path(profile.batch_key_file).parent_path() / ".";
-  registrar->key_folder_ = storage::FileDescriptor(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!registrar->key_folder_.valid()) return storage::ErrnoStatus(errno, "opening", folder);
+  registrar->key_folder_ = files::FileDescriptor(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (!registrar->key_folder_.valid()) return files::ErrnoStatus(errno, "opening", folder);
   RETURN_IF_ERROR(registrar->LockKey(/*quietly=*/false));
   registrar->client_ = std::move(client);
   return registrar;
@@ -79,8 +78,8 @@ absl::StatusOr<std::unique_ptr<Registrar>> Registrar::Open(const ClientProfile& 
 // lets others work would take the folder back before they wake up.
 absl::Status Registrar::LockKey(bool quietly) {
   const std::string& key = profile_.batch_key_file;
-  const storage::FileDescriptor next(open(key.c_str(), O_RDONLY | O_CLOEXEC));
-  if (!next.valid()) return storage::ErrnoStatus(errno, "opening", key);
+  const files::FileDescriptor next(open(key.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!next.valid()) return files::ErrnoStatus(errno, "opening", key);
   RETURN_IF_ERROR(WaitForLock(next.get(), key));
   if (flock(key_folder_.get(), LOCK_EX | LOCK_NB) == 0) return absl::OkStatus();
   if (!quietly) options_.note("another command works with the same batch key: waiting for our turn");
@@ -188,7 +187,7 @@ absl::StatusOr<api::Submitted> Registrar::Send(VaultBatch& batch) {
     ASSIGN_OR_RETURN(const ledger::SignedBatch header, ledger::DecodeSignedBatch(batch.signed_batch));
     const uint64_t sequence = header.header.sequence;
     absl::StatusOr<api::Submitted> answer = client_->SubmitBatch(batch.signed_batch, batch.body);
-    if (IsRejected(answer.status())) {
+    if (api::IsRejected(answer.status())) {
       if (IsEndedKey(answer.status())) {
         RETURN_IF_ERROR(FollowKeys(api::Freshness::Mode::kLinearizable).status());
       }
@@ -280,7 +279,7 @@ absl::Status Registrar::ChangeStatus(std::vector<ledger::StatusChange> changes) 
     const absl::Status sent =
         SubmitStatusChange(profile_, *client_, *trust_, std::move(missing), options_.retry_for_ms).status();
     if (sent.ok()) return vault_.CountTransaction();
-    if (const uint32_t refused = profile_.batch_key_id; IsRejected(sent) && IsEndedKey(sent)) {
+    if (const uint32_t refused = profile_.batch_key_id; IsEndedKey(sent)) {
       RETURN_IF_ERROR(FollowKeys(api::Freshness::Mode::kLinearizable).status());
       if (profile_.batch_key_id != refused) continue;
     }

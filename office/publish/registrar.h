@@ -12,10 +12,10 @@
 #include "api/client.h"
 #include "base/ed25519.h"
 #include "client/profile.h"
+#include "files/file_descriptor.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/proofs/trust.h"
 #include "office/vault/vault.h"
-#include "storage/disk/file_descriptor.h"
 
 namespace symbolon::office {
 
@@ -118,7 +118,7 @@ class Registrar {
   ClientProfile profile_;
   Vault& vault_;
   RegistrarOptions options_;
-  storage::FileDescriptor key_folder_;
+  files::FileDescriptor key_folder_;
   std::optional<SigningKey> key_;
   std::unique_ptr<api::Client> client_;
   std::optional<ledger::Trust> trust_;

@@ -9,9 +9,9 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "files/atomic_file.h"
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -26,7 +26,7 @@ std::filesystem::path FolderFor(const std::string& profile_file) {
 std::filesystem::path FileFor(const std::string& profile_file, const std::vector<std::string>& columns,
                               bool is_answered) {
   std::set<std::string> names;
-  for (const std::string& name : columns) names.insert(is_answered ? identity::ColumnKey(name) : name);
+  for (const std::string& name : columns) names.insert(is_answered ? ColumnKey(name) : name);
   names.erase("");
   std::erase_if(names, [](const std::string& name) { return name.starts_with(kReasonsSign); });
   std::string all;
@@ -44,38 +44,36 @@ std::vector<Remembered> AllRemembered(const std::string& profile_file) {
   std::sort(files.rbegin(), files.rend());
   std::vector<Remembered> mappings;
   for (const auto& [time, file] : files) {
-    const absl::StatusOr<Bytes> text = storage::ReadWholeFile(file, kMaxMappingBytes);
-    absl::StatusOr<identity::Mapping> mapping = identity::ParseMapping(text.value_or(""), file);
+    const absl::StatusOr<Bytes> text = files::ReadWholeFile(file, kMaxMappingBytes);
+    absl::StatusOr<Mapping> mapping = ParseMapping(text.value_or(""), file);
     if (mapping.ok()) mappings.push_back({*std::move(mapping), file.ends_with(kAnsweredEnding)});
   }
   return mappings;
 }
 
 // Whether the table has all columns of the field, and no other field needs one of them.
-bool CanBeChosen(const identity::FieldMapping& said, const identity::Mapping& mapping,
-                 const identity::TableSample& table) {
+bool CanBeChosen(const FieldMapping& said, const Mapping& mapping, const TableSample& table) {
   return !said.columns.empty() && std::ranges::all_of(said.columns, [&](const std::string& name) {
-    const auto uses = std::ranges::count_if(mapping.fields, [&](const identity::FieldMapping& field) {
+    const auto uses = std::ranges::count_if(mapping.fields, [&](const FieldMapping& field) {
       return std::ranges::find(field.columns, name) != field.columns.end();
     });
-    return uses == 1 &&
-           std::ranges::find(table.columns, name, &identity::SampleColumn::name) != table.columns.end();
+    return uses == 1 && std::ranges::find(table.columns, name, &SampleColumn::name) != table.columns.end();
   });
 }
 
-void AddTexts(const identity::FieldMapping& said, bool is_answered, const identity::TableSample& table,
-              identity::ProposalOptions& options) {
+void AddTexts(const FieldMapping& said, bool is_answered, const TableSample& table,
+              ProposalOptions& options) {
   if (!said.values || said.columns.size() != 1) return;
-  const auto column = std::ranges::find(table.columns, said.columns.front(), &identity::SampleColumn::name);
+  const auto column = std::ranges::find(table.columns, said.columns.front(), &SampleColumn::name);
   if (column == table.columns.end()) return;
   // M is a woman beside H, and a man beside F.
   const bool has_same_codes = std::ranges::all_of(column->values, [&](const auto& value) {
-    return said.values->contains(value.first) || identity::IsNone(value.first);
+    return said.values->contains(value.first) || IsNone(value.first);
   });
   if (said.slot->type == identity::ValueType::kSex && !(is_answered && has_same_codes)) return;
   for (const auto& [text, rows] : column->values) {
     const auto value = said.values->find(text);
-    if (value != said.values->end() && !identity::HasNoWord(text))
+    if (value != said.values->end() && !HasNoWord(text))
       options.chosen_values.emplace(std::pair(std::string(said.slot->name), text), value->second);
   }
 }
@@ -83,25 +81,24 @@ void AddTexts(const identity::FieldMapping& said, bool is_answered, const identi
 }  // namespace
 
 absl::StatusOr<std::optional<Remembered>> RememberedMapping(const std::string& profile_file,
-                                                            const identity::TableSample& table) {
+                                                            const TableSample& table) {
   std::vector<std::string> names;
-  std::ranges::transform(table.columns, std::back_inserter(names), &identity::SampleColumn::name);
+  std::ranges::transform(table.columns, std::back_inserter(names), &SampleColumn::name);
   for (const bool is_answered : {true, false}) {
     const std::string file = FileFor(profile_file, names, is_answered).string();
-    if (!storage::FileExists(file)) continue;
-    ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMaxMappingBytes));
-    ASSIGN_OR_RETURN(identity::Mapping mapping, identity::ParseMapping(text, file));
+    if (!files::FileExists(file)) continue;
+    ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxMappingBytes));
+    ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(text, file));
     return Remembered{std::move(mapping), is_answered};
   }
   return std::nullopt;
 }
 
-void AddWhatWasSaid(const std::string& profile_file, const identity::Proposal& guess,
-                    identity::ProposalOptions& options) {
+void AddWhatWasSaid(const std::string& profile_file, const Proposal& guess, ProposalOptions& options) {
   for (const auto& [mapping, is_answered] : AllRemembered(profile_file)) {
     if (mapping.type != guess.type) continue;
-    for (const identity::FieldMapping& said : mapping.fields) {
-      const identity::ProposedField* now = guess.FieldFor(*said.slot);
+    for (const FieldMapping& said : mapping.fields) {
+      const ProposedField* now = guess.FieldFor(*said.slot);
       if (now != nullptr && now->columns == said.columns) {
         AddTexts(said, is_answered, guess.table, options);
         continue;
@@ -117,20 +114,19 @@ void AddWhatWasSaid(const std::string& profile_file, const identity::Proposal& g
 
 absl::Status RememberMapping(const std::string& profile_file, const std::string& table_file,
                              const std::string& mapping_file) {
-  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(mapping_file, kMaxMappingBytes));
-  ASSIGN_OR_RETURN(const identity::Mapping mapping, identity::ParseMapping(text, mapping_file));
+  ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(mapping_file, kMaxMappingBytes));
+  ASSIGN_OR_RETURN(const Mapping mapping, ParseMapping(text, mapping_file));
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(table_file));
-  ASSIGN_OR_RETURN(const std::unique_ptr<identity::Table> table,
-                   identity::OpenTableFor(mapping, source->AsTable()));
+  ASSIGN_OR_RETURN(const std::unique_ptr<Table> table, OpenTableFor(mapping, source->AsTable()));
   bool is_answered = true;
-  for (size_t at = 0; (at = text.find(identity::kOpenQuestion, at)) != Bytes::npos; is_answered = false)
+  for (size_t at = 0; (at = text.find(kOpenQuestion, at)) != Bytes::npos; is_answered = false)
     text.erase(at, text.find('\n', at) - at);
   const std::filesystem::path file = FileFor(profile_file, table->header().fields, is_answered);
   std::error_code error;
   if (!is_answered) std::filesystem::remove(FileFor(profile_file, table->header().fields, true), error);
   std::filesystem::create_directory(file.parent_path(), error);
-  if (error) return storage::ErrnoStatus(error.value(), "making", file.parent_path().string());
-  return storage::WriteFileAtomically(file.string(), text);
+  if (error) return files::ErrnoStatus(error.value(), "making", file.parent_path().string());
+  return files::WriteFileAtomically(file.string(), text);
 }
 
 }  // namespace symbolon::office

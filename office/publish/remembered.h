@@ -6,25 +6,24 @@
 
 #include <string>
 
-#include "identity/import/mapping.h"
-#include "identity/import/proposal/proposal.h"
+#include "office/import/mapping.h"
+#include "office/import/proposal/proposal.h"
 
 namespace symbolon::office {
 
 struct Remembered {
-  identity::Mapping mapping;
+  Mapping mapping;
   // No question was open in it. Version 0.1.0 asked none, so its files may have wrong guesses that nobody has seen.
   bool is_answered = false;
 };
 
 // Empty when no table with these columns was published.
 absl::StatusOr<std::optional<Remembered>> RememberedMapping(const std::string& profile_file,
-                                                            const identity::TableSample& table);
+                                                            const TableSample& table);
 
 // For a table with other columns: adds what was said about single columns with the same names, in records of the same type.
 // `guess` is what the program makes of the table without it.
-void AddWhatWasSaid(const std::string& profile_file, const identity::Proposal& guess,
-                    identity::ProposalOptions& options);
+void AddWhatWasSaid(const std::string& profile_file, const Proposal& guess, ProposalOptions& options);
 
 // Comments that show cells of the table are not kept.
 absl::Status RememberMapping(const std::string& profile_file, const std::string& table_file,

@@ -8,11 +8,11 @@
 #include <ctime>
 
 #include "base/status_macros.h"
-#include "identity/import/damaged_letters.h"
-#include "identity/import/table/spreadsheet_text.h"
-#include "office/chip/chip_slots.h"
+#include "client/documents/chip/chip_slots.h"
+#include "files/atomic_file.h"
+#include "office/import/damaged_letters.h"
+#include "office/import/table/spreadsheet_text.h"
 #include "office/publish/file_source.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -40,13 +40,13 @@ std::string Why(std::string_view reason) {
   return "These rows have no family name. They will be published without it.";
 }
 
-Refused AsRefused(const identity::Refusal& r) {
+Refused AsRefused(const Refusal& r) {
   return {r.line, r.column, std::string(r.reason_code()), std::string(identity::ReasonSentence(r.reason)),
           r.earlier_line};
 }
 
 // Counts it, and keeps it to be shown unless there are many of the kind.
-void Note(const identity::RecordReader& records, Refused refused, std::vector<ReasonSum>& sums,
+void Note(const RecordReader& records, Refused refused, std::vector<ReasonSum>& sums,
           std::vector<Refused>& shown) {
   auto sum = std::ranges::find_if(
       sums, [&](const ReasonSum& s) { return s.column == refused.column && s.reason == refused.reason; });
@@ -62,15 +62,15 @@ void Note(const identity::RecordReader& records, Refused refused, std::vector<Re
   shown.push_back(std::move(refused));
 }
 
-void NoteBadRow(const identity::RecordReader& records, const identity::ImportedRow& row,
-                const std::string& other, Survey& survey) {
+void NoteBadRow(const RecordReader& records, const ImportedRow& row, const std::string& other,
+                Survey& survey) {
   ++survey.bad;
   BadRow bad{.line = row.line};
   const auto add = [&](Refused refused) {
     bad.reasons += (bad.reasons.empty() ? "" : " ") + refused.Text();
     Note(records, std::move(refused), survey.sums, survey.refusals);
   };
-  for (const identity::Refusal& r : row.refusals) {
+  for (const Refusal& r : row.refusals) {
     add(AsRefused(r));
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
@@ -78,10 +78,9 @@ void NoteBadRow(const identity::RecordReader& records, const identity::ImportedR
   survey.bad_rows.push_back(std::move(bad));
 }
 
-void NoteGoodRow(const identity::RecordReader& records, const identity::Mapping& mapping,
-                 identity::ImportedRow& row, Survey& survey) {
-  for (const identity::Refusal& w : row.warnings) Note(records, AsRefused(w), survey.warnings, survey.odd);
-  for (const identity::FieldMapping& field : mapping.fields) {
+void NoteGoodRow(const RecordReader& records, const Mapping& mapping, ImportedRow& row, Survey& survey) {
+  for (const Refusal& w : row.warnings) Note(records, AsRefused(w), survey.warnings, survey.odd);
+  for (const FieldMapping& field : mapping.fields) {
     const bool is_birth = field.slot->type == identity::ValueType::kBirthDate;
     const bool is_family = field.slot->presence == identity::Presence::kRequiredOneName;
     if (!is_birth && !is_family) continue;
@@ -110,14 +109,14 @@ void ForgetWhatIsUsual(Survey& survey) {
 }
 
 // What the file has instead, where that helps.
-void NameWhatIsThere(const identity::Table& table, Survey& survey) {
+void NameWhatIsThere(const Table& table, Survey& survey) {
   std::vector<std::string> sheets;
-  for (const identity::Table::SheetFit& sheet : table.sheets()) sheets.push_back(sheet.name);
+  for (const Table::SheetFit& sheet : table.sheets()) sheets.push_back(sheet.name);
   for (ReasonSum& sum : survey.sums) {
     if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn))
       sum.why += fmt::format(" The file has: {}.", fmt::join(table.header().fields, "; "));
     if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn) &&
-        std::ranges::any_of(table.header().fields, identity::HasDamagedLetters))
+        std::ranges::any_of(table.header().fields, HasDamagedLetters))
       sum.why += " Its letters look misread: does it have another encoding than the mapping says?";
     if (sum.reason == identity::ReasonName(identity::RejectCode::kSeveralSheets))
       sum.why += fmt::format(" Add --sheet with one of: {}.", fmt::join(sheets, "; "));
@@ -125,8 +124,8 @@ void NameWhatIsThere(const identity::Table& table, Survey& survey) {
 }
 
 // A column that is misread spoils rows that have no fault of their own.
-void NoteDoubts(const identity::RecordReader& records, Survey& survey) {
-  for (const identity::Refusal& doubt : records.Doubts()) {
+void NoteDoubts(const RecordReader& records, Survey& survey) {
+  for (const Refusal& doubt : records.Doubts()) {
     const Refused refused = AsRefused(doubt);
     survey.sums.insert(survey.sums.begin(),
                        {refused.column, refused.reason, refused.why, 1, std::to_string(doubt.line)});
@@ -139,9 +138,9 @@ void NoteDoubts(const identity::RecordReader& records, Survey& survey) {
 
 }  // namespace
 
-absl::StatusOr<identity::Mapping> LoadMapping(const PublishOptions& options) {
-  ASSIGN_OR_RETURN(Bytes text, storage::ReadWholeFile(options.mapping_file, kMaxMappingBytes));
-  ASSIGN_OR_RETURN(identity::Mapping mapping, identity::ParseMapping(text, options.mapping_file));
+absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options) {
+  ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(options.mapping_file, kMaxMappingBytes));
+  ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(text, options.mapping_file));
   if (!options.sheet.empty()) mapping.table.sheet = options.sheet;
   if (!options.record_type.empty() && options.record_type != mapping.type->name) {
     return absl::InvalidArgumentError(fmt::format("{} maps to record type {}, not {}", options.mapping_file,
@@ -150,23 +149,21 @@ absl::StatusOr<identity::Mapping> LoadMapping(const PublishOptions& options) {
   return mapping;
 }
 
-absl::StatusOr<std::unique_ptr<identity::RecordReader>> OpenRecords(FileSource& source,
-                                                                    const identity::Mapping& mapping) {
-  identity::ImportOptions options;
+absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(FileSource& source, const Mapping& mapping) {
+  ImportOptions options;
   randombytes_buf(options.fingerprint_key.data(), options.fingerprint_key.size());
   const std::time_t now = std::time(nullptr);
   options.current_year = fmt::gmtime(now).tm_year + 1900;
   options.today = fmt::format("{:%Y-%m-%d}", fmt::gmtime(now + kFirstToday));
-  options.read_chip = SetChipSlots;
-  return identity::RecordReader::Create(mapping, options, source.AsTable());
+  options.read_chip = documents::SetChipSlots;
+  return RecordReader::Create(mapping, options, source.AsTable());
 }
 
-absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mapping& mapping,
-                                  const RowCheck& check) {
+absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check) {
   ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(std::unique_ptr<identity::RecordReader> records, OpenRecords(*source, mapping));
+  ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
   Survey survey;
-  identity::ImportedRow row;
+  ImportedRow row;
   while (true) {
     ASSIGN_OR_RETURN(const bool more, records->Next(row));
     if (!more) break;
@@ -187,11 +184,10 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mappi
   return survey;
 }
 
-absl::Status WriteBadRows(const std::string& file, const identity::Mapping& mapping, const Survey& survey,
+absl::Status WriteBadRows(const std::string& file, const Mapping& mapping, const Survey& survey,
                           const std::string& out) {
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(const std::unique_ptr<identity::Table> table,
-                   identity::OpenTableFor(mapping, source->AsTable()));
+  ASSIGN_OR_RETURN(const std::unique_ptr<Table> table, OpenTableFor(mapping, source->AsTable()));
   const std::vector<std::string>& names = table->header().fields;
   // The reasons of an earlier round are out of date.
   const bool has_reasons = !names.empty() && names.front().starts_with(kReasonsSign);
@@ -200,10 +196,10 @@ absl::Status WriteBadRows(const std::string& file, const identity::Mapping& mapp
     if (table->is_workbook()) cells.resize(names.size());  // notes beside the table
     if (has_reasons && !cells.empty()) cells.erase(cells.begin());
     cells.insert(cells.begin(), reasons);
-    text += identity::SpreadsheetLine(cells, table->delimiter());
+    text += SpreadsheetLine(cells, table->delimiter());
   };
   add(kReasonsHeading, names);
-  identity::TableRow row;
+  TableRow row;
   for (const BadRow& bad : survey.bad_rows) {
     while (row.line < bad.line) {
       ASSIGN_OR_RETURN(const bool more, table->Next(row));
@@ -211,7 +207,7 @@ absl::Status WriteBadRows(const std::string& file, const identity::Mapping& mapp
     }
     add(bad.reasons, row.fields);
   }
-  return storage::WriteFileAtomically(out, text, 0600);
+  return files::WriteFileAtomically(out, text, 0600);
 }
 
 }  // namespace symbolon::office

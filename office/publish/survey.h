@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/bytes.h"
-#include "identity/import/importer.h"
+#include "office/import/importer.h"
 #include "office/publish/publisher.h"
 
 namespace symbolon::office {
@@ -48,20 +48,18 @@ struct Survey {
   Digest digest{};
 };
 
-absl::StatusOr<identity::Mapping> LoadMapping(const PublishOptions& options);
+absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options);
 
 // Reads the file through the mapping; `check` gets every good row and may refuse it with a reason.
-using RowCheck = std::function<absl::StatusOr<std::string>(identity::ImportedRow&)>;  // "" is good
-absl::StatusOr<Survey> SurveyFile(const std::string& file, const identity::Mapping& mapping,
-                                  const RowCheck& check);
+using RowCheck = std::function<absl::StatusOr<std::string>(ImportedRow&)>;  // "" is good
+absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check);
 
 // Writes the header and the survey's bad rows as CSV in UTF-8, with the reasons in a new first column. No cell is a formula
 // (spreadsheet_text.h). The same mapping reads the result, because of its byte order mark.
-absl::Status WriteBadRows(const std::string& file, const identity::Mapping& mapping, const Survey& survey,
+absl::Status WriteBadRows(const std::string& file, const Mapping& mapping, const Survey& survey,
                           const std::string& out);
 
 // A reader for a second look at the same file. `source` must outlive it.
-absl::StatusOr<std::unique_ptr<identity::RecordReader>> OpenRecords(class FileSource& source,
-                                                                    const identity::Mapping& mapping);
+absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(class FileSource& source, const Mapping& mapping);
 
 }  // namespace symbolon::office

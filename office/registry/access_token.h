@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "base/bytes.h"
-#include "office/documents/json.h"
+#include "client/documents/json.h"
 
 namespace symbolon::office {
 
@@ -21,7 +21,7 @@ class AuthKey {
 
   // The claims of a token ("Bearer ..." is the header's value). Unauthenticated unless the auth service has signed it (RS256)
   // for the country's configuration, and it has not expired at `now_s`, seconds since 1970.
-  absl::StatusOr<Json> Check(std::string_view authorization, int64_t now_s) const;
+  absl::StatusOr<documents::Json> Check(std::string_view authorization, int64_t now_s) const;
 
  private:
   explicit AuthKey(std::shared_ptr<EVP_PKEY> key) : key_(std::move(key)) {}

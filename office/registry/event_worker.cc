@@ -35,7 +35,7 @@ absl::Status EventWorker::Work(Done& done) {
 }
 
 absl::StatusOr<RegisteredEvent> EventWorker::Read(const std::string& event) {
-  ASSIGN_OR_RETURN(const Json json, client_.GetEvent(event));
+  ASSIGN_OR_RETURN(const documents::Json json, client_.GetEvent(event));
   return events_.Read(json);
 }
 

@@ -90,9 +90,10 @@ http::Response Front::Take(const http::Post& post) {
 }
 
 // OpenCRVS may have a new key.
-absl::StatusOr<Json> Front::CheckToken(std::string_view authorization) {
+absl::StatusOr<documents::Json> Front::CheckToken(std::string_view authorization) {
   const int64_t now = NowS();
-  absl::StatusOr<Json> claims = absl::UnavailableError("the public key of OpenCRVS is not known yet");
+  absl::StatusOr<documents::Json> claims =
+      absl::UnavailableError("the public key of OpenCRVS is not known yet");
   if (key_) claims = key_->Check(authorization, now);
   if (claims.ok() || now < key_asked_s_ + kAskForKeyEveryS) return claims;
   key_asked_s_ = now;
@@ -106,9 +107,9 @@ absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
   const bool for_paper = post.path == kPaperPath && parts_.signer;
   if (parts_.queue == nullptr || (!trigger && !for_paper))
     return absl::NotFoundError("nothing is configured for this path: see docs/opencrvs.md");
-  ASSIGN_OR_RETURN(const Json claims, CheckToken(post.authorization));
+  ASSIGN_OR_RETURN(const documents::Json claims, CheckToken(post.authorization));
   if (for_paper) {
-    ASSIGN_OR_RETURN(const Json request, ReadJson(post.body, "the request"));
+    ASSIGN_OR_RETURN(const documents::Json request, documents::ReadJson(post.body, "the request"));
     const int64_t now = NowS();
     if (now >= wrong_since_s_ + kOneDayS) {
       wrong_since_s_ = now;
@@ -121,7 +122,7 @@ absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
   // The client's scope hides events of other types, so they would wait for ever.
   if (parts_.event_types.contains(trigger->event_type) &&
       std::ranges::find(kActionsThatCount, trigger->action) != std::end(kActionsThatCount)) {
-    const std::string* event = FindString(claims, "eventId");
+    const std::string* event = documents::FindString(claims, "eventId");
     if (event == nullptr)
       return absl::InvalidArgumentError("the token names no event: pass on the one of the trigger");
     RETURN_IF_ERROR(parts_.queue->Add(*event, NowMs()));

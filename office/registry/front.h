@@ -8,8 +8,8 @@
 #include <set>
 #include <string>
 
+#include "client/documents/signer.h"
 #include "http/server.h"
-#include "office/documents/signer.h"
 #include "office/registry/access_token.h"
 #include "office/registry/event_queue.h"
 #include "office/registry/health.h"
@@ -26,8 +26,8 @@ class Front {
     std::unique_ptr<Vault> vault;
     std::unique_ptr<EventQueue> queue;  // null: OpenCRVS is not configured
     std::optional<OpenCrvsClient> opencrvs;
-    std::set<std::string> event_types;     // whose triggers count
-    std::optional<DocumentSigner> signer;  // for paper credentials
+    std::set<std::string> event_types;                // whose triggers count
+    std::optional<documents::DocumentSigner> signer;  // for paper credentials
     std::string status_lists;
   };
   // `health` must outlive it.
@@ -41,7 +41,7 @@ class Front {
   http::Response Take(const http::Post& post);
 
  private:
-  absl::StatusOr<Json> CheckToken(std::string_view authorization);
+  absl::StatusOr<documents::Json> CheckToken(std::string_view authorization);
   absl::StatusOr<http::Response> Answer(const http::Post& post);
 
   Parts parts_;

@@ -3,31 +3,31 @@
 #include <fmt/format.h>
 #include <sodium.h>
 
-#include "office/chip/chip_slots.h"
+#include "client/documents/chip/chip_slots.h"
 
 namespace symbolon::office {
 
-std::unique_ptr<JsonRecords> JsonRecords::Create(identity::Mapping mapping) {
+std::unique_ptr<JsonRecords> JsonRecords::Create(Mapping mapping) {
   return std::unique_ptr<JsonRecords>(new JsonRecords(std::move(mapping)));
 }
 
-JsonRecords::JsonRecords(identity::Mapping mapping)
-    : mapping_(std::move(mapping)), mapper_(mapping_, positions_, /*current_year=*/0, SetChipSlots) {
+JsonRecords::JsonRecords(Mapping mapping)
+    : mapping_(std::move(mapping)),
+      mapper_(mapping_, positions_, /*current_year=*/0, documents::SetChipSlots) {
   const auto add = [this](const std::string& column) {
     if (positions_.emplace(column, columns_.size()).second) columns_.push_back(column);
   };
   if (!mapping_.ef_sod.empty()) add(mapping_.ef_sod);
-  for (const identity::FieldMapping& field : mapping_.fields) {
+  for (const FieldMapping& field : mapping_.fields) {
     for (const std::string& column : field.columns) add(column);
     if (field.drop_below_year_if) add(field.drop_below_year_if->first);
   }
 }
 
-identity::ImportedRow JsonRecords::Read(
-    const std::function<std::string(const std::string& column)>& value_of) const {
+ImportedRow JsonRecords::Read(const std::function<std::string(const std::string& column)>& value_of) const {
   std::vector<std::string> cells;
   for (const std::string& column : columns_) cells.push_back(value_of(column));
-  identity::ImportedRow row;
+  ImportedRow row;
   identity::Record record(*mapping_.type);
   mapper_.Map(cells, record, row.key, row.refusals, row.warnings);
   for (std::string& cell : cells) sodium_memzero(cell.data(), cell.size());
@@ -35,9 +35,9 @@ identity::ImportedRow JsonRecords::Read(
   return row;
 }
 
-std::string Reasons(const std::vector<identity::Refusal>& refusals) {
+std::string Reasons(const std::vector<Refusal>& refusals) {
   std::string text;
-  for (const identity::Refusal& refusal : refusals) {
+  for (const Refusal& refusal : refusals) {
     text += fmt::format("{}{}: {}. {}", text.empty() ? "" : " ", refusal.column, refusal.reason_code(),
                         identity::ReasonSentence(refusal.reason));
   }

@@ -10,33 +10,33 @@
 #include <unordered_map>
 #include <vector>
 
-#include "identity/import/importer.h"
-#include "identity/import/row_mapper.h"
+#include "office/import/importer.h"
+#include "office/import/row_mapper.h"
 
 namespace symbolon::office {
 
 // Thread-safe.
 class JsonRecords {
  public:
-  static std::unique_ptr<JsonRecords> Create(identity::Mapping mapping);
+  static std::unique_ptr<JsonRecords> Create(Mapping mapping);
   JsonRecords(const JsonRecords&) = delete;
   JsonRecords& operator=(const JsonRecords&) = delete;
 
-  const identity::Mapping& mapping() const { return mapping_; }
+  const Mapping& mapping() const { return mapping_; }
 
   // `value_of` gives the text of a column, or an empty one. Nothing else of the document is read.
-  identity::ImportedRow Read(const std::function<std::string(const std::string& column)>& value_of) const;
+  ImportedRow Read(const std::function<std::string(const std::string& column)>& value_of) const;
 
  private:
-  explicit JsonRecords(identity::Mapping mapping);
+  explicit JsonRecords(Mapping mapping);
 
-  const identity::Mapping mapping_;
+  const Mapping mapping_;
   std::vector<std::string> columns_;
   std::unordered_map<std::string, size_t> positions_;
-  identity::RowMapper mapper_;
+  RowMapper mapper_;
 };
 
 // "column: bad_date. ..." for each refusal, without the values.
-std::string Reasons(const std::vector<identity::Refusal>& refusals);
+std::string Reasons(const std::vector<Refusal>& refusals);
 
 }  // namespace symbolon::office

@@ -8,9 +8,9 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "http/client.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -34,8 +34,8 @@ absl::Status BusyOrBroken(const std::string& address, int status) {
                   status == 429 ? "asks this office to slow down" : "is out of order", status, address));
 }
 
-std::optional<absl::Time> TimeIn(const Json* object, std::string_view name) {
-  const std::string* text = object != nullptr ? FindString(*object, name) : nullptr;
+std::optional<absl::Time> TimeIn(const documents::Json* object, std::string_view name) {
+  const std::string* text = object != nullptr ? documents::FindString(*object, name) : nullptr;
   absl::Time time;
   std::string why;
   if (text == nullptr || !absl::ParseTime(absl::RFC3339_full, *text, &time, &why)) return std::nullopt;
@@ -43,7 +43,7 @@ std::optional<absl::Time> TimeIn(const Json* object, std::string_view name) {
 }
 
 // A range needs both ends.
-Json FromThenOn(absl::Time time) {
+documents::Json FromThenOn(absl::Time time) {
   const std::string first = time == absl::InfinitePast()
                                 ? "1000-01-01T00:00:00.000Z"
                                 : absl::FormatTime("%E4Y-%m-%dT%H:%M:%E3SZ", time, absl::UTCTimeZone());
@@ -52,22 +52,24 @@ Json FromThenOn(absl::Time time) {
 
 // OpenCRVS's index refuses offsets past 10,000. So each page begins at the time where the last one ended.
 std::string QueryFor(const EventSearch& search) {
-  Json clause = {{"eventType", search.event},
-                 {"status", {{"type", "exact"}, {"term", "REGISTERED"}}},
-                 {"createdAt", FromThenOn(search.created)}};
+  documents::Json clause = {{"eventType", search.event},
+                            {"status", {{"type", "exact"}, {"term", "REGISTERED"}}},
+                            {"createdAt", FromThenOn(search.created)}};
   if (search.changed_since) clause["updatedAt"] = FromThenOn(*search.changed_since);
-  const auto by = [](const char* field) { return Json{{"field", field}, {"direction", "asc"}}; };
-  return Json{{"query", {{"type", "and"}, {"clauses", Json::array({clause})}}},
-              {"sort", Json::array({by("createdAt"), by("id")})},
-              {"limit", kEventsPerPage},
-              {"offset", search.created_then}}
+  const auto by = [](const char* field) { return documents::Json{{"field", field}, {"direction", "asc"}}; };
+  return documents::Json{{"query", {{"type", "and"}, {"clauses", documents::Json::array({clause})}}},
+                         {"sort", documents::Json::array({by("createdAt"), by("id")})},
+                         {"limit", kEventsPerPage},
+                         {"offset", search.created_then}}
       .dump();
 }
 
-ListedEvent ReadListed(const Json& result, const std::string& id) {
-  const Json* statuses = FindObject(result, "legalStatuses");
-  const Json* registered = statuses != nullptr ? FindObject(*statuses, "REGISTERED") : nullptr;
-  const std::string* number = registered != nullptr ? FindString(*registered, "registrationNumber") : nullptr;
+ListedEvent ReadListed(const documents::Json& result, const std::string& id) {
+  const documents::Json* statuses = documents::FindObject(result, "legalStatuses");
+  const documents::Json* registered =
+      statuses != nullptr ? documents::FindObject(*statuses, "REGISTERED") : nullptr;
+  const std::string* number =
+      registered != nullptr ? documents::FindString(*registered, "registrationNumber") : nullptr;
   const std::optional<absl::Time> accepted = TimeIn(registered, "acceptedAt");
   const std::optional<absl::Time> updated = TimeIn(&result, "updatedAt");
   return {id, number != nullptr ? *number : "", !accepted || !updated || *updated > *accepted};
@@ -80,9 +82,9 @@ bool ConcernsAllEvents(const absl::Status& status) {
 }
 
 absl::Status OpenCrvsClient::LogIn() {
-  const absl::Status is_private = storage::CheckPrivate(settings_.client_secret_file);
+  const absl::Status is_private = files::CheckPrivate(settings_.client_secret_file);
   absl::StatusOr<std::string> read =
-      is_private.ok() ? storage::ReadWholeFile(settings_.client_secret_file, kMaxSecretFile) : is_private;
+      is_private.ok() ? files::ReadWholeFile(settings_.client_secret_file, kMaxSecretFile) : is_private;
   if (!read.ok()) return absl::UnauthenticatedError(read.status().message());
   std::string& secret = *read;
   const WipeOnExit wipe(secret);
@@ -94,8 +96,8 @@ absl::Status OpenCrvsClient::LogIn() {
                                                          .content_type = "application/x-www-form-urlencoded",
                                                          .body = form}));
   if (answer.status == 429 || answer.status >= 500) return BusyOrBroken(settings_.auth, answer.status);
-  const absl::StatusOr<Json> json = ReadJson(answer.body, "the answer of OpenCRVS");
-  const std::string* token = json.ok() ? FindString(*json, "access_token") : nullptr;
+  const absl::StatusOr<documents::Json> json = documents::ReadJson(answer.body, "the answer of OpenCRVS");
+  const std::string* token = json.ok() ? documents::FindString(*json, "access_token") : nullptr;
   if (answer.status == 400 || answer.status == 401 || answer.status == 403) {
     return absl::UnauthenticatedError(fmt::format(
         "OpenCRVS does not let this office in (HTTP {}): is client_id right, and the secret in {}?",
@@ -118,8 +120,8 @@ std::string OpenCrvsClient::ScopeText(std::string_view scope) const {
                      fmt::join(types, "|"));
 }
 
-absl::StatusOr<Json> OpenCrvsClient::AskEvents(const std::string& path, const std::string& body,
-                                               std::string_view scope) {
+absl::StatusOr<documents::Json> OpenCrvsClient::AskEvents(const std::string& path, const std::string& body,
+                                                          std::string_view scope) {
   http::Answer answer;
   // A token lives for some minutes. Whether it still does, the answer says.
   for (int attempt = 0; attempt < 2; ++attempt) {
@@ -135,7 +137,7 @@ absl::StatusOr<Json> OpenCrvsClient::AskEvents(const std::string& path, const st
       fmt::format("is `events` ({}) the address of its events service?", settings_.events);
   switch (answer.status) {
     case 200: {
-      absl::StatusOr<Json> json = ReadJson(answer.body, "the answer of OpenCRVS");
+      absl::StatusOr<documents::Json> json = documents::ReadJson(answer.body, "the answer of OpenCRVS");
       if (json.ok()) return json;
       return absl::InvalidArgumentError(fmt::format("{}: {}", std::string(json.status().message()), address));
     }
@@ -159,28 +161,30 @@ absl::StatusOr<Json> OpenCrvsClient::AskEvents(const std::string& path, const st
   }
 }
 
-absl::StatusOr<Json> OpenCrvsClient::GetEvent(const std::string& id) {
+absl::StatusOr<documents::Json> OpenCrvsClient::GetEvent(const std::string& id) {
   return AskEvents("/events/" + Escaped(id), "", "record.read");
 }
 
 absl::StatusOr<std::vector<ListedEvent>> OpenCrvsClient::NextPage(EventSearch& search) {
-  const absl::StatusOr<Json> answer = AskEvents("/events/search", QueryFor(search), "record.search");
+  const absl::StatusOr<documents::Json> answer =
+      AskEvents("/events/search", QueryFor(search), "record.search");
   if (absl::IsInternal(answer.status())) return absl::UnavailableError(answer.status().message());
   RETURN_IF_ERROR(answer.status());
   const absl::Status no_list = absl::InvalidArgumentError(
       fmt::format("{}/events/search gives no list of events in the order asked for", settings_.events));
   if (!answer->is_object() || !answer->contains("results") || !answer->at("results").is_array())
     return no_list;
-  const Json& results = answer->at("results");
+  const documents::Json& results = answer->at("results");
   // `total` counts what the offset has skipped, too.
-  const auto total = static_cast<uint64_t>(std::max<int64_t>(FindInteger(*answer, "total").value_or(0), 0));
+  const auto total =
+      static_cast<uint64_t>(std::max<int64_t>(documents::FindInteger(*answer, "total").value_or(0), 0));
   const uint64_t passed = search.created_then + results.size();
   if (!results.empty() && total < passed) return no_list;
   EventSearch next = search;
   next.left = total - std::min(total, passed);
   std::vector<ListedEvent> page;
-  for (const Json& result : results) {
-    const std::string* id = FindString(result, "id");
+  for (const documents::Json& result : results) {
+    const std::string* id = documents::FindString(result, "id");
     const std::optional<absl::Time> created = TimeIn(&result, "createdAt");
     if (id == nullptr || id->empty() || !created || *created < next.created) return no_list;
     next.created_then = *created == next.created ? next.created_then + 1 : 1;
@@ -193,7 +197,7 @@ absl::StatusOr<std::vector<ListedEvent>> OpenCrvsClient::NextPage(EventSearch& s
 
 absl::StatusOr<std::string> OpenCrvsClient::GetPublicKey() const {
   if (!settings_.public_key_file.empty())
-    return storage::ReadWholeFile(settings_.public_key_file, kMaxSecretFile);
+    return files::ReadWholeFile(settings_.public_key_file, kMaxSecretFile);
   ASSIGN_OR_RETURN(http::Answer answer, http::Ask({.url = settings_.auth + "/.well-known"}));
   if (answer.status == 200) return std::move(answer.body);
   return absl::UnavailableError(

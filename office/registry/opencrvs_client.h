@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "office/documents/json.h"
+#include "client/documents/json.h"
 #include "office/registry/settings.h"
 
 namespace symbolon::office {
@@ -40,7 +40,7 @@ class OpenCrvsClient {
 
   // OpenCRVS notes in the record that this client has read it, so ask only when there is something to learn. NotFound also when
   // the client's scope hides the event.
-  absl::StatusOr<Json> GetEvent(const std::string& id);
+  absl::StatusOr<documents::Json> GetEvent(const std::string& id);
 
   // Up to 200 events, and none at the end. OpenCRVS leaves out what the client's scope hides. After an error `search` is as before.
   absl::StatusOr<std::vector<ListedEvent>> NextPage(EventSearch& search);
@@ -51,7 +51,8 @@ class OpenCrvsClient {
  private:
   absl::Status LogIn();
   // With a body it is a POST.
-  absl::StatusOr<Json> AskEvents(const std::string& path, const std::string& body, std::string_view scope);
+  absl::StatusOr<documents::Json> AskEvents(const std::string& path, const std::string& body,
+                                            std::string_view scope);
   std::string ScopeText(std::string_view scope) const;
 
   const OpenCrvsSettings settings_;

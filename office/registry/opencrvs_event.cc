@@ -11,44 +11,44 @@
 namespace symbolon::office {
 namespace {
 
-std::string TextOf(const Json& object, std::string_view name) {
-  const std::string* text = FindString(object, name);
+std::string TextOf(const documents::Json& object, std::string_view name) {
+  const std::string* text = documents::FindString(object, name);
   return text != nullptr ? *text : "";
 }
 
 // The actions of an event, in the order in which they were taken.
 class Actions {
  public:
-  explicit Actions(const Json& list) {
-    for (const Json& action : list) sorted_.push_back(&action);
+  explicit Actions(const documents::Json& list) {
+    for (const documents::Json& action : list) sorted_.push_back(&action);
     // The times are all in UTC and of one length.
-    std::stable_sort(sorted_.begin(), sorted_.end(), [](const Json* a, const Json* b) {
+    std::stable_sort(sorted_.begin(), sorted_.end(), [](const documents::Json* a, const documents::Json* b) {
       return TextOf(*a, "createdAt") < TextOf(*b, "createdAt");
     });
   }
 
-  std::vector<const Json*> Accepted() const {
-    std::vector<const Json*> accepted;
-    for (const Json* action : sorted_) {
+  std::vector<const documents::Json*> Accepted() const {
+    std::vector<const documents::Json*> accepted;
+    for (const documents::Json* action : sorted_) {
       if (TextOf(*action, "status") == "Accepted") accepted.push_back(action);
     }
     return accepted;
   }
 
   // nullptr: there is none, or the action names none.
-  const Json* Named(const Json& action, std::string_view by) const {
+  const documents::Json* Named(const documents::Json& action, std::string_view by) const {
     const std::string id = TextOf(action, by);
-    for (const Json* other : sorted_) {
+    for (const documents::Json* other : sorted_) {
       if (!id.empty() && TextOf(*other, "id") == id) return other;
     }
     return nullptr;
   }
 
-  std::vector<const Json*> Undecided() const {
+  std::vector<const documents::Json*> Undecided() const {
     std::set<std::string> decided;
-    for (const Json* action : sorted_) decided.insert(TextOf(*action, "originalActionId"));
-    std::vector<const Json*> undecided;
-    for (const Json* action : sorted_) {
+    for (const documents::Json* action : sorted_) decided.insert(TextOf(*action, "originalActionId"));
+    std::vector<const documents::Json*> undecided;
+    for (const documents::Json* action : sorted_) {
       if (TextOf(*action, "status") == "Requested" && !decided.contains(TextOf(*action, "id")))
         undecided.push_back(action);
     }
@@ -56,14 +56,15 @@ class Actions {
   }
 
   // Empty if it is no custom action.
-  std::string CustomType(const Json& action) const {
+  std::string CustomType(const documents::Json& action) const {
     if (TextOf(action, "type") != "CUSTOM") return "";
-    const Json* request = action.contains("customActionType") ? &action : Named(action, "originalActionId");
+    const documents::Json* request =
+        action.contains("customActionType") ? &action : Named(action, "originalActionId");
     return request != nullptr ? TextOf(*request, "customActionType") : "";
   }
 
  private:
-  std::vector<const Json*> sorted_;
+  std::vector<const documents::Json*> sorted_;
 };
 
 // What the accepted actions declare together.
@@ -72,20 +73,20 @@ class Declaration {
   explicit Declaration(std::set<std::string> wanted) : wanted_(std::move(wanted)) {}
 
   // The action that accepts a request is a second one, and the request has the values.
-  void Apply(const Actions& actions, const Json& action) {
-    if (const Json* request = actions.Named(action, "originalActionId")) Merge(*request);
+  void Apply(const Actions& actions, const documents::Json& action) {
+    if (const documents::Json* request = actions.Named(action, "originalActionId")) Merge(*request);
     Merge(action);
   }
 
   // "field", "field/member" or deeper. Empty unless it is a text or a whole number.
   std::string Value(std::string_view column) const {
-    const Json* object = &fields_;
+    const documents::Json* object = &fields_;
     for (size_t slash = column.find('/'); slash != std::string_view::npos; slash = column.find('/')) {
-      object = FindObject(*object, column.substr(0, slash));
+      object = documents::FindObject(*object, column.substr(0, slash));
       if (object == nullptr) return "";
       column.remove_prefix(slash + 1);
     }
-    const std::optional<int64_t> number = FindInteger(*object, column);
+    const std::optional<int64_t> number = documents::FindInteger(*object, column);
     return number ? std::to_string(*number) : TextOf(*object, column);
   }
 
@@ -95,17 +96,17 @@ class Declaration {
   }
 
  private:
-  void Merge(const Json& action) {
-    const Json* declared = FindObject(action, "declaration");
+  void Merge(const documents::Json& action) {
+    const documents::Json* declared = documents::FindObject(action, "declaration");
     if (declared == nullptr) return;
     for (const std::string& field : wanted_) {
       const auto found = declared->find(field);
-      if (found != declared->end()) fields_.merge_patch(Json{{field, *found}});  // a null removes
+      if (found != declared->end()) fields_.merge_patch(documents::Json{{field, *found}});  // a null removes
     }
   }
 
   std::set<std::string> wanted_;
-  Json fields_ = Json::object();
+  documents::Json fields_ = documents::Json::object();
 };
 
 std::set<std::string> FieldsOf(const EventForm& form) {
@@ -145,11 +146,11 @@ PlaceOfEvent FindPlace(const EventForm& form, const Declaration& declaration,
 
 using EventCells = std::map<std::string, std::string>;  // by the columns of the mapping
 
-EventCells CellsOf(const EventForm& form, const identity::Mapping& mapping, const Declaration& declaration,
+EventCells CellsOf(const EventForm& form, const Mapping& mapping, const Declaration& declaration,
                    const CountrySettings& settings) {
   const PlaceOfEvent place = FindPlace(form, declaration, settings);
   EventCells cells = {{kCountryOfEvent, place.country}, {kAreaOfEvent, place.area}};
-  for (const identity::FieldMapping& field : mapping.fields) {
+  for (const FieldMapping& field : mapping.fields) {
     const std::string_view name = field.slot->name;
     const auto unknown_if = form.unknown_if.find(std::string(name.substr(0, name.find('_'))));
     const bool unknown = unknown_if != form.unknown_if.end() && declaration.IsTrue(unknown_if->second);
@@ -162,10 +163,10 @@ EventCells CellsOf(const EventForm& form, const identity::Mapping& mapping, cons
   return cells;
 }
 
-std::vector<const identity::Slot*> SlotsThatDiffer(const identity::Mapping& mapping,
+std::vector<const identity::Slot*> SlotsThatDiffer(const Mapping& mapping,
                                                    const std::vector<EventCells>& states) {
   std::vector<const identity::Slot*> slots;
-  for (const identity::FieldMapping& field : mapping.fields) {
+  for (const FieldMapping& field : mapping.fields) {
     const auto differs = [&](const EventCells& cells) {
       return std::ranges::any_of(field.columns, [&](const std::string& column) {
         return cells.at(column) != states.back().at(column);
@@ -193,22 +194,22 @@ std::string DateIn(const absl::TimeZone& zone, const std::string& time) {
 absl::StatusOr<std::unique_ptr<OpenCrvsEvents>> OpenCrvsEvents::Create(CountrySettings settings) {
   auto events = std::unique_ptr<OpenCrvsEvents>(new OpenCrvsEvents(std::move(settings)));
   for (const EventForm& form : events->settings_.forms) {
-    ASSIGN_OR_RETURN(identity::Mapping mapping, MappingOf(form, events->settings_.keep_years));
+    ASSIGN_OR_RETURN(Mapping mapping, MappingOf(form, events->settings_.keep_years));
     events->types_[form.event] = JsonRecords::Create(std::move(mapping));
   }
   return events;
 }
 
-absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const Json& event) const {
+absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& event) const {
   const auto list = event.is_object() ? event.find("actions") : event.end();
-  if (list == event.end() || !list->is_array() || FindString(event, "type") == nullptr) {
+  if (list == event.end() || !list->is_array() || documents::FindString(event, "type") == nullptr) {
     return absl::InvalidArgumentError("OpenCRVS sent something else than an event with its actions");
   }
   const Actions actions(*list);
   RegisteredEvent result;
   const auto form = std::ranges::find(settings_.forms, TextOf(event, "type"), &EventForm::event);
   if (form == settings_.forms.end()) return result;
-  for (const Json* request : actions.Undecided()) {
+  for (const documents::Json* request : actions.Undecided()) {
     const std::string custom = actions.CustomType(*request);
     result.undecided = true;
     result.revocation_undecided |=
@@ -222,12 +223,13 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const Json& event) const {
   std::string date;
   bool revoked = false;
   bool ended = false;
-  for (const Json* action : actions.Accepted()) {
+  for (const documents::Json* action : actions.Accepted()) {
     const std::string kind = TextOf(*action, "type");
     // A correction that was only asked for changes nothing.
     if (kind == "REQUEST_CORRECTION" || kind == "REJECT_CORRECTION" || kind == "PRINT_CERTIFICATE") continue;
     if (kind == "APPROVE_CORRECTION") {
-      if (const Json* request = actions.Named(*action, "requestId")) declaration.Apply(actions, *request);
+      if (const documents::Json* request = actions.Named(*action, "requestId"))
+        declaration.Apply(actions, *request);
     }
     declaration.Apply(actions, *action);
     if (kind == "REGISTER" && !TextOf(*action, "registrationNumber").empty()) {

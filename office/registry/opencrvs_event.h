@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "office/documents/json.h"
+#include "client/documents/json.h"
 #include "office/registry/json_records.h"
 #include "office/registry/opencrvs_form.h"
 
@@ -45,7 +45,7 @@ struct RegisteredEvent {
   std::set<std::string> other_actions;  // custom actions since the registration that do neither
   // Unless kNotRegistered: the record, or why there is none.
   const identity::RecordType* type = nullptr;
-  identity::ImportedRow row;
+  ImportedRow row;
 };
 
 // Thread-safe.
@@ -54,7 +54,7 @@ class OpenCrvsEvents {
   static absl::StatusOr<std::unique_ptr<OpenCrvsEvents>> Create(CountrySettings settings);
 
   // InvalidArgument when it is no event.
-  absl::StatusOr<RegisteredEvent> Read(const Json& event) const;
+  absl::StatusOr<RegisteredEvent> Read(const documents::Json& event) const;
 
   const CountrySettings& settings() const { return settings_; }
 

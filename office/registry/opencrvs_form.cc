@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/documents/json.h"
 #include "identity/canonical/value.h"
-#include "office/documents/json.h"
 #include "office/registry/opencrvs_mapping.h"
 
 namespace symbolon::office {
@@ -106,9 +106,9 @@ absl::StatusOr<std::vector<EventForm>> ReadEventForms(const TomlTable& opencrvs)
 }
 
 // TOML writes texts and lists of them as JSON does.
-absl::StatusOr<identity::Mapping> MappingOf(const EventForm& form, uint64_t keep_years) {
-  const auto quoted = [](const Json& value) {
-    return value.dump(-1, ' ', false, Json::error_handler_t::replace);
+absl::StatusOr<Mapping> MappingOf(const EventForm& form, uint64_t keep_years) {
+  const auto quoted = [](const documents::Json& value) {
+    return value.dump(-1, ' ', false, documents::Json::error_handler_t::replace);
   };
   std::string text = fmt::format(
       "version = 1\nrecord_type = \"{}\"\nkeep_years = {}\n[fields.registration_number]\ncolumn = \"{}\"\n",
@@ -120,7 +120,7 @@ absl::StatusOr<identity::Mapping> MappingOf(const EventForm& form, uint64_t keep
     text += fmt::format("[fields.{}.values]\n", attribute);
     for (const auto& [option, value] : values->second) text += quoted(option) + " = " + quoted(value) + "\n";
   }
-  return identity::ParseMapping(text, fmt::format("the mapping made of [opencrvs.{}]", form.type->name));
+  return ParseMapping(text, fmt::format("the mapping made of [opencrvs.{}]", form.type->name));
 }
 
 }  // namespace symbolon::office

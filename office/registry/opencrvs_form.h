@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/toml_table.h"
-#include "identity/import/mapping.h"
+#include "office/import/mapping.h"
 
 namespace symbolon::office {
 
@@ -36,6 +36,6 @@ struct EventForm {
 absl::StatusOr<std::vector<EventForm>> ReadEventForms(const TomlTable& opencrvs);
 
 // Its columns are the fields. InvalidArgument when the form gives no records, say because it has no field for the name.
-absl::StatusOr<identity::Mapping> MappingOf(const EventForm& form, uint64_t keep_years);
+absl::StatusOr<Mapping> MappingOf(const EventForm& form, uint64_t keep_years);
 
 }  // namespace symbolon::office

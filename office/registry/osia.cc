@@ -19,15 +19,15 @@ absl::Status NotOsia(size_t person, std::string_view why) {
 }
 
 // Texts as they are, numbers in decimal: the gender is 0, 1, 2 or 9.
-std::string OsiaValue(const Json& data, const std::string& name) {
-  if (const std::string* text = FindString(data, name)) return *text;
-  const std::optional<int64_t> number = FindInteger(data, name);
+std::string OsiaValue(const documents::Json& data, const std::string& name) {
+  if (const std::string* text = documents::FindString(data, name)) return *text;
+  const std::optional<int64_t> number = documents::FindInteger(data, name);
   return number ? std::to_string(*number) : "";
 }
 
 }  // namespace
 
-absl::StatusOr<OsiaImport> ReadOsiaPersons(const Json& persons, std::string_view identity_type,
+absl::StatusOr<OsiaImport> ReadOsiaPersons(const documents::Json& persons, std::string_view identity_type,
                                            const JsonRecords& records) {
   if (!persons.is_array()) return absl::InvalidArgumentError("the OSIA file is no list of persons");
   OsiaImport import;
@@ -35,10 +35,10 @@ absl::StatusOr<OsiaImport> ReadOsiaPersons(const Json& persons, std::string_view
     const auto identities = persons[i].is_object() ? persons[i].find("identities") : persons[i].end();
     if (identities == persons[i].end() || !identities->is_array())
       return NotOsia(i + 1, "has no list of identities");
-    for (const Json& identity : *identities) {
-      const Json* biographic = FindObject(identity, "biographicData");
-      const std::string* type = FindString(identity, "identityType");
-      const std::string* status = FindString(identity, "status");
+    for (const documents::Json& identity : *identities) {
+      const documents::Json* biographic = documents::FindObject(identity, "biographicData");
+      const std::string* type = documents::FindString(identity, "identityType");
+      const std::string* status = documents::FindString(identity, "status");
       if (biographic == nullptr || type == nullptr || status == nullptr || !kOsiaStatuses.contains(*status))
         return NotOsia(i + 1, "has an identity without type, status or biographic data");
       if (const auto biometric = identity.find("biometricData"); biometric != identity.end()) {
@@ -49,7 +49,7 @@ absl::StatusOr<OsiaImport> ReadOsiaPersons(const Json& persons, std::string_view
       found.person = i + 1;
       found.status = kOsiaStatuses.at(*status);
       if (found.status == OsiaStatus::kClaimed) continue;
-      const Json* contextual = FindObject(identity, "contextualData");
+      const documents::Json* contextual = documents::FindObject(identity, "contextualData");
       found.row = records.Read([&](const std::string& column) {
         const std::string value = OsiaValue(*biographic, column);
         return value.empty() && contextual != nullptr ? OsiaValue(*contextual, column) : value;

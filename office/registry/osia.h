@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "office/documents/json.h"
+#include "client/documents/json.h"
 #include "office/registry/json_records.h"
 
 namespace symbolon::office {
@@ -18,7 +18,7 @@ enum class OsiaStatus : uint8_t { kClaimed, kValid, kInvalid, kRevoked };
 struct OsiaIdentity {
   size_t person = 0;  // its position in the file, from 1
   OsiaStatus status = OsiaStatus::kClaimed;
-  identity::ImportedRow row;  // unless kClaimed
+  ImportedRow row;  // unless kClaimed
 };
 
 struct OsiaImport {
@@ -28,7 +28,7 @@ struct OsiaImport {
 
 // The identities of this type, such as "BIRTH" or "NATIONAL_ID". The mapping's columns are the names of biographic and
 // contextual data. InvalidArgument when the file is no list of persons.
-absl::StatusOr<OsiaImport> ReadOsiaPersons(const Json& persons, std::string_view identity_type,
+absl::StatusOr<OsiaImport> ReadOsiaPersons(const documents::Json& persons, std::string_view identity_type,
                                            const JsonRecords& records);
 
 }  // namespace symbolon::office

@@ -7,13 +7,13 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "client/documents/claims.h"
+#include "client/documents/jwt.h"
+#include "client/documents/sd_jwt.h"
+#include "client/documents/sd_jwt_vc.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/value.h"
-#include "office/documents/claims.h"
-#include "office/documents/jwt.h"
-#include "office/documents/publish_lists.h"
-#include "office/documents/sd_jwt.h"
-#include "office/documents/sd_jwt_vc.h"
+#include "office/publish/publish_lists.h"
 
 namespace symbolon::office {
 namespace {
@@ -27,9 +27,9 @@ constexpr std::pair<const char*, const char*> kShownOnPaper[] = {
 
 // Every user of OpenCRVS has a token, so whoever asks must know already what the credential will say. And after a correction
 // the certificate may be newer than the vault. The request has the first given name only.
-bool IsAsPrinted(const identity::Record& record, const Json& subject) {
+bool IsAsPrinted(const identity::Record& record, const documents::Json& subject) {
   for (const auto& [printed, attribute] : kShownOnPaper) {
-    const std::string* text = FindString(subject, printed);
+    const std::string* text = documents::FindString(subject, printed);
     const identity::Slot& slot = *identity::FindSlot(*record.type, attribute);
     const auto value = identity::CanonicalValue(slot, text != nullptr ? *text : "");
     if (!value.ok()) return false;
@@ -42,38 +42,41 @@ bool IsAsPrinted(const identity::Record& record, const Json& subject) {
 
 // As IssueSdJwtVc, but with digests of the printed claims only. Those of the others would take 1,000 bytes, for claims that nobody
 // can ever show.
-absl::StatusOr<std::string> SignPrintedClaims(const identity::Record& record, const DocumentSigner& signer,
-                                              const StatusReference& status, int64_t now_s) {
+absl::StatusOr<std::string> SignPrintedClaims(const identity::Record& record,
+                                              const documents::DocumentSigner& signer,
+                                              const documents::StatusReference& status, int64_t now_s) {
   std::string disclosures;
   const WipeOnExit wipe(disclosures);
   std::vector<std::string> digests;
   for (const auto& [printed, attribute] : kShownOnPaper) {
     const identity::Slot& slot = *identity::FindSlot(*record.type, attribute);
-    ASSIGN_OR_RETURN(const std::optional<Json> value, ClaimValue(record, slot));
+    ASSIGN_OR_RETURN(const std::optional<documents::Json> value, documents::ClaimValue(record, slot));
     if (!value) continue;
-    const std::string disclosure = MakeDisclosure(ClaimName(slot), *value);
-    digests.push_back(DisclosureDigest(disclosure));
+    const std::string disclosure = documents::MakeDisclosure(documents::ClaimName(slot), *value);
+    digests.push_back(documents::DisclosureDigest(disclosure));
     disclosures += disclosure + "~";
   }
   std::ranges::sort(digests);
-  ASSIGN_OR_RETURN(const std::string token, SignJwt(signer, kCredentialTyp,
-                                                    {{"iss", signer.agency()},
-                                                     {"iat", now_s - now_s % kPaperDayS},
-                                                     {"vct", CredentialType(*record.type)},
-                                                     {"status", StatusClaim(status)},
-                                                     {"_sd_alg", "sha-256"},
-                                                     {"_sd", digests}}));
+  ASSIGN_OR_RETURN(const std::string token,
+                   documents::SignJwt(signer, documents::kCredentialTyp,
+                                      {{"iss", signer.agency()},
+                                       {"iat", now_s - now_s % kPaperDayS},
+                                       {"vct", documents::CredentialType(*record.type)},
+                                       {"status", documents::StatusClaim(status)},
+                                       {"_sd_alg", "sha-256"},
+                                       {"_sd", digests}}));
   return token + "~" + disclosures;
 }
 
 }  // namespace
 
-absl::StatusOr<std::string> IssueForPaper(Vault& vault, const DocumentSigner& signer,
-                                          const std::string& status_lists, const Json& request, int64_t now_s,
-                                          WrongRequests& wrong) {
-  const Json* data = FindObject(request, "credentialData");
-  const Json* subject = data != nullptr ? FindObject(*data, "credentialSubject") : nullptr;
-  const std::string* text = subject != nullptr ? FindString(*subject, "rn") : nullptr;
+absl::StatusOr<std::string> IssueForPaper(Vault& vault, const documents::DocumentSigner& signer,
+                                          const std::string& status_lists, const documents::Json& request,
+                                          int64_t now_s, WrongRequests& wrong) {
+  const documents::Json* data = documents::FindObject(request, "credentialData");
+  const documents::Json* subject =
+      data != nullptr ? documents::FindObject(*data, "credentialSubject") : nullptr;
+  const std::string* text = subject != nullptr ? documents::FindString(*subject, "rn") : nullptr;
   const auto number = identity::NumberInParts(text != nullptr ? *text : "");
   if (!number.ok())
     return absl::InvalidArgumentError("the request has no registration number (credentialSubject.rn)");

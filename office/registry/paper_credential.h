@@ -6,8 +6,8 @@
 #include <map>
 #include <string>
 
-#include "office/documents/json.h"
-#include "office/documents/signer.h"
+#include "client/documents/json.h"
+#include "client/documents/signer.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -23,8 +23,8 @@ using WrongRequests = std::map<uint64_t, int>;
 // record, exactly as the certificate shows it, is not on the ledger: nobody could revoke such a paper. FailedPrecondition when
 // it is revoked or suspended, here or in OpenCRVS. OutOfRange when it would not fit into the code. ResourceExhausted after ten
 // wrong requests for one record: somebody may be trying dates of birth. Clear `wrong` every day.
-absl::StatusOr<std::string> IssueForPaper(Vault& vault, const DocumentSigner& signer,
-                                          const std::string& status_lists, const Json& request, int64_t now_s,
-                                          WrongRequests& wrong);
+absl::StatusOr<std::string> IssueForPaper(Vault& vault, const documents::DocumentSigner& signer,
+                                          const std::string& status_lists, const documents::Json& request,
+                                          int64_t now_s, WrongRequests& wrong);
 
 }  // namespace symbolon::office

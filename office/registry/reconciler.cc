@@ -22,8 +22,7 @@ constexpr char kCorrectionWaits[] =
 // Often the record is right, and the settings are not the country's.
 std::string WhyNotPublished(const RegisteredEvent& found) {
   const auto has = [&](identity::RejectCode code) {
-    return std::ranges::find(found.row.refusals, code, &identity::Refusal::reason) !=
-           found.row.refusals.end();
+    return std::ranges::find(found.row.refusals, code, &Refusal::reason) != found.row.refusals.end();
   };
   std::string text = Reasons(found.row.refusals);
   if (has(identity::RejectCode::kBadCountry))

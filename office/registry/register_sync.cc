@@ -104,7 +104,7 @@ class RegisterSync {
     RETURN_IF_ERROR(reconciler.Begin());
     EventProblems problems;
     for (const std::string& id : ids) {
-      const absl::StatusOr<Json> json = AskWhileBusy([&] { return client_.GetEvent(id); });
+      const absl::StatusOr<documents::Json> json = AskWhileBusy([&] { return client_.GetEvent(id); });
       absl::StatusOr<RegisteredEvent> found = json.ok() ? events_.Read(*json) : json.status();
       if (ConcernsAllEvents(found.status())) return found.status();
       if (!found.ok()) {

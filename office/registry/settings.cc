@@ -5,9 +5,9 @@
 
 #include "base/status_macros.h"
 #include "base/toml_table.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/country.h"
 #include "identity/canonical/subdivision.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -120,7 +120,7 @@ class SettingsReader {
 }  // namespace
 
 absl::StatusOr<OfficeSettings> LoadOfficeSettings(const std::string& file) {
-  ASSIGN_OR_RETURN(const Bytes text, storage::ReadWholeFile(file, kMaxSettingsBytes));
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxSettingsBytes));
   ASSIGN_OR_RETURN(const TomlTable table, TomlTable::Parse(text, file));
   return SettingsReader(file).Read(table);
 }

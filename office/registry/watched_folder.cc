@@ -8,8 +8,8 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -46,13 +46,13 @@ bool LooksComplete(const Path& file) {
 // A register may give every day's export the same name. None is lost. Returns the new path.
 absl::StatusOr<std::string> MoveTo(const Path& folder, const Path& file) {
   Path to = folder / file.filename();
-  for (int i = 2; storage::FileExists(to.string()); ++i)
+  for (int i = 2; files::FileExists(to.string()); ++i)
     to = folder / fmt::format("{}-{}{}", file.stem().string(), i, file.extension().string());
   std::error_code error;
   std::filesystem::rename(file, to, error);
   if (error)
     return absl::FailedPreconditionError(fmt::format("moving {}: {}", file.string(), error.message()));
-  RETURN_IF_ERROR(storage::SyncDirectory(folder.string()));
+  RETURN_IF_ERROR(files::SyncDirectory(folder.string()));
   return to.string();
 }
 
@@ -61,8 +61,8 @@ bool IsLeftOver(const Path& file) {
   const std::string name = file.filename().string();
   if (!name.starts_with(kBadRowsPrefix)) return false;
   const Path of = file.parent_path() / name.substr(sizeof kBadRowsPrefix - 1);
-  return storage::FileExists(of.string()) ||
-         (IsWorkbook(of.stem()) && storage::FileExists((of.parent_path() / of.stem()).string()));
+  return files::FileExists(of.string()) ||
+         (IsWorkbook(of.stem()) && files::FileExists((of.parent_path() / of.stem()).string()));
 }
 
 // Nobody looks at a check here. Empty: there are none.
@@ -98,7 +98,7 @@ absl::StatusOr<std::unique_ptr<WatchedFolder>> WatchedFolder::Open(WatchSettings
       LoadMapping({.file = "", .mapping_file = settings.mapping_file, .record_type = ""}).status());
   auto folder = std::unique_ptr<WatchedFolder>(new WatchedFolder(std::move(settings)));
   for (const char* name : {kPublishing, kDone, kRefused})
-    RETURN_IF_ERROR(storage::CreateDirectories(folder->Below(name).string(), 0700));
+    RETURN_IF_ERROR(files::CreateDirectories(folder->Below(name).string(), 0700));
   return folder;
 }
 
@@ -138,7 +138,7 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(const std::string& file, R
   // Written first: what is published is not new to the next try, so that one would not find it.
   options.on_checked = [&](const PublishSummary& checked) {
     const std::string text = RegisteredTwice(checked);
-    return text.empty() ? absl::OkStatus() : storage::WriteFileAtomically(twice.string(), text, 0600);
+    return text.empty() ? absl::OkStatus() : files::WriteFileAtomically(twice.string(), text, 0600);
   };
   std::error_code error;
   const uint64_t size = std::filesystem::file_size(file, error);
@@ -152,7 +152,7 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(const std::string& file, R
     for (const Refused& refused : summary.refusals)
       why += fmt::format("line {}, {}\n", refused.line, refused.Text());
     summary.refused_file = Path(file).replace_extension(".txt").string();
-    RETURN_IF_ERROR(storage::WriteFileAtomically(summary.refused_file, why, 0600));
+    RETURN_IF_ERROR(files::WriteFileAtomically(summary.refused_file, why, 0600));
   }
   if (!summary.refused_file.empty()) {
     ASSIGN_OR_RETURN(summary.refused_file, MoveTo(Below(kRefused), summary.refused_file));
@@ -161,10 +161,10 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(const std::string& file, R
   if (const std::string text = OtherWarnings(summary);
       !text.empty() && summary.attested + summary.unchanged > 0) {
     const Path warnings = Below(kPublishing) / (kWarningsPrefix + Path(file).stem().string() + ".txt");
-    RETURN_IF_ERROR(storage::WriteFileAtomically(warnings.string(), text, 0600));
+    RETURN_IF_ERROR(files::WriteFileAtomically(warnings.string(), text, 0600));
     ASSIGN_OR_RETURN(summary.warnings_file, MoveTo(to, warnings));
   }
-  if (storage::FileExists(twice.string())) {
+  if (files::FileExists(twice.string())) {
     ASSIGN_OR_RETURN(summary.twice_file, MoveTo(to, twice));
   }
   RETURN_IF_ERROR(MoveTo(to, file).status());

@@ -8,8 +8,8 @@
 #include "base/status_macros.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/number.h"
-#include "identity/import/proposal/vocabulary.h"
 #include "identity/same_person.h"
+#include "office/import/proposal/vocabulary.h"
 
 namespace symbolon::office {
 namespace {
@@ -103,7 +103,7 @@ std::set<Bytes> NameWords(const identity::Record& record) {
     if (slot.type == ValueType::kLatinName) AddWords(*value, '<', words);
     if (slot.type != ValueType::kName) continue;
     AddNameWords(*value, words);
-    AddWords(identity::Folded(*value), ' ',
+    AddWords(Folded(*value), ' ',
              words);  // passports write GUEITZ for Güitz, and people type Guitz
   }
   return words;

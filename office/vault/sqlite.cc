@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -85,7 +85,7 @@ absl::StatusOr<std::unique_ptr<Sqlite>> Sqlite::Open(const std::string& file, bo
   if (create) {  // SQLite would let others read it
     // A file that is there must not be opened and closed here: that would end the locks of this process's other connections.
     const int made = open(file.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (made < 0 && errno != EEXIST) return storage::ErrnoStatus(errno, "creating", file);
+    if (made < 0 && errno != EEXIST) return files::ErrnoStatus(errno, "creating", file);
     if (made >= 0) close(made);
   }
   const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXRESCODE;

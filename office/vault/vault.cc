@@ -9,11 +9,11 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/number.h"
 #include "identity/same_person.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/receipt.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -74,7 +74,7 @@ struct Vault::BatchRow {
 
 absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& file, const Opener& opener,
                                                    bool create) {
-  if (!create && !storage::FileExists(file)) {
+  if (!create && !files::FileExists(file)) {
     return absl::NotFoundError(
         file +
         ": there is no vault. Was it lost? Then bring back a backup (symbolon records restore). "
@@ -574,10 +574,10 @@ absl::Status Vault::AddLost(ByteView signed_batch, uint32_t count, uint64_t entr
 }
 
 absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
-  if (storage::FileExists(file)) return absl::AlreadyExistsError(file + " exists: name another file");
+  if (files::FileExists(file)) return absl::AlreadyExistsError(file + " exists: name another file");
   ASSIGN_OR_RETURN(const Bytes locked, key_.LockWithPassphrase(passphrase));
   const std::string unfinished = file + ".unfinished";
-  RETURN_IF_ERROR(storage::WriteFileAtomically(unfinished, "", 0600));  // nobody else may read what comes
+  RETURN_IF_ERROR(files::WriteFileAtomically(unfinished, "", 0600));  // nobody else may read what comes
   std::string quoted = unfinished;
   for (size_t i = 0; (i = quoted.find('\'', i)) != std::string::npos; i += 2) quoted.insert(i, 1, '\'');
   RETURN_IF_ERROR(database_->Execute(fmt::format("VACUUM INTO '{}'", quoted)));
@@ -587,8 +587,8 @@ absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
     RETURN_IF_ERROR(copy->Execute("PRAGMA journal_mode = DELETE"));  // one file, with all in it
   }
   if (std::rename(unfinished.c_str(), file.c_str()) != 0)
-    return storage::ErrnoStatus(errno, "renaming", unfinished);
-  return storage::SyncDirectory(std::filesystem::absolute(file).parent_path().string());
+    return files::ErrnoStatus(errno, "renaming", unfinished);
+  return files::SyncDirectory(std::filesystem::absolute(file).parent_path().string());
 }
 
 absl::Status Vault::ChangeLock(ByteView passphrase, const std::string& key_file) {

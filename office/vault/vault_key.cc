@@ -7,10 +7,11 @@
 
 #include "base/ed25519.h"
 #include "base/encoding.h"
+#include "base/error_reason.h"
 #include "base/passphrase_key.h"
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -51,7 +52,7 @@ uint64_t HashOf(const Secret<32>& key, ByteView data, int bits) {
 }
 
 absl::StatusOr<Secret<32>> FromKeyFile(const std::string& file) {
-  ASSIGN_OR_RETURN(const SigningKey key, storage::ReadKeyFile(file));
+  ASSIGN_OR_RETURN(const SigningKey key, files::ReadKeyFile(file));
   return key.Seed();
 }
 
@@ -70,8 +71,8 @@ Secret<32> VaultKey::Derived(Purpose purpose) const {
 }
 
 absl::StatusOr<Bytes> VaultKey::LockWithFile(const std::string& key_file) const {
-  if (!storage::FileExists(key_file)) {
-    RETURN_IF_ERROR(storage::WriteKeyFile(key_file, SigningKey::FromSeed(Secret<32>::Random())));
+  if (!files::FileExists(key_file)) {
+    RETURN_IF_ERROR(files::WriteKeyFile(key_file, SigningKey::FromSeed(Secret<32>::Random())));
   }
   ASSIGN_OR_RETURN(const Secret<32> outer, FromKeyFile(key_file));
   return Writer().U8(kKeyFile).Raw(SealBytes(outer, "", key_.view())).Take();
@@ -86,7 +87,7 @@ absl::StatusOr<Bytes> VaultKey::LockWithPassphrase(ByteView passphrase) const {
 absl::StatusOr<VaultKey> VaultKey::Unlock(ByteView locked, const Opener& opener) {
   Reader in(locked, "key of the vault");
   const uint8_t lock = in.U8("lock");
-  std::string wrong;
+  absl::Status wrong;
   Secret<32> outer;
   if (lock == kPassphrase) {
     const ByteView salt = in.Raw(kPassphraseSaltBytes, "salt");
@@ -94,13 +95,15 @@ absl::StatusOr<VaultKey> VaultKey::Unlock(ByteView locked, const Opener& opener)
     ASSIGN_OR_RETURN(std::string passphrase, opener.ask_passphrase());
     const WipeOnExit wipe(passphrase);
     ASSIGN_OR_RETURN(outer, KeyFromPassphrase(passphrase, salt));
-    wrong = "this is not the passphrase of the vault";
+    wrong =
+        WithReason(absl::InvalidArgumentError("this is not the passphrase of the vault"), "wrong_passphrase");
   } else {
     ASSIGN_OR_RETURN(outer, FromKeyFile(opener.key_file));
-    wrong = opener.key_file + " is the key of another vault: put back the one that was beside this vault";
+    wrong = absl::InvalidArgumentError(
+        opener.key_file + " is the key of another vault: put back the one that was beside this vault");
   }
   std::optional<Bytes> plain = UnsealBytes(outer, "", in.Raw(in.remaining(), "key"));
-  if (!plain || plain->size() != Secret<32>::size()) return absl::InvalidArgumentError(wrong);
+  if (!plain || plain->size() != Secret<32>::size()) return wrong;
   const WipeOnExit wipe(*plain);
   Secret<32> key;
   std::memcpy(key.data(), plain->data(), key.size());

@@ -45,7 +45,7 @@ class FixedFile {
   [[nodiscard]] virtual absl::Status Write(uint64_t offset, ByteView bytes) = 0;
 };
 
-// Thread-safe. Errors of files are those of storage/disk/atomic_file.h.
+// Thread-safe. Errors of files are those of files/atomic_file.h.
 class Disk {
  public:
   virtual ~Disk() = default;

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
+#include "files/file_descriptor.h"
 #include "storage/disk/disk.h"
-#include "storage/disk/file_descriptor.h"
 #include "storage/disk/rocks_database.h"
 
 namespace symbolon::storage {
@@ -21,14 +21,15 @@ std::string FolderOf(const std::string& path) {
 
 class OperatingSystemFile final : public FixedFile {
  public:
-  OperatingSystemFile(std::string path, FileDescriptor fd) : path_(std::move(path)), fd_(std::move(fd)) {}
+  OperatingSystemFile(std::string path, files::FileDescriptor fd)
+      : path_(std::move(path)), fd_(std::move(fd)) {}
 
   absl::Status Write(uint64_t offset, ByteView bytes) override {
     ssize_t n = 0;
     do {
       n = ::pwrite(fd_.get(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
     } while (n < 0 && errno == EINTR);
-    if (n < 0) return ErrnoStatus(errno, "writing", path_);
+    if (n < 0) return files::ErrnoStatus(errno, "writing", path_);
     if (n != static_cast<ssize_t>(bytes.size()))
       return absl::InternalError(fmt::format("writing {}: cut short", path_));
     return absl::OkStatus();
@@ -36,27 +37,27 @@ class OperatingSystemFile final : public FixedFile {
 
  private:
   const std::string path_;
-  const FileDescriptor fd_;
+  const files::FileDescriptor fd_;
 };
 
 class RealDisk final : public Disk {
  public:
-  bool Exists(const std::string& path) const override { return FileExists(path); }
+  bool Exists(const std::string& path) const override { return files::FileExists(path); }
   absl::StatusOr<Bytes> Read(const std::string& path, size_t max_bytes) const override {
-    return ReadWholeFile(path, max_bytes);
+    return files::ReadWholeFile(path, max_bytes);
   }
   absl::Status Replace(const std::string& path, ByteView contents, mode_t mode) override {
-    return WriteFileAtomically(path, contents, mode);
+    return files::WriteFileAtomically(path, contents, mode);
   }
   absl::StatusOr<std::unique_ptr<FixedFile>> OpenFixed(const std::string& path) override {
     // O_DSYNC: one small write-through instead of a write and a flush of the whole device cache.
-    FileDescriptor fd(::open(path.c_str(), O_RDWR | O_DSYNC | O_CLOEXEC));
-    if (!fd.valid()) return ErrnoStatus(errno, "opening", path);
+    files::FileDescriptor fd(::open(path.c_str(), O_RDWR | O_DSYNC | O_CLOEXEC));
+    if (!fd.valid()) return files::ErrnoStatus(errno, "opening", path);
     return std::make_unique<OperatingSystemFile>(path, std::move(fd));
   }
   absl::Status Remove(const std::string& path) override {
-    if (::unlink(path.c_str()) == 0) return SyncDirectory(FolderOf(path));
-    return errno == ENOENT ? absl::OkStatus() : ErrnoStatus(errno, "removing", path);
+    if (::unlink(path.c_str()) == 0) return files::SyncDirectory(FolderOf(path));
+    return errno == ENOENT ? absl::OkStatus() : files::ErrnoStatus(errno, "removing", path);
   }
 
   absl::StatusOr<std::vector<std::string>> List(const std::string& path) const override {
@@ -66,18 +67,18 @@ class RealDisk final : public Disk {
          !error && it != std::filesystem::directory_iterator(); it.increment(error)) {
       names.push_back(it->path().filename().string());
     }
-    if (error) return ErrnoStatus(error.value(), "listing", path);
+    if (error) return files::ErrnoStatus(error.value(), "listing", path);
     return names;
   }
-  absl::Status MakeFolder(const std::string& path) override { return CreateDirectories(path, 0700); }
+  absl::Status MakeFolder(const std::string& path) override { return files::CreateDirectories(path, 0700); }
   absl::Status RenameFolder(const std::string& from, const std::string& to) override {
-    if (::rename(from.c_str(), to.c_str()) != 0) return ErrnoStatus(errno, "renaming", from);
-    return SyncDirectory(FolderOf(to));
+    if (::rename(from.c_str(), to.c_str()) != 0) return files::ErrnoStatus(errno, "renaming", from);
+    return files::SyncDirectory(FolderOf(to));
   }
   absl::Status RemoveFolder(const std::string& path) override {
     std::error_code error;
     std::filesystem::remove_all(path, error);
-    return error ? ErrnoStatus(error.value(), "removing", path) : absl::OkStatus();
+    return error ? files::ErrnoStatus(error.value(), "removing", path) : absl::OkStatus();
   }
 
   absl::StatusOr<std::unique_ptr<Database>> OpenDatabase(const Options& options, const std::string& dir,
@@ -89,7 +90,7 @@ class RealDisk final : public Disk {
   absl::StatusOr<uint64_t> FreeBytes(const std::string& dir) const override {
     std::error_code error;
     const auto space = std::filesystem::space(dir, error);
-    if (error) return ErrnoStatus(error.value(), "asking for the free space of", dir);
+    if (error) return files::ErrnoStatus(error.value(), "asking for the free space of", dir);
     return space.available;
   }
   absl::StatusOr<uint64_t> UsedBytes(const std::string& dir) const override {
@@ -103,7 +104,7 @@ class RealDisk final : public Disk {
       const uint64_t size = it->file_size(gone);
       if (!gone) total += size;
     }
-    if (error) return ErrnoStatus(error.value(), "listing", dir);
+    if (error) return files::ErrnoStatus(error.value(), "listing", dir);
     return total;
   }
 };

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/disk/memory_only.h"
 
 namespace symbolon::storage {
@@ -138,7 +138,7 @@ absl::StatusOr<std::unique_ptr<Database>> RocksDatabase::Open(const Options& opt
                                                               Content content, WalEnd wal_end,
                                                               Access access) {
   const bool read_only = access != Access::kCreate && access != Access::kWrite;
-  if (access != Access::kCreate && !FileExists(dir + "/CURRENT")) {
+  if (access != Access::kCreate && !files::FileExists(dir + "/CURRENT")) {
     return absl::DataLossError(fmt::format("there is no database in {}", dir));
   }
   auto database = std::unique_ptr<RocksDatabase>(

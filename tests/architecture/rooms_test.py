@@ -8,28 +8,39 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # A room may include itself and these.
 MAY_INCLUDE = {
     'base': set(),
+    'files': {'base'},
     'consensus': {'base'},
     'ledger': {'base'},
     'identity': {'base', 'ledger'},
     'lookup': {'base'},
-    'storage': {'base', 'ledger', 'consensus'},
-    'api': {'base', 'ledger', 'identity', 'consensus', 'proto'},
+    'storage': {'base', 'files', 'ledger', 'consensus'},
+    'api': {'base', 'ledger', 'consensus', 'proto'},
     'http': {'base'},
-    'node': {'base', 'ledger', 'consensus', 'lookup', 'storage', 'api', 'http'},
-    'client': {'base', 'ledger', 'identity', 'lookup', 'storage', 'api'},
-    'office': {'base', 'ledger', 'identity', 'lookup', 'storage', 'api', 'client', 'http'},
-    'desk': {'base', 'identity', 'storage', 'client', 'http', 'office'},
-    'cli': {'base', 'ledger', 'identity', 'lookup', 'storage', 'api', 'client', 'http', 'office', 'desk'},
+    'node': {'base', 'files', 'ledger', 'consensus', 'lookup', 'storage', 'api', 'http'},
+    'client': {'base', 'files', 'ledger', 'identity', 'lookup', 'api', 'http'},
+    'sdk': {'base', 'client'},
+    'office': {'base', 'files', 'ledger', 'identity', 'lookup', 'api', 'http', 'client'},
+    'desk': {'base', 'files', 'identity', 'http', 'client', 'office'},
+    'cli': {'base', 'files', 'ledger', 'identity', 'lookup', 'storage', 'api', 'http', 'client', 'office', 'desk'},
 }
-# Third-party headers that belong to one room.
+# Third-party headers that belong to some rooms, or folders of them.
 ONLY_IN = {
-    'grpc': {'api'}, 'google/': {'api'}, 'rocksdb': {'storage'}, 'unicode/': {'identity'}, 'qrencode': {'office'},
-    'sqlite3': {'office'}, 'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'},
-    'curl/': {'http'},
-    'CLI/': {'cli'}, 'boost/': {'http', 'office'}, 'prometheus/': {'node'}, 'spdlog': {'node'}, 'openssl/x509': {'api', 'office'},
+    'grpc': {'api'}, 'google/': {'api'}, 'rocksdb': {'storage'}, 'unicode/': {'identity', 'office/import'},
+    'qrencode': {'office'}, 'sqlite3': {'office'}, 'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'},
+    'zip.h': {'office/import'}, 'expat.h': {'office/import'}, 'uchardet': {'office/import'}, 'curl/': {'http'},
+    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node'}, 'spdlog': {'node'},
+    'openssl/x509': {'api', 'client/documents'},
 }
+# Only programs print, or read standard input.
+PROGRAMS = ('cli/', 'node/')
+TERMINAL = re.compile(r'\b(std(in|out|err)|STD(IN|OUT|ERR)_FILENO|std::c(in|out|err|log))\b|\b(printf|puts|perror|getchar|fmt::print)\(')
+# Who decides by the words of an error breaks when they change. Errors have codes and reasons (base/error_reason.h).
+READS_MESSAGE = re.compile(r'\bmessage(\(\)\)?)?\.(find|starts_with|ends_with|includes|startsWith|endsWith)\(|'
+                           r'(StrContains|StartsWith|EndsWith)\([^,]*message\(\)')
+# Here the words of gRPC and of released nodes become codes.
+MAY_READ_MESSAGES = ('api/refusal.cc', 'api/internal/connection.cc')
 # Pure rooms: no clock, thread, file, socket or generator of their own.
-PURE = {'identity', 'ledger', 'consensus'}
+PURE = ('identity/', 'ledger/', 'consensus/', 'office/import/')
 IMPURE = re.compile(r'^(thread|mutex|shared_mutex|condition_variable|future|ctime|time\.h|random|fstream|iostream|'
                     r'filesystem|unistd\.h|fcntl\.h|sys/.*|netinet/.*|pthread\.h)$')
 # <chrono> has calendars, which are pure, and clocks, which are not.
@@ -40,11 +51,17 @@ INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 def violations(root):
     for room, allowed in MAY_INCLUDE.items():
         for path in sorted((root / room).rglob('*')):
-            if path.suffix not in ('.h', '.cc'):
+            if path.suffix not in ('.h', '.cc', '.ts', '.tsx') or 'node_modules' in path.parts:
                 continue
+            file = path.relative_to(root).as_posix()
             text = path.read_text(encoding='utf-8')
-            if room in PURE and CLOCK.search(text):
-                yield f'{path.relative_to(root)}: reads a clock; {room}/ is pure'
+            code = re.sub(r'//.*', '', text)
+            if file.startswith(PURE) and CLOCK.search(text):
+                yield f'{file}: reads a clock, but must be pure'
+            if not file.startswith(PROGRAMS) and TERMINAL.search(code):
+                yield f'{file}: uses the terminal; a library tells its caller (client/observer.h)'
+            if file not in MAY_READ_MESSAGES and READS_MESSAGE.search(code):
+                yield f'{file}: searches the text of an error; decide by its code or reason'
             for quote, name in INCLUDE.findall(text):
                 where = f'{path.relative_to(root)}: #include {name}'
                 first = name.split('/')[0]
@@ -53,10 +70,12 @@ def violations(root):
                 if quote == '"' and first == 'tests':
                     yield f'{where}: product code may not see tests/'
                 for prefix, rooms in ONLY_IN.items():
-                    if name.startswith(prefix) and room not in rooms:
+                    if name.startswith(prefix) and not file.startswith(tuple(f'{r}/' for r in rooms)):
                         yield f'{where}: belongs to {", ".join(sorted(rooms))}/'
-                if room in PURE and IMPURE.match(name):
-                    yield f'{where}: {room}/ is pure'
+                if file.startswith(PURE) and IMPURE.match(name):
+                    yield f'{where}: the file must be pure'
+                if file.startswith('sdk/include/') and ('/' in name or '.' in name) and first != 'symbolon':
+                    yield f'{where}: installed headers need only the standard library'
                 if room == 'api' and path.suffix == '.h' and 'internal' not in path.parts and (
                         name.startswith(('grpc', 'google/', 'proto/'))):
                     yield f'{where}: public headers of api/ keep gRPC out'

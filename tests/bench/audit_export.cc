@@ -8,8 +8,8 @@
 #include <thread>
 
 #include "base/status_macros.h"
-#include "cli/export_writer.h"
 #include "cli/network/process.h"
+#include "client/audit/export_writer.h"
 #include "client/files.h"
 #include "ledger/checkpoint/checkpoint.h"
 #include "ledger/state/state.h"
@@ -74,7 +74,7 @@ class MadeExport {
   const std::string folder_;
   const TestNetwork network_;
   ledger::State state_;
-  cli::ExportWriter writer_;
+  ExportWriter writer_;
   std::vector<Issuer> issuers_;
   AuditFloor floor_;
 };

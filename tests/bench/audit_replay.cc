@@ -3,7 +3,7 @@
 #include <chrono>
 
 #include "base/status_macros.h"
-#include "cli/audit.h"
+#include "client/audit/audit.h"
 #include "client/connect.h"
 #include "ledger/auditor.h"
 #include "ledger/entries/decoded_entry.h"
@@ -15,9 +15,8 @@ namespace symbolon::bench {
 absl::StatusOr<double> AuditFromNode(const SymbolonNetwork& network, const std::string& agency) {
   ASSIGN_OR_RETURN(const auto profile,
                    LoadProfile(cli::Profile(network.folder(), agency, "auditor").string()));
-  const Console quiet(true);
   const auto start = std::chrono::steady_clock::now();
-  ASSIGN_OR_RETURN(const cli::Audited audited, cli::AuditNode(quiet, profile, ""));
+  ASSIGN_OR_RETURN(const Audited audited, AuditNode({}, profile, ""));
   if (audited.report.finding) return absl::DataLossError(audited.report.finding->detail);
   return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
 }

@@ -8,7 +8,7 @@
 
 #include "base/status_macros.h"
 #include "cli/network/process.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/bench/etcd_client.h"
 #include "tests/bench/load.h"
 #include "tests/bench/ports.h"
@@ -25,11 +25,11 @@ constexpr auto kPoll = std::chrono::milliseconds(50);
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<EtcdCluster>> EtcdCluster::Start(const std::string& folder) {
-  if (!storage::FileExists(kProgram)) {
+  if (!files::FileExists(kProgram)) {
     return absl::NotFoundError(fmt::format("{} is missing: scripts/setup installs etcd-server", kProgram));
   }
   std::unique_ptr<EtcdCluster> cluster(new EtcdCluster(folder));
-  RETURN_IF_ERROR(storage::CreateDirectories(folder));
+  RETURN_IF_ERROR(files::CreateDirectories(folder));
   ASSIGN_OR_RETURN(cluster->tls_, MakeTlsFiles(folder + "/tls"));
   RETURN_IF_ERROR(cluster->ChooseNamesAndPorts());
   for (Member& member : cluster->members_) RETURN_IF_ERROR(cluster->Spawn(member));

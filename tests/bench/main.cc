@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/bench/audit_export.h"
 #include "tests/bench/bulk.h"
 #include "tests/bench/echo.h"
@@ -39,7 +39,7 @@ class TemporaryFolder {
     const std::filesystem::path parent =
         options.dir.empty() ? std::filesystem::temp_directory_path() : std::filesystem::path(options.dir);
     std::string path = (parent / "symbolon-bench-XXXXXX").string();
-    if (mkdtemp(path.data()) == nullptr) return storage::ErrnoStatus(errno, "making a folder", path);
+    if (mkdtemp(path.data()) == nullptr) return files::ErrnoStatus(errno, "making a folder", path);
     return TemporaryFolder(path);
   }
   TemporaryFolder(TemporaryFolder&& other) noexcept : path_(std::exchange(other.path_, {})) {}
@@ -76,7 +76,7 @@ absl::Status Run(const Options& options) {
   }
   fmt::print("{}", report.Text());
   if (!options.json_file.empty()) {
-    RETURN_IF_ERROR(storage::WriteFileAtomically(options.json_file, report.ToJson().dump(2) + "\n"));
+    RETURN_IF_ERROR(files::WriteFileAtomically(options.json_file, report.ToJson().dump(2) + "\n"));
   }
   return first;
 }

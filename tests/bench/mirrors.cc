@@ -18,7 +18,7 @@
 #include "cli/network/add_mirror.h"
 #include "cli/network/process.h"
 #include "client/connect.h"
-#include "client/console.h"
+#include "client/json.h"
 #include "http/client.h"
 #include "ledger/entries/decoded_entry.h"
 #include "ledger/merkle/tile.h"

@@ -10,9 +10,9 @@
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/profile.h"
+#include "files/atomic_file.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/publish/publisher.h"
-#include "storage/disk/atomic_file.h"
 #include "tests/bench/process_stats.h"
 #include "tests/bench/symbolon_network.h"
 
@@ -84,8 +84,8 @@ absl::Status MeasureOffice(const Options& options, const std::string& folder, Re
   office::PublishOptions publish;
   publish.file = folder + "/births.csv";
   publish.mapping_file = folder + "/births.toml";
-  RETURN_IF_ERROR(storage::WriteFileAtomically(publish.file, Table(births)));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(publish.mapping_file, kMapping));
+  RETURN_IF_ERROR(files::WriteFileAtomically(publish.file, Table(births)));
+  RETURN_IF_ERROR(files::WriteFileAtomically(publish.mapping_file, kMapping));
   ASSIGN_OR_RETURN(const double seconds, Publish(*network, network->agencies().front(), publish));
   const auto count = static_cast<double>(births);
   report.Add({.what = "records of a table that an office publishes",

@@ -3,16 +3,16 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 
-#include "storage/disk/file_descriptor.h"
+#include "files/file_descriptor.h"
 
 namespace symbolon::bench {
 
 std::vector<int> FreePorts(int count) {
   // Held until all are chosen, so that no two are the same.
-  std::vector<storage::FileDescriptor> held;
+  std::vector<files::FileDescriptor> held;
   std::vector<int> ports;
   for (int i = 0; i < count; ++i) {
-    storage::FileDescriptor fd(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    files::FileDescriptor fd(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
     sockaddr_in address = {};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);

@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-#include "storage/disk/file_descriptor.h"
+#include "files/file_descriptor.h"
 
 namespace symbolon::bench {
 namespace {
@@ -32,7 +32,7 @@ std::string Processor() {
 // Median and 99th percentile of writing 4 KiB to the end of a file and syncing it.
 std::string SyncTimes(const std::string& folder) {
   const std::string path = folder + "/sync-probe";
-  const storage::FileDescriptor fd(open(path.c_str(), O_CREAT | O_WRONLY | O_CLOEXEC, 0600));
+  const files::FileDescriptor fd(open(path.c_str(), O_CREAT | O_WRONLY | O_CLOEXEC, 0600));
   const std::string block(4096, 'x');
   std::vector<double> ms;
   for (int i = 0; i < kSyncs && fd.valid(); ++i) {

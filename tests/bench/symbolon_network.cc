@@ -13,8 +13,8 @@
 #include "cli/network/process.h"
 #include "cli/network/up.h"
 #include "client/connect.h"
+#include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
-#include "storage/disk/atomic_file.h"
 #include "storage/store.h"
 #include "tests/bench/ports.h"
 
@@ -84,7 +84,7 @@ absl::Status SymbolonNetwork::OpenWebPorts() {
 // are made anew.
 absl::Status SymbolonNetwork::AddIssuers(int issuers) {
   const std::string file = cli::GenesisFile(folder_).string();
-  ASSIGN_OR_RETURN(Bytes bytes, storage::ReadWholeFile(file, kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxGenesisBytes));
   ASSIGN_OR_RETURN(ledger::Genesis genesis, ledger::DecodeGenesis(bytes));
   std::vector<ledger::Agency>& agencies = genesis.registry.agencies;
   for (int i = 0; i < issuers; ++i) {
@@ -97,7 +97,7 @@ absl::Status SymbolonNetwork::AddIssuers(int issuers) {
     issuers_.push_back(std::move(issuer));
   }
   ASSIGN_OR_RETURN(bytes, ledger::EncodeGenesis(genesis));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(file, bytes));
+  RETURN_IF_ERROR(files::WriteFileAtomically(file, bytes));
   ASSIGN_OR_RETURN(ledger::Trust trust, ledger::Trust::FromGenesis(bytes));
   trust_ = std::make_unique<ledger::Trust>(std::move(trust));
   for (const ledger::Agency& agency : agencies) {

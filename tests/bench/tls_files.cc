@@ -3,7 +3,7 @@
 #include <ctime>
 
 #include "base/status_macros.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::bench {
 namespace {
@@ -32,20 +32,19 @@ absl::StatusOr<TlsFiles> MakeTlsFiles(const std::string& folder) {
                                                      .client = true,
                                                      .now_s = now,
                                                      .days = kDays}));
-  RETURN_IF_ERROR(storage::CreateDirectories(folder));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(files.authority_file, authority.certificate));
-  RETURN_IF_ERROR(
-      storage::WriteFileAtomically(files.certificate_file, certificate.identity.certificate_chain));
-  RETURN_IF_ERROR(storage::WriteFileAtomically(files.key_file, certificate.identity.private_key, 0600));
+  RETURN_IF_ERROR(files::CreateDirectories(folder));
+  RETURN_IF_ERROR(files::WriteFileAtomically(files.authority_file, authority.certificate));
+  RETURN_IF_ERROR(files::WriteFileAtomically(files.certificate_file, certificate.identity.certificate_chain));
+  RETURN_IF_ERROR(files::WriteFileAtomically(files.key_file, certificate.identity.private_key, 0600));
   return ReadTlsFiles(folder);
 }
 
 absl::StatusOr<TlsFiles> ReadTlsFiles(const std::string& folder) {
   TlsFiles files = Names(folder);
-  ASSIGN_OR_RETURN(files.authority, storage::ReadWholeFile(files.authority_file, kMaxPemBytes));
+  ASSIGN_OR_RETURN(files.authority, files::ReadWholeFile(files.authority_file, kMaxPemBytes));
   ASSIGN_OR_RETURN(files.identity.certificate_chain,
-                   storage::ReadWholeFile(files.certificate_file, kMaxPemBytes));
-  ASSIGN_OR_RETURN(files.identity.private_key, storage::ReadWholeFile(files.key_file, kMaxPemBytes));
+                   files::ReadWholeFile(files.certificate_file, kMaxPemBytes));
+  ASSIGN_OR_RETURN(files.identity.private_key, files::ReadWholeFile(files.key_file, kMaxPemBytes));
   return files;
 }
 

@@ -1,14 +1,14 @@
-#include "cli/member/agency_change.h"
+#include "client/governance/agency_change.h"
 
 #include <gmock/gmock.h>
 
 #include <filesystem>
 
 #include "base/text_encoding.h"
-#include "cli/member/renew_key.h"
 #include "cli/network/agency_folder.h"
+#include "client/governance/renew_key.h"
 #include "client/profile.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/ledger/membership_fixture.h"
 
 namespace symbolon::cli {
@@ -24,7 +24,7 @@ class AgencyChangeTest : public ledger::fixtures::MembershipFixture {
     EXPECT_NE(mkdtemp(path.data()), nullptr);
     folder_ = path;
     EXPECT_TRUE(
-        storage::WriteFileAtomically(GenesisFile(folder_).string(), ledger_.network().genesis_bytes()).ok());
+        files::WriteFileAtomically(GenesisFile(folder_).string(), ledger_.network().genesis_bytes()).ok());
   }
   ~AgencyChangeTest() override {
     std::error_code ignored;

@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -32,8 +32,8 @@ class BackupTest : public testing::Test {
   }
 
   void Write(const std::string& name, const std::string& content, mode_t mode) {
-    ASSERT_TRUE(storage::CreateDirectories((folder_ / name).parent_path()).ok());
-    ASSERT_TRUE(storage::WriteFileAtomically(folder_ / name, content, mode).ok());
+    ASSERT_TRUE(files::CreateDirectories((folder_ / name).parent_path()).ok());
+    ASSERT_TRUE(files::WriteFileAtomically(folder_ / name, content, mode).ok());
   }
 
   fs::path folder_;
@@ -42,7 +42,7 @@ class BackupTest : public testing::Test {
 TEST_F(BackupTest, KeysAndConfigurationComeBackAndNothingElse) {
   const fs::path backup = folder_ / "backup", there = folder_ / "there";
   ASSERT_TRUE(WriteBackup({folder_ / "AGENCY"}, backup, kPassphrase).ok());
-  EXPECT_THAT(*storage::ReadWholeFile(backup, 1 << 20), testing::Not(testing::HasSubstr("secret")));
+  EXPECT_THAT(*files::ReadWholeFile(backup, 1 << 20), testing::Not(testing::HasSubstr("secret")));
 
   EXPECT_THAT(std::string(RestoreBackup(backup, there, "a wrong passphrase").status().message()),
               testing::HasSubstr("the passphrase is wrong"));
@@ -50,13 +50,13 @@ TEST_F(BackupTest, KeysAndConfigurationComeBackAndNothingElse) {
   ASSERT_TRUE(restored.ok()) << restored.status();
   const fs::path node = there / folder_.relative_path() / "AGENCY" / "node", key = node / "log.key";
   EXPECT_THAT(*restored, testing::ElementsAre(key, node / "node.toml"));
-  EXPECT_EQ(*storage::ReadWholeFile(key, 100), "secret");
+  EXPECT_EQ(*files::ReadWholeFile(key, 100), "secret");
   EXPECT_EQ(fs::status(key).permissions(), fs::perms(0600));
 
   // Not over what is there, not even the files that are missing.
   fs::remove(key);
   EXPECT_TRUE(absl::IsAlreadyExists(RestoreBackup(backup, there, kPassphrase).status()));
-  EXPECT_FALSE(storage::FileExists(key));
+  EXPECT_FALSE(files::FileExists(key));
 }
 
 TEST_F(BackupTest, ADataFolderIsRefused) {

@@ -8,7 +8,7 @@
 
 #include "cli/commands/command.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/ledger/fixtures.h"
 
 namespace symbolon::cli {
@@ -31,7 +31,7 @@ class EvidenceCommandTest : public ::testing::Test {
 
   int Verify(const ledger::SignedHead& first, const ledger::SignedHead& second) {
     const Bytes bytes = ledger::EncodeEvidence(first_.network().id(), {first, second, {}, {}});
-    EXPECT_TRUE(storage::WriteFileAtomically(file_, bytes).ok());
+    EXPECT_TRUE(files::WriteFileAtomically(file_, bytes).ok());
     return RunProgram({"evidence", "verify", file_, "--trust", trust_},
                       {.take = [this](const Json& object) { said_ = object; }});
   }

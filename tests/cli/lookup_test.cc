@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cli/journal.h"
+#include "client/audit/journal.h"
 
 namespace symbolon::cli {
 namespace {

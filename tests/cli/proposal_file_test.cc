@@ -1,4 +1,4 @@
-#include "cli/member/proposal_file.h"
+#include "client/governance/proposal_file.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -6,12 +6,12 @@
 #include <filesystem>
 
 #include "api/tls.h"
-#include "cli/member/agency_change.h"
-#include "cli/member/consequences.h"
 #include "cli/network/node_folder.h"
+#include "client/governance/agency_change.h"
+#include "client/governance/consequences.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "ledger/entries/action_words.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
 #include "tests/ledger/fixtures.h"
 #include "tests/ledger/membership_fixture.h"
 
@@ -54,13 +54,13 @@ TEST_F(ProposalFileTest, WhatIsSignedAndWhoHasSignedComesBack) {
   EXPECT_EQ(read->proposal, file.proposal);
   EXPECT_EQ(read->signatures, file.signatures);
   // For reading only: what it says is not what is signed.
-  const Bytes text = *storage::ReadWholeFile(File("p"), 1 << 20);
+  const Bytes text = *files::ReadWholeFile(File("p"), 1 << 20);
   EXPECT_THAT(text, HasSubstr("remove node 2 for ever, in version 3 of the registry"));
 }
 
 TEST_F(ProposalFileTest, WhatIsNoProposalIsRefusedWithFileAndField) {
   const auto error_of = [&](const std::string& text) {
-    EXPECT_TRUE(storage::WriteFileAtomically(File("p"), text).ok());
+    EXPECT_TRUE(files::WriteFileAtomically(File("p"), text).ok());
     return Message(ReadProposalFile(File("p")).status());
   };
   const std::string good = R"({"format": "symbolon-proposal/v1", "proposal": ")";
@@ -70,7 +70,7 @@ TEST_F(ProposalFileTest, WhatIsNoProposalIsRefusedWithFileAndField) {
   EXPECT_THAT(error_of(good + "AAAA\"}"), HasSubstr("proposal"));
   const ProposalFile file{ledger::EncodeProposal({network_.id(), 0, ledger::RemoveNode{2}}), {}};
   ASSERT_TRUE(WriteProposalFile(File("p"), file).ok());
-  std::string text = *storage::ReadWholeFile(File("p"), 1 << 20);
+  std::string text = *files::ReadWholeFile(File("p"), 1 << 20);
   const size_t list = text.find("[]");
   EXPECT_THAT(error_of(text.substr(0, list) + "7}"), HasSubstr("field signatures"));
   EXPECT_THAT(error_of(text.substr(0, list) + "[{\"agency\": 1}]}"), HasSubstr("field signatures"));
@@ -78,13 +78,13 @@ TEST_F(ProposalFileTest, WhatIsNoProposalIsRefusedWithFileAndField) {
 
 // A steward's machine has no network: the proposal's file proves who the members are.
 TEST_F(ProposalFileTest, StewardsSignWithoutANetwork) {
-  ASSERT_TRUE(storage::WriteFileAtomically(File("genesis"), network_.genesis_bytes()).ok());
-  ASSERT_TRUE(storage::WriteKeyFile(File("first.key"), TestNetwork::StewardKey(1)).ok());
-  ASSERT_TRUE(storage::WriteKeyFile(File("second.key"), KeyNamed("the second steward")).ok());
+  ASSERT_TRUE(files::WriteFileAtomically(File("genesis"), network_.genesis_bytes()).ok());
+  ASSERT_TRUE(files::WriteKeyFile(File("first.key"), TestNetwork::StewardKey(1)).ok());
+  ASSERT_TRUE(files::WriteKeyFile(File("second.key"), KeyNamed("the second steward")).ok());
   const auto read = [&](int key_id, const std::string& key) {
     const std::string toml =
         fmt::format("agency = \"BBB-REG\"\nkey_id = {}\nkey = \"{}\"\ngenesis = \"genesis\"\n", key_id, key);
-    EXPECT_TRUE(storage::WriteFileAtomically(File("steward.toml"), toml).ok());
+    EXPECT_TRUE(files::WriteFileAtomically(File("steward.toml"), toml).ok());
     return ReadStewardFile(File("steward.toml"));
   };
   ledger::fixtures::TestLedger ledger;
@@ -163,11 +163,11 @@ TEST_F(ProposalFileTest, ANodesRequestIsItsPublicHalf) {
   const auto read = ReadNodeRequest(File("request.json"));
   ASSERT_TRUE(read.ok()) << read.status();
   EXPECT_EQ(*read, request);
-  std::string text = *storage::ReadWholeFile(File("request.json"), 1 << 20);
+  std::string text = *files::ReadWholeFile(File("request.json"), 1 << 20);
   const auto error_with = [&](const std::string& from, const std::string& to) {
     std::string changed = text;
     changed.replace(changed.find(from), from.size(), to);
-    EXPECT_TRUE(storage::WriteFileAtomically(File("request.json"), changed).ok());
+    EXPECT_TRUE(files::WriteFileAtomically(File("request.json"), changed).ok());
     return Message(ReadNodeRequest(File("request.json")).status());
   };
   EXPECT_THAT(error_with("symbolon-node/v1", "other"), HasSubstr("not a node's request"));

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "client/verify/online.h"
 #include "identity/present.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/issued.h"
@@ -54,7 +55,7 @@ TEST_F(VerifyOnlineTest, TheNodesProofCountsAndNotThePresentations) {
   issued_.SetStatus(0, Status::kRevoked);
   const identity::PresentationResult revoked = Ask(valid, ProofNow());
   EXPECT_EQ(revoked.reason, Verdict::kRevoked);
-  EXPECT_EQ(ToJson(revoked)["status"]["value"].get<std::string>(), "revoked");
+  EXPECT_EQ(VerdictJson(revoked)["status"]["value"].get<std::string>(), "revoked");
 }
 
 TEST_F(VerifyOnlineTest, WhatTheLedgerDoesNotKnowOrHasVoidIsTheNodesWord) {
@@ -120,7 +121,7 @@ TEST(VerifyOffline, EachAnswerHasAWordAndAnExitCode) {
   for (const auto& [reason, code, word] : cases) {
     const identity::PresentationResult result{reason, "", {}};
     EXPECT_EQ(ExitCodeOf(result.answer()), code);
-    EXPECT_EQ(ToJson(result)["answer"].get<std::string>(), word);
+    EXPECT_EQ(VerdictJson(result)["answer"].get<std::string>(), word);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "api/refusal.h"
 #include "tests/client/test_node.h"
 
 namespace symbolon {
@@ -50,11 +51,14 @@ class Node : public SilentNode {
   const absl::Status status_;
 };
 
-std::unique_ptr<api::Client> Asking(const absl::Status& first, const absl::Status& second) {
+std::unique_ptr<api::Client> Asking(const absl::Status& first, const absl::Status& second,
+                                    const Note& note = NoNote) {
   std::vector<std::unique_ptr<api::Client>> nodes;
   nodes.push_back(std::make_unique<Node>("FIRST", first));
   nodes.push_back(std::make_unique<Node>("SECOND", second));
-  return AskAny(std::move(nodes));
+  return AskAny(
+      std::move(nodes), [](api::Client&) { return absl::OkStatus(); },
+      [] { return std::vector<std::unique_ptr<api::Client>>(); }, {}, note);
 }
 
 const absl::Status kWell;
@@ -63,17 +67,17 @@ const absl::Status kAway = absl::UnavailableError("away");
 TEST(AnyNodeTest, AsksTheNextNodeWhenOneCannotAnswerAndStaysThere) {
   for (const absl::Status& status : {kAway, absl::DeadlineExceededError("slow"),
                                      absl::FailedPreconditionError("node 1 was removed from the network")}) {
-    const auto client = Asking(status, kWell);
-    testing::internal::CaptureStderr();
+    std::string noted;
+    const auto client = Asking(status, kWell, [&](const std::string& text) { noted += text; });
     EXPECT_EQ(client->NextSequence("", 1).value(), 7u);
-    EXPECT_THAT(testing::internal::GetCapturedStderr(), testing::EndsWith(": asking SECOND\n"));
+    EXPECT_THAT(noted, testing::EndsWith(": asking SECOND"));
     EXPECT_EQ(client->NodeName(), "SECOND");
   }
 }
 
 TEST(AnyNodeTest, AVerdictOrARequestToWaitIsTheAnswer) {
   for (const absl::Status& status :
-       {absl::FailedPreconditionError("node:1: rejected: bad_signature"),
+       {api::WithRefusalReason(absl::FailedPreconditionError("rejected: bad_signature")),
         absl::ResourceExhaustedError("busy"), absl::PermissionDeniedError("not you")}) {
     EXPECT_EQ(Asking(status, kWell)->NextSequence("", 1).status(), status);
   }
@@ -96,7 +100,7 @@ std::unique_ptr<api::Client> AskingOthers(const std::vector<std::pair<std::strin
 
 TEST(AnyNodeTest, TheNodeOfAnotherAgencyCannotRefuseASubmissionAlone) {
   for (const absl::Status& no :
-       {absl::FailedPreconditionError("node:1: rejected: bad_signature"),
+       {api::WithRefusalReason(absl::FailedPreconditionError("rejected: bad_signature")),
         absl::OutOfRangeError("the next must be 9"), absl::ResourceExhaustedError("busy")}) {
     EXPECT_TRUE(AskingOthers({{"A", no}, {"B", kWell}, {"C", kWell}})->SubmitBatch({}, {}).ok());
     EXPECT_TRUE(absl::IsUnavailable(AskingOthers({{"A", no}, {"B", kAway}})->SubmitBatch({}, {}).status()));

@@ -6,9 +6,9 @@
 #include <filesystem>
 
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "ledger/merkle/memory_tree.h"
 #include "ledger/proofs/evidence.h"
-#include "storage/disk/atomic_file.h"
 #include "tests/client/test_node.h"
 
 namespace symbolon {
@@ -56,7 +56,7 @@ class HeadMemoryTest : public ::testing::Test {
     profile_.members_file = folder_ + "/members";
     profile_.evidence_file = folder_ + "/evidence";
     EXPECT_TRUE(
-        storage::WriteFileAtomically(profile_.genesis_file, node_.ledger.network().genesis_bytes()).ok());
+        files::WriteFileAtomically(profile_.genesis_file, node_.ledger.network().genesis_bytes()).ok());
     node_.ledger.AppendNoOp();
     node_.ledger.AppendBatch(0, 1);
   }
@@ -108,7 +108,7 @@ TEST_F(HeadMemoryTest, AnotherLedgerIsRefusedAndTheEvidenceNamesWhoSignedBoth) {
   for (const uint64_t size : {2, 3}) {  // of one size, and of a larger one
     const absl::Status refused = Check(liar);
     EXPECT_TRUE(absl::IsDataLoss(refused)) << refused;
-    const auto bytes = storage::ReadWholeFile(profile_.evidence_file + "-" + std::to_string(size), 1 << 20);
+    const auto bytes = files::ReadWholeFile(profile_.evidence_file + "-" + std::to_string(size), 1 << 20);
     ASSERT_TRUE(bytes.ok()) << refused;
     const Digest& network = node_.ledger.network().id();
     const auto facts =

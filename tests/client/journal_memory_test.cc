@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
+#include "files/atomic_file.h"
 #include "ledger/journal/journal_line.h"
 #include "ledger/merkle/memory_tree.h"
-#include "storage/disk/atomic_file.h"
 #include "tests/ledger/fixtures.h"
 
 namespace symbolon {
@@ -77,8 +77,8 @@ TEST_F(JournalMemoryTest, TheHeadOfAnEarlierDayStays) {
   ASSERT_TRUE(Answer(Witness(), 2).ok());
   ASSERT_TRUE(Witness().Check(Head(3, kDay + 1, /*changed=*/1), {}).ok());
   const std::string file = profile_.journals_folder + "/AAA-REG-1";
-  EXPECT_EQ(storage::ReadWholeFile(file + ".2026-12-24", 4096).value(), Head(2));
-  EXPECT_EQ(storage::ReadWholeFile(file + ".2026-12-25", 4096).value(), Head(3, kDay + 1, 1));
+  EXPECT_EQ(files::ReadWholeFile(file + ".2026-12-24", 4096).value(), Head(2));
+  EXPECT_EQ(files::ReadWholeFile(file + ".2026-12-25", 4096).value(), Head(3, kDay + 1, 1));
   EXPECT_TRUE(absl::IsDataLoss(Answer(Witness(), 4, kDay))) << "days only go on";
 }
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "client/status_change.h"
-#include "storage/disk/key_file.h"
+#include "files/key_file.h"
 #include "tests/client/test_node.h"
 
 namespace symbolon {
@@ -23,7 +23,7 @@ class ReceiptCheckTest : public testing::Test {
     profile_.agency = TestNetwork::AgencyId(0);
     profile_.batch_key_id = 1;
     profile_.batch_key_file = (folder_ / "batch.key").string();
-    EXPECT_TRUE(storage::WriteKeyFile(profile_.batch_key_file, TestNetwork::BatchKeyOf(0)).ok());
+    EXPECT_TRUE(files::WriteKeyFile(profile_.batch_key_file, TestNetwork::BatchKeyOf(0)).ok());
     node_.ledger.AppendBatch(0, 3);                                               // entry 1
     node_.ledger.AppendStatus(0, {{2, ledger::Status::kRevoked, std::nullopt}});  // entry 2
   }

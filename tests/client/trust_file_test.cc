@@ -3,7 +3,7 @@
 
 #include "base/text_encoding.h"
 #include "client/files.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/ledger/fixtures.h"
 
 namespace symbolon {
@@ -22,7 +22,7 @@ class TrustFileTest : public ::testing::Test {
 
   // What is wrong with a bundle of these members; empty: nothing.
   std::string Refusal(const std::string& members) {
-    EXPECT_TRUE(storage::WriteFileAtomically(file_, "{" + members + "}").ok());
+    EXPECT_TRUE(files::WriteFileAtomically(file_, "{" + members + "}").ok());
     return std::string(ReadTrustFile(file_).status().message());
   }
 

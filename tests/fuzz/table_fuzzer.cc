@@ -3,9 +3,9 @@
 
 #include <cstdlib>
 
-#include "identity/import/importer.h"
-#include "identity/import/proposal/proposal.h"
-#include "tests/identity/xlsx.h"
+#include "office/import/importer.h"
+#include "office/import/proposal/proposal.h"
+#include "tests/office/import/xlsx.h"
 
 namespace {
 
@@ -28,7 +28,7 @@ birth_date = { column = "Born", format = "DD/MM/YYYY" }
 // The first line is the format of style 1, and the second the shared string 0.
 std::string WorkbookWith(const std::string& input) {
   const size_t first = input.find('\n'), second = input.find('\n', first + 1);
-  identity::Xlsx book;
+  office::Xlsx book;
   book.Number("0", "[x]" + input.substr(0, first));
   book.Number("0", "14");
   book.SharedXml(input.substr(first + 1, second - first));
@@ -36,10 +36,9 @@ std::string WorkbookWith(const std::string& input) {
   return book.File();
 }
 
-void ReadAllRows(identity::Mapping mapping, const std::string& file) {
-  const auto reader =
-      identity::RecordReader::Create(std::move(mapping), {}, identity::FileOfBytes(file)).value();
-  for (identity::ImportedRow row; reader->Next(row).value();) {
+void ReadAllRows(office::Mapping mapping, const std::string& file) {
+  const auto reader = office::RecordReader::Create(std::move(mapping), {}, office::FileOfBytes(file)).value();
+  for (office::ImportedRow row; reader->Next(row).value();) {
     if (row.ok() != row.record.has_value()) std::abort();
   }
   reader->Doubts();
@@ -48,17 +47,17 @@ void ReadAllRows(identity::Mapping mapping, const std::string& file) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
-  static const identity::Mapping fixed = identity::ParseMapping(kMapping, "m.toml").value();
+  static const office::Mapping fixed = office::ParseMapping(kMapping, "m.toml").value();
   std::string input(reinterpret_cast<const char*>(data), size);
-  if (!identity::IsBinaryFile(input) && input.find("<row") != std::string::npos) input = WorkbookWith(input);
+  if (!office::IsBinaryFile(input) && input.find("<row") != std::string::npos) input = WorkbookWith(input);
   ReadAllRows(fixed, input);
   if (size % 16 != 0) return 0;  // a proposal takes twenty times as long
-  auto sample = identity::ReadTableSample(identity::FileOfBytes(input));
+  auto sample = office::ReadTableSample(office::FileOfBytes(input));
   if (!sample.ok()) return 0;
-  const auto proposal = identity::ProposeMapping(
+  const auto proposal = office::ProposeMapping(
       *std::move(sample), {.record_type = "", .country = "KEN", .find_provinces = {}, .current_year = 2026});
   if (!proposal.ok()) std::abort();
-  auto mapping = identity::ParseMapping(identity::MappingText(*proposal), "m.toml");
+  auto mapping = office::ParseMapping(office::MappingText(*proposal), "m.toml");
   if (mapping.ok()) ReadAllRows(*std::move(mapping), input);  // otherwise a column is missing
   return 0;
 }

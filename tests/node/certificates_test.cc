@@ -5,7 +5,7 @@
 #include <ctime>
 
 #include "api/tls.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/node/hand_runtime.h"
 #include "tests/node/test_network.h"
 
@@ -24,11 +24,11 @@ class CertificateCareTest : public testing::Test {
     return options;
   }
   std::string Read(int node) {
-    return storage::ReadWholeFile(network_.NodeDir(node) + "/tls.crt", 1 << 20).value();
+    return files::ReadWholeFile(network_.NodeDir(node) + "/tls.crt", 1 << 20).value();
   }
   // What new connections get once this is in the file.
   std::string ShownWith(const std::string& certificate) {
-    EXPECT_TRUE(storage::WriteFileAtomically(network_.NodeDir(0) + "/tls.crt", certificate).ok());
+    EXPECT_TRUE(files::WriteFileAtomically(network_.NodeDir(0) + "/tls.crt", certificate).ok());
     runtime_.Pass(std::chrono::seconds(2));
     care_.Turn(runtime_.now);
     return context_.files.tls.Get()->certificate_chain;

@@ -8,7 +8,7 @@
 
 #include "api/tls.h"
 #include "base/sha256.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/node/test_network.h"
 
 namespace symbolon::node {
@@ -150,7 +150,7 @@ TEST(NodeFiles, ANodeThatIsAddedLaterSaysWhatItIs) {
   later.authorities_file = network.NodeDir(0) + "/authorities.pem";
   const auto authority = [] { return api::CreateAuthority("ZZZ-REG", time(nullptr), 1)->certificate; };
   const std::string own = authority(), others = authority();
-  ASSERT_TRUE(storage::WriteFileAtomically(later.authorities_file, own + others).ok());
+  ASSERT_TRUE(files::WriteFileAtomically(later.authorities_file, own + others).ok());
   EXPECT_EQ(LoadNodeFiles(later)->authority, own);
   EXPECT_EQ(LoadNodeFiles(later)->more_authorities, own + others);
   // What the registry says later must agree.

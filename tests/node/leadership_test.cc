@@ -5,7 +5,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/log/raft_log.h"
 #include "tests/node/test_network.h"
 
@@ -55,7 +55,7 @@ TEST(Leadership, WhoWaitsLongerLeavesTheOfficeToTheOthers) {
     std::ifstream file(net.ConfigFile(i));
     std::string text{std::istreambuf_iterator<char>(file), {}};
     text.replace(text.find("[consensus]\n"), 12, "[consensus]\nelection_delay_ticks = 400\n");
-    ASSERT_TRUE(storage::WriteFileAtomically(net.ConfigFile(i), text).ok());
+    ASSERT_TRUE(files::WriteFileAtomically(net.ConfigFile(i), text).ok());
   }
   ASSERT_TRUE(net.StartAll().ok());
   EXPECT_EQ(net.AwaitLeader(), 2);

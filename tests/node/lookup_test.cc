@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <chrono>
 
+#include "files/seed_file.h"
 #include "ledger/journal/journal_reader.h"
 #include "ledger/proofs/tag_proof.h"
 #include "lookup/voprf.h"
-#include "storage/disk/seed_file.h"
 #include "tests/node/test_network.h"
 
 namespace symbolon::test {
@@ -32,7 +32,7 @@ class Lookup : public testing::Test {
   void WriteSeed(int node, const Secret<32>& seed) {
     std::vector<Secret<32>> seeds;
     seeds.push_back(seed.Clone());
-    ASSERT_TRUE(storage::WriteSeedFile(net_.NodeDir(node) + "/lookup.seed", seeds).ok());
+    ASSERT_TRUE(files::WriteSeedFile(net_.NodeDir(node) + "/lookup.seed", seeds).ok());
   }
 
   // Others may ask for `budget` tags a day for registrations.

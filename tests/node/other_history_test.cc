@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
+#include "files/atomic_file.h"
 #include "ledger/proofs/evidence.h"
 #include "ledger/proofs/head.h"
-#include "storage/disk/atomic_file.h"
 #include "tests/node/forwarding_peer.h"
 #include "tests/node/test_network.h"
 
@@ -102,7 +102,7 @@ TEST_F(OtherHistoryTest, OneNodeThatSignsAnotherIsNamedWithProofAndStopsNobody) 
   ASSERT_NE(node, nullptr);
   ASSERT_TRUE(Eventually([&] { return Logged("other_history"); })) << net_.LogLines();
   EXPECT_THAT(node->backend().State().last_error, HasSubstr("two histories"));
-  const auto proof = storage::ReadWholeFile(ProofAgainst(liar, at), 1 << 20);
+  const auto proof = files::ReadWholeFile(ProofAgainst(liar, at), 1 << 20);
   ASSERT_TRUE(proof.ok()) << proof.status();
   const auto head = ledger::DecodeSignedHead(*proof, net_.network());
   ASSERT_TRUE(head.ok()) << head.status();

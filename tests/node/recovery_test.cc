@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/disk/database.h"
 #include "storage/keys.h"
 #include "tests/node/test_network.h"
@@ -63,7 +63,7 @@ class RecoveryTest : public testing::Test {
     int found = 0;
     for (const auto& file : fs::directory_iterator(File(i, "log"))) {
       if (file.path().extension() != ".sst") continue;
-      const auto bytes = storage::ReadWholeFile(file.path(), size_t{64} << 20);
+      const auto bytes = files::ReadWholeFile(file.path(), size_t{64} << 20);
       const size_t at = bytes.ok() ? bytes->find(piece) : Bytes::npos;  // a compaction may have deleted it
       if (at == Bytes::npos) continue;
       const size_t middle = at + piece.size() / 2;

@@ -12,8 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "identity/import/importer.h"
 #include "office/certificate/render.h"
+#include "office/import/importer.h"
 #include "tests/identity/records.h"
 
 namespace symbolon::office {
@@ -29,11 +29,11 @@ inline std::string FileContents(const std::string& path) {
 // The records of samples/`name`.csv.
 inline std::vector<identity::Record> SampleRecords(const std::string& name) {
   const std::string path = SYMBOLON_SOURCE_DIR "/samples/" + name;
-  auto mapping = identity::ParseMapping(FileContents(path + ".mapping.toml"), name);
+  auto mapping = ParseMapping(FileContents(path + ".mapping.toml"), name);
   const std::string bytes = FileContents(path + ".csv");
-  auto reader = identity::RecordReader::Create(*std::move(mapping), {}, identity::FileOfBytes(bytes)).value();
+  auto reader = RecordReader::Create(*std::move(mapping), {}, FileOfBytes(bytes)).value();
   std::vector<identity::Record> records;
-  identity::ImportedRow row;
+  ImportedRow row;
   while (reader->Next(row).value()) records.push_back(row.record.value());
   return records;
 }

@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
+#include "client/documents/sd_jwt_vc.h"
 #include "identity/canonical/value.h"
-#include "office/documents/sd_jwt_vc.h"
-#include "tests/office/document_office.h"
+#include "tests/client/documents/document_office.h"
 
 namespace symbolon::office {
 namespace {
@@ -20,7 +20,7 @@ class PaperCredentialTest : public testing::Test {
     vault_ = *Vault::Open((folder_ / "vault").string(), {(folder_ / "vault.key").string(), {}}, true);
     batch_.time_ms = 1;
     batch_.keep_until_ms = UINT32_MAX;
-    batch_.records.push_back({"910256700002", DocumentOffice::Birth(), {}, {}, Standing::kValid});
+    batch_.records.push_back({"910256700002", documents::DocumentOffice::Birth(), {}, {}, Standing::kValid});
     EXPECT_TRUE(vault_->Add(batch_).ok());
   }
   ~PaperCredentialTest() override { std::filesystem::remove_all(folder_); }
@@ -28,16 +28,16 @@ class PaperCredentialTest : public testing::Test {
   // As OpenCRVS asks, for a certificate with this given name.
   absl::StatusOr<std::string> Issue(const char* given_name,
                                     const std::string& lists = "https://registry.example/status") {
-    const Json subject = {
+    const documents::Json subject = {
         {"rn", "910256700002"}, {"gn", given_name}, {"fn", "ใจดี"}, {"dob", "2024-01-XX"}, {"sex", "M"}};
     return IssueForPaper(
         *vault_, signer_, lists,
-        {{"issuerDid", "did:web:other"}, {"credentialData", {{"credentialSubject", subject}}}}, kOfficeNow,
-        wrong_);
+        {{"issuerDid", "did:web:other"}, {"credentialData", {{"credentialSubject", subject}}}},
+        documents::kOfficeNow, wrong_);
   }
 
-  const DocumentOffice office_;
-  const DocumentSigner signer_ = office_.SignerOf(0);
+  const documents::DocumentOffice office_;
+  const documents::DocumentSigner signer_ = office_.SignerOf(0);
   std::filesystem::path folder_;
   std::unique_ptr<Vault> vault_;
   VaultBatch batch_;
@@ -47,9 +47,9 @@ class PaperCredentialTest : public testing::Test {
 TEST_F(PaperCredentialTest, SaysWhatTheVaultHasAndCanBeRevoked) {
   EXPECT_TRUE(absl::IsUnavailable(Issue("กาญจน์").status()));  // not on the ledger yet
   ASSERT_TRUE(vault_->Confirm(batch_.first, "receipt", 3, 7).ok());
-  const std::string text = Must(Issue("กาญจน์"));
-  const VerifiedCredential credential =
-      Must(VerifySdJwtVc(text, office_.registry(), {.now_s = kOfficeNow + 60}));
+  const std::string text = documents::Must(Issue("กาญจน์"));
+  const documents::VerifiedCredential credential = documents::Must(
+      documents::VerifySdJwtVc(text, office_.registry(), {.now_s = documents::kOfficeNow + 60}));
   EXPECT_EQ(credential.agency, "THA-DOPA");
   EXPECT_EQ(credential.claims["given_name"], "กาญจน์");
   EXPECT_EQ(credential.claims["registration_number"], "910256700002");
@@ -81,12 +81,15 @@ TEST_F(PaperCredentialTest, TheLongestNamesFitIntoTheCode) {
                            Standing::kValid});
   ASSERT_TRUE(vault_->Add(batch).ok());
   ASSERT_TRUE(vault_->Confirm(batch.first, "receipt", 3, 7).ok());
-  const Json subject = {{"rn", "7"}, {"gn", name}, {"fn", name}, {"dob", "2024-01-02"}};
-  const std::string text =
-      Must(IssueForPaper(*vault_, signer_, "https://registry.example/status",
-                         {{"credentialData", {{"credentialSubject", subject}}}}, kOfficeNow, wrong_));
+  const documents::Json subject = {{"rn", "7"}, {"gn", name}, {"fn", name}, {"dob", "2024-01-02"}};
+  const std::string text = documents::Must(
+      IssueForPaper(*vault_, signer_, "https://registry.example/status",
+                    {{"credentialData", {{"credentialSubject", subject}}}}, documents::kOfficeNow, wrong_));
   EXPECT_LE(text.size(), 2953u);
-  EXPECT_EQ(Must(VerifySdJwtVc(text, office_.registry(), {.now_s = kOfficeNow})).claims["family_name"], name);
+  EXPECT_EQ(
+      documents::Must(documents::VerifySdJwtVc(text, office_.registry(), {.now_s = documents::kOfficeNow}))
+          .claims["family_name"],
+      name);
 }
 
 TEST_F(PaperCredentialTest, WhatDoesNotFitIsRefused) {

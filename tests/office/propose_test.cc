@@ -10,11 +10,11 @@
 #include <filesystem>
 #include <set>
 
+#include "files/atomic_file.h"
 #include "office/certificate/words.h"
 #include "office/publish/provinces.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -25,17 +25,17 @@ using ::testing::Pair;
 
 const std::string kSampleFolder = SYMBOLON_SOURCE_DIR "/samples/";
 
-identity::Proposal Propose(const std::string& file) {
+Proposal Propose(const std::string& file) {
   return ProposeForFile(file, {.record_type = "", .country = "", .find_provinces = {}}).value();
 }
 
 // The records of all rows. Every row must be good.
 std::vector<identity::Record> RecordsOf(const std::string& file, const std::string& mapping_text) {
-  const absl::StatusOr<identity::Mapping> mapping = identity::ParseMapping(mapping_text, "m.toml");
+  const absl::StatusOr<Mapping> mapping = ParseMapping(mapping_text, "m.toml");
   EXPECT_TRUE(mapping.ok()) << mapping.status();
   if (!mapping.ok()) return {};
   std::vector<identity::Record> records;
-  const Survey survey = SurveyFile(file, *mapping, [&](const identity::ImportedRow& row) {
+  const Survey survey = SurveyFile(file, *mapping, [&](const ImportedRow& row) {
                           records.push_back(*row.record);
                           return "";
                         }).value();
@@ -47,9 +47,9 @@ std::vector<identity::Record> RecordsOf(const std::string& file, const std::stri
 // Which attributes differ from the mapping file that a person has written.
 std::set<std::string> DifferencesIn(const std::string& sample) {
   const std::string file = kSampleFolder + sample + ".csv";
-  const std::vector<identity::Record> proposed = RecordsOf(file, identity::MappingText(Propose(file)));
+  const std::vector<identity::Record> proposed = RecordsOf(file, MappingText(Propose(file)));
   const std::vector<identity::Record> by_hand =
-      RecordsOf(file, storage::ReadWholeFile(kSampleFolder + sample + ".mapping.toml", 1 << 20).value());
+      RecordsOf(file, files::ReadWholeFile(kSampleFolder + sample + ".mapping.toml", 1 << 20).value());
   EXPECT_EQ(proposed.size(), by_hand.size());
   std::set<std::string> different;
   for (size_t i = 0; i < std::min(proposed.size(), by_hand.size()); ++i) {
@@ -84,7 +84,7 @@ std::string Show(const identity::Record& record) {
 }
 
 std::string FirstRecordOf(const std::string& file) {
-  const std::vector<identity::Record> records = RecordsOf(file, identity::MappingText(Propose(file)));
+  const std::vector<identity::Record> records = RecordsOf(file, MappingText(Propose(file)));
   return records.empty() ? "" : Show(records.front());
 }
 
@@ -147,7 +147,7 @@ father_given_name Ousmane
 
 std::string TemporaryTable(const std::string& text) {
   const std::string file = fmt::format("{}symbolon-propose-{}.csv", ::testing::TempDir(), getpid());
-  EXPECT_TRUE(storage::WriteFileAtomically(file, text).ok());
+  EXPECT_TRUE(files::WriteFileAtomically(file, text).ok());
   return file;
 }
 
@@ -168,7 +168,7 @@ registration_date 2024-05-15
 death_date 2024-05-13
 )");
   // A person may have to say it.
-  identity::ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}};
+  ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}};
   options.chosen = {{"Año", ""}, {"Libro", "registration_number"}};
   EXPECT_THAT(ProposeForFile(file, options)->FieldOf("Acta")->columns, ElementsAre("Acta", "Libro"));
   std::filesystem::remove(file);
@@ -201,9 +201,9 @@ TEST(Propose, ADateOfBirthIsFoundOrAskedFor) {
   const auto propose = [](const std::string& name, std::map<std::string, std::string> chosen) {
     const std::string file =
         TemporaryTable("Entry No.;Name;Sex;Registered;" + name + "\n1/24;Ana;F;2024-05-17;2024-05-13\n");
-    identity::ProposalOptions options{.record_type = "birth", .country = "", .find_provinces = {}};
+    ProposalOptions options{.record_type = "birth", .country = "", .find_provinces = {}};
     options.chosen = std::move(chosen);
-    symbolon::Json said = ToJson(ProposeForFile(file, options).value());
+    Json said = ToJson(ProposeForFile(file, options).value());
     std::filesystem::remove(file);
     return said["columns"][4]["attribute"].dump() + said["missing"].dump();
   };
@@ -220,17 +220,17 @@ TEST(Propose, WhatWasSaidAboutAColumnIsKnownInOtherTables) {
   std::filesystem::create_directories(folder);
   std::string file = TemporaryTable(
       "Entry No.;Full name;Code;Registered;X;Y\n1/24;Ana Tembe;qq;2024-05-17;2024-05-13;2024-05-18\n");
-  identity::ProposalOptions options{.record_type = "birth", .country = "", .find_provinces = {}};
+  ProposalOptions options{.record_type = "birth", .country = "", .find_provinces = {}};
   options.chosen = {{"Code", "sex"}, {"X", "birth_date"}};
   options.chosen_values = {{{"sex", "qq"}, "F"}};
-  const std::string text = identity::MappingText(ProposeForFile(file, options).value());
-  EXPECT_TRUE(storage::WriteFileAtomically(mapping, text).ok());
+  const std::string text = MappingText(ProposeForFile(file, options).value());
+  EXPECT_TRUE(files::WriteFileAtomically(mapping, text).ok());
   EXPECT_TRUE(RememberMapping(profile, file, mapping).ok());
 
   file = TemporaryTable(
       "Entry No.;Surname;First "
       "name;Code;Registered;X;Y\n2/24;Tembe;Ana;qq;2024-05-17;13/05/2024;2024-05-18\n");
-  const identity::Proposal proposal =
+  const Proposal proposal =
       ProposeForFile(file, {.record_type = "birth", .country = "", .find_provinces = {}}, profile).value();
   EXPECT_THAT(proposal.missing, IsEmpty());
   EXPECT_EQ(proposal.FieldOf("X")->format, "DD/MM/YYYY");
@@ -262,10 +262,10 @@ TEST(Propose, TheWordsOfCertificatesAreUnderstood) {
       values += cell + std::string(";");
     }
     const std::string file = TemporaryTable(names + "\n" + values + "\n");
-    const identity::Proposal proposal = Propose(file);
+    const Proposal proposal = Propose(file);
     EXPECT_EQ(proposal.type->name, "death") << language.code;
     for (const auto& [attribute, cell] : cells) {
-      const identity::ProposedField* field = proposal.FieldOf(std::string(WordFor(attribute, language)));
+      const ProposedField* field = proposal.FieldOf(std::string(WordFor(attribute, language)));
       EXPECT_EQ(field == nullptr ? "" : field->slot->name, attribute) << language.code;
     }
     std::filesystem::remove(file);
@@ -284,7 +284,7 @@ TEST(Propose, TheWholeOfALongTableIsLookedAt) {
     }
   }
   const std::string file = TemporaryTable(text);
-  const identity::Proposal proposal = Propose(file);
+  const Proposal proposal = Propose(file);
   EXPECT_THAT(proposal.FieldOf("Entry No.")->columns, ElementsAre("Year", "Entry No."));
   EXPECT_EQ(proposal.FieldOf("County")->values.size(), 4u);
   std::filesystem::remove(file);
@@ -298,7 +298,7 @@ TEST(Propose, ProvincesThatAreNotKnownAreLeftToTheClerk) {
               ElementsAre(Pair("Dhaka", "BD-13")));  // not the division
   EXPECT_THAT(ProvinceCodes({"เชียงราย"}, "THA"), ElementsAre(Pair("เชียงราย", "TH-57")));
   const std::string file = TemporaryTable("Province;Entry;Name\nLima;1;Ana\nCusco;2;Bo\nAtlantis;3;Cy\n");
-  symbolon::Json province = ToJson(Propose(file))["columns"][0];
+  Json province = ToJson(Propose(file))["columns"][0];
   EXPECT_EQ(province["provinces"]["PE-CUS"], "Cusco");  // a page offers all of the country
   province.erase("provinces");
   EXPECT_EQ(

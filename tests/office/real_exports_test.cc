@@ -8,13 +8,13 @@
 
 #include <filesystem>
 
+#include "files/atomic_file.h"
 #include "identity/canonical/mrz.h"
 #include "office/publish/propose.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
-#include "storage/disk/atomic_file.h"
 #include "tests/identity/encoded.h"
-#include "tests/identity/xlsx.h"
+#include "tests/office/import/xlsx.h"
 
 namespace symbolon::office {
 namespace {
@@ -63,33 +63,32 @@ class RealExport : public ::testing::Test {
   void TearDown() override { std::filesystem::remove_all(folder_); }
 
   // Proposes a mapping, and reads the table with it. Returns the open questions as "id=guess".
-  Lines Propose(const std::string& table, const identity::Answers& answers = {},
-                const std::string& country = "") {
-    EXPECT_TRUE(storage::WriteFileAtomically(file_, table).ok());
-    const identity::Proposal proposal =
+  Lines Propose(const std::string& table, const Answers& answers = {}, const std::string& country = "") {
+    EXPECT_TRUE(files::WriteFileAtomically(file_, table).ok());
+    const Proposal proposal =
         ProposeForFile(file_,
                        {.record_type = "", .country = country, .find_provinces = {}, .answers = answers},
                        folder_ + "client.toml")
             .value();
     Lines open;
-    for (const identity::Question& question : proposal.questions) {
+    for (const Question& question : proposal.questions) {
       if (question.open) open.push_back(question.id + "=" + question.answer);
     }
-    Read(table, identity::MappingText(proposal));
+    Read(table, MappingText(proposal));
     return open;
   }
 
   void Read(const std::string& table, const std::string& mapping = kEarlierMapping) {
-    ASSERT_TRUE(storage::WriteFileAtomically(file_, table).ok());
+    ASSERT_TRUE(files::WriteFileAtomically(file_, table).ok());
     mapping_ = mapping;
-    const auto parsed = identity::ParseMapping(mapping, "m.toml");
+    const auto parsed = ParseMapping(mapping, "m.toml");
     ASSERT_TRUE(parsed.ok()) << parsed.status() << mapping;
     survey_ = SurveyFile(file_, *parsed, [](const auto&) { return ""; }).value();
   }
 
   // As after publishing the last table.
   void Remember() {
-    ASSERT_TRUE(storage::WriteFileAtomically(folder_ + "m.toml", mapping_).ok());
+    ASSERT_TRUE(files::WriteFileAtomically(folder_ + "m.toml", mapping_).ok());
     ASSERT_TRUE(RememberMapping(folder_ + "client.toml", file_, folder_ + "m.toml").ok());
   }
 
@@ -160,7 +159,7 @@ TEST_F(RealExport, AnAnswerIsRememberedButAGuessIsNot) {
   Remember();
   EXPECT_EQ(Propose(table), open);
   for (const auto& file : std::filesystem::directory_iterator(folder_ + "mappings"))
-    EXPECT_THAT(storage::ReadWholeFile(file.path(), 1 << 20).value(), Not(HasSubstr("Dvo")));
+    EXPECT_THAT(files::ReadWholeFile(file.path(), 1 << 20).value(), Not(HasSubstr("Dvo")));
 
   Propose(table, {{"encoding", "windows-1250"}, {"sex:V", "M"}, {"sex:M", "F"}});
   Remember();
@@ -311,11 +310,10 @@ TEST_F(RealExport, APartOfTheNumberOrAYearInADateCellIsMissed) {
 TEST_F(RealExport, AnEarlierMappingFitsAnotherSeparatorLetterCaseEncodingAndFileType) {
   const std::string table = kBirthHeader + "0007,17/06/2025,Köhler,Renée,F,09/04/2025\n";
   const auto with = [&](const char* delimiter) { return absl::StrReplaceAll(table, {{",", delimiter}}); };
-  identity::Xlsx book;
-  book.AddSheet(
-      "Births",
-      book.Texts({"ENTRY NO.", "registered on", "Surname", "Given_names", "Sex", "Date of birth"}) +
-          identity::Xlsx::Row({book.Number("7", "0000"), book.Number("45825", "14"), book.Shared("Köhler"),
+  Xlsx book;
+  book.AddSheet("Births",
+                book.Texts({"ENTRY NO.", "registered on", "Surname", "Given_names", "Sex", "Date of birth"}) +
+                    Xlsx::Row({book.Number("7", "0000"), book.Number("45825", "14"), book.Shared("Köhler"),
                                book.Shared("Renée"), book.Shared("F"), book.Number("45756", "14")}));
   for (const std::string& other :
        {"sep=;\n" + with(";"), with(";"), with("|"), Encoded("\uFEFF" + with("\t"), "utf-16le"),
@@ -353,7 +351,7 @@ TEST_F(RealExport, AColumnThatContradictsItsMappingRefusesTheWholeFile) {
 }
 
 TEST_F(RealExport, SeveralSheetsWithRecordsAreAskedAbout) {
-  identity::Xlsx book;
+  Xlsx book;
   for (const std::string year : {"2023", "2024"}) {
     book.AddSheet(
         year, book.Texts({"Entry No.", "Registered on", "Surname", "Given names", "Sex", "Date of birth"}) +
@@ -367,13 +365,12 @@ TEST_F(RealExport, SeveralSheetsWithRecordsAreAskedAbout) {
 }
 
 TEST_F(RealExport, WhatASpreadsheetHasSpoiltIsRefused) {
-  identity::Xlsx book;
+  Xlsx book;
   std::string rows =
       book.Texts({"Entry No.", "Registered on", "Surname", "Given names", "Sex", "Date of birth"});
   for (const std::string& number :
        {book.Number("44927", "17"), book.Number("20239913999000001"), std::string("<c><f>A2+1</f></c>")})
-    rows += identity::Xlsx::Row(
-        {number, book.Shared("17/06/2025"), book.Shared("Moyo"), "<c/>", book.Shared("F")});
+    rows += Xlsx::Row({number, book.Shared("17/06/2025"), book.Shared("Moyo"), "<c/>", book.Shared("F")});
   book.AddSheet("Births", rows);
   Read(book.File());
   EXPECT_THAT(Refusals(), ElementsAre("2 Entry No. unexpected_date", "3 Entry No. changed_number",
@@ -434,9 +431,8 @@ TEST_F(RealExport, RefusedRowsAreTextInASpreadsheetAndComeBackWithoutTheMark) {
   Read("=Note," + kBirthHeader +
        "=SUM(B1:B9),1,17/06/2025,@Moyo,-Eva,Q,19/05/2025\n\" +x;=y\",2,17/06/2025,'t "
        "Hart,+Tom,Q,19/05/2025\n");
-  ASSERT_TRUE(
-      WriteBadRows(file_, identity::ParseMapping(mapping_, "").value(), survey_, folder_ + "bad").ok());
-  const std::string bad = storage::ReadWholeFile(folder_ + "bad", 1 << 20).value();
+  ASSERT_TRUE(WriteBadRows(file_, ParseMapping(mapping_, "").value(), survey_, folder_ + "bad").ok());
+  const std::string bad = files::ReadWholeFile(folder_ + "bad", 1 << 20).value();
   for (const char* const cells : {",'=Note,Entry No.", ",'=SUM(B1:B9),1,17/06/2025,'@Moyo,'-Eva,Q",
                                   ",\"' +x;=y\",2,17/06/2025,'t Hart,'+Tom,"})
     EXPECT_THAT(bad, HasSubstr(cells));

@@ -7,13 +7,14 @@
 #include <future>
 #include <thread>
 
+#include "api/refusal.h"
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "ledger/entries/batch.h"
 #include "office/publish/by_hand.h"
 #include "office/publish/correct.h"
 #include "office/publish/known.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/records.h"
 
@@ -38,7 +39,7 @@ class StubbornNode : public SilentNode {
   }
   absl::StatusOr<api::Submitted> SubmitBatch(const Bytes& signed_batch, const Bytes& body) override {
     bodies.push_back(body);
-    if (!refuses_with.empty()) return absl::FailedPreconditionError(refuses_with);
+    if (!refuses_with.empty()) return api::WithRefusalReason(absl::FailedPreconditionError(refuses_with));
     if (ledger::DecodeSignedBatch(signed_batch)->header.sequence != next)
       return absl::OutOfRangeError("another number is next");
     return api::Submitted{};  // without a receipt, so that the batch stays pending
@@ -74,8 +75,8 @@ class RegistrarTest : public testing::Test {
     profile.batch_key_id = 1;
     profile.batch_key_file = (folder_ / "batch.key").string();
     profile.genesis_file = (folder_ / "genesis").string();
-    EXPECT_TRUE(storage::WriteKeyFile(profile.batch_key_file, TestNetwork::BatchKeyOf(0)).ok());
-    EXPECT_TRUE(storage::WriteFileAtomically(profile.genesis_file, TestNetwork().genesis_bytes()).ok());
+    EXPECT_TRUE(files::WriteKeyFile(profile.batch_key_file, TestNetwork::BatchKeyOf(0)).ok());
+    EXPECT_TRUE(files::WriteFileAtomically(profile.genesis_file, TestNetwork().genesis_bytes()).ok());
     vault_ = *Vault::Open((folder_ / "vault").string(), {(folder_ / "vault.key").string(), {}}, true);
     auto node = std::make_unique<StubbornNode>();
     node_ = node.get();

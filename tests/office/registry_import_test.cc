@@ -21,17 +21,17 @@ using testing::HasSubstr;
 
 const std::string kSamples = std::string(SYMBOLON_SOURCE_DIR) + "/samples/";
 
-Json Sample(const char* name) {
+documents::Json Sample(const char* name) {
   std::ifstream file(kSamples + name);
   std::stringstream text;
   text << file.rdbuf();
-  return ReadJson(text.str(), name).value();
+  return documents::ReadJson(text.str(), name).value();
 }
 
 // The samples say by which values a person must be found, whatever registry the record is from.
 void ExpectFoundAs(const std::string& where, const Record& record) {
   bool known = false;
-  for (const Json& person : Sample("expected_lookup_inputs.json")) {
+  for (const documents::Json& person : Sample("expected_lookup_inputs.json")) {
     if (std::find(person["in"].begin(), person["in"].end(), where) == person["in"].end()) continue;
     known = true;
     for (const auto& [profile, expected] : person["profiles"].items()) {
@@ -50,7 +50,7 @@ class OpenCrvsEventTest : public testing::Test {
     EXPECT_TRUE(settings.ok()) << settings.status();
     events_ = OpenCrvsEvents::Create(settings->opencrvs->country).value();
   }
-  RegisteredEvent Read(const Json& event) const {
+  RegisteredEvent Read(const documents::Json& event) const {
     const auto read = events_->Read(event);
     EXPECT_TRUE(read.ok()) << read.status();
     EXPECT_TRUE(read->row.ok()) << Reasons(read->row.refusals);
@@ -70,13 +70,13 @@ class OpenCrvsEventTest : public testing::Test {
   }
   void Use(const std::string& more) { events_ = OpenCrvsEvents::Create(SettingsWith(more).value()).value(); }
 
-  const Json samples_ = Sample("opencrvs_birth_events.json");
+  const documents::Json samples_ = Sample("opencrvs_birth_events.json");
   std::unique_ptr<OpenCrvsEvents> events_;
 };
 
 TEST_F(OpenCrvsEventTest, SaysWhatIsRegistered) {
   std::vector<RegisteredState> states;
-  for (const Json& event : samples_) states.push_back(Read(event).state);
+  for (const documents::Json& event : samples_) states.push_back(Read(event).state);
   std::vector<RegisteredState> expected(7, RegisteredState::kRegistered);
   // Only notified, only requested, and revoked after it was registered.
   expected.insert(expected.end(), {RegisteredState::kNotRegistered, RegisteredState::kNotRegistered,
@@ -99,7 +99,7 @@ TEST_F(OpenCrvsEventTest, HasTheAttributesOfABirth) {
 }
 
 TEST_F(OpenCrvsEventTest, ACorrectionCountsWhenItIsApproved) {
-  Json event = samples_[2];
+  documents::Json event = samples_[2];
   EXPECT_EQ(Read(event).row.record->Get("given_name"), "Tanvir");
   EXPECT_THAT(Read(event).corrected,
               testing::ElementsAre(identity::FindSlot(*Read(event).type, "given_name")));
@@ -110,11 +110,11 @@ TEST_F(OpenCrvsEventTest, ACorrectionCountsWhenItIsApproved) {
 
 // OpenCRVS 2 answers a request with a second action. Then only the request has the values.
 TEST_F(OpenCrvsEventTest, AnAcceptedActionHasTheValuesOfItsRequest) {
-  Json event = samples_[0];
+  documents::Json event = samples_[0];
   event["actions"].push_back(event["actions"][1]);
   event["actions"].back()["id"] = "request";
   event["actions"].back()["status"] = "Requested";
-  Json& declare = event["actions"][1];
+  documents::Json& declare = event["actions"][1];
   declare["declaration"] = {{"child.gender", nullptr}, {"child.dob", "2023-08-06"}};
   declare["originalActionId"] = "request";
   const RegisteredEvent read = events_->Read(event).value();
@@ -126,13 +126,13 @@ TEST_F(OpenCrvsEventTest, AnAcceptedActionHasTheValuesOfItsRequest) {
 }
 
 TEST_F(OpenCrvsEventTest, ARegistrationInTheEveningHasTheDateOfTheCountry) {
-  Json event = samples_[0];
+  documents::Json event = samples_[0];
   event["actions"][2]["createdAt"] = "2023-08-25T18:30:00.000Z";
   EXPECT_EQ(Read(event).row.record->Get("registration_date"), "2023-08-26");
 }
 
 TEST_F(OpenCrvsEventTest, ReadsDeathsWithoutTheirCause) {
-  const Json declaration = {
+  const documents::Json declaration = {
       {"deceased.name", {{"firstname", "Ana"}, {"middlename", "Luz"}, {"surname", "Reyes"}}},
       {"deceased.gender", "female"},
       {"deceased.dob", "1935-01-01"},
@@ -170,8 +170,8 @@ TEST_F(OpenCrvsEventTest, ReadsDeathsWithoutTheirCause) {
 
 TEST_F(OpenCrvsEventTest, LeavesOutAChildsNumberOrADeceasedsNationalityThatCannotBeRead) {
   Use("");  // without the sample's [countries]
-  Json event = samples_[0];
-  Json& declaration = event["actions"][1]["declaration"];
+  documents::Json event = samples_[0];
+  documents::Json& declaration = event["actions"][1]["declaration"];
   declaration["child.nid"] = "none";
   EXPECT_EQ(Read(event).row.record.value().Get("personal_number"), "");
   declaration["mother.nationality"] = "FAR";
@@ -190,9 +190,9 @@ TEST_F(OpenCrvsEventTest, LeavesOutAChildsNumberOrADeceasedsNationalityThatCanno
 
 TEST_F(OpenCrvsEventTest, RefusesWhatIsNoEventOrHasNoCanonicalForm) {
   for (const char* text : {"[]", "{}", "1", R"({"type": "birth", "actions": {}})"}) {
-    EXPECT_FALSE(events_->Read(Json::parse(text)).ok()) << text;
+    EXPECT_FALSE(events_->Read(documents::Json::parse(text)).ok()) << text;
   }
-  Json event = samples_[0];
+  documents::Json event = samples_[0];
   event["actions"][1]["declaration"]["child.dob"] = "2023-02-30";
   const RegisteredEvent read = events_->Read(event).value();
   EXPECT_FALSE(read.row.ok());
@@ -201,8 +201,8 @@ TEST_F(OpenCrvsEventTest, RefusesWhatIsNoEventOrHasNoCanonicalForm) {
 }
 
 TEST_F(OpenCrvsEventTest, TheLastAcceptedRevocationOrReinstatementCounts) {
-  Json event = samples_[0];
-  const auto after = [&](Json action) {
+  documents::Json event = samples_[0];
+  const auto after = [&](documents::Json action) {
     action.update({{"id", std::to_string(event["actions"].size())},
                    {"createdAt", "2025-01-0" + std::to_string(event["actions"].size()) + "T00:00:00.000Z"}});
     action.emplace("type", "CUSTOM");
@@ -251,7 +251,7 @@ FAR = "ZMB"
 NOW = ""
 )");
   EXPECT_EQ(Read(samples_[0]).state, RegisteredState::kNotRegistered);
-  Json event = samples_[0];
+  documents::Json event = samples_[0];
   event["type"] = "naissance";
   event["actions"][1]["declaration"].update(
       {{"enfant.sexe", "GARCON"},
@@ -315,7 +315,7 @@ issuing_country = { const = "PHL" }
 )";
 
 std::unique_ptr<JsonRecords> OsiaMapping(std::string text) {
-  return JsonRecords::Create(identity::ParseMapping(text, "osia.toml").value());
+  return JsonRecords::Create(ParseMapping(text, "osia.toml").value());
 }
 
 TEST(Osia, PersonsBecomeRecords) {
@@ -332,7 +332,7 @@ TEST(Osia, PersonsBecomeRecords) {
 }
 
 TEST(Osia, BiometricDataIsCountedAndSkipped) {
-  Json persons = Sample("osia_person_records.json");
+  documents::Json persons = Sample("osia_person_records.json");
   persons[1]["identities"][0]["biometricData"] = {
       {{"image", std::string(10 << 10, 'A')}, {"lastName", "Other"}}, 7};
   persons[2]["identities"][0]["status"] = "CLAIMED";
@@ -340,9 +340,9 @@ TEST(Osia, BiometricDataIsCountedAndSkipped) {
   EXPECT_EQ(cards.biometric_skipped, 2u);
   EXPECT_EQ(cards.identities[0].row.record->Get("family_name"), "Dela Cruz");
   EXPECT_FALSE(cards.identities[1].row.record);
-  EXPECT_FALSE(
-      ReadOsiaPersons(Json::parse(R"([{"identities": [{}]}])"), "NATIONAL_ID", *OsiaMapping(kOsiaCards))
-          .ok());
+  EXPECT_FALSE(ReadOsiaPersons(documents::Json::parse(R"([{"identities": [{}]}])"), "NATIONAL_ID",
+                               *OsiaMapping(kOsiaCards))
+                   .ok());
 }
 
 }  // namespace

@@ -4,13 +4,13 @@
 
 #include <filesystem>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::office {
 namespace {
 
-identity::Mapping MappingFor(const std::string& encoding) {
-  return identity::ParseMapping(
+Mapping MappingFor(const std::string& encoding) {
+  return ParseMapping(
              "version = 1\nkeep_years = 9\nrecord_type = \"birth\"\n[csv]\nencoding = \"" + encoding + R"("
 [fields]
 registration_number = { column = "Número" }
@@ -32,11 +32,11 @@ TEST(Survey, TheFileOfBadRowsCanBeCorrectedAndReadWithTheSameMapping) {
   for (size_t i = 0; i < text.size(); ++i)
     latin += text[i] == '\xC3' ? static_cast<char>(text[++i] + 0x40) : text[i];
   for (const auto& [encoding, bytes] : {std::pair("utf-8", text), {"windows-1252", latin}}) {
-    const identity::Mapping mapping = MappingFor(encoding);
+    const Mapping mapping = MappingFor(encoding);
     const auto survey = [&](const std::string& of) {
       return SurveyFile(of, mapping, [](const auto&) { return ""; }).value();
     };
-    ASSERT_TRUE(storage::WriteFileAtomically(file, bytes).ok());
+    ASSERT_TRUE(files::WriteFileAtomically(file, bytes).ok());
 
     Survey first = survey(file);
     EXPECT_EQ(first.good, 1u);
@@ -64,7 +64,7 @@ TEST(Survey, RefusalsAreSummedByColumnAndReason) {
   std::string text = "Número;Day;Name;Sex\n";
   for (int i = 1; i <= 200; ++i) text += std::to_string(i) + ";2024-02-30;Ana;" + (i == 9 ? "Q" : "F") + "\n";
   text += "201;2024-02-03;Ana;F\n201;2024-02-03;Ana;F\n";
-  ASSERT_TRUE(storage::WriteFileAtomically(file, text).ok());
+  ASSERT_TRUE(files::WriteFileAtomically(file, text).ok());
   const Survey survey = SurveyFile(file, MappingFor("utf-8"), [](const auto&) { return ""; }).value();
   std::vector<std::string> sums;
   for (const ReasonSum& s : survey.sums)
@@ -77,7 +77,7 @@ TEST(Survey, RefusalsAreSummedByColumnAndReason) {
 // Whoever has the file sees whose row it is, and what stands there.
 TEST(Survey, WhatMostRowsHaveIsMissedAndWhatIsToComeIsRefused) {
   const std::string file = ::testing::TempDir() + "symbolon-missed.csv";
-  const identity::Mapping mapping = identity::ParseMapping(R"(
+  const Mapping mapping = ParseMapping(R"(
 version = 1
 keep_years = 9
 record_type = "birth"
@@ -89,15 +89,15 @@ given_name = { column = "Name" }
 birth_date = { column = "Born" }
 sex = { column = "Sex" }
 )",
-                                                           "m.toml")
-                                        .value();
-  ASSERT_TRUE(storage::WriteFileAtomically(file,
-                                           "No,Year,Day,Family,Name,Born,Sex\n"
-                                           "1,2023,2023-01-15,Vega,Ana,2023-01-14,F\n"
-                                           "2,2023,2023-01-15,Vega,Eva,,F\n"
-                                           "3,2023,2023-01-15,,Eva,2023-01-13,F\n"
-                                           "4,2023,2140-01-15,Peña,Zoë,2023-01-14,F\n"
-                                           "5,2023,2023-01-15,Peña,Lea,2023-01-14,F\n")
+                                       "m.toml")
+                              .value();
+  ASSERT_TRUE(files::WriteFileAtomically(file,
+                                         "No,Year,Day,Family,Name,Born,Sex\n"
+                                         "1,2023,2023-01-15,Vega,Ana,2023-01-14,F\n"
+                                         "2,2023,2023-01-15,Vega,Eva,,F\n"
+                                         "3,2023,2023-01-15,,Eva,2023-01-13,F\n"
+                                         "4,2023,2140-01-15,Peña,Zoë,2023-01-14,F\n"
+                                         "5,2023,2023-01-15,Peña,Lea,2023-01-14,F\n")
                   .ok());
   const Survey survey = SurveyFile(file, mapping, [](const auto&) { return ""; }).value();
   ASSERT_EQ(survey.refusals.size(), 1u);

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/identity/records.h"
 
 namespace symbolon::office {
@@ -94,7 +94,7 @@ TEST_F(VaultTest, TheFileShowsNothingOfARecord) {
   Add("77001", "JAIDEE", "SOMCHAI");
   const std::string secret(vault_->Record(1)->secret.view());
   vault_.reset();
-  const Bytes file = *storage::ReadWholeFile(File(), 1 << 20);
+  const Bytes file = *files::ReadWholeFile(File(), 1 << 20);
   for (const std::string& hidden :
        {std::string("JAIDEE"), std::string("SOMCHAI"), std::string("77001"), secret}) {
     EXPECT_EQ(file.find(hidden), Bytes::npos);

@@ -10,7 +10,7 @@
 #include <cstdlib>
 #include <random>
 
-#include "storage/disk/file_descriptor.h"
+#include "files/file_descriptor.h"
 #include "tests/storage/crash_script.h"
 #include "tests/storage/fault_injector.h"
 #include "tests/storage/test_store.h"
@@ -57,7 +57,7 @@ Acknowledged RunAndKill(
   ::setenv(kSeedVariable, std::to_string(seed).c_str(), 1);
   int ends[2];
   EXPECT_EQ(::pipe2(ends, O_CLOEXEC), 0);
-  FileDescriptor read_end(ends[0]), write_end(ends[1]);
+  files::FileDescriptor read_end(ends[0]), write_end(ends[1]);
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
   ::posix_spawn_file_actions_adddup2(&actions, write_end.get(), kAcknowledgementFd);
@@ -68,7 +68,7 @@ Acknowledged RunAndKill(
   EXPECT_EQ(::posix_spawn(&child, program, &actions, nullptr, arguments, environ), 0);
   ::posix_spawn_file_actions_destroy(&actions);
   ::unsetenv(kFolderVariable);
-  write_end = FileDescriptor();
+  write_end = files::FileDescriptor();
 
   Acknowledged last, next;
   for (uint64_t n = 0; ::read(read_end.get(), &next, sizeof next) == sizeof next; ++n) {
@@ -200,7 +200,7 @@ TEST(CrashTest, AMarkThatCannotBeWrittenStopsTheStore) {
     ASSERT_OK(node->Persist({script.At(1, 1)}));
     // Whatever descriptor leads to the mark now leads to a device that is always full.
     const std::string mark = std::filesystem::canonical(folder.path() + "/store/MARK");
-    const FileDescriptor full(::open("/dev/full", O_WRONLY | O_CLOEXEC));
+    const files::FileDescriptor full(::open("/dev/full", O_WRONLY | O_CLOEXEC));
     int replaced = 0;
     for (int fd = 3; fd < 1000; ++fd) {
       std::error_code error;

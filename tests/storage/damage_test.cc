@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <random>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/disk/rocks_database.h"
 #include "tests/storage/test_ledger.h"
 #include "tests/storage/test_store.h"
@@ -67,9 +67,9 @@ class DamageTest : public StoreTest {
     return "";
   }
   static void Flip(const std::string& path, size_t offset) {
-    Bytes bytes = ReadWholeFile(path, kMaxFile).value();
+    Bytes bytes = files::ReadWholeFile(path, kMaxFile).value();
     bytes[offset] = static_cast<char>(bytes[offset] ^ 0x10);
-    ASSERT_OK(WriteFileAtomically(path, bytes));
+    ASSERT_OK(files::WriteFileAtomically(path, bytes));
   }
   // Everything of a store that opened is as it was made, up to where its log ends.
   void ExpectRight(TestNode& node) {
@@ -106,11 +106,11 @@ TEST_F(DamageTest, ATornTailIsCutAndWorkGoesOn) {
   MakeStore(false);
   const std::vector<consensus::Entry> before = entries_;
   const std::vector<consensus::Entry> more = {ledger_.Batch(4), ledger_.NoOp(), ledger_.Batch(2)};
-  const Bytes whole = ReadWholeFile(OnlyLog(original_), kMaxFile).value();
+  const Bytes whole = files::ReadWholeFile(OnlyLog(original_), kMaxFile).value();
   for (const Bytes& junk : {Bytes(7, '\x55'), Bytes(300, '\xee'), Bytes(40000, '\0') + Bytes(10, 'x')}) {
     entries_ = before;
     const Options options = Copy();
-    ASSERT_OK(WriteFileAtomically(OnlyLog(options.dir), whole + junk));
+    ASSERT_OK(files::WriteFileAtomically(OnlyLog(options.dir), whole + junk));
     for (const consensus::Entry& next : more) {
       auto node = TestNode::Open(options, ledger_);
       ASSERT_OK(node.status());
@@ -189,7 +189,7 @@ class PieceDamageTest : public DamageTest {
     int found = 0;
     for (const std::string& file : Files(dir, ".sst")) {
       const std::string path = dir + "/" + file;
-      const size_t at = ReadWholeFile(path, kMaxFile)->find(piece);
+      const size_t at = files::ReadWholeFile(path, kMaxFile)->find(piece);
       if (at == Bytes::npos) continue;
       Flip(path, at + piece.size() / 2);
       ++found;

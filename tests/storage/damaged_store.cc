@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/disk/rocks_database.h"
 #include "storage/keys.h"
 
@@ -15,9 +15,9 @@ namespace {
 namespace fs = std::filesystem;
 
 void Flip(const std::string& path, size_t offset) {
-  Bytes bytes = ReadWholeFile(path, kMaxFile).value();
+  Bytes bytes = files::ReadWholeFile(path, kMaxFile).value();
   bytes[offset] = static_cast<char>(bytes[offset] ^ 0x10);
-  ASSERT_OK(WriteFileAtomically(path, bytes));
+  ASSERT_OK(files::WriteFileAtomically(path, bytes));
 }
 
 }  // namespace
@@ -78,7 +78,7 @@ void DamagedStore::Kill(TestNode& node) {
 void DamagedStore::FlipInTableFiles(const Bytes& piece) {
   int found = 0;
   for (const std::string& file : TableFiles()) {
-    const size_t at = ReadWholeFile(file, kMaxFile)->find(piece);
+    const size_t at = files::ReadWholeFile(file, kMaxFile)->find(piece);
     if (at == Bytes::npos) continue;
     Flip(file, at + piece.size() / 2);
     ++found;
@@ -98,7 +98,7 @@ std::vector<std::string> DamagedStore::TableFiles() {
 }
 
 void DamagedStore::FlipInFile(const std::string& file, const Bytes& piece) {
-  const size_t at = ReadWholeFile(file, kMaxFile)->find(piece);
+  const size_t at = files::ReadWholeFile(file, kMaxFile)->find(piece);
   ASSERT_NE(at, Bytes::npos) << file;
   Flip(file, at + piece.size() / 2);
 }

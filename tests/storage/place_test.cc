@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/storage/test_store.h"
 
 namespace symbolon::storage {
@@ -18,7 +18,7 @@ using ::testing::HasSubstr;
 
 class PlaceTest : public testing::Test {
  protected:
-  void SetUp() override { ASSERT_OK(WriteFileAtomically(dir() + "/MARK", "promises", 0600)); }
+  void SetUp() override { ASSERT_OK(files::WriteFileAtomically(dir() + "/MARK", "promises", 0600)); }
 
   std::string dir() const { return folder_.path() + "/data"; }
   std::string Copy() const { return folder_.path() + "/copy"; }

@@ -8,7 +8,7 @@
 #include <map>
 #include <random>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/log/durable_mark.h"
 #include "tests/storage/damaged_store.h"
 
@@ -141,9 +141,9 @@ class RealDamageTest : public RandomDamageTest {
     std::sort(files.begin(), files.end());
     ASSERT_FALSE(files.empty());
     const std::string& path = files[random() % files.size()];
-    Bytes bytes = ReadWholeFile(path, size_t{64} << 20).value();
+    Bytes bytes = files::ReadWholeFile(path, size_t{64} << 20).value();
     bytes[random() % bytes.size()] ^= static_cast<char>(1 << (random() % 8));
-    ASSERT_OK(WriteFileAtomically(path, bytes));
+    ASSERT_OK(files::WriteFileAtomically(path, bytes));
   }
   // `runs` times: a copy of the store, one flipped bit in a file of that kind.
   void Run(const std::string& ending, int runs) {

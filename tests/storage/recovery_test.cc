@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "storage/disk/rocks_database.h"
 #include "storage/keys.h"
 #include "storage/log/durable_mark.h"
@@ -367,7 +367,7 @@ TEST_P(RecoveryTest, L14NorBehindASalvage) {
   if (!real()) GTEST_SKIP() << "about table files";
   LetACutBranchComeBack();
   for (const std::string& file : TableFiles()) {
-    if (ReadWholeFile(file, size_t{1} << 20)->find(kHardStateKey) == Bytes::npos) continue;
+    if (files::ReadWholeFile(file, size_t{1} << 20)->find(kHardStateKey) == Bytes::npos) continue;
     FlipInFile(file, Bytes(kHardStateKey));  // the oldest; a newer one has it too
     break;
   }

@@ -25,6 +25,7 @@ export class DeskError extends Error {
   constructor(
     message: string,
     readonly code = '',
+    readonly reason = '',
   ) {
     super(message);
   }
@@ -114,7 +115,7 @@ export async function finish(started: Job, onProgress?: (job: Job) => void): Pro
   const job = await follow(started, onProgress);
   const objects = job.objects ?? [];
   const error = objects.find((o) => o.error)?.error;
-  if (error) throw new DeskError(error.message, error.code);
+  if (error) throw new DeskError(error.message, error.code, error.reason);
   return { ...job, objects };
 }
 

@@ -17,9 +17,9 @@
 
 #include "api/tls.h"
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 #include "ledger/entries/tag_transaction.h"
-#include "storage/disk/atomic_file.h"
-#include "storage/disk/key_file.h"
 
 namespace symbolon::test {
 namespace {
@@ -117,7 +117,7 @@ TestNetwork::TestNetwork(Options options)
   genesis_bytes_ = Must(ledger::EncodeGenesis(genesis_));
   network_ = ledger::NetworkId(genesis_bytes_);
   trust_ = std::make_unique<ledger::Trust>(Must(ledger::Trust::FromGenesis(genesis_bytes_)));
-  Must(storage::WriteFileAtomically(dir_ + "/genesis", genesis_bytes_));
+  Must(files::WriteFileAtomically(dir_ + "/genesis", genesis_bytes_));
   for (int i = 0; i < options.nodes; ++i) WriteConfig(i);
 }
 
@@ -132,7 +132,7 @@ std::string TestNetwork::NodeDir(int i) const {
 }
 
 std::string TestNetwork::Renewed(int i) const {
-  const std::string now = Must(storage::ReadWholeFile(NodeDir(i) + "/tls.crt", size_t{1} << 20));
+  const std::string now = Must(files::ReadWholeFile(NodeDir(i) + "/tls.crt", size_t{1} << 20));
   return Must(api::RenewCertificate(agencies_[i].authority, now, "", time(nullptr)));
 }
 
@@ -188,11 +188,11 @@ void TestNetwork::MakeNodeFiles(int i) {
   node.log_key = log_key.public_key();
   node.cosigning_key = cosigning_key.public_key();
 
-  Must(storage::CreateDirectories(NodeDir(i)));
-  Must(storage::WriteFileAtomically(NodeDir(i) + "/tls.crt", certificate.identity.certificate_chain));
-  Must(storage::WriteFileAtomically(NodeDir(i) + "/tls.key", certificate.identity.private_key, 0600));
-  Must(storage::WriteKeyFile(NodeDir(i) + "/log.key", log_key));
-  Must(storage::WriteKeyFile(NodeDir(i) + "/cosigning.key", cosigning_key));
+  Must(files::CreateDirectories(NodeDir(i)));
+  Must(files::WriteFileAtomically(NodeDir(i) + "/tls.crt", certificate.identity.certificate_chain));
+  Must(files::WriteFileAtomically(NodeDir(i) + "/tls.key", certificate.identity.private_key, 0600));
+  Must(files::WriteKeyFile(NodeDir(i) + "/log.key", log_key));
+  Must(files::WriteKeyFile(NodeDir(i) + "/cosigning.key", cosigning_key));
 }
 
 void TestNetwork::WriteConfig(int i) {
@@ -219,7 +219,7 @@ void TestNetwork::WriteConfig(int i) {
       "write_buffer_mib = 8\n",
       i + 1, who, address(i), options_.settings, options_.tick_ms, options_.election_ticks,
       options_.heartbeat_ticks);
-  Must(storage::WriteFileAtomically(ConfigFile(i), text));
+  Must(files::WriteFileAtomically(ConfigFile(i), text));
 }
 
 int TestNetwork::MakeNode(int of) {

@@ -9,38 +9,41 @@
 #include <ctime>
 #include <iostream>
 
+#include "client/documents/sd_jwt_vc.h"
+#include "client/documents/trust_list.h"
+#include "client/documents/vds_nc.h"
+#include "files/atomic_file.h"
 #include "ledger/proofs/trust.h"
 #include "office/certificate/code_path.h"
-#include "office/documents/sd_jwt_vc.h"
-#include "office/documents/trust_list.h"
-#include "office/documents/vds_nc.h"
-#include "storage/disk/atomic_file.h"
-#include "tests/office/document_office.h"
+#include "tests/client/documents/document_office.h"
 
 namespace symbolon::office {
 namespace {
 
-DocumentSigner SignerIn(const std::string& folder) {
-  return Must(DocumentSigner::Load(folder + "/signer.key", folder + "/signer.crt"));
+documents::DocumentSigner SignerIn(const std::string& folder) {
+  return documents::Must(documents::DocumentSigner::Load(folder + "/signer.key", folder + "/signer.crt"));
 }
 
 // Record 0 is valid, 1 revoked, 2 suspended.
 Json MakeSamples(const ledger::Trust& trust, char** argv, int64_t now_s) {
-  const Secret<32> secret = DocumentOffice::PositionSecret();
-  const std::vector<DocumentStatus> statuses = {DocumentStatus::kValid, DocumentStatus::kRevoked,
-                                                DocumentStatus::kSuspended};
-  Json samples = {{"now", now_s}, {"trust_list", Json::parse(TrustListJson(trust))}};
-  const auto add = [&](const DocumentSigner& signer, const identity::Record& record, const std::string& uri) {
-    samples["lists"][uri] = Must(SignStatusList(signer, secret, 0, uri, statuses, now_s));
+  const Secret<32> secret = documents::DocumentOffice::PositionSecret();
+  const std::vector<documents::DocumentStatus> statuses = {documents::DocumentStatus::kValid,
+                                                           documents::DocumentStatus::kRevoked,
+                                                           documents::DocumentStatus::kSuspended};
+  Json samples = {{"now", now_s}, {"trust_list", Json::parse(documents::TrustListJson(trust))}};
+  const auto add = [&](const documents::DocumentSigner& signer, const identity::Record& record,
+                       const std::string& uri) {
+    samples["lists"][uri] =
+        documents::Must(documents::SignStatusList(signer, secret, 0, uri, statuses, now_s));
     for (uint64_t number = 0; number < statuses.size(); ++number) {
-      const StatusReference status{uri, StatusPlaceOf(secret, number).index};
-      samples["credentials"].push_back(
-          Must(IssueSdJwtVc(record, signer, {.now_s = now_s, .status = status, .holder_key = argv[4]})));
-      samples["seals"].push_back(Must(IssueVdsNc(record, signer, status)));
+      const documents::StatusReference status{uri, documents::StatusPlaceOf(secret, number).index};
+      samples["credentials"].push_back(documents::Must(documents::IssueSdJwtVc(
+          record, signer, {.now_s = now_s, .status = status, .holder_key = argv[4]})));
+      samples["seals"].push_back(documents::Must(documents::IssueVdsNc(record, signer, status)));
     }
   };
-  add(SignerIn(argv[2]), DocumentOffice::Birth(), "https://tha.example/status/0");
-  add(SignerIn(argv[3]), DocumentOffice::Passport(), "https://vnm.example/status/0");
+  add(SignerIn(argv[2]), documents::DocumentOffice::Birth(), "https://tha.example/status/0");
+  add(SignerIn(argv[3]), documents::DocumentOffice::Passport(), "https://vnm.example/status/0");
   return samples;
 }
 
@@ -48,14 +51,14 @@ std::string Judge(const Json& asked, const Json& lists, const ledger::Registry& 
   const std::string text = asked["text"];
   absl::Status status;
   if (asked["form"] == "credential") {
-    status = VerifySdJwtVc(
+    status = documents::VerifySdJwtVc(
                  text, registry,
                  {.now_s = now_s, .audience = asked.value("audience", ""), .nonce = asked.value("nonce", "")})
                  .status();
   } else if (asked["form"] == "seal") {
-    status = VerifyVdsNc(text, registry, now_s).status();
+    status = documents::VerifyVdsNc(text, registry, now_s).status();
   } else {
-    status = StatusList::Read(text, lists.begin().key(), registry, now_s).status();
+    status = documents::StatusList::Read(text, lists.begin().key(), registry, now_s).status();
   }
   return status.ok() ? "ok" : std::string(status.message());
 }
@@ -69,7 +72,7 @@ int main(int argc, char** argv) {
   if (argc != 5 || sodium_init() < 0) return 2;
   const int64_t now_s = std::time(nullptr);
   const ledger::Trust trust =
-      Must(ledger::Trust::FromGenesis(Must(storage::ReadWholeFile(argv[1], 4 << 20))));
+      documents::Must(ledger::Trust::FromGenesis(documents::Must(files::ReadWholeFile(argv[1], 4 << 20))));
   const Json samples = MakeSamples(trust, argv, now_s);
   if (!WriteCodePicture(std::string(argv[2]) + "/seal.svg", samples["seals"][0]).ok()) return 2;
   std::cout << samples.dump() << std::endl;

@@ -5,7 +5,7 @@
 #include <cerrno>
 #include <random>
 
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 #include "tests/storage/support/simulated_content.h"
 
 namespace symbolon::storage {
@@ -24,7 +24,7 @@ class SimulatedFile final : public FixedFile {
 
   absl::Status Write(uint64_t offset, ByteView bytes) override {
     std::lock_guard lock(content_->mutex);
-    if (content_->process != process_) return ErrnoStatus(EIO, "writing", path_);
+    if (content_->process != process_) return files::ErrnoStatus(EIO, "writing", path_);
     StoredFile& file = content_->files.at(path_);
     const Step step = content_->Next(0);
     if (step == Step::kNothing || (step == Step::kHalf && content_->struck == Fault::kNoSpace)) {
@@ -103,7 +103,7 @@ rocksdb::Status SimulatedContent::Failure() const {
 }
 
 absl::Status SimulatedContent::FileFailure(const char* doing, const std::string& path) const {
-  return ErrnoStatus(struck == Fault::kNoSpace ? ENOSPC : EIO, doing, path);
+  return files::ErrnoStatus(struck == Fault::kNoSpace ? ENOSPC : EIO, doing, path);
 }
 
 SimulatedDisk::SimulatedDisk(const Settings& settings) : content_(std::make_shared<SimulatedContent>()) {
@@ -269,9 +269,9 @@ bool SimulatedDisk::Exists(const std::string& path) const {
 absl::StatusOr<Bytes> SimulatedDisk::Read(const std::string& path, size_t max_bytes) const {
   std::lock_guard lock(content_->mutex);
   const auto file = content_->files.find(path);
-  if (file == content_->files.end()) return ErrnoStatus(ENOENT, "opening", path);
-  if (content_->reads_fail) return ErrnoStatus(EIO, "reading", path);
-  if (file->second.bytes.size() > max_bytes) return ErrnoStatus(EFBIG, "reading", path);
+  if (file == content_->files.end()) return files::ErrnoStatus(ENOENT, "opening", path);
+  if (content_->reads_fail) return files::ErrnoStatus(EIO, "reading", path);
+  if (file->second.bytes.size() > max_bytes) return files::ErrnoStatus(EFBIG, "reading", path);
   return file->second.bytes;
 }
 
@@ -287,7 +287,7 @@ absl::Status SimulatedDisk::Replace(const std::string& path, ByteView contents, 
 
 absl::StatusOr<std::unique_ptr<FixedFile>> SimulatedDisk::OpenFixed(const std::string& path) {
   std::lock_guard lock(content_->mutex);
-  if (!content_->files.contains(path)) return ErrnoStatus(ENOENT, "opening", path);
+  if (!content_->files.contains(path)) return files::ErrnoStatus(ENOENT, "opening", path);
   return std::make_unique<SimulatedFile>(content_, path);
 }
 
@@ -317,12 +317,12 @@ absl::Status SimulatedDisk::MakeFolder(const std::string&) {
 absl::Status SimulatedDisk::RenameFolder(const std::string& from, const std::string& to) {
   std::lock_guard lock(content_->mutex);
   auto database = content_->databases.extract(from);
-  if (database.empty()) return ErrnoStatus(ENOENT, "renaming", from);
+  if (database.empty()) return files::ErrnoStatus(ENOENT, "renaming", from);
   const bool free = !content_->databases.contains(to);
   const bool done = free && content_->Next(0) == Step::kDone;
   if (done) database.key() = to;
   content_->databases.insert(std::move(database));
-  if (!free) return ErrnoStatus(EEXIST, "renaming to", to);
+  if (!free) return files::ErrnoStatus(EEXIST, "renaming to", to);
   return done ? absl::OkStatus() : content_->FileFailure("renaming", from);
 }
 

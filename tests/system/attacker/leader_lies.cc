@@ -6,10 +6,10 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "files/key_file.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/configuration.h"
 #include "node/applying/head_message.h"
-#include "storage/disk/key_file.h"
 #include "tests/system/attacker/entries.h"
 
 namespace symbolon::attacker {
@@ -75,7 +75,7 @@ absl::StatusOr<MessageBody> AttestationCount(const Liar& liar, const Office& off
   }
   const std::filesystem::path node_folder = std::filesystem::path(liar.config().file).parent_path();
   ASSIGN_OR_RETURN(const SigningKey key,
-                   storage::ReadKeyFile(node_folder.parent_path() / "registrar" / "batch.key"));
+                   files::ReadKeyFile(node_folder.parent_path() / "registrar" / "batch.key"));
   const ledger::BatchBody body(std::vector<Digest>(1));
   ledger::BatchHeader batch;
   batch.network = office.end.network;

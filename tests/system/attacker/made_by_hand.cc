@@ -7,8 +7,8 @@
 
 #include "base/status_macros.h"
 #include "client/connect.h"
+#include "files/atomic_file.h"
 #include "ledger/entries/batch.h"
-#include "storage/disk/atomic_file.h"
 #include "tests/system/attacker/entries.h"
 #include "tests/system/attacker/lead.h"
 
@@ -30,11 +30,11 @@ absl::StatusOr<Transaction> Read(const std::string& text) {
   const std::string kind = text.substr(0, equals);
   const std::string file = text.substr(equals + 1);
   Transaction out;
-  ASSIGN_OR_RETURN(out.payload, storage::ReadWholeFile(file, kMaxFile));
+  ASSIGN_OR_RETURN(out.payload, files::ReadWholeFile(file, kMaxFile));
   if (kind == "status") out.kind = ledger::Kind::kStatus;
   if (kind == "batch") {
     out.kind = ledger::Kind::kBatch;
-    ASSIGN_OR_RETURN(out.body, storage::ReadWholeFile(file + ".body", kMaxFile));
+    ASSIGN_OR_RETURN(out.body, files::ReadWholeFile(file + ".body", kMaxFile));
     ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(out.payload));
     out.count = batch.header.count;
   }

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type About, type Command, isAway, type Job, type Json, run, send } from '../desk';
+import { type About, type Command, type Job, type Json, run, send } from '../desk';
 import { documentOf, next, UNREADABLE, why } from '../parts/answer';
 import { Attributes, useCountryOf } from '../parts/attributes';
 import { Camera } from '../parts/camera';
@@ -19,22 +19,15 @@ export interface Checked {
 }
 
 /** Asks the network, and without one the trust list that the desk has kept. */
-export async function verify(file: string, options: Command['options'], onProgress?: (job: Job) => void) {
-  const ask = async (offline: boolean) => {
-    const { objects } = await run({ command: 'verify', words: [file], options: { ...options, ...(offline && { offline }) } }, onProgress);
-    return { objects, offline };
-  };
-  return ask(false).catch((error: Error) => {
-    if (!isAway(error)) throw error;
-    return ask(true);
-  });
+export function verify(file: string, options: Command['options'], onProgress?: (job: Job) => void) {
+  return run({ command: 'verify', words: [file], options: { ...options, 'or-offline': true } }, onProgress);
 }
 
 export async function check(code: string, chip?: ChipFiles): Promise<Checked> {
   const options = chip ? await chipOptions(chip) : {};
-  const { objects, offline } = await verify(await send(code, 'txt'), options);
+  const { objects } = await verify(await send(code, 'txt'), options);
   const result = objects[objects.length - 1];
-  return { answer: result.answer, offline, result, code, chip };
+  return { answer: result.answer, offline: result.offline === true, result, code, chip };
 }
 
 function Issuer({ id, name }: { id: string; name: string }) {

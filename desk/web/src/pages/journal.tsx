@@ -137,7 +137,7 @@ function Days({ rows }: { rows: Row[] }) {
 }
 
 /** The program's own words, but for an agency that answers nobody. */
-const inWords = (error: DeskError) => (error.message.includes('does no look-ups') ? new Error(t('journal.off')) : error);
+const inWords = (error: DeskError) => (error.reason === 'no_lookups' ? new Error(t('journal.off')) : error);
 
 export function Journal(_: { about: About }) {
   const [journal, setJournal] = useState<Json>();

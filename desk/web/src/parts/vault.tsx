@@ -13,9 +13,9 @@ export async function runWithVault(command: Command, onProgress?: (job: Job) => 
       const options = { ...command.options, ...(file && { 'passphrase-file': file }) };
       return await run({ ...command, options }, onProgress);
     } catch (error) {
-      const { message } = error as Error;
-      const wrong = message.includes('not the passphrase');
-      const needed = wrong || message.includes('--passphrase-file') || (file && message.includes(file));
+      const { reason } = error as DeskError;
+      const wrong = reason === 'wrong_passphrase';
+      const needed = wrong || reason === 'passphrase_needed';
       if (!needed || !ask) throw error;
       file = await send(await ask(wrong), 'txt');
     }

@@ -6,9 +6,9 @@
 #include <thread>
 
 #include "base/text_encoding.h"
+#include "files/atomic_file.h"
 #include "ledger/index.h"
 #include "ledger/proofs/path.h"
-#include "storage/disk/atomic_file.h"
 
 namespace symbolon::history {
 
@@ -59,7 +59,7 @@ Json HeadJson(uint64_t size, const ledger::EntryHeader& entry, const std::vector
 
 absl::StatusOr<std::unique_ptr<HistoryFile>> HistoryFile::Open(const std::string& path) {
   std::FILE* file = std::fopen(path.c_str(), "a");
-  if (file == nullptr) return storage::ErrnoStatus(errno, "opening the history", path);
+  if (file == nullptr) return files::ErrnoStatus(errno, "opening the history", path);
   return std::unique_ptr<HistoryFile>(new HistoryFile(file));
 }
 

@@ -2,7 +2,7 @@
 
 #include "base/status_macros.h"
 #include "client/connect.h"
-#include "storage/disk/atomic_file.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::history {
 namespace {
@@ -15,7 +15,7 @@ absl::StatusOr<Network> Network::Open(const Path& folder) {
   Network network;
   network.folder_ = folder;
   ASSIGN_OR_RETURN(const Bytes genesis,
-                   storage::ReadWholeFile(cli::GenesisFile(folder).string(), kMaxGenesisBytes));
+                   files::ReadWholeFile(cli::GenesisFile(folder).string(), kMaxGenesisBytes));
   ASSIGN_OR_RETURN(ledger::Trust trust, ledger::Trust::FromGenesis(genesis));
   network.trust_ = std::make_unique<ledger::Trust>(std::move(trust));
   for (const ledger::Agency& agency : network.trust_->registry().agencies) {

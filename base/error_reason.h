@@ -1,0 +1,17 @@
+#pragma once
+// A code that says more exactly than a status code why something failed. Programs decide by it, never by the message.
+// Annotate keeps it, and `symbolon --json` prints it (docs/json-output.md).
+
+#include <absl/status/status.h>
+
+#include <string>
+#include <string_view>
+
+namespace symbolon {
+
+// OK stays OK.
+absl::Status WithReason(absl::Status status, std::string_view reason);
+// Empty: it has none.
+std::string ReasonOf(const absl::Status& status);
+
+}  // namespace symbolon

@@ -1,0 +1,129 @@
+#include "cli/console.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <memory>
+#include <optional>
+
+#include "client/visible.h"
+
+namespace symbolon::cli {
+namespace {
+
+constexpr char kGreen[] = "\033[32m";
+constexpr char kYellow[] = "\033[33m";
+constexpr char kRed[] = "\033[31m";
+constexpr char kPlain[] = "\033[0m";
+constexpr int kBarWidth = 30;
+constexpr auto kRedraw = std::chrono::milliseconds(100);
+
+bool WantsColour(int fd) {
+  return isatty(fd) == 1 && std::getenv("NO_COLOR") == nullptr;
+}
+
+// The one place where text is printed; only `mark` is our own.
+void Print(std::FILE* to, std::string_view mark, std::string_view text) {
+  const std::string line = fmt::format("{}{}\n", mark, Visible(text));
+  std::fwrite(line.data(), 1, line.size(), to);
+  std::fflush(to);
+}
+
+}  // namespace
+
+Console::Console(bool json)
+    : json_(json),
+      colour_out_(!json && WantsColour(STDOUT_FILENO)),
+      colour_err_(!json && WantsColour(STDERR_FILENO)) {}
+
+void Console::Line(const std::string& text) const {
+  if (!json_) Print(stdout, "", text);
+}
+
+void Console::Marked(const char* mark, const char* colour, const std::string& text) const {
+  if (json_) return;
+  Print(stdout, colour_out_ ? fmt::format("{}{}{} ", colour, mark, kPlain) : fmt::format("{} ", mark), text);
+}
+
+void Console::Good(const std::string& text) const {
+  Marked("✓", kGreen, text);
+}
+void Console::Doubtful(const std::string& text) const {
+  Marked("?", kYellow, text);
+}
+void Console::Bad(const std::string& text) const {
+  Marked("✗", kRed, text);
+}
+
+void Console::Object(const Json& object) const {
+  if (take_) return take_(object);
+  if (json_) Print(stdout, "", object.dump(-1, ' ', false, Json::error_handler_t::replace));
+}
+
+void Console::Error(const absl::Status& status) const {
+  if (json_) {
+    Object(ErrorJson(status));
+    return;
+  }
+  const std::string message(status.message());
+  Print(stderr, colour_err_ ? fmt::format("{}error:{} ", kRed, kPlain) : "error: ", message);
+}
+
+void Console::Note(const std::string& text) const {
+  if (!json_) Print(stderr, "", text);
+}
+
+Observer Console::Watch(std::string label) const {
+  return {.note = [this](const std::string& text) { Note(text); },
+          .progress =
+              [this, label = std::move(label), bar = std::make_shared<std::optional<Progress>>()](
+                  uint64_t done, uint64_t total) {
+                if (!*bar) bar->emplace(*this, label, total);
+                (*bar)->Set(done);
+              }};
+}
+
+void Remark(const std::string& text) {
+  Print(stderr, "", text);
+}
+
+Progress::Progress(const Console& console, std::string label, uint64_t total)
+    : take_(console.take_),
+      shown_(!console.json() && isatty(STDERR_FILENO) == 1),
+      label_(std::move(label)),
+      total_(total),
+      start_(std::chrono::steady_clock::now()) {}
+
+Progress::~Progress() {
+  if (shown_ && drawn_ != std::chrono::steady_clock::time_point{}) std::fputs("\r\033[K", stderr);
+}
+
+void Progress::Set(uint64_t done) {
+  if (!shown_ && !take_) return;
+  const auto now = std::chrono::steady_clock::now();
+  if (now - drawn_ < kRedraw && done != total_) return;
+  drawn_ = now;
+  if (take_) return take_({{"progress", done}, {"total", total_}});
+  Draw(done);
+}
+
+void Progress::Draw(uint64_t done) {
+  const double seconds = std::chrono::duration<double>(drawn_ - start_).count();
+  const double rate = seconds > 0 ? static_cast<double>(done) / seconds : 0;
+  std::string line = fmt::format("\r\033[K{} ", label_);
+  if (total_ > 0) {
+    const int filled = static_cast<int>(kBarWidth * done / total_);
+    for (int i = 0; i < kBarWidth; ++i) line += i < filled ? "█" : "░";
+    line += fmt::format(" {:3}%  {} of {}", 100 * done / total_, done, total_);
+    if (rate > 0 && done < total_)
+      line += fmt::format(", {:.0f} s left", static_cast<double>(total_ - done) / rate);
+  } else {
+    line += fmt::format("{}", done);
+  }
+  line += fmt::format(" ({:.0f}/s)", rate);
+  std::fwrite(line.data(), 1, line.size(), stderr);
+}
+
+}  // namespace symbolon::cli

@@ -1,0 +1,203 @@
+#include "client/audit/audit.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/audit/export.h"
+#include "client/audit/export_writer.h"
+#include "client/audit/replay.h"
+#include "client/connect.h"
+#include "client/files.h"
+#include "files/atomic_file.h"
+#include "ledger/checkpoint/checkpoint.h"
+
+namespace symbolon {
+namespace {
+
+constexpr size_t kMaxHeadFile = 8 << 20;
+
+// A head's bytes, as they are or in the field `head` of a JSON text.
+absl::StatusOr<Bytes> HeadIn(const std::string& file) {
+  ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
+  if (!bytes.starts_with('{')) return bytes;
+  const Json json = ParseJson(bytes);
+  const Json head = json.is_object() ? json.value("head", Json()) : Json();
+  if (head.is_string()) return FromBase64(head.get_ref<const std::string&>());
+  return absl::InvalidArgumentError(file + ": has no field head: it says nothing about an earlier ledger");
+}
+
+// What both audits begin with. The head has been verified.
+absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, const std::string& since_file,
+                                                    Chronicle* chronicle, const std::string& progress_file,
+                                                    std::optional<SavedAudit> saved, Audited& out) {
+  const ledger::Trust& trust = *out.trust;
+  ASSIGN_OR_RETURN(const ledger::SignedHead end, ledger::DecodeSignedHead(out.head, trust.network()));
+  out.head_time_ms = trust.VerifyHead(end)->time_ms;
+  ReplayPlan plan{out.head, {}, since_file, chronicle, progress_file};
+  if (!since_file.empty()) {
+    ASSIGN_OR_RETURN(plan.since, HeadIn(since_file));
+    ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, since_file));
+    out.earlier = since.head;
+  }
+  const bool goes_on = saved.has_value();
+  ASSIGN_OR_RETURN(std::unique_ptr<Replay> replay,
+                   Replay::Start(observer, trust, std::move(plan), std::move(saved)));
+  if (goes_on) observer.note(fmt::format("going on after entry {}", replay->begin() - 1));
+  return replay;
+}
+
+absl::StatusOr<std::optional<SavedAudit>> SavedIn(const std::string& progress_file) {
+  if (progress_file.empty()) return std::nullopt;
+  return LoadSavedAudit(progress_file);
+}
+
+// Of an export: by what it is checked, and whether its head is good. A damaged list of members is found in the end. Until then
+// the entries tell who the nodes were.
+absl::Status CheckHead(ExportReader& reader, ledger::Trust& trust) {
+  const ledger::Trust given = trust;
+  const absl::Status followed = reader.FollowMembers(trust);
+  const absl::Status status = ReadHead(reader.head().head, trust, "head").status();
+  if (followed.ok() && status.ok()) return absl::OkStatus();
+  trust = given;
+  FollowMembersInEntries(reader, trust);
+  return ReadHead(reader.head().head, trust, "head").ok() ? absl::OkStatus() : status;
+}
+
+// The size that the nodes have signed, by the checkpoint; 0 if it cannot be read.
+uint64_t SizeInCheckpoint(ByteView checkpoint) {
+  const auto note = ledger::ParseNote(checkpoint);
+  const auto read = note.ok() ? ledger::ParseCheckpoint(note->text) : note.status();
+  return read.ok() ? read->size : 0;
+}
+
+// Judges all entries. An error is that of a file, unless there is a finding.
+absl::Status ReplayExport(ExportReader& reader, uint64_t size, Replay& replay) {
+  for (uint64_t index = replay.begin(); index <= size; ++index) {
+    absl::StatusOr<ExportedEntry> entry = reader.Read(index, size);
+    if (!entry.ok()) {
+      RETURN_IF_ERROR(replay.Drain());  // what is wrong before comes first
+      return entry.status();
+    }
+    const absl::Status added =
+        replay.Add([&reader, index, entry = *std::move(entry)]() -> absl::StatusOr<Replay::Entry> {
+          ASSIGN_OR_RETURN(const Bytes body, reader.ReadBody(index));
+          Replay::Entry read{ledger::DecodeEntry(entry.header, body), {entry.leaf_hash, std::nullopt}};
+          // Where they differ, the entry is damaged. It may only look as if it had newer rules.
+          if (read.entry.leaf_hash == entry.leaf_hash) RETURN_IF_ERROR(ledger::CheckRules(entry.header));
+          return read;
+        });
+    RETURN_IF_ERROR(added);
+  }
+  return replay.Drain();
+}
+
+// A file that cannot be read, of those with this entry.
+std::string UnreadableFile(const ExportReader& reader, uint64_t index, uint64_t size) {
+  const ledger::TileId tile{0, (index - 1) / ledger::kTileWidth};
+  const uint32_t width = ledger::TileWidthAt(size, tile);
+  if (!reader.ReadTile(tile, size).ok()) return ledger::TilePath(tile, width);
+  return reader.ReadBody(index).ok() ? ledger::EntriesPath(tile.index, width) : BodyPath(index);
+}
+
+// In which file the damage is.
+absl::Status Locate(ExportReader& reader, const ledger::Head& head, ledger::AuditFinding& finding) {
+  if (finding.check == ledger::AuditCheck::kBody) finding.part = BodyPath(finding.entry_index);
+  if (finding.check == ledger::AuditCheck::kHead && finding.entry_index == head.size) finding.part = "head";
+  if (finding.check != ledger::AuditCheck::kLeaf) return absl::OkStatus();
+  ASSIGN_OR_RETURN(finding.part, FileNotSigned(reader, head, finding.entry_index));
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
+                                  const std::string& since_file, Chronicle* chronicle,
+                                  const std::string& progress_file) {
+  ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
+  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
+  Audited out;
+  if (saved) {
+    out.head = saved->head;
+  } else {
+    ASSIGN_OR_RETURN(api::NewestHead newest, client->Head());
+    out.head = std::move(newest.head);
+  }
+  ASSIGN_OR_RETURN(out.trust, LoadTrust(profile, *client));  // after the head: it knows who signed
+  ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(out.head, *out.trust, "the node's newest head"));
+  ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
+                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), out));
+  const auto add = [&](api::LedgerEntry entry) {
+    return replay->Add([entry = std::move(entry)]() -> absl::StatusOr<Replay::Entry> {
+      RETURN_IF_ERROR(ledger::CheckRules(entry.header));
+      return Replay::Entry{ledger::DecodeEntry(entry.header, entry.body),
+                           {std::nullopt, static_cast<ledger::Verdict>(entry.verdict)}};
+    });
+  };
+  absl::Status streamed;
+  if (replay->begin() <= end.head.size) streamed = client->ReadEntries(replay->begin(), end.head.size, add);
+  const absl::Status judged = replay->Drain();
+  if (!replay->auditor().report().finding) {
+    RETURN_IF_ERROR(streamed);
+    RETURN_IF_ERROR(judged);
+  }
+  out.report = replay->auditor().Finish();
+  return out;
+}
+
+absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string& folder,
+                                    const std::string& trust_file, const std::string& since_file,
+                                    Chronicle* chronicle, const std::string& progress_file) {
+  ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
+  ASSIGN_OR_RETURN(ExportReader reader, ExportReader::Open(folder));
+  Audited out;
+  out.of_export = true;
+  out.own_genesis = trust_file.empty();
+  ASSIGN_OR_RETURN(
+      out.trust, out.own_genesis ? ledger::Trust::FromGenesis(reader.genesis()) : ReadTrustFile(trust_file));
+  if (out.own_genesis) {
+    observer.note("no --trust given: the export is checked against the genesis that came with it");
+  }
+  out.head = reader.head().head;
+  if (const absl::Status head = CheckHead(reader, *out.trust); !head.ok()) {
+    const uint64_t size = SizeInCheckpoint(reader.head().checkpoint);
+    out.wrong_files.push_back({"head", size, size, fmt::format("is wrong: {}", std::string(head.message()))});
+    return out;
+  }
+  const ledger::Head end = ledger::DecodeSignedHead(out.head, out.trust->network())->head;
+  ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
+                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), out));
+  const absl::Status replayed = ReplayExport(reader, end.size, *replay);
+  if (absl::IsUnimplemented(replayed)) return replayed;  // the program is too old
+  out.report = replay->auditor().Finish();
+  if (replay->auditor().report().entries < end.size && !absl::IsCancelled(replayed)) {
+    const uint64_t index = out.report.entries + 1;
+    out.report.finding.reset();  // it is not too short: a file cannot be read
+    const std::string what = absl::IsNotFound(replayed)
+                                 ? "is missing"
+                                 : fmt::format("cannot be read: {}", std::string(replayed.message()));
+    out.wrong_files.push_back({UnreadableFile(reader, index, end.size), index, index, what});
+    return out;
+  }
+  if (out.report.finding) {
+    RETURN_IF_ERROR(Locate(reader, end, *out.report.finding));
+    if (out.report.finding->check != ledger::AuditCheck::kBody) return out;
+    const uint64_t index = out.report.finding->entry_index;
+    if (std::error_code none; !std::filesystem::exists(Path(folder) / BodyPath(index), none)) {
+      out.report.finding.reset();
+      out.wrong_files.push_back({BodyPath(index), index, index, "is missing"});
+      return out;
+    }
+    ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(index, end.size));
+    ASSIGN_OR_RETURN(out.altered, ledger::DecodeEntryHeader(entry.header));
+    return out;
+  }
+  const std::vector<uint64_t>& members = replay->auditor().state().membership().history;
+  ASSIGN_OR_RETURN(out.wrong_files, CheckOtherFiles(reader, *out.trust, end, members));
+  ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size, !members.empty()));
+  return out;
+}
+
+}  // namespace symbolon

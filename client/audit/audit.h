@@ -1,0 +1,53 @@
+#pragma once
+// Replaying a ledger, from a running node or from an export.
+
+#include <absl/status/statusor.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/audit/chronicle.h"
+#include "client/audit/export_check.h"
+#include "client/observer.h"
+#include "client/profile.h"
+#include "ledger/auditor.h"
+
+namespace symbolon {
+
+struct Audited {
+  ledger::AuditReport report;
+  Bytes head;  // the signed head up to which the ledger was replayed
+  uint64_t head_time_ms = 0;
+  // Of an export:
+  std::vector<WrongFile> wrong_files;
+  std::vector<std::string> unknown_files;      // they belong to no export, and were not read
+  std::optional<ledger::EntryHeader> altered;  // of the entry whose body was altered; the header is good
+
+  bool of_export = false;
+  bool own_genesis = false;             // the genesis came with the export
+  std::optional<ledger::Trust> trust;   // by which the head was checked
+  std::optional<ledger::Head> earlier;  // with which the ledger was compared
+  bool Agrees() const { return !report.finding && wrong_files.empty(); }
+};
+
+// Both audits end at a head that a majority of the voters has signed. `since_file` holds an earlier one,
+// which the ledger must still agree with: the file `head` of an export, or the field `head` of an audit's
+// report or of a trust bundle. Empty: none.
+//
+// In `progress_file` an audit notes how far it is. If the file is there already, the audit goes on from there, and comes to the
+// same result as one without a pause. The caller removes the file in the end. Empty: none.
+
+// Streams every entry from the profile's node, up to its newest final head.
+absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
+                                  const std::string& since_file, Chronicle* chronicle = nullptr,
+                                  const std::string& progress_file = "");
+
+// Reads every file of an export. `trust_file` says which network it must be of. When it is empty, the
+// export's own genesis is taken: that proves that the export is sound in itself, and not which network it is
+// of. A note says so.
+absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string& folder,
+                                    const std::string& trust_file, const std::string& since_file,
+                                    Chronicle* chronicle = nullptr, const std::string& progress_file = "");
+
+}  // namespace symbolon

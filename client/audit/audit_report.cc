@@ -1,0 +1,79 @@
+#include "client/audit/audit_report.h"
+
+#include <fmt/format.h>
+
+#include "base/sha256.h"
+#include "base/text_encoding.h"
+#include "client/files.h"
+
+namespace symbolon {
+namespace {
+
+std::string Entries(uint64_t first, uint64_t last) {
+  if (last == 0) return "the genesis";
+  return first == last ? fmt::format("entry {}", first) : fmt::format("entries {} to {}", first, last);
+}
+
+std::vector<ledger::Signer> SignersOf(const Audited& audit) {
+  if (!audit.trust) return {};
+  const auto head = ledger::DecodeSignedHead(audit.head, audit.trust->network());
+  if (!head.ok()) return {};
+  const auto facts = audit.trust->VerifyHead(*head);
+  return facts.ok() ? facts->signers : std::vector<ledger::Signer>();
+}
+
+}  // namespace
+
+std::string Describe(const WrongFile& file) {
+  return fmt::format("The file {} ({}) {}", file.name, Entries(file.first_entry, file.last_entry), file.what);
+}
+
+std::string Describe(const ledger::AuditFinding& finding) {
+  return fmt::format("entry {}{}{}: {} ({})", finding.entry_index,
+                     finding.agency.empty() ? "" : " of " + finding.agency,
+                     finding.part.empty() ? "" : ", in the file " + finding.part, finding.detail,
+                     ledger::AuditCheckName(finding.check));
+}
+
+Json AuditJson(const Audited& audit) {
+  const ledger::AuditReport& r = audit.report;
+  Json rejected = Json::object(), signers = Json::array(), wrong = Json::array();
+  for (const auto& [verdict, count] : r.rejected) rejected[std::string(ledger::VerdictName(verdict))] = count;
+  for (const ledger::Signer& signer : SignersOf(audit)) {
+    signers.push_back({{"node", signer.node}, {"agency", signer.agency}, {"time", TimeText(signer.time_ms)}});
+  }
+  for (const WrongFile& file : audit.wrong_files) {
+    wrong.push_back({{"file", file.name},
+                     {"first_entry", file.first_entry},
+                     {"last_entry", file.last_entry},
+                     {"detail", file.what}});
+  }
+  Json json = {{"ok", audit.Agrees()},
+               {"agrees", audit.Agrees()},
+               {"network", audit.trust ? ToHex(audit.trust->network()) : ""},
+               {"entries", r.entries},
+               {"first_time", TimeText(r.first_time_ms)},
+               {"last_time", TimeText(r.last_time_ms)},
+               {"attestations", r.attestations},
+               {"accepted_entries", r.accepted},
+               {"rejected_entries", rejected},
+               {"attestations_by_issuer", r.by_issuer},
+               {"registry_version", r.registry_version},
+               {"root", ToHex(r.root)},
+               {"status_root", ToHex(r.status_root)},
+               {"head", ToBase64(audit.head)},
+               {"head_time", TimeText(audit.head_time_ms)},
+               {"signed_by", signers},
+               {"wrong_files", wrong},
+               {"unknown_files", audit.unknown_files}};
+  if (r.finding) {
+    json["finding"] = {{"entry_index", r.finding->entry_index},
+                       {"agency", r.finding->agency},
+                       {"check", ledger::AuditCheckName(r.finding->check)},
+                       {"part", r.finding->part},
+                       {"detail", r.finding->detail}};
+  }
+  return json;
+}
+
+}  // namespace symbolon

@@ -1,0 +1,21 @@
+#pragma once
+// What an audit has found, for programs and for a court. Both depend on the ledger, its signed head and the options alone: who
+// repeats an audit gets the same report.
+
+#include <string>
+
+#include "client/audit/audit.h"
+#include "client/json.h"
+
+namespace symbolon {
+
+Json AuditJson(const Audited& audit);
+
+// The file, what is wrong with it, and which entries that is about.
+std::string Describe(const WrongFile& file);
+std::string Describe(const ledger::AuditFinding& finding);
+
+// Plain text in lines of at most 78 characters, for a printer.
+std::string AuditText(const Audited& audit);
+
+}  // namespace symbolon

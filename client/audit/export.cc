@@ -1,0 +1,130 @@
+#include "client/audit/export.h"
+
+#include <fmt/format.h>
+
+#include <cstring>
+#include <filesystem>
+
+#include "base/status_macros.h"
+#include "client/audit/export_writer.h"
+#include "client/audit/members_in_entries.h"
+#include "client/connect.h"
+#include "client/files.h"
+#include "files/atomic_file.h"
+#include "ledger/entries/entry_header.h"
+#include "ledger/merkle/tile.h"
+
+namespace symbolon {
+namespace {
+
+using std::filesystem::path;
+
+constexpr size_t kMaxHeadBytes = 1 << 20;
+constexpr size_t kMaxMembershipBytes = 256 << 20;
+constexpr size_t kMaxBundleBytes = ledger::kTileWidth * (2 + ledger::kMaxEntryHeaderSize);
+constexpr size_t kMaxBodyBytes = 16 << 20;
+
+// The entries of a bundle that is none, as far as they can be told apart. At least one of them is not what it was.
+std::vector<Bytes> DamagedBundle(ByteView bytes, uint32_t count) {
+  std::vector<Bytes> entries;
+  Reader in(bytes, "entry bundle");
+  size_t end = 0;
+  while (entries.size() < count && in.ok()) {
+    const ByteView entry = in.Vec16("entry");
+    if (!in.ok()) break;
+    entries.emplace_back(entry);
+    end = bytes.size() - in.remaining();
+  }
+  if (entries.size() < count) entries.emplace_back();
+  entries.back() += bytes.substr(end);
+  entries.resize(count);
+  return entries;
+}
+
+}  // namespace
+
+absl::Status PrepareExportFolder(const std::string& out) {
+  std::error_code error;
+  if (std::filesystem::exists(out, error) && !std::filesystem::is_empty(out, error)) {
+    return absl::AlreadyExistsError(fmt::format("{} is not empty: name another folder", out));
+  }
+  return files::CreateDirectories(out);
+}
+
+absl::StatusOr<ExportSummary> ExportFromNode(const Observer& observer, const ClientProfile& profile,
+                                             const std::string& out) {
+  RETURN_IF_ERROR(PrepareExportFolder(out));
+  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
+  ASSIGN_OR_RETURN(const Bytes genesis, client->Genesis());
+  ASSIGN_OR_RETURN(const api::NewestHead newest, client->Head());
+  ASSIGN_OR_RETURN(const ledger::Trust trust,
+                   LoadTrust(profile, *client));  // after the head: it knows who signed
+  ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(newest.head, trust, "the node's newest head"));
+  ExportWriter writer(out);
+  MembersInEntries members(trust.genesis(), genesis);  // not those of later entries
+  RETURN_IF_ERROR(client->ReadEntries(1, end.head.size, [&](api::LedgerEntry entry) {
+    observer.progress(writer.entries(), end.head.size);
+    if (writer.entries() == end.head.size) {
+      return absl::DataLossError("the node sends more entries than were asked for; ask another node");
+    }
+    members.Add(entry.header);
+    return writer.Add(entry.header, entry.body, ledger::EntryLeafHash(entry.header));
+  }));
+  RETURN_IF_ERROR(writer.Finish(genesis, members.headers(), newest));
+  return ExportSummary{writer.entries(), writer.bodies()};
+}
+
+absl::StatusOr<ExportReader> ExportReader::Open(const std::string& folder) {
+  ExportReader reader;
+  reader.folder_ = folder;
+  ASSIGN_OR_RETURN(reader.genesis_, files::ReadWholeFile(path(folder) / "genesis", kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(reader.head_.head, files::ReadWholeFile(path(folder) / "head", kMaxHeadBytes));
+  ASSIGN_OR_RETURN(reader.head_.checkpoint, files::ReadWholeFile(path(folder) / "checkpoint", kMaxHeadBytes));
+  return reader;
+}
+
+absl::Status ExportReader::FollowMembers(ledger::Trust& trust) const {
+  const path file = path(folder_) / "membership";
+  if (!files::FileExists(file.string())) return absl::OkStatus();  // the genesis's
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file.string(), kMaxMembershipBytes));
+  return Annotate(trust.FollowFile(bytes), file.string());
+}
+
+absl::StatusOr<std::vector<Digest>> ExportReader::ReadTile(ledger::TileId tile, uint64_t size) const {
+  const uint32_t width = ledger::TileWidthAt(size, tile);
+  const std::string file = path(folder_) / ledger::TilePath(tile, width);
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, ledger::kTileWidth * sizeof(Digest)));
+  if (bytes.size() != width * sizeof(Digest)) {
+    return absl::DataLossError(
+        fmt::format("{}: has {} bytes, not {}", file, bytes.size(), width * sizeof(Digest)));
+  }
+  std::vector<Digest> hashes(width);
+  std::memcpy(hashes.data(), bytes.data(), bytes.size());
+  return hashes;
+}
+
+absl::Status ExportReader::Load(uint64_t bundle, uint64_t size) {
+  loaded_ = UINT64_MAX;  // nothing, should this fail half-way
+  const uint32_t width = ledger::TileWidthAt(size, {0, bundle});
+  const std::string entries = path(folder_) / ledger::EntriesPath(bundle, width);
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(entries, kMaxBundleBytes));
+  auto headers = ledger::DecodeEntryBundle(bytes, width);
+  headers_ = headers.ok() ? *std::move(headers) : DamagedBundle(bytes, width);
+  ASSIGN_OR_RETURN(leaves_, ReadTile({0, bundle}, size));
+  loaded_ = bundle;
+  return absl::OkStatus();
+}
+
+absl::StatusOr<ExportedEntry> ExportReader::Read(uint64_t index, uint64_t size) {
+  const uint64_t leaf = index - 1;
+  if (loaded_ != leaf / ledger::kTileWidth) RETURN_IF_ERROR(Load(leaf / ledger::kTileWidth, size));
+  return ExportedEntry{headers_[leaf % ledger::kTileWidth], leaves_[leaf % ledger::kTileWidth]};
+}
+
+absl::StatusOr<Bytes> ExportReader::ReadBody(uint64_t index) const {
+  auto body = files::ReadWholeFile(path(folder_) / BodyPath(index), kMaxBodyBytes);
+  if (absl::IsNotFound(body.status())) return Bytes();
+  return body;
+}
+
+}  // namespace symbolon

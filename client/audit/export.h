@@ -1,0 +1,65 @@
+#pragma once
+// The ledger as a folder of files, as C2SP tlog-tiles lays it out (docs/formats.md section 12): for auditors,
+// and for any web server.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <vector>
+
+#include "api/backend.h"
+#include "base/bytes.h"
+#include "client/observer.h"
+#include "client/profile.h"
+#include "ledger/merkle/tile.h"
+
+namespace symbolon {
+
+struct ExportSummary {
+  uint64_t entries = 0;
+  uint64_t bodies = 0;
+};
+
+// Makes the folder. AlreadyExists when it has files.
+absl::Status PrepareExportFolder(const std::string& out);
+
+// From a running node, up to its newest final head. `out` must not exist, or be empty.
+absl::StatusOr<ExportSummary> ExportFromNode(const Observer& observer, const ClientProfile& profile,
+                                             const std::string& out);
+
+struct ExportedEntry {
+  Bytes header;
+  Digest leaf_hash{};
+};
+
+// Reads entries in ascending order; holds one bundle and one tile in memory.
+class ExportReader {
+ public:
+  // NotFound when a file is missing; the message names it.
+  static absl::StatusOr<ExportReader> Open(const std::string& folder);
+
+  const std::string& folder() const { return folder_; }
+  const Bytes& genesis() const { return genesis_; }
+  const api::NewestHead& head() const { return head_; }
+  // Who the nodes were since the genesis, as the export proves it.
+  absl::Status FollowMembers(ledger::Trust& trust) const;
+  // Entry `index` (from 1) of an export of `size` entries, as it lies there: where a bundle is damaged, what cannot be told
+  // apart is in one of its entries.
+  absl::StatusOr<ExportedEntry> Read(uint64_t index, uint64_t size);
+  // Empty: it has none. Thread-safe.
+  absl::StatusOr<Bytes> ReadBody(uint64_t index) const;
+  // The hashes of a tile. Thread-safe.
+  absl::StatusOr<std::vector<Digest>> ReadTile(ledger::TileId tile, uint64_t size) const;
+
+ private:
+  absl::Status Load(uint64_t bundle, uint64_t size);
+
+  std::string folder_;
+  Bytes genesis_;
+  api::NewestHead head_;
+  uint64_t loaded_ = UINT64_MAX;
+  std::vector<Bytes> headers_;
+  std::vector<Digest> leaves_;
+};
+
+}  // namespace symbolon

@@ -1,0 +1,65 @@
+#pragma once
+// The journal of look-ups of an issuer's node, as auditors of the agency read it: from the node, or from an export.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "client/files.h"
+#include "client/profile.h"
+#include "ledger/journal/journal_reader.h"
+
+namespace symbolon {
+
+// Where the journal is. An export is a folder with a file for each day and `head`, or one file with the head and all lines.
+struct JournalSource {
+  std::string exported;                 // empty: the node is asked
+  std::string trust = "trust.json";     // for an export: who the nodes are
+  std::string profile = "client.toml";  // else: of an auditor
+  std::string node;                // else: its number or name; empty: the agency's one that does look-ups
+  Note note = NoNote;              // else: as in LoadProfile
+  uint32_t first_day = 0;          // since 1970; what is before it is not read
+  std::vector<std::string> heads;  // that others have kept: files, folders with them, or exports in one file
+};
+
+struct JournalFacts {
+  std::string node;
+  uint64_t first_line = 0;
+  uint64_t last_line = 0;
+  uint64_t head_time_ms = 0;  // of the newest head
+  uint64_t heads = 0;         // of others, with which it agrees
+  bool are_missing = false;   // the first lines, though all were asked for
+};
+
+// Reads all from the first day on, and checks it. `on_page` gets the pieces as they are, `on_line` each question. DataLoss names the line
+// that was changed or is missing.
+absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source,
+                                         const std::function<absl::Status(const api::JournalPage&)>& on_page,
+                                         const std::function<void(const ledger::JournalLine&)>& on_line);
+
+// Who asks for what: one row for each desk and kind of question.
+struct JournalSum {
+  uint64_t asked = 0;
+  uint64_t refused = 0;
+  std::map<uint32_t, uint64_t> by_day = {};  // asked
+};
+class JournalSums {
+ public:
+  // Asking agency, the beginning of the client's key digest, record type, profile, purpose.
+  using Who = std::tuple<std::string, std::string, uint16_t, uint16_t, std::string>;
+
+  void Add(const ledger::JournalLine& line);
+  // Who has asked most comes first.
+  std::vector<std::pair<Who, JournalSum>> Sorted() const;
+
+ private:
+  std::map<Who, JournalSum> sums_;
+};
+
+}  // namespace symbolon

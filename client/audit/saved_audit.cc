@@ -1,0 +1,46 @@
+#include "client/audit/saved_audit.h"
+
+#include <limits>
+
+#include "base/encoding.h"
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "files/atomic_file.h"
+
+namespace symbolon {
+namespace {
+
+constexpr char kSavedAuditLabel[] = "symbolon interrupted audit 1";
+
+}  // namespace
+
+absl::Status SaveAudit(const std::string& file, const SavedAudit& audit) {
+  Writer out;
+  out.Label(kSavedAuditLabel).Vec32(audit.head).Vec32(audit.since).Vec32(audit.chronicle.dump());
+  ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file));
+  // The auditor's part is as large as the status register: it is not copied.
+  RETURN_IF_ERROR(growing.Append(out.bytes()));
+  RETURN_IF_ERROR(growing.Append(audit.auditor));
+  RETURN_IF_ERROR(growing.Append(View(Sha256({out.bytes(), audit.auditor}))));
+  return growing.Finish();
+}
+
+absl::StatusOr<std::optional<SavedAudit>> LoadSavedAudit(const std::string& file) {
+  if (!files::FileExists(file)) return std::nullopt;
+  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, std::numeric_limits<size_t>::max()));
+  const size_t size = bytes.size() - std::min(bytes.size(), sizeof(Digest));
+  const ByteView content = ByteView(bytes).substr(0, size);
+  Reader in(content, "interrupted audit");
+  in.Label(kSavedAuditLabel);
+  SavedAudit audit;
+  audit.head = in.Vec32("head", 0, size);
+  audit.since = in.Vec32("earlier head", 0, size);
+  audit.chronicle = Json::parse(in.Vec32("history", 0, size), nullptr, false);
+  audit.auditor = in.Raw(in.remaining(), "auditor");
+  if (!in.ok() || View(Sha256(content)) != ByteView(bytes).substr(size)) {
+    return absl::DataLossError(file + ": is no interrupted audit, or is damaged: name another file");
+  }
+  return audit;
+}
+
+}  // namespace symbolon

@@ -1,0 +1,121 @@
+#include "client/documents/check_document.h"
+
+#include "base/status_macros.h"
+#include "client/documents/claims.h"
+#include "client/documents/foreign.h"
+#include "client/documents/jwt.h"
+#include "client/documents/sd_jwt.h"
+#include "client/documents/sd_jwt_vc.h"
+#include "client/documents/vds_nc.h"
+
+namespace symbolon::documents {
+namespace {
+
+using identity::PresentationFacts;
+using ledger::Verdict;
+
+ByteView WithoutMargin(ByteView text) {
+  constexpr std::string_view kMargin = " \t\r\n\xef\xbb\xbf";  // the last three: a byte order mark
+  return text.substr(std::min(text.find_first_not_of(kMargin), text.size()));
+}
+
+// A token begins with {" in base64url. Those of others may have white space behind the brace, or be in JSON (RFC 9901 section 8).
+bool LooksLikeCredential(ByteView text) {
+  for (const char* start : {"eyJ", "eyA", "ewo", "ew0"}) {
+    if (text.starts_with(start)) return true;
+  }
+  return text.starts_with('{') && text.find("\"protected\"") != ByteView::npos;
+}
+bool LooksLikeSeal(ByteView text) {
+  return text.starts_with('{') && text.find("\"hdr\"") != ByteView::npos;
+}
+
+// Whether nothing is missing. What is not whole was damaged on its way, and says nothing about the person who shows it.
+bool IsWhole(ByteView text) {
+  if (LooksLikeSeal(text)) return ReadJson(text, "seal").ok();
+  const absl::StatusOr<SdJwt> parts = SplitSdJwt(text);
+  return parts.ok() && ParseJwt(parts->jwt, kCredentialTyp).ok();
+}
+
+Verdict WhyRefused(ByteView text, const absl::Status& refused) {
+  switch (refused.code()) {  // of VerifySdJwtVc and VerifyVdsNc
+    case absl::StatusCode::kFailedPrecondition:
+      return Verdict::kExpired;
+    case absl::StatusCode::kUnimplemented:
+      return Verdict::kUnknownRecordType;
+    case absl::StatusCode::kPermissionDenied:
+      return Verdict::kRecordTypeNotAllowed;
+    case absl::StatusCode::kDataLoss:
+      return Verdict::kNotThisRecord;
+    default:
+      return IsWhole(text) ? Verdict::kBadSignature : Verdict::kMalformedPresentation;
+  }
+}
+
+absl::StatusOr<StatusReference> ReadCredential(ByteView text, const ledger::Registry& registry, int64_t now_s,
+                                               PresentationFacts& facts) {
+  // What the holder has signed for another verifier says nothing here.
+  const ByteView shown = text.substr(0, text.rfind('~') + 1);
+  ASSIGN_OR_RETURN(VerifiedCredential credential, VerifySdJwtVc(shown, registry, {.now_s = now_s}));
+  facts.issuer = credential.agency;
+  facts.record_type = credential.type;
+  facts.holder_silent = credential.claims.contains("cnf");
+  ReadClaims(std::move(credential.claims), facts);
+  return credential.status;
+}
+
+absl::StatusOr<StatusReference> ReadSeal(ByteView text, const ledger::Registry& registry, int64_t now_s,
+                                         PresentationFacts& facts) {
+  ASSIGN_OR_RETURN(const VerifiedSeal seal, VerifyVdsNc(text, registry, now_s));
+  facts.issuer = seal.agency;
+  facts.record_type = seal.type;
+  ReadMessage(seal.message, facts);
+  return seal.status;
+}
+
+absl::Status ReadStatus(const StatusReference& reference, const absl::StatusOr<StatusList>& list,
+                        uint64_t now_ms, PresentationFacts& facts) {
+  RETURN_IF_ERROR(list.status());
+  const absl::Status valid = list->CheckValid(facts.issuer, reference);
+  if (absl::IsInvalidArgument(valid)) return valid;  // the list does not tell
+  const bool suspended = list->Get(reference.index) == static_cast<uint8_t>(DocumentStatus::kSuspended);
+  facts.status = valid.ok()  ? ledger::Status::kValid
+                 : suspended ? ledger::Status::kSuspended
+                             : ledger::Status::kRevoked;
+  facts.head.time_ms = static_cast<uint64_t>(list->issued_s()) * 1000;
+  if (facts.head.time_ms < now_ms) facts.age_ms = now_ms - facts.head.time_ms;
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+bool IsDocument(ByteView text) {
+  text = WithoutMargin(text);
+  return LooksLikeCredential(text) || LooksLikeSeal(text);
+}
+
+identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
+                                           const identity::VerifyOptions& options) {
+  text = WithoutMargin(text);
+  const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
+  const ledger::Registry& registry = trust.registry();
+  PresentationFacts facts;
+  const absl::StatusOr<StatusReference> reference = LooksLikeSeal(text)
+                                                        ? ReadSeal(text, registry, now_s, facts)
+                                                        : ReadCredential(text, registry, now_s, facts);
+  if (!reference.ok()) {
+    if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, registry)) {
+      return {Verdict::kWrongNetwork,
+              "not a document of this network: its issuer is none of the members known here", std::nullopt};
+    }
+    return {WhyRefused(text, reference.status()), std::string(reference.status().message()), std::nullopt};
+  }
+  identity::AddIssuer(trust, facts);
+  const auto max_age_s = static_cast<int64_t>(options.max_status_age_ms / 1000);
+  const absl::Status known = ReadStatus(
+      *reference, lists.Get(facts.issuer, reference->uri, registry, now_s, max_age_s), options.now_ms, facts);
+  const std::string part = known.ok() ? "" : "its status list: " + std::string(known.message());
+  return {identity::JudgeStatus(facts, options), part, std::move(facts)};
+}
+
+}  // namespace symbolon::documents

@@ -1,0 +1,18 @@
+#pragma once
+// A verifier's check of the documents that offices issue for others' software: credentials (sd_jwt_vc.h) and seals (vds_nc.h).
+// The answer is that of a presentation.
+
+#include "client/documents/list_cache.h"
+#include "identity/verify_presentation.h"
+#include "ledger/proofs/trust.h"
+
+namespace symbolon::documents {
+
+// Whether a text looks like one of them. It may still be damaged.
+bool IsDocument(ByteView text);
+
+// Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork.
+identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
+                                           const identity::VerifyOptions& options);
+
+}  // namespace symbolon::documents

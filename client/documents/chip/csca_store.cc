@@ -1,0 +1,200 @@
+#include "client/documents/chip/csca_store.h"
+
+#include <fmt/format.h>
+#include <openssl/pem.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "base/status_macros.h"
+#include "files/atomic_file.h"
+
+namespace symbolon::documents {
+namespace {
+
+constexpr char kMasterListType[] = "2.23.136.1.1.2";  // id-icao-cscaMasterList
+constexpr char kDerSequence = '\x30';
+// Other blocks, such as keys, are passed over.
+constexpr std::string_view kPemLabels[] = {PEM_STRING_X509,  PEM_STRING_X509_OLD,     PEM_STRING_X509_CRL,
+                                           PEM_STRING_PKCS7, PEM_STRING_PKCS7_SIGNED, PEM_STRING_CMS};
+
+absl::Status NoCscaFile(const std::string& file) {
+  ERR_clear_error();
+  return absl::InvalidArgumentError(
+      file + ": not a certificate, master list or revocation list, or one of them cannot be read");
+}
+
+template <typename T, typename Parse>
+T* ParseFront(ByteView& bytes, Parse parse) {
+  const unsigned char* at = Data(bytes);
+  T* const object = parse(nullptr, &at, static_cast<long>(bytes.size()));
+  if (object != nullptr) bytes.remove_prefix(static_cast<size_t>(at - Data(bytes)));
+  ERR_clear_error();
+  return object;
+}
+
+using AnyValue = Owned<ASN1_TYPE, ASN1_TYPE_free>;
+void FreeAnyValues(ASN1_SEQUENCE_ANY* values) {
+  sk_ASN1_TYPE_pop_free(values, ASN1_TYPE_free);
+}
+using AnyValues = Owned<ASN1_SEQUENCE_ANY, FreeAnyValues>;
+
+// With its tag and length. Nothing if it has another type.
+ByteView EncodingOf(const ASN1_TYPE* value, int type) {
+  if (value == nullptr || value->type != type) return {};
+  return {reinterpret_cast<const char*>(ASN1_STRING_get0_data(value->value.asn1_string)),
+          static_cast<size_t>(ASN1_STRING_length(value->value.asn1_string))};
+}
+
+// Lists the files of all paths, and counts them against the limits.
+class CscaFiles {
+ public:
+  absl::StatusOr<std::vector<std::string>> Of(const std::string& path) {
+    std::vector<std::string> files;
+    std::error_code error;
+    if (!std::filesystem::is_directory(path, error)) {
+      RETURN_IF_ERROR(Count(path));
+      return std::vector{path};
+    }
+    const std::filesystem::directory_iterator end;
+    for (std::filesystem::directory_iterator file(path, error); !error && file != end;
+         file.increment(error)) {
+      RETURN_IF_ERROR(Count(files.emplace_back(file->path().string())));
+    }
+    if (error || files.empty())
+      return absl::InvalidArgumentError(path + ": there are no files that can be read");
+    std::sort(files.begin(), files.end());
+    return files;
+  }
+
+ private:
+  absl::Status Count(const std::string& file) {
+    std::error_code error;  // reading the file will tell
+    const uintmax_t size = std::filesystem::file_size(file, error);
+    if (!error && size > kMaxCscaFileBytes) {
+      return absl::ResourceExhaustedError(
+          fmt::format("reading {}: longer than the {} bytes allowed", file, kMaxCscaFileBytes));
+    }
+    if (!error) bytes_ += size;
+    if (++files_ <= kMaxCscaFiles && bytes_ <= kMaxCscaBytes) return absl::OkStatus();
+    return absl::ResourceExhaustedError(
+        fmt::format("{}: certificates and revocation lists may have {} files and {} MiB together", file,
+                    kMaxCscaFiles, kMaxCscaBytes >> 20));
+  }
+
+  size_t files_ = 0;
+  uintmax_t bytes_ = 0;
+};
+
+}  // namespace
+
+absl::StatusOr<CscaStore> CscaStore::Read(const std::vector<std::string>& csca,
+                                          const std::vector<std::string>& crl) {
+  std::vector<std::string> paths = csca;
+  paths.insert(paths.end(), crl.begin(), crl.end());
+  CscaFiles listing;
+  std::vector<std::vector<std::string>> files;
+  for (const std::string& path : paths) {
+    ASSIGN_OR_RETURN(files.emplace_back(), listing.Of(path));
+  }
+  CscaStore store;
+  for (size_t i = 0; i < paths.size(); ++i) {
+    const size_t entries = store.entries_.size(), lists = store.revocation_lists_.size();
+    for (const std::string& file : files[i]) {
+      ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, kMaxCscaFileBytes));
+      RETURN_IF_ERROR(store.Add(bytes, file));
+    }
+    if (i < csca.size()) continue;
+    store.entries_.resize(entries);
+    if (store.revocation_lists_.size() == lists) {
+      return absl::InvalidArgumentError(paths[i] + ": has no revocation list");
+    }
+  }
+  return store;
+}
+
+absl::Status CscaStore::Add(ByteView bytes, const std::string& file) {
+  const size_t before = entries_.size() + revocation_lists_.size();
+  // In DER, a length of 128 or more follows the tag. A text may begin with the digit 0, which is the same byte.
+  const auto is_der = [&] { return bytes.size() > 1 && bytes[0] == kDerSequence && (bytes[1] & 0x80) != 0; };
+  if (!is_der() && bytes.find("-----BEGIN") != ByteView::npos) {
+    RETURN_IF_ERROR(AddPem(bytes, file));
+  } else {
+    while (bytes.starts_with(kDerSequence)) RETURN_IF_ERROR(AddDer(bytes, file));
+    constexpr ByteView kFiller(" \r\n\x00\xff", 5);
+    if (bytes.find_first_not_of(kFiller) != ByteView::npos) return NoCscaFile(file);
+  }
+  return entries_.size() + revocation_lists_.size() > before ? absl::OkStatus() : NoCscaFile(file);
+}
+
+std::vector<pki::Certificate> CscaStore::certificates() const {
+  std::vector<pki::Certificate> all(entries_.size());
+  std::ranges::transform(entries_, all.begin(), &Entry::certificate);
+  return all;
+}
+
+absl::Status CscaStore::AddPem(ByteView text, const std::string& file) {
+  const Owned<BIO, BIO_free_all> bio(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+  if (!bio) return OpenSslError("reading " + file);
+  char *label = nullptr, *header = nullptr;
+  unsigned char* data = nullptr;
+  long size = 0;
+  while (PEM_read_bio(bio.get(), &label, &header, &data, &size) == 1) {
+    ByteView der(reinterpret_cast<const char*>(data), static_cast<size_t>(size));
+    const absl::Status added =
+        std::ranges::count(kPemLabels, std::string_view(label)) != 0 ? AddDer(der, file) : absl::OkStatus();
+    OPENSSL_free(label);
+    OPENSSL_free(header);
+    OPENSSL_free(data);
+    RETURN_IF_ERROR(added);
+  }
+  if (ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) return NoCscaFile(file);
+  ERR_clear_error();
+  return absl::OkStatus();
+}
+
+absl::Status CscaStore::AddDer(ByteView& bytes, const std::string& file) {
+  if (X509* const certificate = ParseFront<X509>(bytes, d2i_X509)) {
+    entries_.push_back({{certificate, X509_free}, file, std::nullopt});
+    return absl::OkStatus();
+  }
+  if (X509_CRL* const list = ParseFront<X509_CRL>(bytes, d2i_X509_CRL)) {
+    revocation_lists_.push_back({{list, X509_CRL_free}, file});
+    return absl::OkStatus();
+  }
+  const AnyValue value(ParseFront<ASN1_TYPE>(bytes, d2i_ASN1_TYPE));
+  std::optional<pki::SignedData> data = pki::SignedData::Read(EncodingOf(value.get(), V_ASN1_SEQUENCE));
+  if (!data) return NoCscaFile(file);
+  if (data->content_type() == kMasterListType) return AddMasterList(*data, file);
+  // The signers of some other signed file must not become trust anchors.
+  if (data->signatures() != 0) return NoCscaFile(file);
+  for (const pki::Certificate& certificate : data->certificates()) {
+    entries_.push_back({certificate, file, std::nullopt});
+  }
+  return absl::OkStatus();
+}
+
+// CscaMasterList ::= SEQUENCE { version INTEGER, certList SET OF Certificate } (Doc 9303-12 section 9)
+absl::Status CscaStore::AddMasterList(pki::SignedData& list, const std::string& file) {
+  const pki::Signature signature = list.Check({});
+  if (signature.state != pki::Signature::State::kValid) {
+    return absl::InvalidArgumentError(fmt::format(
+        "{}: the signature of this master list {}: get the list again from its publisher", file,
+        signature.state == pki::Signature::State::kAltered ? "does not fit" : "cannot be checked"));
+  }
+  ByteView content = list.content();
+  const AnyValues fields(ParseFront<ASN1_SEQUENCE_ANY>(content, d2i_ASN1_SEQUENCE_ANY));
+  ByteView set = EncodingOf(sk_ASN1_TYPE_value(fields.get(), 1), V_ASN1_SET);
+  const AnyValues members(ParseFront<ASN1_SEQUENCE_ANY>(set, d2i_ASN1_SET_ANY));
+  if (!members) return NoCscaFile(file);
+  for (int i = 0; i < sk_ASN1_TYPE_num(members.get()); ++i) {
+    ByteView der = EncodingOf(sk_ASN1_TYPE_value(members.get(), i), V_ASN1_SEQUENCE);
+    // Nobody can mend a signed list, so one state's unreadable certificate must not cost all others.
+    if (X509* const certificate = ParseFront<X509>(der, d2i_X509)) {
+      entries_.push_back({{certificate, X509_free}, file, signature});
+    }
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::documents

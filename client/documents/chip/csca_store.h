@@ -1,0 +1,51 @@
+#pragma once
+// What a verifier holds of the states' public-key infrastructure (ICAO Doc 9303-12): certificates of country signing
+// certification authorities (CSCA) and document signers, master lists, and certificate revocation lists (CRL).
+
+#include <absl/status/statusor.h>
+
+#include "base/bytes.h"
+#include "client/documents/chip/signed_data.h"
+
+namespace symbolon::documents {
+
+inline constexpr size_t kMaxCscaFileBytes = 4 << 20;  // a master list of all states has about 1 MiB
+inline constexpr size_t kMaxCscaBytes = 32 << 20;     // of all files together
+inline constexpr size_t kMaxCscaFiles = 10'000;
+
+// Every authority in it is trusted: whoever chooses the files chooses the trust anchors.
+class CscaStore {
+ public:
+  struct Entry {
+    pki::Certificate certificate;
+    std::string file;
+    std::optional<pki::Signature> master_list;  // the valid signature of the list that has it
+  };
+  struct RevocationList {
+    std::shared_ptr<X509_CRL> list;  // its signature is not checked yet
+    std::string file;
+  };
+
+  // Each path is a file for Add, or a folder of such files. Of `crl` only revocation lists are taken. ResourceExhausted past a
+  // limit, before anything is parsed.
+  static absl::StatusOr<CscaStore> Read(const std::vector<std::string>& csca,
+                                        const std::vector<std::string>& crl);
+
+  // Any number of certificates, PKCS #7 bundles, master lists and revocation lists, as PEM or DER. InvalidArgument if there is
+  // none, if one cannot be read, or if the signature of a master list is not valid.
+  absl::Status Add(ByteView bytes, const std::string& file);
+
+  const std::vector<Entry>& entries() const { return entries_; }
+  const std::vector<RevocationList>& revocation_lists() const { return revocation_lists_; }
+  std::vector<pki::Certificate> certificates() const;
+
+ private:
+  absl::Status AddPem(ByteView text, const std::string& file);
+  absl::Status AddDer(ByteView& bytes, const std::string& file);  // takes one object off the front
+  absl::Status AddMasterList(pki::SignedData& list, const std::string& file);
+
+  std::vector<Entry> entries_;
+  std::vector<RevocationList> revocation_lists_;
+};
+
+}  // namespace symbolon::documents

@@ -1,0 +1,34 @@
+#pragma once
+// X.509 certificates and names, read as ICAO Doc 9303-12 and real passports write them.
+
+#include <openssl/x509.h>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace symbolon::documents::pki {
+
+using Certificate = std::shared_ptr<X509>;
+
+// The same for names that differ only in the order of their parts, string types, letter case or spaces.
+std::string NameKey(const X509_NAME* name);
+std::string NameText(const X509_NAME* name);   // RFC 4514
+std::string CountryOf(const X509_NAME* name);  // "TH"; empty if the name has none
+
+// Since 1970. Nothing for nullptr and for what is no time.
+std::optional<uint64_t> Milliseconds(const ASN1_TIME* time);
+
+// Whether it may sign certificates. Some states' link certificates say so only in their key usage.
+bool IsAuthority(X509* certificate);
+// Whether the key of `authority` has signed `certificate`. Dates, purposes and curves are not looked at.
+bool HasSigned(X509* authority, X509* certificate);
+// False for a key that cannot be read, explicit curve parameters that equal no named curve, and unknown critical extensions.
+bool IsSupported(X509* certificate);
+// The object identifiers of its extended key usage, with dots.
+std::vector<std::string> Purposes(const X509* certificate);
+std::string Dotted(const ASN1_OBJECT* id);
+
+}  // namespace symbolon::documents::pki

@@ -1,0 +1,47 @@
+#pragma once
+// CMS SignedData (RFC 5652): the envelope of security objects, master lists and bundles of certificates.
+
+#include <openssl/cms.h>
+
+#include <span>
+
+#include "base/bytes.h"
+#include "base/openssl.h"
+#include "client/documents/chip/pki.h"
+
+namespace symbolon::documents::pki {
+
+inline constexpr int kMaxSignatures = 4;
+
+struct Signature {
+  enum class State : uint8_t {
+    kValid,          // by `signer`, who may be anybody
+    kAltered,        // the content or the signature is not what was signed
+    kNoCertificate,  // the signer's certificate is not at hand
+    kUnsupported,    // its algorithm or key
+  };
+  State state = State::kUnsupported;
+  Certificate signer;                    // with kValid
+  std::optional<uint64_t> signed_at_ms;  // the signer's own word
+};
+
+class SignedData {
+ public:
+  // BER or DER, with nothing after it.
+  static std::optional<SignedData> Read(ByteView bytes);
+
+  std::string content_type() const;  // with dots
+  ByteView content() const;          // lives as long as this
+  std::vector<Certificate> certificates() const;
+  int signatures() const;
+
+  // The first signature that is valid, or else the first. Its signer is among certificates() or `others`.
+  Signature Check(std::span<const Certificate> others);
+
+ private:
+  SignedData() = default;
+
+  Owned<CMS_ContentInfo, CMS_ContentInfo_free> cms_;
+};
+
+}  // namespace symbolon::documents::pki

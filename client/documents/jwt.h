@@ -1,0 +1,38 @@
+#pragma once
+// JSON Web Tokens (RFC 7515, RFC 7519) that an agency's document signer signs. Always ES256, with the signer's
+// certificate in the header.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+
+#include "client/documents/json.h"
+#include "client/documents/signer.h"
+#include "ledger/members/registry.h"
+
+namespace symbolon::documents {
+
+// A token that was taken apart, but not verified. The views point into its text.
+struct Jwt {
+  Json header;
+  Json payload;
+  ByteView signed_part;
+  Bytes signature;
+};
+
+// InvalidArgument unless it is a token of type `typ` with the algorithm ES256 and without critical extensions.
+absl::StatusOr<Jwt> ParseJwt(ByteView token, std::string_view typ);
+
+absl::StatusOr<std::string> SignJwt(const DocumentSigner& signer, std::string_view typ, const Json& payload);
+
+struct VerifiedJwt {
+  Json payload;
+  std::string agency;
+};
+
+// InvalidArgument unless an agency of the registry has signed the token, and it is not from the future.
+// FailedPrecondition: it was genuine but has expired at `now_s`, seconds since 1970.
+absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, const ledger::Registry& registry,
+                                      int64_t now_s);
+
+}  // namespace symbolon::documents

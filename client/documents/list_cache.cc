@@ -1,0 +1,80 @@
+#include "client/documents/list_cache.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <cstdlib>
+#include <filesystem>
+
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "files/atomic_file.h"
+#include "http/client.h"
+
+namespace symbolon::documents {
+namespace {
+
+constexpr int64_t kAskAgainS = 60;
+constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
+
+absl::StatusOr<Bytes> Download(const std::string& uri) {
+  ASSIGN_OR_RETURN(http::Answer answer,
+                   http::Ask({.url = uri, .accept = "application/statuslist+jwt, */*;q=0.1"}));
+  if (answer.status != 200) {
+    return absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status));
+  }
+  return std::move(answer.body);
+}
+
+}  // namespace
+
+std::string ListCache::FileOf(const std::string& uri) const {
+  return (std::filesystem::path(folder_) / (ToHex(Sha256(uri)) + ".jwt")).string();
+}
+
+ListCache::Kept& ListCache::Find(const std::string& uri, int64_t now_s) {
+  const auto [found, is_new] = kept_.try_emplace(uri);
+  Kept& kept = found->second;
+  if (!is_new) return kept;
+  const std::string file = FileOf(uri);
+  std::error_code missing;
+  const auto written = std::filesystem::last_write_time(file, missing);
+  absl::StatusOr<Bytes> token = files::ReadWholeFile(file, kMaxListFile);
+  if (missing || !token.ok()) return kept;
+  const auto age = std::filesystem::file_time_type::clock::now() - written;
+  kept = {*std::move(token), now_s - std::chrono::duration_cast<std::chrono::seconds>(age).count()};
+  return kept;
+}
+
+absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::string& uri,
+                                          const ledger::Registry& registry, int64_t now_s,
+                                          int64_t max_age_s) {
+  const auto read = [&](ByteView token) -> absl::StatusOr<StatusList> {
+    ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, registry, now_s));
+    if (list.agency() != agency) return absl::InvalidArgumentError("another agency has signed it");
+    return list;
+  };
+  Kept& kept = Find(uri, now_s);
+  absl::StatusOr<StatusList> known =
+      kept.token.empty() ? absl::NotFoundError("it is not known here") : read(kept.token);
+  const bool good = known.ok() && now_s - known->issued_s() <= max_age_s;
+  // A clock that was set back must not keep it from asking.
+  const bool just_asked = std::abs(now_s - kept.asked_s) < (good ? known->ttl_s() : kAskAgainS);
+  if (!online_ || just_asked) return known;
+
+  kept.asked_s = now_s;
+  absl::StatusOr<Bytes> token = Download(uri);
+  absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
+  if (!newest.ok()) return known.ok() ? known : newest;
+  // Somebody on the way may show an old list again.
+  if (known.ok() && newest->issued_s() < known->issued_s()) return known;
+  kept.token = *std::move(token);
+  // Who may not write here asks again each time.
+  if (files::CreateDirectories(folder_).ok()) {
+    files::WriteFileAtomically(FileOf(uri), kept.token).IgnoreError();
+  }
+  return newest;
+}
+
+}  // namespace symbolon::documents

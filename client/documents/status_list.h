@@ -1,0 +1,84 @@
+#pragma once
+// Which of an office's documents are still valid, as a Token Status List: a signed file that software of others can keep
+// for days (draft-ietf-oauth-status-list-21; docs/documents.md section 3).
+//
+// The records of an office are numbered from 0. A list has the statuses of 2^17 records, in an order that only the office
+// knows: neighbours in a list say nothing about neighbours in the register.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "base/secret.h"
+#include "client/documents/json.h"
+#include "client/documents/signer.h"
+#include "ledger/members/registry.h"
+
+namespace symbolon::documents {
+
+enum class DocumentStatus : uint8_t { kValid = 0, kRevoked = 1, kSuspended = 2 };
+
+inline constexpr uint32_t kRecordsPerList = 1 << 17;
+inline constexpr int64_t kStatusListLifeS = 7 * 86400;  // nobody may use it longer
+inline constexpr int64_t kStatusListTtlS = 3600;        // who has a network should then ask again
+
+// As a document names it.
+struct StatusReference {
+  std::string uri;  // where the list can be had
+  uint32_t index = 0;
+};
+
+// In a document: {"status_list": {"idx": ..., "uri": ...}}, the member `status` of its claims.
+Json StatusClaim(const StatusReference& reference);
+// nullopt: the claims have no status. InvalidArgument: it has another form.
+absl::StatusOr<StatusReference> ReadStatusClaim(const Json& claims);
+
+struct StatusPlace {
+  uint64_t list = 0;
+  uint32_t index = 0;
+};
+// `secret` is the office's, and stays the same for ever.
+StatusPlace StatusPlaceOf(const Secret<32>& secret, uint64_t record);
+// The same for many records: [i] is the place of record list * 2^17 + i. It takes as long as one StatusPlaceOf.
+std::vector<uint32_t> StatusPlacesIn(const Secret<32>& secret, uint64_t list);
+
+// The signed token of one list. statuses[i] is that of record list * 2^17 + i; records that do not exist yet count as
+// valid. InvalidArgument when there are more than 2^17.
+absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const Secret<32>& secret,
+                                           uint64_t list, const std::string& uri,
+                                           std::span<const DocumentStatus> statuses, int64_t now_s);
+
+// A list that was read and checked. A value.
+class StatusList {
+ public:
+  // InvalidArgument unless an agency of the registry has signed it as the list at `uri`. FailedPrecondition: it is too old.
+  static absl::StatusOr<StatusList> Read(ByteView token, const std::string& uri,
+                                         const ledger::Registry& registry, int64_t now_s);
+  // The list alone: `bits` for each status, compressed. For lists of others.
+  static absl::StatusOr<StatusList> Unpack(int64_t bits, ByteView compressed);
+
+  const std::string& uri() const { return uri_; }
+  const std::string& agency() const { return agency_; }
+  int64_t issued_s() const { return issued_s_; }
+  int64_t ttl_s() const { return ttl_s_; }  // who has a network should then ask again
+  size_t size() const { return packed_.size() * 8 / bits_; }
+  // The number as it stands there; nullopt past the end.
+  std::optional<uint8_t> Get(uint32_t index) const;
+  // Of a document of this agency. FailedPrecondition: it was revoked or is suspended. InvalidArgument: it names another
+  // list.
+  absl::Status CheckValid(const std::string& agency, const StatusReference& reference) const;
+
+ private:
+  std::string uri_;
+  std::string agency_;
+  int64_t issued_s_ = 0;
+  int64_t ttl_s_ = kStatusListTtlS;
+  uint32_t bits_ = 2;
+  Bytes packed_;
+};
+
+}  // namespace symbolon::documents

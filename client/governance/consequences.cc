@@ -1,0 +1,84 @@
+#include "client/governance/consequences.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace symbolon {
+namespace {
+
+using ledger::Action;
+using ledger::Membership;
+using ledger::Policy;
+using ledger::Verdict;
+
+Membership After(const Membership& now, const Action& action) {
+  const ledger::Decision decision{{now.network, now.version, action}, {}, {}};
+  return ledger::AfterDecision(now, decision, now.decided_at + 1, {});
+}
+
+std::string LowerThreshold(size_t stewards) {
+  return fmt::format("symbolon member propose policy --threshold {}", stewards / 2 + 1);
+}
+
+// When one lost key ends all decisions, and did not before.
+std::string WarnOfLostKeys(const Policy& now, const Policy& then, const char* when) {
+  const size_t all = then.stewards.size();
+  const bool is_new = now.steward_threshold != then.steward_threshold || now.stewards.size() != all;
+  if (all == 0 || then.steward_threshold != all || !is_new) return "";
+  const std::string who = all == 1   ? "only one steward decides"
+                          : all == 2 ? "both stewards must sign every decision"
+                                     : fmt::format("all {} stewards must sign every decision", all);
+  const std::string remedy =
+      all > 2
+          ? fmt::format("Lower the threshold {}: {}", when, LowerThreshold(all))
+          : fmt::format("Add a steward {}: symbolon member propose policy --add-steward steward.json", when);
+  return fmt::format("Afterwards {}. If a key is lost, nobody can decide anything any more. {}", who, remedy);
+}
+
+}  // namespace
+
+std::vector<std::string> AgenciesLosingTheirVote(const Membership& now, const Action& action) {
+  const Membership then = After(now, action);
+  std::set<std::string> agencies;
+  for (const auto& voter : now.registry->voters()) agencies.insert(voter.agency->id);
+  for (const auto& voter : then.registry->voters()) agencies.erase(voter.agency->id);
+  return {agencies.begin(), agencies.end()};
+}
+
+std::vector<std::string> WarningsOf(const Membership& now, const Action& action) {
+  std::vector<std::string> warnings;
+  for (const std::string& agency : AgenciesLosingTheirVote(now, action)) {
+    warnings.push_back(fmt::format(
+        "{} will have no vote afterwards, until the stewards add or promote a node for it", agency));
+  }
+  const char* const when = std::holds_alternative<ledger::ChangePolicy>(action) ? "instead" : "first";
+  std::string lost_keys = WarnOfLostKeys(*now.registry, *After(now, action).registry, when);
+  if (!lost_keys.empty()) warnings.push_back(std::move(lost_keys));
+  return warnings;
+}
+
+std::string WhyNot(const Membership& now, const Action& action, Verdict verdict) {
+  const std::string sentence(ledger::VerdictSentence(verdict));
+  if (const auto* const leaving = std::get_if<ledger::RemoveAgency>(&action);
+      leaving != nullptr && verdict == Verdict::kAgencyHasNodes) {
+    const auto nodes = now.registry->members();
+    const auto own =
+        std::ranges::find_if(nodes, [&](const auto& n) { return n.agency->id == leaving->agency; });
+    return fmt::format("{} symbolon member propose remove {}", sentence, own->node->name);
+  }
+  if (verdict != Verdict::kRegistryNotWellFormed) return sentence;
+  const Membership then = After(now, action);
+  const size_t stewards = then.registry->stewards.size();
+  if (stewards > 0 && stewards < then.registry->steward_threshold) {
+    const bool is_policy = std::holds_alternative<ledger::ChangePolicy>(action);
+    return fmt::format("Only {} steward{} would remain, and {} must sign. {}", stewards,
+                       stewards == 1 ? "" : "s", then.registry->steward_threshold,
+                       is_policy ? std::string("Choose a lower --threshold")
+                                 : "Lower the threshold first: " + LowerThreshold(stewards));
+  }
+  return std::string(ledger::CheckRegistry(*then.registry).message());
+}
+
+}  // namespace symbolon

@@ -1,0 +1,20 @@
+#pragma once
+// What a proposal leads to and nobody may notice before it is decided.
+
+#include <string>
+#include <vector>
+
+#include "ledger/members/membership.h"
+
+namespace symbolon {
+
+// Agencies that were to have a vote, and will have none if this is decided as things are now.
+std::vector<std::string> AgenciesLosingTheirVote(const ledger::Membership& now, const ledger::Action& action);
+
+// For everybody who proposes or signs it, in sentences. The members can decide it, now or after the change that is under way.
+std::vector<std::string> WarningsOf(const ledger::Membership& now, const ledger::Action& action);
+
+// Why the members cannot decide it, and what to do first. `verdict` is that of ledger::JudgeAction.
+std::string WhyNot(const ledger::Membership& now, const ledger::Action& action, ledger::Verdict verdict);
+
+}  // namespace symbolon

@@ -1,0 +1,42 @@
+#pragma once
+// How an agency's records can be looked up: its keys for this, and who may ask how often.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <vector>
+
+#include "base/secret.h"
+#include "client/observer.h"
+#include "ledger/members/registry.h"
+
+namespace symbolon {
+
+struct LookupChange {
+  bool next_epoch = false;               // new keys beside the old ones
+  bool end_old = false;                  // only the newest keys stay
+  std::vector<std::string> add = {};     // "birth:birth_year_only"
+  std::vector<std::string> remove = {};  // likewise
+  // "UNHCR-REG:birth:strict:registration:200": asker, record type, profile, purpose, questions in a day. "all" stands for every
+  // agency, for every type, and for every profile that is on by default.
+  std::vector<std::string> budgets = {};
+};
+
+// What the agency's rules become. Without any keys it gets those that the budgets name, or all that are on by default. New keys come
+// from the newest seed.
+absl::StatusOr<ledger::LookupRules> ChangedLookupRules(const ledger::Agency& agency,
+                                                       const LookupChange& change,
+                                                       const Secret<32>& newest_seed);
+
+struct LookupChanged {
+  ledger::LookupRules rules;
+  uint64_t entry_index = 0;  // of the decision; 0: none was needed
+  std::string seed_file;
+  bool new_seed = false;  // the file has changed, and the agency's node needs a copy
+};
+
+// Makes a seed if one is needed, lets the steward sign the new rules, and hands them in. Whatever breaks off: the same call goes on.
+absl::StatusOr<LookupChanged> ChangeLookups(const std::string& profile_file, const std::string& steward_file,
+                                            const LookupChange& change, const Note& note);
+
+}  // namespace symbolon

@@ -1,0 +1,95 @@
+#include "client/governance/renew_key.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string_view>
+
+#include "base/status_macros.h"
+#include "base/toml_table.h"
+#include "client/files.h"
+#include "client/governance/agency_change.h"
+#include "client/governance/decide.h"
+#include "client/profile.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
+
+namespace symbolon {
+namespace {
+
+// Neither the registry nor this folder has a key with this number. A call that was broken off may have left one.
+uint32_t NewKeyId(const ledger::Agency& agency, const ClientProfile& profile) {
+  uint32_t id = profile.batch_key_id;
+  for (const ledger::BatchKey& key : agency.batch_keys) id = std::max(id, key.id);
+  do ++id;
+  while (files::FileExists(RenewedKeyFile(profile, id)));
+  return id;
+}
+
+absl::Status WriteProfile(const std::string& profile_file, const ClientProfile& profile, uint32_t id) {
+  const Path folder = std::filesystem::path(profile_file).parent_path();
+  const Path key = Path(RenewedKeyFile(profile, id)).lexically_relative(folder.empty() ? "." : folder);
+  ASSIGN_OR_RETURN(const std::string text, files::ReadWholeFile(profile_file, kMaxProfileBytes));
+  const auto next = WithBatchKey(text, id, key.string());
+  if (!next.ok()) return Annotate(next.status(), profile_file);
+  return files::WriteFileAtomically(profile_file, *next);
+}
+
+// Up to a space or an equals sign.
+std::string_view FirstWord(std::string_view line) {
+  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+  return line.substr(0, line.find_first_of(" \t\r=#"));
+}
+
+}  // namespace
+
+absl::StatusOr<std::string> WithBatchKey(const std::string& profile, uint32_t id, const std::string& file) {
+  std::string out;
+  bool inside = false;
+  for (size_t at = 0; at < profile.size();) {
+    const size_t end = std::min(profile.find('\n', at), profile.size());
+    const std::string_view line = std::string_view(profile).substr(at, end - at);
+    at = end + 1;
+    const std::string_view word = FirstWord(line);
+    if (word.starts_with('[')) inside = word == "[batch_key]";
+    if (!inside || (word != "id" && word != "file")) out += fmt::format("{}\n", line);
+    if (word == "[batch_key]") out += fmt::format("id = {}\nfile = \"{}\"\n", id, file);
+  }
+  // Whatever else TOML allows is for a person to change.
+  const auto top = TomlTable::Parse(out, "the new profile");
+  const auto key = top.ok() ? top->Table("batch_key") : top.status();
+  if (key.ok() && key->Integer("id", 1, 0xffffffff).value_or(0) == id &&
+      key->String("file").value_or("") == file) {
+    return out;
+  }
+  return absl::InvalidArgumentError(fmt::format(
+      "cannot be changed by a program. Write it yourself: [batch_key], id = {}, file = \"{}\"", id, file));
+}
+
+absl::StatusOr<RenewedKey> RenewBatchKey(const std::string& profile_file, const std::string& steward_file,
+                                         const Note& note) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  if (profile.batch_key_id == 0) {
+    return absl::InvalidArgumentError(profile_file + " has no [batch_key]: give a registrar's profile");
+  }
+  ASSIGN_OR_RETURN(MembersNow now, AskMembers(profile_file, note));
+  const ledger::Agency* const agency = now.trust.registry().FindAgency(profile.agency);
+  if (agency == nullptr) return absl::NotFoundError(profile.agency + " is no member");
+
+  ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));
+  RenewedKey renewed{.new_id = NewKeyId(*agency, profile)};
+  renewed.file = RenewedKeyFile(profile, renewed.new_id);
+  const SigningKey key = SigningKey::Generate();
+  RETURN_IF_ERROR(files::WriteKeyFile(renewed.file, key));
+  // Whichever was stolen: the profile may name one that another clerk has replaced since.
+  ledger::Agency terms = TermsOf(*agency);
+  for (const ledger::BatchKey& old : terms.batch_keys) renewed.old_ids.push_back(old.id);
+  terms.batch_keys = {{renewed.new_id, key.public_key()}};
+  ASSIGN_OR_RETURN(renewed.entry_index,
+                   DecideAlone(now, ledger::ChangeAgency{std::move(terms)}, steward,
+                               Path(renewed.file).replace_extension(".proposal").string()));
+  RETURN_IF_ERROR(WriteProfile(profile_file, profile, renewed.new_id));
+  return renewed;
+}
+
+}  // namespace symbolon

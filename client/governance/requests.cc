@@ -1,0 +1,66 @@
+#include "client/governance/requests.h"
+
+#include <fmt/format.h>
+
+#include <set>
+
+#include "base/encoding.h"
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/json.h"
+#include "files/atomic_file.h"
+#include "identity/catalogue/catalogue.h"
+
+namespace symbolon {
+namespace {
+
+constexpr size_t kMaxRequestFile = 1 << 20;
+
+absl::StatusOr<Json> ReadRequest(const std::string& file, const char* format) {
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxRequestFile));
+  Json json = Json::parse(text, nullptr, false);
+  if (json.is_object() && json.value("format", Json()) == format) return json;
+  return absl::InvalidArgumentError(fmt::format("{}: has not the format {}", file, format));
+}
+
+std::string TextOf(const Json& json, const char* field) {
+  const Json value = json.value(field, Json());
+  return value.is_string() ? value.get<std::string>() : "";
+}
+
+}  // namespace
+
+absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file) {
+  ASSIGN_OR_RETURN(const Json json, ReadRequest(file, kAgencyFormat));
+  const auto bytes = FromBase64(TextOf(json, "agency"));
+  if (!bytes.ok()) return Annotate(bytes.status(), file + ": field agency");
+  Reader in(*bytes, "agency");
+  ledger::Agency agency = ledger::DecodeAgency(in);
+  RETURN_IF_ERROR(Annotate(in.ExpectEnd(), file));
+  return agency;
+}
+
+absl::StatusOr<ledger::Steward> ReadStewardRequest(const std::string& file) {
+  ASSIGN_OR_RETURN(const Json json, ReadRequest(file, kStewardFormat));
+  const auto key = DigestFromHex(TextOf(json, "key"));
+  if (!key.ok()) return Annotate(key.status(), file + ": field key");
+  const Json key_id = json.value("key_id", Json());
+  if (!key_id.is_number_unsigned() || key_id.get<uint64_t>() > UINT32_MAX) {
+    return absl::InvalidArgumentError(file + ": field key_id is no key id");
+  }
+  return ledger::Steward{TextOf(json, "agency"), key_id.get<uint32_t>(), *key};
+}
+
+absl::StatusOr<std::vector<uint16_t>> RecordTypesNamed(const std::vector<std::string>& names) {
+  std::set<uint16_t> types;
+  for (const std::string& name : names) {
+    const identity::RecordType* const type = identity::FindRecordType(name);
+    if (type == nullptr) {
+      return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", name));
+    }
+    types.insert(type->type);
+  }
+  return std::vector<uint16_t>(types.begin(), types.end());
+}
+
+}  // namespace symbolon

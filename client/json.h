@@ -1,0 +1,20 @@
+#pragma once
+// JSON whose members keep their order.
+
+#include <absl/status/status.h>
+
+#include <nlohmann/json.hpp>
+#include <string_view>
+
+namespace symbolon {
+
+using Json = nlohmann::ordered_json;
+
+// What a stranger may have written. Discarded if it is no JSON. What is nested deeper than any of our formats is left out, because
+// a copy of it could need more stack than there is.
+Json ParseJson(std::string_view text);
+
+// {"ok": false, "error": {"code", "message", "reason" if it has one}}
+Json ErrorJson(const absl::Status& status);
+
+}  // namespace symbolon

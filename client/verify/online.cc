@@ -1,0 +1,64 @@
+#include "client/verify/online.h"
+
+#include "base/status_macros.h"
+#include "client/profile.h"
+#include "client/revocation.h"
+
+namespace symbolon {
+namespace {
+
+using identity::PresentationResult;
+using ledger::Verdict;
+
+uint64_t NumberOf(const identity::Presentation& presentation) {
+  const auto* const statement = std::get_if<ledger::SignedStatement>(&presentation.proof);
+  return statement != nullptr ? statement->statement.attestation_number
+                              : std::get<ledger::AttestationProof>(presentation.proof).attestation_number;
+}
+
+// When it was revoked, and whether another certificate took its place.
+void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const PresentationResult& alone,
+                   PresentationResult& result) {
+  const auto revocation =
+      ReadRevocation(receipt, trust, result.facts->issuer, *result.facts->attestation_number);
+  if (!revocation) return;
+  result.facts->revoked_at_ms = revocation->time_ms;
+  if (revocation->successor) result.reason = Verdict::kReplaced;
+  // Nobody may have signed that it was valid after that.
+  if (!alone.facts || alone.facts->status != ledger::Status::kValid) return;
+  if (alone.facts->head.time_ms <= revocation->time_ms + ledger::kClocksDifferMs) return;
+  for (const ledger::Signer& signer : alone.facts->head.signers) result.liars.push_back(signer.node);
+}
+
+}  // namespace
+
+absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentation, ledger::Trust& trust,
+                                                api::Client& client, bool linearizable,
+                                                const identity::VerifyOptions& options) {
+  const uint64_t number = NumberOf(presentation);
+  constexpr api::Freshness kNewest{.mode = api::Freshness::Mode::kLinearizable};
+  ASSIGN_OR_RETURN(api::Verified answer, client.Verify(number, linearizable ? kNewest : api::Freshness()));
+  // The paper may be newer than what this node knows. Without a leader, the first answer stands.
+  if (answer.status == api::AttestationStatus::kUnknown && answer.proof.empty() && !linearizable) {
+    answer = client.Verify(number, kNewest).value_or(answer);
+  }
+  // What the presentation shows by itself. How many have signed that does not matter here.
+  PresentationResult alone = identity::VerifyPresentation(presentation, trust, {.now_ms = options.now_ms});
+  if (answer.proof.empty()) {
+    if (alone.facts) alone.facts->status.reset();
+    const bool is_void = answer.status == api::AttestationStatus::kVoid;
+    alone.reason = is_void       ? Verdict::kAttestationVoid
+                   : alone.facts ? Verdict::kStatusUnknown
+                                 : Verdict::kUnknownAttestation;
+    return alone;
+  }
+  ASSIGN_OR_RETURN(ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));
+  if (proof.attestation_number != number) return PresentationResult{Verdict::kOtherAttestation, "", {}};
+  RETURN_IF_ERROR(FollowMembers(client, trust).status());  // to those who have signed the proof
+  presentation.proof = std::move(proof);
+  PresentationResult result = identity::VerifyPresentation(presentation, trust, options);
+  if (result.reason == Verdict::kRevoked) AddRevocation(answer.revocation, trust, alone, result);
+  return result;
+}
+
+}  // namespace symbolon

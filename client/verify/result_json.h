@@ -1,0 +1,17 @@
+#pragma once
+// A verdict for programs (docs/json-output.md).
+
+#include <optional>
+#include <string>
+
+#include "client/json.h"
+#include "identity/verify_presentation.h"
+
+namespace symbolon {
+
+// Bytes are hexadecimal. Nothing: the record has no value there.
+std::optional<std::string> TextOf(const identity::DisclosedAttribute& attribute);
+
+Json VerdictJson(const identity::PresentationResult& result);
+
+}  // namespace symbolon

@@ -1,0 +1,13 @@
+#pragma once
+// Text of others, for a person's eyes: of a node, a ledger, a file.
+
+#include <string>
+#include <string_view>
+
+namespace symbolon {
+
+// Nothing in the result can command a terminal: a line break is shown as " / ", other control characters and marks that
+// turn the direction of writing as \u202e.
+std::string Visible(std::string_view text);
+
+}  // namespace symbolon

@@ -1,0 +1,22 @@
+# symbolon_version defines symbolon::Version() (base/version.h). It changes with every commit, so only what is installed links it.
+if(CMAKE_SCRIPT_MODE_FILE)
+  # git archive fills this in. A checkout asks git.
+  set(commit "$Format:%h$")
+  if(NOT commit MATCHES "^[0-9a-f]+$")
+    execute_process(COMMAND git -c safe.directory=${SOURCE} --git-dir=.git describe --always --dirty --exclude=*
+      WORKING_DIRECTORY ${SOURCE} OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+  endif()
+  if(commit STREQUAL "")
+    set(commit "unknown commit")
+  endif()
+  file(CONFIGURE OUTPUT ${OUT} CONTENT
+    "#include \"base/version.h\"\nconst char* symbolon::Version() { return \"${VERSION} (${commit})\"; }\n")
+  return()
+endif()
+
+set(version_file ${CMAKE_BINARY_DIR}/generated/version.cc)
+add_custom_target(symbolon_commit BYPRODUCTS ${version_file} VERBATIM
+  COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUT=${version_file} -P ${CMAKE_CURRENT_LIST_FILE})
+add_library(symbolon_version STATIC ${version_file})
+target_link_libraries(symbolon_version PRIVATE symbolon_flags)
+set_target_properties(symbolon_version PROPERTIES UNITY_BUILD OFF)

@@ -1,0 +1,1 @@
+symbolon_room(files DEPENDS symbolon_base)

@@ -1,0 +1,269 @@
+#include "office/import/importer.h"
+
+#include <fmt/format.h>
+#include <sodium.h>
+
+#include "base/secret.h"
+#include "base/status_macros.h"
+#include "identity/canonical/number.h"
+#include "identity/same_person.h"
+#include "office/import/sum_row.h"
+
+namespace symbolon::office {
+namespace {
+
+// The name itself counts more than one in another letter case.
+std::vector<size_t> PositionsOf(const std::string& column, const std::vector<std::string>& names) {
+  std::vector<size_t> exact, alike;
+  const std::string key = ColumnKey(column);
+  for (size_t i = 0; i < names.size(); ++i) {
+    if (names[i] == column) exact.push_back(i);
+    if (!names[i].empty() && ColumnKey(names[i]) == key) alike.push_back(i);
+  }
+  return exact.empty() ? alike : exact;
+}
+
+bool ExpectsYearFirst(const FieldMapping& field) {
+  return HoldsDate(*field.slot) && field.date_format.order() == "YMD";
+}
+
+}  // namespace
+
+absl::StatusOr<std::unique_ptr<Table>> OpenTableFor(const Mapping& mapping, const TableFile& file) {
+  const std::vector<std::string> needed = mapping.Columns();
+  return Table::Open(file, mapping.table, [&](const std::vector<std::string>& names) -> size_t {
+    return std::ranges::count_if(needed,
+                                 [&](const std::string& one) { return !PositionsOf(one, names).empty(); });
+  });
+}
+
+absl::StatusOr<std::unique_ptr<RecordReader>> RecordReader::Create(Mapping mapping, ImportOptions options,
+                                                                   TableFile file) {
+  if (!mapping.ef_sod.empty() && !options.read_chip)
+    return absl::UnimplementedError("the security objects of chips cannot be read here");
+  return std::unique_ptr<RecordReader>(
+      new RecordReader(std::move(mapping), std::move(options), std::move(file)));
+}
+
+RecordReader::RecordReader(Mapping mapping, ImportOptions options, TableFile file)
+    : mapping_(std::move(mapping)),
+      today_(std::move(options.today)),
+      file_(std::move(file)),
+      mapper_(mapping_, positions_, options.current_year, options.read_chip),
+      keys_(options.fingerprint_key),
+      people_(options.fingerprint_key) {
+  for (const FieldMapping& field : mapping_.fields) {
+    if (ColumnCheck::IsFor(field)) checks_.emplace_back(field);
+  }
+}
+
+RecordReader::~RecordReader() {
+  for (std::string& cell : cells_.fields) sodium_memzero(cell.data(), cell.size());
+}
+
+absl::StatusOr<bool> RecordReader::Next(ImportedRow& row) {
+  row = ImportedRow();
+  if (ended_) return false;
+  if (table_ == nullptr) {
+    RETURN_IF_ERROR(ReadHeader(row));
+    ended_ = !row.ok();
+    if (ended_) return true;
+  }
+  ASSIGN_OR_RETURN(const bool more, table_->Next(cells_));
+  ended_ = !more;
+  if (ended_) return false;
+  if (!cells_.problem) {
+    for (ColumnCheck& check : checks_)
+      check.Count(cells_.fields[positions_.at(check.field().columns.front())], cells_.line);
+    RETURN_IF_ERROR(FollowDateOrder());
+  }
+  ReadRow(row);
+  const bool is_sum = !row.ok() && IsSumRow(cells_.fields, table_->header().fields.size());
+  if (is_sum && !identity::IsOfWholeFile(row.refusals.front().reason))
+    row.refusals = {{row.line, "", identity::RejectCode::kSumRow}};
+  return true;
+}
+
+absl::Status RecordReader::ReadHeader(ImportedRow& row) {
+  ASSIGN_OR_RETURN(table_, OpenTableFor(mapping_, file_));
+  const TableRow& header = table_->header();
+  row.line = header.line;
+  if (header.problem) {
+    row.refusals.push_back({row.line, "", *header.problem});
+    return absl::OkStatus();
+  }
+  FindColumns(row);
+  const bool is_named = ColumnKey(table_->sheet()) == ColumnKey(mapping_.table.sheet);
+  if (!is_named &&
+      std::ranges::count(table_->sheets(), mapping_.Columns().size(), &Table::SheetFit::score) > 1)
+    row.refusals.push_back({row.line, "", identity::RejectCode::kSeveralSheets});
+  return absl::OkStatus();
+}
+
+void RecordReader::FindColumns(ImportedRow& row) {
+  for (const std::string& column : mapping_.Columns()) {
+    const std::vector<size_t> found = PositionsOf(column, table_->header().fields);
+    if (!found.empty()) positions_[column] = found.front();
+    if (found.size() != 1) {
+      row.refusals.push_back(
+          {row.line, column,
+           found.empty() ? identity::RejectCode::kMissingColumn : identity::RejectCode::kDuplicateColumn});
+    }
+  }
+}
+
+// A workbook's dates have the year first. Saved as CSV, they have the order of the clerk's computer. The first such date
+// need not show it, so the whole file is asked, once.
+absl::Status RecordReader::FollowDateOrder() {
+  const auto year_last = [](const ColumnCheck& check) {
+    const uint64_t dates = check.dates(WrittenOrder::kDayFirst) + check.dates(WrittenOrder::kMonthFirst) +
+                           check.dates(WrittenOrder::kEither) + check.dates(WrittenOrder::kAlike);
+    return ExpectsYearFirst(check.field()) && dates > 0;
+  };
+  if (order_was_sought_ || file_.size == 0 || std::ranges::none_of(checks_, year_last))
+    return absl::OkStatus();
+  order_was_sought_ = true;
+  std::vector<ColumnCheck> whole;
+  for (const ColumnCheck& check : checks_) {
+    if (ExpectsYearFirst(check.field())) whole.emplace_back(check.field());
+  }
+  ASSIGN_OR_RETURN(const std::unique_ptr<Table> again, OpenTableFor(mapping_, file_));
+  for (TableRow row;;) {
+    ASSIGN_OR_RETURN(const bool more, again->Next(row));
+    if (!more) break;
+    for (ColumnCheck& check : whole) {
+      const size_t position = positions_.at(check.field().columns.front());
+      if (!row.problem && position < row.fields.size()) check.Count(row.fields[position], row.line);
+    }
+  }
+  // A few such dates among others were typed in, by anybody.
+  std::erase_if(whole, [&](const ColumnCheck& check) {
+    return !year_last(check) ||
+           check.dates(WrittenOrder::kYearFirst) + check.dates(WrittenOrder::kYearFirstEither) > 0;
+  });
+  const auto any = [&](WrittenOrder order) {
+    return std::ranges::any_of(whole, [&](const ColumnCheck& check) { return check.dates(order) > 0; });
+  };
+  if (any(WrittenOrder::kDayFirst) == any(WrittenOrder::kMonthFirst)) return absl::OkStatus();
+  for (const ColumnCheck& check : whole) {
+    mapping_.fields[&check.field() - mapping_.fields.data()].date_format =
+        identity::DateFormat::Parse(any(WrittenOrder::kDayFirst) ? "DD/MM/YYYY" : "MM/DD/YYYY")
+            .value_or(identity::DateFormat());
+  }
+  return absl::OkStatus();
+}
+
+std::vector<Refusal> RecordReader::Doubts() const {
+  std::vector<Refusal> doubts;
+  for (const ColumnCheck& check : checks_) {
+    if (const auto doubt = check.doubt())
+      doubts.push_back({doubt->line, check.field().ReportedColumn(), doubt->reason});
+  }
+  return doubts;
+}
+
+void RecordReader::ReadRow(ImportedRow& row) {
+  row.line = cells_.line;
+  if (cells_.problem) {
+    const identity::RejectCode problem = *cells_.problem;
+    const bool of_cell =
+        problem == identity::RejectCode::kBadQuoting || problem == identity::RejectCode::kBadCharacter ||
+        problem == identity::RejectCode::kFieldTooLong || problem == identity::RejectCode::kRowTooLong;
+    row.refusals.push_back({row.line, of_cell ? ColumnName(cells_.problem_field) : "", problem});
+    return;
+  }
+  identity::Record record(*mapping_.type);
+  mapper_.Map(cells_.fields, record, row.key, row.refusals, row.warnings, cells_.kinds);
+  CheckKey(record, row);
+  CheckTime(record, row);
+  if (row.ok()) CheckPerson(record, row);
+  for (Refusal& refusal : row.refusals) refusal.line = row.line;
+  for (Refusal& warning : row.warnings) warning.line = row.line;
+  if (row.ok()) row.record = std::move(record);
+}
+
+// 0012 and 12 are one number that a spreadsheet has changed, unless they belong to two people.
+void RecordReader::CheckKey(const identity::Record& record, ImportedRow& row) {
+  if (row.key.empty()) return;  // refused already
+  Bytes person = identity::WithoutZerosInFront(row.key);
+  const WipeOnExit wipe(person);
+  for (const identity::Slot& slot : mapping_.type->slots.first(mapping_.type->key_slot)) {
+    const bool tells = slot.type == identity::ValueType::kLatinName ||
+                       slot.type == identity::ValueType::kName ||
+                       slot.type == identity::ValueType::kBirthDate;
+    if (tells) person += '\n' + record.values[slot.number].value_or(Bytes());
+  }
+  const uint64_t earlier = std::min(keys_.Insert(row.key, row.line), keys_.Insert(person, row.line));
+  if (earlier == row.line) return;
+  const identity::Slot& slot = mapping_.type->slots[mapping_.type->key_slot];
+  row.refusals.push_back(
+      {row.line, mapping_.Find(slot)->ReportedColumn(), identity::RejectCode::kDuplicateKey, earlier});
+}
+
+void RecordReader::CheckTime(const identity::Record& record, ImportedRow& row) const {
+  if (today_.empty()) return;
+  for (const identity::Slot& slot : mapping_.type->slots) {
+    const bool has_happened =
+        slot.name != "expiry_date" && slot.presence != identity::Presence::kDerived && HoldsDate(slot);
+    const std::optional<Bytes>& date = record.values[slot.number];
+    if (!has_happened || !date) continue;
+    const ByteView known = ByteView(*date).substr(0, date->find('X'));
+    if (known <= ByteView(today_).substr(0, known.size())) continue;
+    const FieldMapping* const field = mapping_.Find(slot);
+    row.refusals.push_back({row.line, field != nullptr ? field->ReportedColumn() : std::string(slot.name),
+                            identity::RejectCode::kInFuture});
+  }
+}
+
+void RecordReader::CheckPerson(const identity::Record& record, ImportedRow& row) {
+  Bytes person = identity::PersonMark(record);
+  if (person.empty()) return;
+  const WipeOnExit wipe(person);
+  const uint64_t earlier = people_.Insert(person, row.line);
+  if (earlier != row.line) row.warnings.push_back({row.line, "", identity::RejectCode::kSamePerson, earlier});
+}
+
+std::string RecordReader::TextOf(const FieldMapping* field) const {
+  constexpr size_t kMostShown = 200;
+  std::string text;
+  for (const std::string& column : field != nullptr ? field->columns : std::vector<std::string>()) {
+    const auto at = positions_.find(column);
+    if (at == positions_.end() || at->second >= cells_.fields.size()) continue;
+    const std::string& cell = cells_.fields[at->second];
+    if (!text.empty() && !cell.empty()) text += field->join;
+    text += cell;
+  }
+  if (text.size() <= kMostShown) return text;
+  size_t end = kMostShown;
+  while ((text[end] & 0xC0) == 0x80) --end;  // a character has several bytes
+  return text.substr(0, end) + "…";
+}
+
+RowAsItStands RecordReader::AsItStands(std::string_view column) const {
+  const auto& slots = mapping_.type->slots;
+  const auto text_of = [&](size_t slot) { return TextOf(mapping_.Find(slots[slot])); };
+  RowAsItStands row{text_of(mapping_.type->key_slot), {}};
+  for (const identity::Slot& family : slots) {
+    if (family.presence != identity::Presence::kRequiredOneName) continue;
+    // catalogue/schema.h: the given name follows, and then both in Latin letters.
+    for (const size_t at : {family.number + 0u, family.number + 2u}) {
+      const std::string family_name = text_of(at), given_name = text_of(at + 1);
+      if (family_name.empty() && given_name.empty()) continue;
+      row.whose += row.whose.empty() ? "" : ", ";
+      row.whose += given_name + (given_name.empty() || family_name.empty() ? "" : " ") + family_name;
+      break;
+    }
+  }
+  for (const FieldMapping& field : mapping_.fields) {
+    if (field.ReportedColumn() == column) row.value = TextOf(&field);
+  }
+  return row;
+}
+
+std::string RecordReader::ColumnName(size_t position) const {
+  const std::vector<std::string>& names = table_->header().fields;
+  if (position < names.size() && !names[position].empty()) return names[position];
+  return fmt::format("column {}", position + 1);
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,50 @@
+#pragma once
+// What a table does not show, and a person has to say. Each step of a proposal either has evidence for its reading, or
+// raises a question.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace symbolon::office {
+
+// By the id of the question.
+using Answers = std::map<std::string, std::string>;
+
+// Reads "ID=ANSWER", as a person gives it. InvalidArgument if it is no id of any question.
+absl::Status AddAnswer(const std::string& said, Answers& answers);
+
+struct Question {
+  enum class Kind : uint8_t {
+    kSheet,     // "sheet": which one has the records?
+    kEncoding,  // "encoding"
+    kDate,      // "date:COLUMN": a format, and after a space its calendar; or "other"
+    kSex,       // "sex:TEXT": M, F or X; or "wrong"
+    kNone,      // "none:COLUMN:TEXT": does the text mean that there is no value? "yes" or "no"
+    kJoin,      // "join:ATTRIBUTE": "all" of the columns, or the name of one
+  };
+  struct Choice {
+    std::string answer;
+    std::string reads{};  // what the table's text is with this answer, if that helps. Personal data
+  };
+
+  Kind kind = Kind::kSheet;
+  std::string id;
+  std::string column{};  // several are joined by " + "
+  std::string text{};    // as it was read. Personal data
+  std::vector<Choice> choices{};
+  std::string answer{};  // what the proposal goes by; empty if there is not even a guess
+  bool open = true;      // nobody has said so
+
+  // Takes the answer that has its id, if there is one. InvalidArgument if that is none of the choices.
+  absl::Status Take(const Answers& answers);
+  std::string_view kind_name() const;
+  // In English. It shows personal data only if `with_values`.
+  std::string Sentence(bool with_values) const;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,44 @@
+#pragma once
+// What a Verifier has found. docs/verdicts.md lists the answers and reasons.
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace symbolon {
+inline namespace abi0 {
+
+enum class Answer {
+  kNotChecked,     // nothing is known: see `reason` and `error`
+  kUnreadable,     // no paper of this network's formats, or a damaged one
+  kNotVerified,    // forged, changed, revoked or suspended
+  kStatusUnknown,  // genuine, but not known to be valid now
+  kVerified,
+};
+
+struct Verdict {
+  Answer answer = Answer::kNotChecked;
+  // A stable code such as "accepted" or "revoked". Empty after an error.
+  std::string reason;
+  // Why no check was possible, as a gRPC status name such as "UNAVAILABLE" or "NOT_FOUND". Else empty.
+  std::string error;
+  // The reason or the error in English. It may change between versions, and may quote the paper.
+  std::string sentence;
+  // No node was asked, or none has answered.
+  bool offline = false;
+
+  // The fields below are empty unless the paper is genuine. A revoked paper has them too: decide by `answer`.
+  std::string record_type;
+  std::string issuer;
+  // The disclosed attributes that have a value, in UTF-8. Bytes are hexadecimal.
+  std::map<std::string, std::string> attributes;
+  // How long ago the status was signed. Nothing: the status is unknown.
+  std::optional<std::chrono::seconds> status_age;
+
+  // All details, as `symbolon --json verify` prints them.
+  std::string json;
+};
+
+}  // namespace abi0
+}  // namespace symbolon

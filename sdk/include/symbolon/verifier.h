@@ -1,0 +1,66 @@
+#pragma once
+// Verifies presentations, SD-JWT credentials and VDS-NC seals, as `symbolon verify` does. See docs/library.md.
+
+#include <chrono>
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "symbolon/verdict.h"
+
+namespace symbolon {
+inline namespace abi0 {
+
+// The version and the commit of the library, such as "1.2.0 (9c0ffee)".
+const char* LibraryVersion();
+
+struct VerifierOptions {
+  // A client profile (client.toml). Empty: offline only.
+  std::string profile = {};
+  // A trust bundle (trust.json). With a profile, it counts when no node answers. Empty: online only.
+  std::string trust_bundle = {};
+
+  // Online, the answer includes every change that was acknowledged before the call.
+  bool linearizable = false;
+  // Nothing: the defaults of `symbolon verify`. A negative age counts as zero.
+  std::optional<std::chrono::seconds> max_status_age = {};
+  std::optional<std::chrono::seconds> max_trust_age = {};
+  // Voter signatures that a status needs. Less than a majority counts as a majority.
+  size_t signatures = 0;
+
+  // Takes remarks for a log, such as that another node is asked. They hold no personal data. Must not throw.
+  std::function<void(const std::string&)> note = {};
+};
+
+// Files of a passport's chip, as `symbolon verify` takes them. Empty: not read.
+struct Chip {
+  std::string dg1 = {};
+  std::string sod = {};
+  std::vector<std::string> csca = {};
+  std::vector<std::string> crl = {};
+};
+
+// Keeps its connection between calls. One thread at a time may use a Verifier; make one for each thread.
+class Verifier {
+ public:
+  // Reads no file yet: errors come from Check, and the next call tries again.
+  explicit Verifier(VerifierOptions options);
+  Verifier(Verifier&&) noexcept;
+  Verifier& operator=(Verifier&&) noexcept;
+  ~Verifier();
+
+  // `code` is the text of a QR code or a file. Waits up to 30 seconds for each node that it asks. A node learns only the
+  // attestation number.
+  [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
+
+ private:
+  struct State;
+  std::unique_ptr<State> state_;
+};
+
+}  // namespace abi0
+}  // namespace symbolon

@@ -1,0 +1,119 @@
+#include "symbolon/verifier.h"
+
+#include <sodium.h>
+
+#include <algorithm>
+
+#include "base/status_macros.h"
+#include "base/version.h"
+#include "client/verify/paper_checker.h"
+#include "client/verify/result_json.h"
+#include "client/visible.h"
+
+namespace symbolon {
+inline namespace abi0 {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+// A new head is signed as often, so a suspension of an issuer shows no later than a revocation.
+constexpr std::chrono::seconds kTrustHolds{10};
+constexpr std::chrono::seconds kLongestAge = std::chrono::years(100);
+
+uint64_t AgeMs(const std::optional<std::chrono::seconds>& age, uint64_t otherwise) {
+  return age ? std::chrono::milliseconds(std::clamp(*age, std::chrono::seconds(0), kLongestAge)).count()
+             : otherwise;
+}
+
+std::string Dump(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+Answer PublicAnswer(identity::Answer answer) {
+  switch (answer) {
+    case identity::Answer::kVerified:
+      return Answer::kVerified;
+    case identity::Answer::kStatusUnknown:
+      return Answer::kStatusUnknown;
+    case identity::Answer::kNotChecked:
+      return Answer::kNotChecked;
+    case identity::Answer::kUnreadable:
+      return Answer::kUnreadable;
+    case identity::Answer::kNotVerified:
+      break;
+  }
+  return Answer::kNotVerified;
+}
+
+Verdict PublicVerdict(const absl::StatusOr<CheckedPaper>& paper) {
+  Verdict verdict;
+  if (!paper.ok()) {
+    verdict.error = absl::StatusCodeToString(paper.status().code());
+    verdict.sentence = Visible(std::string(paper.status().message()));
+    verdict.json = Dump(ErrorJson(paper.status()));
+    return verdict;
+  }
+  const identity::PresentationResult& result = paper->result;
+  verdict.answer = PublicAnswer(result.answer());
+  verdict.reason = ledger::VerdictName(result.reason);
+  verdict.sentence = ledger::VerdictSentence(result.reason);
+  verdict.offline = paper->fell_back;
+  verdict.json = Dump(PaperJson(*paper));
+  if (!result.facts) return verdict;
+  const identity::PresentationFacts& facts = *result.facts;
+  verdict.record_type = facts.record_type->name;
+  verdict.issuer = facts.issuer;
+  for (const identity::DisclosedAttribute& attribute : facts.attributes) {
+    if (auto text = TextOf(attribute)) verdict.attributes.emplace(attribute.slot->name, *std::move(text));
+  }
+  verdict.attributes.insert(facts.other_claims.begin(), facts.other_claims.end());
+  if (facts.status) verdict.status_age = std::chrono::seconds(facts.age_ms / 1000);
+  return verdict;
+}
+
+}  // namespace
+
+const char* LibraryVersion() {
+  return Version();
+}
+
+struct Verifier::State {
+  PaperChecker checker;
+  CheckOptions options = {};
+  Clock::time_point refresh_at = {};
+
+  absl::StatusOr<CheckedPaper> Check(std::string_view code) {
+    if (sodium_init() < 0) return absl::InternalError("libsodium cannot start");
+    if (checker.trust() == nullptr || Clock::now() >= refresh_at) {
+      RETURN_IF_ERROR(checker.Refresh());
+      refresh_at = Clock::now() + kTrustHolds;
+    }
+    return checker.Check(code, options);
+  }
+};
+
+Verifier::Verifier(VerifierOptions options) {
+  const auto note = [to = std::move(options.note)](const std::string& text) {
+    if (to) to(Visible(text));
+  };
+  state_ = std::make_unique<State>(State{PaperChecker({options.profile, options.trust_bundle}, note)});
+  identity::VerifyOptions& limits = state_->options.limits;
+  limits.max_status_age_ms = AgeMs(options.max_status_age, limits.max_status_age_ms);
+  limits.max_trust_age_ms = AgeMs(options.max_trust_age, limits.max_trust_age_ms);
+  limits.signatures = options.signatures;
+  state_->options.linearizable = options.linearizable;
+}
+
+Verifier::Verifier(Verifier&&) noexcept = default;
+Verifier& Verifier::operator=(Verifier&&) noexcept = default;
+Verifier::~Verifier() = default;
+
+Verdict Verifier::Check(std::string_view code, const Chip& chip) {
+  state_->options.chip = {chip.dg1, chip.sod, chip.csca, chip.crl};
+  Verdict verdict = PublicVerdict(state_->Check(code));
+  if (state_->checker.sources().profile.empty()) verdict.offline = true;
+  return verdict;
+}
+
+}  // namespace abi0
+}  // namespace symbolon

@@ -1,0 +1,90 @@
+#include "client/documents/list_cache.h"
+
+#include <gmock/gmock.h>
+
+#include <filesystem>
+
+#include "http/server.h"
+#include "tests/client/documents/document_office.h"
+
+namespace symbolon::documents {
+namespace {
+
+constexpr int64_t kHour = 3600;
+constexpr int64_t kDay = 86400;
+
+class ListCacheTest : public testing::Test {
+ protected:
+  ListCacheTest() {
+    server_ = Must(http::Server::Start({.listen_address = "127.0.0.1:0"}, [this](std::string_view) {
+      ++asked_;
+      return http::Response{.status = served_.empty() ? 503 : 200, .body = served_};
+    }));
+    uri_ = "http://127.0.0.1:" + std::to_string(server_->port()) + "/0";
+  }
+  ~ListCacheTest() override { std::filesystem::remove_all(folder_); }
+
+  static std::filesystem::path NewFolder() {
+    std::string path = testing::TempDir() + "symbolon-lists-XXXXXX";
+    EXPECT_NE(mkdtemp(path.data()), nullptr);
+    return path;
+  }
+  void Serve(int64_t signed_s, size_t agency = 0) {
+    served_ = Must(
+        SignStatusList(office_.SignerOf(agency), DocumentOffice::PositionSecret(), 0, uri_, {}, signed_s));
+  }
+  // When the list that counts was signed; 0: there is none.
+  int64_t Known(ListCache& cache, int64_t now_s) {
+    const auto list = cache.Get("THA-DOPA", uri_, office_.registry(), now_s, kDay);
+    return list.ok() ? list->issued_s() : 0;
+  }
+
+  const DocumentOffice office_;
+  const std::filesystem::path folder_ = NewFolder();
+  std::string uri_;
+  Bytes served_;  // empty: the server is out of order
+  int asked_ = 0;
+  std::unique_ptr<http::Server> server_;
+  ListCache desk_{folder_ / "lists", true};
+};
+
+TEST_F(ListCacheTest, AsksAgainWhenTheTimeOfTheListIsOver) {
+  Serve(kOfficeNow);
+  for (const int64_t later : {int64_t{0}, kHour - 1}) EXPECT_EQ(Known(desk_, kOfficeNow + later), kOfficeNow);
+  EXPECT_EQ(asked_, 1);
+  Serve(kOfficeNow + kHour);
+  EXPECT_EQ(Known(desk_, kOfficeNow + kHour), kOfficeNow + kHour);
+  EXPECT_EQ(asked_, 2);
+}
+
+TEST_F(ListCacheTest, GoesOnWithoutANetworkUntilTheListHasExpired) {
+  Serve(kOfficeNow);
+  EXPECT_EQ(Known(desk_, kOfficeNow), kOfficeNow);
+  served_.clear();
+  ListCache offline((folder_ / "lists").string(), false);
+  for (ListCache* desk : {&desk_, &offline}) {
+    EXPECT_EQ(Known(*desk, kOfficeNow + kStatusListLifeS - 1), kOfficeNow);
+    EXPECT_EQ(Known(*desk, kOfficeNow + kStatusListLifeS), 0);
+  }
+  EXPECT_EQ(asked_, 2);  // once for a newer one, not for each person
+}
+
+TEST_F(ListCacheTest, AListMayEndWithWhiteSpace) {
+  Serve(kOfficeNow);
+  served_ += " \r\n";
+  ListCache offline((folder_ / "lists").string(), false);
+  for (ListCache* desk : {&desk_, &offline}) EXPECT_EQ(Known(*desk, kOfficeNow), kOfficeNow);
+}
+
+TEST_F(ListCacheTest, AnOldOrForeignListReplacesNone) {
+  Serve(kOfficeNow);
+  EXPECT_EQ(Known(desk_, kOfficeNow), kOfficeNow);
+  Serve(kOfficeNow - kHour);
+  EXPECT_EQ(Known(desk_, kOfficeNow + kHour), kOfficeNow);
+  Serve(kOfficeNow + kHour, 1);
+  EXPECT_EQ(Known(desk_, kOfficeNow + 2 * kHour), kOfficeNow);
+  EXPECT_EQ(asked_, 3);
+}
+
+}  // namespace
+}  // namespace symbolon::documents

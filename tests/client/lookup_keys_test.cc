@@ -1,0 +1,83 @@
+#include "client/governance/lookup_keys.h"
+
+#include <gmock/gmock.h>
+
+#include "tests/identity/records.h"
+
+namespace symbolon {
+namespace {
+
+using ledger::LookupRules;
+using testing::HasSubstr;
+using testing::SizeIs;
+
+class LookupKeysTest : public testing::Test {
+ protected:
+  LookupKeysTest() {
+    agency_.id = "BGD-ORG";
+    agency_.record_types = {1};
+  }
+  absl::StatusOr<LookupRules> Change(const LookupChange& change, uint8_t seed = 1) {
+    auto rules = ChangedLookupRules(agency_, change, identity::SecretOf(seed));
+    if (rules.ok()) agency_.lookup = *rules;
+    return rules;
+  }
+  ledger::Agency agency_;
+};
+
+TEST_F(LookupKeysTest, BeginWithTheUsualProfilesAndNobodyMayAsk) {
+  const auto rules = Change({});
+  ASSERT_TRUE(rules.ok()) << rules.status();
+  EXPECT_THAT(rules->keys, SizeIs(5)) << "strict, no_place, short_name, name_set, heard";
+  EXPECT_THAT(rules->budgets, SizeIs(0));
+  EXPECT_EQ(*Change({}), *rules) << "the same call changes nothing";
+}
+
+TEST_F(LookupKeysTest, BudgetsAreForEachAskerAndPurpose) {
+  ASSERT_TRUE(
+      Change({.budgets = {"all:all:all:registration:200", "VNM-XNC:birth:strict:registration:0"}}).ok());
+  const auto of = [&](const char* asker, uint16_t profile) {
+    return BudgetOf(agency_.lookup, asker, 1, profile, "registration");
+  };
+  EXPECT_EQ(of("UNHCR-REG", 1), 200u);
+  EXPECT_EQ(of("VNM-XNC", 1), 0u);
+  EXPECT_EQ(of("VNM-XNC", 2), 200u);
+  ASSERT_TRUE(Change({.budgets = {"VNM-XNC:birth:strict:registration:50"}}).ok());
+  EXPECT_EQ(of("VNM-XNC", 1), 50u);
+  // "all" does not permit what needs few guesses.
+  ASSERT_TRUE(Change({.add = {"birth:birth_year_only"}, .budgets = {"all:all:all:visa:9"}}).ok());
+  EXPECT_EQ(BudgetOf(agency_.lookup, "UNHCR-REG", 1, 5, "visa"), 0u);
+  EXPECT_THAT(std::string(Change({.budgets = {"all:birth:parents:visa:5"}}).status().message()),
+              HasSubstr("--add birth:parents"));
+  EXPECT_THAT(std::string(Change({.budgets = {"UNHCR-REG:birth:strict:200"}}).status().message()),
+              HasSubstr("write ASKER"));
+  EXPECT_THAT(std::string(Change({.budgets = {"all:birth:document:visa:200"}}).status().message()),
+              HasSubstr("no such records"));
+}
+
+TEST_F(LookupKeysTest, KeysAreReplacedWithAnOverlap) {
+  ASSERT_TRUE(Change({}).ok());
+  const LookupRules old = agency_.lookup;
+  ASSERT_TRUE(Change({.next_epoch = true}, 2).ok());
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(10));
+  EXPECT_THAT(std::string(Change({.next_epoch = true}, 3).status().message()), HasSubstr("--end-old"));
+  ASSERT_TRUE(Change({.end_old = true}, 2).ok());
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(5));
+  EXPECT_EQ(agency_.lookup.keys[0].epoch, 2u);
+  EXPECT_NE(agency_.lookup.keys[0].key, old.keys[0].key);
+  ASSERT_TRUE(Change({.next_epoch = true, .end_old = true}, 4).ok()) << "at once, after a theft";
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(5));
+  EXPECT_EQ(agency_.lookup.keys[0].epoch, 3u);
+}
+
+TEST_F(LookupKeysTest, AProfileGoesWithItsBudgets) {
+  ASSERT_TRUE(
+      Change({.budgets = {"all:birth:name_set:registration:200", "all:birth:strict:registration:9"}}).ok());
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(2)) << "only for what may be asked";
+  ASSERT_TRUE(Change({.remove = {"birth:name_set"}}).ok());
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(1));
+  EXPECT_THAT(agency_.lookup.budgets, SizeIs(1));
+}
+
+}  // namespace
+}  // namespace symbolon

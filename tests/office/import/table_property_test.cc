@@ -1,0 +1,191 @@
+// Random records are written in random supported ways. A proposal and the importer read the same records back.
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <random>
+
+#include "office/import/importer.h"
+#include "office/import/proposal/proposal.h"
+#include "tests/identity/encoded.h"
+#include "tests/office/import/xlsx.h"
+
+namespace symbolon::office {
+namespace {
+
+namespace chrono = std::chrono;
+using Strings = std::vector<std::string>;
+
+struct NamesOfRegion {
+  const char* encoding;
+  Strings names;
+};
+
+const NamesOfRegion kRegions[] = {
+    {"windows-1252", {"Muñoz", "José", "O'Hara", "de la Peña", "Zoë", "'t Hart", "Li, \"Jo\""}},
+    {"windows-1250", {"Dvořák", "Jiří", "Černá", "Růžena", "Wałęsa"}},
+    {"windows-1251", {"Коваленко", "Ганна", "Петров", "Юлия"}},
+    {"windows-1256", {"حداد", "ليلى", "منصور", "كريم"}},
+    {"windows-874", {"ใจดี", "กานต์", "มาลี", "บุญมา"}},
+    {"ibm850", {"Müller", "François", "Inês", "Núñez"}}};
+
+// One way to write a register, and what its clerk would answer.
+class RandomRegister {
+ public:
+  explicit RandomRegister(uint64_t seed) : random_(seed), region_(kRegions[Below(std::size(kRegions))]) {
+    const bool is_workbook = Below(3) == 0;
+    date_style_ = Below(is_workbook ? 12 : 10);
+    const Strings sexes = Strings{"M F", "M V", "H M", "1 0", "1 2", "Male Female", "L P", "ชาย หญิง"};
+    const std::string& codes = sexes[Below(is_workbook ? 8 : 7)];
+    male_ = codes.substr(0, codes.find(' '));
+    female_ = codes.substr(codes.find(' ') + 1);
+    none_ = Strings{"", "-", "\\N", "NULL", "NA", "unknown"}[Below(6)];
+    Strings header = {"Entry No.", "Date of registration", "Surname",         "First names",
+                      "Sex",       "Date of birth",        "Mother's surname"};
+    if (Below(2) == 0) std::ranges::transform(header, header.begin(), ColumnKey);
+    for (size_t i = Below(3); i > 0; --i)
+      rows_.push_back(Below(2) == 0 ? Strings{"Register of births"} : Strings(7));
+    rows_.push_back(header);
+    for (size_t i = 1 + Below(12); i > 0; --i) AddRecord();
+    if (Below(3) == 0) rows_.emplace_back(7);
+    answers = {{"encoding", region_.encoding},
+               {"sex:" + male_, "M"},
+               {"sex:" + female_, "F"},
+               {"none:" + header[6] + ":" + none_, "yes"}};
+    for (const size_t column : {1, 5}) answers["date:" + header[column]] = reading_;
+    file = is_workbook ? AsWorkbook() : AsText();
+  }
+
+  std::string file;
+  Answers answers;
+  Strings records;
+
+ private:
+  size_t Below(size_t end) { return random_() % end; }
+
+  std::string Written(chrono::sys_days days) {
+    constexpr const char* kMonths[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
+                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
+    constexpr std::pair<const char*, const char*> kStyles[] = {
+        {"{0}-{1:02}-{2:02}", "YYYY-MM-DD"},
+        {"{2:02}/{1:02}/{0}", "DD/MM/YYYY"},
+        {"{1}/{2}/{0}", "MM/DD/YYYY"},
+        {"{2}.{1}.{0} 23:59", "DD.MM.YYYY"},
+        {"{0}{1:02}{2:02}", "YYYYMMDD"},
+        {"{2:02}{1:02}{0}", "DDMMYYYY"},
+        {"{2} {3} {0}", "YYYY-MM-DD"},
+        {"{0}-{1:02}-{2:02}T00:00:00Z", "YYYY-MM-DD"},
+        {"{2}/{1}/{5}", "DD/MM/YYYY buddhist"},
+        {"{4}", "DAYS1900"},
+        {"{4}", "YYYY-MM-DD"},
+        {"{6}", "YYYY-MM-DD"}};  // the last two are date cells
+    const chrono::year_month_day day(days);
+    const auto month = static_cast<unsigned>(day.month());
+    const auto year = static_cast<int>(day.year());
+    const auto number = days.time_since_epoch().count() + 25569;
+    reading_ = kStyles[date_style_].second;
+    return fmt::format(fmt::runtime(kStyles[date_style_].first), year, month,
+                       static_cast<unsigned>(day.day()), kMonths[month - 1], number, year + 543,
+                       number - 1462);
+  }
+
+  void AddRecord() {
+    const auto name = [&] { return region_.names[Below(region_.names.size())]; };
+    const auto iso = [](chrono::year_month_day day) {
+      return fmt::format("{}-{:02}-{:02}", static_cast<int>(day.year()), static_cast<unsigned>(day.month()),
+                         static_cast<unsigned>(day.day()));
+    };
+    const chrono::sys_days born(chrono::days(400 + Below(19000))),
+        registered = born + chrono::days(Below(40));
+    // M alone, under an English header, is evidently a man.
+    const bool is_girl = Below(2) == 0 && !(records.empty() && female_ == "M");
+    const std::string number = fmt::format("{:05}", records.size() + 1), family = name(), given = name(),
+                      mother = Below(3) == 0 ? "" : name();
+    records.push_back(fmt::format("{}|{}|{}|{}|{}|{}|{}", number, iso(registered), family, given,
+                                  is_girl ? "F" : "M", iso(born), mother));
+    rows_.push_back({number, Written(registered), family, given, is_girl ? female_ : male_, Written(born),
+                     mother.empty() ? none_ : mother});
+  }
+
+  std::string AsText() {
+    const char delimiter = kDelimiters[Below(std::size(kDelimiters))];
+    const char* const end = std::array{"\n", "\r\n", "\r"}[Below(3)];
+    const bool quotes_all = Below(3) == 0;
+    std::string text = Below(5) == 0 ? fmt::format("sep={}{}", delimiter, end) : "";
+    for (Strings row : rows_) {
+      for (std::string& cell : row) {
+        if (quotes_all || cell.find_first_of(std::string{delimiter, '"'}) != std::string::npos)
+          cell = "\"" + absl::StrReplaceAll(cell, {{"\"", "\"\""}}) + "\"";
+      }
+      text += fmt::format("{}{}", fmt::join(row, std::string(1, delimiter)), end);
+    }
+    const char* const encoding =
+        std::array{"utf-8", "utf-16le", "utf-16be", region_.encoding, region_.encoding}[Below(5)];
+    return identity::Encoded((encoding != region_.encoding && Below(2) == 0 ? "\uFEFF" : "") + text,
+                             encoding);
+  }
+
+  std::string AsWorkbook() {
+    Xlsx book;
+    if (Below(2) == 0) book.AddSheet("Notes", book.Texts({"Exported by the night shift"}));
+    std::string xml;
+    for (const Strings& row : rows_) {
+      Strings cells;
+      for (size_t i = 0; i < row.size(); ++i) {
+        const bool is_number = !row[i].empty() && row[i].find_first_not_of("0123456789") == std::string::npos;
+        const bool is_date = is_number && date_style_ >= 10 && (i == 1 || i == 5);
+        if (is_date || (is_number && Below(2) == 0)) {
+          cells.push_back(book.Number(std::to_string(std::stoll(row[i])),
+                                      is_date ? "14" : std::string(row[i].size(), '0')));
+        } else {
+          cells.push_back(Below(2) == 0 ? book.Shared(row[i]) : Xlsx::Inline(row[i]));
+        }
+      }
+      xml += Xlsx::Row(cells);
+    }
+    book.AddSheet("Births", xml);
+    return book.File(date_style_ == 11 ? R"(<workbookPr date1904="true"/>)" : "");
+  }
+
+  std::mt19937_64 random_;
+  const NamesOfRegion& region_;
+  size_t date_style_ = 0;
+  std::string male_, female_, none_, reading_;
+  std::vector<Strings> rows_;
+};
+
+// The clerk answers only what is asked. So a wrong guess that is silent gives other records.
+TEST(TableProperty, RecordsComeBackHoweverTheyAreWritten) {
+  for (uint64_t seed = 1; seed <= 400; ++seed) {
+    const RandomRegister written(seed);
+    ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}, .current_year = 2026};
+    std::string text;
+    for (bool asks = true; std::exchange(asks, false);) {
+      auto sample = ReadTableSample(FileOfBytes(written.file), options.answers);
+      ASSERT_TRUE(sample.ok()) << "seed " << seed << ": " << sample.status();
+      const Proposal proposal = ProposeMapping(*std::move(sample), options).value();
+      text = MappingText(proposal);
+      for (const Question& question : proposal.questions) {
+        const auto answer = written.answers.find(question.id);
+        if (answer != written.answers.end()) asks |= options.answers.insert(*answer).second;
+      }
+    }
+    auto mapping = ParseMapping(text, "m.toml");
+    ASSERT_TRUE(mapping.ok()) << "seed " << seed << ": " << mapping.status() << text;
+    const auto reader = RecordReader::Create(*std::move(mapping), {}, FileOfBytes(written.file)).value();
+    Strings records;
+    for (ImportedRow row; reader->Next(row).value();) {
+      Strings values;
+      for (const char* const name : {"registration_number", "registration_date", "family_name", "given_name",
+                                     "sex", "birth_date", "mother_family_name"})
+        values.emplace_back(row.record ? row.record->Get(name) : row.refusals.front().reason_code());
+      records.push_back(fmt::format("{}", fmt::join(values, "|")));
+    }
+    ASSERT_EQ(records, written.records) << "seed " << seed << "\n" << text;
+    ASSERT_TRUE(reader->Doubts().empty()) << "seed " << seed;
+  }
+}
+
+}  // namespace
+}  // namespace symbolon::office

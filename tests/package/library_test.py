@@ -1,0 +1,69 @@
+"""The installed library, as a partner uses it: the example is built outside the checkout."""
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+from network import BIN, ONE_NODE, ROOT, Network
+
+AGENCY, RECORD = 'THA-DOPA', '910-2567-00002'
+
+
+def output(*command):
+    return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+class LibraryTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix='symbolon-partner-')))
+        output('cmake', '--install', BIN.parent, '--prefix', folder / 'usr')
+        shutil.copytree(ROOT / 'examples/verify', folder / 'source')
+        output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr')
+        output('cmake', '--build', folder / 'build')
+        cls.example, cls.library = folder / 'build/verify', next(folder.glob('usr/**/libsymbolon.so'))
+
+    def check(self, profile, bundle, code):
+        done = subprocess.run([self.example, profile, bundle], input=code, capture_output=True, text=True, check=False)
+        self.assertEqual(done.stderr, '', 'the library prints nothing')
+        self.assertEqual(done.returncode == 0, done.stdout.startswith('verified'))
+        return done.stdout
+
+    def test_a_printed_certificate_is_verified_online_and_offline(self):
+        with Network(ONE_NODE) as net:
+            profile, bundle, picture = net.profile(AGENCY, 'verifier'), net.folder / 'trust.json', net.folder / 'paper.png'
+            self.assertEqual(net.publish_sample(AGENCY, 'births_tha').code, 0)
+            self.assertEqual(net.records(AGENCY, 'certificate', RECORD, '--out', picture).code, 0)
+            code = output('zbarimg', '--quiet', '--nodbus', '--raw', '-Sdisable', '-Sqrcode.enable', picture)
+            net.must('member', 'trust', '--profile', profile, '--out', bundle)
+
+            self.assertRegex(self.check(profile, '', code), r'(?s)^verified online: accepted.*  family_name_latin: JAIDEE')
+            self.assertRegex(self.check('', bundle, code), r'(?s)^verified offline: accepted.*  family_name_latin: JAIDEE')
+            self.assertRegex(self.check(profile, '', code[:-40]), '^not accepted online: malformed_presentation')
+            self.assertRegex(self.check(net.folder / 'none.toml', bundle, code), '^not accepted online: NOT_FOUND')
+
+            self.assertEqual(net.records(AGENCY, 'revoke', RECORD, '--yes').code, 0)
+            self.assertRegex(self.check(profile, bundle, code), '^not accepted online: revoked')
+
+            net.kill(AGENCY)
+            self.assertRegex(self.check(profile, '', code), '^not accepted online: UNAVAILABLE')
+            self.assertRegex(self.check(profile, bundle, code), '^verified offline: accepted')
+
+    def test_it_has_no_database(self):
+        everything = output('ldd', self.example) + output('nm', '--demangle', self.library)
+        self.assertIn('libgrpc', everything)
+        self.assertEqual(re.findall('(?i).*(?:rocksdb|sqlite).*', everything), [])
+
+    def test_it_changes_nothing_in_the_partners_process(self):
+        exported = output('nm', '--dynamic', '--demangle', '--defined-only', '--format=just-symbols', self.library).splitlines()
+        self.assertIn('symbolon::abi0::LibraryVersion()', exported)
+        self.assertEqual([name for name in exported if not name.startswith('symbolon::abi0::')], [])
+        called = output('nm', '--dynamic', '--demangle', '--undefined-only', '--format=just-symbols', self.library)
+        self.assertEqual(re.findall(r'(?m)^(?:signal|sigaction|setenv|putenv|setlocale|umask|chdir)\b|gpr_set_log_function|'
+                                    r'SetLogHandler|SetMutexDeadlockDetectionMode|EnableDefaultHealthCheckService', called), [])
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)

@@ -1,0 +1,71 @@
+"""The desk keeps its connection between scans, and its verdicts stay current."""
+import http.client
+import json
+import os
+import pathlib
+import re
+import unittest
+import urllib.parse
+
+from network import ONE_NODE, Network, start, wait_until
+
+AGENCY, RECORD = 'THA-DOPA', '910-2567-00002'
+
+
+class Desk:
+    def __init__(self, profile):
+        self.process = start('desk', '--no-browser', '--profile', profile)
+        self.address = urllib.parse.urlsplit(json.loads(self.process.stdout.readline())['address'])
+
+    def close(self):
+        self.process.terminate()
+        self.process.communicate()
+
+    def post(self, path, body):
+        connection = http.client.HTTPConnection('127.0.0.1', self.address.port)
+        key = re.search('[0-9a-f]{32,}', self.address.fragment)[0]
+        connection.request('POST', '/api/' + path, body, {'Authorization': 'Bearer ' + key, 'Host': self.address.netloc})
+        answer = json.load(connection.getresponse())
+        connection.close()
+        return answer
+
+    def scan(self, code):
+        asked = {'command': 'verify', 'words': [self.post('file/txt', code)['file']], 'options': {'or-offline': True}}
+        job = self.post('run', json.dumps(asked))
+        while not job['done']:
+            job = self.post('job', json.dumps({'job': job['job'], 'seen': job['progress']}))
+        return job['objects'][-1]['reason'], job['objects'][-1].get('offline', False)
+
+    def connections_to(self, port):
+        """The sockets of the desk that are connected with this port."""
+        process = pathlib.Path('/proc', str(self.process.pid))
+        own = {os.path.realpath(fd).rpartition(':')[2].strip('[]') for fd in (process / 'fd').iterdir()}
+        tables = [table for table in (process / 'net/tcp', process / 'net/tcp6') if table.exists()]
+        rows = [line.split() for table in tables for line in table.read_text().splitlines()]
+        return {row[9] for row in rows if row[2].endswith(f':{port:04X}') and row[9] in own}
+
+
+class DeskScansTest(unittest.TestCase):
+    def test_one_connection_serves_many_scans(self):
+        with Network(ONE_NODE) as net:
+            self.assertEqual(net.publish_sample(AGENCY, 'births_tha').code, 0)
+            code = net.present(AGENCY, RECORD, 'birth_date', '--offline').read_bytes()
+            port = int(re.search(r'listen = "127.0.0.1:(\d+)"', (net.path / AGENCY / 'node/node.toml').read_text())[1])
+            desk = Desk(net.profile(AGENCY, 'verifier'))
+            self.addCleanup(desk.close)
+            wait_until(lambda: desk.post('about', '{}')['trust'] and not desk.connections_to(port), 'the trust bundle')
+
+            self.assertEqual(desk.scan(code), ('accepted', False))
+            kept = wait_until(lambda: desk.connections_to(port), 'a connection that stays')
+            self.assertEqual(net.records(AGENCY, 'suspend', RECORD, '--yes').code, 0)
+            self.assertEqual(desk.scan(code), ('suspended', False))
+            self.assertEqual(wait_until(lambda: desk.connections_to(port), 'a connection that stays'), kept)
+
+            net.kill(AGENCY)
+            self.assertEqual(desk.scan(code), ('accepted', True))
+            net.must('network', 'up', net.path)
+            wait_until(lambda: desk.scan(code) == ('suspended', False), 'the desk to ask the node again')
+
+
+if __name__ == '__main__':
+    unittest.main(verbosity=2)
