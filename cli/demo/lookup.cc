@@ -18,10 +18,9 @@ constexpr char kAsker[] = "UNHCR-REG";
 
 // The issuer says who may ask, and its records get the tags by which they are found.
 absl::StatusOr<uint64_t> PermitLookups(const Stage& stage) {
-  const Console quiet(std::function<void(const Json&)>([](const Json&) {}));
-  RETURN_IF_ERROR(ChangeLookups(quiet, Profile(stage.network, kIssuer, "registrar").string(),
+  RETURN_IF_ERROR(ChangeLookups(Profile(stage.network, kIssuer, "registrar").string(),
                                 (StewardDir(stage.network, kIssuer) / "steward.toml").string(),
-                                {.budgets = {"UNHCR-REG:birth:strict:registration:200"}})
+                                {.budgets = {"UNHCR-REG:birth:strict:registration:200"}}, Remark)
                       .status());
   ASSIGN_OR_RETURN(const Office office, stage.OfficeOf(kIssuer));
   ASSIGN_OR_RETURN(const office::TaggedRecords tagged,

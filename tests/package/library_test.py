@@ -54,7 +54,7 @@ class LibraryTest(unittest.TestCase):
     def test_it_has_no_database(self):
         everything = output('ldd', self.example) + output('nm', '--demangle', self.library)
         self.assertIn('libgrpc', everything)
-        self.assertEqual(re.findall('(?i).*(?:rocksdb|sqlite).*', everything), [])
+        self.assertEqual(set(re.findall('rocksdb|sqlite', everything.lower())), set())
 
     def test_it_changes_nothing_in_the_partners_process(self):
         exported = output('nm', '--dynamic', '--demangle', '--defined-only', '--format=just-symbols', self.library).splitlines()
