@@ -15,6 +15,9 @@
 namespace symbolon::node {
 namespace {
 
+// Released verifiers refuse entries of later rules. So an upgrade of the nodes alone must not begin them.
+constexpr uint8_t kLastRulesThatBeginByThemselves = 1;
+
 // A voter to hand leadership to: the one that is furthest; 0 when none is active.
 consensus::NodeId BestSuccessor(const consensus::Raft& raft) {
   consensus::NodeId best;
@@ -455,7 +458,7 @@ uint8_t Agreement::RulesKnownToVoters(const consensus::Raft& raft) {
     if (!peer.active) away.insert(peer.node);
   }
   const std::lock_guard lock(mutex_);
-  uint32_t rules = ledger::kNewestRules;
+  uint32_t rules = std::min(ledger::kNewestRules, kLastRulesThatBeginByThemselves);
   for (const consensus::NodeId voter : raft.configuration().voters()) {
     if (voter == context_->self) continue;
     const auto known = rules_known_by_.find(voter);
