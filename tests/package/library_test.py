@@ -20,9 +20,13 @@ class LibraryTest(unittest.TestCase):
     def setUpClass(cls):
         folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix='symbolon-partner-')))
         output('cmake', '--install', BIN.parent, '--prefix', folder / 'usr')
-        shutil.copytree(ROOT / 'examples/verify', folder / 'source')
-        output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr')
-        output('cmake', '--build', folder / 'build')
+        # The examples of releases are programs that were written against them.
+        for example in [*ROOT.glob('tests/compatibility/releases/*/examples/*'), ROOT / 'examples/verify']:
+            for old in ('source', 'build'):
+                shutil.rmtree(folder / old, ignore_errors=True)
+            shutil.copytree(example, folder / 'source')
+            output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr')
+            output('cmake', '--build', folder / 'build')
         cls.example, cls.library = folder / 'build/verify', next(folder.glob('usr/**/libsymbolon.so'))
 
     def check(self, profile, bundle, code):
