@@ -160,9 +160,9 @@ absl::Status VoteProofs::AdmitPreVoteRequest(Raft& raft, const Message& message)
   }
   const bool is_refused = HearsLeader(raft, election_ticks_) && raft.leader() != message.from;
   if (theirs > raft.term() && !is_refused) {
-    const bool is_new =
+    const bool is_upgraded =
         proof_ == nullptr && raft.term() != Term() && theirs.value() - raft.term().value() <= kUnprovenTerms;
-    if (!IsProven(raft, theirs) && !is_new) return Unproven(raft, message);
+    if (!IsProven(raft, theirs) && !is_upgraded) return Unproven(raft, message);
     if (IsProven(raft, theirs)) RETURN_IF_ERROR(raft.EnterTerm(theirs));
   }
   const bool has_just_voted = raft.hard_state().vote && raft.role() != Role::kPreCandidate &&

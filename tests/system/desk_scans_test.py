@@ -22,9 +22,9 @@ class Desk:
         self.process.communicate()
 
     def post(self, path, body):
-        connection = http.client.HTTPConnection('127.0.0.1', self.address.port)
+        connection = http.client.HTTPConnection(self.address.netloc)
         key = re.search('[0-9a-f]{32,}', self.address.fragment)[0]
-        connection.request('POST', '/api/' + path, body, {'Authorization': 'Bearer ' + key, 'Host': self.address.netloc})
+        connection.request('POST', '/api/' + path, body, {'Authorization': 'Bearer ' + key})
         answer = json.load(connection.getresponse())
         connection.close()
         return answer
