@@ -24,6 +24,9 @@ foreach(room support base consensus scenarios exploration conformance/etcd ledge
     add_subdirectory(${room})
   endif()
 endforeach()
+if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT SYMBOLON_SANITIZE)
+  add_subdirectory(sanitized)
+endif()
 
 set(SYMBOLON_MUTANTS "" CACHE STRING "Programs with one planted bug each, by the bugs' ids (empty: none)")
 if(SYMBOLON_MUTANTS)

@@ -1,0 +1,65 @@
+# The pure modules and the parsers, with their tests, compiled once more under AddressSanitizer and UBSan.
+
+add_library(sanitizers INTERFACE)
+target_compile_options(sanitizers INTERFACE -fsanitize=address,undefined -fno-sanitize-recover=all -D_GLIBCXX_ASSERTIONS -w)
+# The runtime of g++ 12 crashes now and then in a position-independent program, if the kernel randomises 32 bits of addresses.
+target_link_options(sanitizers INTERFACE -fsanitize=address,undefined -no-pie)
+
+# sanitize(target regex flags...): the object library <target>_sanitized, of those sources of the target that match.
+function(sanitize target regex)
+  get_target_property(directory ${target} SOURCE_DIR)
+  get_target_property(sources ${target} SOURCES)
+  list(TRANSFORM sources PREPEND ${directory}/ REGEX "^[^/$]")
+  set(chosen)
+  foreach(source IN LISTS sources)
+    string(REPLACE "${CMAKE_SOURCE_DIR}/" "" name ${source})
+    if(name MATCHES "${regex}")
+      list(APPEND chosen ${source})
+      get_source_file_property(alone ${source} DIRECTORY ${directory} SKIP_UNITY_BUILD_INCLUSION)
+      set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ${alone})
+    endif()
+  endforeach()
+  add_library(${target}_sanitized OBJECT ${chosen})
+  target_include_directories(${target}_sanitized PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
+  target_compile_definitions(${target}_sanitized PRIVATE $<TARGET_PROPERTY:${target},COMPILE_DEFINITIONS>)
+  target_compile_options(${target}_sanitized PRIVATE ${ARGN})
+  target_link_libraries(${target}_sanitized PRIVATE sanitizers)
+endfunction()
+
+# sanitized_tests(name PROGRAM target [SOURCES regex] WITH targets... [EXCEPT patterns...]): the test sanitized.<name>. It runs
+# the program's tests, or those in the sources that match, against the sanitized objects of the targets.
+function(sanitized_tests name)
+  cmake_parse_arguments(T "" "PROGRAM;SOURCES" "WITH;EXCEPT" ${ARGN})
+  sanitize(${T_PROGRAM} "${T_SOURCES}" -O0)
+  list(TRANSFORM T_WITH APPEND _sanitized)
+  get_target_property(libraries ${T_PROGRAM} LINK_LIBRARIES)
+  add_executable(sanitized_${name}_test)
+  target_link_libraries(sanitized_${name}_test PRIVATE sanitizers ${T_WITH} ${T_PROGRAM}_sanitized ${libraries})
+  # The ordinary libraries supply the rest. The objects stand before them, so their definitions win.
+  target_link_options(sanitized_${name}_test PRIVATE -Wl,--allow-multiple-definition)
+  list(JOIN T_EXCEPT : except)
+  add_test(NAME sanitized.${name} COMMAND sanitized_${name}_test --gtest_brief=1 --gtest_filter=-${except})
+  # LeakSanitizer needs ptrace, which many containers forbid.
+  set_tests_properties(sanitized.${name} PROPERTIES LABELS sanitized TIMEOUT 600
+    FAIL_REGULAR_EXPRESSION "\\] 0 tests from" ENVIRONMENT "ASAN_OPTIONS=detect_leaks=0;UBSAN_OPTIONS=print_stacktrace=1")
+endfunction()
+
+sanitize(symbolon_base . -O1)
+sanitize(symbolon_consensus . -O1)
+sanitize(symbolon_test_support . -O0)
+sanitize(symbolon_ledger . -O1)
+sanitize(symbolon_identity . -O1)
+sanitize(symbolon_http ^http/server -O0)
+sanitize(symbolon_client ^client/documents/ -O0)
+sanitize(symbolon_office ^office/import/ -O1)
+
+set(pure symbolon_base symbolon_ledger symbolon_identity)
+sanitized_tests(base PROGRAM base_test SOURCES . WITH symbolon_base)
+sanitized_tests(consensus PROGRAM consensus_test SOURCES . WITH symbolon_base symbolon_consensus symbolon_test_support
+  EXCEPT Simulation.*)
+sanitized_tests(ledger PROGRAM ledger_test SOURCES . WITH symbolon_base symbolon_ledger)
+sanitized_tests(identity PROGRAM identity_test SOURCES . WITH ${pure})
+sanitized_tests(http PROGRAM http_test SOURCES /server_test WITH symbolon_base symbolon_http
+  EXCEPT *.HasFewOpenFilesHoweverManyAsk *.SilentAndSlowClientsKeepNobodyWaiting)
+sanitized_tests(documents PROGRAM client_test SOURCES ^tests/client/documents/ WITH ${pure} symbolon_client)
+sanitized_tests(import PROGRAM office_test SOURCES ^tests/office/import/ WITH ${pure} symbolon_office)
