@@ -66,6 +66,7 @@ const std::map<std::string, RoleSet, std::less<>>& RpcRules() {
       {"/symbolon.v1.Lookup/ReadJournal", kAuditors},
       {"/symbolon.v1.LedgerReading/GetGenesis", kAnyRegistered},
       {"/symbolon.v1.LedgerReading/GetHead", kAnyRegistered},
+      {"/symbolon.v1.LedgerReading/GetCheckpoint", kAnyRegistered},
       {"/symbolon.v1.LedgerReading/GetInclusionProof", kAnyRegistered},
       {"/symbolon.v1.LedgerReading/GetConsistencyProof", kAnyRegistered},
       {"/symbolon.v1.LedgerReading/ReadEntries", kAnyRegistered},

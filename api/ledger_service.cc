@@ -34,6 +34,7 @@ class LedgerService final : public Service {
   explicit LedgerService(Runtime* runtime) : runtime_(runtime) {
     Unary("/symbolon.v1.LedgerReading/GetGenesis", &LedgerService::GetGenesis);
     Unary("/symbolon.v1.LedgerReading/GetHead", &LedgerService::GetHead);
+    Unary("/symbolon.v1.LedgerReading/GetCheckpoint", &LedgerService::GetCheckpoint);
     Unary("/symbolon.v1.LedgerReading/GetInclusionProof", &LedgerService::GetInclusionProof);
     Unary("/symbolon.v1.LedgerReading/GetConsistencyProof", &LedgerService::GetConsistencyProof);
     ServerStream("/symbolon.v1.LedgerReading/ReadEntries", &LedgerService::ReadEntries);
@@ -49,6 +50,15 @@ class LedgerService final : public Service {
                                     v1::GetHeadReply* reply) {
     auto newest = runtime_->backend->Head();
     if (newest.ok()) Write(*std::move(newest), reply);
+    return Answer(context, ToGrpc(newest.status()));
+  }
+
+  grpc::ServerUnaryReactor* GetCheckpoint(grpc::CallbackServerContext* context, v1::GetCheckpointRequest*,
+                                          v1::GetCheckpointReply* reply) {
+    auto newest = runtime_->backend->Head();
+    if (newest.ok() && newest->checkpoint.empty())
+      newest = absl::UnavailableError("no checkpoint yet: ask again");
+    if (newest.ok()) reply->set_checkpoint(std::move(newest->checkpoint));
     return Answer(context, ToGrpc(newest.status()));
   }
 

@@ -23,6 +23,7 @@ absl::StatusOr<Json> AnnounceProposal(const Console& console, const MembersNow& 
               {"says", proposed.says},
               {"warnings", proposed.warnings},
               {"registry_version", now.trust.membership().version},
+              {"stewards_needed", now.trust.registry().steward_threshold},
               {"who_must_sign", proposed.who_must_sign}};
 }
 

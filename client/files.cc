@@ -7,11 +7,13 @@
 #include <set>
 #include <utility>
 
+#include "base/format0.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/json.h"
 #include "files/atomic_file.h"
+#include "ledger/entries/entry_header.h"
 
 namespace symbolon {
 namespace {
@@ -46,6 +48,12 @@ absl::StatusOr<Json> ParseTrust(const Bytes& text) {
 absl::StatusOr<Bytes> BytesIn(const Json& json) {
   if (!json.is_string()) return absl::InvalidArgumentError("is not base64");
   return FromBase64(json.get_ref<const std::string&>());
+}
+
+// Format 0 gave configurations the number that tags have now, and tags are in no bundle.
+bool IsFormat0Configuration(const Json& item) {
+  const auto entry = ledger::DecodeEntryHeader(BytesIn(item).value_or(""));
+  return entry.ok() && entry->rules == 0 && entry->kind == ledger::Kind::kTags;
 }
 
 bool IsNewer(const ledger::Trust& a, const ledger::Trust& b) {
@@ -99,6 +107,11 @@ absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file) {
   if (!trust.ok()) return Annotate(trust.status(), file + ": field genesis");
   const Json membership = json->value("membership", Json::array());
   if (!membership.is_array()) return absl::InvalidArgumentError(file + ": field membership: is not a list");
+  if (std::any_of(membership.begin(), membership.end(), IsFormat0Configuration)) {
+    return absl::InvalidArgumentError(
+        file + ": " +
+        Format0Message("a trust bundle", "get that of the new network (symbolon member trust)"));
+  }
   for (const Json& item : membership) {
     const absl::StatusOr<Bytes> header = BytesIn(item);
     const absl::Status followed = header.ok() ? trust->Follow(*header) : header.status();

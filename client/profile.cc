@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "base/format0.h"
 #include "base/status_macros.h"
 #include "base/toml_table.h"
 #include "client/files.h"
@@ -27,6 +28,11 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   p.note = std::move(note);
   ASSIGN_OR_RETURN(p.agency, top.String("agency"));
   ASSIGN_OR_RETURN(p.role, top.String("role"));
+  if (top.Table("node").ok()) {
+    return absl::InvalidArgumentError(
+        file + ": " +
+        Format0Message("a client profile", "use a profile of the new network (symbolon network init)"));
+  }
   if (top.Has("node")) {
     ASSIGN_OR_RETURN(p.node, top.String("node"));
   }

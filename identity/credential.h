@@ -40,4 +40,16 @@ absl::StatusOr<std::string> WriteCredential(const Credential& credential);
 // statement. Copies of values and secret that were made on the way are wiped, but for the parser's own buffers.
 absl::StatusOr<Credential> ReadCredential(std::string_view json);
 
+// What a credential of format 0 says (docs/compatibility.md#format-0).
+struct Format0Credential {
+  Record record;
+  Digest network{};
+  std::string issuer{};
+  uint64_t attestation_number = 0;
+};
+
+// As ReadCredential. Also InvalidArgument unless the attributes and the secret lead to the commitment root of the batch in the
+// file's receipt. Verifies no signature.
+absl::StatusOr<Format0Credential> ReadFormat0Credential(std::string_view json);
+
 }  // namespace symbolon::identity

@@ -6,15 +6,20 @@
 #include <set>
 
 #include "base/encoding.h"
+#include "base/format0.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "identity/credential.h"
+#include "identity/record_tree.h"
+#include "ledger/proofs/receipt.h"
 
 namespace symbolon::identity {
 namespace {
 
 using nlohmann::json;
 using nlohmann::ordered_json;
+
+constexpr char kCredentialOfFormat0[] = "symbolon-credential/v1";
 
 absl::Status Refuse(const std::string& field, const std::string& why) {
   return absl::InvalidArgumentError(fmt::format("credential: field {}: {}", field, why));
@@ -98,13 +103,13 @@ absl::StatusOr<json> Parse(std::string_view text) {
   }
 }
 
-absl::Status CheckFields(const json& document) {
-  static const std::set<std::string> kFields = {"format",     "network", "record_type", "record_version",
-                                                "attributes", "secret",  "statement"};
+// `fields` are those of its format alone.
+absl::Status CheckFields(const json& document, std::set<std::string> fields) {
+  fields.insert({"format", "network", "record_type", "record_version", "attributes", "secret"});
   for (const auto& [name, value] : document.items()) {
-    if (!kFields.contains(name)) return Refuse(Printable(name), "is not a field of a credential");
+    if (!fields.contains(name)) return Refuse(Printable(name), "is not a field of a credential");
   }
-  for (const std::string& name : kFields) {
+  for (const std::string& name : fields) {
     if (!document.contains(name)) return Refuse(name, "is missing");
   }
   return absl::OkStatus();
@@ -198,6 +203,32 @@ absl::StatusOr<ledger::SignedStatement> ReadStatement(const json& document, cons
   return statement;
 }
 
+bool IsOfFormat0(const json& document) {
+  return document.contains("format") && document.at("format") == kCredentialOfFormat0;
+}
+
+// A receipt of format 0 begins with an entry header as it is today. The proof behind it is not needed.
+absl::StatusOr<ledger::EntryHeader> ReadFormat0Entry(const json& document) {
+  ASSIGN_OR_RETURN(const std::string_view text, Text(document, "receipt"));
+  const Bytes receipt = FromBase64(text).value_or("");
+  Reader in(receipt, "receipt");
+  in.Label("symbolon/receipt/v1");
+  auto entry = ledger::DecodeEntryHeader(in.Vec16("entry header"));
+  if (!entry.ok() || entry->kind != ledger::Kind::kBatch) return Refuse("receipt", "is damaged");
+  return entry;
+}
+
+absl::StatusOr<std::vector<Digest>> ReadFormat0Path(const json& document) {
+  const json& hashes = document.at("commitment_path");
+  if (!hashes.is_array()) return Refuse("commitment_path", "must be an array");
+  std::vector<Digest> path;
+  for (const json& hash : hashes) {
+    ASSIGN_OR_RETURN(path.emplace_back(),
+                     Hash("commitment_path", hash.is_string() ? hash.get<std::string>() : ""));
+  }
+  return path;
+}
+
 ordered_json AttributesToJson(const Record& record) {
   ordered_json attributes = ordered_json::object();
   for (const Slot& slot : record.type->slots) {
@@ -250,7 +281,12 @@ absl::StatusOr<std::string> WriteCredential(const Credential& credential) {
 absl::StatusOr<Credential> ReadCredential(std::string_view text) {
   ASSIGN_OR_RETURN(json document, Parse(text));
   const WipeStringsOnExit wipe(document);
-  RETURN_IF_ERROR(CheckFields(document));
+  if (IsOfFormat0(document)) {
+    return absl::InvalidArgumentError(Format0Message(
+        "a credential",
+        "its issuer attests the record anew with `symbolon records import`, and hands out a new one"));
+  }
+  RETURN_IF_ERROR(CheckFields(document, {"statement"}));
   ASSIGN_OR_RETURN(const std::string_view format, Text(document, "format"));
   if (format != kCredentialFormat) {
     return Refuse("format", fmt::format("this program reads \"{}\"", kCredentialFormat));
@@ -263,6 +299,33 @@ absl::StatusOr<Credential> ReadCredential(std::string_view text) {
   ASSIGN_OR_RETURN(credential.secret, ReadSecret(document));
   ASSIGN_OR_RETURN(credential.statement, ReadStatement(document, *type));
   return credential;
+}
+
+absl::StatusOr<Format0Credential> ReadFormat0Credential(std::string_view text) {
+  ASSIGN_OR_RETURN(json document, Parse(text));
+  const WipeStringsOnExit wipe(document);
+  if (!IsOfFormat0(document))
+    return Refuse("format", fmt::format("is not \"{}\", format 0", kCredentialOfFormat0));
+  RETURN_IF_ERROR(CheckFields(document, {"position", "commitment_path", "receipt"}));
+  ASSIGN_OR_RETURN(const RecordType* type, Type(document));
+  Format0Credential old{Record(*type)};
+  RETURN_IF_ERROR(ReadAttributes(document, old.record));
+  ASSIGN_OR_RETURN(const std::string_view network, Text(document, "network"));
+  ASSIGN_OR_RETURN(old.network, Hash("network", network));
+  ASSIGN_OR_RETURN(const RecordSecret secret, ReadSecret(document));
+  ASSIGN_OR_RETURN(const uint32_t position, Number(document, "position", ledger::kMaxBatchCount - 1));
+  ASSIGN_OR_RETURN(const std::vector<Digest> path, ReadFormat0Path(document));
+  ASSIGN_OR_RETURN(const ledger::EntryHeader entry, ReadFormat0Entry(document));
+  ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(entry.payload));
+  ASSIGN_OR_RETURN(const RecordTree tree, RecordTree::Build(old.record, secret));
+  if (batch.header.network != old.network ||
+      ledger::CheckCommitment(batch.header, position, tree.commitment(), path).has_value()) {
+    return absl::InvalidArgumentError(
+        "credential: does not fit its own commitment, so it was altered or damaged");
+  }
+  old.issuer = batch.header.issuer;
+  old.attestation_number = entry.first_attestation_number + position;
+  return old;
 }
 
 }  // namespace symbolon::identity

@@ -1,6 +1,7 @@
 #include "identity/presentation.h"
 
 #include "base/encoding.h"
+#include "base/format0.h"
 #include "base/labels.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -111,6 +112,9 @@ absl::StatusOr<Presentation> DecodePresentationText(std::string_view text) {
   } else if (text.starts_with("\x89PNG") || text.starts_with("\xff\xd8") || text.starts_with("%PDF")) {
     return PresentationError(
         "this is a picture: let a scanner read its code, or `zbarimg --raw -q FILE | symbolon verify -`");
+  } else if (text.starts_with("symbolon-presentation-v1:")) {
+    return PresentationError(Format0Message(
+        "a presentation", "it is not shown to be forged. Its holder needs a new credential from the issuer"));
   } else if (text.starts_with('{')) {
     return PresentationError(
         "this looks like a credential, which is the holder's secret: show what `present` makes of it");

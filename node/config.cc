@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "api/tls.h"
+#include "base/format0.h"
 #include "base/status_macros.h"
 #include "base/toml_table.h"
 #include "files/atomic_file.h"
@@ -221,6 +222,10 @@ absl::Status ReadWitnesses(const TomlTable& top, Config& config) {
 
 absl::StatusOr<Config> ParseConfig(const std::string& text, const std::string& file_name) {
   ASSIGN_OR_RETURN(const TomlTable top, TomlTable::Parse(text, file_name));
+  if (top.Has("ledger")) {
+    return top.Error("ledger",
+                     Format0Message("a configuration", "found a new network (symbolon network init)"));
+  }
   RETURN_IF_ERROR(top.OnlyThese(
       {"node",        "name",          "agency",    "genesis",       "data_dir",  "listen",
        "certificate", "private_key",   "log_key",   "cosigning_key", "log_level", "verify_at_start",

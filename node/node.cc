@@ -13,6 +13,7 @@
 #include "node/certificates.h"
 #include "node/mirroring/follower.h"
 #include "node/running_node.h"
+#include "storage/place.h"
 
 namespace symbolon::node {
 namespace {
@@ -65,6 +66,7 @@ absl::StatusOr<std::unique_ptr<Node>> Node::Start(NodeOptions options) {
 
 absl::Status Node::CheckConfig(const std::string& file) {
   ASSIGN_OR_RETURN(const Config config, LoadConfig(file));
+  RETURN_IF_ERROR(storage::CheckFormat(config.data_dir));
   ASSIGN_OR_RETURN(const NodeFiles files, LoadNodeFiles(config));
   RETURN_IF_ERROR(CheckCertificates(config, files, std::time(nullptr)));
   if (config.http.listen_address.empty()) return absl::OkStatus();

@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "storage/disk/disk.h"
+#include "storage/store_stamp.h"
 
 namespace symbolon::storage {
 namespace {
@@ -38,7 +39,14 @@ absl::StatusOr<Bytes> Describe(const std::string& dir) {
 
 }  // namespace
 
+// What else is wrong with the stamp is said when the store is opened.
+absl::Status CheckFormat(const std::string& dir) {
+  const absl::Status read = ReadStamp(*OperatingSystemDisk(), dir + "/STORE").status();
+  return absl::IsFailedPrecondition(read) ? read : absl::OkStatus();
+}
+
 absl::Status CheckPlace(const std::string& dir, bool moved) {
+  RETURN_IF_ERROR(CheckFormat(dir));
   bool here = true;
   if (files::FileExists(PlacePath(dir))) {
     ASSIGN_OR_RETURN(const Bytes last, files::ReadWholeFile(PlacePath(dir), kMaxPlaceSize));

@@ -12,6 +12,9 @@
 
 namespace symbolon::storage {
 
+// FailedPrecondition, with what to do, when `dir` has a store of another format. Only reads.
+absl::Status CheckFormat(const std::string& dir);
+
 // Before the store in `dir` is opened. FailedPrecondition, with what to do, when the folder is a copy, or was
 // moved to another disk. `moved`: somebody says that it was moved, and then that must be so. A store that no
 // node has run on has no place yet.

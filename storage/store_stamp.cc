@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "base/encoding.h"
+#include "base/format0.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 
@@ -15,6 +16,7 @@ namespace symbolon::storage {
 namespace {
 
 constexpr size_t kMaxStampSize = 4096;
+constexpr uint32_t kStoreOfFormat0 = 1;
 
 // Takes "<name> <value>\n" off the front.
 std::optional<std::string_view> TakeField(std::string_view* text, std::string_view name) {
@@ -54,6 +56,13 @@ absl::StatusOr<Stamp> ReadStamp(const Disk& disk, const std::string& path) {
   const auto format = ParseNumber<uint32_t>(TakeField(&text, "symbolon-store"));
   if (!format) return absl::DataLossError(fmt::format("{} is damaged or no stamp of a store", path));
   stamp.format = *format;
+  if (stamp.format == kStoreOfFormat0) {
+    return absl::FailedPreconditionError(
+        fmt::format("{} (store format {}): {}", path, stamp.format,
+                    Format0Message("a data folder",
+                                   "only that version's programs read it. Found a new network, and attest "
+                                   "the records anew with `symbolon records import`")));
+  }
   if (stamp.format != kStoreFormat) {
     return absl::FailedPreconditionError(
         fmt::format("{}: the store has format {}, this program knows format {}: use the program version that "

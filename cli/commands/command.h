@@ -36,6 +36,7 @@ void AddRecords(CLI::App& app, Context& context);
 void AddVault(CLI::App& records, Context& context);        // of `records`
 void AddTag(CLI::App& records, Context& context);          // likewise
 void AddCertificate(CLI::App& records, Context& context);  // likewise
+void AddImport(CLI::App& records, Context& context);       // likewise
 void AddOffice(CLI::App& app, Context& context);
 void AddPresent(CLI::App& app, Context& context);
 void AddVerify(CLI::App& app, Context& context);

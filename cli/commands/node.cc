@@ -48,6 +48,7 @@ Json ToJson(const api::NodeState& s) {
           {"applied_index", s.applied_index},
           {"attestations", s.attestation_count},
           {"head_size", s.head_size},
+          {"checkpoint_size", s.head_size},
           {"head_time", s.head_size == 0 ? Json(nullptr) : Json(TimeText(s.head_time_ms))},
           {"voters", s.voters},
           {"voters_reachable", s.voters_reachable},

@@ -114,6 +114,10 @@ std::string Rows(uint64_t count, const char* one, const char* many) {
 // "Born: bad_date in 200 rows (lines 2, 3, 5, ...)", and what to do about it.
 void PrintSums(const Console& console, const std::vector<office::ReasonSum>& sums) {
   for (const office::ReasonSum& sum : sums) {
+    if (sum.rows == 0) {
+      console.Line("  " + sum.why);
+      continue;
+    }
     console.Line(fmt::format("  {}{}{} in {} ({} {})", sum.column, sum.column.empty() ? "" : ": ", sum.reason,
                              Rows(sum.rows, "row", "rows"), sum.rows == 1 ? "line" : "lines", sum.lines));
     console.Line("    " + sum.why);
@@ -275,6 +279,7 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
     console.Good(Rows(s.rows, "row is good", "rows are good"));
   } else {
     PrintResult(console, s);
+    if (!o.publish.out.empty()) console.Line("  credentials in " + o.publish.out);
     const absl::Status kept =
         office::RememberMapping(o.office.profile, o.publish.file, o.publish.mapping_file);
     if (!kept.ok()) console.Note("the mapping is not remembered: " + std::string(kept.message()));
@@ -303,6 +308,8 @@ void AddPublish(CLI::App& app, Context& context) {
       ->check(CLI::Range(1, 200));
   publish->add_option("--type", o->publish.record_type, "Record type, as a check against the mapping's");
   AddOfficeOptions(*publish, o->office);
+  publish->add_option("--out", o->publish.out,
+                      "Also write each row's credential into this folder, for its holder");
   publish->add_option("--batch-size", o->publish.batch_size, "Records per signed batch")
       ->capture_default_str()
       ->check(CLI::Range(1, 4096));

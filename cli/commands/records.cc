@@ -398,6 +398,7 @@ void AddRecords(CLI::App& app, Context& context) {
   AddCertificate(*records, context);
   AddVault(*records, context);
   AddTag(*records, context);
+  AddImport(*records, context);
 }
 
 }  // namespace symbolon::cli

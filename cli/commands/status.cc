@@ -2,21 +2,26 @@
 
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "cli/office.h"
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/status_change.h"
+#include "files/atomic_file.h"
+#include "office/publish/set_status.h"
 
 namespace symbolon::cli {
 namespace {
 
 struct StatusOptions {
   std::vector<uint64_t> attestations;
-  std::string profile = "client.toml";
+  OfficeOptions office;
   bool linearizable = false;
+  std::string status;  // to be set
+  std::optional<uint64_t> successor;
 };
 
 absl::StatusOr<ExitCode> Get(const Console& console, const StatusOptions& o) {
-  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile, Remark));
+  ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.office.profile, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   api::Freshness freshness;
   if (o.linearizable) freshness.mode = api::Freshness::Mode::kLinearizable;
@@ -37,16 +42,61 @@ absl::StatusOr<ExitCode> Get(const Console& console, const StatusOptions& o) {
   return kOk;
 }
 
+absl::StatusOr<api::Submitted> SendChanges(const Console& console, const OfficeOptions& options,
+                                           const std::vector<ledger::StatusChange>& changes) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options.profile, Remark));
+  if (files::FileExists(profile.vault_file)) {
+    ASSIGN_OR_RETURN(const Office office, OpenOffice(console, options, OfficeNeeds::kRegistrar));
+    return office::SetStatus(*office.registrar, *office.vault, changes);
+  }
+  ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
+  return SubmitStatusChange(profile, *client, trust, changes);
+}
+
+absl::StatusOr<ExitCode> SetStatuses(const Console& console, const StatusOptions& o) {
+  const ledger::Status status = o.status == "valid"     ? ledger::Status::kValid
+                                : o.status == "revoked" ? ledger::Status::kRevoked
+                                                        : ledger::Status::kSuspended;
+  std::vector<ledger::StatusChange> changes;
+  for (const uint64_t number : o.attestations) changes.push_back({number, status, o.successor});
+  ASSIGN_OR_RETURN(const api::Submitted submitted, SendChanges(console, o.office, changes));
+  console.Good(fmt::format("{} {} in entry {}", changes.size() == 1 ? "attestation is" : "attestations are",
+                           o.status, submitted.entry_index));
+  console.Object({{"ok", true},
+                  {"attestation_numbers", o.attestations},
+                  {"status", o.status},
+                  {"entry_index", submitted.entry_index},
+                  {"existing", submitted.existing}});
+  return kOk;
+}
+
 }  // namespace
 
 void AddStatus(CLI::App& app, Context& context) {
   auto o = std::make_shared<StatusOptions>();
-  CLI::App* status = app.add_subcommand("status", "Query the revocation status of attestations");
-  status->add_option("NUMBER", o->attestations, "Attestation numbers")->required();
-  status->add_option("--profile", o->profile, "Client profile")->capture_default_str();
-  status->add_flag("--linearizable", o->linearizable,
-                   "Linearizable read: include every change acknowledged so far");
-  OnRun(status, context, [=](const Console& console) { return Get(console, *o); });
+  CLI::App* status = app.add_subcommand("status", "Query or change the revocation status of attestations");
+  status->require_subcommand(0, 1);
+  CLI::App* get = status->add_subcommand("get", "Query it: the same as `status NUMBER`");
+  for (CLI::App* command : {status, get}) {
+    command->add_option("NUMBER", o->attestations, "Attestation numbers");
+    command->add_option("--profile", o->office.profile, "Client profile")->capture_default_str();
+    command->add_flag("--linearizable", o->linearizable,
+                      "Linearizable read: include every change acknowledged so far");
+  }
+  CLI::App* set =
+      status->add_subcommand("set", "Revoke, suspend or reinstate your own attestations, without asking");
+  set->add_option("STATUS", o->status, "Revoked is final")
+      ->required()
+      ->check(CLI::IsMember({"valid", "revoked", "suspended"}));
+  set->add_option("NUMBER", o->attestations, "Attestation numbers, at most 1024")->required();
+  set->add_option("--successor", o->successor, "With revoked: the attestation that takes their place");
+  AddOfficeOptions(*set, o->office);
+  OnRun(status, context, [=](const Console& console) {
+    if (o->attestations.empty())
+      throw CLI::RequiredError("NUMBER");  // the parser would not look for `set` otherwise
+    return set->parsed() ? SetStatuses(console, *o) : Get(console, *o);
+  });
 }
 
 }  // namespace symbolon::cli

@@ -27,6 +27,7 @@ struct VerifyArguments {
   std::string trust = "trust.json";
   std::string or_offline;  // a trust bundle
   bool linearizable = false;
+  bool require_status = false;
   uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / kMsPerSecond;
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
   size_t signatures = 0;
@@ -74,7 +75,8 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
   console.Object(PaperJson(paper));
   if (const std::string next = NextStep(result, o.offline || paper.fell_back); !next.empty())
     console.Line("  next: " + next);
-  return ExitCodeOf(result.answer());
+  const ExitCode code = ExitCodeOf(result.answer());
+  return o.require_status && code != kOk ? kNotVerified : code;
 }
 
 // A file with a code on each line. When the node cannot be asked any more, the whole file can be checked again.
@@ -188,6 +190,8 @@ void AddVerify(CLI::App& app, Context& context) {
       ->add_flag("--linearizable", o->linearizable,
                  "Linearizable read: include every change acknowledged so far")
       ->excludes(offline);
+  verify->add_flag("--require-status", o->require_status,
+                   "Exit with 1 for all that is not verified, also when only the status is unknown");
   verify->add_option("--max-age", o->max_age_seconds, "Maximum age of the status proof, in seconds")
       ->check(CLI::Range(uint64_t{0}, kMaxAgeDays * 86400))
       ->capture_default_str();

@@ -15,6 +15,7 @@
 #include "client/connect.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
+#include "storage/place.h"
 
 namespace symbolon::cli {
 namespace {
@@ -206,6 +207,7 @@ absl::StatusOr<std::vector<NodeFolder>> NetworkUp(const Path& network) {
     return absl::NotFoundError(
         fmt::format("{} has no node to start: symbolon network add-node makes one", network.string()));
   }
+  for (const NodeFolder& node : nodes) RETURN_IF_ERROR(storage::CheckFormat((node.dir / "data").string()));
   for (const NodeFolder& node : nodes) RETURN_IF_ERROR(StartIn(node.dir));
   RETURN_IF_ERROR(WaitForLeaderOf(nodes, kReadyTimeoutMs, /*leader_is_here=*/false).status());
   std::vector<NodeFolder> out;

@@ -58,6 +58,7 @@ Json AuditJson(const Audited& audit) {
                {"accepted_entries", r.accepted},
                {"rejected_entries", rejected},
                {"attestations_by_issuer", r.by_issuer},
+               {"seals", 0},  // only a ledger of format 0 has entries of this kind
                {"registry_version", r.registry_version},
                {"root", ToHex(r.root)},
                {"status_root", ToHex(r.status_root)},

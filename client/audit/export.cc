@@ -5,6 +5,7 @@
 #include <cstring>
 #include <filesystem>
 
+#include "base/format0.h"
 #include "base/status_macros.h"
 #include "client/audit/export_writer.h"
 #include "client/audit/members_in_entries.h"
@@ -23,6 +24,16 @@ constexpr size_t kMaxHeadBytes = 1 << 20;
 constexpr size_t kMaxMembershipBytes = 256 << 20;
 constexpr size_t kMaxBundleBytes = ledger::kTileWidth * (2 + ledger::kMaxEntryHeaderSize);
 constexpr size_t kMaxBodyBytes = 16 << 20;
+
+// It has no head, and seals among its first entries. An export of today that has lost its head has none.
+bool IsFormat0Export(const path& folder) {
+  if (files::FileExists(folder / "head")) return false;
+  for (uint32_t width = ledger::kTileWidth; width > 0; --width) {
+    const auto bundle = files::ReadWholeFile(folder / ledger::EntriesPath(0, width), kMaxBundleBytes);
+    if (bundle.ok()) return bundle->find("symbolon/seal/v1") != Bytes::npos;
+  }
+  return false;
+}
 
 // The entries of a bundle that is none, as far as they can be told apart. At least one of them is not what it was.
 std::vector<Bytes> DamagedBundle(ByteView bytes, uint32_t count) {
@@ -75,6 +86,11 @@ absl::StatusOr<ExportSummary> ExportFromNode(const Observer& observer, const Cli
 }
 
 absl::StatusOr<ExportReader> ExportReader::Open(const std::string& folder) {
+  if (IsFormat0Export(folder)) {
+    return absl::InvalidArgumentError(
+        folder + ": " +
+        Format0Message("an export", "audit it with that version's `symbolon audit --bundle`"));
+  }
   ExportReader reader;
   reader.folder_ = folder;
   ASSIGN_OR_RETURN(reader.genesis_, files::ReadWholeFile(path(folder) / "genesis", kMaxGenesisBytes));

@@ -86,6 +86,8 @@ absl::StatusOr<Json> DescribeProposal(const ProposalFile& file, const ledger::Me
       {"action", std::visit(ActionParts{*members.registry}, proposal.action)},
       {"registry_version", proposal.registry_version},
       {"signed_by", signed_by},
+      {"signatures", count.good.size()},
+      {"stewards_needed", members.registry->steward_threshold},
       {"missing", std::max(count.missing, count.missing_new)},
       {"who_must_sign", WhoMustSign(count)},
       {"problem", is_possible ? "" : WhyNot(now, proposal.action, verdict)},

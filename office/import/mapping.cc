@@ -41,7 +41,12 @@ absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
 }
 
 absl::Status ReadCsv(const TomlTable& csv, Mapping& mapping) {
-  RETURN_IF_ERROR(csv.OnlyThese({"encoding", "delimiter"}));
+  RETURN_IF_ERROR(csv.OnlyThese({"encoding", "delimiter", "key"}));
+  // Mappings of format 0 name it. The vault knows a record by no other.
+  const std::string number(mapping.type->slots[mapping.type->key_slot].name);
+  ASSIGN_OR_RETURN(const std::string key, csv.StringOr("key", number));
+  if (key != number)
+    return csv.Error("key", "can only be " + number + ", which must be unique: delete this line");
   ASSIGN_OR_RETURN(mapping.table.encoding, csv.StringOr("encoding", "utf-8"));
   if (!TextDecoder::Knows(mapping.table.encoding))
     return csv.Error("encoding", "is not a known text encoding");
@@ -308,11 +313,7 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
                                   "csv", "placeholders", "fields"}));
   Mapping mapping;
   RETURN_IF_ERROR(ReadType(file, mapping));
-  if (!file.Has("keep_years")) {
-    return file.Error("keep_years",
-                      "is missing: for how many years does your law allow you to keep these records?");
-  }
-  ASSIGN_OR_RETURN(const int64_t years, file.Integer("keep_years", 1, 200));
+  ASSIGN_OR_RETURN(const int64_t years, file.IntegerOr("keep_years", 1, 200, 0));
   mapping.keep_years = static_cast<uint64_t>(years);
   ASSIGN_OR_RETURN(const TomlTable csv,
                    file.Has("csv") ? file.Table("csv") : TomlTable::Parse("", file_name));

@@ -50,7 +50,7 @@ struct FieldMapping {
 
 struct Mapping {
   const identity::RecordType* type = nullptr;
-  uint64_t keep_years = 0;  // then the office erases the records
+  uint64_t keep_years = 0;  // then the office erases the records; 0: never
   TableSettings table;
   std::vector<std::string> placeholders;  // texts that mean "none", as CanonicalText() gives them
   std::vector<FieldMapping> fields;       // in slot order, at most one for each slot; all that a record needs

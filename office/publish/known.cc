@@ -27,14 +27,6 @@ Same HaveSameDate(const identity::Record& a, const identity::Record& b, ValueTyp
   return same;
 }
 
-// A name or a date of birth may be corrected, but who has neither in common is somebody else. Where dates of birth are
-// unknown, those of the registration tell.
-bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
-  if (NameWords(a) == NameWords(b)) return true;
-  const Same born = HaveSameDate(a, b, ValueType::kBirthDate);
-  return (born == Same::kUnknown ? HaveSameDate(a, b, ValueType::kDate) : born) == Same::kYes;
-}
-
 // None if the record that is held is about somebody else.
 std::optional<Comparison> CompareWith(HeldRecord held, uint64_t id, identity::Record& record) {
   identity::Record kept = record;
@@ -79,7 +71,47 @@ std::string WhatIsLost(const Lost& lost) {
   return fmt::format("{}", fmt::join(all, " "));
 }
 
+// A spreadsheet may have removed zeros, so 0012 and 12 are the same record if they are about the same person. Otherwise they
+// are two, since some registers count that way.
+absl::StatusOr<Comparison> CompareByNumber(Vault& vault, identity::Record& record, ByteView number) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.WithNumber(*record.type, number));
+  std::vector<std::pair<uint64_t, HeldRecord>> other_zeros;
+  Comparison otherwise;
+  for (const uint64_t id : ids) {
+    absl::StatusOr<HeldRecord> held = vault.Record(id);
+    if (absl::IsNotFound(held.status())) {  // erased: nobody knows whose it was
+      if (otherwise.known == Known::kNew) otherwise = {Known::kEnded, id, {}};
+      continue;
+    }
+    RETURN_IF_ERROR(held.status());
+    if (held->number != number) {
+      other_zeros.emplace_back(id, *std::move(held));
+      continue;
+    }
+    const bool valid = held->standing == Standing::kValid;
+    std::optional<Comparison> found = CompareWith(*std::move(held), id, record);
+    if (found) return *std::move(found);
+    if (valid) otherwise = {Known::kOtherPerson, id, {}};
+  }
+  for (auto& [id, held] : other_zeros) {
+    std::optional<Comparison> found = CompareWith(std::move(held), id, record);
+    if (found) return *std::move(found);
+  }
+  return otherwise;
+}
+
 }  // namespace
+
+uint64_t KeepUntilMs(uint64_t keep_years) {
+  return keep_years == 0 ? INT64_MAX : NowMs() + keep_years * kMsPerYear;  // SQLite's integers have a sign
+}
+
+// Where dates of birth are unknown, those of the registration tell.
+bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
+  if (NameWords(a) == NameWords(b)) return true;
+  const Same born = HaveSameDate(a, b, ValueType::kBirthDate);
+  return (born == Same::kUnknown ? HaveSameDate(a, b, ValueType::kDate) : born) == Same::kYes;
+}
 
 std::string WhenSigned(const Lost& lost) {
   std::vector<std::string> times;
@@ -127,33 +159,17 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
   return begun;
 }
 
-// A spreadsheet may have removed zeros, so 0012 and 12 are the same record if they are about the same person. Otherwise they
-// are two, since some registers count that way.
+// A credential of format 0 has its number without the parts. What was not valid there, and is not in the vault, has ended.
 absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number) {
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.WithNumber(*record.type, number));
-  std::vector<std::pair<uint64_t, HeldRecord>> other_zeros;
-  Comparison otherwise;
-  for (const uint64_t id : ids) {
-    absl::StatusOr<HeldRecord> held = vault.Record(id);
-    if (absl::IsNotFound(held.status())) {  // erased: nobody knows whose it was
-      if (otherwise.known == Known::kNew) otherwise = {Known::kEnded, id, {}};
-      continue;
-    }
-    RETURN_IF_ERROR(held.status());
-    if (held->number != number) {
-      other_zeros.emplace_back(id, *std::move(held));
-      continue;
-    }
-    const bool valid = held->standing == Standing::kValid;
-    std::optional<Comparison> found = CompareWith(*std::move(held), id, record);
-    if (found) return *std::move(found);
-    if (valid) otherwise = {Known::kOtherPerson, id, {}};
-  }
-  for (auto& [id, held] : other_zeros) {
-    std::optional<Comparison> found = CompareWith(std::move(held), id, record);
-    if (found) return *std::move(found);
-  }
-  return otherwise;
+  ASSIGN_OR_RETURN(Comparison found, CompareByNumber(vault, record, number));
+  if (found.known != Known::kNew) return found;
+  const Bytes canonical = record.values[record.type->key_slot].value_or("");
+  ASSIGN_OR_RETURN(const std::optional<ledger::Status> old, vault.StatusInFormat0(*record.type, canonical));
+  if (!old) return found;
+  ASSIGN_OR_RETURN(found, CompareByNumber(vault, record, canonical));
+  if (found.known == Known::kOtherPerson) return Comparison();
+  if (found.known == Known::kNew && old != ledger::Status::kValid) found.known = Known::kEnded;
+  return found;
 }
 
 absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number) {

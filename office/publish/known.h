@@ -15,6 +15,9 @@ namespace symbolon::office {
 // Of `keep_years`, for which the law allows an office to keep its records.
 inline constexpr uint64_t kMsPerYear = uint64_t{31'556'952} * 1000;
 
+// When the records that are published now will be erased. With 0 years, never.
+uint64_t KeepUntilMs(uint64_t keep_years);
+
 struct Begun {
   uint64_t expired = 0;                 // records that were erased because their time is over
   std::vector<PublishedBatch> batches;  // of earlier programs
@@ -56,6 +59,9 @@ struct Comparison {
   std::optional<HeldRecord> before;  // the same, if it is valid
   bool kept_by_hand = false;         // the register still has what was corrected here
 };
+
+// A name or a date of birth may be corrected, but who has neither in common is somebody else.
+bool IsSamePerson(const identity::Record& a, const identity::Record& b);
 
 // `number` is that of the record, with its parts. What was corrected by hand since the register was written stays, also in
 // `record`.

@@ -12,6 +12,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/publish/credential_folder.h"
 #include "office/publish/file_source.h"
 #include "office/publish/known.h"
 #include "office/publish/survey.h"
@@ -101,7 +102,7 @@ class Publisher {
   }
 
   absl::Status PublishRows(const Mapping& mapping, const Survey& survey) {
-    keep_until_ms_ = NowMs() + mapping.keep_years * kMsPerYear;
+    keep_until_ms_ = KeepUntilMs(mapping.keep_years);
     ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
     ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
     ImportedRow row;
@@ -114,7 +115,9 @@ class Publisher {
     }
     if (source->Finish() != survey.digest) return FileChanged();
     if (!gathered_.empty()) RETURN_IF_ERROR(PublishGathered());
-    return registrar_.TellDecisions();
+    RETURN_IF_ERROR(registrar_.TellDecisions());
+    if (options_.out.empty()) return absl::OkStatus();
+    return WriteCredentialFolder(registrar_.profile(), vault_, ids_, options_.out);
   }
 
  private:
@@ -148,6 +151,7 @@ class Publisher {
     if (known == Known::kUnchanged) {
       ASSIGN_OR_RETURN(const bool counted, WasFinishedNow(*found.newest));
       if (!counted) ++summary_.unchanged;
+      if (!options_.out.empty()) ids_.push_back(*found.newest);
     }
     if (ended) ++summary_.ended;
     if (known == Known::kUnchanged || left_out) return absl::OkStatus();
@@ -165,6 +169,10 @@ class Publisher {
                      registrar_.Attest(std::exchange(gathered_, {}), keep_until_ms_));
     summary_.attested += batch.count;
     summary_.batches.push_back(batch);
+    if (!options_.out.empty()) {
+      ASSIGN_OR_RETURN(const uint64_t end, vault_.NextId());  // nobody else has had the key since
+      for (uint64_t id = end - batch.count; id < end; ++id) ids_.push_back(id);
+    }
     return LetOthersWork();
   }
 
@@ -173,13 +181,14 @@ class Publisher {
   const PublishOptions& options_;
   std::vector<uint64_t> brought_back_;    // lines of records that had ended
   std::vector<PublishedBatch> finished_;  // that earlier runs had begun
+  std::vector<uint64_t> ids_;             // of the rows, if their credentials are wanted
   uint64_t checked_ = 0;
   uint64_t keep_until_ms_ = 0;
   std::vector<HeldRecord> gathered_;  // for the next batch
   PublishSummary summary_;
 };
 
-void Report(Survey& survey, PublishSummary& summary) {
+void Report(Survey& survey, const Mapping& mapping, PublishSummary& summary) {
   summary.rows = survey.good;
   summary.refused = survey.bad;
   summary.refusals = std::move(survey.refusals);
@@ -187,13 +196,19 @@ void Report(Survey& survey, PublishSummary& summary) {
   summary.odd = std::move(survey.odd);
   summary.warnings = std::move(survey.warnings);
   summary.examples = std::move(survey.examples);
+  if (mapping.keep_years == 0) {
+    summary.warnings.push_back(
+        {"", "no_keep_years",
+         "The mapping has no keep_years, so these records are kept until you erase them. For how "
+         "many years does your law allow you to keep them?"});
+  }
 }
 
 std::string BadRowsFile(const PublishOptions& options) {
   const Path file(options.file);
   const bool is_workbook = absl::EqualsIgnoreCase(file.extension().string(), ".xlsx");
-  return (file.parent_path() / ("refused-" + file.filename().string() + (is_workbook ? ".csv" : "")))
-      .string();
+  const Path folder = options.out.empty() ? file.parent_path() : Path(options.out);
+  return (folder / ("refused-" + file.filename().string() + (is_workbook ? ".csv" : ""))).string();
 }
 
 }  // namespace
@@ -213,18 +228,19 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     return "";
   };
   ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare));
-  Report(survey, summary);
+  Report(survey, mapping, summary);
   return summary;
 }
 
 absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options) {
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
+  if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
   Publisher publisher(registrar, vault, options);
   RETURN_IF_ERROR(publisher.Begin());
   ASSIGN_OR_RETURN(Survey survey,
                    SurveyFile(options.file, mapping, [&](ImportedRow& row) { return publisher.Check(row); }));
   PublishSummary& summary = publisher.summary();
-  Report(survey, summary);
+  Report(survey, mapping, summary);
   if (survey.bad > 0) {
     if (!options.skip_bad || survey.unreadable) return std::move(summary);
     summary.refused_file = BadRowsFile(options);

@@ -46,7 +46,7 @@ struct ReasonSum {
   std::string column;  // empty for the whole row
   std::string reason;
   std::string why;
-  uint64_t rows = 0;
+  uint64_t rows = 0;    // 0: it is about the mapping
   std::string lines{};  // "2, 5, 7, 8, 9, ..."
 };
 
@@ -104,6 +104,7 @@ struct PublishOptions {
   std::string mapping_file;
   std::string record_type;  // must be the mapping's; empty: whatever the mapping says
   std::string sheet{};      // of a workbook; empty: the mapping's
+  std::string out{};  // a folder for the credentials of the rows, and for the file of skip_bad; empty: none
   uint32_t batch_size = 4096;
   bool skip_bad = false;  // publish the good rows; bad ones go to refused-<file>.csv beside the file
   bool correct = false;   // rows that have changed replace what was published; otherwise they are bad

@@ -155,7 +155,8 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<HeldRecord> records, uint
   return batch;
 }
 
-absl::StatusOr<PublishedBatch> Registrar::Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms) {
+absl::StatusOr<PublishedBatch> Registrar::Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms,
+                                                 bool to_suspend) {
   // The agency may have new keys for look-ups.
   const auto sequence = AskPatiently(options_.retry_for_ms, [&]() -> absl::StatusOr<uint64_t> {
     RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
@@ -164,6 +165,7 @@ absl::StatusOr<PublishedBatch> Registrar::Attest(std::vector<HeldRecord> records
   RETURN_IF_ERROR(sequence.status());
   ASSIGN_OR_RETURN(VaultBatch batch, Make(std::move(records), *sequence));
   batch.keep_until_ms = keep_until_ms;
+  batch.to_suspend = to_suspend;
   RETURN_IF_ERROR(vault_.Add(batch));
   return SendAndConfirm(batch);
 }
@@ -173,8 +175,10 @@ absl::StatusOr<PublishedBatch> Registrar::Attest(std::vector<HeldRecord> records
 absl::Status Registrar::MakeAnew(VaultBatch& batch, uint64_t sequence) {
   const uint64_t old = batch.first;
   const uint64_t keep_until_ms = batch.keep_until_ms;
+  const bool to_suspend = batch.to_suspend;
   ASSIGN_OR_RETURN(batch, Make(std::move(batch.records), sequence));
   batch.keep_until_ms = keep_until_ms;
+  batch.to_suspend = to_suspend;
   return vault_.Add(batch, old);
 }
 
@@ -287,7 +291,20 @@ absl::Status Registrar::ChangeStatus(std::vector<ledger::StatusChange> changes) 
   }
 }
 
+absl::Status Registrar::SuspendBatches() {
+  while (true) {
+    ASSIGN_OR_RETURN(const std::optional<AttestedBatch> batch, vault_.NextToSuspend());
+    if (!batch) return absl::OkStatus();
+    std::vector<ledger::StatusChange> changes;
+    for (uint32_t i = 0; i < batch->count; ++i)
+      changes.push_back({batch->first_attestation + i, ledger::Status::kSuspended, std::nullopt});
+    RETURN_IF_ERROR(ChangeStatus(std::move(changes)));
+    RETURN_IF_ERROR(vault_.SetToSuspend(batch->first, false));
+  }
+}
+
 absl::Status Registrar::TellDecisions() {
+  RETURN_IF_ERROR(SuspendBatches());
   while (true) {
     ASSIGN_OR_RETURN(const std::vector<DueChange> due, vault_.Due(ledger::kMaxStatusChanges));
     if (due.empty()) return absl::OkStatus();

@@ -75,7 +75,9 @@ class Registrar {
   absl::StatusOr<std::vector<PublishedBatch>> Finish();
 
   // Attests 1..4096 records of one type. Each gets a new secret. The version that a record replaces is ended.
-  absl::StatusOr<PublishedBatch> Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms);
+  // With `to_suspend` there are at most ledger::kMaxStatusChanges, and the next TellDecisions of any program suspends them.
+  absl::StatusOr<PublishedBatch> Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms,
+                                        bool to_suspend = false);
 
   // Tells the ledger what the office has decided (Vault::Decide).
   absl::Status TellDecisions();
@@ -110,6 +112,7 @@ class Registrar {
   // Returns an index that the ledger has reached for certain.
   absl::StatusOr<uint64_t> FollowKeys(api::Freshness::Mode mode);
   absl::Status ReadLost(Lost& lost);
+  absl::Status SuspendBatches();
   absl::StatusOr<VaultBatch> Make(std::vector<HeldRecord> records, uint64_t sequence);
   absl::StatusOr<api::Submitted> Send(VaultBatch& batch);
   absl::Status MakeAnew(VaultBatch& batch, uint64_t sequence);

@@ -102,6 +102,10 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
 
   ASSIGN_OR_RETURN(const bool suspended_here, Reinstate(found, version));
   if (!version && !publish_new) return absl::OkStatus();
+  if (!version && known.known == Known::kEnded) {  // in format 0
+    ++done_.ended_here;
+    return absl::OkStatus();
+  }
   if (version && (!IsLive(version) || version->erased || suspended_here)) {
     if (!version->attestation) return absl::OkStatus();  // on its way
     ++done_.ended_here;

@@ -69,7 +69,9 @@ bool IsLeftOver(const Path& file) {
 std::string OtherWarnings(const PublishSummary& summary) {
   std::string text;
   for (const ReasonSum& sum : summary.warnings) {
-    if (sum.reason != identity::ReasonName(identity::RejectCode::kSamePerson))
+    if (sum.rows == 0) {
+      text += sum.why + "\n";
+    } else if (sum.reason != identity::ReasonName(identity::RejectCode::kSamePerson))
       text += fmt::format("{}, lines {} ({} in all): {}\n", sum.column, sum.lines, sum.rows, sum.why);
   }
   return text.empty() ? text : "These rows were published, but may have mistakes.\n" + text;

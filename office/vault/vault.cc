@@ -270,6 +270,7 @@ absl::Status Vault::Add(VaultBatch& batch, std::optional<uint64_t> instead_of) {
   }
   for (size_t i = 0; i < batch.records.size(); ++i)
     RETURN_IF_ERROR(AddRecord(batch.first + i, batch.records[i]));
+  RETURN_IF_ERROR(SetToSuspend(batch.first, batch.to_suspend));
   return transaction.Commit();
 }
 
@@ -296,6 +297,7 @@ absl::StatusOr<VaultBatch> Vault::PendingBatch(uint64_t first) {
   batch.keep_until_ms = get.Integer(2);
   batch.signed_batch = Bytes(get.Blob(3));
   batch.body = Bytes(get.Blob(4));
+  ASSIGN_OR_RETURN(batch.to_suspend, IsToSuspend(first));
   for (uint64_t i = 0; i < get.Integer(0); ++i) {
     ASSIGN_OR_RETURN(HeldRecord held, Record(first + i));
     batch.records.push_back(std::move(held));
@@ -333,6 +335,7 @@ absl::Status Vault::Remove(uint64_t first) {
     ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id = ?"));
     RETURN_IF_ERROR(remove.Bind(0, first + i).Run());
   }
+  RETURN_IF_ERROR(SetToSuspend(first, false));
   ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM batches WHERE first = ?"));
   return remove.Bind(0, first).Run();
 }

@@ -17,6 +17,7 @@
 
 #include "base/bytes.h"
 #include "identity/credential.h"
+#include "ledger/entries/status_change.h"
 #include "office/vault/held_record.h"
 #include "office/vault/sqlite.h"
 #include "office/vault/vault_key.h"
@@ -41,6 +42,7 @@ struct VaultBatch {
   uint64_t time_ms = 0;
   uint64_t keep_until_ms = 0;  // then its records are erased
   std::vector<HeldRecord> records;
+  bool to_suspend = false;  // all of them, as soon as the ledger has the batch
 };
 
 // A batch that the ledger has, without its records. Their ids and their attestations are numbered alike.
@@ -158,6 +160,17 @@ class Vault {
   absl::Status AddLost(ByteView signed_batch, uint32_t count, uint64_t entry_index,
                        uint64_t first_attestation, uint64_t time_ms);
 
+  // What format 0 said of the record with this canonical number, if `records import` has seen it.
+  absl::StatusOr<std::optional<ledger::Status>> StatusInFormat0(const identity::RecordType& type,
+                                                                ByteView number);
+  absl::Status SetStatusInFormat0(const identity::RecordType& type, const std::vector<Bytes>& numbers,
+                                  ledger::Status status);
+  // Whether any version with this number was destroyed.
+  absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
+  // A batch with `to_suspend` that the ledger has, until SetToSuspend takes that back.
+  absl::StatusOr<std::optional<AttestedBatch>> NextToSuspend();
+  absl::Status SetToSuspend(uint64_t first, bool due);
+
   // Writes a copy that opens with the passphrase.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
   // From now on the vault opens with this passphrase; if it is empty, with the key file.
@@ -174,6 +187,8 @@ class Vault {
   absl::StatusOr<std::vector<DueChange>> List(uint64_t after, size_t most, bool only_valid);
   uint64_t ExactHash(const identity::RecordType& type, ByteView number) const;
   uint64_t RevokedHash(const identity::RecordType& type, ByteView number) const;
+  uint64_t Format0Hash(const identity::RecordType& type, ByteView number) const;
+  absl::StatusOr<bool> IsToSuspend(uint64_t first);
   absl::StatusOr<BatchRow> BatchOf(uint64_t id);
   absl::Status AddRecord(uint64_t id, const HeldRecord& held);
   absl::Status Remove(uint64_t first);

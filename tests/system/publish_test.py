@@ -146,12 +146,6 @@ class BadFiles(unittest.TestCase):
                            '--correct', '--profile', self.network.profile('THA-DOPA', 'registrar'))
         self.assertEqual((checked.json['unchanged'], checked.json['corrections']), (checked.json['rows'], []), checked.out)
 
-    def test_a_retention_time_is_needed(self):
-        mapping = self.network.folder / 'no-end.toml'
-        mapping.write_text(MAPPING.replace('keep_years', '# keep_years'))
-        _, result = self.refused(write_births(self.network.folder, 1)[0], mapping)
-        self.assertIn('keep_years', result.json['error']['message'])
-
 
 class Interrupted(unittest.TestCase):
     ROWS = 6000

@@ -45,7 +45,7 @@ bool IsChosen(const ProposedField& field, const ProposalOptions& options) {
 void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal) {
   if (options.before == nullptr || options.before->type != proposal.type) return;
   const Mapping& before = *options.before;
-  proposal.keep_years = before.keep_years;
+  if (before.keep_years > 0) proposal.keep_years = before.keep_years;
   proposal.ef_sod = before.ef_sod;
   std::erase_if(proposal.placeholders, [&](const std::string& text) {
     return std::ranges::find(before.placeholders, text) != before.placeholders.end();

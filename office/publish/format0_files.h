@@ -1,0 +1,33 @@
+#pragma once
+// What an office has of format 0: a credential file for each record, and the statuses that the old ledger gave them
+// (docs/compatibility.md#format-0). Files are only read.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <vector>
+
+#include "identity/credential.h"
+#include "ledger/entries/status_change.h"
+
+namespace symbolon::office {
+
+struct Format0File {
+  std::string path;
+  const identity::RecordType* type = nullptr;
+  Bytes number;              // the record's own, in canonical form
+  uint64_t attestation = 0;  // on the old ledger
+  ledger::Status status = ledger::Status::kValid;
+};
+
+absl::StatusOr<identity::Format0Credential> ReadFormat0File(const std::string& path);
+
+// Checks every file, and returns one for each record: of a record that was published again, the one that was not revoked.
+// `paths` are credential files and folders of them. `status_files` hold what that version's `--json status get` printed.
+//
+// An error names the first file that is damaged, is of another agency or network, or has no status.
+absl::StatusOr<std::vector<Format0File>> SurveyFormat0(const std::vector<std::string>& paths,
+                                                       const std::vector<std::string>& status_files,
+                                                       const std::string& agency);
+
+}  // namespace symbolon::office

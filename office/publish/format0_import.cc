@@ -1,0 +1,104 @@
+#include "office/publish/format0_import.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "office/publish/known.h"
+
+namespace symbolon::office {
+namespace {
+
+struct InVault {
+  bool known = false;
+  std::optional<uint64_t> valid;  // the attestation, if it has not ended
+  bool is_equal = false;          // that version has the same values
+};
+
+// By the search words: a table may have given the record its number with the parts, which a credential does not have.
+absl::StatusOr<InVault> LookInVault(Vault& vault, const Format0File& file, const identity::Record& record) {
+  InVault found;
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.Find(file.number, SIZE_MAX));
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const HeldRecord held, vault.Record(id));
+    if (held.record.type != file.type || held.record.values[file.type->key_slot] != file.number) continue;
+    const bool is_valid = held.standing == Standing::kValid;
+    if (!IsSamePerson(held.record, record)) {
+      if (!is_valid || held.number != file.number || file.status == ledger::Status::kRevoked) continue;
+      return absl::FailedPreconditionError(file.path +
+                                           ": in the vault, its number belongs to another person");
+    }
+    found.known = true;
+    if (!is_valid) continue;
+    ASSIGN_OR_RETURN(const Version version, vault.Get(id));
+    return InVault{true, version.attestation, held.record.values == record.values};
+  }
+  if (!found.known) {
+    ASSIGN_OR_RETURN(found.known, vault.HasErased(*file.type, file.number));
+  }
+  return found;
+}
+
+// The files have one type and one status.
+absl::Status ImportAlike(Registrar& registrar, Vault& vault, std::span<const Format0File> alike,
+                         uint64_t keep_until_ms, Format0Imported& done) {
+  const ledger::Status status = alike[0].status;
+  const bool is_revoked = status == ledger::Status::kRevoked;
+  const bool is_suspended = status == ledger::Status::kSuspended;
+  std::vector<Bytes> numbers;
+  std::vector<HeldRecord> fresh;
+  std::vector<ledger::StatusChange> suspensions;
+  for (const Format0File& file : alike) {
+    ASSIGN_OR_RETURN(identity::Format0Credential old, ReadFormat0File(file.path));
+    if (old.attestation_number != file.attestation)
+      return absl::FailedPreconditionError(file.path + " changed while it was being imported");
+    ASSIGN_OR_RETURN(const InVault here, LookInVault(vault, file, old.record));
+    ASSIGN_OR_RETURN(const auto noted, vault.StatusInFormat0(*file.type, file.number));
+    numbers.push_back(file.number);
+    // Once it is noted, the office's own decisions count: a second run does not undo a reinstatement.
+    if (here.valid && noted != status && (is_suspended || (is_revoked && here.is_equal))) {
+      suspensions.push_back({*here.valid, ledger::Status::kSuspended, std::nullopt});
+      if (is_revoked) done.to_revoke.push_back(*here.valid);
+      if (is_suspended) ++done.suspended;
+    }
+    if (is_revoked) {
+      ++done.revoked;
+    } else if (here.known) {
+      ++done.before;
+    } else {
+      fresh.push_back({file.number, std::move(old.record), {}, {}, Standing::kValid});
+    }
+  }
+  if (!suspensions.empty()) RETURN_IF_ERROR(registrar.ChangeStatus(std::move(suspensions)));
+  RETURN_IF_ERROR(vault.SetStatusInFormat0(*alike[0].type, numbers, status));
+  if (fresh.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const PublishedBatch batch,
+                   registrar.Attest(std::move(fresh), keep_until_ms, is_suspended));
+  done.attested += batch.count;
+  if (is_suspended) done.suspended += batch.count;
+  return registrar.TellDecisions();
+}
+
+}  // namespace
+
+absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault,
+                                              std::vector<Format0File> all, uint64_t keep_years,
+                                              const std::function<void(uint64_t)>& on_progress) {
+  RETURN_IF_ERROR(BeginPublishing(registrar, vault).status());
+  // The valid ones come last. If the run ends early, a table can then no longer make the others valid.
+  const auto kind = [](const Format0File& file) { return std::pair(file.status, file.type->type); };
+  std::stable_sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return kind(a) > kind(b); });
+  const uint64_t keep_until_ms = KeepUntilMs(keep_years);
+  Format0Imported done;
+  for (size_t first = 0, end = 0; first < all.size(); first = end) {
+    while (end < all.size() && end - first < ledger::kMaxStatusChanges && kind(all[end]) == kind(all[first]))
+      ++end;
+    RETURN_IF_ERROR(
+        ImportAlike(registrar, vault, std::span(all).subspan(first, end - first), keep_until_ms, done));
+    on_progress(end);
+  }
+  return done;
+}
+
+}  // namespace symbolon::office

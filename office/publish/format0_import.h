@@ -1,0 +1,29 @@
+#pragma once
+// Takes the records of format 0 into the vault, and attests them anew. It may be killed and run again: no record is attested
+// twice, and whichever program next works with the vault suspends what has to be.
+
+#include <absl/status/statusor.h>
+
+#include <functional>
+#include <vector>
+
+#include "office/publish/format0_files.h"
+#include "office/publish/registrar.h"
+
+namespace symbolon::office {
+
+struct Format0Imported {
+  uint64_t attested = 0;   // by this run
+  uint64_t before = 0;     // the vault has them, or has erased them
+  uint64_t revoked = 0;    // left out; a table brings them back only with `again`
+  uint64_t suspended = 0;  // of `attested` and `before`, by this run
+  // New attestations of records that were revoked in format 0, and published here before this run. They are suspended now.
+  std::vector<uint64_t> to_revoke;
+};
+
+// `keep_years` as in a mapping. `on_progress` gets the number of files that are done.
+absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault,
+                                              std::vector<Format0File> all, uint64_t keep_years,
+                                              const std::function<void(uint64_t)>& on_progress);
+
+}  // namespace symbolon::office

@@ -1,0 +1,288 @@
+"""What was written by, or for, the programs of commit 305b418 (docs/compatibility.md#format-0).
+
+tests/format0 holds what those programs answered to the commands of `script`, and the folder that they left: a network of one
+node, with keys that protect nothing else. To make both again, build that commit and run
+
+  SYMBOLON_BIN=/path/to/its/bin python3 tests/system/format0_test.py --keep
+"""
+import contextlib
+import json
+import pathlib
+import re
+import shutil
+import sqlite3
+import subprocess
+import sys
+import tarfile
+import tempfile
+import time
+import unittest
+
+from network import BIN, ONE_NODE, ROOT, Network, symbolon
+
+KEPT = ROOT / 'tests' / 'format0'
+TABLE, MAPPING = KEPT / 'births.csv', KEPT / 'births.mapping.toml'
+AGENCY = 'THA-DOPA'
+ROWS = 6
+REVOKED, SUSPENDED = [1], [2, 3]  # attestation numbers
+
+
+def script(net, yes=('--yes',), settle=lambda: None):
+    """Commands as a user of 305b418 wrote them. Returns the exit code and the answer of each."""
+    answers, at = {}, net.folder
+    registrar, verifier, operator, auditor = (('--profile', net.profile(AGENCY, role))
+                                              for role in ('registrar', 'verifier', 'operator', 'auditor'))
+
+    def run(name, *arguments):
+        result = symbolon(*arguments)
+        answers[name] = {'code': result.code, 'json': result.json if result.objects else None}
+        settle()
+
+    publish = ('publish', TABLE, '--mapping', MAPPING, *registrar, '--out', at / 'credentials')
+    run('publish', *publish)
+    run('publish again', *publish)
+    answers['files'] = {'code': 0, 'json': {file.name: True for file in (at / 'credentials').glob('*.json')}}
+    holder = at / 'credentials' / 'birth-941256400001.json'
+    run('present', 'present', holder, '--disclose', 'birth_date', '--out', at / 'plain.presentation')
+    run('present offline', 'present', holder, '--disclose', 'sex', '--offline', *verifier, '--out', at / 'offline.presentation')
+    run('present offline alone', 'present', holder, '--disclose', 'sex', '--offline', '--out', at / 'alone.presentation')
+    offline = ('--require-status', '--offline', '--trust', net.path / 'trust.json')
+    run('verify', 'verify', at / 'plain.presentation', '--require-status', *verifier)
+    run('verify offline', 'verify', at / 'offline.presentation', *offline)
+    run('verify without status', 'verify', at / 'plain.presentation', *offline)
+    run('verify no presentation', 'verify', TABLE, *offline)
+    run('suspend', 'status', 'set', 'suspended', *SUSPENDED, 4, *registrar)
+    run('reinstate', 'status', 'set', 'valid', 4, *registrar)
+    run('revoke', 'status', 'set', 'revoked', *REVOKED, '--successor', 5, *registrar)
+    run('revoke with an unknown one', 'status', 'set', 'revoked', 0, 99, *registrar)
+    run('reinstate a revoked one', 'status', 'set', 'valid', *REVOKED, *registrar)
+    run('set as verifier', 'status', 'set', 'revoked', 0, *verifier)
+    run('set void', 'status', 'set', 'void', 0, *registrar)
+    run('get', 'status', 'get', *range(ROWS + 1), '--linearizable', *verifier)
+    run('get nothing', 'status', 'get', *verifier)
+    run('publish after changes', *publish)
+    run('node status', 'node', 'status', *operator)
+    run('member list', 'member', 'list', *operator)
+    run('export', 'export', *auditor, '--out', at / 'export')
+    run('audit', 'audit', '--bundle', at / 'export')
+    run('add-node', 'network', 'add-node', net.path, '--agency', AGENCY)
+    request, proposal = answers['add-node']['json']['request'], at / 'add.proposal'
+    run('propose', 'member', 'propose', 'add-node', '--request', request, '--kind', 'learner', *operator, '--out', proposal)
+    run('sign', 'member', 'sign', proposal, '--steward', net.path / AGENCY / 'steward' / 'steward.toml', *yes)
+    run('submit', 'member', 'submit', proposal, *operator)
+    run('trust', 'member', 'trust', *operator, '--out', at / 'trust.json')
+    return answers
+
+
+def keep():
+    with Network(ONE_NODE) as net:
+        answers = script(net, yes=(), settle=lambda: time.sleep(1.5))  # that version proves a status once it has sealed it
+        (net.folder / 'statuses.json').write_text(json.dumps(answers['get']['json'], separators=(',', ':')) + '\n')
+        net.must('network', 'down', net.path)
+        lines = ',\n'.join(f'{json.dumps(name)}: {json.dumps(answer)}' for name, answer in answers.items())
+        (KEPT / 'answers.json').write_text('{\n' + lines.replace(str(net.folder), '.').replace(str(ROOT), '.') + '\n}\n')
+        subprocess.run(['tar', '-C', net.folder, '--owner=0', '--group=0', '--exclude=symbolond.*', '--exclude=*.members',
+                        '-cJf', KEPT / 'folder.tar.xz', '.'], check=True)
+
+
+def fields(value, path=''):
+    """The paths to all values that a JSON text has."""
+    if isinstance(value, dict):
+        return {path}.union(*(fields(item, f'{path}.{name}') for name, item in value.items()))
+    return {path}.union(*(fields(item, path) for item in value)) if isinstance(value, list) else {path}
+
+
+def contents(folder):
+    return {path: path.is_file() and path.read_bytes() for path in folder.rglob('*')}
+
+
+class OldPrograms(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls):
+        cls.net = cls.enterClassContext(Network(ONE_NODE))
+        cls.then, cls.now = json.loads((KEPT / 'answers.json').read_text()), script(cls.net)
+
+    def test_exit_codes_are_the_same(self):
+        self.assertEqual({name: answer['code'] for name, answer in self.now.items()},
+                         {name: answer['code'] for name, answer in self.then.items()})
+
+    def test_fields_and_file_names_are_still_there(self):
+        lost = {name: fields(then['json']) - fields(self.now[name]['json']) for name, then in self.then.items()}
+        lost['verify without status'] = set()  # only a node can prove such a presentation now, so nothing of it is shown
+        self.assertEqual({name: paths for name, paths in lost.items() if paths}, {})
+
+    def test_statuses_and_counts_are_the_same(self):
+        for name, field in [('get', 'statuses'), ('suspend', 'attestation_numbers'), ('revoke', 'status'), ('publish', 'attested'),
+                            ('publish again', 'unchanged'), ('publish after changes', 'attested'), ('verify', 'attributes')]:
+            self.assertEqual(self.now[name]['json'][field], self.then[name]['json'][field], name)
+
+    def test_the_vault_knows_what_status_set_has_done(self):
+        shown = [self.net.records(AGENCY, 'show', '--attestation', number).json['standing'] for number in (0, *REVOKED)]
+        self.assertEqual(shown, ['published', 'revoked'])
+
+    def test_a_mapping_without_keep_years_warns_and_erases_nothing(self):
+        self.assertIn('no_keep_years', [warning['reason'] for warning in self.now['publish']['json']['warnings']])
+        again = self.now['publish again']['json']
+        self.assertEqual((again['expired'], again['unchanged']), (0, ROWS))
+        with vault_of(self.net) as vault:
+            self.assertEqual(vault.execute('SELECT min(keep_until) FROM batches').fetchone(), (2**63 - 1,))
+
+    def test_get_checkpoint(self):
+        client, node = self.net.path / AGENCY / 'verifier', self.net.path / AGENCY / 'node'
+        address = re.search(r'listen = "(.+)"', (node / 'node.toml').read_text())[1]
+        reply = subprocess.run(['curl', '--silent', '--noproxy', '*', '--http2', '--insecure', '--cert', client / 'tls.crt',
+                                '--key', client / 'tls.key', '-H', 'content-type: application/grpc', '-H', 'te: trailers',
+                                '--data-binary', '@-', f'https://{address}/symbolon.v1.LedgerReading/GetCheckpoint'],
+                               input=bytes(5), capture_output=True, check=True).stdout
+        # The frame of gRPC; field 1 and its length; the signed note.
+        self.assertRegex(reply, rb'(?s)^\0.{4}\x0a.{2}one\.symbolon\.example\n\d+\n\S{44}\n\n\xe2\x80\x94 one\.symbolon\.example ')
+
+
+def vault_of(net):
+    return contextlib.closing(sqlite3.connect(net.path / AGENCY / 'registrar' / 'records.vault'))
+
+
+class WithOldFolder(unittest.TestCase):
+    """Every test also asserts that the old folder is as it was."""
+
+    def setUp(self):
+        self.old = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix='symbolon-test-')))
+        with tarfile.open(KEPT / 'folder.tar.xz') as archive:
+            archive.extractall(self.old)
+        before = contents(self.old)
+        self.addCleanup(lambda: self.assertEqual([path for path, _ in before.items() ^ contents(self.old).items()], []))
+
+
+class OldFiles(WithOldFolder):
+    def assert_named(self, what, text):
+        self.assertRegex(text, f'this is {what} of format 0 .*compatibility.md#format-0')
+
+    def test_each_is_named(self):
+        old, network = self.old, self.old / 'network'
+        out = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix='symbolon-test-')))
+        verify = ('verify', old / 'offline.presentation', '--offline', '--trust')
+        for what, code, arguments in [
+                ('a data folder', 2, ('network', 'up', network)),
+                ('a data folder', 2, ('export', '--node', network / AGENCY / 'node' / 'node.toml', '--out', out / 'export')),
+                ('an export', 2, ('audit', '--bundle', old / 'export')),
+                ('a presentation', 5, (*verify, network / 'trust.json')),
+                ('a trust bundle', 2, (*verify, old / 'trust.json')),
+                ('a client profile', 2, ('status', 'get', 0, '--profile', network / AGENCY / 'verifier' / 'client.toml')),
+                ('a credential', 2, ('present', old / 'credentials' / 'birth-941256400001.json'))]:
+            with self.subTest(arguments[0]):
+                result = symbolon(*arguments)
+                self.assert_named(what, result.out)
+                self.assertEqual(result.code, code)
+
+    def test_a_node_does_not_start(self):
+        for more, code in [([], 1), (['--create'], 1), (['--moved'], 1), (['--check-config'], 2)]:
+            result = subprocess.run([BIN / 'symbolond', '--config', self.old / 'network' / AGENCY / 'node' / 'node.toml', *more],
+                                    capture_output=True, text=True, timeout=120, check=False)
+            self.assert_named('a data folder', result.stderr)
+            self.assertEqual(result.returncode, code)
+
+
+class Import(WithOldFolder):
+    def setUp(self):
+        super().setUp()
+        self.net = self.enterContext(Network(ONE_NODE))
+
+    def take(self, folder=None, statuses=None):
+        return self.net.records(AGENCY, 'import', folder or self.old / 'credentials', '--statuses',
+                                statuses or self.old / 'statuses.json')
+
+    def counts(self, result, *names):
+        self.assertEqual(result.code, 0, result.out)
+        return tuple(result.json[name] for name in names)
+
+    def statuses(self):
+        """Of all attestations of the new ledger."""
+        said = self.net.must('status', *range(2 * ROWS), '--linearizable', '--profile', self.net.profile(AGENCY, 'verifier'))
+        return [item['status'] for item in said['statuses'] if item['status'] != 'unknown']
+
+    def old_records(self):
+        """The attributes of each old file, by the attestation number that it had."""
+        files = (json.loads(file.read_text()) for file in (self.old / 'credentials').glob('*.json'))
+        return {file['position']: file['attributes'] for file in files}
+
+    def test_records_are_attested_anew_with_their_old_status(self):
+        self.assertEqual(self.counts(self.take(), 'attested', 'suspended', 'revoked'), (5, 2, 1))
+        for number, attributes in self.old_records().items():
+            shown = self.net.records(AGENCY, 'show', attributes['registration_number'])
+            if number in REVOKED:
+                self.assertEqual(shown.json['error']['code'], 'NOT_FOUND')
+            else:
+                self.assertEqual((shown.json['attributes'], shown.json['status']),
+                                 (attributes, 'suspended' if number in SUSPENDED else 'valid'))
+        # The table has the numbers with their parts, and the revoked record.
+        self.assertEqual(self.counts(self.net.publish(AGENCY, TABLE, MAPPING), 'attested', 'unchanged', 'ended'), (0, 5, 1))
+        # What the office decides afterwards stands.
+        for command, number in [('reinstate', 0), ('erase', 2)]:
+            self.assertEqual(self.net.records(AGENCY, command, '--attestation', number, '--yes').code, 0)
+        self.assertEqual(self.counts(self.take(), 'attested', 'before'), (0, 5))
+        self.assertEqual(self.statuses(), ['valid', 'suspended', 'revoked', 'valid', 'valid'])
+
+    def test_out_hands_out_new_credentials_and_keeps_them_current(self):
+        self.take()
+        out = self.net.folder / 'out'
+        self.net.publish(AGENCY, TABLE, MAPPING, '--out', out)
+        files = sorted(out.iterdir())
+        self.assertEqual([file.stat().st_mode & 0o777 for file in files], [0o600] * 5)
+        self.assertEqual(self.net.records(AGENCY, 'reissue', '--attestation', 2, '--yes').code, 0)
+        (out / 'birth-941256400001.json').write_text('{')  # as after a kill
+        self.assertEqual(self.counts(self.net.publish(AGENCY, TABLE, MAPPING, '--out', out), 'attested'), (0,))
+        self.assertEqual(sorted(out.iterdir()), files)
+        verifier = self.net.profile(AGENCY, 'verifier')
+        reasons = [symbolon('holder', 'report', file, '--profile', verifier).json['reason'] for file in files]
+        self.assertEqual(sorted(reasons), ['accepted'] * 3 + ['suspended'] * 2)
+
+    def test_bad_input_is_refused_before_anything_is_attested(self):
+        statuses, folder = self.net.folder / 'statuses.json', self.net.folder / 'credentials'
+        said = (self.old / 'statuses.json').read_text()
+        for text, why in [('', 'status of attestation 0 is missing'), (said.replace('revoked', 'unknown'), '1 is missing'),
+                          (said + said.replace('revoked', 'valid'), 'line 2: gives attestation 1 a second status'),
+                          ('{"ok":false}', 'is no answer')]:
+            statuses.write_text(text)
+            self.assertIn(why, self.take(statuses=statuses).json['error']['message'])
+        self.assertIn('is missing', self.net.records(AGENCY, 'import', self.old / 'credentials').json['error']['message'])
+        shutil.copytree(self.old / 'credentials', folder)
+        file = folder / 'birth-941256400001.json'
+        file.write_text(file.read_text().replace('NGUYEN', 'NGUYEM'))
+        altered = self.take(folder)
+        self.assertEqual(altered.code, 2)
+        self.assertRegex(altered.json['error']['message'], 'birth-941256400001.json.*altered')
+        self.assertIn('of format 0', self.net.publish(AGENCY, TABLE, MAPPING, '--out', self.old / 'credentials').out)
+        self.assertEqual(self.statuses(), [])
+
+    def test_an_interrupted_run_leaves_no_suspended_record_valid(self):
+        """A trigger ends the run at a write, and leaves on the disk what a kill at that moment would."""
+        empty = self.net.folder / 'empty.csv'
+        empty.write_bytes(TABLE.read_bytes().splitlines(keepends=True)[0])
+        self.net.publish(AGENCY, empty, MAPPING)  # makes the vault
+        for moment in ['UPDATE ON batches', "INSERT ON settings WHEN NEW.name GLOB 'suspended *'"]:
+            with vault_of(self.net) as vault:
+                vault.executescript(f"CREATE TRIGGER cut BEFORE {moment} BEGIN SELECT RAISE(ABORT, 'cut'); END")
+                self.assertNotEqual(self.take().code, 0)
+                vault.executescript('DROP TRIGGER cut')
+            self.assertEqual(self.statuses(), ['valid', 'valid'])
+        self.assertEqual(self.counts(self.net.publish(AGENCY, empty, MAPPING), 'attested'), (0,))
+        self.assertEqual(self.statuses(), ['suspended', 'suspended'])
+        self.assertEqual(self.counts(self.take(), 'attested', 'before', 'revoked'), (3, 2, 1))
+        self.assertEqual(self.statuses(), ['suspended', 'suspended', 'valid', 'valid', 'valid'])
+
+    def test_a_table_that_was_published_first_gets_the_old_statuses(self):
+        self.assertEqual(self.counts(self.net.publish(AGENCY, TABLE, MAPPING), 'attested'), (ROWS,))
+        attested, suspended, to_revoke = self.counts(self.take(), 'attested', 'suspended', 'to_revoke')
+        self.assertEqual((attested, suspended, len(to_revoke)), (0, 2, 1))
+        for number, attributes in self.old_records().items():
+            self.assertEqual(self.net.records(AGENCY, 'show', attributes['registration_number']).json['status'],
+                             'suspended' if number in SUSPENDED + REVOKED else 'valid')
+
+
+if __name__ == '__main__':
+    if sys.argv[1:] == ['--keep']:
+        keep()
+    else:
+        unittest.main()
