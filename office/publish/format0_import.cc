@@ -16,6 +16,15 @@ struct InVault {
   bool is_equal = false;          // that version has the same values
 };
 
+// Without their slots: a table now makes a single name the family name, and format 0 did not.
+std::vector<ByteView> ValuesInOrder(const identity::Record& record) {
+  std::vector<ByteView> values;
+  for (const std::optional<Bytes>& value : record.values) {
+    if (value) values.emplace_back(*value);
+  }
+  return values;
+}
+
 // By the search words: a table may have given the record its number with the parts, which a credential does not have.
 absl::StatusOr<InVault> LookInVault(Vault& vault, const Format0File& file, const identity::Record& record) {
   InVault found;
@@ -32,7 +41,7 @@ absl::StatusOr<InVault> LookInVault(Vault& vault, const Format0File& file, const
     found.known = true;
     if (!is_valid) continue;
     ASSIGN_OR_RETURN(const Version version, vault.Get(id));
-    return InVault{true, version.attestation, held.record.values == record.values};
+    return InVault{true, version.attestation, ValuesInOrder(held.record) == ValuesInOrder(record)};
   }
   if (!found.known) {
     ASSIGN_OR_RETURN(found.known, vault.HasErased(*file.type, file.number));

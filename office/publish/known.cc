@@ -27,6 +27,19 @@ Same HaveSameDate(const identity::Record& a, const identity::Record& b, ValueTyp
   return same;
 }
 
+// Format 0 left a single name in the slot of the given name. A table now makes it the family name, which is no correction.
+bool HasSameValues(identity::Record held, const identity::Record& record) {
+  if (held.values == record.values) return true;
+  for (const identity::Slot& slot : held.type->slots.first(identity::kSlotCount - 1)) {
+    const size_t family = slot.number, given = family + 1;
+    const bool is_pair = slot.name.find("family_name") != std::string_view::npos &&
+                         held.type->slots[given].name.find("given_name") != std::string_view::npos;
+    if (is_pair && !held.values[family] && !record.values[given])
+      held.values[family].swap(held.values[given]);
+  }
+  return held.values == record.values;
+}
+
 // None if the record that is held is about somebody else.
 std::optional<Comparison> CompareWith(HeldRecord held, uint64_t id, identity::Record& record) {
   identity::Record kept = record;
@@ -34,7 +47,7 @@ std::optional<Comparison> CompareWith(HeldRecord held, uint64_t id, identity::Re
   if (!IsSamePerson(held.record, kept)) return std::nullopt;
   if (held.standing != Standing::kValid) return Comparison{Known::kEnded, id, {}};
   record = std::move(kept);
-  const Known known = held.record.values == record.values ? Known::kUnchanged : Known::kChanged;
+  const Known known = HasSameValues(held.record, record) ? Known::kUnchanged : Known::kChanged;
   return Comparison{known, id, std::move(held), kept_by_hand};
 }
 
