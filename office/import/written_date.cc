@@ -1,6 +1,7 @@
 #include "office/import/written_date.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
@@ -49,9 +50,9 @@ std::string WithoutTime(const std::string& text) {
     if (date.size() > 1 && date.back() == 'T' && absl::ascii_isdigit(date[date.size() - 2])) date.pop_back();
     date.resize(date.find_last_not_of(" ,:+-") + 1);
     const size_t space = text.rfind(' ');
-    const std::string last = space == std::string::npos || space < colon ? "" : text.substr(space + 1);
+    std::string last = space == std::string::npos || space < colon ? "" : text.substr(space + 1);
     if (date.empty()) return last;
-    return last.size() == 4 && IsAllDigits(last) ? date + " " + last : date;
+    return last.size() == 4 && IsAllDigits(last) ? absl::StrCat(date, " ", last) : date;
   }
   return text;
 }

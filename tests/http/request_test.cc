@@ -58,7 +58,7 @@ std::string Gzip(std::string text) {
 }
 
 class RequestTest : public testing::Test {
- protected:
+ public:
   RequestTest() {
     for (const char* name :
          {"http_proxy", "https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY", "no_proxy", "NO_PROXY"}) {
@@ -73,6 +73,7 @@ class RequestTest : public testing::Test {
     std::filesystem::remove(authority_file_);
   }
 
+ protected:
   void Set(const char* name, const std::string& value) {
     const char* const before = std::getenv(name);
     before_.try_emplace(name, before != nullptr ? before : "");

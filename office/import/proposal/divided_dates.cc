@@ -1,3 +1,5 @@
+#include <absl/strings/str_cat.h>
+
 #include <algorithm>
 
 #include "base/status_macros.h"
@@ -37,7 +39,7 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
     const auto position = [&](const ColumnFacts& facts) { return &facts - columns.data(); };
     for (std::vector<std::string>& row : joined.rows) {
       std::string& date = row[position(*day)];
-      if (!date.empty()) date = row[position(*year)] + "/" + row[position(month)] + "/" + date;
+      if (!date.empty()) date = absl::StrCat(row[position(*year)], "/", row[position(month)], "/", date);
     }
     joined.CountValues();
     const DateGuess dates = GuessDates(joined, {options.country, options.current_year})[position(*day)];

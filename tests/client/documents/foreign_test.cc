@@ -1,5 +1,6 @@
 #include "client/documents/foreign.h"
 
+#include <absl/strings/str_cat.h>
 #include <gmock/gmock.h>
 
 #include "base/text_encoding.h"
@@ -62,13 +63,14 @@ TEST_F(ForeignTest, ACredentialOfOthersIsNotDamaged) {
            {{"alg", "ES256"}, {"typ", "dc+sd-jwt"}, {"x5c", Json::array({certificate, certificate})}}}) {
     for (const int indent : {-1, 2}) {
       const std::string start = ToBase64Url(header.dump(indent));
-      const std::string signature = ToBase64Url(Must(stranger_.Sign(start + "." + payload)));
-      const std::string token = start + "." + payload + "." + signature;
+      const std::string signature = ToBase64Url(Must(stranger_.Sign(absl::StrCat(start, ".", payload))));
+      const std::string token = absl::StrCat(start, ".", payload, ".", signature);
       const Json beside = {{"protected", start}, {"signature", signature}};
       Json flattened = beside;
       flattened["payload"] = payload;
       for (const std::string& text :
-           {token, token + "~" + disclosure + "~\n", token + "~" + disclosure + "~" + token,
+           {token, absl::StrCat(token, "~", disclosure, "~\n"),
+            absl::StrCat(token, "~", disclosure, "~", token),
             token.substr(0, 20) + "\r\n  " + token.substr(20) + "~", flattened.dump(),
             Json({{"payload", payload}, {"signatures", Json::array({beside})}}).dump()}) {
         EXPECT_EQ(ReasonFor(text), "wrong_network") << text;
