@@ -10,7 +10,7 @@
 #include "tests/client/documents/passports.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
-  namespace office = symbolon::office;
+  namespace documents = symbolon::documents;
   const symbolon::ByteView input(reinterpret_cast<const char*>(data), size);
   const size_t split =
       input.starts_with("\x77\x82") && size > 4 ? std::min<size_t>(size, 4 + data[2] * 256 + data[3]) : 0;
@@ -20,7 +20,7 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   const auto object = documents::ReadSecurityObject(input.substr(0, split), store.certificates());
   if (!object.ok()) return 0;
   const auto check =
-      documents::CheckDocumentSigner(object->signature, &store, "VNM", office::passports::kNowMs);
+      documents::CheckDocumentSigner(object->signature, &store, "VNM", documents::passports::kNowMs);
   // No mutation can sign, so a trusted object still has the hash of the seeds.
   const bool is_trusted = check.signer.state == documents::SignerCheck::State::kTrusted;
   if (documents::SlotValues(*object).at("dg1_hash") != symbolon::Bytes(32, '1') && is_trusted) std::abort();

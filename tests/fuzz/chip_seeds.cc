@@ -4,32 +4,28 @@
 
 #include "tests/client/documents/passports.h"
 
-namespace symbolon::office::passports {
+namespace symbolon::documents::passports {
 namespace {
 
 int WriteSeeds(const std::string& directory) {
-  const documents::Party csca = documents::Certify(documents::EcKey(), documents::CscaTraits());
-  const documents::Party renamed =
-      documents::Certify(documents::RsaKey(), documents::CscaTraits("C=VN,CN=New CSCA"), &csca);
-  const documents::Party signer = documents::Certify(documents::EcKey(), {}, &csca),
-                         rsa = documents::Certify(documents::RsaKey(), {.pss = true}, &renamed);
-  const documents::Party lister =
-      documents::Certify(documents::EcKey(), documents::ListSignerTraits(), &renamed);
-  const Bytes lds = documents::Lds("sha256", {{1, Bytes(32, '1')}, {2, Bytes(32, '2')}}, 1);
+  const Party csca = Certify(EcKey(), CscaTraits());
+  const Party renamed = Certify(RsaKey(), CscaTraits("C=VN,CN=New CSCA"), &csca);
+  const Party signer = Certify(EcKey(), {}, &csca), rsa = Certify(RsaKey(), {.pss = true}, &renamed);
+  const Party lister = Certify(EcKey(), ListSignerTraits(), &renamed);
+  const Bytes lds = Lds("sha256", {{1, Bytes(32, '1')}, {2, Bytes(32, '2')}}, 1);
   const Bytes objects[] = {
       "",
-      documents::EfSod(lds, signer),
-      documents::EfSod(lds, rsa, {.digest = EVP_sha1(), .pss = true, .flags = CMS_STREAM}),
-      documents::EfSod(lds, signer, {.flags = CMS_NOCERTS | CMS_USE_KEYID}),
-      documents::EfSod(lds, signer, {.type = "1.2.840.113549.1.7.1", .flags = CMS_NOATTR, .second = &rsa}),
-      documents::EfSod(lds, signer, {.identifier = "CN=CSCA,O=Government,C=VN", .enclosed = &csca})};
-  const Bytes files[] = {
-      "",
-      documents::Crl(csca, {2, 3}),
-      documents::Der(csca) + documents::Der(renamed) + documents::Der(signer) + documents::Crl(renamed, {2}),
-      documents::Pem(documents::Der(csca)) + documents::Pem(documents::Crl(csca, {7}, -200), "X509 CRL"),
-      documents::Bundle(csca) + documents::Crl(csca, {1}, -10, /*delta=*/true),
-      documents::MasterList(documents::Der(csca), lister) + documents::Der(renamed)};
+      EfSod(lds, signer),
+      EfSod(lds, rsa, {.digest = EVP_sha1(), .pss = true, .flags = CMS_STREAM}),
+      EfSod(lds, signer, {.flags = CMS_NOCERTS | CMS_USE_KEYID}),
+      EfSod(lds, signer, {.type = "1.2.840.113549.1.7.1", .flags = CMS_NOATTR, .second = &rsa}),
+      EfSod(lds, signer, {.identifier = "CN=CSCA,O=Government,C=VN", .enclosed = &csca})};
+  const Bytes files[] = {"",
+                         Crl(csca, {2, 3}),
+                         Der(csca) + Der(renamed) + Der(signer) + Crl(renamed, {2}),
+                         Pem(Der(csca)) + Pem(Crl(csca, {7}, -200), "X509 CRL"),
+                         Bundle(csca) + Crl(csca, {1}, -10, /*delta=*/true),
+                         MasterList(Der(csca), lister) + Der(renamed)};
   int count = 0;
   for (const Bytes& object : objects) {
     for (const Bytes& file : files) {
@@ -40,8 +36,8 @@ int WriteSeeds(const std::string& directory) {
 }
 
 }  // namespace
-}  // namespace symbolon::office::passports
+}  // namespace symbolon::documents::passports
 
 int main(int argc, char** argv) {
-  return argc == 2 ? symbolon::office::passports::WriteSeeds(argv[1]) : 2;
+  return argc == 2 ? symbolon::documents::passports::WriteSeeds(argv[1]) : 2;
 }

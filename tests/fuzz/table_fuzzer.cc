@@ -9,7 +9,7 @@
 
 namespace {
 
-namespace identity = symbolon::identity;
+namespace office = symbolon::office;
 
 constexpr char kMapping[] = R"(
 version = 1
