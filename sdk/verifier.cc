@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "base/version.h"
+#include "client/files.h"
 #include "client/verify/paper_checker.h"
 #include "client/verify/result_json.h"
 #include "client/visible.h"
@@ -57,6 +58,7 @@ Verdict PublicVerdict(const absl::StatusOr<CheckedPaper>& paper) {
   verdict.answer = PublicAnswer(result.answer());
   verdict.reason = ledger::VerdictName(result.reason);
   verdict.sentence = ledger::VerdictSentence(result.reason);
+  verdict.detail = Visible(result.part);
   verdict.offline = paper->fell_back;
   verdict.json = Dump(PaperJson(*paper));
   if (!result.facts) return verdict;
@@ -96,6 +98,12 @@ Verifier::Verifier(VerifierOptions options) {
   const auto note = [to = std::move(options.note)](const std::string& text) {
     if (to) to(Visible(text));
   };
+  if (options.linearizable) options.trust_bundle.clear();
+  // Otherwise this would show only in an outage.
+  if (!options.profile.empty() && !options.trust_bundle.empty() && sodium_init() >= 0) {
+    const absl::Status read = ReadTrustFile(options.trust_bundle).status();
+    if (!read.ok()) note("no fallback without a trust bundle: " + std::string(read.message()));
+  }
   state_ = std::make_unique<State>(State{PaperChecker({options.profile, options.trust_bundle}, note)});
   identity::VerifyOptions& limits = state_->options.limits;
   limits.max_status_age_ms = AgeMs(options.max_status_age, limits.max_status_age_ms);

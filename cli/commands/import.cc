@@ -32,8 +32,7 @@ absl::StatusOr<ExitCode> RunImport(const Console& console, const ImportArguments
                            done.before, done.suspended, done.revoked));
   for (const uint64_t number : done.to_revoke) {
     console.Doubtful(
-        fmt::format("attestation {0} was revoked in format 0, but published here. It is suspended now. To "
-                    "end it: symbolon "
+        fmt::format("attestation {0} was revoked in format 0, but is not revoked here. To end it: symbolon "
                     "records revoke --attestation {0}",
                     number));
   }

@@ -22,7 +22,7 @@ int main(int argc, char** argv) {
     const symbolon::Verdict verdict = verifier.Check(code);
     const bool verified = verdict.answer == symbolon::Answer::kVerified;
     std::cout << (verified ? "verified" : "not accepted") << (verdict.offline ? " offline: " : " online: ")
-              << verdict.reason << verdict.error << ": " << verdict.sentence << '\n';
+              << verdict.reason << verdict.error << ": " << verdict.sentence << ' ' << verdict.detail << '\n';
     for (const auto& [name, value] : verdict.attributes) std::cout << "  " << name << ": " << value << '\n';
     std::cout << std::endl;
     if (exit_code != 1) exit_code = verified ? 0 : 1;

@@ -68,11 +68,11 @@ absl::Status ImportAlike(Registrar& registrar, Vault& vault, std::span<const For
     // Once it is noted, the office's own decisions count: a second run does not undo a reinstatement.
     if (here.valid && noted != status && (is_suspended || (is_revoked && here.is_equal))) {
       suspensions.push_back({*here.valid, ledger::Status::kSuspended, std::nullopt});
-      if (is_revoked) done.to_revoke.push_back(*here.valid);
       if (is_suspended) ++done.suspended;
     }
     if (is_revoked) {
       ++done.revoked;
+      if (here.valid && here.is_equal) done.to_revoke.push_back(*here.valid);
     } else if (here.known) {
       ++done.before;
     } else {

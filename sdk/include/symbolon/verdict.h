@@ -12,7 +12,7 @@ inline namespace abi0 {
 enum class Answer {
   kNotChecked,     // nothing is known: see `reason` and `error`
   kUnreadable,     // no paper of this network's formats, or a damaged one
-  kNotVerified,    // forged, changed, revoked or suspended
+  kNotVerified,    // forged, changed, revoked, suspended, or of another network
   kStatusUnknown,  // genuine, but not known to be valid now
   kVerified,
 };
@@ -25,6 +25,8 @@ struct Verdict {
   std::string error;
   // The reason or the error in English. It may change between versions, and may quote the paper.
   std::string sentence;
+  // Where the check has failed, or what to do about it. Often empty.
+  std::string detail;
   // No node was asked, or none has answered.
   bool offline = false;
 

@@ -24,12 +24,12 @@ struct VerifierOptions {
   // A trust bundle (trust.json). With a profile, it counts when no node answers. Empty: online only.
   std::string trust_bundle = {};
 
-  // Online, the answer includes every change that was acknowledged before the call.
+  // The answer includes every change that was acknowledged before the call. The trust bundle is then not used.
   bool linearizable = false;
   // Nothing: the defaults of `symbolon verify`. A negative age counts as zero.
   std::optional<std::chrono::seconds> max_status_age = {};
   std::optional<std::chrono::seconds> max_trust_age = {};
-  // Voter signatures that a status needs. Less than a majority counts as a majority.
+  // Voter signatures that a status needs. Less than a majority counts as a majority; more than there are voters refuses all.
   size_t signatures = 0;
 
   // Takes remarks for a log, such as that another node is asked. They hold no personal data. Must not throw.
@@ -47,7 +47,7 @@ struct Chip {
 // Keeps its connection between calls. One thread at a time may use a Verifier; make one for each thread.
 class Verifier {
  public:
-  // Reads no file yet: errors come from Check, and the next call tries again.
+  // Cannot fail: errors come from Check, and the next call tries again.
   explicit Verifier(VerifierOptions options);
   Verifier(Verifier&&) noexcept;
   Verifier& operator=(Verifier&&) noexcept;

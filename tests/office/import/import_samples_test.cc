@@ -38,7 +38,7 @@ std::vector<ImportedRow> ImportSample(const std::string& csv_file, const std::st
   return rows;
 }
 
-std::vector<ImportedRow> Sample(const std::string& name) {
+std::vector<ImportedRow> SampleRows(const std::string& name) {
   return ImportSample(name + ".csv", name);
 }
 
@@ -50,7 +50,7 @@ const std::map<std::string, size_t> kRowCounts = {{"births_tha", 40},
 
 TEST(ImportSamples, EveryRowOfEveryFileIsTaken) {
   for (const auto& [name, count] : kRowCounts) {
-    const auto rows = Sample(name);
+    const auto rows = SampleRows(name);
     EXPECT_EQ(rows.size(), count) << name;
     for (const ImportedRow& row : rows) {
       for (const Refusal& r : row.refusals)
@@ -67,7 +67,7 @@ TEST(ImportSamples, EveryRowOfEveryFileIsTaken) {
 
 TEST(ImportSamples, SharedPersonsGiveThePublishedLookupInputs) {
   std::map<std::string, std::vector<ImportedRow>> files;
-  for (const auto& [name, count] : kRowCounts) files.emplace(name, Sample(name));
+  for (const auto& [name, count] : kRowCounts) files.emplace(name, SampleRows(name));
   size_t checked = 0;
   for (const auto& person : nlohmann::json::parse(Contents("expected_lookup_inputs.json"))) {
     for (const std::string place : person["in"]) {
@@ -87,7 +87,7 @@ TEST(ImportSamples, SharedPersonsGiveThePublishedLookupInputs) {
 }
 
 TEST(ImportSamples, OddThaiRows) {
-  const auto rows = Sample("births_tha");
+  const auto rows = SampleRows("births_tha");
   const auto get = [&](size_t row, const char* slot) {
     return std::string(rows.at(row - 1).record->Get(slot));
   };
@@ -113,25 +113,25 @@ TEST(ImportSamples, OddThaiRows) {
 }
 
 TEST(ImportSamples, OddRowsOfTheOtherFiles) {
-  const auto bgd = Sample("births_bgd");
+  const auto bgd = SampleRows("births_bgd");
   EXPECT_EQ(bgd.at(0).key, "20239913999000001");
   EXPECT_EQ(bgd.at(1).record->Get("birth_date"), "2019-08-XX");
   EXPECT_EQ(bgd.at(3).record->Get("birth_date"), "1996-11-XX");
   EXPECT_EQ(bgd.at(8).record->Get("given_name_latin"), "MD<ABDUL<QUADER");
-  const auto phl = Sample("identity_documents_phl");
+  const auto phl = SampleRows("identity_documents_phl");
   EXPECT_EQ(phl.at(2).record->Get("name_suffix"), "JR.");
   EXPECT_EQ(phl.at(6).record->Get("family_name_latin"), "DUMAGAT");
   EXPECT_EQ(phl.at(6).record->Get("birth_date"), "1970-XX-XX");
   EXPECT_EQ(phl.at(10).record->Get("over_18_at_issue"), "false");
   EXPECT_EQ(phl.at(10).record->Get("expiry_date"), "");
-  const auto vnm = Sample("travel_documents_vnm");
+  const auto vnm = SampleRows("travel_documents_vnm");
   EXPECT_EQ(vnm.at(4).record->Get("birth_date"), "1987-05-XX");
   EXPECT_EQ(vnm.at(5).record->Get("sex"), "X");
   EXPECT_EQ(vnm.at(6).record->Get("given_name_latin"),
             "HUYEN<TRANG<NGOC<DIEM<PHUONG<THAO");  // the MRZ is cut
   EXPECT_EQ(vnm.at(0).record->Get("dg1_hash").size(), 32u);
   EXPECT_EQ(vnm.at(0).record->Get("mrz").size(), 89u);
-  const auto unhcr = Sample("protection_status_unhcr");
+  const auto unhcr = SampleRows("protection_status_unhcr");
   EXPECT_EQ(unhcr.at(2).record->Get("birth_date"), "1996-XX-XX");
   EXPECT_EQ(unhcr.at(2).record->Get("family_name"), "Rashida রশিদা");
   EXPECT_EQ(unhcr.at(5).record->Get("family_name_latin"), "KOVALENKO");
@@ -142,7 +142,7 @@ TEST(ImportSamples, OddRowsOfTheOtherFiles) {
 
 // Twins share a date and a family name; they must not be taken for one person.
 TEST(ImportSamples, TwinsDifferAndADoubleRegistrationDoesNot) {
-  const auto rows = Sample("births_tha");
+  const auto rows = SampleRows("births_tha");
   const auto inputs = [&](const char* profile, size_t row) {
     return identity::LookupInputs(*identity::FindLookupProfile(profile), *rows.at(row - 1).record);
   };

@@ -20,6 +20,8 @@
 namespace symbolon::office {
 namespace {
 
+using documents::Json;
+
 documents::DocumentSigner SignerIn(const std::string& folder) {
   return documents::Must(documents::DocumentSigner::Load(folder + "/signer.key", folder + "/signer.crt"));
 }
