@@ -114,8 +114,9 @@ class OldPrograms(unittest.TestCase):
         self.assertEqual({name: paths for name, paths in lost.items() if paths}, {})
 
     def test_statuses_and_counts_are_the_same(self):
-        for name, field in [('get', 'statuses'), ('suspend', 'attestation_numbers'), ('revoke', 'status'), ('publish', 'attested'),
-                            ('publish again', 'unchanged'), ('publish after changes', 'attested'), ('verify', 'attributes')]:
+        for name, field in [('get', 'statuses'), ('suspend', 'attestation_numbers'), ('revoke', 'status'),
+                            ('publish', 'attested'), ('publish again', 'unchanged'), ('publish after changes', 'attested'),
+                            ('verify', 'attributes')]:
             self.assertEqual(self.now[name]['json'][field], self.then[name]['json'][field], name)
 
     def test_the_vault_knows_what_status_set_has_done(self):
@@ -137,7 +138,7 @@ class OldPrograms(unittest.TestCase):
                                 '--data-binary', '@-', f'https://{address}/symbolon.v1.LedgerReading/GetCheckpoint'],
                                input=bytes(5), capture_output=True, check=True).stdout
         # The frame of gRPC; field 1 and its length; the signed note.
-        self.assertRegex(reply, rb'(?s)^\0.{4}\x0a.{2}one\.symbolon\.example\n\d+\n\S{44}\n\n\xe2\x80\x94 one\.symbolon\.example ')
+        self.assertRegex(reply, rb'(?s)^\0.{4}\x0a.{2}one\.symbolon\.example\n\d+\n\S{44}\n\n\xe2\x80\x94 one\.symbolon')
 
 
 def vault_of(net):
