@@ -277,6 +277,7 @@ class Import(WithOldFolder):
         self.assertEqual(self.counts(self.net.publish(AGENCY, TABLE, MAPPING), 'attested'), (ROWS,))
         attested, suspended, to_revoke = self.counts(self.take(), 'attested', 'suspended', 'to_revoke')
         self.assertEqual((attested, suspended, len(to_revoke)), (0, 2, 1))
+        self.assertEqual(self.take().json['to_revoke'], to_revoke, 'it is listed until it is revoked')
         for number, attributes in self.old_records().items():
             self.assertEqual(self.net.records(AGENCY, 'show', attributes['registration_number']).json['status'],
                              'suspended' if number in SUSPENDED + REVOKED else 'valid')
