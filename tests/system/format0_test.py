@@ -138,7 +138,8 @@ class OldPrograms(unittest.TestCase):
                                 '--data-binary', '@-', f'https://{address}/symbolon.v1.LedgerReading/GetCheckpoint'],
                                input=bytes(5), capture_output=True, check=True).stdout
         # The frame of gRPC; field 1 and its length; the signed note.
-        self.assertRegex(reply, rb'(?s)^\0.{4}\x0a.{2}one\.symbolon\.example\n\d+\n\S{44}\n\n\xe2\x80\x94 one\.symbolon')
+        self.assertRegex(reply,
+                         rb'(?s)^\0.{4}\x0a.{2}one\.symbolon\.example\n\d+\n\S{44}\n\n\xe2\x80\x94 one\.symbolon')
 
 
 def vault_of(net):
