@@ -126,7 +126,7 @@ TEST_F(TrustMembership, AHeadShowsThatADecisionWasFollowedThatLost) {
   Trust misled = genesis_only_;
   ASSERT_TRUE(misled.Follow(ledger_.entries().back().header).ok());
   EXPECT_EQ(Judge(misled, after_first), Verdict::kRegistryDiffers);
-  EXPECT_TRUE(misled.VerifyHead(ledger_.SignedNow())->newer_registry);
+  EXPECT_EQ(Judge(misled, ledger_.SignedNow()), Verdict::kRegistryDiffers);
   EXPECT_FALSE(Followed().VerifyHead(ledger_.SignedNow())->newer_registry);
 }
 
