@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/journal_memory.h"
+#include "client/patience.h"
 #include "lookup/voprf.h"
 
 namespace symbolon {
@@ -25,8 +26,7 @@ std::vector<const ledger::Node*> NodesOf(const ledger::Agency& agency) {
 
 // FailedPrecondition: it does no look-ups, or was removed.
 bool MayAnotherEvaluate(const absl::Status& status) {
-  return absl::IsUnavailable(status) || absl::IsDeadlineExceeded(status) ||
-         absl::IsFailedPrecondition(status);
+  return IsAway(status) || absl::IsFailedPrecondition(status);
 }
 
 absl::StatusOr<api::LookupAnswer> AskNode(const ClientProfile& profile, const ledger::Trust& trust,

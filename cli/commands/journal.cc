@@ -13,11 +13,7 @@ namespace symbolon::cli {
 namespace {
 
 struct JournalArguments {
-  JournalSource source = [] {
-    JournalSource with_remarks;
-    with_remarks.note = Remark;
-    return with_remarks;
-  }();
+  JournalSource source;
   std::string first;
   std::string last;
   std::string out;
@@ -189,6 +185,7 @@ absl::StatusOr<ExitCode> ExportJournal(const Console& console, const JournalArgu
 
 void AddJournal(CLI::App& app, Context& context) {
   auto o = std::make_shared<JournalArguments>();
+  o->source.note = Remark;
   CLI::App* journal =
       app.add_subcommand("journal", "Read the audit log of look-ups in your agency's records");
   journal->require_subcommand(1);
