@@ -1,4 +1,4 @@
-// Makes certificates, and renews them (declared in tls.h).
+// Makes certificates, and renews them (declared in tls.h and signing_request.h).
 
 #include <fmt/format.h>
 #include <openssl/bn.h>
@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "api/internal/openssl.h"
+#include "api/signing_request.h"
 #include "api/tls.h"
 #include "base/status_macros.h"
 
@@ -126,6 +127,33 @@ std::string ExtendedUsage(const CertificateRequest& request) {
   return request.server ? "serverAuth" : "clientAuth";
 }
 
+absl::StatusOr<std::string> AlternativeNames(const std::vector<std::string>& dns_names) {
+  std::string names;
+  for (const std::string& name : dns_names) {
+    RETURN_IF_ERROR(CheckDnsName(name));
+    names += (names.empty() ? "DNS:" : ",DNS:") + name;
+  }
+  return names;
+}
+
+absl::Status AddWishes(X509_REQ* request, const std::vector<std::string>& dns_names) {
+  ASSIGN_OR_RETURN(const std::string names, AlternativeNames(dns_names));
+  std::vector<std::pair<int, std::string>> wishes = {
+      {NID_key_usage, "critical,digitalSignature"},
+      {NID_ext_key_usage, names.empty() ? "clientAuth" : "serverAuth,clientAuth"}};
+  if (!names.empty()) wishes.emplace_back(NID_subject_alt_name, names);
+  STACK_OF(X509_EXTENSION)* extensions = nullptr;
+  bool added = true;
+  for (const auto& [nid, text] : wishes) {
+    const Owned<X509_EXTENSION, X509_EXTENSION_free> one(
+        X509V3_EXT_conf_nid(nullptr, nullptr, nid, text.c_str()));
+    added = added && one && X509v3_add_ext(&extensions, one.get(), -1) != nullptr;
+  }
+  added = added && X509_REQ_add_extensions(request, extensions) == 1;
+  sk_X509_EXTENSION_pop_free(extensions, X509_EXTENSION_free);
+  return added ? absl::OkStatus() : OpenSslError("adding an extension to a signing request");
+}
+
 absl::Status AddEndExtensions(X509* certificate, X509* issuer, const std::string& extended_usage,
                               const std::vector<std::string>& dns_names) {
   RETURN_IF_ERROR(AddExtension(certificate, issuer, NID_basic_constraints, "critical,CA:FALSE"));
@@ -133,11 +161,7 @@ absl::Status AddEndExtensions(X509* certificate, X509* issuer, const std::string
   RETURN_IF_ERROR(AddExtension(certificate, issuer, NID_ext_key_usage, extended_usage));
   RETURN_IF_ERROR(AddExtension(certificate, issuer, NID_subject_key_identifier, "hash"));
   RETURN_IF_ERROR(AddExtension(certificate, issuer, NID_authority_key_identifier, "keyid"));
-  std::string names;
-  for (const std::string& name : dns_names) {
-    RETURN_IF_ERROR(CheckDnsName(name));
-    names += (names.empty() ? "DNS:" : ",DNS:") + name;
-  }
+  ASSIGN_OR_RETURN(const std::string names, AlternativeNames(dns_names));
   if (names.empty()) return absl::OkStatus();
   return AddExtension(certificate, issuer, NID_subject_alt_name, names);
 }
@@ -169,6 +193,19 @@ absl::StatusOr<X509Ptr> IssueFor(EVP_PKEY* key, const GeneratedAuthority& author
   return certificate;
 }
 
+absl::StatusOr<X509Ptr> IssueForTls(EVP_PKEY* key, const GeneratedAuthority& authority,
+                                    const CertificateRequest& request) {
+  if (!request.server && !request.client) {
+    return absl::InvalidArgumentError("a certificate must be for a server, a client or both");
+  }
+  return IssueFor(key, authority,
+                  {.subject = {{"CN", request.common_name}},
+                   .extended_usage = ExtendedUsage(request),
+                   .dns_names = request.dns_names,
+                   .now_s = request.now_s,
+                   .days = request.days});
+}
+
 }  // namespace
 
 absl::StatusOr<GeneratedAuthority> CreateAuthority(const std::string& agency_id, int64_t now_s, int days) {
@@ -192,21 +229,54 @@ absl::StatusOr<GeneratedAuthority> CreateAuthority(const std::string& agency_id,
 
 absl::StatusOr<GeneratedCertificate> IssueCertificate(const GeneratedAuthority& authority,
                                                       const CertificateRequest& request) {
-  if (!request.server && !request.client) {
-    return absl::InvalidArgumentError("a certificate must be for a server, a client or both");
-  }
   ASSIGN_OR_RETURN(const KeyPtr key, NewKey());
-  ASSIGN_OR_RETURN(const X509Ptr certificate, IssueFor(key.get(), authority,
-                                                       {.subject = {{"CN", request.common_name}},
-                                                        .extended_usage = ExtendedUsage(request),
-                                                        .dns_names = request.dns_names,
-                                                        .now_s = request.now_s,
-                                                        .days = request.days}));
+  ASSIGN_OR_RETURN(const X509Ptr certificate, IssueForTls(key.get(), authority, request));
   GeneratedCertificate made;
   ASSIGN_OR_RETURN(made.identity.certificate_chain, internal::WriteCertificate(certificate.get()));
   ASSIGN_OR_RETURN(made.identity.private_key, internal::WritePrivateKey(key.get()));
   ASSIGN_OR_RETURN(made.spki_digest, internal::SpkiDigestOf(certificate.get()));
   return made;
+}
+
+absl::StatusOr<GeneratedRequest> MakeSigningRequest(const std::string& common_name,
+                                                    const std::vector<std::string>& dns_names,
+                                                    const std::string& private_key) {
+  ASSIGN_OR_RETURN(const KeyPtr key, private_key.empty() ? NewKey() : internal::ReadPrivateKey(private_key));
+  const internal::RequestPtr request(X509_REQ_new());
+  if (!request || X509_REQ_set_pubkey(request.get(), key.get()) != 1) {
+    return OpenSslError("making a signing request");
+  }
+  RETURN_IF_ERROR(AddToName(X509_REQ_get_subject_name(request.get()), "CN", common_name));
+  RETURN_IF_ERROR(AddWishes(request.get(), dns_names));
+  if (X509_REQ_sign(request.get(), key.get(), EVP_sha256()) <= 0) return OpenSslError("signing a request");
+  GeneratedRequest made;
+  ASSIGN_OR_RETURN(made.private_key, internal::WritePrivateKey(key.get()));
+  ASSIGN_OR_RETURN(made.request, internal::WriteRequest(request.get()));
+  ASSIGN_OR_RETURN(made.spki_digest, internal::SpkiDigestOf(X509_REQ_get_X509_PUBKEY(request.get())));
+  return made;
+}
+
+absl::StatusOr<SigningRequest> ReadSigningRequest(const std::string& request) {
+  ASSIGN_OR_RETURN(const internal::RequestPtr read, internal::ReadRequest(request));
+  SigningRequest says;
+  ASSIGN_OR_RETURN(says.spki_digest, internal::SpkiDigestOf(X509_REQ_get_X509_PUBKEY(read.get())));
+  const X509_NAME* const subject = X509_REQ_get_subject_name(read.get());
+  const int at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
+  if (at < 0) return says;
+  unsigned char* text = nullptr;
+  const int size = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
+  if (size < 0) return OpenSslError("reading the name in a signing request");
+  says.common_name.assign(reinterpret_cast<const char*>(text), static_cast<size_t>(size));
+  OPENSSL_free(text);
+  return says;
+}
+
+absl::StatusOr<std::string> IssueForRequest(const GeneratedAuthority& authority, const std::string& request,
+                                            const CertificateRequest& wanted) {
+  ASSIGN_OR_RETURN(const internal::RequestPtr read, internal::ReadRequest(request));
+  ASSIGN_OR_RETURN(const X509Ptr certificate,
+                   IssueForTls(X509_REQ_get0_pubkey(read.get()), authority, wanted));
+  return internal::WriteCertificate(certificate.get());
 }
 
 absl::StatusOr<std::string> IssueDocumentCertificate(const GeneratedAuthority& authority,

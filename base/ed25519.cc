@@ -1,10 +1,19 @@
 #include "base/ed25519.h"
 
+#include <absl/base/thread_annotations.h>
 #include <sodium.h>
 
 #include <cstring>
+#include <mutex>
+#include <utility>
 
 namespace symbolon {
+
+struct SigningKey::Outside {
+  std::mutex mutex;
+  std::unique_ptr<OutsideSigner> signer ABSL_GUARDED_BY(mutex);
+  absl::Status failure ABSL_GUARDED_BY(mutex);
+};
 
 SigningKey SigningKey::FromSeed(const Secret<32>& seed) {
   SigningKey key;
@@ -12,10 +21,34 @@ SigningKey SigningKey::FromSeed(const Secret<32>& seed) {
   return key;
 }
 
+SigningKey SigningKey::FromOutside(const PublicKey& public_key, std::unique_ptr<OutsideSigner> signer) {
+  SigningKey key;
+  key.public_key_ = public_key;
+  key.outside_ = std::make_shared<Outside>();
+  const std::lock_guard lock(key.outside_->mutex);
+  key.outside_->signer = std::move(signer);
+  return key;
+}
+
 Signature SigningKey::Sign(ByteView message) const {
   Signature s;
-  crypto_sign_detached(s.data(), nullptr, Data(message), message.size(), secret_.data());
-  return s;
+  if (outside_ == nullptr) {
+    crypto_sign_detached(s.data(), nullptr, Data(message), message.size(), secret_.data());
+    return s;
+  }
+  const std::lock_guard lock(outside_->mutex);
+  absl::StatusOr<Signature> made = outside_->signer->Sign(message);
+  if (made.ok() && !VerifySignature(public_key_, message, *made)) {
+    made = absl::FailedPreconditionError("the token's signature does not fit its public key");
+  }
+  outside_->failure = made.status();
+  return made.value_or(Signature{});
+}
+
+absl::Status SigningKey::Failure() const {
+  if (outside_ == nullptr) return absl::OkStatus();
+  const std::lock_guard lock(outside_->mutex);
+  return outside_->failure;
 }
 
 Secret<32> SigningKey::Seed() const {

@@ -4,16 +4,25 @@
 #include <sys/stat.h>
 
 #include <cerrno>
+#include <filesystem>
 
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "files/atomic_file.h"
+#include "files/token.h"
 
 namespace symbolon::files {
 namespace {
 
-constexpr size_t kMaxKeyFileBytes = 256;
+constexpr size_t kMaxKeyFileBytes = 4096;
+
+absl::StatusOr<Bytes> ReadKeyText(const std::string& path) {
+  RETURN_IF_ERROR(CheckPrivate(path));
+  ASSIGN_OR_RETURN(Bytes text, ReadWholeFile(path, kMaxKeyFileBytes));
+  if (!text.empty() && text.back() == '\n') text.pop_back();
+  return text;
+}
 
 }  // namespace
 
@@ -27,20 +36,43 @@ absl::Status CheckPrivate(const std::string& path) {
   return absl::OkStatus();
 }
 
+absl::StatusOr<SigningKey> MakeKeyFile(const std::string& path, const std::string& token) {
+  if (token.empty()) {
+    SigningKey key = SigningKey::Generate();
+    RETURN_IF_ERROR(WriteKeyFile(path, key));
+    return key;
+  }
+  const std::string label = "symbolon " + std::filesystem::path(path).filename().string();
+  ASSIGN_OR_RETURN(const std::string uri, MakeTokenKey(token, label));
+  RETURN_IF_ERROR(WriteFileAtomically(path, uri + "\n", 0600));
+  return ReadKeyFile(path);
+}
+
+absl::StatusOr<std::string> TokenOfKeyFile(const std::string& path) {
+  ASSIGN_OR_RETURN(Bytes text, ReadKeyText(path));
+  WipeOnExit wipe(text);
+  return text.starts_with(kTokenScheme) ? TokenOfKey(text) : std::string();
+}
+
 absl::Status WriteKeyFile(const std::string& path, const SigningKey& key) {
+  if (!key.has_seed()) return absl::InternalError(path + ": a key on a token cannot be copied");
   std::string text = ToHex(key.Seed().view()) + "\n";
   WipeOnExit wipe(text);
   return WriteFileAtomically(path, text, 0600);
 }
 
 absl::StatusOr<SigningKey> ReadKeyFile(const std::string& path) {
-  RETURN_IF_ERROR(CheckPrivate(path));
-  ASSIGN_OR_RETURN(Bytes text, ReadWholeFile(path, kMaxKeyFileBytes));
+  ASSIGN_OR_RETURN(Bytes text, ReadKeyText(path));
   WipeOnExit wipe(text);
-  if (!text.empty() && text.back() == '\n') text.pop_back();
+  if (text.starts_with(kTokenScheme)) {
+    absl::StatusOr<SigningKey> key = OpenTokenKey(text);
+    if (!key.ok()) return Annotate(key.status(), path);
+    return key;
+  }
   auto seed = DigestFromHex(text);
   if (!seed.ok()) {
-    return absl::InvalidArgumentError(fmt::format("{}: a key file holds 64 hexadecimal digits", path));
+    return absl::InvalidArgumentError(
+        fmt::format("{}: a key file holds 64 hexadecimal digits, or a pkcs11: URI", path));
   }
   SigningKey key = SigningKey::FromSeed(Secret<32>(*seed));
   sodium_memzero(seed->data(), seed->size());

@@ -142,7 +142,21 @@ bool Auditor::Compare(const DecodedEntry& entry, const Outcome& outcome, const E
   return true;
 }
 
+// From the state, so that an audit which was saved without these counts has them, too.
+void Auditor::CountStatuses() {
+  for (const auto& [issuer, issued] : report_.by_issuer) {
+    report_.revoked_by_issuer[issuer] = report_.suspended_by_issuer[issuer] = 0;
+  }
+  for (uint64_t number = 0; number < issuers_.count(); ++number) {
+    const std::optional<Status> status = state_.StatusOf(number);
+    if (status != Status::kRevoked && status != Status::kSuspended) continue;
+    auto& counts = status == Status::kRevoked ? report_.revoked_by_issuer : report_.suspended_by_issuer;
+    ++counts[(*issuers_.BatchOf(number))->issuer];
+  }
+}
+
 AuditReport Auditor::Finish() {
+  CountStatuses();
   const Head head = state_.MakeHead();
   report_.root = head.ledger_root;
   report_.status_root = head.status_root;

@@ -63,8 +63,10 @@ struct AuditReport {
   uint64_t accepted = 0;
   std::map<Verdict, uint64_t> rejected;       // entries by verdict
   std::map<std::string, uint64_t> by_issuer;  // accepted attestations by agency
-  uint64_t registry_version = 0;              // accepted decisions
-  std::shared_ptr<const Registry> registry;   // after the last entry
+  // How many of them are so after the last entry. Replaced ones are revoked.
+  std::map<std::string, uint64_t> revoked_by_issuer, suspended_by_issuer;
+  uint64_t registry_version = 0;             // accepted decisions
+  std::shared_ptr<const Registry> registry;  // after the last entry
   Digest root{};
   Digest status_root{};
   std::optional<AuditFinding> finding;  // the first; nothing is looked at after it
@@ -100,6 +102,7 @@ class Auditor {
   bool Find(uint64_t entry_index, std::string agency, AuditCheck check, Verdict verdict, std::string detail);
   bool CheckWaypoints();
   void Count(const DecodedEntry& entry, const Outcome& outcome);
+  void CountStatuses();
   bool Compare(const DecodedEntry& entry, const Outcome& outcome, const EntryClaim& claim);
 
   State state_;

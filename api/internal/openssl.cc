@@ -76,6 +76,29 @@ absl::StatusOr<KeyPtr> ReadPublicKey(const std::string& pem) {
   return key;
 }
 
+absl::StatusOr<RequestPtr> ReadRequest(const std::string& pem) {
+  const BioPtr bio = ReadOnly(pem);
+  RequestPtr request(bio ? PEM_read_bio_X509_REQ(bio.get(), nullptr, NoPassword, nullptr) : nullptr);
+  EVP_PKEY* const key = request ? X509_REQ_get0_pubkey(request.get()) : nullptr;
+  const bool is_signed = key != nullptr && X509_REQ_verify(request.get(), key) == 1;
+  ERR_clear_error();
+  if (!request) {
+    return absl::InvalidArgumentError(
+        "no signing request in PEM form found; expected a block that begins with -----BEGIN CERTIFICATE "
+        "REQUEST-----");
+  }
+  if (!is_signed)
+    return absl::InvalidArgumentError("the signing request was altered: its signature is wrong");
+  return request;
+}
+
+absl::StatusOr<std::string> WriteRequest(X509_REQ* request) {
+  const BioPtr bio(BIO_new(BIO_s_mem()));
+  if (!bio || PEM_write_bio_X509_REQ(bio.get(), request) != 1)
+    return OpenSslError("writing a signing request");
+  return Contents(bio.get());
+}
+
 absl::StatusOr<std::string> WriteCertificate(X509* certificate) {
   const BioPtr bio(BIO_new(BIO_s_mem()));
   if (!bio || PEM_write_bio_X509(bio.get(), certificate) != 1) return OpenSslError("writing a certificate");
@@ -91,8 +114,12 @@ absl::StatusOr<std::string> WritePrivateKey(EVP_PKEY* key) {
 }
 
 absl::StatusOr<Digest> SpkiDigestOf(X509* certificate) {
+  return SpkiDigestOf(X509_get_X509_PUBKEY(certificate));
+}
+
+absl::StatusOr<Digest> SpkiDigestOf(X509_PUBKEY* key) {
   unsigned char* der = nullptr;
-  const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &der);
+  const int size = i2d_X509_PUBKEY(key, &der);
   if (size <= 0) return OpenSslError("encoding a public key");
   const Digest digest = Sha256(ByteView(reinterpret_cast<const char*>(der), static_cast<size_t>(size)));
   OPENSSL_free(der);

@@ -20,6 +20,7 @@ struct FreeChain {
   void operator()(STACK_OF(X509) * chain) const { sk_X509_pop_free(chain, X509_free); }
 };
 using ChainPtr = std::unique_ptr<STACK_OF(X509), FreeChain>;
+using RequestPtr = Owned<X509_REQ, X509_REQ_free>;
 using BioPtr = Owned<BIO, BIO_free_all>;
 
 // The first certificate of a PEM text.
@@ -29,11 +30,15 @@ absl::StatusOr<ChainPtr> ReadChain(const std::string& pem);
 // An unencrypted private key.
 absl::StatusOr<KeyPtr> ReadPrivateKey(const std::string& pem);
 absl::StatusOr<KeyPtr> ReadPublicKey(const std::string& pem);
+// A signing request that its own key has signed.
+absl::StatusOr<RequestPtr> ReadRequest(const std::string& pem);
 
+absl::StatusOr<std::string> WriteRequest(X509_REQ* request);
 absl::StatusOr<std::string> WriteCertificate(X509* certificate);
 absl::StatusOr<std::string> WritePrivateKey(EVP_PKEY* key);
 
 absl::StatusOr<Digest> SpkiDigestOf(X509* certificate);
+absl::StatusOr<Digest> SpkiDigestOf(X509_PUBKEY* key);
 
 // Seconds since 1970.
 absl::StatusOr<int64_t> ReadTime(const ASN1_TIME* time);

@@ -31,7 +31,7 @@ void Print(const Console& console, const Audited& audit) {
   console.Line(fmt::format("  {} entries, {} attestations; {} entries accepted", r.entries, r.attestations,
                            r.accepted));
   for (const auto& [issuer, count] : r.by_issuer)
-    console.Line(fmt::format("  {:<14} {} attestations", issuer, count));
+    console.Line(fmt::format("  {:<14} {}", issuer, DescribeIssued(r, issuer)));
   for (const auto& [verdict, count] : r.rejected) {
     console.Line(fmt::format("  rejected as {}: {} entries", ledger::VerdictName(verdict), count));
   }

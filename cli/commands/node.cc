@@ -8,6 +8,7 @@
 #include "cli/network/node_folder.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "client/governance/propose.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::cli {
@@ -65,9 +66,26 @@ Json ToJson(const api::NodeState& s) {
           {"peers", peers}};
 }
 
+// The node that is meant may have joined since this client last asked who the members are.
+void LearnOfNode(const std::string& profile_file, const ClientProfile& profile, const std::string& node) {
+  const auto trust = LoadTrust(profile);
+  if (!trust.ok() || !profile.mirror.empty() || files::FileExists(node)) return;
+  const auto is_own = [&](const ledger::Member& member) { return member.agency == profile.agency; };
+  const bool is_known = node.empty() ? std::ranges::any_of(trust->membership().in_force.members, is_own)
+                                     : FindNode(trust->registry(), node).ok();
+  if (!is_known) AskMembers(profile_file, Remark).status().IgnoreError();
+}
+
+// Of another agency, whose health says nothing about one's own.
+bool IsForeignNode(const ClientProfile& profile, const std::string& name) {
+  const auto trust = LoadTrust(profile);
+  return trust.ok() && !DoubtedAgency(profile, trust->registry(), name).empty();
+}
+
 absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& profile_file,
                                     const std::string& node) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
+  LearnOfNode(profile_file, profile, node);
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node));
   auto state = client->State();
   if (absl::IsPermissionDenied(state.status()) && files::FileExists(node)) {
@@ -81,6 +99,9 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& p
   ASSIGN_OR_RETURN(const int64_t own_end, api::CertificateExpiry(own));
   s.certificates.push_back({"client", static_cast<uint64_t>(own_end) * 1000});
   console.Object(ToJson(s));
+  if (node.empty() && IsForeignNode(profile, s.node_name)) {
+    console.Doubtful(fmt::format("{} has no node in the network: this is another agency's", profile.agency));
+  }
   console.Line(fmt::format("{} ({}, {}), version {}", s.node_name, s.kind, s.role, s.version));
   const bool is_mirror = s.kind == "mirror";
   if (is_mirror) {

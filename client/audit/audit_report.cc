@@ -35,6 +35,15 @@ std::string Describe(const ledger::AuditFinding& finding) {
                      ledger::AuditCheckName(finding.check));
 }
 
+std::string DescribeIssued(const ledger::AuditReport& report, const std::string& agency) {
+  const auto of = [&](const std::map<std::string, uint64_t>& counts) {
+    const auto found = counts.find(agency);
+    return found == counts.end() ? 0 : found->second;
+  };
+  return fmt::format("{} attestations, of them {} revoked or replaced and {} suspended", of(report.by_issuer),
+                     of(report.revoked_by_issuer), of(report.suspended_by_issuer));
+}
+
 Json AuditJson(const Audited& audit) {
   const ledger::AuditReport& r = audit.report;
   Json rejected = Json::object(), signers = Json::array(), wrong = Json::array();
@@ -58,6 +67,8 @@ Json AuditJson(const Audited& audit) {
                {"accepted_entries", r.accepted},
                {"rejected_entries", rejected},
                {"attestations_by_issuer", r.by_issuer},
+               {"revoked_by_issuer", r.revoked_by_issuer},
+               {"suspended_by_issuer", r.suspended_by_issuer},
                {"seals", 0},  // only a ledger of format 0 has entries of this kind
                {"registry_version", r.registry_version},
                {"root", ToHex(r.root)},

@@ -18,4 +18,7 @@ std::string Describe(const ledger::AuditFinding& finding);
 // Plain text in lines of at most 78 characters, for a printer.
 std::string AuditText(const Audited& audit);
 
+// "340 attestations, of them 2 revoked or replaced and 0 suspended"
+std::string DescribeIssued(const ledger::AuditReport& report, const std::string& agency);
+
 }  // namespace symbolon

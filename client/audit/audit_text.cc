@@ -87,11 +87,10 @@ void TellWho(const Audited& audit, Page& page) {
       "Its members after the last entry that was checked, and the attestations that each has issued:");
   page.Blank();
   for (const ledger::Agency& agency : audit.report.registry->agencies) {
-    const auto issued = audit.report.by_issuer.find(agency.id);
     const bool member = agency.standing == ledger::Standing::kMember;
     page.Item(fmt::format("{}, {}{}: {}", agency.id, agency.display_name,
                           member ? "" : fmt::format(" ({})", ledger::StandingName(agency.standing)),
-                          issued == audit.report.by_issuer.end() ? 0 : issued->second));
+                          DescribeIssued(audit.report, agency.id)));
   }
 }
 

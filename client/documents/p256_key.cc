@@ -14,6 +14,7 @@
 #include "client/documents/token.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
+#include "files/token.h"
 
 namespace symbolon::documents {
 namespace {
@@ -85,7 +86,7 @@ absl::StatusOr<P256Key> P256Key::Generate() {
 }
 
 absl::StatusOr<P256Key> P256Key::Parse(const std::string& text) {
-  if (text.starts_with(kTokenScheme)) {
+  if (text.starts_with(files::kTokenScheme)) {
     std::string uri = text.substr(0, text.find_first_of("\r\n"));
     const WipeOnExit wipe(uri);  // it may hold a PIN
     ASSIGN_OR_RETURN(EVP_PKEY * key, LoadTokenKey(uri));

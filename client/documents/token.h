@@ -5,11 +5,8 @@
 #include <openssl/evp.h>
 
 #include <string>
-#include <string_view>
 
 namespace symbolon::documents {
-
-inline constexpr std::string_view kTokenScheme = "pkcs11:";
 
 // The private key that the URI names (RFC 7512), by OpenSSL's engine `pkcs11` (package libengine-pkcs11-openssl). The
 // caller frees it. FailedPrecondition, without the URI, as that may hold a PIN.

@@ -44,7 +44,9 @@ absl::StatusOr<ledger::HeadSignature> HeadSigner::Sign(const ledger::Head& head,
   RETURN_IF_ERROR(stopped_);
   const Bytes bytes = ledger::EncodeHead(network_, head);
   RETURN_IF_ERROR(store_->RecordSigned({head.size, head.ledger_root, Sha256(bytes)}));
-  return ledger::SignHead(bytes, self_, time_ms, *log_key_);
+  const ledger::HeadSignature signature = ledger::SignHead(bytes, self_, time_ms, *log_key_);
+  RETURN_IF_ERROR(Annotate(log_key_->Failure(), "the log key cannot sign"));
+  return signature;
 }
 
 }  // namespace symbolon::node

@@ -53,6 +53,7 @@ uint64_t HashOf(const Secret<32>& key, ByteView data, int bits) {
 
 absl::StatusOr<Secret<32>> FromKeyFile(const std::string& file) {
   ASSIGN_OR_RETURN(const SigningKey key, files::ReadKeyFile(file));
+  if (!key.has_seed()) return absl::InvalidArgumentError(file + ": the key of a vault cannot lie on a token");
   return key.Seed();
 }
 

@@ -77,6 +77,17 @@ TEST_F(AuditorTest, AGoodLedgerPasses) {
   }
 }
 
+TEST_F(AuditorTest, CountsRevocationsAndSuspensionsOfEachAgency) {
+  ledger_.AppendStatus(0, {{8, Status::kRevoked, 9}, {10, Status::kSuspended, std::nullopt}});
+  ledger_.AppendStatus(1, {{30, Status::kSuspended, std::nullopt}, {31, Status::kSuspended, std::nullopt}});
+  ledger_.AppendStatus(1, {{31, Status::kValid, std::nullopt}});
+  ASSERT_NE(ledger_.AppendStatus(1, {{11, Status::kRevoked, std::nullopt}}).verdict, Verdict::kAccepted);
+  const AuditReport report = Audit(ledger_.entries(), {End()});
+  using Counts = std::map<std::string, uint64_t>;
+  EXPECT_EQ(report.revoked_by_issuer, (Counts{{"AAA-REG", 2}, {"BBB-REG", 0}}));
+  EXPECT_EQ(report.suspended_by_issuer, (Counts{{"AAA-REG", 1}, {"BBB-REG", 1}}));
+}
+
 TEST_F(AuditorTest, AnEmptyLedgerPasses) {
   TestLedger empty;
   Auditor auditor = Get(Auditor::Start(empty.network().genesis(), {{empty.state().MakeHead(), "the head"}}));
