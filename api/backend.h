@@ -211,12 +211,16 @@ struct NodeState {
 inline constexpr size_t kMaxStatements = 256;
 inline constexpr size_t kMaxStatusListBytes = size_t{128} << 10;
 
+class ClientLists;  // api/client_lists.h
+
 class Backend {
  public:
   virtual ~Backend() = default;
 
   // ---- authorisation: the registered holder of a certificate's key, by H(SubjectPublicKeyInfo)
   virtual std::optional<Caller> FindCaller(const Digest& spki_digest) const = 0;
+  // The clients that agencies admit by themselves. Null: there are none.
+  virtual ClientLists* client_lists() const { return nullptr; }
   // FAILED_PRECONDITION when this node was removed: it learns nothing new, and serves only its operator and other nodes.
   virtual absl::Status MayServe() const = 0;
 

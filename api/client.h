@@ -19,6 +19,11 @@ struct ClientOptions {
   std::string trusted_authority;  // PEM: the CA of the node's agency and no other
   LiveIdentity identity;
   int timeout_ms = 30000;  // per call
+  // If set, it takes the place of `trusted_authority`: it judges the certificates (PEM) that the node shows, at each new
+  // connection, from any thread. Name, dates and use are checked besides.
+  std::function<absl::Status(const std::string& certificate_chain)> is_trusted = {};
+  // If set, the files that `identity` was read from. New connections show what is in them by then.
+  std::string certificate_file = {}, private_key_file = {};
 };
 
 // The DNS name that the TLS certificate of a node carries: lower case, ".node.symbolon" behind it.
@@ -72,6 +77,11 @@ class Client {
   virtual absl::StatusOr<Submitted> SubmitDecision(const Bytes& decision) = 0;
   // The history behind `after_index`, perhaps not all of it: ask again behind the last entry.
   virtual absl::StatusOr<MembershipState> Membership(uint64_t after_index) = 0;
+  // As api/client_lists.h says. Only a client of a single node has these.
+  virtual absl::StatusOr<Bytes> ReadClientList(const Bytes& /*digest*/) {
+    return absl::UnimplementedError("");
+  }
+  virtual absl::Status PutClientList(const Bytes& /*list*/) { return absl::UnimplementedError(""); }
 };
 
 }  // namespace symbolon::api

@@ -57,6 +57,8 @@ class Server {
 
   virtual int port() const = 0;
   virtual InFlight in_flight() const = 0;
+  // Whether the node with this number has a stream of consensus messages to this server.
+  virtual bool IsCalledBy(uint64_t /*node*/) const { return true; }
   // Health service: SERVING or NOT_SERVING.
   virtual void SetServing(bool serving) = 0;
   // No new calls; running ones get `grace_ms` to end; then they are cancelled. Idempotent.

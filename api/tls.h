@@ -1,6 +1,6 @@
 #pragma once
 // X.509 for mutual TLS: reading certificates, and making the keys and certificates of a new network.
-// All texts are PEM; private keys are PKCS #8. Keys are P-256, signatures ECDSA with SHA-256.
+// All texts are PEM; private keys are PKCS #8. New keys are P-256. An authority's may be of any kind.
 // Pure functions but for key generation (OpenSSL's generator); thread-safe.
 
 #include <absl/status/status.h>
@@ -32,10 +32,10 @@ bool HaveOneName(ByteView der, ByteView other_der);
 absl::Status DescribeCertificateProblem(const std::string& certificate_pem, const std::string& file,
                                         int64_t now_s);
 
-// Whether others accept the certificate as that of the node `server_name`, whatever the time: its agency's `authority` (PEM)
-// has issued it, for servers and clients, and it has this name. InvalidArgument says what to do.
+// Whether others accept the certificate as that of the node `server_name`, whatever the time: one of `authorities` (PEM)
+// has issued it, for servers and clients, and it has this name. Empty `authorities`: whoever has. InvalidArgument says what to do.
 absl::Status CheckNodeCertificate(const std::string& certificate_chain, const std::string& file,
-                                  const std::string& authority, const std::string& server_name);
+                                  const std::string& authorities, const std::string& server_name);
 
 // The end of its validity, seconds since 1970: for warnings in time.
 absl::StatusOr<int64_t> CertificateExpiry(const std::string& certificate_pem);

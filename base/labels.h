@@ -27,6 +27,7 @@ inline constexpr std::string_view kStatus = "symbolon/status/v1";
 inline constexpr std::string_view kTags = "symbolon/tags/v1";  // new look-up tags for an older batch
 inline constexpr std::string_view kConfiguration = "symbolon/configuration/v1";
 inline constexpr std::string_view kProposal = "symbolon/proposal/v1";
+inline constexpr std::string_view kClientList = "symbolon/clients/v1";
 inline constexpr std::string_view kSalt = "symbolon/salt/v1";
 inline constexpr std::string_view kLookupTag = "symbolon/lookuptag/v1";
 inline constexpr std::string_view kJournal = "symbolon/journal/v1";  // how it stands before a day
@@ -35,5 +36,8 @@ inline constexpr std::string_view kReceipt = "symbolon/receipt/v2";
 inline constexpr std::string_view kProof = "symbolon/proof/v2";
 inline constexpr std::string_view kTagProof = "symbolon/tagproof/v1";
 inline constexpr std::string_view kStatusPositions = "symbolon/positions/v1";
+inline constexpr std::string_view kOfficeRequest = "symbolon/officerequest/v1";
+inline constexpr std::string_view kOfficeLog = "symbolon/officelog/v1";  // the chain of an office's log
+inline constexpr std::string_view kOfficeLogExport = "symbolon/officelogexport/v1";
 
 }  // namespace symbolon::labels

@@ -9,6 +9,7 @@
 #include "base/sha256.h"
 #include "base/text_encoding.h"
 #include "ledger/entries/record_types.h"
+#include "ledger/members/former_authority.h"
 
 namespace symbolon::ledger {
 namespace {
@@ -77,6 +78,18 @@ std::string Admission(const Agency& agency) {
                      agency.display_name, RecordTypesOf(agency), RequestDigest(agency));
 }
 
+std::string OfFormerAuthority(const Agency& next) {
+  if (WithdrawsFormerAuthority(next)) {
+    return "As the agency is suspended, the old authority is taken for stolen: from this decision on, nodes, "
+           "mirrors and clients with its certificates are refused, and so are the documents signed under it";
+  }
+  return fmt::format(
+      "Its nodes, mirrors and clients need certificates of the new authority within {} days; until then "
+      "those of "
+      "the old one count, too. Documents signed under the old one stay valid",
+      kFormerAuthorityDays);
+}
+
 std::string ChangesOf(const Agency& now, const Agency& next) {
   std::vector<std::string> changes;
   const auto add = [&](std::string change) { changes.push_back(std::move(change)); };
@@ -111,6 +124,9 @@ std::string ChangesOf(const Agency& now, const Agency& next) {
   for (const ClientCertificate& client : next.clients) {
     if (!IsIn(now.clients, client))
       add(fmt::format("a {} with the key {} is let in", RoleName(client.role), Short(View(client.spki))));
+  }
+  if (next.ca_certificate != now.ca_certificate) {
+    return fmt::format("{}: {}. {}", next.id, fmt::join(changes, "; "), OfFormerAuthority(next));
   }
   return fmt::format("{}: {}", next.id, Sentences(changes));
 }

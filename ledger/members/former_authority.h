@@ -1,0 +1,18 @@
+#pragma once
+// What becomes of an agency's certificate authority that a decision replaces (docs/authorities.md). No rule for entries depends on it.
+
+#include <cstdint>
+
+#include "ledger/members/registry.h"
+
+namespace symbolon::ledger {
+
+// So long after the decision's entry, it still counts for connections.
+inline constexpr uint64_t kFormerAuthorityDays = 30;
+
+// Whether a decision that gives the agency these terms, with a new authority, takes the old one for stolen.
+inline bool WithdrawsFormerAuthority(const Agency& next) {
+  return next.standing == Standing::kSuspended;
+}
+
+}  // namespace symbolon::ledger
