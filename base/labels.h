@@ -27,6 +27,8 @@ inline constexpr std::string_view kStatus = "symbolon/status/v1";
 inline constexpr std::string_view kTags = "symbolon/tags/v1";  // new look-up tags for an older batch
 inline constexpr std::string_view kConfiguration = "symbolon/configuration/v1";
 inline constexpr std::string_view kProposal = "symbolon/proposal/v1";
+inline constexpr std::string_view kFounder =
+    "symbolon/founder/v1";  // what a state brings to a network (signed)
 inline constexpr std::string_view kClientList = "symbolon/clients/v1";
 inline constexpr std::string_view kSalt = "symbolon/salt/v1";
 inline constexpr std::string_view kLookupTag = "symbolon/lookuptag/v1";
