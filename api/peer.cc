@@ -19,6 +19,7 @@
 #include "api/internal/conversion.h"
 #include "api/internal/deliver_call.h"
 #include "base/status_macros.h"
+#include "proto/governance.grpc.pb.h"
 #include "proto/ledger.grpc.pb.h"
 
 namespace symbolon::api {
@@ -52,6 +53,7 @@ struct Stubs {
   std::shared_ptr<const TlsIdentity> identity;  // that the connection shows
   std::unique_ptr<v1::ConsensusTransport::Stub> transport;
   std::unique_ptr<v1::LedgerReading::Stub> ledger;
+  std::unique_ptr<v1::Governance::Stub> governance;
 };
 
 absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection) {
@@ -66,7 +68,8 @@ absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& conn
   auto identity = connection.identity.Get();
   ASSIGN_OR_RETURN(const auto channel, internal::Connect(connection, arguments));
   return std::make_shared<const Stubs>(Stubs{std::move(identity), v1::ConsensusTransport::NewStub(channel),
-                                             v1::LedgerReading::NewStub(channel)});
+                                             v1::LedgerReading::NewStub(channel),
+                                             v1::Governance::NewStub(channel)});
 }
 
 uint64_t WallMs() {
@@ -119,6 +122,7 @@ class GrpcPeer final : public Peer {
 
   void Forward(const Transaction& transaction, Done<Forwarded> done) override;
   void FetchHead(Done<NewestHead> done) override;
+  void FetchMembers(uint64_t after_index, const Done<MembershipState>& done) override;
 
  private:
   bool IsRepeated(const consensus::Message& message) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
@@ -318,6 +322,16 @@ void GrpcPeer::FetchHead(Done<NewestHead> done) {
       [](v1::GetHeadReply&& reply) { return internal::Read(std::move(reply)); }, std::move(done));
 }
 
+void GrpcPeer::FetchMembers(uint64_t after_index, const Done<MembershipState>& done) {
+  using Governance = v1::Governance::StubInterface::async_interface;
+  v1::GetMembershipRequest request;
+  request.set_after_index(after_index);
+  Ask<Governance, v1::GetMembershipRequest, v1::GetMembershipReply, MembershipState>(
+      stubs()->governance->async(), &Governance::GetMembership, options_.forward_timeout_ms,
+      std::move(request), [](v1::GetMembershipReply&& reply) { return internal::Read(std::move(reply)); },
+      done);
+}
+
 absl::StatusOr<std::unique_ptr<Peer>> CreateLink(PeerOptions options) {
   ASSIGN_OR_RETURN(auto stubs, MakeStubs(options.connection));
   return std::make_unique<GrpcPeer>(std::move(options), std::move(stubs));
@@ -347,6 +361,9 @@ class TwoLinks final : public Peer {
     bulk_->Forward(transaction, std::move(done));
   }
   void FetchHead(Done<NewestHead> done) override { bulk_->FetchHead(std::move(done)); }
+  void FetchMembers(uint64_t after_index, const Done<MembershipState>& done) override {
+    bulk_->FetchMembers(after_index, done);
+  }
 
  private:
   const std::unique_ptr<Peer> urgent_, bulk_;

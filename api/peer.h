@@ -13,7 +13,7 @@
 namespace symbolon::api {
 
 struct PeerOptions {
-  ClientOptions connection;  // address, server name, the peer's agency CA, this node's identity
+  ClientOptions connection;  // address, server name, the peer's key, this node's identity
   Digest network{};
   size_t max_queued_bytes = 64 << 20;  // past it messages are dropped, as on a bad link
   int forward_timeout_ms = 10000;
@@ -43,6 +43,10 @@ class Peer {
   virtual void Forward(const Transaction& transaction, Done<Forwarded> done) = 0;
   // The newest final head that the other node has, and its evidence. All is to be checked. `done` as above.
   virtual void FetchHead(Done<NewestHead> done) = 0;
+  // Its decisions and configurations behind this entry, as Client::Membership. All is to be checked. `done` as above.
+  virtual void FetchMembers(uint64_t /*after_index*/, const Done<MembershipState>& done) {
+    done(absl::UnimplementedError("this link carries no such question"));
+  }
 };
 
 }  // namespace symbolon::api

@@ -132,6 +132,8 @@ class GrpcServer final : public Server {
             runtime_.ledger_streams.taken(), runtime_.verify_streams.taken()};
   }
 
+  bool IsCalledBy(uint64_t node) const override { return runtime_.consensus_streams.Has(node); }
+
   void SetServing(bool serving) override {
     if (auto* health = server_->GetHealthCheckService()) health->SetServingStatus(serving);
   }

@@ -3,48 +3,22 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <openssl/err.h>
-#include <openssl/x509_vfy.h>
 #include <openssl/x509v3.h>
 
+#include "api/certificate_checks.h"
 #include "api/internal/openssl.h"
 #include "base/status_macros.h"
 
 namespace symbolon::api {
 namespace {
 
-constexpr size_t kMaxCertificateBytes = 65535;  // as the genesis can carry
+using internal::kMaxCertificateBytes;
+using internal::ReadDer;
 
 std::string Date(int64_t seconds) {
   // fmt's gmtime throws on years past what it can print.
   if (seconds < 0 || seconds > 253402300799) return "a date outside 1970..9999";
   return fmt::format("{:%Y-%m-%d %H:%M} UTC", fmt::gmtime(static_cast<std::time_t>(seconds)));
-}
-
-// What the other side of a connection does, but for the dates.
-absl::Status VerifyFor(int purpose, STACK_OF(X509) * chain, X509* authority) {
-  const Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
-  const Owned<X509_STORE_CTX, X509_STORE_CTX_free> context(X509_STORE_CTX_new());
-  if (!trusted || !context || X509_STORE_add_cert(trusted.get(), authority) != 1 ||
-      X509_STORE_CTX_init(context.get(), trusted.get(), sk_X509_value(chain, 0), chain) != 1 ||
-      X509_STORE_CTX_set_purpose(context.get(), purpose) != 1) {
-    return OpenSslError("preparing to check a certificate");
-  }
-  X509_STORE_CTX_set_flags(context.get(), X509_V_FLAG_NO_CHECK_TIME | X509_V_FLAG_PARTIAL_CHAIN);
-  const bool accepted = X509_verify_cert(context.get()) == 1;
-  ERR_clear_error();
-  if (accepted) return absl::OkStatus();
-  return absl::InvalidArgumentError(X509_verify_cert_error_string(X509_STORE_CTX_get_error(context.get())));
-}
-
-absl::StatusOr<internal::X509Ptr> ReadDer(ByteView der) {
-  if (der.size() > kMaxCertificateBytes) return absl::InvalidArgumentError("the certificate is too long");
-  const unsigned char* at = Data(der);
-  internal::X509Ptr certificate(d2i_X509(nullptr, &at, static_cast<long>(der.size())));
-  ERR_clear_error();
-  if (!certificate) return absl::InvalidArgumentError("not an X.509 certificate in DER form");
-  if (at != Data(der) + der.size())
-    return absl::InvalidArgumentError("bytes behind the end of the certificate");
-  return certificate;
 }
 
 }  // namespace
@@ -99,7 +73,7 @@ absl::Status DescribeCertificateProblem(const std::string& certificate_pem, cons
 }
 
 absl::Status CheckNodeCertificate(const std::string& certificate_chain, const std::string& file,
-                                  const std::string& authority, const std::string& server_name) {
+                                  const std::string& authorities, const std::string& server_name) {
   ASSIGN_OR_RETURN(const auto certificate, internal::ReadCertificate(certificate_chain));
   if (X509_check_host(certificate.get(), server_name.data(), server_name.size(), 0, nullptr) != 1) {
     return absl::InvalidArgumentError(fmt::format(
@@ -107,17 +81,20 @@ absl::Status CheckNodeCertificate(const std::string& certificate_chain, const st
         "symbolon network renew {} --name {}",
         file, server_name, file, server_name));
   }
-  ASSIGN_OR_RETURN(const auto chain, internal::ReadChain(certificate_chain));
-  ASSIGN_OR_RETURN(const auto issuer, internal::ReadCertificate(authority));
-  for (const int purpose : {X509_PURPOSE_SSL_SERVER, X509_PURPOSE_SSL_CLIENT}) {
-    const absl::Status accepted = VerifyFor(purpose, chain.get(), issuer.get());
-    if (accepted.ok()) continue;
+  if (X509_check_purpose(certificate.get(), X509_PURPOSE_SSL_SERVER, 0) != 1 ||
+      X509_check_purpose(certificate.get(), X509_PURPOSE_SSL_CLIENT, 0) != 1) {
     return absl::InvalidArgumentError(fmt::format(
-        "{}: others refuse this certificate ({}): it must be issued by the authority that the genesis "
-        "names for the node's agency, for servers and clients",
-        file, std::string(accepted.message())));
+        "{}: others refuse this certificate: it must be for servers and clients (serverAuth, clientAuth)",
+        file));
   }
-  return absl::OkStatus();
+  if (authorities.empty()) return absl::OkStatus();
+  absl::Status accepted = CheckServerCertificate(certificate_chain, authorities);
+  if (accepted.ok()) accepted = CheckClientCertificate(certificate_chain, authorities);
+  if (accepted.ok()) return accepted;
+  return absl::InvalidArgumentError(
+      fmt::format("{}: others refuse this certificate ({}): it must be issued by the authority that is "
+                  "registered for the node's agency",
+                  file, std::string(accepted.message())));
 }
 
 absl::StatusOr<int64_t> CertificateExpiry(const std::string& certificate_pem) {

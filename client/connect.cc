@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <atomic>
 #include <charconv>
 #include <tuple>
 #include <utility>
 #include <vector>
 
-#include "api/tls.h"
+#include "api/authorities.h"
+#include "api/certificate_checks.h"
 #include "base/status_macros.h"
 #include "client/any_node.h"
 #include "client/files.h"
@@ -39,28 +41,62 @@ std::vector<ledger::Member> NodesToAsk(const ClientProfile& profile, const ledge
   return nodes;
 }
 
-absl::StatusOr<std::unique_ptr<api::Client>> Dial(const ClientProfile& profile,
-                                                  const ledger::Registry& registry, const std::string& agency,
-                                                  const std::string& name, const std::string& address,
+using IsTrusted = std::function<absl::Status(const std::string& chain)>;
+
+absl::StatusOr<std::unique_ptr<api::Client>> Dial(const ClientProfile& profile, const std::string& name,
+                                                  const std::string& address, IsTrusted is_trusted,
                                                   int timeout_ms) {
-  const ledger::Agency* of = registry.FindAgency(agency);
-  if (of == nullptr) {
-    return absl::NotFoundError(fmt::format(
-        "this profile has not yet learned that {} is a member: ask a voter once, without the line "
-        "`mirror`, or put a trust bundle beside the genesis (symbolon member trust)",
-        agency));
-  }
   RETURN_IF_ERROR(files::CheckPrivate(profile.private_key_file));
   api::ClientOptions options;
   options.address = address;
   options.node_name = name;
   options.timeout_ms = timeout_ms;
-  ASSIGN_OR_RETURN(options.trusted_authority, api::CertificatePem(of->ca_certificate));
+  options.is_trusted = std::move(is_trusted);
+  options.certificate_file = profile.certificate_file;
+  options.private_key_file = profile.private_key_file;
   TlsIdentity identity;
   ASSIGN_OR_RETURN(identity.certificate_chain, files::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
   ASSIGN_OR_RETURN(identity.private_key, files::ReadWholeFile(profile.private_key_file, kMaxPemBytes));
   options.identity = std::move(identity);
   return api::Client::Create(std::move(options));
+}
+
+// By its registered key. So a client that has missed a change of authority still reaches it. `Node`: ledger::Node or Member.
+template <typename Node>
+absl::StatusOr<std::unique_ptr<api::Client>> DialNode(const ClientProfile& profile, const Node& node,
+                                                      int timeout_ms) {
+  return Dial(
+      profile, node.name, node.address,
+      [key = node.tls_spki](const std::string& chain) { return api::CheckRegisteredKey(chain, key); },
+      timeout_ms);
+}
+
+// The registry has no key of a mirror. It is known by the authorities of the client's agency.
+struct MirrorTrust {
+  explicit MirrorTrust(const ledger::Trust& trust) { Follow(trust); }
+  void Follow(const ledger::Trust& trust) { authorities.Renew({trust.genesis().registry, trust.followed()}); }
+
+  Live<api::AgencyAuthorities> authorities;
+  std::atomic<bool> has_refused = false;  // the certificate of the last connection
+};
+
+absl::StatusOr<std::unique_ptr<api::Client>> DialMirror(const ClientProfile& profile,
+                                                        const std::shared_ptr<MirrorTrust>& mirror,
+                                                        int timeout_ms) {
+  if (mirror->authorities.Get()->Of(profile.agency).empty()) {
+    return absl::NotFoundError(fmt::format(
+        "this profile has not yet learned that {} is a member: ask a voter once, without the line "
+        "`mirror`, or put a trust bundle beside the genesis (symbolon member trust)",
+        profile.agency));
+  }
+  const auto is_trusted = [mirror, agency = profile.agency](const std::string& chain) {
+    const uint64_t now_ms = NowMs();
+    absl::Status checked = api::CheckServerCertificate(
+        chain, mirror->authorities.Get()->PemOf(agency, now_ms), static_cast<int64_t>(now_ms / 1000));
+    mirror->has_refused = !checked.ok();
+    return checked;
+  };
+  return Dial(profile, profile.node, profile.mirror, is_trusted, timeout_ms);
 }
 
 // A client of a new agency first has to learn from a voter by which authority it knows its mirror.
@@ -70,17 +106,34 @@ bool KnowsMirror(const ClientProfile& profile, const ledger::Registry& registry)
 
 absl::StatusOr<std::vector<std::unique_ptr<api::Client>>> DialAll(const ClientProfile& profile,
                                                                   const ledger::Trust& trust,
+                                                                  const std::shared_ptr<MirrorTrust>& mirror,
                                                                   int timeout_ms) {
   std::vector<std::unique_ptr<api::Client>> nodes;
   if (KnowsMirror(profile, trust.registry())) {
-    ASSIGN_OR_RETURN(nodes.emplace_back(), Dial(profile, trust.registry(), profile.agency, profile.node,
-                                                profile.mirror, timeout_ms));
+    ASSIGN_OR_RETURN(nodes.emplace_back(), DialMirror(profile, mirror, timeout_ms));
   }
   for (const ledger::Member& node : NodesToAsk(profile, trust)) {
-    ASSIGN_OR_RETURN(nodes.emplace_back(),
-                     Dial(profile, trust.registry(), node.agency, node.name, node.address, timeout_ms));
+    ASSIGN_OR_RETURN(nodes.emplace_back(), DialNode(profile, node, timeout_ms));
   }
   return nodes;
+}
+
+// A mirror may be all that a client reaches, and may have a certificate of an authority that the client has not heard of. So it
+// is asked for the members although it is not trusted. Stewards and voters have signed all that the client takes from it.
+absl::Status CheckAndLearn(const ClientProfile& profile, api::Client& node, HeadMemory& memory,
+                           MirrorTrust& mirror, int timeout_ms) {
+  const auto version = [&] { return memory.trust().membership().version; };
+  const uint64_t known = version();
+  absl::Status checked = memory.Check(node);
+  const bool is_stranger = mirror.has_refused && node.NodeName() == profile.node;
+  if (is_stranger) {
+    const auto anybody = [](const std::string&) { return absl::OkStatus(); };
+    ASSIGN_OR_RETURN(const auto stranger, Dial(profile, profile.node, profile.mirror, anybody, timeout_ms));
+    memory.Check(*stranger).IgnoreError();
+  }
+  if (version() == known) return checked;
+  mirror.Follow(memory.trust());
+  return is_stranger ? memory.Check(node) : checked;
 }
 
 // Whether the proof bears out what the node says. That it is about the paper at hand is for the caller to check.
@@ -136,39 +189,35 @@ absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& regis
 
 absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profile, int timeout_ms) {
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
-  ASSIGN_OR_RETURN(std::vector<std::unique_ptr<api::Client>> nodes, DialAll(profile, trust, timeout_ms));
+  const auto mirror = std::make_shared<MirrorTrust>(trust);
+  ASSIGN_OR_RETURN(std::vector<std::unique_ptr<api::Client>> nodes,
+                   DialAll(profile, trust, mirror, timeout_ms));
   const auto memory = std::make_shared<HeadMemory>(profile, std::move(trust));
-  const auto find = [memory, profile, timeout_ms] {
-    auto now = DialAll(profile, memory->trust(), timeout_ms);
+  const auto find = [memory, profile, mirror, timeout_ms] {
+    auto now = DialAll(profile, memory->trust(), mirror, timeout_ms);
     return now.ok() ? *std::move(now) : std::vector<std::unique_ptr<api::Client>>();
   };
-  return AskAny(
-      std::move(nodes), [memory](api::Client& node) { return memory->Check(node); }, find,
-      DoubtsOf(profile, memory), profile.note);
+  const auto check = [memory, profile, mirror, timeout_ms](api::Client& node) {
+    return CheckAndLearn(profile, node, *memory, *mirror, timeout_ms);
+  };
+  return AskAny(std::move(nodes), check, find, DoubtsOf(profile, memory), profile.note);
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const std::string& node,
                                                        int timeout_ms) {
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
   const ledger::Registry& registry = trust.registry();
-  const auto dial = [&](const std::string& agency, const std::string& name, const std::string& address) {
-    return Dial(profile, registry, agency, name, address, timeout_ms);
-  };
   if (node.empty() ? KnowsMirror(profile, registry) : !profile.mirror.empty() && node == profile.node) {
-    return dial(profile.agency, profile.node, profile.mirror);
+    return DialMirror(profile, std::make_shared<MirrorTrust>(trust), timeout_ms);
   }
-  if (node.empty()) {
-    const ledger::Member first = NodesToAsk(profile, trust).front();
-    return dial(first.agency, first.name, first.address);
-  }
+  if (node.empty()) return DialNode(profile, NodesToAsk(profile, trust).front(), timeout_ms);
   ASSIGN_OR_RETURN(const ledger::Registry::NodeRef member, FindNode(registry, node));
-  return dial(member.agency->id, member.node->name, member.node->address);
+  return DialNode(profile, *member.node, timeout_ms);
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile,
                                                        const ledger::AddNode& node, int timeout_ms) {
-  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
-  return Dial(profile, trust.registry(), node.agency, node.node.name, node.node.address, timeout_ms);
+  return DialNode(profile, node.node, timeout_ms);
 }
 
 }  // namespace symbolon

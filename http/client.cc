@@ -28,8 +28,8 @@ constexpr size_t kRequestsAtOnce = 16;
 class Session {
  public:
   // libcurl must be loaded.
-  explicit Session(std::string more_authorities)
-      : authorities_(std::move(more_authorities)), multi_(SYMBOLON_CURL(multi_init)()) {
+  explicit Session(internal::Authorities authorities)
+      : authorities_(std::move(authorities)), multi_(SYMBOLON_CURL(multi_init)()) {
     // Also those to a server to which the first one redirects.
     SYMBOLON_CURL(multi_setopt)(multi_.get(), CURLMOPT_MAXCONNECTS, static_cast<long>(2 * kRequestsAtOnce));
   }
@@ -103,8 +103,8 @@ class Session {
 
 class OpenConnection final : public Connection {
  public:
-  OpenConnection(std::string folder, std::string more_authorities)
-      : folder_(std::move(folder)), session_(std::move(more_authorities)) {}
+  OpenConnection(std::string folder, internal::Authorities authorities)
+      : folder_(std::move(folder)), session_(std::move(authorities)) {}
 
   absl::StatusOr<std::vector<Answer>> Get(std::span<const std::string> names) override {
     std::vector<Request> requests;
@@ -136,17 +136,19 @@ class OpenConnection final : public Connection {
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<Connection>> Connection::To(const std::string& folder,
-                                                           const std::string& more_authorities) {
+absl::StatusOr<std::unique_ptr<Connection>> Connection::To(
+    const std::string& folder, const std::string& more_authorities,
+    std::function<bool(const std::string&)> also_trusted) {
   RETURN_IF_ERROR(internal::CheckUrlText(folder));
   RETURN_IF_ERROR(internal::LoadLibcurl());
-  return std::make_unique<OpenConnection>(folder.ends_with('/') ? folder : folder + "/", more_authorities);
+  return std::make_unique<OpenConnection>(folder.ends_with('/') ? folder : folder + "/",
+                                          internal::Authorities(more_authorities, std::move(also_trusted)));
 }
 
 absl::StatusOr<Answer> Ask(const Request& request) {
   RETURN_IF_ERROR(internal::LoadLibcurl());
   std::optional<Answer> answer;
-  const absl::Status status = Session("").Run({&request, 1}, {&answer, 1}, 1);
+  const absl::Status status = Session(internal::Authorities("")).Run({&request, 1}, {&answer, 1}, 1);
   if (answer) return *std::move(answer);
   return absl::IsInvalidArgument(status) ? status : absl::UnavailableError(status.message());
 }

@@ -8,6 +8,7 @@
 #include <absl/status/statusor.h>
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -40,8 +41,11 @@ absl::StatusOr<Answer> Ask(const Request& request);
 class Connection {
  public:
   // `folder`: the beginning of every URL. Authorities in `more_authorities` (PEM) are trusted beside those of this machine.
-  static absl::StatusOr<std::unique_ptr<Connection>> To(const std::string& folder,
-                                                        const std::string& more_authorities);
+  // So is a server whose chain (PEM) `also_trusted` accepts; it is asked within Get, at each new connection. The server's name is
+  // checked in any case.
+  static absl::StatusOr<std::unique_ptr<Connection>> To(
+      const std::string& folder, const std::string& more_authorities,
+      std::function<bool(const std::string&)> also_trusted = {});
   virtual ~Connection() = default;
 
   // Answers in the order of the names. Unavailable when the server is silent for 20 seconds, or needs more than that for

@@ -4,10 +4,13 @@
 #include <absl/status/status.h>
 
 #include <cstdint>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "api/backend.h"
 #include "base/tls_identity.h"
 #include "node/config.h"
 #include "node/context.h"
@@ -24,10 +27,13 @@ struct CertificateExpiry {
 };
 
 // Of the certificates that new connections get. "http" only if there is one. Thread-safe.
-std::vector<CertificateExpiry> CertificateExpiries(const NodeFiles& files);
+std::vector<CertificateExpiry> CertificateExpiries(const Context& context);
+
+// Unless the agency's present authority has issued the certificate that the node shows. Thread-safe.
+std::optional<api::Warning> IssuerWarning(const Context& context);
 
 // Whether other nodes and clients accept the node's certificate, and whether that of its web port can be used. The error
-// says what to do.
+// says what to do. Who has issued it is not asked: a node that was away must start in order to learn of a new authority.
 absl::Status CheckCertificates(const Config& config, const NodeFiles& files, int64_t now_s);
 
 // Looks after the certificates while the node runs. Belongs to one thread.
@@ -37,7 +43,7 @@ class CertificateCare {
   explicit CertificateCare(Context* context);
 
   // Brings certificates into use that were renewed in their files. What others would refuse changes nothing, and the log says
-  // so. It also warns of certificates that expire soon.
+  // so. It also warns of certificates that expire soon, or are not of the present authority.
   void Turn(MonotonicTime now);
 
  private:
@@ -50,10 +56,14 @@ class CertificateCare {
   void Look(Kept& kept);
   absl::Status Load(Kept& kept) const;
   void WarnOfExpiry() const;
+  void WarnOfIssuer();
   int64_t WallSeconds() const { return static_cast<int64_t>(context_->runtime->WallMilliseconds() / 1000); }
 
   Context* const context_;
   Kept node_, http_;
+  // What WarnOfIssuer has looked at.
+  std::shared_ptr<const TlsIdentity> judged_;
+  std::shared_ptr<const Authorities::Own> judged_by_;
   MonotonicTime next_look_ = kAtOnce;
   MonotonicTime next_warning_ = kAtOnce;
 };

@@ -159,18 +159,9 @@ absl::StatusOr<std::string> NameOf(const Config& config, const ledger::Registry&
 
 // The registry knows better later, but without these nobody could bring it to the node of a new agency.
 absl::Status ReadAuthorities(const Config& config, NodeFiles& files) {
-  if (config.authorities_file.empty()) {
-    const ledger::Registry& genesis = files.genesis.registry;
-    const auto self = genesis.FindNode(config.node_number);
-    const ledger::Agency& agency = self ? *self->agency : *genesis.FindAgency(config.agency);
-    ASSIGN_OR_RETURN(files.authority, api::CertificatePem(agency.ca_certificate));
-    return absl::OkStatus();
-  }
+  if (config.authorities_file.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(files.more_authorities, ReadPem(config.authorities_file, "authorities"));
-  const auto first = api::CertificateDer(files.more_authorities);
-  if (!first.ok()) return Annotate(first.status(), config.authorities_file);
-  ASSIGN_OR_RETURN(files.authority, api::CertificatePem(*first));
-  return absl::OkStatus();
+  return Annotate(api::CertificateDer(files.more_authorities).status(), config.authorities_file);
 }
 
 absl::StatusOr<ledger::VerifierKey> ReadVerifierKey(const TomlTable& table, const char* field,

@@ -111,7 +111,6 @@ struct NodeFiles {
   Digest network{};
   LiveIdentity tls;
   LiveIdentity http_tls = {};  // empty: none
-  std::string authority = {};  // the certificate of the agency's authority, PEM
   std::string more_authorities =
       {};  // the members' when the node was made, its own agency's included; PEM, one after the other
   SigningKey log_key;

@@ -8,9 +8,12 @@
 #include <chrono>
 #include <functional>
 #include <mutex>
+#include <set>
 #include <string>
+#include <string_view>
 
 #include "consensus/types.h"
+#include "node/authorities.h"
 #include "node/complaints.h"
 #include "node/config.h"
 #include "node/kept_evidence.h"
@@ -23,6 +26,12 @@ namespace symbolon::node {
 
 // What callers hear from a node that stops.
 absl::Status NodeIsStopping();
+
+// What is wrong with a peer in Context::troubled_peers whose link is open.
+inline constexpr std::string_view kOneWayPeer =
+    "this node reaches it, but it does not reach this node: one of the two refuses the other's certificate, "
+    "a "
+    "firewall is between, or it is far behind";
 
 // Thread-safe. Outlives the objects.
 class Context {
@@ -57,6 +66,8 @@ class Context {
   std::atomic<uint64_t> free_disk_bytes{UINT64_MAX};  // as long as nobody has looked
   std::atomic<bool> clock_differs{false};             // from that of a majority of the voters
   std::atomic<bool> signing_stopped{false};           // this node vouches for nothing any more
+  Live<std::set<uint64_t>> troubled_peers;  // by number: a certificate is refused, or they do not call
+  Authorities authorities{&config, &files, runtime};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;
   Metrics metrics;

@@ -93,6 +93,7 @@ absl::Status RunningNode::Begin() {
                    Proposing::Open(&context_, applying_.get(), *raft_log_, [this](ProposalGate::Task task) {
                      return others_->Post(std::move(task));
                    }));
+  FollowAuthorities();
   RETURN_IF_ERROR(OpenOthers());
   answering_ = std::make_unique<Answering>(&context_, applying_.get(), proposing_.get(), others_.get());
   upkeep_ = std::make_unique<Upkeep>(&context_, store_.get(), applying_.get(), others_.get());
@@ -137,8 +138,16 @@ absl::Status RunningNode::Start() {
 }
 
 void RunningNode::OnTick(consensus::Raft* raft) {
+  FollowAuthorities();
   answering_->OnTick(raft);
-  if (context_.stopping) AdvanceDrain();
+  if (context_.stopping) return AdvanceDrain();
+  peer_watch_.Turn(applying_->membership()->registry(), others_->leader().has_value(),
+                   context_.runtime->Now());
+}
+
+void RunningNode::FollowAuthorities() {
+  const MembershipViewPtr members = applying_->membership();
+  context_.authorities.Follow(members->membership, members->headers);
 }
 
 void RunningNode::OnPublished(const ReadViewPtr& view) {

@@ -23,6 +23,7 @@
 #include "node/context.h"
 #include "node/node.h"
 #include "node/others.h"
+#include "node/peer_watch.h"
 #include "node/proposing/proposing.h"
 #include "node/upkeep/upkeep.h"
 #include "storage/ledger/ledger_store.h"
@@ -61,6 +62,7 @@ class RunningNode final : public Node {
   absl::Status OpenOthers();
   absl::Status Start();
   void OnTick(consensus::Raft* raft);
+  void FollowAuthorities();
   void OnPublished(const ReadViewPtr& view);
   void OnFailure(const absl::Status& status);
   void AdvanceDrain();
@@ -80,6 +82,10 @@ class RunningNode final : public Node {
 
   std::atomic<bool> handing_over_{false};
   // Belong to the turns of consensus.
+  PeerWatch peer_watch_{
+      &context_,
+      {.find_peer = [this](uint64_t node) { return others_->FindPeer(consensus::NodeId(node)); },
+       .is_called_by = [this](uint64_t node) { return answering_->IsCalledBy(node); }}};
   DrainStep drain_step_ = DrainStep::kBegin;
   MonotonicTime drain_deadline_;
 

@@ -3,15 +3,74 @@
 #include <fmt/format.h>
 #include <grpcpp/create_channel.h>
 #include <grpcpp/security/credentials.h>
+#include <grpcpp/security/tls_credentials_options.h>
 
+#include <ctime>
+
+#include "api/certificate_checks.h"
 #include "api/internal/openssl.h"
 #include "api/internal/status_conversion.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 
 namespace symbolon::api::internal {
 namespace {
 
 constexpr int kMaxMessageBytes = 32 << 20;  // past what a server sends by default
+constexpr unsigned kRereadIdentitySeconds = 1;
+
+// Takes the place of gRPC's own check, which knows only authorities, and only those that the channel was made with. TLS has
+// proved by then that the server holds the key of the first certificate.
+class ServerVerifier final : public grpc::experimental::ExternalCertificateVerifier {
+ public:
+  explicit ServerVerifier(const ClientOptions& options)
+      : name_(ServerName(options.node_name)),
+        authorities_(options.trusted_authority),
+        is_trusted_(options.is_trusted) {}
+
+  bool Verify(grpc::experimental::TlsCustomVerificationCheckRequest* request,
+              std::function<void(grpc::Status)> /*later*/, grpc::Status* verdict) override {
+    const grpc::string_ref first = request->peer_cert(), all = request->peer_cert_full_chain();
+    const absl::Status checked =
+        Check(std::string(first.begin(), first.end()).append(all.begin(), all.end()));
+    *verdict = checked.ok() ? grpc::Status::OK
+                            : grpc::Status(grpc::StatusCode::UNAUTHENTICATED, std::string(checked.message()));
+    return true;  // decided at once
+  }
+  void Cancel(grpc::experimental::TlsCustomVerificationCheckRequest* /*request*/) override {}
+
+ private:
+  absl::Status Check(const std::string& chain) const {
+    const int64_t now_s = std::time(nullptr);
+    RETURN_IF_ERROR(CheckServerName(chain, name_, now_s));
+    return is_trusted_ ? is_trusted_(chain) : CheckServerCertificate(chain, authorities_, now_s);
+  }
+
+  const std::string name_, authorities_;
+  const std::function<absl::Status(const std::string&)> is_trusted_;
+};
+
+// gRPC wants roots although it does not use them, and would read all of this machine's. It gets this side's certificate.
+std::shared_ptr<grpc::ChannelCredentials> CredentialsFor(const ClientOptions& options,
+                                                         const TlsIdentity& identity) {
+  namespace tls = grpc::experimental;
+  tls::TlsChannelCredentialsOptions credentials;
+  if (options.certificate_file.empty()) {
+    credentials.set_certificate_provider(std::make_shared<tls::StaticDataCertificateProvider>(
+        identity.certificate_chain,
+        std::vector<tls::IdentityKeyCertPair>{{identity.private_key, identity.certificate_chain}}));
+  } else {
+    credentials.set_certificate_provider(std::make_shared<tls::FileWatcherCertificateProvider>(
+        options.private_key_file, options.certificate_file, options.certificate_file,
+        kRereadIdentitySeconds));
+  }
+  credentials.watch_root_certs();
+  credentials.watch_identity_key_cert_pairs();
+  credentials.set_verify_server_certs(false);
+  credentials.set_check_call_host(false);
+  credentials.set_certificate_verifier(tls::ExternalCertificateVerifier::Create<ServerVerifier>(options));
+  return tls::TlsCredentials(credentials);
+}
 
 bool Mentions(const std::string& message, std::initializer_list<const char*> words) {
   for (const char* word : words) {
@@ -21,30 +80,33 @@ bool Mentions(const std::string& message, std::initializer_list<const char*> wor
 }
 
 // gRPC tells a refused certificate from an unreachable address by nothing but its message.
-std::string Unreachable(const std::string& message, const ClientOptions& options) {
+absl::Status Unreachable(const std::string& message, const ClientOptions& options) {
   const std::string& address = options.address;
-  if (Mentions(message, {"CERTIFICATE_VERIFY_FAILED", "Peer name", "certificate verify failed"})) {
-    return fmt::format(
+  const auto refused = [](const std::string& why) {
+    return WithReason(absl::UnavailableError(why), kHandshakeFailed);
+  };
+  if (Mentions(message, {"Custom verification check failed"})) {
+    return refused(fmt::format(
         "{} shows a certificate that this side does not trust as {}: check that the address is that node's, "
         "and "
-        "that its certificate comes from the CA of the node's agency",
-        address, options.node_name);
+        "that its certificate is valid, has the registered key and comes from the CA of the node's agency",
+        address, options.node_name));
   }
   if (Mentions(message, {"Connection refused", "No route to host", "Network is unreachable",
                          "DNS resolution failed", "Domain name not found", "Connection timed out"})) {
-    return fmt::format(
-        "cannot reach the node at {}: check the address, that symbolond runs there and that no "
-        "firewall is between",
-        address);
+    return absl::UnavailableError(
+        fmt::format("cannot reach the node at {}: check the address, that symbolond runs there and that no "
+                    "firewall is between",
+                    address));
   }
-  if (Mentions(message,
-               {"Ssl handshake failed", "SSL_ERROR", "handshake", "Socket closed", "Connection reset"})) {
-    return fmt::format(
+  if (Mentions(message, {"Ssl handshake failed", "SSL_ERROR", "handshake", "Socket closed",
+                         "Connection reset", "Broken pipe"})) {
+    return refused(fmt::format(
         "{} ended the connection: it stopped, or it does not accept this side's certificate; check that "
         "the certificate is of a member agency's CA and has not expired",
-        address);
+        address));
   }
-  return fmt::format("the node at {} is not available", address);
+  return absl::UnavailableError(fmt::format("the node at {} is not available", address));
 }
 
 }  // namespace
@@ -57,12 +119,10 @@ absl::StatusOr<std::shared_ptr<grpc::Channel>> Connect(const ClientOptions& opti
   if (options.timeout_ms < 1) return absl::InvalidArgumentError("the timeout must be at least 1 ms");
   const std::shared_ptr<const TlsIdentity> identity = options.identity.Get();
   RETURN_IF_ERROR(Annotate(CheckKeyBelongsTo(*identity), "this side's TLS certificate and key"));
-  RETURN_IF_ERROR(
-      Annotate(ReadCertificate(options.trusted_authority).status(), "the CA of the node's agency"));
-  grpc::SslCredentialsOptions tls;
-  tls.pem_root_certs = options.trusted_authority;
-  tls.pem_private_key = identity->private_key;
-  tls.pem_cert_chain = identity->certificate_chain;
+  if (!options.is_trusted) {
+    RETURN_IF_ERROR(
+        Annotate(ReadCertificate(options.trusted_authority).status(), "the CA of the node's agency"));
+  }
   arguments.SetSslTargetNameOverride(ServerName(options.node_name));
   arguments.SetMaxReceiveMessageSize(kMaxMessageBytes);
   arguments.SetMaxSendMessageSize(kMaxMessageBytes);
@@ -70,7 +130,7 @@ absl::StatusOr<std::shared_ptr<grpc::Channel>> Connect(const ClientOptions& opti
   arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
   // Connections are not shared with other clients of this process, which may carry another certificate.
   arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
-  return grpc::CreateCustomChannel(options.address, grpc::SslCredentials(tls), arguments);
+  return grpc::CreateCustomChannel(options.address, CredentialsFor(options, *identity), arguments);
 }
 
 absl::Status Explain(const grpc::Status& status, const ClientOptions& options) {
@@ -79,9 +139,12 @@ absl::Status Explain(const grpc::Status& status, const ClientOptions& options) {
   switch (plain.code()) {
     case absl::StatusCode::kOk:
       return plain;
-    case absl::StatusCode::kUnavailable:
-      return absl::UnavailableError(
-          fmt::format("{} ({})", Unreachable(status.error_message(), options), message));
+    case absl::StatusCode::kUnavailable: {
+      const absl::Status why = Unreachable(status.error_message(), options);
+      const absl::Status said =
+          absl::UnavailableError(fmt::format("{} ({})", std::string(why.message()), message));
+      return ReasonOf(why).empty() ? said : WithReason(said, ReasonOf(why));
+    }
     case absl::StatusCode::kDeadlineExceeded:
       return absl::DeadlineExceededError(fmt::format(
           "the node at {} did not answer within {} ms; whether it did what was asked is not known: ask "

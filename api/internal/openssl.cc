@@ -30,6 +30,17 @@ int NoPassword(char*, int, int, void*) {
 
 }  // namespace
 
+absl::StatusOr<X509Ptr> ReadDer(ByteView der) {
+  if (der.size() > kMaxCertificateBytes) return absl::InvalidArgumentError("the certificate is too long");
+  const unsigned char* at = Data(der);
+  X509Ptr certificate(d2i_X509(nullptr, &at, static_cast<long>(der.size())));
+  ERR_clear_error();
+  if (!certificate) return absl::InvalidArgumentError("not an X.509 certificate in DER form");
+  if (at != Data(der) + der.size())
+    return absl::InvalidArgumentError("bytes behind the end of the certificate");
+  return certificate;
+}
+
 absl::StatusOr<X509Ptr> ReadCertificate(const std::string& pem) {
   const BioPtr bio = ReadOnly(pem);
   X509Ptr certificate(bio ? PEM_read_bio_X509(bio.get(), nullptr, NoPassword, nullptr) : nullptr);

@@ -23,6 +23,10 @@ using ChainPtr = std::unique_ptr<STACK_OF(X509), FreeChain>;
 using RequestPtr = Owned<X509_REQ, X509_REQ_free>;
 using BioPtr = Owned<BIO, BIO_free_all>;
 
+inline constexpr size_t kMaxCertificateBytes = 65535;  // as the genesis can carry
+
+// Bytes behind the certificate are refused.
+absl::StatusOr<X509Ptr> ReadDer(ByteView der);
 // The first certificate of a PEM text.
 absl::StatusOr<X509Ptr> ReadCertificate(const std::string& pem);
 // All of them, as far as they can be read.

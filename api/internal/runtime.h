@@ -39,6 +39,10 @@ class LongStreams {
     std::erase(contexts_[node], context);
     if (contexts_[node].empty()) contexts_.erase(node);
   }
+  bool Has(uint64_t node) const {
+    const std::lock_guard lock(mutex_);
+    return contexts_.contains(node);
+  }
   void CancelAll() {
     const std::lock_guard lock(mutex_);
     closed_ = true;
@@ -48,7 +52,7 @@ class LongStreams {
   }
 
  private:
-  std::mutex mutex_;
+  mutable std::mutex mutex_;
   bool closed_ ABSL_GUARDED_BY(mutex_) = false;
   std::map<uint64_t, std::vector<grpc::CallbackServerContext*>> contexts_ ABSL_GUARDED_BY(mutex_);
 };

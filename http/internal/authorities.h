@@ -5,6 +5,7 @@
 
 #include <openssl/ssl.h>
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -14,14 +15,18 @@ namespace symbolon::http::internal {
 // Not thread-safe.
 class Authorities {
  public:
-  // `more`: PEM. What is no certificate in it is skipped.
-  explicit Authorities(std::string more) : more_(std::move(more)) {}
+  // `more`: PEM. What is no certificate in it is skipped. `also_trusted`: as for Connection::To.
+  explicit Authorities(std::string more, std::function<bool(const std::string&)> also_trusted = {})
+      : more_(std::move(more)), also_trusted_(std::move(also_trusted)) {}
 
-  // Makes them the only ones of this context. False: out of memory.
+  // Makes them the only ones of this context, which they must outlive. False: out of memory.
   [[nodiscard]] bool GiveTo(SSL_CTX* context);
 
  private:
-  const std::string more_;
+  static int Verify(X509_STORE_CTX* shown, void* self);
+
+  std::string more_;
+  std::function<bool(const std::string&)> also_trusted_;
   std::unique_ptr<X509_STORE, decltype(&X509_STORE_free)> store_{nullptr, X509_STORE_free};
 };
 

@@ -264,8 +264,7 @@ void Agreement::DistrustLeader() {
 }
 
 absl::StatusOr<std::unique_ptr<api::Peer>> Agreement::Connect(const ledger::Member& member) {
-  ASSIGN_OR_RETURN(api::PeerOptions options,
-                   PeerOptionsFor(member, applying_->membership()->registry(), context_->files));
+  api::PeerOptions options = PeerOptionsFor(member, context_->files);
   options.introduction = [this] { return applying_->membership()->headers; };
   return context_->options.make_peer(std::move(options));
 }

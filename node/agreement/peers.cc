@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "api/server.h"
-#include "api/tls.h"
-#include "base/status_macros.h"
+#include "api/certificate_checks.h"
 
 namespace symbolon::node {
 namespace {
@@ -14,14 +12,13 @@ constexpr size_t kMaxAskedFor = 64;
 
 }  // namespace
 
-absl::StatusOr<api::PeerOptions> PeerOptionsFor(const ledger::Member& member,
-                                                const ledger::Registry& registry, const NodeFiles& files) {
-  const ledger::Agency* agency = registry.FindAgency(member.agency);
-  if (agency == nullptr) return absl::NotFoundError("no agency " + member.agency);
+api::PeerOptions PeerOptionsFor(const ledger::Member& member, const NodeFiles& files) {
   api::PeerOptions options;
   options.connection.address = member.address;
   options.connection.node_name = member.name;
-  ASSIGN_OR_RETURN(options.connection.trusted_authority, api::CertificatePem(agency->ca_certificate));
+  options.connection.is_trusted = [key = member.tls_spki](const std::string& chain) {
+    return api::CheckRegisteredKey(chain, key);
+  };
   options.connection.identity = files.tls;
   options.network = files.network;
   return options;

@@ -23,9 +23,8 @@
 
 namespace symbolon::node {
 
-// How this node, with these files, reaches a member. NotFound when the registry has no such agency.
-absl::StatusOr<api::PeerOptions> PeerOptionsFor(const ledger::Member& member,
-                                                const ledger::Registry& registry, const NodeFiles& files);
+// How this node, with these files, reaches a member. It knows the member by its key, whichever authority has certified that.
+api::PeerOptions PeerOptionsFor(const ledger::Member& member, const NodeFiles& files);
 
 // Thread-safe. Nothing but Reconcile and Stop makes or ends connections, which may take its time.
 class Peers {
@@ -40,7 +39,7 @@ class Peers {
     std::function<std::optional<ledger::Member>(consensus::NodeId)> find;
     // There is something for Reconcile to do.
     std::function<void()> changed;
-    // A connection cannot even be tried: the certificate in the registry is of no use, say.
+    // A connection cannot even be tried: it has no address, say.
     std::function<void(const ledger::Member&, const absl::Status&)> failed;
   };
 

@@ -5,7 +5,6 @@
 #include <chrono>
 #include <utility>
 
-#include "api/tls.h"
 #include "base/status_macros.h"
 #include "ledger/entries/entry_header.h"
 #include "node/answering/warnings.h"
@@ -43,17 +42,6 @@ std::string_view RoleText(consensus::Role role) {
 uint64_t IndexOf(const Bytes& header) {
   const auto decoded = ledger::DecodeEntryHeader(header);
   return decoded.ok() ? decoded->index : 0;
-}
-
-// What is no certificate is nobody's authority. A new node does not know yet who was admitted since the genesis, and believes
-// the file with which it was made.
-std::string AuthoritiesOf(const ledger::Registry& registry, const Context& context) {
-  std::string authorities;
-  if (!registry.FindNode(context.self.value())) authorities = context.files.more_authorities;
-  for (const ledger::Agency& agency : registry.agencies) {
-    authorities += api::CertificatePem(agency.ca_certificate).value_or("");
-  }
-  return authorities;
 }
 
 std::function<Bytes(uint64_t)> PassedOn(const Context& context, const Others* others) {
@@ -106,8 +94,7 @@ absl::Status Answering::Listen() {
   api::ServerOptions options;
   options.listen_address = context_->config.listen_address;
   options.identity = context_->files.tls;
-  authorities_.Renew(AuthoritiesOf(applying_->membership()->registry(), *context_));
-  options.trusted_authorities = authorities_;
+  options.trusted_authorities = context_->authorities.of_callers();
   options.network = context_->files.network;
   options.node_number = context_->self.value();
   const Config::Limits& limits = context_->config.limits;
@@ -147,20 +134,9 @@ void Answering::OnTick(consensus::Raft* raft) {
   const MonotonicTime now = context_->runtime->Now();
   if (raft != nullptr) reads_.OnTick(*raft, now);
   waits_.Sweep(now);
-  FollowMembers();
   submissions_.EndLate(now);
   if (submissions_.HasParked()) answers_.Post([this] { submissions_.RouteParked(); });
   UpdateServing();
-}
-
-// Certificates of an agency are accepted from the decision that admits it until it leaves. A former member may still have to hear that
-// its node is removed.
-void Answering::FollowMembers() {
-  const MembershipViewPtr members = applying_->membership();
-  if (members == followed_) return;
-  followed_ = members;
-  std::string authorities = AuthoritiesOf(members->registry(), *context_);
-  if (authorities != *authorities_.Get()) authorities_.Renew(std::move(authorities));
 }
 
 // Serving once a leader was known: reads go on without one, and writes wait for the next. A mirror serves what is proved.
@@ -492,7 +468,7 @@ api::NodeState Answering::State() {
   out.standing = StandingName(consensus.standing);
   FillMembers(consensus, &out);
   out.warnings = FindWarnings(*context_, out);
-  for (const CertificateExpiry& certificate : CertificateExpiries(context_->files)) {
+  for (const CertificateExpiry& certificate : CertificateExpiries(*context_)) {
     out.certificates.push_back({.name = std::string(certificate.name),
                                 .time_ms = static_cast<uint64_t>(certificate.expiry_s) * 1000});
   }
@@ -521,12 +497,15 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
     const consensus::NodeId number(ref.node->number);
     const bool is_self = number == context_->self;
     const auto peer = is_self ? nullptr : others_->FindPeer(number);
-    const bool reachable = is_self ? !context_->failed() : peer && peer->Reachable();
+    const bool is_troubled = context_->troubled_peers.Get()->contains(number.value());
+    const bool reachable = is_self ? !context_->failed() : peer && peer->Reachable() && !is_troubled;
     if (in_force.IsVoter(number)) {
       ++out->voters;
       if (reachable) ++out->voters_reachable;
     }
     if (is_self) continue;
+    std::string problem = peer && !reachable ? std::string(peer->LinkStatus().message()) : "";
+    if (is_troubled && problem.empty()) problem = kOneWayPeer;
     const auto found = consensus.peers.find(number.value());
     const bool known = found != consensus.peers.end();
     out->peers.push_back({.name = ref.node->name,
@@ -541,7 +520,7 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
                           .agency = ref.agency->id,
                           .outdated = others_->IsOutdated(number),
                           .last_contact_ms = peer ? peer->LastContactMs() : 0,
-                          .problem = peer && !reachable ? std::string(peer->LinkStatus().message()) : ""});
+                          .problem = std::move(problem)});
   }
   out->failures_tolerable =
       static_cast<int32_t>(out->voters_reachable) - static_cast<int32_t>(in_force.Majority());

@@ -47,6 +47,8 @@ class Answering final : public api::Backend {
   // ---- what the others say; must not block
   // `raft`: null in a mirror.
   void OnTick(consensus::Raft* raft);
+  // In a tick: whether that node sends to this one.
+  bool IsCalledBy(uint64_t node) const { return server_ && server_->IsCalledBy(node); }
   void OnRead(const consensus::ReadState& read) { reads_.OnRead(read); }
   void OnProposal(const consensus::ProposalOutcome& outcome) { submissions_.OnProposal(outcome); }
   void OnPublished(const ReadView& view);
@@ -115,7 +117,6 @@ class Answering final : public api::Backend {
   absl::StatusOr<std::optional<AppliedEntry>> FindApplied(uint64_t index) const;
   void FillMembers(const ConsensusView& consensus, api::NodeState* out) const;
   void UpdateServing();
-  void FollowMembers();
 
   Context* const context_;
   Applying* const applying_;
@@ -130,8 +131,6 @@ class Answering final : public api::Backend {
   Submissions submissions_;
   Answers answers_;
   Answers to_read_;  // of its own, so that nobody's answer waits for it
-  LiveAuthorities authorities_;
-  MembershipViewPtr followed_;  // the ticks' own
   std::unique_ptr<api::Server> server_;
   std::unique_ptr<Web> web_;
   std::atomic<bool> serving_{false};

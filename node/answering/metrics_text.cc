@@ -66,7 +66,7 @@ void AddPeers(const api::NodeState& state, Snapshot& out) {
 }
 
 void AddMachine(const Context& context, Snapshot& out) {
-  for (const CertificateExpiry& certificate : CertificateExpiries(context.files)) {
+  for (const CertificateExpiry& certificate : CertificateExpiries(context)) {
     out.Gauge("symbolon_certificate_expiry_timestamp_seconds", "When the certificate expires.",
               certificate.expiry_s, {{"certificate", std::string(certificate.name)}});
   }

@@ -144,7 +144,7 @@ std::string Expectations(const Context& context, const api::NodeState& state, co
                      : *days > 3650 ? "At today's pace that is enough for more than ten years."
                                     : fmt::format("At today's pace it is full in {} days.", *days));
   const auto now_s = static_cast<int64_t>(context.runtime->WallMilliseconds() / 1000);
-  const auto certificates = CertificateExpiries(context.files);
+  const auto certificates = CertificateExpiries(context);
   const auto next = std::min_element(certificates.begin(), certificates.end(),
                                      [](const auto& a, const auto& b) { return a.expiry_s < b.expiry_s; });
   if (next != certificates.end()) {

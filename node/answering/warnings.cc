@@ -94,13 +94,20 @@ void CheckDisk(const Context& context, const api::NodeState& state, Warnings& ou
   }
 }
 
-void CheckCertificates(const Context& context, uint64_t now_ms, Warnings& out) {
+void CheckCertificates(const Context& context, const api::NodeState& state, uint64_t now_ms, Warnings& out) {
   if (context.certificate_refused) {
-    out.Later("A new certificate cannot be used. The node will not start again with it.",
+    out.Later("A new certificate cannot be used. Do not restart the node with it.",
               "The node's log says why, at certificate_refused.");
   }
+  if (std::optional<api::Warning> issuer = IssuerWarning(context)) {
+    out.Add(issuer->urgent, std::move(issuer->what), std::move(issuer->remedy));
+  }
+  for (const api::PeerState& peer : state.peers) {
+    if (!context.troubled_peers.Get()->contains(peer.number) || peer.problem.empty()) continue;
+    out.Later(fmt::format("{}: {}.", peer.name, peer.problem), "Read docs/authorities.md#when-it-fails.");
+  }
   const auto now_s = static_cast<int64_t>(now_ms / 1000);
-  for (const CertificateExpiry& certificate : CertificateExpiries(context.files)) {
+  for (const CertificateExpiry& certificate : CertificateExpiries(context)) {
     const int64_t days = (certificate.expiry_s - now_s) / 86400;
     if (days >= certificate.warning_days) continue;
     std::string whose = "this node", remedy = "Renew it with \"symbolon network renew\".";
@@ -131,7 +138,7 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   const uint64_t now_ms = context.runtime->WallMilliseconds();
   CheckNetwork(state, now_ms, out);
   CheckDisk(context, state, out);
-  CheckCertificates(context, now_ms, out);
+  CheckCertificates(context, state, now_ms, out);
   if (context.signing_stopped) {
     out.Urgent("This node signs nothing any more, because the ledger here and elsewhere differ.",
                "Keep the data folder. Read about signing_stopped in docs/runbooks.md#log-events.");

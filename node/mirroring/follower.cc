@@ -9,7 +9,6 @@
 #include <thread>
 #include <utility>
 
-#include "api/tls.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "ledger/checkpoint/checkpoint_check.h"
@@ -51,24 +50,17 @@ absl::StatusOr<std::vector<Bytes>> ReadFiles(http::Connection& source,
   return files;
 }
 
-// A node's web port may have a certificate of its agency.
-std::string AuthoritiesIn(const NodeFiles& files) {
-  std::string out = files.more_authorities;
-  for (const ledger::Agency& agency : files.genesis.registry.agencies) {
-    out += api::CertificatePem(agency.ca_certificate).value_or("");
-  }
-  return out;
-}
-
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<Follower>> Follower::Open(Context* context, storage::RaftLog* log,
                                                          Applying* applying) {
   ASSIGN_OR_RETURN(ledger::Trust trust, ledger::Trust::FromGenesis(context->files.genesis_bytes));
   std::unique_ptr<Follower> follower(new Follower(context, log, applying, std::move(trust)));
-  const std::string authorities = AuthoritiesIn(context->files);
+  const auto is_member = [context](const std::string& chain) {
+    return context->authorities.IsMembersServer(chain);
+  };
   for (const std::string& url : context->config.mirror.sources) {
-    auto connection = http::Connection::To(url, authorities);
+    auto connection = http::Connection::To(url, context->files.more_authorities, is_member);
     if (!connection.ok()) return Annotate(connection.status(), context->config.file + ", field sources");
     follower->sources_.push_back({.url = url, .connection = *std::move(connection), .problem = ""});
   }

@@ -151,7 +151,6 @@ TEST(NodeFiles, ANodeThatIsAddedLaterSaysWhatItIs) {
   const auto authority = [] { return api::CreateAuthority("ZZZ-REG", time(nullptr), 1)->certificate; };
   const std::string own = authority(), others = authority();
   ASSERT_TRUE(files::WriteFileAtomically(later.authorities_file, own + others).ok());
-  EXPECT_EQ(LoadNodeFiles(later)->authority, own);
   EXPECT_EQ(LoadNodeFiles(later)->more_authorities, own + others);
   // What the registry says later must agree.
   const auto files = LoadNodeFiles(*config);

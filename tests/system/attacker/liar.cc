@@ -46,7 +46,7 @@ absl::StatusOr<Liar> Liar::Open(const std::string& node_config) {
     if (member.number == liar.config_.node_number) continue;
     const consensus::NodeId node(member.number);
     liar.others_.push_back(node);
-    ASSIGN_OR_RETURN(api::PeerOptions options, node::PeerOptionsFor(member, registry, liar.files_));
+    api::PeerOptions options = node::PeerOptionsFor(member, liar.files_);
     ASSIGN_OR_RETURN(liar.channels_[node], api::internal::Connect(options.connection, {}));
     // Whoever has not believed it wants to hear by which decisions it is a member. By none since the genesis.
     options.introduction = [] { return std::vector<Bytes>(); };

@@ -1,0 +1,63 @@
+#pragma once
+// The certificate authorities of the agencies: those in the registry, and those that decisions have replaced
+// (docs/authorities.md). An authority may be a root or an intermediate one. What has certified it is not asked.
+
+#include <absl/status/status.h>
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/bytes.h"
+#include "ledger/members/registry.h"
+
+namespace symbolon::api {
+
+// So long after the entry that replaces it, an authority still counts for connections.
+inline constexpr uint64_t kFormerAuthorityDays = 30;
+
+struct AgencyAuthority {
+  static constexpr uint64_t kNoEnd = UINT64_MAX;
+
+  Bytes certificate;                  // DER, as it was registered
+  uint64_t counts_until_ms = kNoEnd;  // for connections; kNoEnd: it is the present one
+  // The stewards suspended the agency while this former authority still counted. Its key may be stolen.
+  bool withdrawn = false;
+
+  bool IsPresent() const { return counts_until_ms == kNoEnd; }
+  bool CountsAt(uint64_t now_ms) const { return !withdrawn && now_ms < counts_until_ms; }
+};
+
+// A value. Thread-safe while nobody assigns. A node has its own in Context::authorities (node/authorities.h).
+class AgencyAuthorities {
+ public:
+  AgencyAuthorities() = default;
+  // `headers`: the accepted decisions and configurations since the genesis, in order (Trust::followed). They are not judged again.
+  AgencyAuthorities(const ledger::Registry& genesis, std::span<const Bytes> headers);
+
+  // All that the agency ever had, the present one first. Empty: there is no such agency.
+  std::span<const AgencyAuthority> Of(std::string_view agency) const;
+
+  // Whether any agency has, or ever had, this one.
+  bool Knows(ByteView authority_der) const;
+
+  // The authority of the agency that counts at `now_ms` and has itself signed the first certificate of the PEM text. Null: there
+  // is none. Dates, names and uses of the certificate are not looked at. It verifies a signature, so remember the answer.
+  const AgencyAuthority* IssuerOf(const std::string& certificate_pem, std::string_view agency,
+                                  uint64_t now_ms) const;
+
+  // Those that count at `now_ms`, in PEM, one after the other: of one agency, or of all.
+  std::string PemOf(std::string_view agency, uint64_t now_ms) const;
+  std::string PemOfAll(uint64_t now_ms) const;
+  // The next time after `now_ms` at which one ceases to count; AgencyAuthority::kNoEnd: never.
+  uint64_t NextEndAfter(uint64_t now_ms) const;
+
+ private:
+  std::map<std::string, std::vector<AgencyAuthority>, std::less<>> of_;
+};
+
+}  // namespace symbolon::api

@@ -1,0 +1,51 @@
+#pragma once
+// Finds the links to other nodes that fail because of a certificate, or that work in one direction only.
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "api/peer.h"
+#include "ledger/members/registry.h"
+#include "node/context.h"
+
+namespace symbolon::node {
+
+// Belongs to one thread.
+class PeerWatch {
+ public:
+  // So long a link may fail before the log names it. A node that starts or stops looks the same for a moment.
+  static constexpr std::chrono::seconds kPatience{10};
+
+  struct Callbacks {
+    std::function<std::shared_ptr<api::Peer>(uint64_t node)> find_peer;  // null: there is no link
+    std::function<bool(uint64_t node)> is_called_by;
+  };
+
+  // `context` must outlive it, and the peers.
+  PeerWatch(Context* context, Callbacks callbacks) : context_(context), callbacks_(std::move(callbacks)) {}
+
+  // Does not block. It logs cannot_connect, keeps Context::troubled_peers, and asks for new authorities (Authorities::Learn).
+  void Turn(const ledger::Registry& registry, bool has_leader, MonotonicTime now);
+
+ private:
+  struct Trouble {
+    bool is_one_way = false;  // else a certificate is refused
+    MonotonicTime since;
+    bool is_logged = false;
+  };
+
+  // Whether the trouble has lasted.
+  bool Note(const ledger::Node& node, bool is_one_way, const std::string& reason, MonotonicTime now);
+  void AskForMembers(uint64_t node, api::Peer& peer);
+
+  Context* const context_;
+  const Callbacks callbacks_;
+  MonotonicTime next_look_ = kAtOnce;
+  std::map<uint64_t, Trouble> troubles_;  // by node
+};
+
+}  // namespace symbolon::node
