@@ -7,23 +7,23 @@
 #include "api/tls.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/entries/governance.h"
+#include "ledger/members/former_authority.h"
 
 namespace symbolon::api {
 namespace {
 
-constexpr uint64_t kFormerAuthorityMs = kFormerAuthorityDays * 86'400'000;
+constexpr uint64_t kFormerAuthorityMs = ledger::kFormerAuthorityDays * 86'400'000;
 
 void FollowAgency(const ledger::Agency& next, uint64_t time_ms, std::vector<AgencyAuthority>& all) {
-  if (all.empty() || all.front().certificate != next.ca_certificate) {
-    constexpr uint64_t kLatest = AgencyAuthority::kNoEnd - kFormerAuthorityMs - 1;
-    if (!all.empty()) all.front().counts_until_ms = std::min(time_ms, kLatest) + kFormerAuthorityMs;
-    std::erase_if(all, [&](const AgencyAuthority& old) { return old.certificate == next.ca_certificate; });
-    all.insert(all.begin(), AgencyAuthority{.certificate = next.ca_certificate});
+  if (!all.empty() && all.front().certificate == next.ca_certificate) return;
+  constexpr uint64_t kLatest = AgencyAuthority::kNoEnd - kFormerAuthorityMs - 1;
+  if (!all.empty()) all.front().counts_until_ms = std::min(time_ms, kLatest) + kFormerAuthorityMs;
+  for (AgencyAuthority& former : all) {
+    if (ledger::WithdrawsFormerAuthority(next) && former.CountsAt(time_ms)) former.withdrawn = true;
   }
-  if (next.standing != ledger::Standing::kSuspended) return;
-  for (AgencyAuthority& authority : all) {
-    if (!authority.IsPresent() && authority.CountsAt(time_ms)) authority.withdrawn = true;
-  }
+  std::erase_if(all,
+                [&](const AgencyAuthority& former) { return former.certificate == next.ca_certificate; });
+  all.insert(all.begin(), AgencyAuthority{.certificate = next.ca_certificate});
 }
 
 }  // namespace

@@ -17,15 +17,12 @@
 
 namespace symbolon::api {
 
-// So long after the entry that replaces it, an authority still counts for connections.
-inline constexpr uint64_t kFormerAuthorityDays = 30;
-
 struct AgencyAuthority {
   static constexpr uint64_t kNoEnd = UINT64_MAX;
 
   Bytes certificate;                  // DER, as it was registered
   uint64_t counts_until_ms = kNoEnd;  // for connections; kNoEnd: it is the present one
-  // The stewards suspended the agency while this former authority still counted. Its key may be stolen.
+  // Its key may be stolen: nothing that it has issued counts any more (ledger/members/former_authority.h).
   bool withdrawn = false;
 
   bool IsPresent() const { return counts_until_ms == kNoEnd; }

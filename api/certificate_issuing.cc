@@ -1,4 +1,4 @@
-// Makes certificates, and renews them (declared in tls.h and signing_request.h).
+// Makes certificates, and renews them (declared in tls.h, signing_request.h and reissuing.h).
 
 #include <fmt/format.h>
 #include <openssl/bn.h>
@@ -8,7 +8,9 @@
 
 #include <algorithm>
 
+#include "api/certificate_checks.h"
 #include "api/internal/openssl.h"
+#include "api/reissuing.h"
 #include "api/signing_request.h"
 #include "api/tls.h"
 #include "base/status_macros.h"
@@ -117,8 +119,13 @@ absl::Status AddDnsName(X509* certificate, const std::string& name) {
   return absl::OkStatus();
 }
 
+// EdDSA has its own.
+const EVP_MD* DigestFor(const EVP_PKEY* key) {
+  return EVP_PKEY_is_a(key, "ED25519") == 1 || EVP_PKEY_is_a(key, "ED448") == 1 ? nullptr : EVP_sha256();
+}
+
 absl::Status Sign(X509* certificate, EVP_PKEY* key) {
-  if (X509_sign(certificate, key, EVP_sha256()) <= 0) return OpenSslError("signing a certificate");
+  if (X509_sign(certificate, key, DigestFor(key)) <= 0) return OpenSslError("signing a certificate");
   return absl::OkStatus();
 }
 
@@ -206,6 +213,26 @@ absl::StatusOr<X509Ptr> IssueForTls(EVP_PKEY* key, const GeneratedAuthority& aut
                    .days = request.days});
 }
 
+absl::StatusOr<X509Ptr> ReadEndCertificate(const std::string& pem) {
+  ASSIGN_OR_RETURN(X509Ptr certificate, internal::ReadCertificate(pem));
+  if (X509_check_ca(certificate.get()) == 0) return certificate;
+  return absl::InvalidArgumentError(
+      "this is the certificate of an authority; the registry names it, and it cannot be renewed");
+}
+
+// What the former issuer has said of itself must not be said of the next.
+absl::Status NameIssuer(X509* certificate, X509* issuer) {
+  for (const int nid : {NID_authority_key_identifier, NID_info_access, NID_crl_distribution_points,
+                        NID_certificate_policies, NID_issuer_alt_name}) {
+    X509_EXTENSION_free(X509_delete_ext(certificate, X509_get_ext_by_NID(certificate, nid, -1)));
+  }
+  if (X509_set_version(certificate, X509_VERSION_3) != 1 ||
+      X509_set_issuer_name(certificate, X509_get_subject_name(issuer)) != 1) {
+    return OpenSslError("naming an issuer");
+  }
+  return AddExtension(certificate, issuer, NID_authority_key_identifier, "keyid");
+}
+
 }  // namespace
 
 absl::StatusOr<GeneratedAuthority> CreateAuthority(const std::string& agency_id, int64_t now_s, int days) {
@@ -291,22 +318,56 @@ absl::StatusOr<std::string> IssueDocumentCertificate(const GeneratedAuthority& a
   return internal::WriteCertificate(certificate.get());
 }
 
+absl::StatusOr<std::string> RequestAgain(const std::string& certificate, const std::string& private_key,
+                                         const std::string& dns_name) {
+  ASSIGN_OR_RETURN(const KeyPtr key, internal::ReadPrivateKey(private_key));
+  return RequestAgain(certificate, key.get(), dns_name);
+}
+
+absl::StatusOr<std::string> RequestAgain(const std::string& certificate, EVP_PKEY* private_key,
+                                         const std::string& dns_name) {
+  ASSIGN_OR_RETURN(const X509Ptr old, ReadEndCertificate(certificate));
+  if (!dns_name.empty()) RETURN_IF_ERROR(AddDnsName(old.get(), dns_name));
+  const internal::RequestPtr request(X509_REQ_new());
+  bool made = request && X509_REQ_set_pubkey(request.get(), X509_get0_pubkey(old.get())) == 1 &&
+              X509_REQ_set_subject_name(request.get(), X509_get_subject_name(old.get())) == 1;
+  STACK_OF(X509_EXTENSION)* extensions = nullptr;
+  for (const int nid : {NID_basic_constraints, NID_key_usage, NID_ext_key_usage, NID_subject_alt_name}) {
+    X509_EXTENSION* const one = X509_get_ext(old.get(), X509_get_ext_by_NID(old.get(), nid, -1));
+    made = made && (one == nullptr || X509v3_add_ext(&extensions, one, -1) != nullptr);
+  }
+  made = made && (extensions == nullptr || X509_REQ_add_extensions(request.get(), extensions) == 1);
+  sk_X509_EXTENSION_pop_free(extensions, X509_EXTENSION_free);
+  if (!made || X509_REQ_sign(request.get(), private_key, DigestFor(private_key)) <= 0) {
+    return OpenSslError("making a signing request");
+  }
+  ASSIGN_OR_RETURN(std::string text, internal::WriteRequest(request.get()));
+  if (internal::ReadRequest(text).ok()) return text;
+  return absl::InvalidArgumentError("the private key does not belong to the certificate");
+}
+
 absl::StatusOr<std::string> RenewCertificate(const GeneratedAuthority& authority,
                                              const std::string& certificate_pem, const std::string& dns_name,
                                              int64_t now_s) {
+  RETURN_IF_ERROR(ReadEndCertificate(certificate_pem).status());
+  ASSIGN_OR_RETURN(const Bytes issuer, CertificateDer(authority.certificate));
+  if (!HasIssued(issuer, certificate_pem)) {
+    return absl::FailedPreconditionError(
+        "another authority has issued it, and only that one can renew it. To move it to a new one: symbolon "
+        "network renew --new-authority");
+  }
+  return ReissueCertificate(authority, certificate_pem, dns_name, now_s);
+}
+
+absl::StatusOr<std::string> ReissueCertificate(const GeneratedAuthority& authority,
+                                               const std::string& certificate, const std::string& dns_name,
+                                               int64_t now_s) {
   ASSIGN_OR_RETURN(const X509Ptr issuer, internal::ReadCertificate(authority.certificate));
   ASSIGN_OR_RETURN(const KeyPtr issuer_key, internal::ReadPrivateKey(authority.private_key));
-  ASSIGN_OR_RETURN(const X509Ptr certificate, internal::ReadCertificate(certificate_pem));
-  X509* c = certificate.get();
-  if (X509_check_ca(c) != 0) {
-    return absl::InvalidArgumentError(
-        "this is the certificate of an authority; the genesis names it, and it cannot be renewed");
-  }
-  const bool issued_here = X509_verify(c, issuer_key.get()) == 1;
-  ERR_clear_error();
-  if (!issued_here) {
-    return absl::FailedPreconditionError("another authority has issued it, and only that one can renew it");
-  }
+  ASSIGN_OR_RETURN(const X509Ptr renewed, ReadEndCertificate(certificate));
+  X509* c = renewed.get();
+  ASSIGN_OR_RETURN(const Bytes issuer_der, CertificateDer(authority.certificate));
+  if (!HasIssued(issuer_der, certificate)) RETURN_IF_ERROR(NameIssuer(c, issuer.get()));
   ASSIGN_OR_RETURN(const int64_t last, internal::ReadTime(X509_get0_notAfter(issuer.get())));
   if (last <= now_s) return absl::FailedPreconditionError("the authority itself has expired");
   ASSIGN_OR_RETURN(const int64_t old_from, internal::ReadTime(X509_get0_notBefore(c)));

@@ -170,21 +170,6 @@ absl::StatusOr<ExitCode> MakeKey(const Console& console, const std::string& netw
   return kOk;
 }
 
-absl::StatusOr<ExitCode> Renew(const Console& console, const std::vector<std::string>& files,
-                               const std::string& authority, const std::string& name) {
-  Json renewed = Json::array();
-  for (const std::string& file : files) {
-    ASSIGN_OR_RETURN(const int64_t expiry,
-                     RenewFile(file, authority, name, static_cast<int64_t>(NowMs() / 1000)));
-    const std::string until = TimeText(static_cast<uint64_t>(expiry) * 1000);
-    console.Good(fmt::format("{} is valid until {}", file, until));
-    renewed.push_back({{"file", file}, {"valid_until", until}});
-  }
-  console.Line("  a running node takes it into use by itself");
-  console.Object({{"ok", true}, {"certificates", renewed}});
-  return kOk;
-}
-
 absl::StatusOr<ExitCode> Up(const Console& console, const std::string& folder) {
   ASSIGN_OR_RETURN(const std::vector<NodeFolder> nodes, NetworkUp(folder));
   ASSIGN_OR_RETURN(const ledger::Registry members, MembersKnownIn(folder));
@@ -284,18 +269,7 @@ void AddNetwork(CLI::App& app, Context& context) {
       ->check(CLI::IsMember({"registrar", "verifier", "auditor", "operator", kSteward}));
   OnRun(key, context, [=](const Console& console) { return MakeKey(console, *where, *whose, *role); });
 
-  auto certificates = std::make_shared<std::vector<std::string>>();
-  auto authority = std::make_shared<std::string>();
-  auto name = std::make_shared<std::string>();
-  CLI::App* renew =
-      network->add_subcommand("renew", "Renew TLS certificates of nodes and clients, keeping their keys");
-  renew->add_option("CERTIFICATE", *certificates, "Files, such as NET/THA-DOPA/*/tls.crt")->required();
-  renew->add_option("--authority", *authority,
-                    "Directory with the agency's ca.crt and ca.key (default: authority/ beside the "
-                    "certificate's directory)");
-  renew->add_option("--name", *name, "Additional DNS name");
-  OnRun(renew, context,
-        [=](const Console& console) { return Renew(console, *certificates, *authority, *name); });
+  AddRenew(*network, context);
 
   auto folder = std::make_shared<std::string>();
   CLI::App* up = network->add_subcommand("up", "Start every node and wait until they have a leader");

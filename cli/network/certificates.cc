@@ -1,8 +1,15 @@
 #include "cli/network/certificates.h"
 
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <utility>
 
+#include "api/certificate_checks.h"
+#include "api/reissuing.h"
+#include "base/secret.h"
 #include "base/status_macros.h"
+#include "client/documents/p256_key.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 
@@ -10,12 +17,51 @@ namespace symbolon::cli {
 
 using files::WriteFileAtomically;
 
+namespace {
+
+Path AuthorityFolderFor(const Path& file, const Path& given) {
+  return given.empty() ? std::filesystem::absolute(file).parent_path().parent_path() / "authority" : given;
+}
+
+// Browsers know only a root. So the certificates of an intermediate authority go with what it issues, the lowest first.
+absl::StatusOr<int64_t> WriteWithChain(const Path& file, std::string chain, const Path& folder,
+                                       const std::string& authority) {
+  ASSIGN_OR_RETURN(const Bytes lowest, api::CertificateDer(authority));
+  if (!api::HasIssued(lowest, authority)) {
+    chain += authority;
+    ASSIGN_OR_RETURN(const std::string all, files::ReadWholeFile((folder / "ca.crt").string(), kMaxPemBytes));
+    for (const Bytes& higher : api::CertificatesIn(all)) {
+      if (higher != lowest) chain += api::CertificatePem(higher).value_or("");
+    }
+  }
+  RETURN_IF_ERROR(WriteFileAtomically(file.string(), chain, 0644));
+  return api::CertificateExpiry(chain);
+}
+
+// A document signer's key may be on a token.
+absl::StatusOr<std::string> RequestWithKeyIn(const std::string& key_file, const std::string& certificate,
+                                             const std::string& dns_name) {
+  RETURN_IF_ERROR(files::CheckPrivate(key_file));
+  ASSIGN_OR_RETURN(std::string key, files::ReadWholeFile(key_file, kMaxPemBytes));
+  const WipeOnExit wipe(key);
+  if (!key.starts_with("pkcs11:")) return api::RequestAgain(certificate, key, dns_name);
+  ASSIGN_OR_RETURN(const documents::P256Key on_token, documents::P256Key::Parse(key));
+  return api::RequestAgain(certificate, on_token.get(), dns_name);
+}
+
+}  // namespace
+
 absl::StatusOr<api::GeneratedAuthority> ReadAuthority(const Path& folder) {
   const std::string key = (folder / "ca.key").string();
   RETURN_IF_ERROR(files::CheckPrivate(key));
   api::GeneratedAuthority authority;
-  ASSIGN_OR_RETURN(authority.certificate, files::ReadWholeFile((folder / "ca.crt").string(), kMaxPemBytes));
+  const std::string file = (folder / "ca.crt").string();
+  ASSIGN_OR_RETURN(const std::string chain, files::ReadWholeFile(file, kMaxPemBytes));
+  const auto issuing = api::AuthorityIn(chain, static_cast<int64_t>(NowMs() / 1000));
+  if (!issuing.ok()) return Annotate(issuing.status(), file);
+  ASSIGN_OR_RETURN(authority.certificate, api::CertificatePem(*issuing));
   ASSIGN_OR_RETURN(authority.private_key, files::ReadWholeFile(key, kMaxPemBytes));
+  RETURN_IF_ERROR(Annotate(api::CheckKeyBelongsTo({authority.certificate, authority.private_key}), key));
   return authority;
 }
 
@@ -31,14 +77,49 @@ absl::StatusOr<Digest> IssueInto(const Path& folder, const api::GeneratedAuthori
 
 absl::StatusOr<int64_t> RenewFile(const Path& file, const Path& authority, const std::string& dns_name,
                                   int64_t now_s) {
-  const Path beside = std::filesystem::absolute(file).parent_path().parent_path() / "authority";
-  const auto issuer = ReadAuthority(authority.empty() ? beside : authority);
-  if (!issuer.ok()) return Annotate(issuer.status(), "name the authority's folder with --authority");
+  const Path folder = AuthorityFolderFor(file, authority);
+  const auto issuer = ReadAuthority(folder);
+  if (!issuer.ok()) {
+    return Annotate(
+        issuer.status(),
+        "name the authority's folder with --authority, or ask a CA elsewhere with network renew --request");
+  }
   ASSIGN_OR_RETURN(const std::string old, files::ReadWholeFile(file.string(), kMaxPemBytes));
   const auto renewed = api::RenewCertificate(*issuer, old, dns_name, now_s);
   if (!renewed.ok()) return Annotate(renewed.status(), file.string());
-  RETURN_IF_ERROR(WriteFileAtomically(file.string(), *renewed, 0644));
-  return api::CertificateExpiry(*renewed);
+  return WriteWithChain(file, *renewed, folder, issuer->certificate);
+}
+
+absl::StatusOr<int64_t> ReissueFile(const Path& file, const Path& authority, const Path& next,
+                                    const std::string& dns_name, int64_t now_s) {
+  ASSIGN_OR_RETURN(const api::GeneratedAuthority issuer, ReadAuthority(next));
+  ASSIGN_OR_RETURN(const Bytes issuer_der, api::CertificateDer(issuer.certificate));
+  ASSIGN_OR_RETURN(const std::string old, files::ReadWholeFile(file.string(), kMaxPemBytes));
+  if (api::HasIssued(issuer_der, old))
+    return RenewFile(file, next, dns_name, now_s);  // a run that is repeated
+  const auto renewed = api::ReissueCertificate(issuer, old, dns_name, now_s);
+  if (!renewed.ok()) return Annotate(renewed.status(), file.string());
+  // A pattern of the shell may have caught another agency's.
+  const std::string former_file = (AuthorityFolderFor(file, authority) / "ca.crt").string();
+  const auto former = files::ReadWholeFile(former_file, kMaxPemBytes);
+  if (!former.ok()) return Annotate(former.status(), "name the former authority's folder with --authority");
+  if (std::ranges::none_of(api::CertificatesIn(*former),
+                           [&](const Bytes& der) { return api::HasIssued(der, old); })) {
+    return absl::FailedPreconditionError(fmt::format(
+        "{}: the authority in {} has not issued it: name the former authority's folder with --authority",
+        file.string(), former_file));
+  }
+  RETURN_IF_ERROR(WriteFileAtomically(file.string() + ".former", old, 0644));
+  return WriteWithChain(file, *renewed, next, issuer.certificate);
+}
+
+absl::StatusOr<Path> WriteRenewalRequest(const Path& file, const std::string& dns_name) {
+  ASSIGN_OR_RETURN(const std::string old, files::ReadWholeFile(file.string(), kMaxPemBytes));
+  const auto request = RequestWithKeyIn(Path(file).replace_extension(".key").string(), old, dns_name);
+  if (!request.ok()) return Annotate(request.status(), file.string());
+  Path out = Path(file).replace_extension(".csr");
+  RETURN_IF_ERROR(WriteFileAtomically(out.string(), *request, 0644));
+  return out;
 }
 
 }  // namespace symbolon::cli

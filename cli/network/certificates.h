@@ -12,7 +12,8 @@
 
 namespace symbolon::cli {
 
-// ca.crt and ca.key. FailedPrecondition when others may read the key.
+// ca.crt, which may hold its chain, and ca.key. FailedPrecondition when others may read the key. InvalidArgument: as api::AuthorityIn,
+// or the key is another.
 absl::StatusOr<api::GeneratedAuthority> ReadAuthority(const Path& folder);
 
 // A fresh key and certificate into `folder`, as tls.crt and tls.key; the digest of its key.
@@ -23,5 +24,13 @@ absl::StatusOr<Digest> IssueInto(const Path& folder, const api::GeneratedAuthori
 // since 1970. `authority`: folder; empty: the one that InitNetwork has put beside the folder of the file.
 absl::StatusOr<int64_t> RenewFile(const Path& file, const Path& authority, const std::string& dns_name,
                                   int64_t now_s);
+
+// The same under the authority in the folder `next`. That in `authority` must have issued it; only its ca.crt is read. The old
+// certificate stays in FILE.former.
+absl::StatusOr<int64_t> ReissueFile(const Path& file, const Path& authority, const Path& next,
+                                    const std::string& dns_name, int64_t now_s);
+
+// Writes NAME.csr for NAME.crt (api::RequestAgain), with the key in NAME.key, and returns its path.
+absl::StatusOr<Path> WriteRenewalRequest(const Path& file, const std::string& dns_name);
 
 }  // namespace symbolon::cli

@@ -45,6 +45,8 @@ Verdict WhyRefused(ByteView text, const absl::Status& refused) {
       return Verdict::kUnknownRecordType;
     case absl::StatusCode::kPermissionDenied:
       return Verdict::kRecordTypeNotAllowed;
+    case absl::StatusCode::kUnauthenticated:
+      return Verdict::kKeyNotValid;
     case absl::StatusCode::kDataLoss:
       return Verdict::kNotThisRecord;
     default:
@@ -52,11 +54,11 @@ Verdict WhyRefused(ByteView text, const absl::Status& refused) {
   }
 }
 
-absl::StatusOr<StatusReference> ReadCredential(ByteView text, const ledger::Registry& registry, int64_t now_s,
+absl::StatusOr<StatusReference> ReadCredential(ByteView text, const Issuers& issuers, int64_t now_s,
                                                PresentationFacts& facts) {
   // What the holder has signed for another verifier says nothing here.
   const ByteView shown = text.substr(0, text.rfind('~') + 1);
-  ASSIGN_OR_RETURN(VerifiedCredential credential, VerifySdJwtVc(shown, registry, {.now_s = now_s}));
+  ASSIGN_OR_RETURN(VerifiedCredential credential, VerifySdJwtVc(shown, issuers, {.now_s = now_s}));
   facts.issuer = credential.agency;
   facts.record_type = credential.type;
   facts.holder_silent = credential.claims.contains("cnf");
@@ -64,9 +66,9 @@ absl::StatusOr<StatusReference> ReadCredential(ByteView text, const ledger::Regi
   return credential.status;
 }
 
-absl::StatusOr<StatusReference> ReadSeal(ByteView text, const ledger::Registry& registry, int64_t now_s,
+absl::StatusOr<StatusReference> ReadSeal(ByteView text, const Issuers& issuers, int64_t now_s,
                                          PresentationFacts& facts) {
-  ASSIGN_OR_RETURN(const VerifiedSeal seal, VerifyVdsNc(text, registry, now_s));
+  ASSIGN_OR_RETURN(const VerifiedSeal seal, VerifyVdsNc(text, issuers, now_s));
   facts.issuer = seal.agency;
   facts.record_type = seal.type;
   ReadMessage(seal.message, facts);
@@ -98,13 +100,13 @@ identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& t
                                            const identity::VerifyOptions& options) {
   text = WithoutMargin(text);
   const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
-  const ledger::Registry& registry = trust.registry();
+  const Issuers issuers(trust);
   PresentationFacts facts;
   const absl::StatusOr<StatusReference> reference = LooksLikeSeal(text)
-                                                        ? ReadSeal(text, registry, now_s, facts)
-                                                        : ReadCredential(text, registry, now_s, facts);
+                                                        ? ReadSeal(text, issuers, now_s, facts)
+                                                        : ReadCredential(text, issuers, now_s, facts);
   if (!reference.ok()) {
-    if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, registry)) {
+    if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, trust.registry())) {
       return {Verdict::kWrongNetwork,
               "not a document of this network: its issuer is none of the members known here", std::nullopt};
     }
@@ -113,7 +115,7 @@ identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& t
   identity::AddIssuer(trust, facts);
   const auto max_age_s = static_cast<int64_t>(options.max_status_age_ms / 1000);
   const absl::Status known = ReadStatus(
-      *reference, lists.Get(facts.issuer, reference->uri, registry, now_s, max_age_s), options.now_ms, facts);
+      *reference, lists.Get(facts.issuer, reference->uri, issuers, now_s, max_age_s), options.now_ms, facts);
   const std::string part = known.ok() ? "" : "its status list: " + std::string(known.message());
   return {identity::JudgeStatus(facts, options), part, std::move(facts)};
 }

@@ -78,11 +78,11 @@ absl::StatusOr<std::string> SignJwt(const DocumentSigner& signer, std::string_vi
   return token + "." + ToBase64Url(signature);
 }
 
-absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, const ledger::Registry& registry,
+absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, const Issuers& issuers,
                                       int64_t now_s) {
   ASSIGN_OR_RETURN(Jwt jwt, ParseJwt(token, typ));
   ASSIGN_OR_RETURN(const Bytes certificate, CertificateIn(jwt.header));
-  ASSIGN_OR_RETURN(const SignerIdentity signer, CheckSignerCertificate(certificate, registry, now_s));
+  ASSIGN_OR_RETURN(const SignerIdentity signer, CheckSignerCertificate(certificate, issuers, now_s));
   if (!signer.key.Verify(jwt.signed_part, jwt.signature)) return JwtRefused("the signature is wrong");
   const std::string* issuer = FindString(jwt.payload, "iss");
   if (jwt.payload.contains("iss") && (issuer == nullptr || *issuer != signer.agency)) {

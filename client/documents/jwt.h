@@ -6,9 +6,9 @@
 
 #include <string>
 
+#include "client/documents/issuers.h"
 #include "client/documents/json.h"
 #include "client/documents/signer.h"
-#include "ledger/members/registry.h"
 
 namespace symbolon::documents {
 
@@ -32,7 +32,7 @@ struct VerifiedJwt {
 
 // InvalidArgument unless an agency of the registry has signed the token, and it is not from the future.
 // FailedPrecondition: it was genuine but has expired at `now_s`, seconds since 1970.
-absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, const ledger::Registry& registry,
+absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, const Issuers& issuers,
                                       int64_t now_s);
 
 }  // namespace symbolon::documents

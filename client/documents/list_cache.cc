@@ -48,10 +48,9 @@ ListCache::Kept& ListCache::Find(const std::string& uri, int64_t now_s) {
 }
 
 absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::string& uri,
-                                          const ledger::Registry& registry, int64_t now_s,
-                                          int64_t max_age_s) {
+                                          const Issuers& issuers, int64_t now_s, int64_t max_age_s) {
   const auto read = [&](ByteView token) -> absl::StatusOr<StatusList> {
-    ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, registry, now_s));
+    ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, issuers, now_s));
     if (list.agency() != agency) return absl::InvalidArgumentError("another agency has signed it");
     return list;
   };

@@ -7,8 +7,8 @@
 #include <map>
 #include <string>
 
+#include "client/documents/issuers.h"
 #include "client/documents/status_list.h"
-#include "ledger/members/registry.h"
 
 namespace symbolon::documents {
 
@@ -21,8 +21,8 @@ class ListCache {
   // The newest list that is known of this agency at this address. Its server is asked for another one when the list says so
   // (ttl), and at most once a minute when there is no good one: none that was signed in the last `max_age_s` seconds. Errors
   // say why there is none.
-  absl::StatusOr<StatusList> Get(const std::string& agency, const std::string& uri,
-                                 const ledger::Registry& registry, int64_t now_s, int64_t max_age_s);
+  absl::StatusOr<StatusList> Get(const std::string& agency, const std::string& uri, const Issuers& issuers,
+                                 int64_t now_s, int64_t max_age_s);
 
  private:
   struct Kept {

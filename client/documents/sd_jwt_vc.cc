@@ -142,10 +142,10 @@ absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const D
   return token + "~" + hidden.disclosures();
 }
 
-absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const ledger::Registry& registry,
+absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const Issuers& issuers,
                                                  const Expectation& expected) {
   ASSIGN_OR_RETURN(const SdJwt parts, SplitSdJwt(text));
-  ASSIGN_OR_RETURN(VerifiedJwt jwt, VerifyJwt(parts.jwt, kCredentialTyp, registry, expected.now_s));
+  ASSIGN_OR_RETURN(VerifiedJwt jwt, VerifyJwt(parts.jwt, kCredentialTyp, issuers, expected.now_s));
   VerifiedCredential credential;
   credential.agency = jwt.agency;
   absl::StatusOr<Json> claims = Disclose(std::move(jwt.payload), parts.disclosures, kAlwaysOpen);
@@ -156,7 +156,7 @@ absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const ledger::Re
   if (credential.type == nullptr) {
     return absl::UnimplementedError("credential: its type (vct) is none of docs/documents.md");
   }
-  if (!registry.MayIssue(credential.agency, credential.type->type)) {
+  if (!issuers.registry().MayIssue(credential.agency, credential.type->type)) {
     return absl::PermissionDeniedError(
         fmt::format("credential: {} may not issue a {}", credential.agency, credential.type->name));
   }

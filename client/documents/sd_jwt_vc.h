@@ -8,11 +8,11 @@
 #include <optional>
 #include <string>
 
+#include "client/documents/issuers.h"
 #include "client/documents/json.h"
 #include "client/documents/signer.h"
 #include "client/documents/status_list.h"
 #include "identity/record.h"
-#include "ledger/members/registry.h"
 
 namespace symbolon::documents {
 
@@ -49,7 +49,7 @@ struct VerifiedCredential {
 // Errors have the reason. InvalidArgument: it is not genuine, or breaks a rule of the standards. DataLoss: the disclosures are
 // not those that were signed. PermissionDenied: the agency may not issue such records. Unimplemented: its type is unknown
 // here. FailedPrecondition: it is genuine, but has expired, was revoked or is suspended.
-absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const ledger::Registry& registry,
+absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const Issuers& issuers,
                                                  const Expectation& expected);
 
 }  // namespace symbolon::documents

@@ -128,17 +128,32 @@ NamedInCertificate WhoIsNamedIn(ByteView certificate_der, const ledger::Registry
   return NamedInCertificate::kOthers;
 }
 
-absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der,
-                                                      const ledger::Registry& registry, int64_t now_s) {
+absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der, const Issuers& issuers,
+                                                      int64_t now_s) {
   ASSIGN_OR_RETURN(const Certificate certificate, ParseCertificate(certificate_der));
   ASSIGN_OR_RETURN(SignerIdentity identity, ReadIdentity(certificate.get()));
-  const ledger::Agency* agency = registry.FindAgency(identity.agency);
+  const ledger::Agency* agency = issuers.registry().FindAgency(identity.agency);
   if (agency == nullptr) {
     return absl::InvalidArgumentError("the signer's certificate names no agency of this network");
   }
-  ASSIGN_OR_RETURN(const Certificate authority, ParseCertificate(agency->ca_certificate));
-  RETURN_IF_ERROR(CheckIssuedBy(certificate.get(), authority.get(), now_s));
-  return identity;
+  const auto check_by = [&](ByteView authority_der) -> absl::Status {
+    ASSIGN_OR_RETURN(const Certificate authority, ParseCertificate(authority_der));
+    return CheckIssuedBy(certificate.get(), authority.get(), now_s);
+  };
+  absl::Status refused = check_by(agency->ca_certificate);
+  if (refused.ok()) return identity;
+  // Documents outlive an authority, and nothing proves when one was signed. So a former one has no end here.
+  const api::AgencyAuthorities history = issuers.History();
+  for (const api::AgencyAuthority& former : history.Of(identity.agency)) {
+    if (former.IsPresent() || !check_by(former.certificate).ok()) continue;
+    if (!former.withdrawn) return identity;
+    refused = absl::UnauthenticatedError(
+        "the signer's certificate is of an authority that the members have withdrawn, as it may be stolen: "
+        "the "
+        "holder needs a new document");
+    break;  // the newest word about this key
+  }
+  return refused;
 }
 
 }  // namespace symbolon::documents

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "base/bytes.h"
+#include "client/documents/issuers.h"
 #include "client/documents/p256_key.h"
 #include "ledger/members/registry.h"
 
@@ -44,8 +45,9 @@ struct SignerIdentity {
 };
 
 // Reads the certificate (DER) that came with a document. InvalidArgument unless it is for signing documents, names an
-// agency of the registry, was issued by that agency's authority, and is valid at `now_s` (seconds since 1970).
-absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate, const ledger::Registry& registry,
+// agency of the registry, was issued by an authority that the agency has or had, and is valid at `now_s` (seconds since 1970).
+// Unauthenticated: the stewards have withdrawn that authority.
+absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate, const Issuers& issuers,
                                                       int64_t now_s);
 
 // Whom a certificate (DER) names, true or not.

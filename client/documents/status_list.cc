@@ -115,11 +115,11 @@ absl::StatusOr<StatusList> StatusList::Unpack(int64_t bits, ByteView compressed)
   return list;
 }
 
-absl::StatusOr<StatusList> StatusList::Read(ByteView token, const std::string& uri,
-                                            const ledger::Registry& registry, int64_t now_s) {
+absl::StatusOr<StatusList> StatusList::Read(ByteView token, const std::string& uri, const Issuers& issuers,
+                                            int64_t now_s) {
   // Editors and scripts end a file with a line feed.
   token = token.substr(0, token.find_last_not_of(" \t\r\n") + 1);
-  ASSIGN_OR_RETURN(const VerifiedJwt jwt, VerifyJwt(token, kStatusListType, registry, now_s));
+  ASSIGN_OR_RETURN(const VerifiedJwt jwt, VerifyJwt(token, kStatusListType, issuers, now_s));
   const std::string* subject = FindString(jwt.payload, "sub");
   if (subject == nullptr || *subject != uri) return ListRefused("it is the list at another address (sub)");
   const std::optional<int64_t> issued = FindInteger(jwt.payload, "iat");

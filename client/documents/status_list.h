@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "base/secret.h"
+#include "client/documents/issuers.h"
 #include "client/documents/json.h"
 #include "client/documents/signer.h"
-#include "ledger/members/registry.h"
 
 namespace symbolon::documents {
 
@@ -56,8 +56,8 @@ absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const S
 class StatusList {
  public:
   // InvalidArgument unless an agency of the registry has signed it as the list at `uri`. FailedPrecondition: it is too old.
-  static absl::StatusOr<StatusList> Read(ByteView token, const std::string& uri,
-                                         const ledger::Registry& registry, int64_t now_s);
+  static absl::StatusOr<StatusList> Read(ByteView token, const std::string& uri, const Issuers& issuers,
+                                         int64_t now_s);
   // The list alone: `bits` for each status, compressed. For lists of others.
   static absl::StatusOr<StatusList> Unpack(int64_t bits, ByteView compressed);
 

@@ -5,6 +5,7 @@
 
 #include <chrono>
 
+#include "api/authorities.h"
 #include "api/tls.h"
 #include "base/text_encoding.h"
 #include "client/documents/claims.h"
@@ -34,21 +35,34 @@ std::vector<std::string> CredentialTypesOf(const ledger::Agency& agency) {
   return names;
 }
 
+// Under which its documents are valid (DER); the present one first.
+std::vector<Bytes> AuthoritiesOf(const ledger::Agency& agency, const api::AgencyAuthorities& history) {
+  std::vector<Bytes> valid;
+  for (const api::AgencyAuthority& authority : history.Of(agency.id)) {
+    if (!authority.withdrawn) valid.push_back(authority.certificate);
+  }
+  return valid;
+}
+
 }  // namespace
 
 std::string TrustListPem(const ledger::Trust& trust) {
+  const api::AgencyAuthorities history(trust.genesis().registry, trust.followed());
   std::string list;
   for (const ledger::Agency& agency : trust.registry().agencies) {
     const std::vector<std::string> types = CredentialTypesOf(agency);
-    const auto certificate = api::CertificatePem(agency.ca_certificate);
-    if (types.empty() || !certificate.ok()) continue;
-    list += fmt::format("{}, since {}: {}\n{}\n", agency.id, SinceDate(trust), fmt::join(types, " "),
-                        *certificate);
+    for (const Bytes& authority : AuthoritiesOf(agency, history)) {
+      const auto certificate = api::CertificatePem(authority);
+      if (types.empty() || !certificate.ok()) continue;
+      list += fmt::format("{}, since {}: {}\n{}\n", agency.id, SinceDate(trust), fmt::join(types, " "),
+                          *certificate);
+    }
   }
   return list;
 }
 
 std::string TrustListJson(const ledger::Trust& trust) {
+  const api::AgencyAuthorities history(trust.genesis().registry, trust.followed());
   Json issuers = Json::array();
   for (const ledger::Agency& agency : trust.registry().agencies) {
     const std::vector<std::string> types = CredentialTypesOf(agency);
@@ -58,6 +72,10 @@ std::string TrustListJson(const ledger::Trust& trust) {
                        {"vct", types},
                        {"since", SinceDate(trust)},
                        {"certificate", ToBase64(agency.ca_certificate)}});
+    for (const Bytes& authority : AuthoritiesOf(agency, history)) {
+      if (authority != agency.ca_certificate)
+        issuers.back()["former_certificates"].push_back(ToBase64(authority));
+    }
   }
   return Json({{"network", ToHex(trust.network())}, {"issuers", issuers}}).dump(2) + "\n";
 }

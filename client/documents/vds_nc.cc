@@ -93,8 +93,8 @@ const identity::RecordType* TypeIn(const Json& header) {
   return FindCredentialType(fmt::format("urn:symbolon:{}:{}", type->substr(kPrivateType.size()), *version));
 }
 
-absl::StatusOr<SignerIdentity> CheckSignature(const Json& data, const Json& signature,
-                                              const ledger::Registry& registry, int64_t now_s) {
+absl::StatusOr<SignerIdentity> CheckSignature(const Json& data, const Json& signature, const Issuers& issuers,
+                                              int64_t now_s) {
   const std::string* algorithm = FindString(signature, "alg");
   const std::string* certificate = FindString(signature, "cer");
   const std::string* value = FindString(signature, "sigvl");
@@ -104,7 +104,7 @@ absl::StatusOr<SignerIdentity> CheckSignature(const Json& data, const Json& sign
   const absl::StatusOr<Bytes> der = FromPaddedBase64Url(*certificate);
   const absl::StatusOr<Bytes> bytes = FromPaddedBase64Url(*value);
   if (!der.ok() || !bytes.ok()) return SealRefused("certificate or signature is not base64url");
-  ASSIGN_OR_RETURN(SignerIdentity signer, CheckSignerCertificate(*der, registry, now_s));
+  ASSIGN_OR_RETURN(SignerIdentity signer, CheckSignerCertificate(*der, issuers, now_s));
   ASSIGN_OR_RETURN(const Bytes signed_bytes, CanonicalJson(data));
   if (!signer.key.Verify(signed_bytes, *bytes)) return SealRefused("the signature is wrong");
   return signer;
@@ -137,19 +137,19 @@ void ReadMessage(const Json& message, identity::PresentationFacts& facts) {
             [](const auto& a, const auto& b) { return a.slot->number < b.slot->number; });
 }
 
-absl::StatusOr<VerifiedSeal> VerifyVdsNc(ByteView text, const ledger::Registry& registry, int64_t now_s) {
+absl::StatusOr<VerifiedSeal> VerifyVdsNc(ByteView text, const Issuers& issuers, int64_t now_s) {
   ASSIGN_OR_RETURN(const Json seal, ReadJson(text, "seal"));
   if (!HasOnly(seal, {"data", "sig"}) || !HasOnly(seal["data"], {"hdr", "msg"}) ||
       !HasOnly(seal["sig"], {"alg", "cer", "sigvl"})) {
     return SealRefused("it has not the members of a VDS-NC, and no others");
   }
   const Json& data = seal["data"];
-  ASSIGN_OR_RETURN(const SignerIdentity signer, CheckSignature(data, seal["sig"], registry, now_s));
+  ASSIGN_OR_RETURN(const SignerIdentity signer, CheckSignature(data, seal["sig"], issuers, now_s));
   VerifiedSeal verified{signer.agency, signer.country, TypeIn(data["hdr"]), data["msg"], {}};
   if (verified.type == nullptr) {
     return absl::UnimplementedError("seal: its type (hdr.t) is none of docs/documents.md");
   }
-  if (!registry.MayIssue(signer.agency, verified.type->type)) {
+  if (!issuers.registry().MayIssue(signer.agency, verified.type->type)) {
     return absl::PermissionDeniedError(
         fmt::format("seal: {} may not issue a {}", signer.agency, verified.type->name));
   }

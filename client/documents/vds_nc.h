@@ -6,12 +6,12 @@
 
 #include <string>
 
+#include "client/documents/issuers.h"
 #include "client/documents/json.h"
 #include "client/documents/signer.h"
 #include "client/documents/status_list.h"
 #include "identity/record.h"
 #include "identity/verify_presentation.h"
-#include "ledger/members/registry.h"
 
 namespace symbolon::documents {
 
@@ -29,7 +29,7 @@ struct VerifiedSeal {
 
 // Errors have the reason. InvalidArgument: it is not genuine. PermissionDenied: the agency may not issue such records.
 // Unimplemented: its type is unknown here. FailedPrecondition: it is genuine, but the paper has expired.
-absl::StatusOr<VerifiedSeal> VerifyVdsNc(ByteView text, const ledger::Registry& registry, int64_t now_s);
+absl::StatusOr<VerifiedSeal> VerifyVdsNc(ByteView text, const Issuers& issuers, int64_t now_s);
 
 // Adds what the message says to the facts, whose type is set: the attributes of the record, as far as they can be told.
 void ReadMessage(const Json& message, identity::PresentationFacts& facts);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "api/certificate_checks.h"
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -98,7 +99,7 @@ absl::StatusOr<ledger::Action> MakeAgencyChange(const AgencyChange& change, cons
   }
   if (!change.authority.empty()) {
     ASSIGN_OR_RETURN(const std::string certificate, files::ReadWholeFile(change.authority, kMaxPemBytes));
-    const auto der = api::CertificateDer(certificate);
+    const auto der = api::AuthorityIn(certificate, static_cast<int64_t>(NowMs() / 1000));
     if (!der.ok()) return Annotate(der.status(), change.authority);
     next.ca_certificate = *der;
   }

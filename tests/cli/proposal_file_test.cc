@@ -214,7 +214,11 @@ TEST_F(ConsequencesTest, StewardsReadWhatChangesAndNothingElse) {
   terms.ca_certificate += "x";
   EXPECT_THAT(says(ledger::ChangeAgency{terms}),
               testing::MatchesRegex("CCC-REG: its certificate authority is replaced \\(old [0-9a-f]+, new "
-                                    "[0-9a-f]+\\)\\. Nothing else changes"));
+                                    "[0-9a-f]+\\)\\. Its nodes, .* need certificates of the new authority "
+                                    "within 30 days.* stay valid"));
+  terms.standing = ledger::Standing::kSuspended;
+  EXPECT_THAT(says(ledger::ChangeAgency{terms}), testing::HasSubstr("the old authority is taken for stolen"));
+  terms.standing = ledger::Standing::kMember;
   terms.id = "DDD-REG";
   const std::string digest = ledger::RequestDigest(terms);
   EXPECT_THAT(says(ledger::ChangeAgency{terms}),

@@ -1,0 +1,27 @@
+#pragma once
+// Certificates of another authority for the keys that an agency has (docs/authorities.md). All texts are PEM.
+
+#include <absl/status/statusor.h>
+#include <openssl/evp.h>
+
+#include <cstdint>
+#include <string>
+
+#include "api/tls.h"
+
+namespace symbolon::api {
+
+// A signing request (PKCS #10) for the certificate's key, with its subject, names and uses, and with `dns_name` if that is not
+// empty. InvalidArgument: the private key is another, or the certificate is an authority's.
+absl::StatusOr<std::string> RequestAgain(const std::string& certificate, const std::string& private_key,
+                                         const std::string& dns_name);
+// The same with a key that may be on a token.
+absl::StatusOr<std::string> RequestAgain(const std::string& certificate, EVP_PKEY* private_key,
+                                         const std::string& dns_name);
+
+// As RenewCertificate, whoever has issued it so far. The caller must know that the certificate is genuine.
+absl::StatusOr<std::string> ReissueCertificate(const GeneratedAuthority& authority,
+                                               const std::string& certificate, const std::string& dns_name,
+                                               int64_t now_s);
+
+}  // namespace symbolon::api

@@ -1,0 +1,29 @@
+#pragma once
+// Who may sign documents: the agencies of a registry, under their present authorities and under those that they had before.
+
+#include "api/authorities.h"
+#include "ledger/proofs/trust.h"
+
+namespace symbolon::documents {
+
+// A view, for arguments: what it is made of must outlive it. Thread-safe.
+class Issuers {
+ public:
+  // Under their present authorities alone.
+  Issuers(const ledger::Registry& registry) : registry_(&registry) {}  // NOLINT(google-explicit-constructor)
+  Issuers(const ledger::Trust& trust)
+      : registry_(&trust.registry()), trust_(&trust) {}  // NOLINT(google-explicit-constructor)
+
+  const ledger::Registry& registry() const { return *registry_; }
+  // It reads all decisions. Empty for a registry alone.
+  api::AgencyAuthorities History() const {
+    if (trust_ == nullptr) return {};
+    return {trust_->genesis().registry, trust_->followed()};
+  }
+
+ private:
+  const ledger::Registry* registry_;
+  const ledger::Trust* trust_ = nullptr;
+};
+
+}  // namespace symbolon::documents
