@@ -55,11 +55,11 @@ class AuthorityTest(unittest.TestCase):
         for agency in THA, PHL:
             self.net.must('member', 'sign', file, '--yes', '--steward', self.net.path / agency / 'steward' / 'steward.toml')
         self.net.must('member', 'submit', file, '--profile', operator)
-        self.net.settle()
         return says
 
     def warnings(self, agency):
-        return ' '.join(warning['what'] for warning in self.net.status(agency, f'{agency}-1').get('warnings', [{'what': 'no answer'}]))
+        found = self.net.status(agency, f'{agency}-1').get('warnings', [{'what': 'no answer'}])
+        return ' '.join(warning['what'] for warning in found)
 
     def wait_until_well(self, *agencies):
         for agency in agencies:
@@ -89,9 +89,11 @@ class AuthorityTest(unittest.TestCase):
         net.must('network', 'up', net.path)
         joined = net.must('network', 'add-agency', net.path, '--id', KEN, '--name', 'Civil Registration', '--issues', 'birth')
         self.decide(proposal=joined['proposal'])
+        net.settle()
         added = net.must('network', 'add-node', net.path, '--agency', KEN)
         net.must('network', 'up', net.path)
         self.decide(proposal=added['proposal'])
+        net.settle()
         net.must('member', 'list', '--profile', net.profile(KEN, 'operator'))  # learns of its node
         nodes = {THA: 'node', PHL: 'node', UNHCR: 'node', KEN: f'node-{added["number"]}'}
         processes = {agency: net.pids(agency, node) for agency, node in nodes.items()}
@@ -121,12 +123,14 @@ class AuthorityTest(unittest.TestCase):
             answer(thai, net.path / THA / 'node' / 'tls.csr', (thai / 'ca.crt').read_text() + (thai / 'root.crt').read_text())
             wait_until(lambda: 'cannot be used' in self.warnings(THA), 'the node to wait for the decision')
             self.assertIn('within 30 days', self.decide('agency', THA, '--authority', thai / 'chain.pem'))
+            net.settle()
             self.wait_until_shown(THA, net.path / THA / 'node')
             wait_for_load()  # with certificates of the former authority
             for role in 'registrar', 'verifier', 'auditor', 'operator':
                 answer(thai, net.path / THA / role / 'tls.csr')
 
             self.decide('agency', KEN, '--authority', kenyan / 'ca.crt')
+            net.settle()
             wait_until(lambda: 'former authority' in self.warnings(KEN), 'the node to ask for a new certificate')
             net.must('network', 'renew', '--new-authority', kenyan, *(net.path / KEN).glob('*/tls.crt'))
             self.wait_until_shown(KEN, net.path / KEN / nodes[KEN])
@@ -145,7 +149,7 @@ class AuthorityTest(unittest.TestCase):
         net.must('network', 'up', net.path)
         self.wait_until_well(*nodes)
         for agency in nodes:
-            wait_until(lambda a=agency: net.status(a, f'{a}-1').get('attestations') == 2 + len(published), f'{agency} to have all')
+            wait_until(lambda a=agency: net.status(a, f'{a}-1').get('attestations') == 2 + len(published), 'all records')
         self.assertEqual(net.audit().code, 0)
 
         answer(thai, registrar.with_name('signer.csr'))
