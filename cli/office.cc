@@ -4,38 +4,82 @@
 
 #include <CLI/CLI.hpp>
 
+#include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/passphrase.h"
 #include "client/connect.h"
+#include "client/files.h"
+#include "office/vault/office_log.h"
+#include "office/vault/staff.h"
 
 namespace symbolon::cli {
 
-void AddOfficeOptions(CLI::App& command, OfficeOptions& options) {
+void AddVaultOptions(CLI::App& command, OfficeOptions& options) {
   command.add_option("--profile", options.profile, "Registrar's client profile")->capture_default_str();
   command.add_option("--passphrase-file", options.passphrase_file,
                      "File whose first line is the vault's passphrase, if it has one (default: asks)");
+}
+
+void AddOfficeOptions(CLI::App& command, OfficeOptions& options) {
+  AddVaultOptions(command, options);
+  CLI::Option* clerk = command.add_option("--clerk", options.clerk,
+                                          "Log in as this clerk or auditor (default: the system user acts)");
+  command
+      .add_option("--clerk-passphrase-file", options.clerk_passphrase_file,
+                  "File whose first line is that person's passphrase (default: asks)")
+      ->needs(clerk);
+}
+
+void AddReasonOptions(CLI::App& command, OfficeOptions& options) {
+  command.add_option("--reason", options.why.reason,
+                     "Why, for the office's log; destroyed when the record is erased");
+  command.add_option("--ground", options.why.ground, "Why, as a code that stays in the log")
+      ->check(CLI::IsMember(std::vector<std::string>(office::kGrounds.begin(), office::kGrounds.end())));
 }
 
 std::string VaultKeyFile(const ClientProfile& profile) {
   return profile.vault_file + ".key";
 }
 
+absl::Status LogInToVault(const Console& console, const OfficeOptions& options, office::Vault& vault) {
+  office::Staff staff(vault);
+  if (const office::DeskUser* const user = console.desk_user()) {
+    if (!user->actor.name.empty()) return staff.Resume(user->actor);
+    ASSIGN_OR_RETURN(const std::vector<office::Actor> all, staff.List());
+    return all.empty() ? absl::OkStatus() : office::LogInNeeded("this office has clerks: log in");
+  }
+  if (options.clerk.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(std::string passphrase,
+                   AskPassphrase(console, "clerk", options.clerk_passphrase_file, "--clerk-passphrase-file"));
+  const WipeOnExit wipe(passphrase);
+  return staff.LogIn(options.clerk, passphrase, NowMs());
+}
+
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs) {
   Office office;
   ASSIGN_OR_RETURN(office.profile, LoadProfile(options.profile, Remark));
-  const office::Opener opener{VaultKeyFile(office.profile), [&console, &options] {
-                                return AskPassphrase(console, "vault", options.passphrase_file);
-                              }};
-  ASSIGN_OR_RETURN(office.vault,
-                   office::Vault::Open(office.profile.vault_file, opener, needs == OfficeNeeds::kNewVault));
-  if (needs == OfficeNeeds::kVault) return office;
+  const office::Opener opener{
+      VaultKeyFile(office.profile),
+      [&console, &options] { return AskPassphrase(console, "vault", options.passphrase_file); },
+      console.desk_user() == nullptr ? nullptr : console.desk_user()->key.get()};
+  const bool create = needs == OfficeNeeds::kNewVault || needs == OfficeNeeds::kAnyVault;
+  ASSIGN_OR_RETURN(office.vault, office::Vault::Open(office.profile.vault_file, opener, create));
+  RETURN_IF_ERROR(LogInToVault(console, options, *office.vault));
+  RETURN_IF_ERROR(office.vault->log().Explain(options.why));
+  if (needs != OfficeNeeds::kLog) RETURN_IF_ERROR(office.vault->log().CheckMayChange());
+  if (needs == OfficeNeeds::kRegistrar || needs == OfficeNeeds::kNewVault)
+    RETURN_IF_ERROR(AddRegistrar(console, office));
+  return office;
+}
+
+absl::Status AddRegistrar(const Console& console, Office& office) {
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(office.profile));
   office::RegistrarOptions registrar;
   registrar.note = [&console](const std::string& text) { console.Note(text); };
   ASSIGN_OR_RETURN(office.registrar, office::Registrar::Open(office.profile, *office.vault, std::move(client),
                                                              std::move(registrar)));
-  return office;
+  return absl::OkStatus();
 }
 
 std::string Shown(const identity::Slot& slot, const std::optional<Bytes>& value) {

@@ -10,6 +10,7 @@
 #include "client/documents/signer.h"
 #include "client/profile.h"
 #include "office/publish/registrar.h"
+#include "office/vault/act.h"
 #include "office/vault/vault.h"
 
 namespace CLI {
@@ -21,8 +22,15 @@ namespace symbolon::cli {
 struct OfficeOptions {
   std::string profile = "client.toml";
   std::string passphrase_file;
+  std::string clerk{};  // empty: the system user acts
+  std::string clerk_passphrase_file{};
+  office::Why why{};
 };
+// For a connector or a desk: without a log-in.
+void AddVaultOptions(CLI::App& command, OfficeOptions& options);
 void AddOfficeOptions(CLI::App& command, OfficeOptions& options);
+// --reason and --ground, for the log.
+void AddReasonOptions(CLI::App& command, OfficeOptions& options);
 
 struct Office {
   ClientProfile profile;
@@ -31,12 +39,19 @@ struct Office {
 };
 
 enum class OfficeNeeds : uint8_t {
+  kLog,  // the vault, also for an auditor
   kVault,
+  kAnyVault,  // made if there is none
   kRegistrar,
-  kNewVault
-};  // kNewVault: made if there is none, with a registrar
+  kNewVault,  // made if there is none, with a registrar
+};
 
+// The vault acts for the desk's user, or for the clerk of the options, or else for the system user.
+absl::Status LogInToVault(const Console& console, const OfficeOptions& options, office::Vault& vault);
+// With that log-in, and the reason of the options.
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs);
+// For an office that was opened without one.
+absl::Status AddRegistrar(const Console& console, Office& office);
 
 // signer.key and signer.crt beside the registrar's profile, as `symbolon signer new` makes them.
 absl::StatusOr<documents::DocumentSigner> LoadSigner(const std::string& profile);

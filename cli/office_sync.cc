@@ -14,6 +14,7 @@
 #include "client/files.h"
 #include "office/publish/publish_lists.h"
 #include "office/registry/register_sync.h"
+#include "office/vault/office_log.h"
 
 namespace symbolon::cli {
 namespace {
@@ -106,6 +107,9 @@ absl::StatusOr<ExitCode> SyncRegister(const Console& console, const OfficeOption
   options.publish_new = !o.no_new;
   ASSIGN_OR_RETURN(options.since, StartOfDay(o.since, settings.country.time_zone));
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, office_options, OfficeNeeds::kVault));
+  office::OfficeLog& log = office.vault->log();
+  log.ActAs({office::Actor::Kind::kConnector,
+             fmt::format("{} (sync by {})", kOpenCrvsConnector, log.actor().name)});
   if (!o.check && !o.yes) {
     RETURN_IF_ERROR(Confirm(
         console,
@@ -196,7 +200,7 @@ void AddOfficeSync(CLI::App& office, Context& context, OfficeOptions& options, s
   CLI::App* sync = office.add_subcommand(
       "sync",
       "Compare the vault with OpenCRVS, and make up for missed revocations, corrections and registrations");
-  AddOfficeOptions(*sync, options);
+  AddVaultOptions(*sync, options);
   sync->add_option("--config", config, "office.toml");
   sync->add_flag("--check", o->check, "Only count what would be done");
   sync->add_flag("--no-new", o->no_new, "Publish no registration that the vault lacks");
@@ -209,7 +213,7 @@ void AddOfficeSync(CLI::App& office, Context& context, OfficeOptions& options, s
   CLI::App* forget =
       office.add_subcommand("forget", "Take an event that will never be readable out of the queue");
   forget->add_option("EVENT", o->event, "Its id, as the service's page shows it")->required();
-  AddOfficeOptions(*forget, options);
+  AddVaultOptions(*forget, options);
   OnRun(forget, context,
         [o, &options](const Console& console) { return ForgetEvent(console, options, o->event); });
 }

@@ -9,6 +9,9 @@
 
 namespace symbolon::cli {
 
+// Its name in the office's log.
+inline constexpr char kOpenCrvsConnector[] = "OpenCRVS";
+
 // `options` and `config` are those of `office`, and live as long as it does. They may stand before or behind the subcommand.
 void AddOfficeSync(CLI::App& office, Context& context, OfficeOptions& options, std::string& config);
 

@@ -18,14 +18,14 @@ constexpr int kMaxPassphrase = 1024;
 constexpr size_t kMinPassphrase = 12;
 
 absl::StatusOr<std::string> Read(const Console& console, const std::string& of, const std::string& file,
-                                 bool is_new) {
+                                 const std::string& option, bool is_new) {
   if (!file.empty()) {
     ASSIGN_OR_RETURN(std::string text, files::ReadWholeFile(file, kMaxPassphrase));
     text.resize(std::min(text.find_first_of("\r\n"), text.size()));
     return text;
   }
   if (!IsPersonThere(console)) {
-    return absl::FailedPreconditionError("there is no terminal to ask at: add --passphrase-file FILE");
+    return absl::FailedPreconditionError(fmt::format("there is no terminal to ask at: add {} FILE", option));
   }
   std::string typed(kMaxPassphrase, '\0');
   const WipeOnExit wipe(typed);
@@ -39,19 +39,18 @@ absl::StatusOr<std::string> Read(const Console& console, const std::string& of, 
 }  // namespace
 
 absl::StatusOr<std::string> AskPassphrase(const Console& console, const std::string& of,
-                                          const std::string& file) {
-  absl::StatusOr<std::string> passphrase = Read(console, of, file, false);
+                                          const std::string& file, const std::string& option) {
+  absl::StatusOr<std::string> passphrase = Read(console, of, file, option, false);
   if (!passphrase.ok()) return WithReason(passphrase.status(), "passphrase_needed");
   return passphrase;
 }
 
 absl::StatusOr<std::string> NewPassphrase(const Console& console, const std::string& of,
-                                          const std::string& file) {
-  ASSIGN_OR_RETURN(std::string passphrase, Read(console, of, file, true));
+                                          const std::string& file, const std::string& option) {
+  ASSIGN_OR_RETURN(std::string passphrase, Read(console, of, file, option, true));
   if (passphrase.size() >= kMinPassphrase) return passphrase;
   return absl::InvalidArgumentError(fmt::format(
-      "the passphrase needs at least {} characters: whoever finds the {} can try as many as they like",
-      kMinPassphrase, of));
+      "the passphrase needs at least {} characters: a shorter one can be guessed", kMinPassphrase));
 }
 
 }  // namespace symbolon::cli

@@ -11,9 +11,11 @@ namespace symbolon::cli {
 
 // The first line of the file; without a file, what a person types. `of` says what it opens: "backup". Wipe it.
 absl::StatusOr<std::string> AskPassphrase(const Console& console, const std::string& of,
-                                          const std::string& file);
+                                          const std::string& file,
+                                          const std::string& option = "--passphrase-file");
 // The same for a new one, which must be long enough and is typed twice.
 absl::StatusOr<std::string> NewPassphrase(const Console& console, const std::string& of,
-                                          const std::string& file);
+                                          const std::string& file,
+                                          const std::string& option = "--passphrase-file");
 
 }  // namespace symbolon::cli

@@ -10,6 +10,7 @@
 #include "files/atomic_file.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/render.h"
+#include "office/vault/approvals.h"
 
 namespace symbolon::cli {
 namespace {
@@ -54,6 +55,7 @@ absl::StatusOr<bool> PrintCertificates(const Console& console, const Office& off
   ASSIGN_OR_RETURN(const std::vector<ledger::SignedStatement> statements, StatementsOf(console, office, ids));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(office.profile));
   const ledger::Agency* const agency = trust.registry().FindAgency(office.profile.agency);
+  RETURN_IF_ERROR(office::HandOut(*office.vault, office::Act::kPrint, ids, is_picture ? "png" : "pdf"));
 
   const auto print_all = [&](const office::PrintPage& print) {
     for (size_t i = 0; i < ids.size(); ++i) {

@@ -97,6 +97,7 @@ void AddCertificate(CLI::App& records, Context& context) {
   print->add_option("--templates", o->print.templates, "Directory of custom templates");
   print->add_option("--check-at", o->print.check_at, "URL to print, where anybody can verify the QR code");
   AddOfficeOptions(*print, o->office);
+  AddReasonOptions(*print, o->office);
   OnRun(print, context, [=](const Console& console) { return Certificate(console, *o); });
 
   CLI::App* write = records.add_subcommand("template", "Export a certificate template for editing");

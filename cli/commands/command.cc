@@ -7,7 +7,7 @@ namespace symbolon::cli {
 void OnRun(CLI::App* command, Context& context,
            std::function<absl::StatusOr<ExitCode>(const Console&)> body) {
   command->callback([&context, body = std::move(body)] {
-    const Console console = context.take ? Console(context.take) : Console(context.json);
+    const Console console = context.take ? Console(context.take, context.desk_user) : Console(context.json);
     const absl::StatusOr<ExitCode> result = body(console);
     if (!result.ok()) console.Error(result.status());
     context.exit_code = result.ok() ? *result : ExitCodeOf(result.status());
@@ -25,6 +25,8 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddPublish(app, context);
   AddRecords(app, context);
   AddOffice(app, context);
+  AddClerk(app, context);
+  AddOfficeLog(app, context);
   AddPresent(app, context);
   AddVerify(app, context);
   AddLookup(app, context);

@@ -17,8 +17,9 @@ class KeptChecker;
 struct Context {
   std::string version = {};
   bool json = false;
-  std::function<void(const Json&)> take = {};  // instead of printing
-  KeptChecker* kept_checker = nullptr;         // if connections outlive the command
+  std::function<void(const Json&)> take = {};   // instead of printing
+  KeptChecker* kept_checker = nullptr;          // if connections outlive the command
+  const office::DeskUser* desk_user = nullptr;  // with `take`
   int exit_code = kOk;
 };
 
@@ -39,6 +40,8 @@ void AddTag(CLI::App& records, Context& context);          // likewise
 void AddCertificate(CLI::App& records, Context& context);  // likewise
 void AddImport(CLI::App& records, Context& context);       // likewise
 void AddOffice(CLI::App& app, Context& context);
+void AddClerk(CLI::App& app, Context& context);
+void AddOfficeLog(CLI::App& app, Context& context);
 void AddPresent(CLI::App& app, Context& context);
 void AddVerify(CLI::App& app, Context& context);
 void AddLookup(CLI::App& app, Context& context);

@@ -68,6 +68,7 @@ void AddImport(CLI::App& records, Context& context) {
   command->add_option("--keep-years", o->keep_years, "Retention period in years (default: none)")
       ->check(CLI::Range(1, 200));
   AddOfficeOptions(*command, o->office);
+  AddReasonOptions(*command, o->office);
   OnRun(command, context, [=](const Console& console) { return RunImport(console, *o); });
 }
 

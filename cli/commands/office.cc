@@ -20,6 +20,8 @@
 #include "office/registry/event_worker.h"
 #include "office/registry/front.h"
 #include "office/registry/watched_folder.h"
+#include "office/vault/approvals.h"
+#include "office/vault/office_log.h"
 
 namespace symbolon::cli {
 namespace {
@@ -58,6 +60,9 @@ class OfficeService {
     ASSIGN_OR_RETURN(const office::OfficeSettings settings, ReadSettings(options_));
     ASSIGN_OR_RETURN(profile_, LoadProfile(options_.office.profile, Remark));
     ASSIGN_OR_RETURN(vault_, OpenVault());
+    ASSIGN_OR_RETURN(const office::ApprovalRules rules, office::Approvals(*vault_, NowMs()).Rules());
+    if (!rules.empty())
+      console_.Note("the office's rules for approval are for people: a connector needs none");
     if (settings.watch) {
       ASSIGN_OR_RETURN(folder_, office::WatchedFolder::Open(*settings.watch));
     }
@@ -72,6 +77,7 @@ class OfficeService {
     std::chrono::milliseconds pause = kLookEvery;
     while (true) {
       bool well = true;
+      vault_->log().ActAs({office::Actor::Kind::kConnector, kOpenCrvsConnector});
       if (worker_) well &= Note(kEventsPart, WorkOnEvents());
       if (worker_ && !profile_.status_lists_url.empty()) well &= Note(kListsPart, WorkOnLists());
       if (folder_) well &= Note(kFolderPart, WorkOnFolder());
@@ -89,7 +95,10 @@ class OfficeService {
           }
           return passphrase_;
         }};
-    return office::Vault::Open(profile_.vault_file, opener, /*create=*/true);
+    ASSIGN_OR_RETURN(std::unique_ptr<office::Vault> vault,
+                     office::Vault::Open(profile_.vault_file, opener, /*create=*/true));
+    vault->log().ActAs({office::Actor::Kind::kConnector, kOpenCrvsConnector});
+    return vault;
   }
 
   absl::StatusOr<std::unique_ptr<office::Registrar>> OpenRegistrar(const char* part) {
@@ -160,6 +169,7 @@ class OfficeService {
   absl::Status WorkOnFolder() {
     ASSIGN_OR_RETURN(const std::string file, folder_->Next());
     if (file.empty()) return absl::OkStatus();
+    vault_->log().ActAs({office::Actor::Kind::kConnector, kFolderPart});
     ASSIGN_OR_RETURN(const std::unique_ptr<office::Registrar> registrar, OpenRegistrar(kFolderPart));
     ASSIGN_OR_RETURN(const office::PublishSummary done, folder_->Publish(file, *registrar, *vault_));
     const std::string name = Path(file).filename().string();
@@ -223,7 +233,7 @@ void AddOffice(CLI::App& app, Context& context) {
   auto o = std::make_shared<ServiceOptions>();
   CLI::App* office = app.add_subcommand(
       "office", "Run a connector that publishes a civil registry's events (docs/opencrvs.md)");
-  AddOfficeOptions(*office, o->office);
+  AddVaultOptions(*office, o->office);
   office->add_option("--config", o->config, "office.toml");
   auto* watch =
       office->add_option("--watch", o->watch.folder, "Publish the tables that are put into this directory");

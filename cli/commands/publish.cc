@@ -53,6 +53,7 @@ Json ToJson(const office::PublishSummary& s, bool check_only) {
           {"rows", s.rows},
           {"attested", s.attested},
           {"corrected", s.corrected},
+          {"still_suspended", s.still_suspended},
           {"unchanged", s.unchanged},
           {"ended", s.ended},
           {"expired", s.expired},
@@ -125,6 +126,10 @@ void PrintSums(const Console& console, const std::vector<office::ReasonSum>& sum
 }
 
 void PrintWarnings(const Console& console, const office::PublishSummary& s) {
+  if (s.still_suspended > 0) {
+    console.Doubtful(fmt::format("{} suspended after the correction, until `symbolon records reinstate`",
+                                 Rows(s.still_suspended, "record stays", "records stay")));
+  }
   if (!s.kept.empty()) {
     console.Doubtful(
         fmt::format("{} corrected here, and the file still has the old version. The correction stays. "
@@ -308,6 +313,7 @@ void AddPublish(CLI::App& app, Context& context) {
       ->check(CLI::Range(1, 200));
   publish->add_option("--type", o->publish.record_type, "Record type, as a check against the mapping's");
   AddOfficeOptions(*publish, o->office);
+  AddReasonOptions(*publish, o->office);
   publish->add_option("--out", o->publish.out,
                       "Also write each row's credential into this folder, for its holder");
   publish->add_option("--batch-size", o->publish.batch_size, "Records per signed batch")

@@ -49,6 +49,9 @@ absl::StatusOr<api::Submitted> SendChanges(const Console& console, const OfficeO
     ASSIGN_OR_RETURN(const Office office, OpenOffice(console, options, OfficeNeeds::kRegistrar));
     return office::SetStatus(*office.registrar, *office.vault, changes);
   }
+  if (!options.clerk.empty() || !options.why.reason.empty() || !options.why.ground.empty())
+    return absl::FailedPreconditionError(
+        "this profile has no vault, so there is no log for a clerk or a reason");
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
   return SubmitStatusChange(profile, *client, trust, changes);
@@ -92,6 +95,7 @@ void AddStatus(CLI::App& app, Context& context) {
   set->add_option("NUMBER", o->attestations, "Attestation numbers, at most 1024")->required();
   set->add_option("--successor", o->successor, "With revoked: the attestation that takes their place");
   AddOfficeOptions(*set, o->office);
+  AddReasonOptions(*set, o->office);
   OnRun(status, context, [=](const Console& console) {
     if (o->attestations.empty())
       throw CLI::RequiredError("NUMBER");  // the parser would not look for `set` otherwise

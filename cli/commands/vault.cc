@@ -13,6 +13,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/publish/known.h"
+#include "office/vault/staff.h"
 
 namespace symbolon::cli {
 namespace {
@@ -44,7 +45,15 @@ absl::StatusOr<bool> IsEmptyVault(const Console& console, const VaultOptions& o,
   const auto vault = office::Vault::Open(profile.vault_file, opener, false);
   if (!vault.ok()) return false;
   ASSIGN_OR_RETURN(const uint64_t next, (*vault)->NextId());
-  return next == 1;
+  ASSIGN_OR_RETURN(const bool has_clerks, office::HasClerks(profile.vault_file));
+  return next == 1 && !has_clerks;
+}
+
+absl::Status AdoptBackup(const Console& console, const VaultOptions& o, const ClientProfile& profile,
+                         office::Vault& copy) {
+  RETURN_IF_ERROR(LogInToVault(console, o.office, copy));
+  RETURN_IF_ERROR(copy.NoteRestored());
+  return copy.ChangeLock("", VaultKeyFile(profile));
 }
 
 // The copy opens with the backup's passphrase, and from then on with the key file.
@@ -66,7 +75,7 @@ absl::Status CopyIntoPlace(const Console& console, const VaultOptions& o, const 
                                 [&] { return AskPassphrase(console, "backup", o.backup_passphrase_file); }};
     auto vault = office::Vault::Open(unfinished, opener, false);
     const absl::Status opened =
-        vault.ok() ? (*vault)->ChangeLock("", VaultKeyFile(profile)) : Annotate(vault.status(), o.backup);
+        vault.ok() ? AdoptBackup(console, o, profile, **vault) : Annotate(vault.status(), o.backup);
     if (!opened.ok()) {
       std::filesystem::remove(unfinished, error);
       return opened;
@@ -91,6 +100,9 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
   uint64_t count = 0;
   for (const office::LostBatch& batch : lost.batches) count += batch.count;
   console.Good(fmt::format("the records are back in {}", profile.vault_file));
+  console.Line(
+      "  Its log, clerks and rules are those of the backup's day: see `symbolon clerk list`, and tell your "
+      "auditor.");
   if (since.erased > 0) {
     console.Line(
         fmt::format("  {} revoked or erased since the backup: destroyed here, too",

@@ -14,6 +14,7 @@
 #include "client/statements.h"
 #include "files/atomic_file.h"
 #include "office/publish/format0_files.h"
+#include "office/vault/office_log.h"
 
 namespace symbolon::office {
 namespace {
@@ -68,7 +69,7 @@ absl::Status WriteUnsynced(const std::string& file, const identity::Credential& 
 absl::Status WriteSomeCredentials(const ClientProfile& profile, Vault& vault, std::span<const uint64_t> ids,
                                   const std::string& folder) {
   std::vector<identity::Credential> lacking;
-  std::vector<uint64_t> numbers;
+  std::vector<uint64_t> numbers, exported;
   for (const uint64_t id : ids) {
     ASSIGN_OR_RETURN(const Version version, vault.Get(id));
     if (version.standing != Standing::kValid || version.erased) continue;  // others have worked meanwhile
@@ -76,10 +77,12 @@ absl::Status WriteSomeCredentials(const ClientProfile& profile, Vault& vault, st
     ASSIGN_OR_RETURN(const std::string file, FileFor(credential, vault, folder));
     if (file.empty()) continue;
     numbers.push_back(credential.statement.statement.attestation_number);
+    exported.push_back(id);
     lacking.push_back(std::move(credential));
   }
   if (lacking.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(std::vector<ledger::SignedStatement> statements, GetStatements(profile, numbers));
+  RETURN_IF_ERROR(vault.log().Note({Act::kExport, IdRanges::Of(std::move(exported)), "credential"}));
   for (size_t i = 0; i < lacking.size(); ++i) {
     lacking[i].statement = std::move(statements[i]);
     // Asked again: one of those before it may have taken the name.

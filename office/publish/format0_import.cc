@@ -4,8 +4,12 @@
 #include <span>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/sha256.h"
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "office/publish/known.h"
+#include "office/vault/approvals.h"
 
 namespace symbolon::office {
 namespace {
@@ -89,12 +93,30 @@ absl::Status ImportAlike(Registrar& registrar, Vault& vault, std::span<const For
   return registrar.TellDecisions();
 }
 
+// Counts every file: what the vault has already shows only when they are read.
+Intent IntentToImport(const std::vector<Format0File>& all) {
+  Intent intent{Act::kPublish, {{Act::kPublish, all.size()}}, {}, {"credentials of format 0"}};
+  Digest digest{};
+  for (const Format0File& file : all) {
+    if (file.status != ledger::Status::kValid) ++intent.counts[Act::kSuspend];
+    digest = Sha256(Writer()
+                        .Fixed(digest)
+                        .U64(file.attestation)
+                        .U8(static_cast<uint8_t>(file.status))
+                        .Raw(file.number)
+                        .bytes());
+  }
+  intent.content = View(digest);
+  return intent;
+}
+
 }  // namespace
 
 absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault,
                                               std::vector<Format0File> all, uint64_t keep_years,
                                               const std::function<void(uint64_t)>& on_progress) {
   RETURN_IF_ERROR(BeginPublishing(registrar, vault).status());
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(IntentToImport(all)));
   // The valid ones come last. If the run ends early, a table can then no longer make the others valid.
   const auto kind = [](const Format0File& file) { return std::pair(file.status, file.type->type); };
   std::stable_sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return kind(a) > kind(b); });

@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/by_hand.h"
+#include "office/vault/approvals.h"
 
 namespace symbolon::office {
 namespace {
@@ -82,6 +83,16 @@ std::string WhatIsLost(const Lost& lost) {
                     fmt::join(changes, ", ")));
   }
   return fmt::format("{}", fmt::join(all, " "));
+}
+
+Intent IntentToRevoke(const Lost& lost) {
+  Intent intent{Act::kRevoke};
+  for (const LostBatch& batch : lost.batches) {
+    intent.counts[Act::kRevoke] += batch.count;
+    intent.shown.push_back(fmt::format("attestations {} to {}: not in the vault", batch.first_attestation,
+                                       batch.first_attestation + batch.count - 1));
+  }
+  return intent;
 }
 
 // A spreadsheet may have removed zeros, so 0012 and 12 are the same record if they are about the same person. Otherwise they
@@ -165,6 +176,7 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
             fmt::format(" {} What is not in your vault will be revoked. This is final.", kSecondOffice);
       if (!lost.changes.empty()) question += " The list says how to repair what was changed.";
       RETURN_IF_ERROR(revoke_lost(lost, question));
+      RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(IntentToRevoke(lost)));
       RETURN_IF_ERROR(registrar.RevokeLost(lost));
     }
   }

@@ -29,7 +29,8 @@ inline constexpr std::string_view kSecondOffice =
     "records: "
     "revoke nothing, and publish from that office only, because one key serves one vault. Revoking is for "
     "ever, "
-    "and would end all certificates of that office.";
+    "and would end all certificates of that office. Give each office its own key: symbolon network "
+    "add-office.";
 
 // "in 2 batches signed at TIME, TIME", by the ledger's clock. There must be a batch.
 std::string WhenSigned(const Lost& lost);

@@ -16,18 +16,25 @@
 #include "office/publish/file_source.h"
 #include "office/publish/known.h"
 #include "office/publish/survey.h"
+#include "office/publish/table_intent.h"
+#include "office/vault/approvals.h"
 
 namespace symbolon::office {
 namespace {
 
-void NoteCorrection(const ImportedRow& row, Comparison& found, PublishSummary& summary) {
+absl::Status NoteCorrection(Vault& vault, const ImportedRow& row, Comparison& found,
+                            PublishSummary& summary) {
   ++summary.corrected;
-  if (summary.corrections.size() == kMaxShown) return;
+  ASSIGN_OR_RETURN(const Version version, vault.Get(found.newest.value_or(0)));
+  ASSIGN_OR_RETURN(const bool suspended, vault.IsSuspended(version.attestation.value_or(UINT64_MAX)));
+  if (suspended) ++summary.still_suspended;
+  if (summary.corrections.size() == kMaxShown) return absl::OkStatus();
   HeldRecord& before = *found.before;
   summary.corrections.push_back({row.line,
                                  {before.number, std::move(before.record)},
                                  {row.key, *row.record},
                                  before.replaces.has_value()});
+  return absl::OkStatus();
 }
 
 void NoteKept(const ImportedRow& row, const Comparison& found, PublishSummary& summary) {
@@ -59,6 +66,8 @@ class Publisher {
 
   absl::Status Begin() {
     ASSIGN_OR_RETURN(Begun begun, BeginPublishing(registrar_, vault_, options_.revoke_lost));
+    ASSIGN_OR_RETURN(const ApprovalRules rules, Approvals(vault_, NowMs()).Rules());
+    if (!rules.empty()) intent_.emplace();
     summary_.expired = begun.expired;
     finished_ = std::move(begun.batches);
     summary_.batches = finished_;
@@ -74,13 +83,16 @@ class Publisher {
     if (found.known == Known::kOtherPerson) return kReasonOtherPerson;
     NoteKept(row, found, summary_);
     RETURN_IF_ERROR(NoteTwice(vault_, row, found, summary_));
+    if (intent_ && (found.known == Known::kNew || (found.known == Known::kEnded && options_.again)))
+      intent_->AddNew(*row.record);
     if (found.known != Known::kChanged) return "";
     if (!options_.correct) {
       const size_t number = row.record->type->key_slot;
       const bool same_number = found.before->record.values[number] == row.record->values[number];
       return same_number ? kChangedSincePublished : kOtherZeros;
     }
-    NoteCorrection(row, found, summary_);
+    if (intent_) intent_->AddCorrection(*found.newest, found.before->record, *row.record);
+    RETURN_IF_ERROR(NoteCorrection(vault_, row, found, summary_));
     return "";
   }
 
@@ -99,6 +111,11 @@ class Publisher {
                                               summary_.corrected,
                                               summary_.corrected == 1 ? "record will be" : "records will be",
                                               summary_.corrected == 1 ? "version" : "versions"));
+  }
+
+  absl::Status Permit(const Survey& survey) {
+    const uint64_t exported = options_.out.empty() ? 0 : survey.good;
+    return Approvals(vault_, NowMs()).Permit(intent_ ? intent_->Finish(survey.digest, exported) : Intent());
   }
 
   absl::Status PublishRows(const Mapping& mapping, const Survey& survey) {
@@ -167,6 +184,7 @@ class Publisher {
   absl::Status PublishGathered() {
     ASSIGN_OR_RETURN(const PublishedBatch batch,
                      registrar_.Attest(std::exchange(gathered_, {}), keep_until_ms_));
+    if (summary_.still_suspended > 0) RETURN_IF_ERROR(registrar_.TellDecisions());  // not hours later
     summary_.attested += batch.count;
     summary_.batches.push_back(batch);
     if (!options_.out.empty()) {
@@ -182,6 +200,7 @@ class Publisher {
   std::vector<uint64_t> brought_back_;    // lines of records that had ended
   std::vector<PublishedBatch> finished_;  // that earlier runs had begun
   std::vector<uint64_t> ids_;             // of the rows, if their credentials are wanted
+  std::optional<TableIntent> intent_;     // if the office has rules
   uint64_t checked_ = 0;
   uint64_t keep_until_ms_ = 0;
   std::vector<HeldRecord> gathered_;  // for the next batch
@@ -224,7 +243,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     RETURN_IF_ERROR(NoteTwice(*vault, row, found, summary));
     summary.unchanged += found.known == Known::kUnchanged ? 1 : 0;
     summary.ended += found.known == Known::kEnded || found.known == Known::kRevokedInRegister ? 1 : 0;
-    if (found.known == Known::kChanged) NoteCorrection(row, found, summary);
+    if (found.known == Known::kChanged) RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
     return "";
   };
   ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare));
@@ -248,6 +267,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   }
   RETURN_IF_ERROR(options.on_checked(summary));
   RETURN_IF_ERROR(publisher.Ask());
+  RETURN_IF_ERROR(publisher.Permit(survey));
   RETURN_IF_ERROR(publisher.PublishRows(mapping, survey));
   return std::move(summary);
 }

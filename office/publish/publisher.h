@@ -81,6 +81,7 @@ struct PublishSummary {
   uint64_t rows = 0;                     // good rows of the file
   uint64_t attested = 0;                 // by this run, pending batches of earlier runs included
   uint64_t corrected = 0;                // of these, in the place of an older version
+  uint64_t still_suspended = 0;          // of the corrected ones
   uint64_t unchanged = 0;                // attested before with the same content
   uint64_t ended = 0;                    // left out: they were revoked or erased before
   uint64_t expired = 0;                  // records that were erased because their time is over

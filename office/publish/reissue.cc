@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "ledger/entries/batch_limits.h"
+#include "office/vault/approvals.h"
 
 namespace symbolon::office {
 
@@ -34,6 +36,7 @@ absl::StatusOr<OldCertificates> FindOldCertificates(Registrar& registrar, Vault&
 
 absl::Status ReissueAll(Registrar& registrar, Vault& vault, const std::vector<uint64_t>& ids,
                         const std::function<void(uint64_t done)>& on_progress) {
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(Intent::Of(Act::kReissue, ids)));
   std::vector<HeldRecord> gathered;  // for the next batch, which has one type and one time to be kept
   uint64_t keep_until_ms = 0;
   const auto publish = [&]() -> absl::Status {

@@ -12,7 +12,7 @@ namespace symbolon::office {
 
 struct OldCertificates {
   std::vector<uint64_t> ids;  // in the vault
-  uint64_t suspended = 0;     // left out: a new one would be valid
+  uint64_t suspended = 0;     // left out: nobody needs a certificate that is refused
 };
 
 // Records that are valid for this office, and were signed with a key that is valid no more.

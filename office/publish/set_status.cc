@@ -3,7 +3,10 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "client/status_change.h"
+#include "office/vault/approvals.h"
+#include "office/vault/office_log.h"
 
 namespace symbolon::office {
 namespace {
@@ -36,14 +39,45 @@ absl::StatusOr<std::vector<OwnChange>> OwnChanges(Vault& vault,
   return own;
 }
 
-absl::Status NoteOwnChange(Vault& vault, const OwnChange& own) {
-  const uint64_t number = own.change.attestation_number;
-  if (own.change.status == ledger::Status::kRevoked) return vault.SetDone({{own.id, number, std::nullopt}});
-  if (const std::optional<HeldRecord>& held = own.revoked_in_register) {
-    RETURN_IF_ERROR(
-        vault.SetStandingInRegister(*held->record.type, held->number, InRegister::kRevokedAndSuspendedHere));
+// One line of the log for each status.
+absl::Status NoteOwnChanges(Vault& vault, const std::vector<OwnChange>& own) {
+  std::vector<DueChange> revoked;
+  std::vector<uint64_t> suspended, valid;
+  for (const OwnChange& one : own) {
+    if (one.change.status == ledger::Status::kRevoked) {
+      revoked.push_back({one.id, one.change.attestation_number, std::nullopt});
+      continue;
+    }
+    if (const std::optional<HeldRecord>& held = one.revoked_in_register) {
+      RETURN_IF_ERROR(vault.SetStandingInRegister(*held->record.type, held->number,
+                                                  InRegister::kRevokedAndSuspendedHere));
+    }
+    (one.change.status == ledger::Status::kSuspended ? suspended : valid).push_back(one.id);
   }
-  return vault.SetSuspended(number, own.change.status == ledger::Status::kSuspended);
+  RETURN_IF_ERROR(vault.SetDone(revoked));
+  RETURN_IF_ERROR(vault.DecideSuspension(suspended, true));
+  return vault.DecideSuspension(valid, false);
+}
+
+// The line comes before the transaction, so that no kill hides it, and it also counts attestations that the vault lacks.
+absl::Status PermitAndAnnounce(Vault& vault, const std::vector<ledger::StatusChange>& changes,
+                               const std::vector<OwnChange>& own) {
+  Intent intent;
+  for (const ledger::StatusChange& change : changes) {
+    intent.act = change.status == ledger::Status::kRevoked     ? Act::kRevoke
+                 : change.status == ledger::Status::kSuspended ? Act::kSuspend
+                                                               : Act::kReinstate;
+    ++intent.counts[intent.act];
+    intent.shown.push_back(
+        fmt::format("attestation {}: {}{}", change.attestation_number, ledger::StatusName(change.status),
+                    change.successor ? fmt::format(", replaced by {}", *change.successor) : ""));
+  }
+  std::vector<uint64_t> ids;
+  ids.reserve(own.size());
+  for (const OwnChange& one : own) ids.push_back(one.id);
+  intent.records = IdRanges::Of(std::move(ids));
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(intent));
+  return vault.log().Note({Act::kSubmit, intent.records, intent.CountsText()});
 }
 
 // Those that the ledger has, whoever has sent them.
@@ -68,6 +102,7 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                                          const std::vector<ledger::StatusChange>& changes) {
   RETURN_IF_ERROR(registrar.Finish().status());
   ASSIGN_OR_RETURN(std::vector<OwnChange> own, OwnChanges(vault, changes));
+  RETURN_IF_ERROR(PermitAndAnnounce(vault, changes, own));
   // The ledger first: a decision in the vault would be carried out later, even if this transaction is refused.
   absl::StatusOr<api::Submitted> sent =
       SubmitStatusChange(registrar.profile(), registrar.client(), registrar.trust(), changes);
@@ -76,7 +111,7 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
     if (!there.ok()) return sent;
     own = *std::move(there);
   }
-  for (const OwnChange& one : own) RETURN_IF_ERROR(NoteOwnChange(vault, one));
+  RETURN_IF_ERROR(NoteOwnChanges(vault, own));
   if (sent.ok()) RETURN_IF_ERROR(vault.CountTransaction());
   return sent;
 }

@@ -14,6 +14,7 @@
 #include "identity/canonical/number.h"
 #include "identity/canonical/value.h"
 #include "office/publish/publish_lists.h"
+#include "office/vault/office_log.h"
 
 namespace symbolon::office {
 namespace {
@@ -108,7 +109,10 @@ absl::StatusOr<std::string> IssueForPaper(Vault& vault, const documents::Documen
 
   ASSIGN_OR_RETURN(std::string credential,
                    SignPrintedClaims(held.record, signer, StatusOfRecord(vault, *id, status_lists), now_s));
-  if (credential.size() <= kMaxPaperBytes) return credential;
+  if (credential.size() <= kMaxPaperBytes) {
+    RETURN_IF_ERROR(vault.log().Note({Act::kPrint, IdRanges::Span(*id, 1), "sd-jwt"}));
+    return credential;
+  }
   const WipeOnExit wipe(credential);
   return absl::OutOfRangeError(fmt::format(
       "the credential has {} bytes, and a QR code holds {}: print this certificate without the code. The "

@@ -16,7 +16,7 @@ using EventState = RegisteredEvent::State;
 constexpr char kNumberOfAnother[] =
     "its registration number is that of somebody else, in the vault or in another event: compare the two";
 constexpr char kCorrectionWaits[] =
-    "it was corrected, but this office has suspended the record, and the corrected one would be valid: "
+    "it was corrected, but this office has suspended the record: "
     "`symbolon records reinstate`, then `symbolon office sync`";
 
 // Often the record is right, and the settings are not the country's.

@@ -2,68 +2,17 @@
 
 #include <fmt/format.h>
 
-#include <cerrno>
-#include <cstdio>
-#include <filesystem>
 #include <utility>
 
 #include "base/secret.h"
 #include "base/status_macros.h"
-#include "files/atomic_file.h"
 #include "identity/canonical/number.h"
 #include "identity/same_person.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/receipt.h"
+#include "office/vault/office_log.h"
 
 namespace symbolon::office {
-namespace {
-
-// Records and batches hang together by ids: a batch has the ids from `first` on.
-constexpr char kSchema[] = R"(
-CREATE TABLE settings (name TEXT PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID;
-CREATE TABLE batches (first INTEGER PRIMARY KEY, count INTEGER NOT NULL, time INTEGER NOT NULL, keep_until INTEGER NOT NULL,
-                      entry INTEGER, attestation INTEGER, signed BLOB NOT NULL, body BLOB NOT NULL, receipt BLOB);
-CREATE TABLE records (id INTEGER PRIMARY KEY, number INTEGER NOT NULL, standing INTEGER NOT NULL, replaces INTEGER,
-                      sealed BLOB);
-CREATE INDEX numbers ON records (number);
-CREATE INDEX replacements ON records (replaces) WHERE replaces IS NOT NULL;
-CREATE INDEX due ON records (standing) WHERE standing IN (1, 2, 3);
-CREATE TABLE words (word INTEGER, record INTEGER, PRIMARY KEY (word, record)) WITHOUT ROWID;
-)";
-constexpr uint64_t kVaultFormat = 1;
-
-absl::StatusOr<bool> IsNew(Sqlite& database) {
-  ASSIGN_OR_RETURN(Statement version, database.Use("PRAGMA user_version"));
-  RETURN_IF_ERROR(version.Step().status());
-  const uint64_t format = version.Integer(0);
-  if (format <= kVaultFormat) return format == 0;
-  return absl::FailedPreconditionError(database.file() +
-                                       " was made by a newer version of this program: use that one");
-}
-
-absl::Status SetLock(Sqlite& database, ByteView locked) {
-  ASSIGN_OR_RETURN(Statement set, database.Use("INSERT OR REPLACE INTO settings VALUES ('key', ?)"));
-  return set.Bind(0, locked).Run();
-}
-
-absl::StatusOr<VaultKey> Make(Sqlite& database, const Opener& opener) {
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
-  // Another program may have been faster.
-  ASSIGN_OR_RETURN(const bool is_new, IsNew(database));
-  if (is_new) {
-    RETURN_IF_ERROR(database.Execute(kSchema));
-    RETURN_IF_ERROR(database.Execute(fmt::format("PRAGMA user_version = {}", kVaultFormat)));
-    ASSIGN_OR_RETURN(const Bytes locked, VaultKey::New().LockWithFile(opener.key_file));
-    RETURN_IF_ERROR(SetLock(database, locked));
-  }
-  RETURN_IF_ERROR(transaction.Commit());
-  ASSIGN_OR_RETURN(Statement get, database.Use("SELECT value FROM settings WHERE name = 'key'"));
-  ASSIGN_OR_RETURN(const bool found, get.Step());
-  if (!found) return absl::DataLossError(database.file() + " has no key: restore a backup of it");
-  return VaultKey::Unlock(get.Blob(0), opener);
-}
-
-}  // namespace
 
 struct Vault::BatchRow {
   uint64_t first = 0;
@@ -71,19 +20,6 @@ struct Vault::BatchRow {
   std::optional<uint64_t> first_attestation;
   uint64_t keep_until_ms = 0;
 };
-
-absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& file, const Opener& opener,
-                                                   bool create) {
-  if (!create && !files::FileExists(file)) {
-    return absl::NotFoundError(
-        file +
-        ": there is no vault. Was it lost? Then bring back a backup (symbolon records restore). "
-        "A new office gets one with its first `symbolon publish`");
-  }
-  ASSIGN_OR_RETURN(std::unique_ptr<Sqlite> database, Sqlite::Open(file, create));
-  ASSIGN_OR_RETURN(VaultKey key, Make(*database, opener));
-  return std::unique_ptr<Vault>(new Vault(std::move(database), std::move(key)));
-}
 
 uint64_t Vault::ExactHash(const identity::RecordType& type, ByteView number) const {
   return key_.NumberHash(fmt::format("{}:{}", type.name, identity::WithoutZerosInFront(number)));
@@ -213,7 +149,9 @@ absl::StatusOr<HeldRecord> Vault::Record(uint64_t id) {
 absl::StatusOr<identity::Credential> Vault::Credential(uint64_t id) {
   ASSIGN_OR_RETURN(HeldRecord held, Record(id));
   ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
-  if (!row.first_attestation) {
+  // Until the ledger has its suspension, the voters would sign that it is valid.
+  ASSIGN_OR_RETURN(const bool waits, InheritsSuspension(id));
+  if (!row.first_attestation || waits) {
     return absl::FailedPreconditionError(
         "this record is still on its way to the ledger: run `symbolon publish` again");
   }
@@ -235,6 +173,20 @@ absl::StatusOr<identity::Credential> Vault::Credential(uint64_t id) {
   return credential;
 }
 
+absl::StatusOr<std::vector<uint64_t>> Vault::AllVersions(uint64_t id) {
+  std::vector<uint64_t> ids = {id};
+  for (const char* const sql : {"SELECT replaces FROM records WHERE id = ?1 AND replaces < ?1",
+                                "SELECT id FROM records WHERE replaces = ?1 AND id > ?1"}) {
+    ASSIGN_OR_RETURN(Statement get, database_->Use(sql));
+    for (uint64_t at = id;; at = ids.back()) {
+      ASSIGN_OR_RETURN(const bool more, get.Restart().Bind(0, at).Step());
+      if (!more) break;
+      ids.push_back(get.Integer(0));
+    }
+  }
+  return ids;
+}
+
 absl::StatusOr<uint64_t> Vault::KeepUntil(uint64_t id) {
   ASSIGN_OR_RETURN(const BatchRow batch, BatchOf(id));
   return batch.keep_until_ms;
@@ -252,13 +204,33 @@ absl::Status Vault::AddRecord(uint64_t id, const HeldRecord& held) {
     RETURN_IF_ERROR(add_word.Restart().Bind(0, key_.WordHash(word)).Bind(1, id).Run());
   }
   if (!held.replaces) return absl::OkStatus();
-  return Decide(*held.replaces, Standing::kToReplace);
+  RETURN_IF_ERROR(InheritSuspension(id, *held.replaces));
+  return SetStanding(*held.replaces, Standing::kToReplace).status();
+}
+
+// Positions change when a batch is made anew. So a line names the whole batch, and the old versions that it replaces.
+absl::Status Vault::LogBatch(const VaultBatch& batch) {
+  std::vector<uint64_t> corrected, reissued;
+  for (const HeldRecord& held : batch.records) {
+    if (!held.replaces) continue;
+    const absl::StatusOr<HeldRecord> before = Record(*held.replaces);
+    (before.ok() && before->record.values == held.record.values ? reissued : corrected)
+        .push_back(*held.replaces);
+  }
+  const IdRanges ids = IdRanges::Span(batch.first, batch.records.size());
+  if (corrected.size() + reissued.size() < batch.records.size()) RETURN_IF_ERROR(Log({Act::kPublish, ids}));
+  if (!corrected.empty()) RETURN_IF_ERROR(Log({Act::kCorrect, IdRanges::Of(corrected), "", ids}));
+  if (!reissued.empty()) RETURN_IF_ERROR(Log({Act::kReissue, IdRanges::Of(reissued), "", ids}));
+  return absl::OkStatus();
 }
 
 absl::Status Vault::Add(VaultBatch& batch, std::optional<uint64_t> instead_of) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   if (instead_of) RETURN_IF_ERROR(Remove(*instead_of));
   ASSIGN_OR_RETURN(batch.first, NextId());
+  // A batch that is made anew nearly always gets its ids again. Then its line still holds.
+  const bool is_logged = instead_of == batch.first;
+  if (instead_of && !is_logged) RETURN_IF_ERROR(LogWithdrawal(*instead_of, batch.records.size()));
   {
     ASSIGN_OR_RETURN(Statement add,
                      database_->Use("INSERT INTO batches VALUES (?, ?, ?, ?, NULL, NULL, ?, ?, NULL)"));
@@ -270,7 +242,8 @@ absl::Status Vault::Add(VaultBatch& batch, std::optional<uint64_t> instead_of) {
   }
   for (size_t i = 0; i < batch.records.size(); ++i)
     RETURN_IF_ERROR(AddRecord(batch.first + i, batch.records[i]));
-  RETURN_IF_ERROR(SetToSuspend(batch.first, batch.to_suspend));
+  if (batch.to_suspend) RETURN_IF_ERROR(SetToSuspend(batch.first, true));
+  if (!is_logged) RETURN_IF_ERROR(LogBatch(batch));
   return transaction.Commit();
 }
 
@@ -322,88 +295,32 @@ absl::Status Vault::Confirm(uint64_t first, ByteView receipt, uint64_t entry_ind
 
 absl::Status Vault::Forget(uint64_t first) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  ASSIGN_OR_RETURN(const VaultBatch batch, PendingBatch(first));
   RETURN_IF_ERROR(Remove(first));
+  RETURN_IF_ERROR(LogWithdrawal(first, batch.records.size()));
   RETURN_IF_ERROR(transaction.Commit());
   return EmptyLog();
+}
+
+// Other records will get these ids.
+absl::Status Vault::LogWithdrawal(uint64_t first, uint64_t count) {
+  const IdRanges ids = IdRanges::Span(first, count);
+  RETURN_IF_ERROR(log_->DestroyTexts(ids));
+  return Log({Act::kWithdraw, ids});
 }
 
 absl::Status Vault::Remove(uint64_t first) {
   ASSIGN_OR_RETURN(const VaultBatch batch, PendingBatch(first));
   for (size_t i = 0; i < batch.records.size(); ++i) {
-    if (batch.records[i].replaces) RETURN_IF_ERROR(Decide(*batch.records[i].replaces, Standing::kValid));
+    if (batch.records[i].replaces)
+      RETURN_IF_ERROR(SetStanding(*batch.records[i].replaces, Standing::kValid).status());
+    RETURN_IF_ERROR(SetToSuspend(first + i, false));
     RETURN_IF_ERROR(Erase(first + i));
     ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id = ?"));
     RETURN_IF_ERROR(remove.Bind(0, first + i).Run());
   }
-  RETURN_IF_ERROR(SetToSuspend(first, false));
   ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM batches WHERE first = ?"));
   return remove.Bind(0, first).Run();
-}
-
-absl::Status Vault::Erase(uint64_t id) {
-  {
-    const absl::StatusOr<HeldRecord> held = Record(id);
-    if (absl::IsNotFound(held.status())) return absl::OkStatus();  // it was erased before
-    RETURN_IF_ERROR(held.status());
-    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM words WHERE word = ? AND record = ?"));
-    for (const Bytes& word : SearchWords(held->record, held->number)) {
-      RETURN_IF_ERROR(remove.Restart().Bind(0, key_.WordHash(word)).Bind(1, id).Run());
-    }
-  }
-  ASSIGN_OR_RETURN(Statement erase, database_->Use("UPDATE records SET sealed = NULL WHERE id = ?"));
-  return erase.Bind(0, id).Run();
-}
-
-// SQLite's write-ahead log would keep what was erased until it is overwritten. Another program that reads at this moment may
-// prevent it; then the next erasure does it.
-absl::Status Vault::EmptyLog() {
-  return database_->Execute("PRAGMA wal_checkpoint(TRUNCATE)");
-}
-
-absl::Status Vault::Decide(uint64_t id, Standing standing) {
-  // What has ended stays ended, and who wants a record erased wants nothing less.
-  ASSIGN_OR_RETURN(Statement set,
-                   database_->Use("UPDATE records SET standing = ? WHERE id = ? AND standing < 3"));
-  return set.Bind(0, static_cast<uint64_t>(standing)).Bind(1, id).Run();
-}
-
-absl::Status Vault::Drop(uint64_t id) {
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  RETURN_IF_ERROR(Erase(id));
-  {
-    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id = ?"));
-    RETURN_IF_ERROR(remove.Bind(0, id).Run());
-  }
-  return transaction.Commit();
-}
-
-absl::Status Vault::EraseEnded(uint64_t id) {
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  RETURN_IF_ERROR(Erase(id));
-  RETURN_IF_ERROR(transaction.Commit());
-  return EmptyLog();
-}
-
-absl::StatusOr<std::vector<DueChange>> Vault::Due(size_t most) {
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT old.id, old.standing, new.id FROM records AS old "
-                                                 "LEFT JOIN records AS new ON new.replaces = old.id "
-                                                 "WHERE old.standing IN (1, 2, 3) ORDER BY old.id"));
-  std::vector<DueChange> due;
-  while (due.size() < most) {
-    ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) break;
-    DueChange change{get.Integer(0), 0, {}};
-    ASSIGN_OR_RETURN(const Version version, Get(change.id));
-    if (!version.attestation) continue;  // on its way
-    change.attestation = *version.attestation;
-    if (version.standing == Standing::kToReplace) {
-      ASSIGN_OR_RETURN(const Version next, Get(get.Integer(2)));
-      if (!next.attestation) continue;
-      change.successor = next.attestation;
-    }
-    due.push_back(change);
-  }
-  return due;
 }
 
 absl::StatusOr<std::vector<DueChange>> Vault::List(uint64_t after, size_t most, bool only_valid) {
@@ -434,45 +351,6 @@ absl::StatusOr<uint64_t> Vault::NextId() {
   ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT coalesce(max(first + count), 1) FROM batches"));
   RETURN_IF_ERROR(get.Step().status());
   return get.Integer(0);
-}
-
-absl::Status Vault::SetDone(const std::vector<DueChange>& changes) {
-  bool erased = false;
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  for (const DueChange& change : changes) {
-    ASSIGN_OR_RETURN(const Version version, Get(change.id));
-    // The next version has all that is still needed of a record that was replaced.
-    if (version.standing == Standing::kToErase || version.standing == Standing::kToReplace) {
-      RETURN_IF_ERROR(Erase(change.id));
-      erased = true;
-    }
-    ASSIGN_OR_RETURN(Statement end, database_->Use("UPDATE records SET standing = 4 WHERE id = ?"));
-    RETURN_IF_ERROR(end.Bind(0, change.id).Run());
-  }
-  RETURN_IF_ERROR(transaction.Commit());
-  return erased ? EmptyLog() : absl::OkStatus();
-}
-
-absl::StatusOr<uint64_t> Vault::EraseExpired(uint64_t now_ms) {
-  std::vector<uint64_t> expired;
-  {
-    ASSIGN_OR_RETURN(
-        Statement get,
-        database_->Use("SELECT id FROM batches JOIN records ON id >= first AND id < first + count "
-                       "WHERE keep_until <= ? AND receipt IS NOT NULL AND sealed IS NOT NULL"));
-    get.Bind(0, now_ms);
-    while (true) {
-      ASSIGN_OR_RETURN(const bool more, get.Step());
-      if (!more) break;
-      expired.push_back(get.Integer(0));
-    }
-  }
-  if (expired.empty()) return 0;
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  for (const uint64_t id : expired) RETURN_IF_ERROR(Erase(id));
-  RETURN_IF_ERROR(transaction.Commit());
-  RETURN_IF_ERROR(EmptyLog());
-  return expired.size();
 }
 
 absl::StatusOr<uint64_t> Vault::LastEntry() {
@@ -514,39 +392,6 @@ absl::StatusOr<bool> Vault::KnowsBatchIn(uint64_t entry_index) {
   return get.Bind(0, entry_index).Step();
 }
 
-absl::StatusOr<bool> Vault::IsSuspended(uint64_t attestation) {
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT 1 FROM settings WHERE name = 'suspended ' || ?"));
-  return get.Bind(0, attestation).Step();
-}
-
-absl::Status Vault::SetSuspended(uint64_t attestation, bool suspended) {
-  ASSIGN_OR_RETURN(
-      Statement set,
-      database_->Use(suspended ? "INSERT OR REPLACE INTO settings VALUES ('suspended ' || ?, x'')"
-                               : "DELETE FROM settings WHERE name = 'suspended ' || ?"));
-  return set.Bind(0, attestation).Run();
-}
-
-uint64_t Vault::RevokedHash(const identity::RecordType& type, ByteView number) const {
-  return key_.NumberHash(fmt::format("revoked {}:{}", type.name, number));
-}
-
-absl::StatusOr<InRegister> Vault::StandingInRegister(const identity::RecordType& type, ByteView number) {
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT value FROM settings WHERE name = 'revoked ' || ?"));
-  ASSIGN_OR_RETURN(const bool found, get.Bind(0, RevokedHash(type, number)).Step());
-  return found ? static_cast<InRegister>(get.Integer(0)) : InRegister::kValid;
-}
-
-absl::Status Vault::SetStandingInRegister(const identity::RecordType& type, ByteView number,
-                                          InRegister standing) {
-  const bool valid = standing == InRegister::kValid;
-  ASSIGN_OR_RETURN(Statement set,
-                   database_->Use(valid ? "DELETE FROM settings WHERE name = 'revoked ' || ?"
-                                        : "INSERT OR REPLACE INTO settings VALUES ('revoked ' || ?, ?)"));
-  if (!valid) set.Bind(1, static_cast<uint64_t>(standing));
-  return set.Bind(0, RevokedHash(type, number)).Run();
-}
-
 absl::Status Vault::NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute) {
   ASSIGN_OR_RETURN(const uint64_t next, NextId());
   ASSIGN_OR_RETURN(Statement set,
@@ -566,6 +411,8 @@ absl::StatusOr<uint64_t> Vault::FirstIdWithAttribute(const identity::RecordType&
 absl::Status Vault::AddLost(ByteView signed_batch, uint32_t count, uint64_t entry_index,
                             uint64_t first_attestation, uint64_t time_ms) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  ASSIGN_OR_RETURN(const uint64_t first, NextId());
+  RETURN_IF_ERROR(Log({Act::kRevoke, IdRanges::Span(first, count), "not in the vault"}));
   {
     ASSIGN_OR_RETURN(Statement add,
                      database_->Use("INSERT INTO batches SELECT coalesce(max(first + count), 1), ?, ?, "
@@ -574,31 +421,6 @@ absl::Status Vault::AddLost(ByteView signed_batch, uint32_t count, uint64_t entr
     RETURN_IF_ERROR(add.Bind(4, signed_batch).Run());
   }
   return transaction.Commit();
-}
-
-absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
-  if (files::FileExists(file)) return absl::AlreadyExistsError(file + " exists: name another file");
-  ASSIGN_OR_RETURN(const Bytes locked, key_.LockWithPassphrase(passphrase));
-  const std::string unfinished = file + ".unfinished";
-  RETURN_IF_ERROR(files::WriteFileAtomically(unfinished, "", 0600));  // nobody else may read what comes
-  std::string quoted = unfinished;
-  for (size_t i = 0; (i = quoted.find('\'', i)) != std::string::npos; i += 2) quoted.insert(i, 1, '\'');
-  RETURN_IF_ERROR(database_->Execute(fmt::format("VACUUM INTO '{}'", quoted)));
-  {
-    ASSIGN_OR_RETURN(const std::unique_ptr<Sqlite> copy, Sqlite::Open(unfinished, false));
-    RETURN_IF_ERROR(SetLock(*copy, locked));
-    RETURN_IF_ERROR(copy->Execute("PRAGMA journal_mode = DELETE"));  // one file, with all in it
-  }
-  if (std::rename(unfinished.c_str(), file.c_str()) != 0)
-    return files::ErrnoStatus(errno, "renaming", unfinished);
-  return files::SyncDirectory(std::filesystem::absolute(file).parent_path().string());
-}
-
-absl::Status Vault::ChangeLock(ByteView passphrase, const std::string& key_file) {
-  ASSIGN_OR_RETURN(const Bytes locked,
-                   passphrase.empty() ? key_.LockWithFile(key_file) : key_.LockWithPassphrase(passphrase));
-  RETURN_IF_ERROR(SetLock(*database_, locked));
-  return EmptyLog();
 }
 
 }  // namespace symbolon::office

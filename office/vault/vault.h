@@ -3,6 +3,7 @@
 // has the vault and its key can show every attribute of every record, so both stay in the office.
 //
 // Several programs may use one vault at the same time. What a function has changed is on the disk when it returns.
+// Each change of a record is written into the vault's log in the same transaction (office_log.h).
 //
 // A record that was corrected or issued again has several versions. Each has an id, which counts from 1 in the order in
 // which they were published.
@@ -23,6 +24,9 @@
 #include "office/vault/vault_key.h"
 
 namespace symbolon::office {
+
+class OfficeLog;
+struct Deed;
 
 // A version without what it says about a person.
 struct Version {
@@ -71,6 +75,7 @@ class Vault {
   // Makes the vault if there is none and `create` is set. NotFound if there is none, and it is not.
   static absl::StatusOr<std::unique_ptr<Vault>> Open(const std::string& file, const Opener& opener,
                                                      bool create);
+  ~Vault();
 
   // Versions by words: each one is a part of the name of a person whom the record is about, or the record's number. The newest
   // first.
@@ -96,10 +101,14 @@ class Vault {
   // What the holder gets; the statement has no signatures. FailedPrecondition while it is on its way.
   absl::StatusOr<identity::Credential> Credential(uint64_t id);
 
+  // The ids of this version and of those before and after it.
+  absl::StatusOr<std::vector<uint64_t>> AllVersions(uint64_t id);
+
   // Until when the office may keep it.
   absl::StatusOr<uint64_t> KeepUntil(uint64_t id);
 
-  // Keeps a batch before it is sent. The batch `instead_of` is forgotten in the same moment.
+  // Keeps a batch before it is sent. The batch `instead_of` is forgotten in the same moment. What replaces a
+  // suspended version is to be suspended, too (NextToSuspend).
   absl::Status Add(VaultBatch& batch, std::optional<uint64_t> instead_of = std::nullopt);
   // The first ids of the batches without a receipt, the oldest first.
   absl::StatusOr<std::vector<uint64_t>> Pending();
@@ -109,12 +118,13 @@ class Vault {
   // The ledger will never have it. What it should have replaced stays valid.
   absl::Status Forget(uint64_t first);
 
-  // The office decides to end a version.
-  absl::Status Decide(uint64_t id, Standing standing);
+  // The office decides to end versions, or takes that back with kValid.
+  absl::Status Decide(const std::vector<uint64_t>& ids, Standing standing);
+  absl::Status Decide(uint64_t id, Standing standing) { return Decide(std::vector{id}, standing); }
   // Forgets a version, as if it had never been published.
   absl::Status Drop(uint64_t id);
-  // Destroys a version that has ended.
-  absl::Status EraseEnded(uint64_t id);
+  // Destroys versions that have ended.
+  absl::Status EraseEnded(const std::vector<uint64_t>& ids);
   absl::StatusOr<std::vector<DueChange>> Due(size_t most);
   // The ledger knows of these decisions.
   absl::Status SetDone(const std::vector<DueChange>& changes);
@@ -148,7 +158,10 @@ class Vault {
   absl::StatusOr<bool> KnowsBatchIn(uint64_t entry_index);
   // Whether the office itself has suspended an attestation.
   absl::StatusOr<bool> IsSuspended(uint64_t attestation);
+  // Logged if it is a change.
   absl::Status SetSuspended(uint64_t attestation, bool suspended);
+  // The same by the ids of attested versions, and always logged.
+  absl::Status DecideSuspension(const std::vector<uint64_t>& ids, bool suspended);
   // By the number with its parts, whether or not the vault has the record.
   absl::StatusOr<InRegister> StandingInRegister(const identity::RecordType& type, ByteView number);
   absl::Status SetStandingInRegister(const identity::RecordType& type, ByteView number, InRegister standing);
@@ -167,7 +180,7 @@ class Vault {
                                   ledger::Status status);
   // Whether any version with this number was destroyed.
   absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
-  // A batch with `to_suspend` that the ledger has, until SetToSuspend takes that back.
+  // A batch with `to_suspend`, or the successor of a suspended version, that the ledger has; until SetToSuspend takes that back.
   absl::StatusOr<std::optional<AttestedBatch>> NextToSuspend();
   absl::Status SetToSuspend(uint64_t first, bool due);
 
@@ -176,14 +189,35 @@ class Vault {
   // From now on the vault opens with this passphrase; if it is empty, with the key file.
   absl::Status ChangeLock(ByteView passphrase, const std::string& key_file);
 
+  // This is a backup that takes the vault's place. Its requests are destroyed: an approval may have been used since.
+  absl::Status NoteRestored();
+
+  OfficeLog& log() { return *log_; }
   const VaultKey& key() const { return key_; }
   const std::string& file() const { return database_->file(); }
 
  private:
+  friend class Approvals;
+  friend class Staff;
   struct BatchRow;
 
-  Vault(std::unique_ptr<Sqlite> database, VaultKey key)
-      : database_(std::move(database)), key_(std::move(key)) {}
+  Vault(std::unique_ptr<Sqlite> database, VaultKey key);
+  absl::Status BeginLog();
+  // Within a transaction, as all that follow.
+  absl::Status Log(const Deed& deed);
+  // Releases that keep no log refuse the vault from now on.
+  absl::Status RequireLogging();
+  // Empty: there is none.
+  absl::StatusOr<Bytes> SealedSetting(std::string_view name, VaultKey::Sealed what);
+  absl::Status SetSealedSetting(std::string_view name, VaultKey::Sealed what, ByteView plain);
+  absl::Status DestroyOldRequests(uint64_t now_ms);
+  absl::Status LogBatch(const VaultBatch& batch);
+  absl::Status LogWithdrawal(uint64_t first, uint64_t count);
+  // False: it has ended, or is to be erased.
+  absl::StatusOr<bool> SetStanding(uint64_t id, Standing standing);
+  absl::Status MarkSuspended(uint64_t attestation, bool suspended);
+  absl::Status InheritSuspension(uint64_t id, uint64_t replaced);
+  absl::StatusOr<bool> InheritsSuspension(uint64_t id);
   absl::StatusOr<std::vector<DueChange>> List(uint64_t after, size_t most, bool only_valid);
   uint64_t ExactHash(const identity::RecordType& type, ByteView number) const;
   uint64_t RevokedHash(const identity::RecordType& type, ByteView number) const;
@@ -195,10 +229,13 @@ class Vault {
   absl::Status SetKnownSequence(uint64_t sequence);
   // Of the record nothing stays but the keyed hash of its number, so that it is not published again.
   absl::Status Erase(uint64_t id);
+  // The same, and the reasons that were given for any version of these records.
+  absl::Status EraseWithReasons(const std::vector<uint64_t>& ids);
   absl::Status EmptyLog();
 
   std::unique_ptr<Sqlite> database_;
   VaultKey key_;
+  std::unique_ptr<OfficeLog> log_;
 };
 
 }  // namespace symbolon::office

@@ -36,26 +36,4 @@ absl::StatusOr<bool> Vault::HasErased(const identity::RecordType& type, ByteView
   return get.Bind(0, ExactHash(type, number)).Step();
 }
 
-absl::StatusOr<std::optional<AttestedBatch>> Vault::NextToSuspend() {
-  ASSIGN_OR_RETURN(
-      Statement get,
-      database_->Use("SELECT first, count, attestation FROM settings JOIN batches ON first = value "
-                     "WHERE name GLOB 'to suspend *' AND receipt IS NOT NULL"));
-  ASSIGN_OR_RETURN(const bool found, get.Step());
-  if (!found) return std::nullopt;
-  return AttestedBatch{get.Integer(0), static_cast<uint32_t>(get.Integer(1)), get.Integer(2)};
-}
-
-absl::StatusOr<bool> Vault::IsToSuspend(uint64_t first) {
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT 1 FROM settings WHERE name = 'to suspend ' || ?"));
-  return get.Bind(0, first).Step();
-}
-
-absl::Status Vault::SetToSuspend(uint64_t first, bool due) {
-  ASSIGN_OR_RETURN(Statement set,
-                   database_->Use(due ? "INSERT OR REPLACE INTO settings VALUES ('to suspend ' || ?1, ?1)"
-                                      : "DELETE FROM settings WHERE name = 'to suspend ' || ?"));
-  return set.Bind(0, first).Run();
-}
-
 }  // namespace symbolon::office

@@ -86,6 +86,7 @@ absl::StatusOr<Bytes> VaultKey::LockWithPassphrase(ByteView passphrase) const {
 }
 
 absl::StatusOr<VaultKey> VaultKey::Unlock(ByteView locked, const Opener& opener) {
+  if (opener.known != nullptr) return opener.known->Clone();
   Reader in(locked, "key of the vault");
   const uint8_t lock = in.U8("lock");
   absl::Status wrong;
@@ -120,6 +121,14 @@ absl::StatusOr<Bytes> VaultKey::Unseal(uint64_t id, ByteView sealed) const {
   if (plain) return *std::move(plain);
   return absl::DataLossError(
       fmt::format("record {} of the vault was damaged or changed: restore a backup of the vault", id));
+}
+
+Bytes VaultKey::Seal(Sealed what, uint64_t number, ByteView plain) const {
+  return SealBytes(records_, Writer().U8(static_cast<uint8_t>(what)).U64(number).bytes(), plain);
+}
+
+std::optional<Bytes> VaultKey::Unseal(Sealed what, uint64_t number, ByteView sealed) const {
+  return UnsealBytes(records_, Writer().U8(static_cast<uint8_t>(what)).U64(number).bytes(), sealed);
 }
 
 uint64_t VaultKey::NumberHash(ByteView number) const {

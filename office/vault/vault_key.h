@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "base/bytes.h"
@@ -13,15 +14,19 @@
 
 namespace symbolon::office {
 
+class VaultKey;
+
 // What opens a vault: a passphrase if the office has set one, else a key file.
 struct Opener {
   std::string key_file;
   std::function<absl::StatusOr<std::string>()> ask_passphrase;
+  const VaultKey* known = nullptr;  // instead of both: the key of an earlier opening
 };
 
 class VaultKey {
  public:
   static VaultKey New() { return VaultKey(Secret<32>::Random()); }
+  VaultKey Clone() const { return VaultKey(key_.Clone()); }
 
   // The key as the vault stores it. The key file is made if there is none; its folder must exist.
   absl::StatusOr<Bytes> LockWithFile(const std::string& key_file) const;
@@ -33,15 +38,29 @@ class VaultKey {
   Bytes Seal(uint64_t id, ByteView plain) const;
   absl::StatusOr<Bytes> Unseal(uint64_t id, ByteView sealed) const;
 
+  // The same for what is no record. Nothing when somebody has changed it or moved it. The numbers are part of the format.
+  enum class Sealed : uint8_t {
+    kLogLine = 1,
+    kLogHead = 2,
+    kReason = 3,
+    kStaff = 4,
+    kRules = 5,
+    kRequest = 6
+  };
+  Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
+  std::optional<Bytes> Unseal(Sealed what, uint64_t number, ByteView sealed) const;
+
   // Keyed hashes, by which rows are found. Without the key they tell only which rows have the same number or word.
   uint64_t NumberHash(ByteView number) const;
   uint64_t WordHash(ByteView word) const;
 
   // For the positions in status lists.
   Secret<32> StatusListSecret() const { return Derived(kStatusLists); }
+  // Of the key that signs exports of the log.
+  Secret<32> LogSeed() const { return Derived(kLog); }
 
  private:
-  enum Purpose : uint64_t { kRecords = 1, kNumbers = 2, kWords = 3, kStatusLists = 4 };
+  enum Purpose : uint64_t { kRecords = 1, kNumbers = 2, kWords = 3, kStatusLists = 4, kLog = 5 };
 
   explicit VaultKey(Secret<32> key);
   Secret<32> Derived(Purpose purpose) const;

@@ -1,0 +1,133 @@
+// `symbolon log`: who has done what in an office.
+
+#include "office/vault/office_log.h"
+
+#include <fmt/format.h>
+
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "cli/commands/command.h"
+#include "cli/office.h"
+#include "client/files.h"
+#include "office/vault/log_export.h"
+
+namespace symbolon::cli {
+namespace {
+
+struct OfficeLogOptions {
+  OfficeOptions office;
+  office::LogQuery query;
+  std::string file;
+  std::string since;  // an earlier export
+  std::string head;
+};
+
+std::string LogLineText(const office::LogLine& line) {
+  if (line.is_damaged) return fmt::format("{:>6}  CHANGED OR REMOVED IN THE VAULT", line.number);
+  std::string text = fmt::format("{:>6}  {}  {} ({})  {}", line.number, TimeText(line.time_ms), line.actor,
+                                 line.actor_kind, line.act);
+  const auto add = [&](const char* before, const std::string& value) {
+    if (!value.empty()) text += before + value;
+  };
+  add(" id ", line.records);
+  add(" → id ", line.successors);
+  add(": ", line.detail);
+  add("; approved by ", line.approver);
+  add("; ground: ", line.ground);
+  add("; reason: ", line.salt.empty() && !line.commitment.empty() ? "(destroyed)" : line.reason);
+  return text;
+}
+
+absl::StatusOr<ExitCode> ShowOfficeLog(const Console& console, const OfficeLogOptions& o) {
+  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kLog));
+  ASSIGN_OR_RETURN(const office::LogHead head, office.vault->log().Head());
+  ASSIGN_OR_RETURN(const std::vector<office::LogLine> lines, office::SearchLog(*office.vault, o.query));
+  const bool has_more = lines.size() == o.query.most && lines.back().number > 1;
+  if (has_more) console.Line(fmt::format("  older lines: --before {}", lines.back().number));
+  Json list = Json::array();
+  bool is_sound = true;
+  for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
+    console.Line(LogLineText(*line));
+    list.push_back(office::LogLineJson(*line));
+    is_sound &= !line->is_damaged;
+  }
+  console.Line("head " + office::LogHeadText(head));
+  console.Object(
+      {{"ok", is_sound}, {"head", office::LogHeadText(head)}, {"more", has_more}, {"lines", list}});
+  return is_sound ? kOk : kNotVerified;
+}
+
+ExitCode SayExportedLog(const Console& console, const std::string& file, const office::ExportedLog& log,
+                        const std::string& good) {
+  Json json = {{"ok", log.fault.empty()}, {"file", file}, {"key", ToHex(log.key)}, {"fault", log.fault}};
+  if (log.fault.empty()) {
+    console.Good(fmt::format("{}: {} lines, {}", file, log.head.lines, good));
+    console.Line("  key  " + ToHex(log.key));
+    console.Line("  head " + office::LogHeadText(log.head));
+    json.update({{"lines", log.head.lines}, {"head", office::LogHeadText(log.head)}});
+  } else {
+    console.Bad(fmt::format("{}: {}", file, log.fault));
+  }
+  console.Object(json);
+  return log.fault.empty() ? kOk : kNotVerified;
+}
+
+absl::StatusOr<ExitCode> ExportOfficeLog(const Console& console, const OfficeLogOptions& o) {
+  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kLog));
+  ASSIGN_OR_RETURN(const office::ExportedLog log, office::ExportLog(*office.vault, o.file));
+  return SayExportedLog(console, o.file, log, "written. Keep the head outside the office");
+}
+
+absl::StatusOr<ExitCode> CheckOfficeLog(const Console& console, const OfficeLogOptions& o) {
+  std::optional<office::LogHead> earlier;
+  if (!o.head.empty()) {
+    ASSIGN_OR_RETURN(earlier, office::ParseLogHead(o.head));
+  }
+  if (!o.since.empty()) {
+    ASSIGN_OR_RETURN(const office::ExportedLog before, office::CheckLogExport(o.since, std::nullopt));
+    if (!before.fault.empty()) return SayExportedLog(console, o.since, before, "");
+    earlier = before.head;
+  }
+  ASSIGN_OR_RETURN(const office::ExportedLog log, office::CheckLogExport(o.file, earlier));
+  return SayExportedLog(
+      console, o.file, log,
+      earlier ? fmt::format("sound, and the first {} are the earlier ones", earlier->lines)
+              : "as this key has signed them. Only --since or --head shows a log that was rewritten");
+}
+
+}  // namespace
+
+void AddOfficeLog(CLI::App& app, Context& context) {
+  auto o = std::make_shared<OfficeLogOptions>();
+  CLI::App* log =
+      app.add_subcommand("log", "Read, export and check an office's log of who did what (docs/clerks.md)");
+  log->require_subcommand(1);
+  CLI::App* show = log->add_subcommand("show", "Show the newest lines");
+  show->add_option("--id", o->query.record,
+                   "Only about the record with this id in the vault, in all its versions");
+  show->add_option("--actor", o->query.actor, "Only what this person has done or approved");
+  show->add_option("--act", o->query.act, "Only this act, such as revoke");
+  show->add_option("--before", o->query.before, "Only lines with smaller numbers");
+  show->add_option("--lines", o->query.most, "How many at most")
+      ->capture_default_str()
+      ->check(CLI::Range(1, 10'000));
+  AddOfficeOptions(*show, o->office);
+  OnRun(show, context, [=](const Console& console) { return ShowOfficeLog(console, *o); });
+
+  CLI::App* write = log->add_subcommand("export", "Export the whole log");
+  write
+      ->add_option("--out", o->file,
+                   "File to write: signed JSON lines; .csv: a table, which cannot be checked")
+      ->required();
+  AddOfficeOptions(*write, o->office);
+  OnRun(write, context, [=](const Console& console) { return ExportOfficeLog(console, *o); });
+
+  CLI::App* check = log->add_subcommand("check", "Check an export; needs no vault");
+  check->add_option("FILE", o->file, "What `log export` wrote")->required();
+  CLI::Option* since =
+      check->add_option("--since", o->since, "An earlier export, which this one must continue");
+  check->add_option("--head", o->head, "The same by its head, LINES:HASH")->excludes(since);
+  OnRun(check, context, [=](const Console& console) { return CheckOfficeLog(console, *o); });
+}
+
+}  // namespace symbolon::cli

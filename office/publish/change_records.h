@@ -1,0 +1,45 @@
+#pragma once
+// What a person does with single records: correct, reissue, suspend, reinstate, revoke and erase them.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "office/publish/registrar.h"
+#include "office/vault/act.h"
+
+namespace symbolon::office {
+
+struct RecordChange {
+  Act act = Act::kRevoke;
+  std::vector<uint64_t> ids{};          // one; to revoke or erase, also several
+  std::vector<std::string> settings{};  // of a correction (SetAttributes)
+};
+
+struct ChangeOutcome {
+  std::vector<uint64_t> attestations{};  // of the versions that were named
+  std::optional<uint64_t> successor{};   // the attestation of the new version
+  bool suspended = false;                // afterwards
+  bool revoked_in_register = false;
+};
+
+// Asked when nothing but a rule stands against the change. `next` is the new version, or null. The outcome has no successor yet.
+using AskAboutChange =
+    std::function<absl::Status(const ChangeOutcome& outcome, const identity::Record* next)>;
+
+// Finishes what earlier programs had begun. Call it before the records are looked for.
+absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act);
+
+// Obeys the office's rules (Approvals::Permit). If one of the records cannot be changed, none is.
+absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, const RecordChange& change,
+                                            const AskAboutChange& ask);
+
+// Approves a request of ChangeRecords as the vault's actor, and carries it out in the name of the clerk who has asked.
+absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, uint64_t request,
+                                            const AskAboutChange& ask);
+
+}  // namespace symbolon::office

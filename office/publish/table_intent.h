@@ -1,0 +1,31 @@
+#pragma once
+// What publishing a table would do, for the clerk who has to approve it.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "identity/record.h"
+#include "office/vault/approvals.h"
+
+namespace symbolon::office {
+
+// Covers the values of all rows, however the mapping has made them, and shows the first ones.
+class TableIntent {
+ public:
+  void AddNew(const identity::Record& record);
+  void AddCorrection(uint64_t id, const identity::Record& before, const identity::Record& after);
+  // `file` is the digest of the table. Credentials of `exported` rows are to be written.
+  Intent Finish(const Digest& file, uint64_t exported) const;
+
+ private:
+  void Cover(const identity::Record& record);
+
+  uint64_t fresh_ = 0;
+  std::vector<uint64_t> corrected_;
+  std::vector<std::string> shown_;
+  Digest values_{};
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,126 @@
+#include "office/vault/act.h"
+
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_split.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <pwd.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "base/utf8.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr auto kActNames = std::to_array<std::string_view>(
+    {"publish",      "correct",        "reissue",   "suspend",    "reinstate", "revoke",   "erase",
+     "print",        "export",         "submit",    "withdraw",   "expire",    "drop",     "back_up",
+     "restore",      "change_lock",    "begin_log", "export_log", "log_in",    "lock_out", "add_clerk",
+     "remove_clerk", "set_passphrase", "set_rule",  "request",    "approve",   "reject"});
+static_assert(kActNames.size() == static_cast<size_t>(Act::kReject) + 1);
+
+}  // namespace
+
+std::string_view ActName(Act act) {
+  return kActNames[static_cast<size_t>(act)];
+}
+
+std::optional<Act> ActNamed(std::string_view name) {
+  const auto* const found = std::find(kActNames.begin(), kActNames.end(), name);
+  if (found == kActNames.end()) return std::nullopt;
+  return static_cast<Act>(found - kActNames.begin());
+}
+
+Actor Actor::SystemUser() {
+  passwd entry{};
+  passwd* found = nullptr;
+  std::array<char, 4096> strings{};
+  getpwuid_r(getuid(), &entry, strings.data(), strings.size(), &found);
+  const bool has_name = found != nullptr && IsUtf8(entry.pw_name);
+  return {Kind::kSystemUser, has_name ? std::string(entry.pw_name) : fmt::format("uid {}", getuid())};
+}
+
+std::string_view KindName(Actor::Kind kind) {
+  constexpr std::array<std::string_view, 4> kNames = {"system_user", "connector", "clerk", "auditor"};
+  return kNames[static_cast<size_t>(kind)];
+}
+
+absl::Status Why::Check() const {
+  if (!ground.empty() && std::find(kGrounds.begin(), kGrounds.end(), ground) == kGrounds.end())
+    return absl::InvalidArgumentError(fmt::format("the ground is one of: {}", fmt::join(kGrounds, ", ")));
+  if (reason.size() > kMaxReasonBytes)
+    return absl::InvalidArgumentError(fmt::format("a reason has at most {} bytes", kMaxReasonBytes));
+  return IsUtf8(reason) ? absl::OkStatus() : absl::InvalidArgumentError("the reason is no text in UTF-8");
+}
+
+IdRanges IdRanges::Of(std::vector<uint64_t> ids) {
+  std::sort(ids.begin(), ids.end());
+  IdRanges all;
+  for (const uint64_t id : ids) {
+    if (all.ranges_.empty() || id > all.ranges_.back().second + 1) all.ranges_.emplace_back(id, id);
+    all.ranges_.back().second = id;
+  }
+  return all;
+}
+
+IdRanges IdRanges::Span(uint64_t first, uint64_t count) {
+  IdRanges all;
+  if (count > 0) all.ranges_.emplace_back(first, first + count - 1);
+  return all;
+}
+
+std::optional<IdRanges> IdRanges::Parse(std::string_view text) {
+  IdRanges all;
+  const std::vector<std::string> parts = absl::StrSplit(std::string(text), ' ', absl::SkipEmpty());
+  for (const std::string& part : parts) {
+    const size_t dash = part.find('-');
+    Range range;
+    if (!absl::SimpleAtoi(part.substr(0, dash), &range.first) ||
+        !absl::SimpleAtoi(dash == std::string::npos ? part : part.substr(dash + 1), &range.second) ||
+        range.second < range.first) {
+      return std::nullopt;
+    }
+    all.ranges_.push_back(range);
+  }
+  return all;
+}
+
+std::string IdRanges::Text() const {
+  std::string text;
+  for (const auto& [first, last] : ranges_) {
+    if (!text.empty()) text += ' ';
+    text += first == last ? std::to_string(first) : fmt::format("{}-{}", first, last);
+  }
+  return text;
+}
+
+uint64_t IdRanges::count() const {
+  uint64_t sum = 0;
+  for (const auto& [first, last] : ranges_) sum += last - first + 1;
+  return sum;
+}
+
+bool IdRanges::Has(uint64_t id) const {
+  return std::ranges::any_of(ranges_, [id](const Range& one) { return one.first <= id && id <= one.second; });
+}
+
+std::vector<uint64_t> IdRanges::First(size_t most) const {
+  std::vector<uint64_t> ids;
+  for (const auto& [first, last] : ranges_) {
+    for (uint64_t id = first; id <= last && ids.size() < most; ++id) ids.push_back(id);
+  }
+  return ids;
+}
+
+std::vector<IdRanges> IdRanges::Split(size_t most) const {
+  std::vector<IdRanges> parts(1);
+  for (const Range& range : ranges_) {
+    if (parts.back().ranges_.size() == most) parts.emplace_back();
+    parts.back().ranges_.push_back(range);
+  }
+  return parts;
+}
+
+}  // namespace symbolon::office

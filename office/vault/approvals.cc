@@ -1,0 +1,287 @@
+#include "office/vault/approvals.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/secret.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "office/vault/office_log.h"
+#include "office/vault/staff.h"
+
+namespace symbolon::office {
+namespace {
+
+void WriteCounts(Writer& out, const std::map<Act, uint64_t>& counts) {
+  out.U8(static_cast<uint8_t>(counts.size()));
+  for (const auto& [act, count] : counts) out.Vec8(ActName(act)).U64(count);
+}
+
+Act ReadAct(Reader& in) {
+  const std::optional<Act> act = ActNamed(in.Vec8("act"));
+  if (!act) in.Fail("act", "this program does not know it: use the newest version");
+  return act.value_or(Act::kPublish);
+}
+
+std::map<Act, uint64_t> ReadCounts(Reader& in) {
+  std::map<Act, uint64_t> counts;
+  for (uint8_t left = in.U8("acts"); left > 0 && in.ok(); --left) {
+    const Act act = ReadAct(in);
+    counts[act] = in.U64("count");
+  }
+  return counts;
+}
+
+// All that an approval covers.
+Bytes EncodeAsked(const Actor& asker, const Why& why, const Intent& intent) {
+  Writer out;
+  out.Vec32(asker.name).Vec32(asker.stamp).Vec32(why.ground).Vec32(why.reason).Vec8(ActName(intent.act));
+  WriteCounts(out, intent.counts);
+  out.Vec32(intent.records.Text()).Vec32(intent.content).U8(intent.is_whole ? 1 : 0);
+  out.U32(static_cast<uint32_t>(intent.shown.size()));
+  for (const std::string& line : intent.shown) out.Vec32(line);
+  return out.Take();
+}
+
+absl::StatusOr<ApprovalRequest> DecodeRequest(uint64_t number, ByteView bytes) {
+  Reader in(bytes, "request for approval");
+  const auto text = [&] { return std::string(in.Vec32("text", 0, bytes.size())); };
+  ApprovalRequest request{number, in.U64("time")};
+  request.approver = {Actor::Kind::kClerk, text(), text()};
+  request.asker = {Actor::Kind::kClerk, text(), text()};
+  request.why = {text(), text()};
+  Intent& intent = request.intent;
+  intent.act = ReadAct(in);
+  intent.counts = ReadCounts(in);
+  intent.records = IdRanges::Parse(text()).value_or(IdRanges());
+  intent.content = text();
+  intent.is_whole = in.U8("is whole") != 0;
+  for (uint32_t left = in.U32("lines"); left > 0 && in.ok(); --left) intent.shown.push_back(text());
+  RETURN_IF_ERROR(in.ExpectEnd());
+  return request;
+}
+
+}  // namespace
+
+std::string Intent::CountsText() const {
+  std::string text;
+  for (const auto& [counted, count] : counts) {
+    if (count > 0) text += fmt::format("{}{} {}", text.empty() ? "" : ", ", ActName(counted), count);
+  }
+  return text;
+}
+
+Intent Intent::Of(Act act, std::vector<uint64_t> ids) {
+  IdRanges records = IdRanges::Of(std::move(ids));
+  const uint64_t count = records.count();
+  return {act, {{act, count}}, std::move(records)};
+}
+
+absl::StatusOr<ApprovalRules> Approvals::Rules() {
+  ASSIGN_OR_RETURN(const Bytes plain, vault_.SealedSetting("rules", VaultKey::Sealed::kRules));
+  if (plain.empty()) return ApprovalRules();
+  Reader in(plain, "rules of the vault");
+  ApprovalRules rules = ReadCounts(in);
+  RETURN_IF_ERROR(in.ExpectEnd());
+  return rules;
+}
+
+absl::Status Approvals::SetRule(Act act, std::optional<uint64_t> above) {
+  if (!MayNeedApproval(act)) return absl::InvalidArgumentError("no approval can be demanded for this act");
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*vault_.database_));
+  ASSIGN_OR_RETURN(const std::vector<Actor> staff, Staff(vault_).List());
+  if (above && std::ranges::count(staff, Actor::Kind::kClerk, &Actor::kind) < 2)
+    return absl::FailedPreconditionError("an approval takes two clerks: add them first (symbolon clerk add)");
+  ASSIGN_OR_RETURN(ApprovalRules rules, Rules());
+  rules.erase(act);
+  if (above) rules[act] = *above;
+  Writer out;
+  WriteCounts(out, rules);
+  RETURN_IF_ERROR(vault_.SetSealedSetting("rules", VaultKey::Sealed::kRules, out.bytes()));
+  RETURN_IF_ERROR(vault_.Log(
+      {Act::kSetRule,
+       {},
+       above ? fmt::format("{} above {}", ActName(act), *above) : fmt::format("{} off", ActName(act))}));
+  return transaction.Commit();
+}
+
+absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Load() {
+  RETURN_IF_ERROR(vault_.DestroyOldRequests(now_ms_));
+  ASSIGN_OR_RETURN(const std::vector<Actor> staff, Staff(vault_).List());
+  const auto is_here = [&](const Actor& one) {
+    return std::ranges::count(staff, one.stamp, &Actor::stamp) > 0;
+  };
+  std::vector<ApprovalRequest> all;
+  ASSIGN_OR_RETURN(Statement get, vault_.database_->Use("SELECT line, sealed FROM requests ORDER BY line"));
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    Bytes plain = vault_.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    if (plain.empty()) continue;  // what was tampered with permits nothing
+    ASSIGN_OR_RETURN(ApprovalRequest request, DecodeRequest(get.Integer(0), plain));
+    if (!is_here(request.approver)) request.approver = {};
+    if (is_here(request.asker)) all.push_back(std::move(request));
+  }
+}
+
+absl::StatusOr<ApprovalRequest> Approvals::Load(uint64_t number) {
+  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, Load());
+  const auto found = std::ranges::find(all, number, &ApprovalRequest::number);
+  if (found != all.end()) return std::move(*found);
+  return WithReason(
+      absl::NotFoundError(fmt::format("no request {} waits: it may be done, rejected or too old", number)),
+      "no_such_request");
+}
+
+absl::Status Approvals::Store(const ApprovalRequest& request) {
+  Writer out;
+  out.U64(request.time_ms).Vec32(request.approver.name).Vec32(request.approver.stamp);
+  Bytes plain = out.Raw(EncodeAsked(request.asker, request.why, request.intent)).Take();
+  const WipeOnExit wipe(plain);
+  const Bytes sealed = vault_.key().Seal(VaultKey::Sealed::kRequest, request.number, plain);
+  ASSIGN_OR_RETURN(Statement set, vault_.database_->Use("INSERT OR REPLACE INTO requests VALUES (?, ?, ?)"));
+  return set.Bind(0, request.number)
+      .Bind(1, request.time_ms + kRequestLastsMs)
+      .Bind(2, ByteView(sealed))
+      .Run();
+}
+
+absl::Status Approvals::Delete(uint64_t number) {
+  ASSIGN_OR_RETURN(Statement remove, vault_.database_->Use("DELETE FROM requests WHERE line = ?"));
+  return remove.Bind(0, number).Run();
+}
+
+absl::StatusOr<std::string> Approvals::BrokenRule(const Intent& intent) {
+  ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
+  ASSIGN_OR_RETURN(
+      Statement get,
+      vault_.database_->Use("SELECT coalesce(sum(count), 0) FROM tally WHERE act = ? AND until > ?"));
+  for (const auto& [act, count] : intent.counts) {
+    const auto rule = rules.find(act);
+    if (rule == rules.end() || count == 0) continue;
+    RETURN_IF_ERROR(get.Restart().Bind(0, ActName(act)).Bind(1, now_ms_).Step().status());
+    if (get.Integer(0) + count <= rule->second) continue;
+    if (rule->second == 0) return fmt::format("a second clerk must approve to {} any record", ActName(act));
+    return fmt::format(
+        "a second clerk must approve to {} more than {} {} in 24 hours, and this would make it {}",
+        ActName(act), rule->second, rule->second == 1 ? "record" : "records", get.Integer(0) + count);
+  }
+  return "";
+}
+
+// Before the deed and in the transaction of the decision, so that two commands cannot both take what is left.
+absl::Status Approvals::Count(const Intent& intent) {
+  ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
+  ASSIGN_OR_RETURN(Statement remove, vault_.database_->Use("DELETE FROM tally WHERE until <= ?"));
+  RETURN_IF_ERROR(remove.Bind(0, now_ms_).Run());
+  ASSIGN_OR_RETURN(Statement add, vault_.database_->Use("INSERT INTO tally VALUES (?, ?, ?)"));
+  for (const auto& [act, count] : intent.counts) {
+    if (count == 0 || !rules.contains(act)) continue;
+    RETURN_IF_ERROR(
+        add.Restart().Bind(0, ActName(act)).Bind(1, now_ms_ + kRuleCountsMs).Bind(2, count).Run());
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<uint64_t> Approvals::Ask(const Intent& intent) {
+  OfficeLog& log = vault_.log();
+  ASSIGN_OR_RETURN(const uint64_t number, log.Append({Act::kRequest, intent.records, intent.CountsText()}));
+  RETURN_IF_ERROR(Store({number, now_ms_, log.actor(), log.why(), intent}));
+  RETURN_IF_ERROR(log.Tie(number, intent.records));
+  return number;
+}
+
+absl::Status Approvals::CheckIsClerk(const std::string& otherwise) {
+  RETURN_IF_ERROR(vault_.log().CheckMayChange());
+  const Actor actor = vault_.log().actor();
+  return actor.kind == Actor::Kind::kClerk ? Staff(vault_).Resume(actor) : LogInNeeded(otherwise);
+}
+
+absl::Status Approvals::Permit(const Intent& intent) {
+  OfficeLog& log = vault_.log();
+  RETURN_IF_ERROR(log.CheckMayChange());
+  log.SetApprover("");
+  if (log.actor().kind == Actor::Kind::kConnector) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*vault_.database_));
+  // The clerk may have been removed while the command waited for its turn.
+  if (log.actor().kind == Actor::Kind::kClerk) RETURN_IF_ERROR(CheckIsClerk(""));
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, Load());
+  const Bytes asked = EncodeAsked(log.actor(), log.why(), intent);
+  const auto same = std::ranges::find_if(
+      all, [&](const ApprovalRequest& one) { return EncodeAsked(one.asker, one.why, one.intent) == asked; });
+  const std::string approver = same == all.end() ? "" : same->approver.name;
+  ASSIGN_OR_RETURN(const std::string broken, BrokenRule(intent));
+  if (!approver.empty() || broken.empty()) {
+    if (same != all.end()) RETURN_IF_ERROR(Delete(same->number));
+    if (approver.empty()) RETURN_IF_ERROR(Count(intent));
+    log.SetApprover(approver);
+    return transaction.Commit();
+  }
+  RETURN_IF_ERROR(CheckIsClerk(fmt::format("not done: {}. To ask for it, log in with --clerk NAME", broken)));
+  uint64_t number = same == all.end() ? 0 : same->number;
+  if (number == 0) {
+    const auto is_own = [&](const ApprovalRequest& one) { return one.asker.stamp == log.actor().stamp; };
+    if (static_cast<size_t>(std::ranges::count_if(all, is_own)) >= kMostRequestsOfAClerk) {
+      return absl::FailedPreconditionError(
+          fmt::format("not done: {}, and {} of your requests wait already (symbolon clerk requests)", broken,
+                      kMostRequestsOfAClerk));
+    }
+    ASSIGN_OR_RETURN(number, Ask(intent));
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  return WithReason(
+      absl::FailedPreconditionError(
+          fmt::format("not done yet: {0}. Request {1} waits for `symbolon clerk approve {1}`{2}", broken,
+                      number, intent.is_whole ? ", which carries it out" : ". Then run this command again")),
+      "approval_needed");
+}
+
+absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*vault_.database_));
+  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, Load());
+  RETURN_IF_ERROR(transaction.Commit());
+  return all;
+}
+
+absl::StatusOr<ApprovalRequest> Approvals::Find(uint64_t number) {
+  ASSIGN_OR_RETURN(const Transaction transaction, Transaction::Begin(*vault_.database_));
+  return Load(number);
+}
+
+absl::Status Approvals::Approve(uint64_t number) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*vault_.database_));
+  RETURN_IF_ERROR(CheckIsClerk("only a clerk approves: log in with --clerk NAME"));
+  ASSIGN_OR_RETURN(ApprovalRequest request, Load(number));
+  request.approver = vault_.log().actor();
+  if (request.approver.stamp == request.asker.stamp)
+    return WithReason(
+        absl::FailedPreconditionError("this is your own request: another clerk must approve it"),
+        "own_request");
+  RETURN_IF_ERROR(Store(request));
+  RETURN_IF_ERROR(vault_.Log({Act::kApprove, request.intent.records, fmt::format("request {}", number)}));
+  return transaction.Commit();
+}
+
+absl::Status Approvals::Reject(uint64_t number) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*vault_.database_));
+  RETURN_IF_ERROR(CheckIsClerk("only a clerk rejects: log in with --clerk NAME"));
+  ASSIGN_OR_RETURN(const ApprovalRequest request, Load(number));
+  RETURN_IF_ERROR(Delete(number));
+  RETURN_IF_ERROR(vault_.Log({Act::kReject, request.intent.records, fmt::format("request {}", number)}));
+  return transaction.Commit();
+}
+
+absl::Status HandOut(Vault& vault, Act act, const std::vector<uint64_t>& ids, const std::string& form,
+                     ByteView content) {
+  Intent intent = Intent::Of(act, ids);
+  intent.shown = {form};
+  intent.content = content;
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(intent));
+  return vault.log().Note({act, intent.records, form});
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,93 @@
+#pragma once
+// The rules by which an office demands a second clerk's approval, and the requests that wait for one. All that changes or
+// hands out records for a person asks Permit first.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "office/vault/act.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// Rules count the records of all the office's clerks and system users in this time, but not the approved ones.
+inline constexpr uint64_t kRuleCountsMs = uint64_t{24} * 60 * 60 * 1000;
+// Then a request is destroyed, approved or not.
+inline constexpr uint64_t kRequestLastsMs = 7 * kRuleCountsMs;
+inline constexpr size_t kMostRequestsOfAClerk = 100;
+
+// For each act, the number of records that need no approval.
+using ApprovalRules = std::map<Act, uint64_t>;
+
+// What somebody is about to do. An approval covers just this, with the same reason and by the same clerk.
+struct Intent {
+  Act act = Act::kPublish;
+  std::map<Act, uint64_t> counts{};  // of records, for each rule that it touches
+  IdRanges records{};                // those of them that the vault has
+  std::vector<std::string> shown{};  // what else the approver must see; personal data
+  Bytes content{};                   // whatever else makes it this deed
+  bool is_whole = false;             // `records` and `shown` say all, so the approval can carry it out
+
+  // One act with these versions.
+  static Intent Of(Act act, std::vector<uint64_t> ids);
+  std::string CountsText() const;  // "revoke 2, erase 3"
+};
+
+struct ApprovalRequest {
+  uint64_t number = 0;  // of its line in the log
+  uint64_t time_ms = 0;
+  Actor asker{};
+  Why why{};
+  Intent intent{};
+  Actor approver{};  // without a name: it waits
+};
+
+class Approvals {
+ public:
+  Approvals(Vault& vault, uint64_t now_ms) : vault_(vault), now_ms_(now_ms) {}
+
+  absl::StatusOr<ApprovalRules> Rules();
+  // Nothing lifts the rule. FailedPrecondition for a rule in an office without two clerks.
+  absl::Status SetRule(Act act, std::optional<uint64_t> above);
+
+  // OK if the rules allow it, or if it was approved: that approval is used up, and the log names the approver from now on.
+  // Otherwise a request waits, and the error has the reason `approval_needed`; or `login_needed`, since only a clerk can ask.
+  // Connectors need no approval.
+  absl::Status Permit(const Intent& intent);
+
+  // The oldest first.
+  absl::StatusOr<std::vector<ApprovalRequest>> Requests();
+  // NotFound if it does not wait any more.
+  absl::StatusOr<ApprovalRequest> Find(uint64_t number);
+  // By any clerk but the one who has asked (`own_request`).
+  absl::Status Approve(uint64_t number);
+  // By any clerk.
+  absl::Status Reject(uint64_t number);
+
+ private:
+  // Within a transaction, as all below.
+  absl::StatusOr<std::vector<ApprovalRequest>> Load();
+  absl::StatusOr<ApprovalRequest> Load(uint64_t number);
+  absl::Status Store(const ApprovalRequest& request);
+  absl::Status Delete(uint64_t number);
+  // The first rule that it would break, in words. Empty: none.
+  absl::StatusOr<std::string> BrokenRule(const Intent& intent);
+  absl::Status Count(const Intent& intent);
+  absl::StatusOr<uint64_t> Ask(const Intent& intent);
+  absl::Status CheckIsClerk(const std::string& otherwise);
+
+  Vault& vault_;
+  uint64_t now_ms_;
+};
+
+// Permits and logs that these versions are printed or exported. Call it before anything is written.
+absl::Status HandOut(Vault& vault, Act act, const std::vector<uint64_t>& ids, const std::string& form,
+                     ByteView content = "");
+
+}  // namespace symbolon::office

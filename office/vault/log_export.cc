@@ -1,0 +1,260 @@
+#include "office/vault/log_export.h"
+
+#include <absl/strings/match.h>
+#include <absl/strings/numbers.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <fstream>
+
+#include "base/encoding.h"
+#include "base/labels.h"
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/files.h"
+#include "files/atomic_file.h"
+#include "office/import/table/spreadsheet_text.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr char kLogFormat[] = "symbolon office log 1";
+constexpr uint64_t kLogLinesAtOnce = 1000;
+constexpr size_t kMaxExportedLineBytes = 1 << 20;
+
+constexpr std::array<std::pair<const char*, std::string LogLine::*>, 8> kLogFields = {{
+    {"actor_kind", &LogLine::actor_kind},
+    {"actor", &LogLine::actor},
+    {"act", &LogLine::act},
+    {"records", &LogLine::records},
+    {"successors", &LogLine::successors},
+    {"detail", &LogLine::detail},
+    {"ground", &LogLine::ground},
+    {"approver", &LogLine::approver},
+}};
+
+IdRanges RangesIn(const std::string& text) {
+  return IdRanges::Parse(text).value_or(IdRanges());
+}
+
+bool IsReasonDestroyed(const LogLine& line) {
+  return !line.commitment.empty() && line.salt.empty();
+}
+
+// Empty if the field is missing, or no text.
+std::string TextField(const Json& json, const char* name) {
+  const auto found = json.find(name);
+  return found != json.end() && found->is_string() ? found->get<std::string>() : "";
+}
+
+uint64_t NumberField(const Json& json, const char* name) {
+  const auto found = json.find(name);
+  return found != json.end() && found->is_number_unsigned() ? found->get<uint64_t>() : 0;
+}
+
+LogLine LogLineOf(const Json& json) {
+  LogLine line{.number = NumberField(json, "line"), .time_ms = NumberField(json, "time_ms")};
+  for (const auto& [name, text] : kLogFields) line.*text = TextField(json, name);
+  line.commitment = FromHex(TextField(json, "commitment")).value_or("");
+  line.salt = FromHex(TextField(json, "salt")).value_or("");
+  line.reason = TextField(json, "reason");
+  line.hash = DigestFromHex(TextField(json, "hash")).value_or(Digest{});
+  line.is_damaged = json.contains("damaged");
+  return line;
+}
+
+// Moves the head past the line. Returns what is wrong with it, or nothing.
+std::string FollowLogLine(const LogLine& line, LogHead& head) {
+  const uint64_t number = ++head.lines;
+  if (line.is_damaged) return fmt::format("line {} was changed or removed in the vault", number);
+  if (line.number != number) return fmt::format("line {} is missing, or not in its place", number);
+  head.hash = ChainNext(head.hash, line);
+  if (head.hash != line.hash) return fmt::format("line {} was changed", number);
+  if (line.salt.empty() ? line.reason.empty() : ReasonCommitment(line.salt, line.reason) == line.commitment)
+    return "";
+  return fmt::format("the reason in line {} was changed", number);
+}
+
+std::string LogRow(const LogLine& line) {
+  if (line.is_damaged) return SpreadsheetLine({std::to_string(line.number), "", "", "", "damaged"}, ',');
+  // A spreadsheet would make a date of "7-12".
+  const auto ids = [](const std::string& text) { return text.empty() ? text : "id " + text; };
+  return SpreadsheetLine(
+      {std::to_string(line.number), TimeText(line.time_ms), line.actor_kind, line.actor, line.act,
+       ids(line.records), std::to_string(RangesIn(line.records).count()), ids(line.successors), line.detail,
+       line.ground, line.reason, IsReasonDestroyed(line) ? "yes" : "", line.approver},
+      ',');
+}
+
+// The signature covers every byte, so nobody can take a reason out and call it destroyed.
+class SignedLines {
+ public:
+  // Returns it with its line end.
+  std::string Add(std::string_view text) {
+    digest_ = Sha256({View(digest_), text});
+    return std::string(text) + "\n";
+  }
+  Bytes Message() const { return Writer().Label(labels::kOfficeLogExport).Fixed(digest_).Take(); }
+
+ private:
+  Digest digest_{};
+};
+
+std::string SignatureLine(ByteView signature) {
+  return Json{{"signature", ToHex(signature)}}.dump();
+}
+
+class ExportReader {
+ public:
+  explicit ExportReader(const std::string& file) : in_(file, std::ios::binary) {}
+  bool is_open() const { return in_.is_open(); }
+  bool IsAtEnd() { return in_.peek() == std::ifstream::traits_type::eof(); }
+  // Empty at the end, and for a line that is too long or has no end.
+  std::string_view Next() {
+    in_.getline(buffer_.data(), static_cast<std::streamsize>(buffer_.size()));
+    return in_.good() ? std::string_view(buffer_.data(), in_.gcount() - 1) : std::string_view();
+  }
+
+ private:
+  std::ifstream in_;
+  std::string buffer_ = std::string(kMaxExportedLineBytes, '\0');
+};
+
+std::string FaultOfLines(ExportReader& in, SignedLines& all, const std::optional<LogHead>& earlier,
+                         ExportedLog& found) {
+  while (true) {
+    if (earlier && earlier->lines == found.head.lines && earlier->hash != found.head.hash)
+      return fmt::format(
+          "its first {} lines are not the earlier ones: the log was rewritten, restored from a "
+          "backup, or is that of another vault",
+          earlier->lines);
+    const std::string_view text = in.Next();
+    const Json json = ParseJson(text);
+    if (!json.is_object()) return fmt::format("it is cut off or unreadable after line {}", found.head.lines);
+    if (json.contains("signature")) {
+      const Bytes signature = FromHex(TextField(json, "signature")).value_or("");
+      if (text != SignatureLine(signature) || !VerifySignature(found.key, all.Message(), signature))
+        return "the signature does not fit: something was changed, or lines were removed at the end";
+      if (!in.IsAtEnd()) return "something was added behind the signature";
+      if (!earlier || earlier->lines <= found.head.lines) return "";
+      return fmt::format(
+          "it has {} lines, and the earlier log had {}: the log was cut off, or restored from a backup",
+          found.head.lines, earlier->lines);
+    }
+    all.Add(text);
+    if (std::string fault = FollowLogLine(LogLineOf(json), found.head); !fault.empty()) return fault;
+  }
+}
+
+}  // namespace
+
+Json LogLineJson(const LogLine& line) {
+  if (line.is_damaged) return {{"line", line.number}, {"damaged", true}};
+  Json json = {{"line", line.number}, {"time", TimeText(line.time_ms)}, {"time_ms", line.time_ms}};
+  for (const auto& [name, text] : kLogFields) json[name] = line.*text;
+  json["count"] = RangesIn(line.records).count();
+  json["reason"] = line.reason;
+  json["reason_destroyed"] = IsReasonDestroyed(line);
+  json["salt"] = ToHex(line.salt);
+  json["commitment"] = ToHex(line.commitment);
+  json["hash"] = ToHex(line.hash);
+  return json;
+}
+
+std::string LogHeadText(const LogHead& head) {
+  return fmt::format("{}:{}", head.lines, ToHex(head.hash));
+}
+
+absl::StatusOr<LogHead> ParseLogHead(const std::string& text) {
+  const size_t colon = text.find(':');
+  const absl::StatusOr<Digest> hash = DigestFromHex(text.substr(colon + 1));
+  uint64_t lines = 0;
+  if (colon != std::string::npos && hash.ok() && absl::SimpleAtoi(text.substr(0, colon), &lines))
+    return LogHead{lines, *hash};
+  return absl::InvalidArgumentError("a head is the number of lines, a colon, and 64 hexadecimal digits");
+}
+
+absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& query) {
+  if (!query.act.empty() && !ActNamed(query.act))
+    return absl::InvalidArgumentError("no act has this name: try revoke");
+  std::vector<uint64_t> versions;
+  if (query.record) {
+    ASSIGN_OR_RETURN(versions, vault.AllVersions(*query.record));
+  }
+  const auto matches = [&](const LogLine& line) {
+    if (line.is_damaged) return true;
+    if (!query.act.empty() && line.act != query.act) return false;
+    if (!query.actor.empty() && !absl::EqualsIgnoreCase(line.actor, query.actor) &&
+        !absl::EqualsIgnoreCase(line.approver, query.actor)) {
+      return false;
+    }
+    const IdRanges records = RangesIn(line.records);
+    return !query.record || std::ranges::any_of(versions, [&](uint64_t id) { return records.Has(id); });
+  };
+  ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
+  std::vector<LogLine> found;
+  uint64_t last = query.before == 0 ? head.lines : std::min(head.lines, query.before - 1);
+  while (last > 0 && found.size() < query.most) {
+    const uint64_t count = std::min(last, kLogLinesAtOnce);
+    ASSIGN_OR_RETURN(std::vector<LogLine> lines, vault.log().Read(last - count + 1, last));
+    for (auto line = lines.rbegin(); line != lines.rend() && found.size() < query.most; ++line) {
+      if (matches(*line)) found.push_back(std::move(*line));
+    }
+    last -= count;
+  }
+  return found;
+}
+
+absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file) {
+  const bool is_table = absl::EndsWithIgnoreCase(file, ".csv");
+  if (files::FileExists(file))
+    return absl::AlreadyExistsError(file + " exists: name another file, and keep earlier exports");
+  ASSIGN_OR_RETURN(files::GrowingFile out, files::GrowingFile::Create(file, 0600));
+  OfficeLog& log = vault.log();
+  RETURN_IF_ERROR(log.Note({Act::kExportLog, {}, is_table ? "csv" : "signed"}));
+  const SigningKey signer = log.Signer();
+  ExportedLog done{signer.public_key()};
+  ASSIGN_OR_RETURN(done.head, log.Head());
+  SignedLines all;
+  RETURN_IF_ERROR(out.Append(
+      is_table ? "\xef\xbb\xbf" + SpreadsheetLine({"line", "time", "actor_kind", "actor", "act", "records",
+                                                   "count", "successors", "detail", "ground", "reason",
+                                                   "reason_destroyed", "approver"},
+                                                  ',')
+               : all.Add(Json{{"format", kLogFormat}, {"key", ToHex(done.key)}}.dump())));
+  LogHead followed{0, ChainStart(done.key)};
+  for (uint64_t first = 1; first <= done.head.lines; first += kLogLinesAtOnce) {
+    ASSIGN_OR_RETURN(const std::vector<LogLine> lines,
+                     log.Read(first, std::min(done.head.lines, first + kLogLinesAtOnce - 1)));
+    std::string text;
+    for (const LogLine& line : lines) {
+      if (done.fault.empty()) done.fault = FollowLogLine(line, followed);
+      text += is_table ? LogRow(line)
+                       : all.Add(LogLineJson(line).dump(-1, ' ', false, Json::error_handler_t::replace));
+    }
+    RETURN_IF_ERROR(out.Append(text));
+  }
+  if (!is_table) RETURN_IF_ERROR(out.Append(SignatureLine(View(signer.Sign(all.Message()))) + "\n"));
+  RETURN_IF_ERROR(out.Finish());
+  return done;
+}
+
+absl::StatusOr<ExportedLog> CheckLogExport(const std::string& file, const std::optional<LogHead>& earlier) {
+  ExportReader in(file);
+  if (!in.is_open()) return files::ErrnoStatus(errno, "opening", file);
+  const std::string_view first = in.Next();
+  const Json header = ParseJson(first);
+  const absl::StatusOr<Digest> key = DigestFromHex(TextField(header, "key"));
+  if (TextField(header, "format") != kLogFormat || !key.ok())
+    return absl::InvalidArgumentError(
+        file + " is no signed export of an office's log; a .csv file cannot be checked");
+  SignedLines all;
+  all.Add(first);
+  ExportedLog found{*key, {0, ChainStart(*key)}};
+  found.fault = FaultOfLines(in, all, earlier, found);
+  return found;
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,48 @@
+#pragma once
+// The log of an office for its auditor: pages of it, exports, and the check of an export (docs/clerks.md).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/json.h"
+#include "office/vault/office_log.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// As an export has it.
+Json LogLineJson(const LogLine& line);
+// "LINES:HASH", to be noted down.
+std::string LogHeadText(const LogHead& head);
+absl::StatusOr<LogHead> ParseLogHead(const std::string& text);
+
+struct LogQuery {
+  std::optional<uint64_t> record{};  // the id of any of its versions
+  std::string actor{};               // or approver
+  std::string act{};
+  uint64_t before = 0;  // only lines with smaller numbers; 0: from the newest
+  size_t most = 50;
+};
+
+// The newest first. Damaged lines match every query.
+absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& query);
+
+struct ExportedLog {
+  PublicKey key{};
+  LogHead head{};
+  std::string fault{};  // the first one; empty: it is sound
+};
+
+// Logs the export, and writes the whole log: signed JSON lines, or a table that cannot be checked if `file` ends in .csv.
+// A damaged log is written, too.
+absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file);
+
+// Needs no vault. With `earlier`, the export must continue the log that had this head. An error: the file cannot be read, or
+// is no export at all.
+absl::StatusOr<ExportedLog> CheckLogExport(const std::string& file, const std::optional<LogHead>& earlier);
+
+}  // namespace symbolon::office

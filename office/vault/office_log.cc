@@ -1,0 +1,187 @@
+#include "office/vault/office_log.h"
+
+#include <optional>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/labels.h"
+#include "base/secret.h"
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+
+namespace symbolon::office {
+namespace {
+
+using Sealed = VaultKey::Sealed;
+
+constexpr size_t kMostRangesInALine = 4096;
+constexpr size_t kReasonSaltBytes = 32;
+
+// In the order of the encoding.
+constexpr std::array kTextsOfALine = {&LogLine::actor_kind, &LogLine::actor,      &LogLine::act,
+                                      &LogLine::records,    &LogLine::successors, &LogLine::detail,
+                                      &LogLine::ground,     &LogLine::approver,   &LogLine::commitment};
+
+Bytes EncodeLogLine(const LogLine& line) {
+  Writer out;
+  out.U64(line.number).U64(line.time_ms);
+  for (const auto text : kTextsOfALine) out.Vec32(line.*text);
+  return out.Take();
+}
+
+// The line and its hash.
+std::optional<LogLine> DecodeLogLine(ByteView bytes) {
+  Reader in(bytes, "line of the log");
+  LogLine line;
+  line.number = in.U64("number");
+  line.time_ms = in.U64("time");
+  for (const auto text : kTextsOfALine) line.*text = in.Vec32("text", 0, bytes.size());
+  line.hash = in.Fixed32("hash");
+  return in.ExpectEnd().ok() ? std::optional(std::move(line)) : std::nullopt;
+}
+
+}  // namespace
+
+Digest ChainStart(const PublicKey& key) {
+  return Sha256(Writer().Label(labels::kOfficeLog).U8(0).Fixed(key).bytes());
+}
+
+Digest ChainNext(const Digest& before, const LogLine& line) {
+  return Sha256(Writer().Label(labels::kOfficeLog).U8(1).Fixed(before).Raw(EncodeLogLine(line)).bytes());
+}
+
+Bytes ReasonCommitment(ByteView salt, std::string_view reason) {
+  return Bytes(View(Sha256(Writer().Label(labels::kOfficeLog).U8(2).Vec32(salt).Raw(reason).bytes())));
+}
+
+absl::Status OfficeLog::Explain(Why why) {
+  RETURN_IF_ERROR(why.Check());
+  why_ = std::move(why);
+  return absl::OkStatus();
+}
+
+absl::Status OfficeLog::CheckMayChange() const {
+  if (actor_.kind != Actor::Kind::kAuditor) return absl::OkStatus();
+  return WithReason(
+      absl::FailedPreconditionError("an auditor reads and exports the log, and does nothing else"),
+      "auditor_only_reads");
+}
+
+// The head is kept apart from the lines. So lines that were cut off leave a gap, which stays.
+absl::StatusOr<LogHead> OfficeLog::Head() {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use("SELECT (SELECT value FROM settings WHERE name = 'log head'), "
+                                 "coalesce(max(line), 0) FROM log"));
+  RETURN_IF_ERROR(get.Step().status());
+  if (get.Blob(0).empty() && get.Integer(1) == 0) return LogHead{0, ChainStart(Signer().public_key())};
+  const Bytes plain = key_.Unseal(Sealed::kLogHead, 0, get.Blob(0)).value_or("");
+  Reader in(plain, "head of the log");
+  const LogHead head{in.U64("lines"), in.Fixed32("hash")};
+  if (in.ExpectEnd().ok() && get.Integer(1) <= head.lines) return head;
+  return absl::DataLossError(
+      database_.file() +
+      ": the head of its log was changed or removed: tell your auditor, and restore a backup");
+}
+
+absl::Status OfficeLog::Write(LogLine& line, LogHead& head) {
+  line.number = ++head.lines;
+  head.hash = ChainNext(head.hash, line);
+  const Bytes sealed = key_.Seal(Sealed::kLogLine, line.number, EncodeLogLine(line).append(View(head.hash)));
+  ASSIGN_OR_RETURN(Statement add, database_.Use("INSERT INTO log VALUES (?, ?)"));
+  RETURN_IF_ERROR(add.Bind(0, line.number).Bind(1, ByteView(sealed)).Run());
+  const Bytes sealed_head = key_.Seal(Sealed::kLogHead, 0, Writer().U64(head.lines).Fixed(head.hash).bytes());
+  ASSIGN_OR_RETURN(Statement set, database_.Use("INSERT OR REPLACE INTO settings VALUES ('log head', ?)"));
+  return set.Bind(0, ByteView(sealed_head)).Run();
+}
+
+// Only while the vault has all of its records: otherwise no erasure would ever destroy it.
+absl::Status OfficeLog::KeepReason(const LogLine& line, const IdRanges& records) {
+  ASSIGN_OR_RETURN(
+      Statement held,
+      database_.Use("SELECT count(*) FROM records WHERE id BETWEEN ? AND ? AND sealed IS NOT NULL"));
+  for (const auto& [first, last] : records.ranges()) {
+    RETURN_IF_ERROR(held.Restart().Bind(0, first).Bind(1, last).Step().status());
+    if (held.Integer(0) != last - first + 1) return absl::OkStatus();
+  }
+  const Bytes sealed = key_.Seal(Sealed::kReason, line.number, line.salt + line.reason);
+  ASSIGN_OR_RETURN(Statement add, database_.Use("INSERT INTO reasons VALUES (?, ?)"));
+  RETURN_IF_ERROR(add.Bind(0, line.number).Bind(1, ByteView(sealed)).Run());
+  return Tie(line.number, records);
+}
+
+absl::StatusOr<uint64_t> OfficeLog::Append(const Deed& deed) {
+  if (deed.act != Act::kExportLog && deed.act != Act::kLogIn) RETURN_IF_ERROR(CheckMayChange());
+  const bool is_explained = deed.is_explained && (MayNeedApproval(deed.act) || deed.act == Act::kSubmit ||
+                                                  deed.act >= Act::kRequest);
+  ASSIGN_OR_RETURN(LogHead head, Head());
+  const uint64_t first = head.lines + 1;
+  for (const IdRanges& part : deed.records.Split(kMostRangesInALine)) {
+    LogLine line{.time_ms = NowMs(),
+                 .actor_kind = std::string(KindName(actor_.kind)),
+                 .actor = actor_.name,
+                 .act = std::string(ActName(deed.act)),
+                 .records = part.Text(),
+                 .successors = deed.successors.Text(),
+                 .detail = deed.detail,
+                 .ground = is_explained ? why_.ground : "",
+                 .approver = is_explained ? approver_ : ""};
+    const bool has_reason = is_explained && !why_.reason.empty() && part.count() > 0;
+    if (has_reason) {
+      line.salt = Secret<kReasonSaltBytes>::Random().view();
+      line.reason = why_.reason;
+      line.commitment = ReasonCommitment(line.salt, line.reason);
+    }
+    RETURN_IF_ERROR(Write(line, head));
+    if (has_reason) RETURN_IF_ERROR(KeepReason(line, deed.records));
+  }
+  return first;
+}
+
+absl::Status OfficeLog::Note(const Deed& deed) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  RETURN_IF_ERROR(Append(deed).status());
+  return transaction.Commit();
+}
+
+absl::Status OfficeLog::Tie(uint64_t line, const IdRanges& records) {
+  ASSIGN_OR_RETURN(Statement add, database_.Use("INSERT OR IGNORE INTO ties VALUES (?, ?, ?)"));
+  for (const auto& [first, last] : records.ranges())
+    RETURN_IF_ERROR(add.Restart().Bind(0, line).Bind(1, first).Bind(2, last).Run());
+  return absl::OkStatus();
+}
+
+absl::Status OfficeLog::DestroyTexts(const IdRanges& records) {
+  for (const auto& [first, last] : records.ranges()) {
+    for (const char* const sql :
+         {"DELETE FROM reasons WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)",
+          "DELETE FROM requests WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)",
+          "DELETE FROM ties WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)"}) {
+      ASSIGN_OR_RETURN(Statement remove, database_.Use(sql));
+      RETURN_IF_ERROR(remove.Bind(0, first).Bind(1, last).Run());
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<LogLine>> OfficeLog::Read(uint64_t first, uint64_t last) {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use("SELECT log.sealed, reasons.sealed FROM log LEFT JOIN reasons "
+                                 "USING (line) WHERE line = ?"));
+  std::vector<LogLine> lines;
+  for (uint64_t number = first; number <= last; ++number) {
+    ASSIGN_OR_RETURN(const bool found, get.Restart().Bind(0, number).Step());
+    std::optional<LogLine> line;
+    if (found) line = DecodeLogLine(key_.Unseal(Sealed::kLogLine, number, get.Blob(0)).value_or(""));
+    if (line && !get.Blob(1).empty()) {
+      const Bytes plain = key_.Unseal(Sealed::kReason, number, get.Blob(1)).value_or("");
+      line->salt = plain.substr(0, kReasonSaltBytes);
+      line->reason = plain.substr(line->salt.size());
+      if (ReasonCommitment(line->salt, line->reason) != line->commitment) line.reset();
+    }
+    lines.push_back(line ? *std::move(line) : LogLine{.number = number, .is_damaged = true});
+  }
+  return lines;
+}
+
+}  // namespace symbolon::office

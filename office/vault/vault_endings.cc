@@ -1,0 +1,154 @@
+// How versions in a vault end: they are revoked, replaced, erased, or their time is over.
+
+#include <map>
+
+#include "base/status_macros.h"
+#include "office/vault/office_log.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+absl::Status Vault::Erase(uint64_t id) {
+  {
+    const absl::StatusOr<HeldRecord> held = Record(id);
+    if (absl::IsNotFound(held.status())) return absl::OkStatus();  // it was erased before
+    RETURN_IF_ERROR(held.status());
+    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM words WHERE word = ? AND record = ?"));
+    for (const Bytes& word : SearchWords(held->record, held->number)) {
+      RETURN_IF_ERROR(remove.Restart().Bind(0, key_.WordHash(word)).Bind(1, id).Run());
+    }
+  }
+  ASSIGN_OR_RETURN(Statement erase, database_->Use("UPDATE records SET sealed = NULL WHERE id = ?"));
+  return erase.Bind(0, id).Run();
+}
+
+// SQLite's write-ahead log would keep what was erased until it is overwritten. Another program that reads at this moment may
+// prevent it; then the next erasure does it.
+absl::Status Vault::EmptyLog() {
+  return database_->Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+}
+
+absl::Status Vault::EraseWithReasons(const std::vector<uint64_t>& ids) {
+  std::vector<uint64_t> all;
+  for (const uint64_t id : ids) {
+    RETURN_IF_ERROR(Erase(id));
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, AllVersions(id));
+    all.insert(all.end(), versions.begin(), versions.end());
+  }
+  return log_->DestroyTexts(IdRanges::Of(std::move(all)));
+}
+
+absl::StatusOr<bool> Vault::SetStanding(uint64_t id, Standing standing) {
+  // What has ended stays ended, and who wants a record erased wants nothing less.
+  ASSIGN_OR_RETURN(
+      Statement set,
+      database_->Use("UPDATE records SET standing = ? WHERE id = ? AND standing < 3 RETURNING id"));
+  return set.Bind(0, static_cast<uint64_t>(standing)).Bind(1, id).Step();
+}
+
+absl::Status Vault::Decide(const std::vector<uint64_t>& ids, Standing standing) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  std::vector<uint64_t> decided;
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const bool is_set, SetStanding(id, standing));
+    if (is_set) decided.push_back(id);
+  }
+  const Act act = standing == Standing::kValid     ? Act::kWithdraw
+                  : standing == Standing::kToErase ? Act::kErase
+                                                   : Act::kRevoke;
+  if (!decided.empty()) RETURN_IF_ERROR(Log({act, IdRanges::Of(decided)}));
+  return transaction.Commit();
+}
+
+absl::Status Vault::Drop(uint64_t id) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(Log({Act::kDrop, IdRanges::Span(id, 1)}));
+  RETURN_IF_ERROR(EraseWithReasons({id}));
+  {
+    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id = ?"));
+    RETURN_IF_ERROR(remove.Bind(0, id).Run());
+  }
+  return transaction.Commit();
+}
+
+absl::Status Vault::EraseEnded(const std::vector<uint64_t>& ids) {
+  if (ids.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(Log({Act::kErase, IdRanges::Of(ids)}));
+  RETURN_IF_ERROR(EraseWithReasons(ids));
+  RETURN_IF_ERROR(transaction.Commit());
+  return EmptyLog();
+}
+
+absl::StatusOr<std::vector<DueChange>> Vault::Due(size_t most) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT old.id, old.standing, new.id FROM records AS old "
+                                                 "LEFT JOIN records AS new ON new.replaces = old.id "
+                                                 "WHERE old.standing IN (1, 2, 3) ORDER BY old.id"));
+  std::vector<DueChange> due;
+  while (due.size() < most) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) break;
+    DueChange change{get.Integer(0), 0, {}};
+    ASSIGN_OR_RETURN(const Version version, Get(change.id));
+    if (!version.attestation) continue;  // on its way
+    change.attestation = *version.attestation;
+    if (version.standing == Standing::kToReplace) {
+      ASSIGN_OR_RETURN(const Version next, Get(get.Integer(2)));
+      if (!next.attestation) continue;
+      change.successor = next.attestation;
+    }
+    due.push_back(change);
+  }
+  return due;
+}
+
+absl::Status Vault::SetDone(const std::vector<DueChange>& changes) {
+  std::map<Standing, std::vector<uint64_t>> ids;
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  for (const DueChange& change : changes) {
+    ASSIGN_OR_RETURN(const Version version, Get(change.id));
+    ids[version.standing].push_back(change.id);
+    ASSIGN_OR_RETURN(Statement end, database_->Use("UPDATE records SET standing = 4 WHERE id = ?"));
+    RETURN_IF_ERROR(end.Bind(0, change.id).Run());
+  }
+  // The others were logged when they were decided.
+  if (ids.contains(Standing::kValid))
+    RETURN_IF_ERROR(Log({Act::kRevoke, IdRanges::Of(ids[Standing::kValid])}));
+  const bool erases = ids.contains(Standing::kToErase) || ids.contains(Standing::kToReplace);
+  RETURN_IF_ERROR(EraseWithReasons(ids[Standing::kToErase]));
+  // The next version has all that is still needed of a record that was replaced. Its reasons go with that one.
+  for (const uint64_t id : ids[Standing::kToReplace]) RETURN_IF_ERROR(Erase(id));
+  RETURN_IF_ERROR(transaction.Commit());
+  return erases ? EmptyLog() : absl::OkStatus();
+}
+
+absl::Status Vault::DestroyOldRequests(uint64_t now_ms) {
+  ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM requests WHERE until <= ?"));
+  return remove.Bind(0, now_ms).Run();
+}
+
+absl::StatusOr<uint64_t> Vault::EraseExpired(uint64_t now_ms) {
+  RETURN_IF_ERROR(DestroyOldRequests(now_ms));
+  std::vector<uint64_t> expired;
+  {
+    ASSIGN_OR_RETURN(
+        Statement get,
+        database_->Use("SELECT id FROM batches JOIN records ON id >= first AND id < first + count "
+                       "WHERE keep_until <= ? AND receipt IS NOT NULL AND sealed IS NOT NULL"));
+    get.Bind(0, now_ms);
+    while (true) {
+      ASSIGN_OR_RETURN(const bool more, get.Step());
+      if (!more) break;
+      expired.push_back(get.Integer(0));
+    }
+  }
+  if (expired.empty()) return 0;
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(Log({Act::kExpire, IdRanges::Of(expired)}));
+  RETURN_IF_ERROR(EraseWithReasons(expired));
+  RETURN_IF_ERROR(transaction.Commit());
+  RETURN_IF_ERROR(EmptyLog());
+  return expired.size();
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,173 @@
+// A vault as a file: its tables, its lock and its backups.
+
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <filesystem>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "files/atomic_file.h"
+#include "office/vault/office_log.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+namespace {
+
+// Records and batches hang together by ids: a batch has the ids from `first` on.
+constexpr char kSchema[] = R"(
+CREATE TABLE settings (name TEXT PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID;
+CREATE TABLE batches (first INTEGER PRIMARY KEY, count INTEGER NOT NULL, time INTEGER NOT NULL, keep_until INTEGER NOT NULL,
+                      entry INTEGER, attestation INTEGER, signed BLOB NOT NULL, body BLOB NOT NULL, receipt BLOB);
+CREATE TABLE records (id INTEGER PRIMARY KEY, number INTEGER NOT NULL, standing INTEGER NOT NULL, replaces INTEGER,
+                      sealed BLOB);
+CREATE INDEX numbers ON records (number);
+CREATE INDEX replacements ON records (replaces) WHERE replaces IS NOT NULL;
+CREATE INDEX due ON records (standing) WHERE standing IN (1, 2, 3);
+CREATE TABLE words (word INTEGER, record INTEGER, PRIMARY KEY (word, record)) WITHOUT ROWID;
+)";
+// `ties` says which records the reason or request of a line is about. `tally` has what the rules count.
+constexpr char kLogSchema[] = R"(
+CREATE TABLE IF NOT EXISTS log (line INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
+CREATE TABLE IF NOT EXISTS reasons (line INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
+CREATE TABLE IF NOT EXISTS requests (line INTEGER PRIMARY KEY, until INTEGER NOT NULL, sealed BLOB NOT NULL);
+CREATE TABLE IF NOT EXISTS ties (line INTEGER, first INTEGER, last INTEGER NOT NULL, PRIMARY KEY (line, first)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS tally (act BLOB NOT NULL, until INTEGER NOT NULL, count INTEGER NOT NULL);
+)";
+// An office without clerks can go back to a release that keeps no log.
+constexpr uint64_t kVaultFormat = 1;
+constexpr uint64_t kFormatWithClerks = 2;
+
+absl::StatusOr<bool> IsNew(Sqlite& database) {
+  ASSIGN_OR_RETURN(Statement version, database.Use("PRAGMA user_version"));
+  RETURN_IF_ERROR(version.Step().status());
+  const uint64_t format = version.Integer(0);
+  if (format <= kFormatWithClerks) return format == 0;
+  return absl::FailedPreconditionError(database.file() +
+                                       " was made by a newer version of this program: use that one");
+}
+
+absl::Status SetLock(Sqlite& database, ByteView locked) {
+  ASSIGN_OR_RETURN(Statement set, database.Use("INSERT OR REPLACE INTO settings VALUES ('key', ?)"));
+  return set.Bind(0, locked).Run();
+}
+
+absl::StatusOr<VaultKey> Make(Sqlite& database, const Opener& opener) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
+  // Another program may have been faster.
+  ASSIGN_OR_RETURN(const bool is_new, IsNew(database));
+  if (is_new) {
+    RETURN_IF_ERROR(database.Execute(kSchema));
+    RETURN_IF_ERROR(database.Execute(fmt::format("PRAGMA user_version = {}", kVaultFormat)));
+    ASSIGN_OR_RETURN(const Bytes locked, VaultKey::New().LockWithFile(opener.key_file));
+    RETURN_IF_ERROR(SetLock(database, locked));
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  ASSIGN_OR_RETURN(Statement get, database.Use("SELECT value FROM settings WHERE name = 'key'"));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return absl::DataLossError(database.file() + " has no key: restore a backup of it");
+  return VaultKey::Unlock(get.Blob(0), opener);
+}
+
+}  // namespace
+
+Vault::Vault(std::unique_ptr<Sqlite> database, VaultKey key)
+    : database_(std::move(database)),
+      key_(std::move(key)),
+      log_(std::make_unique<OfficeLog>(*database_, key_)) {}
+
+Vault::~Vault() = default;
+
+absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& file, const Opener& opener,
+                                                   bool create) {
+  if (!create && !files::FileExists(file)) {
+    return absl::NotFoundError(
+        file +
+        ": there is no vault. Was it lost? Then bring back a backup (symbolon records restore). "
+        "A new office gets one with its first `symbolon publish`");
+  }
+  ASSIGN_OR_RETURN(std::unique_ptr<Sqlite> database, Sqlite::Open(file, create));
+  ASSIGN_OR_RETURN(VaultKey key, Make(*database, opener));
+  std::unique_ptr<Vault> vault(new Vault(std::move(database), std::move(key)));
+  RETURN_IF_ERROR(vault->BeginLog());
+  return vault;
+}
+
+// In a vault from before the log, the first line says which records it knows nothing about.
+absl::Status Vault::BeginLog() {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(database_->Execute(kLogSchema));
+  // With a damaged head the records can still be read.
+  if (const absl::StatusOr<LogHead> head = log_->Head(); head.ok() && head->lines == 0) {
+    ASSIGN_OR_RETURN(const uint64_t next, NextId());
+    RETURN_IF_ERROR(Log({Act::kBeginLog, IdRanges::Span(1, next - 1)}));
+  }
+  return transaction.Commit();
+}
+
+absl::Status Vault::Log(const Deed& deed) {
+  return log_->Append(deed).status();
+}
+
+absl::Status Vault::RequireLogging() {
+  return database_->Execute(fmt::format("PRAGMA user_version = {}", kFormatWithClerks));
+}
+
+absl::StatusOr<Bytes> Vault::SealedSetting(std::string_view name, VaultKey::Sealed what) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT value FROM settings WHERE name = CAST(? AS TEXT)"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, name).Step());
+  if (!found) return Bytes();
+  std::optional<Bytes> plain = key_.Unseal(what, 0, get.Blob(0));
+  if (plain) return *std::move(plain);
+  return absl::DataLossError(
+      fmt::format("{}: its {} was damaged or changed: restore a backup", file(), name));
+}
+
+absl::Status Vault::SetSealedSetting(std::string_view name, VaultKey::Sealed what, ByteView plain) {
+  const Bytes sealed = key_.Seal(what, 0, plain);
+  ASSIGN_OR_RETURN(
+      Statement set,
+      database_->Use(plain.empty() ? "DELETE FROM settings WHERE name = CAST(? AS TEXT)"
+                                   : "INSERT OR REPLACE INTO settings VALUES (CAST(? AS TEXT), ?)"));
+  if (!plain.empty()) set.Bind(1, ByteView(sealed));
+  return set.Bind(0, name).Run();
+}
+
+absl::Status Vault::NoteRestored() {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(database_->Execute("DELETE FROM requests"));
+  RETURN_IF_ERROR(Log({Act::kRestore}));
+  return transaction.Commit();
+}
+
+absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
+  if (files::FileExists(file)) return absl::AlreadyExistsError(file + " exists: name another file");
+  ASSIGN_OR_RETURN(const Bytes locked, key_.LockWithPassphrase(passphrase));
+  const std::string unfinished = file + ".unfinished";
+  RETURN_IF_ERROR(files::WriteFileAtomically(unfinished, "", 0600));  // nobody else may read what comes
+  RETURN_IF_ERROR(log_->Note({Act::kBackUp}));
+  std::string quoted = unfinished;
+  for (size_t i = 0; (i = quoted.find('\'', i)) != std::string::npos; i += 2) quoted.insert(i, 1, '\'');
+  RETURN_IF_ERROR(database_->Execute(fmt::format("VACUUM INTO '{}'", quoted)));
+  {
+    ASSIGN_OR_RETURN(const std::unique_ptr<Sqlite> copy, Sqlite::Open(unfinished, false));
+    RETURN_IF_ERROR(SetLock(*copy, locked));
+    RETURN_IF_ERROR(copy->Execute("PRAGMA journal_mode = DELETE"));  // one file, with all in it
+  }
+  if (std::rename(unfinished.c_str(), file.c_str()) != 0)
+    return files::ErrnoStatus(errno, "renaming", unfinished);
+  return files::SyncDirectory(std::filesystem::absolute(file).parent_path().string());
+}
+
+absl::Status Vault::ChangeLock(ByteView passphrase, const std::string& key_file) {
+  ASSIGN_OR_RETURN(const Bytes locked,
+                   passphrase.empty() ? key_.LockWithFile(key_file) : key_.LockWithPassphrase(passphrase));
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(SetLock(*database_, locked));
+  RETURN_IF_ERROR(Log({Act::kChangeLock, {}, passphrase.empty() ? "key file" : "passphrase"}));
+  RETURN_IF_ERROR(transaction.Commit());
+  return EmptyLog();
+}
+
+}  // namespace symbolon::office

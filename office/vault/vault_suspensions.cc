@@ -1,0 +1,116 @@
+// What a vault knows of suspensions: the office's own, the register's, and those that the ledger has still to be told.
+
+#include <fmt/format.h>
+
+#include "base/status_macros.h"
+#include "office/vault/office_log.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+absl::StatusOr<bool> Vault::IsSuspended(uint64_t attestation) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT 1 FROM settings WHERE name = 'suspended ' || ?"));
+  return get.Bind(0, attestation).Step();
+}
+
+absl::Status Vault::MarkSuspended(uint64_t attestation, bool suspended) {
+  ASSIGN_OR_RETURN(
+      Statement set,
+      database_->Use(suspended ? "INSERT OR REPLACE INTO settings VALUES ('suspended ' || ?, x'')"
+                               : "DELETE FROM settings WHERE name = 'suspended ' || ?"));
+  return set.Bind(0, attestation).Run();
+}
+
+absl::Status Vault::SetSuspended(uint64_t attestation, bool suspended) {
+  ASSIGN_OR_RETURN(const bool was, IsSuspended(attestation));
+  if (was == suspended) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  RETURN_IF_ERROR(MarkSuspended(attestation, suspended));
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, ByAttestation(attestation));
+  Deed deed{suspended ? Act::kSuspend : Act::kReinstate};
+  if (id) {
+    deed.records = IdRanges::Span(*id, 1);
+    // Any later command may be the one that tells the ledger.
+    ASSIGN_OR_RETURN(const bool inherited, InheritsSuspension(*id));
+    if (inherited) deed.detail = "as the version before";
+    deed.is_explained = !inherited;
+  }
+  RETURN_IF_ERROR(Log(deed));
+  return transaction.Commit();
+}
+
+absl::Status Vault::DecideSuspension(const std::vector<uint64_t>& ids, bool suspended) {
+  if (ids.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Version version, Get(id));
+    if (version.attestation) RETURN_IF_ERROR(MarkSuspended(*version.attestation, suspended));
+  }
+  RETURN_IF_ERROR(Log({suspended ? Act::kSuspend : Act::kReinstate, IdRanges::Of(ids)}));
+  return transaction.Commit();
+}
+
+uint64_t Vault::RevokedHash(const identity::RecordType& type, ByteView number) const {
+  return key_.NumberHash(fmt::format("revoked {}:{}", type.name, number));
+}
+
+absl::StatusOr<InRegister> Vault::StandingInRegister(const identity::RecordType& type, ByteView number) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT value FROM settings WHERE name = 'revoked ' || ?"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, RevokedHash(type, number)).Step());
+  return found ? static_cast<InRegister>(get.Integer(0)) : InRegister::kValid;
+}
+
+absl::Status Vault::SetStandingInRegister(const identity::RecordType& type, ByteView number,
+                                          InRegister standing) {
+  const bool valid = standing == InRegister::kValid;
+  ASSIGN_OR_RETURN(Statement set,
+                   database_->Use(valid ? "DELETE FROM settings WHERE name = 'revoked ' || ?"
+                                        : "INSERT OR REPLACE INTO settings VALUES ('revoked ' || ?, ?)"));
+  if (!valid) set.Bind(1, static_cast<uint64_t>(standing));
+  return set.Bind(0, RevokedHash(type, number)).Run();
+}
+
+absl::Status Vault::InheritSuspension(uint64_t id, uint64_t replaced) {
+  ASSIGN_OR_RETURN(const Version before, Get(replaced));
+  if (!before.attestation) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool suspended, IsSuspended(*before.attestation));
+  if (!suspended) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Statement set,
+                   database_->Use("INSERT OR REPLACE INTO settings VALUES ('stays suspended ' || ?1, ?1)"));
+  return set.Bind(0, id).Run();
+}
+
+absl::StatusOr<bool> Vault::InheritsSuspension(uint64_t id) {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT 1 FROM settings WHERE name = 'stays suspended ' || ?"));
+  return get.Bind(0, id).Step();
+}
+
+absl::StatusOr<std::optional<AttestedBatch>> Vault::NextToSuspend() {
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_->Use(
+          "SELECT first, count, attestation FROM settings JOIN batches ON first = value "
+          "WHERE name GLOB 'to suspend *' AND receipt IS NOT NULL UNION ALL "
+          "SELECT value, 1, attestation + value - first FROM settings JOIN batches ON value >= first AND "
+          "value < first + count WHERE name GLOB 'stays suspended *' AND receipt IS NOT NULL"));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return std::nullopt;
+  return AttestedBatch{get.Integer(0), static_cast<uint32_t>(get.Integer(1)), get.Integer(2)};
+}
+
+absl::StatusOr<bool> Vault::IsToSuspend(uint64_t first) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT 1 FROM settings WHERE name = 'to suspend ' || ?"));
+  return get.Bind(0, first).Step();
+}
+
+absl::Status Vault::SetToSuspend(uint64_t first, bool due) {
+  ASSIGN_OR_RETURN(
+      Statement set,
+      database_->Use(
+          due ? "INSERT OR REPLACE INTO settings VALUES ('to suspend ' || ?1, ?1)"
+              : "DELETE FROM settings WHERE name IN ('to suspend ' || ?1, 'stays suspended ' || ?1)"));
+  return set.Bind(0, first).Run();
+}
+
+}  // namespace symbolon::office
