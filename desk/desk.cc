@@ -4,10 +4,14 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <map>
+#include <mutex>
 
+#include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/files.h"
 #include "client/profile.h"
 #include "desk/file_folder.h"
 #include "desk/pages.h"
@@ -19,6 +23,7 @@
 #include "office/certificate/subdivision.h"
 #include "office/certificate/words.h"
 #include "office/publish/provinces.h"
+#include "office/vault/sessions.h"
 
 namespace symbolon::desk {
 namespace {
@@ -27,6 +32,7 @@ namespace {
 constexpr int kThreads = 16;
 constexpr size_t kMaxFile = 512 << 20;
 constexpr size_t kMaxPem = 64 << 10;
+constexpr size_t kMaxLogin = 8 << 10;
 constexpr size_t kMaxLanguage = 8;
 constexpr int kMinutesBetweenTrust = 60;
 constexpr char kHello[] = "/hello/";
@@ -90,7 +96,8 @@ absl::StatusOr<Json> Provinces(const Json& asked) {
 }
 
 http::Response Refuse(const absl::Status& status) {
-  return Say(absl::IsPermissionDenied(status) ? 403 : 400, {{"error", std::string(status.message())}});
+  return Say(absl::IsPermissionDenied(status) || absl::IsUnauthenticated(status) ? 403 : 400,
+             {{"error", std::string(status.message())}, {"reason", ReasonOf(status)}});
 }
 
 http::Response Say(const absl::StatusOr<Json>& answer) {
@@ -112,9 +119,11 @@ class LocalDesk final : public Desk {
         language_file_(options.profile + ".language"),
         profile_(std::move(profile)),
         files_(std::move(files)),
+        sessions_(profile_.role == "registrar" ? profile_.vault_file : "", profile_.vault_file + ".key"),
         jobs_(std::move(run)) {}
 
   absl::Status Listen(const DeskOptions& options) {
+    if (options.unlock || sessions_.AreNeeded()) RETURN_IF_ERROR(sessions_.Unlock(options.ask_passphrase));
     http::Options http{.listen_address = options.listen.empty() ? OwnAddress() : options.listen,
                        .every_minute = [this] { EveryMinute(); },
                        .on_post = [this](const http::Post& post) { return AnswerAnything(post); },
@@ -142,6 +151,7 @@ class LocalDesk final : public Desk {
         0600);
   }
 
+  bool asks_for_login() override { return sessions_.AreNeeded(); }
   std::string address() const override { return address_; }
   std::string door() const override { return files_.path() + "/.door.html"; }
 
@@ -168,16 +178,36 @@ class LocalDesk final : public Desk {
   // A trust list for days without a network.
   void EveryMinute() {
     if (minutes_++ % kMinutesBetweenTrust == 0) {
-      jobs_.Start({"member", "trust", "--profile", profile_file_, "--out", trust_file_}, "trust");
+      jobs_.Start({}, {"member", "trust", "--profile", profile_file_, "--out", trust_file_}, "trust");
     }
     jobs_.Forget();
     files_.Forget();
+    const std::lock_guard lock(folders_mutex_);
+    for (const auto& [stamp, folder] : folders_) folder.Forget();
   }
 
+  // "Bearer KEY", or "Bearer KEY.TOKEN".
   bool HasKey(std::string_view authorization) const {
     const std::string expected = "Bearer " + key_;
-    return authorization.size() == expected.size() &&
-           sodium_memcmp(authorization.data(), expected.data(), expected.size()) == 0;
+    const std::string_view given = authorization.substr(0, authorization.find('.'));
+    return given.size() == expected.size() &&
+           sodium_memcmp(given.data(), expected.data(), expected.size()) == 0;
+  }
+
+  static std::string_view TokenOf(const http::Post& post) {
+    const size_t dot = post.authorization.find('.');
+    return dot == std::string_view::npos ? "" : post.authorization.substr(dot + 1);
+  }
+
+  // Each clerk has one, so no name leads to another's file.
+  absl::StatusOr<const FileFolder*> FolderOf(const office::DeskUser& user) {
+    if (user.actor.stamp.empty()) return &files_;
+    const std::lock_guard lock(folders_mutex_);
+    if (!folders_.contains(user.actor.stamp)) {
+      ASSIGN_OR_RETURN(FileFolder made, FileFolder::Make());
+      folders_.emplace(user.actor.stamp, std::move(made));
+    }
+    return &folders_.at(user.actor.stamp);
   }
 
   // The JSON library throws when a value has another type than expected.
@@ -190,25 +220,56 @@ class LocalDesk final : public Desk {
   }
 
   http::Response Answer(const http::Post& post) {
-    if (post.path == "/api/about") return Say(200, About());
-    if (post.path == "/api/jobs") return Say(200, jobs_.List());
-    if (post.path.starts_with("/api/file/")) return Keep(post.path.substr(10), post.body);
+    if (post.path == "/api/about") return Say(About(TokenOf(post)));
+    if (post.path == "/api/login") return Say(LogIn(post.body));
+    if (post.path == "/api/language") return Remember(ParseJson(post.body).value("language", ""));
+    if (post.path == "/api/logout") {
+      sessions_.LogOut(TokenOf(post));
+      return Say(200, Json::object());
+    }
+    const absl::StatusOr<office::DeskUser> user =
+        sessions_.UserOf(TokenOf(post), NowMs(), /*is_at_work=*/true);
+    if (!user.ok()) return Refuse(user.status());
+    const absl::StatusOr<const FileFolder*> folder = FolderOf(*user);
+    return folder.ok() ? AnswerUser(post, *user, **folder) : Refuse(folder.status());
+  }
+
+  http::Response AnswerUser(const http::Post& post, const office::DeskUser& user, const FileFolder& folder) {
+    if (post.path == "/api/jobs") return Say(200, jobs_.List(user));
+    if (post.path.starts_with("/api/file/")) return Keep(folder, post.path.substr(10), post.body);
     const Json asked = ParseJson(post.body);
     if (!asked.is_object()) return Refuse(absl::InvalidArgumentError("a JSON object is expected"));
-    if (post.path == "/api/run") return Run(asked);
-    if (post.path == "/api/job") return WaitFor(asked);
-    if (post.path == "/api/read") return Read(asked);
-    if (post.path == "/api/language") return Remember(asked.value("language", ""));
+    if (post.path == "/api/run") return Run(user, folder, asked);
+    if (post.path == "/api/job") return WaitFor(user, asked);
+    if (post.path == "/api/read") return Read(folder, asked);
     if (post.path == "/api/words") return Say(Words(asked));
     if (post.path == "/api/provinces") return Say(Provinces(asked));
     return Say(404, {{"error", "there is no such service"}});
   }
 
-  Json About() const {
-    return {{"agency", profile_.agency},
-            {"role", profile_.role},
-            {"issues_documents", !profile_.status_lists_url.empty()},
-            {"trust", files::FileExists(trust_file_)}};
+  // Pages ask this to see whether their session has ended, so it does not prolong it.
+  absl::StatusOr<Json> About(std::string_view token) {
+    const absl::StatusOr<office::DeskUser> user = sessions_.UserOf(token, NowMs(), /*is_at_work=*/false);
+    if (!absl::IsUnauthenticated(user.status())) RETURN_IF_ERROR(user.status());
+    Json about = {{"agency", profile_.agency},
+                  {"role", profile_.role},
+                  {"issues_documents", !profile_.status_lists_url.empty()},
+                  {"trust", files::FileExists(trust_file_)},
+                  {"login_needed", !user.ok()}};
+    if (user.ok() && !user->actor.name.empty())
+      about["user"] = {{"name", user->actor.name}, {"role", KindName(user->actor.kind)}};
+    return about;
+  }
+
+  // {"name", "passphrase"}
+  absl::StatusOr<Json> LogIn(ByteView body) {
+    if (!sessions_.AreNeeded()) return absl::FailedPreconditionError("this desk has no log-ins");
+    if (body.size() > kMaxLogin) return absl::InvalidArgumentError("the name or the passphrase is too long");
+    const Json asked = ParseJson(body);
+    std::string passphrase = asked.value("passphrase", "");
+    const WipeOnExit wipe(passphrase);
+    ASSIGN_OR_RETURN(const std::string token, sessions_.LogIn(asked.value("name", ""), passphrase, NowMs()));
+    return Json{{"token", token}};
   }
 
   // For the next desk with this profile.
@@ -220,33 +281,34 @@ class LocalDesk final : public Desk {
   }
 
   // Gives the file a name that no other has; what was sent as "births.csv" still ends in .csv.
-  http::Response Keep(std::string_view ending, ByteView body) {
+  static http::Response Keep(const FileFolder& folder, std::string_view ending, ByteView body) {
     const std::string name = fmt::format("{}.{}", RandomName(8), ending);
-    const absl::StatusOr<std::string> path = PathOf(files_.path(), name);
+    const absl::StatusOr<std::string> path = PathOf(folder.path(), name);
     if (!path.ok()) return Refuse(path.status());
     const absl::Status kept = files::WriteFileAtomically(*path, body, 0600);
     return kept.ok() ? Say(200, {{"file", name}}) : Refuse(kept);
   }
 
-  http::Response Read(const Json& asked) {
-    const absl::StatusOr<std::string> path = PathOf(files_.path(), asked.value("file", Json()));
+  static http::Response Read(const FileFolder& folder, const Json& asked) {
+    const absl::StatusOr<std::string> path = PathOf(folder.path(), asked.value("file", Json()));
     if (!path.ok()) return Refuse(path.status());
     absl::StatusOr<Bytes> contents = files::ReadWholeFile(*path, kMaxFile);
     if (!contents.ok()) return Say(404, {{"error", "this file is gone: make it again"}});
     return {.type = "application/octet-stream", .body = *std::move(contents)};
   }
 
-  http::Response Run(const Json& asked) {
-    auto arguments = ArgumentsOf(asked, {profile_.role, profile_file_, trust_file_, files_.path()});
+  http::Response Run(const office::DeskUser& user, const FileFolder& folder, const Json& asked) {
+    const std::string_view login = user.actor.name.empty() ? "" : KindName(user.actor.kind);
+    auto arguments = ArgumentsOf(asked, {profile_.role, profile_file_, trust_file_, folder.path(), login});
     if (!arguments.ok()) return Refuse(arguments.status());
-    files_.Use(*arguments);
-    const uint64_t job = jobs_.Start(*std::move(arguments), asked.value("about", Json()));
+    folder.Use(*arguments);
+    const uint64_t job = jobs_.Start(user, *std::move(arguments), asked.value("about", Json()));
     if (job == 0) return Say(503, {{"error", "the desk is busy: try again in a moment"}});
-    return Say(200, jobs_.Wait(job, 0));
+    return Say(200, jobs_.Wait(user, job, 0));
   }
 
-  http::Response WaitFor(const Json& asked) {
-    const Json job = jobs_.Wait(asked.value("job", uint64_t{0}), asked.value("seen", uint64_t{0}));
+  http::Response WaitFor(const office::DeskUser& user, const Json& asked) {
+    const Json job = jobs_.Wait(user, asked.value("job", uint64_t{0}), asked.value("seen", uint64_t{0}));
     return job.is_null() ? Say(404, {{"error", "this work is no longer known"}}) : Say(200, job);
   }
 
@@ -258,6 +320,9 @@ class LocalDesk final : public Desk {
   const std::string key_ = RandomName(16);
   std::string address_;
   std::atomic<int> minutes_ = 0;
+  std::mutex folders_mutex_;
+  std::map<std::string, FileFolder> folders_;  // by the clerk's stamp
+  office::Sessions sessions_;
   Jobs jobs_;
   std::unique_ptr<http::Server> server_;  // the first to end
 };

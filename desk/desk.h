@@ -5,6 +5,8 @@
 // Everything that the pages ask for needs the key in the first address. The browser keeps it for this address and port alone,
 // and sends it in a header. Before that, the desk has to show that it knows the key, too. So pages of others, and other users of
 // the machine, get nothing, also when the desk has ended.
+//
+// If the vault has clerks, the header also has the token of a log-in. That alone says who acts.
 
 #include <absl/status/statusor.h>
 
@@ -21,12 +23,16 @@ struct DeskOptions {
   // PEM files, for other machines of the office.
   std::string certificate_file;
   std::string private_key_file;
+  // Of the vault. Asked at the start if it has clerks, or with `unlock`.
+  std::function<absl::StatusOr<std::string>()> ask_passphrase;
+  bool unlock = false;
 };
 
 class Desk {
  public:
   static absl::StatusOr<std::unique_ptr<Desk>> Start(const DeskOptions& options, RunCommand run);
   virtual ~Desk() = default;  // deletes the files that pages have sent or asked for
+  virtual bool asks_for_login() = 0;
   // With the key.
   virtual std::string address() const = 0;
   // A file that only this user can read, and that sends a browser to the address. A command line can be read by others.

@@ -20,15 +20,16 @@ Jobs::~Jobs() {
   }
 }
 
-uint64_t Jobs::Start(std::vector<std::string> arguments, Json about) {
+uint64_t Jobs::Start(const office::DeskUser& user, std::vector<std::string> arguments, Json about) {
   const std::lock_guard lock(mutex_);
   const auto running = std::ranges::count_if(jobs_, [](const Job& job) { return !job.exit_code; });
   if (static_cast<size_t>(running) >= kMostAtOnce) return 0;
   Job& job = jobs_.emplace_back();
   job.number = ++last_;
+  job.owner = user.actor.stamp;
   job.about = std::move(about);
-  job.thread = std::thread([this, &job, arguments = std::move(arguments)] {
-    const int code = run_(arguments, [&](const Json& object) {
+  job.thread = std::thread([this, &job, user, arguments = std::move(arguments)] {
+    const int code = run_(arguments, user, [&](const Json& object) {
       const std::lock_guard inner(mutex_);
       if (object.contains("progress")) {
         job.progress = object["progress"];
@@ -55,10 +56,10 @@ Json Jobs::Describe(const Job& job) {
           {"total", job.total}};
 }
 
-Json Jobs::Wait(uint64_t number, uint64_t seen) {
+Json Jobs::Wait(const office::DeskUser& user, uint64_t number, uint64_t seen) {
   std::unique_lock lock(mutex_);
   const auto job = std::ranges::find(jobs_, number, &Job::number);
-  if (job == jobs_.end()) return nullptr;
+  if (job == jobs_.end() || job->owner != user.actor.stamp) return nullptr;
   // Only jobs that have ended are forgotten, and not before a while.
   changed_.wait_for(lock, kWait, [&] { return job->exit_code || job->progress > seen; });
   Json found = Describe(*job);
@@ -70,10 +71,12 @@ Json Jobs::Wait(uint64_t number, uint64_t seen) {
   return found;
 }
 
-Json Jobs::List() {
+Json Jobs::List(const office::DeskUser& user) {
   const std::lock_guard lock(mutex_);
   Json all = Json::array();
-  for (const Job& job : jobs_) all.push_back(Describe(job));
+  for (const Job& job : jobs_) {
+    if (job.owner == user.actor.stamp) all.push_back(Describe(job));
+  }
   return all;
 }
 

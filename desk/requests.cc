@@ -28,12 +28,13 @@ struct Command {
   std::string_view roles;      // "verifier or registrar"; empty: all
   Takes words = Takes::kFlag;  // kFlag: it has none
   std::vector<Option> options;
+  std::string_view login{};  // the only one that may run it; empty: all but an auditor's
 };
 
 const std::vector<Command>& Commands() {
   constexpr Takes kFlag = Takes::kFlag, kText = Takes::kText, kFile = Takes::kFile;
   constexpr Option kPassphrase{"passphrase-file", kFile}, kAttestation{"attestation"}, kType{"type"},
-      kYes{"yes", kFlag}, kOut{"out", kFile};
+      kYes{"yes", kFlag}, kOut{"out", kFile}, kReason{"reason"}, kGround{"ground"};
   static const std::vector<Command> commands = {
       {"verify",
        "",
@@ -69,16 +70,25 @@ const std::vector<Command>& Commands() {
        "registrar",
        kText,
        {kAttestation, kType, kOut, {"as"}, {"holder-key"}, kPassphrase}},
-      {"records correct", "registrar", kText, {kAttestation, kType, {"set"}, kYes, kPassphrase}},
-      {"records reissue", "registrar", kText, {kAttestation, kType, kYes, kPassphrase}},
-      {"records suspend", "registrar", kText, {kAttestation, kType, kYes, kPassphrase}},
-      {"records reinstate", "registrar", kText, {kAttestation, kType, kYes, kPassphrase}},
-      {"records revoke", "registrar", kText, {kAttestation, kType, kYes, kPassphrase}},
-      {"records erase", "registrar", kText, {kAttestation, kType, kYes, kPassphrase}},
+      {"records correct",
+       "registrar",
+       kText,
+       {kAttestation, kType, {"set"}, kYes, kReason, kGround, kPassphrase}},
+      {"records reissue", "registrar", kText, {kAttestation, kType, kYes, kReason, kGround, kPassphrase}},
+      {"records suspend", "registrar", kText, {kAttestation, kType, kYes, kReason, kGround, kPassphrase}},
+      {"records reinstate", "registrar", kText, {kAttestation, kType, kYes, kReason, kGround, kPassphrase}},
+      {"records revoke", "registrar", kText, {kAttestation, kType, kYes, kReason, kGround, kPassphrase}},
+      {"records erase", "registrar", kText, {kAttestation, kType, kYes, kReason, kGround, kPassphrase}},
       {"records certificate",
        "registrar",
        kText,
        {{"published"}, kAttestation, {"language"}, {"check-at"}, kOut, kPassphrase}},
+      {"clerk requests", "registrar", kFlag, {}, "clerk"},
+      {"clerk approve", "registrar", kText, {kYes}, "clerk"},
+      {"clerk reject", "registrar", kText, {}, "clerk"},
+      {"log show", "registrar", kFlag, {{"id"}, {"actor"}, {"act"}, {"before"}}, "auditor"},
+      {"log export", "registrar", kFlag, {kOut}, "auditor"},
+      {"log check", "registrar", kFile, {{"since", kFile}}, "auditor"},
       {"lookup", "verifier or registrar", kText, {{"issuer"}, kType, {"by"}, {"purpose"}}},
       {"status", "", kText, {}},
       {"audit", "auditor", kFlag, {{"since", kFile}, {"report", kFile}, {"number"}}},
@@ -128,6 +138,11 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
     return absl::PermissionDeniedError(fmt::format(
         "this needs the profile of a {}, and yours is that of a {}", command->roles, request.role));
   }
+  if (request.login == "auditor" && command->login != request.login)
+    return absl::PermissionDeniedError("an auditor reads and exports the log, and does nothing else");
+  if (!command->login.empty() && command->login != request.login)
+    return absl::PermissionDeniedError(
+        fmt::format("this needs the log-in of the office's {}", command->login));
   std::vector<std::string> arguments;
   for (size_t at = 0; at < name.size();) {
     const size_t end = std::min(name.find(' ', at), name.size());
@@ -136,8 +151,9 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
   }
   const Json options = asked.value("options", Json::object());
   const bool offline_check = name == "verify" && options.contains("offline");
-  arguments.push_back(offline_check ? fmt::format("--trust={}", request.trust)
-                                    : fmt::format("--profile={}", request.profile));
+  if (offline_check) arguments.push_back(fmt::format("--trust={}", request.trust));
+  if (!offline_check && name != "log check")
+    arguments.push_back(fmt::format("--profile={}", request.profile));
   if (name == "verify" && options.contains("sod")) {
     const std::filesystem::path csca = std::filesystem::path(request.profile).parent_path() / "csca";
     std::error_code error;

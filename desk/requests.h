@@ -16,6 +16,7 @@ struct Request {
   std::string_view profile;      // its file
   std::string_view trust;        // the trust list that was kept for days without a network
   std::string_view file_folder;  // where the pages' files are
+  std::string_view login;        // "clerk" or "auditor"; empty at a desk without log-ins
 };
 
 // {"command": "records find", "words": ["Somchai"], "options": {"type": "birth", "yes": true}} as arguments of the program.

@@ -10,12 +10,14 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
+#include "cli/passphrase.h"
 
 namespace symbolon::cli {
 namespace {
 
 struct DeskArguments {
   desk::DeskOptions desk;
+  std::string passphrase_file;
   bool stay_closed = false;
 };
 
@@ -35,12 +37,18 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   KeptChecker kept;
-  const auto run = [&kept](std::vector<std::string> arguments, const std::function<void(const Json&)>& take) {
-    return RunProgram(std::move(arguments), {.take = take, .kept_checker = &kept});
+  const auto run = [&kept](std::vector<std::string> arguments, const office::DeskUser& user,
+                           const std::function<void(const Json&)>& take) {
+    return RunProgram(std::move(arguments), {.take = take, .kept_checker = &kept, .desk_user = &user});
   };
-  ASSIGN_OR_RETURN(const std::unique_ptr<desk::Desk> desk, desk::Desk::Start(o.desk, run));
+  desk::DeskOptions options = o.desk;
+  options.unlock = !o.passphrase_file.empty();
+  options.ask_passphrase = [&] { return AskPassphrase(console, "vault", o.passphrase_file); };
+  ASSIGN_OR_RETURN(const std::unique_ptr<desk::Desk> desk, desk::Desk::Start(options, run));
   console.Good("the desk is open at " + desk->address());
-  console.Line("  Whoever has this address can do what you can do. Ctrl-C closes the desk.");
+  console.Line(desk->asks_for_login()
+                   ? "  Each clerk needs this address and a log-in. Ctrl-C closes the desk."
+                   : "  Whoever has this address can do what you can do. Ctrl-C closes the desk.");
   console.Object({{"ok", true}, {"address", desk->address()}});
   if (!o.stay_closed) OpenBrowser(desk->door());
   int signal = 0;
@@ -63,6 +71,8 @@ void AddDesk(CLI::App& app, Context& context) {
   auto* key = desk->add_option("--private-key", o->desk.private_key_file, "Its private key (PEM)");
   certificate->needs(key);
   key->needs(certificate);
+  desk->add_option("--passphrase-file", o->passphrase_file,
+                   "File whose first line is the vault's passphrase, so that no page asks for it");
   desk->add_flag("--no-browser", o->stay_closed, "Only print the URL");
   OnRun(desk, context, [=](const Console& console) { return Serve(console, *o); });
 }

@@ -1,10 +1,13 @@
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { about, type About, DeskError, remember } from './desk';
+import { about, type About, beginAnew, DeskError, logOut, remember } from './desk';
+import { Approvals } from './pages/approvals';
 import { Check } from './pages/check';
 import { Journal } from './pages/journal';
 import { Ledger } from './pages/ledger';
 import { List } from './pages/list';
+import { Log } from './pages/log';
+import { Login } from './pages/login';
 import { Lookup } from './pages/lookup';
 import { Network } from './pages/network';
 import { Show } from './pages/show';
@@ -13,9 +16,19 @@ import { Register } from './pages/register';
 import { Trouble } from './parts/trouble';
 import { choose, type Key, language, LANGUAGES, t } from './words';
 
+// Those of profiles, and of log-ins. A clerk has the profile's role, too.
+type Role = About['role'] | 'clerk' | 'office_auditor';
+
+function rolesOf({ role, login_needed, user }: About): Role[] {
+  if (login_needed) return [];
+  return !user ? [role] : user.role === 'clerk' ? [role, 'clerk'] : ['office_auditor'];
+}
+
+const LOOK_AT_SESSION_MS = 20_000;
+
 interface Page {
   name: string;
-  roles: About['role'][];
+  roles: Role[];
   Content: (props: { about: About }) => preact.JSX.Element;
 }
 
@@ -26,6 +39,8 @@ const PAGES: Page[] = [
   { name: 'network', roles: ['operator'], Content: Network },
   { name: 'register', roles: ['registrar'], Content: Register },
   { name: 'records', roles: ['registrar'], Content: Records },
+  { name: 'approvals', roles: ['clerk'], Content: Approvals },
+  { name: 'log', roles: ['office_auditor'], Content: Log },
   { name: 'check', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Check },
   { name: 'lookup', roles: ['verifier', 'registrar'], Content: Lookup },
   { name: 'list', roles: ['verifier', 'registrar', 'auditor'], Content: List },
@@ -46,7 +61,15 @@ function Desk() {
     return () => removeEventListener('hashchange', follow);
   }, []);
 
-  const pages = PAGES.filter((page) => me && page.roles.includes(me.role));
+  // A screen that was left alone shows no record after its session has ended.
+  useEffect(() => {
+    if (!me?.user) return;
+    const look = () => about().then((now) => now.login_needed && beginAnew(), () => {}); // the desk may be closed
+    const timer = setInterval(look, LOOK_AT_SESSION_MS);
+    return () => clearInterval(timer);
+  }, [me]);
+
+  const pages = PAGES.filter((page) => me && rolesOf(me).some((role) => page.roles.includes(role)));
   const page = pages.find(({ name }) => name === shown) ?? pages[0];
   useEffect(() => {
     if (!page) return;
@@ -69,6 +92,14 @@ function Desk() {
             </a>
           ))}
         </nav>
+        {me?.user && (
+          <span class="user">
+            <bdi>{me.user.name}</bdi>
+            <button type="button" onClick={() => logOut().catch(() => {})}>
+              {t('login.out')}
+            </button>
+          </span>
+        )}
         <select
           aria-label={t('language')}
           value={language}
@@ -87,6 +118,7 @@ function Desk() {
       </header>
       <main id="main" tabIndex={-1}>
         {error && <Trouble error={error} />}
+        {me?.login_needed && <Login onDone={() => about().then(setMe)} />}
         {me && page && <page.Content about={me} key={page.name} />}
       </main>
     </>

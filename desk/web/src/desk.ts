@@ -8,6 +8,9 @@ export interface About {
   role: 'registrar' | 'verifier' | 'auditor' | 'operator';
   issues_documents: boolean;
   trust: boolean;
+  login_needed: boolean;
+  /** Who is logged in, in an office that has clerks. */
+  user?: { name: string; role: 'clerk' | 'auditor' };
 }
 
 export interface Job {
@@ -35,6 +38,7 @@ export class DeskError extends Error {
 export const isAway = (error: Error) => ['UNAVAILABLE', 'DEADLINE_EXCEEDED'].includes((error as DeskError).code);
 
 const KEY = 'key';
+const SESSION = 'session'; // ends with the tab
 const toHex = (bytes: Uint8Array) => Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
 const randomName = (bytes: number) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
 
@@ -62,13 +66,22 @@ async function post(path: string, body: BodyInit): Promise<Response> {
     const key = localStorage.getItem(KEY);
     if (!key) throw new DeskError('desk_locked', 'locked');
     if (!(await isDesk(key))) throw new DeskError('desk_closed', 'closed');
-    response = await fetch('/api/' + path, { method: 'POST', headers: { Authorization: 'Bearer ' + key }, body });
+    const session = sessionStorage.getItem(SESSION);
+    response = await fetch('/api/' + path, { method: 'POST', headers: { Authorization: `Bearer ${key}${session ? '.' + session : ''}` }, body });
   } catch (error) {
     throw error instanceof DeskError ? error : new DeskError('desk_closed', 'closed');
   }
   if (response.status === 401) throw new DeskError('desk_locked', 'locked');
-  if (!response.ok) throw new DeskError((await response.json()).error);
-  return response;
+  if (response.ok) return response;
+  const { error, reason } = await response.json();
+  if (reason === 'login_needed') beginAnew();
+  throw new DeskError(error, '', reason);
+}
+
+/** Nothing that one clerk has seen stays in the page for the next. */
+export function beginAnew(): void {
+  sessionStorage.clear();
+  location.reload();
 }
 
 async function ask<T>(path: string, body: Json = {}): Promise<T> {
@@ -76,6 +89,10 @@ async function ask<T>(path: string, body: Json = {}): Promise<T> {
 }
 
 export const about = () => ask<About>('about');
+export async function logIn(name: string, passphrase: string): Promise<void> {
+  sessionStorage.setItem(SESSION, (await ask<{ token: string }>('login', { name, passphrase })).token);
+}
+export const logOut = () => ask<Json>('logout').finally(beginAnew);
 export const jobs = () => ask<Job[]>('jobs');
 /** For the next desk, too, which has another address. */
 export const remember = (language: string) => ask<Json>('language', { language });

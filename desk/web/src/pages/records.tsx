@@ -1,5 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { type About, DeskError, type Json, newFile, read, saveAs } from '../desk';
+import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
 import { numberOf, shown, typedIn, whose } from '../parts/catalogue';
 import { CorrectForm } from '../parts/correct_form';
@@ -8,6 +9,7 @@ import { Print } from '../parts/print';
 import { Heading } from '../parts/heading';
 import { Trouble } from '../parts/trouble';
 import { Passphrase, runWithVault } from '../parts/vault';
+import { AskWhy, optionsOf, type Why } from '../parts/why';
 import { day, type Key, t, word } from '../words';
 
 /** As `records find` gives it. */
@@ -24,6 +26,7 @@ interface Found {
 
 type Change = 'correct' | 'reissue' | 'suspend' | 'reinstate' | 'revoke' | 'erase';
 const FINAL: Change[] = ['revoke', 'erase'];
+const REPLACING: Change[] = ['correct', 'reissue'];
 
 const last = ({ objects }: { objects: Json[] }) => objects[objects.length - 1];
 /** With the number as the office writes it, also among the attributes. */
@@ -99,11 +102,13 @@ interface ConfirmProps {
   change: Change;
   corrected: Record<string, string>;
   busy: boolean;
-  onYes: () => void;
+  asksWhy: boolean;
+  onYes: (why: Why) => void;
   onBack: () => void;
 }
 /** Whose record it is, and what will happen. */
-function Confirm({ record, change, corrected, busy, onYes, onBack }: ConfirmProps) {
+function Confirm({ record, change, corrected, busy, asksWhy, onYes, onBack }: ConfirmProps) {
+  const [why, setWhy] = useState<Why>({});
   const { record_type: type, attributes } = record;
   return (
     <section>
@@ -113,8 +118,10 @@ function Confirm({ record, change, corrected, busy, onYes, onBack }: ConfirmProp
       <p>{[word('type', type), record.number].join(' · ')}</p>
       {change === 'correct' && <Differences type={type} before={attributes} after={{ ...attributes, ...corrected }} />}
       <p>{t(`records.${change}_what` as Key)}</p>
+      {record.status === 'suspended' && REPLACING.includes(change) && <p>{t('records.stays_suspended')}</p>}
+      {asksWhy && <AskWhy why={why} onChange={setWhy} />}
       <div class="choices">
-        <button type="button" class={FINAL.includes(change) ? 'danger' : undefined} disabled={busy} onClick={onYes}>
+        <button type="button" class={FINAL.includes(change) ? 'danger' : undefined} disabled={busy} onClick={() => onYes(why)}>
           {t(`records.${change}_yes` as Key)}
         </button>
         <button type="button" class="quiet" onClick={onBack}>
@@ -140,11 +147,12 @@ function Details({ about, record, onAsk, onSave, done }: DetailsProps) {
     </button>
   );
   const valid = record.standing === 'published' && record.status !== 'revoked';
+  const staysSuspended = done && REPLACING.includes(done) && record.status === 'suspended';
   const isForHolder = record.record_type !== 'death';
   return (
     <>
       <section>
-        {done && <p role="status">{t(`records.${done}_done` as Key)}</p>}
+        {done && <p role="status">{t(staysSuspended ? 'records.stays_suspended' : (`records.${done}_done` as Key))}</p>}
         <Heading of={record} dir="auto">
           {whose(record.attributes)}
         </Heading>
@@ -191,19 +199,8 @@ export function Records({ about }: { about: About }) {
   const [change, setChange] = useState<Change>();
   const [corrected, setCorrected] = useState<Record<string, string>>();
   const [done, setDone] = useState<Change>();
-  const [busy, setBusy] = useState(false);
-  const [error, setError] = useState<Error>();
+  const { busy, error, setError, attempt } = useAttempt();
 
-  const attempt = async (work: () => Promise<void>) => {
-    setBusy(true);
-    setError(undefined);
-    try {
-      await work();
-    } catch (e) {
-      setError(e as Error);
-    }
-    setBusy(false);
-  };
   const show = async (chosen: Found, after?: Change) => {
     setChange(undefined);
     setCorrected(undefined);
@@ -226,11 +223,16 @@ export function Records({ about }: { about: About }) {
       if (records.length === 1 && /\d/.test(words)) await show(records[0]);
       else setFound(records);
     });
-  const doIt = () =>
+  const doIt = (why: Why) =>
     attempt(async () => {
       const set = Object.entries(corrected ?? {}).map(([name, value]) => `${name}=${value}`);
       const answer = last(
-        await runWithVault({ command: `records ${change}`, options: { ...one(record!), yes: true, ...(change === 'correct' && { set }) } }),
+        await runWithVault({ command: `records ${change}`, options: { ...one(record!), yes: true, ...optionsOf(why), ...(change === 'correct' && { set }) } }).catch(
+          (e: DeskError) => {
+            if (e.reason === 'approval_needed') back(); // the request is made
+            throw e;
+          },
+        ),
       );
       setFound(undefined);
       if (change === 'erase') {
@@ -265,7 +267,7 @@ export function Records({ about }: { about: About }) {
           <CorrectForm type={record.record_type} attributes={record.attributes} follows={record.follows} onChange={setCorrected} onBack={back} />
         </section>
       ) : record && change ? (
-        <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} onYes={doIt} onBack={back} />
+        <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} asksWhy={!!about.user} onYes={doIt} onBack={back} />
       ) : record ? (
         <Details about={about} record={record} onAsk={setChange} onSave={save} done={done} />
       ) : (

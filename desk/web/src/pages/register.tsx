@@ -170,6 +170,7 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
       </Heading>
       <p dir="auto">{result.name}</p>
       {result.corrected > 0 && <p>{counted('register.corrected', result.corrected)}</p>}
+      {result.still_suspended > 0 && <p>{t('register.still_suspended', { count: number(result.still_suspended) })}</p>}
       {result.unchanged > 0 && <p>{counted('register.unchanged', result.unchanged)}</p>}
       {result.attested > 0 && (
         <Print label={counted('register.print', result.attested)} attestations={certificates} name={`${t('register.certificates_name')}-${result.batches[0].first_attestation}`} />

@@ -1,0 +1,60 @@
+import { t, word } from '../words';
+
+/** Why something is done, for the office's log. */
+export interface Why {
+  ground?: string;
+  reason?: string;
+}
+
+// As in office/vault/act.h.
+const GROUNDS = ['error', 'duplicate', 'fraud', 'lost', 'court_order', 'holder_request', 'retention'];
+const MOST_CHARACTERS = 600; // 2,000 bytes in every script
+
+/** As options of a command. */
+export const optionsOf = ({ ground, reason }: Why) => ({ ...(ground && { ground }), ...(reason?.trim() && { reason: reason.trim() }) });
+
+export function AskWhy({ why, onChange }: { why: Why; onChange: (why: Why) => void }) {
+  return (
+    <div class="stack">
+      <label for="ground">{t('log.ground')}</label>
+      <select id="ground" value={why.ground ?? ''} onChange={(e) => onChange({ ...why, ground: e.currentTarget.value })}>
+        <option value="">—</option>
+        {GROUNDS.map((ground) => (
+          <option key={ground} value={ground}>
+            {word('ground', ground)}
+          </option>
+        ))}
+      </select>
+      <label for="reason">{t('log.reason')}</label>
+      <textarea
+        id="reason"
+        rows={2}
+        maxLength={MOST_CHARACTERS}
+        dir="auto"
+        aria-describedby="reason-hint"
+        value={why.reason ?? ''}
+        onInput={(e) => onChange({ ...why, reason: e.currentTarget.value })}
+      />
+      <p id="reason-hint" class="hint">
+        {t('log.reason_hint')}
+      </p>
+    </div>
+  );
+}
+
+export function SayWhy({ ground, reason }: Why) {
+  return (
+    <>
+      {ground && (
+        <p>
+          <span class="hint">{t('log.ground')}:</span> {word('ground', ground)}
+        </p>
+      )}
+      {reason && (
+        <p>
+          <span class="hint">{t('log.reason')}:</span> <bdi>{reason}</bdi>
+        </p>
+      )}
+    </>
+  );
+}
