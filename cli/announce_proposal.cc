@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "client/governance/admission.h"
+#include "client/governance/founding.h"
 
 namespace symbolon::cli {
 
@@ -25,6 +27,43 @@ absl::StatusOr<Json> AnnounceProposal(const Console& console, const MembersNow& 
               {"registry_version", now.trust.membership().version},
               {"stewards_needed", now.trust.registry().steward_threshold},
               {"who_must_sign", proposed.who_must_sign}};
+}
+
+absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string& founder_file,
+                                       const std::string& profile, size_t threshold, const std::string& out) {
+  ASSIGN_OR_RETURN(const Founder founder, ReadFounderFile(founder_file));
+  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile, Remark));
+  ASSIGN_OR_RETURN(const Admission admission, ProposeAdmission(founder, now.trust, threshold));
+  ASSIGN_OR_RETURN(Json shown, DescribeAdmission(admission, now.trust.genesis()));
+  RETURN_IF_ERROR(WriteAdmissionFile(out, admission));
+  console.Good(fmt::format("proposal in {}:", out));
+  SayProposal(console, shown);
+  const size_t voters = now.trust.registry().voters().size() + 1;
+  const Tolerance tolerance = ToleranceOf(voters);
+  console.Line(fmt::format("  afterwards {} voters withstand {} failed and {} lying", voters,
+                           tolerance.failed, tolerance.lying));
+  for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
+  if (!now.trust.membership().IsCarriedOut()) {
+    console.Note("another change is under way: until it is carried out the node will be rejected");
+  }
+  console.Line(fmt::format("  next: {}: symbolon member sign {} --steward steward.toml",
+                           shown["who_must_sign"].get<std::string>(), out));
+  console.Line(fmt::format(
+      "  then: {} starts its node after: symbolon network join DIR --genesis genesis --proposal {}",
+      founder.agency.id, out));
+  console.Line(fmt::format("  last: symbolon member submit {} --profile {}", out, profile));
+  shown["proposal"] = out;
+  return shown;
+}
+
+void SayProposal(const Console& console, const Json& shown) {
+  if (!shown.contains("steps")) return console.Line(shown["says"]);
+  int number = 0;
+  for (const Json& step : shown["steps"]) {
+    console.Line(fmt::format("  {}. {}{}", ++number, step["decided"].get<bool>() ? "(decided) " : "",
+                             step["says"].get<std::string>()));
+  }
+  console.Line("  the digest of its .founder file is " + shown["digest"].get<std::string>());
 }
 
 }  // namespace symbolon::cli

@@ -32,7 +32,8 @@ int RunProgram(std::vector<std::string> arguments, Context context);
 void OnRun(CLI::App* command, Context& context, std::function<absl::StatusOr<ExitCode>(const Console&)> body);
 
 void AddNetwork(CLI::App& app, Context& context);
-void AddRenew(CLI::App& network, Context& context);  // of `network`
+void AddRenew(CLI::App& network, Context& context);     // of `network`
+void AddFounding(CLI::App& network, Context& context);  // of `network`
 void AddPublish(CLI::App& app, Context& context);
 void AddRecords(CLI::App& app, Context& context);
 void AddVault(CLI::App& records, Context& context);        // of `records`

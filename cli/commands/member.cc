@@ -6,11 +6,13 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "cli/announce_proposal.h"
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
 #include "client/connect.h"
 #include "client/documents/trust_list.h"
 #include "client/files.h"
+#include "client/governance/admission.h"
 #include "client/governance/agency_change.h"
 #include "client/governance/lookup_keys.h"
 #include "client/governance/proposal_file.h"
@@ -26,14 +28,24 @@
 namespace symbolon::cli {
 namespace {
 
-// On a machine without a network: the file shows who the members are.
-absl::StatusOr<ExitCode> SignAs(const Console& console, const std::string& file,
-                                const std::string& steward_file, bool yes) {
-  ASSIGN_OR_RETURN(ProposalFile proposal, ReadProposalFile(file));
-  ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));
+// Each signs in memory, and describes the result.
+absl::StatusOr<Json> SignAndDescribe(const StewardFile& steward, ProposalFile& proposal) {
   ASSIGN_OR_RETURN(const ledger::Membership members, MembersFor(proposal, steward.genesis));
   RETURN_IF_ERROR(Sign(steward, members, proposal));
-  ASSIGN_OR_RETURN(const Json shown, DescribeProposal(proposal, members, steward.genesis));
+  return DescribeProposal(proposal, members, steward.genesis);
+}
+absl::StatusOr<Json> SignAndDescribe(const StewardFile& steward, Admission& admission) {
+  RETURN_IF_ERROR(SignAdmission(steward, admission));
+  return DescribeAdmission(admission, steward.genesis);
+}
+
+// On a machine without a network: the file shows who the members are.
+template <auto kRead, auto kWrite>
+absl::StatusOr<ExitCode> SignAs(const Console& console, const std::string& file,
+                                const std::string& steward_file, bool yes) {
+  ASSIGN_OR_RETURN(auto proposal, kRead(file));
+  ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));
+  ASSIGN_OR_RETURN(const Json shown, SignAndDescribe(steward, proposal));
   const std::string says = shown["says"], who = shown["who_must_sign"];
   for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
   if (!yes) {
@@ -43,7 +55,7 @@ absl::StatusOr<ExitCode> SignAs(const Console& console, const std::string& file,
                                         steward.steward.agency, says),
                             "add --yes"));
   }
-  RETURN_IF_ERROR(WriteProposalFile(file, proposal));
+  RETURN_IF_ERROR(kWrite(file, proposal));
   console.Good(fmt::format("signed by the steward of {}: {}", steward.steward.agency, says));
   console.Line(who.empty()
                    ? fmt::format("  next: symbolon member submit {} --profile client.toml", file)
@@ -52,11 +64,20 @@ absl::StatusOr<ExitCode> SignAs(const Console& console, const std::string& file,
   return kOk;
 }
 
-absl::StatusOr<ExitCode> Show(const Console& console, const std::string& file, const std::string& profile) {
+absl::StatusOr<Json> DescribeFile(const std::string& file, const std::string& profile) {
+  if (IsAdmissionFile(file)) {
+    ASSIGN_OR_RETURN(const Admission admission, ReadAdmissionFile(file));
+    ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile, Remark));
+    return DescribeAdmission(admission, now.trust.genesis(), &now.trust);
+  }
   ASSIGN_OR_RETURN(const ProposalFile proposal, ReadProposalFile(file));
   ASSIGN_OR_RETURN(const MembersNow now, AskMembers(profile, Remark));
-  ASSIGN_OR_RETURN(const Json shown, DescribeProposal(proposal, now.trust.membership(), now.trust.genesis()));
-  console.Line(shown["says"]);
+  return DescribeProposal(proposal, now.trust.membership(), now.trust.genesis());
+}
+
+absl::StatusOr<ExitCode> Show(const Console& console, const std::string& file, const std::string& profile) {
+  ASSIGN_OR_RETURN(const Json shown, DescribeFile(file, profile));
+  SayProposal(console, shown);
   console.Line(
       fmt::format("  signed by     {}", fmt::join(shown["signed_by"].get<std::vector<std::string>>(), ", ")));
   for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
@@ -76,13 +97,38 @@ struct SubmitOptions {
   int timeout_s = 120;
 };
 
-absl::StatusOr<ExitCode> Submit(const Console& console, const SubmitOptions& o) {
-  const std::string& file = o.files.front();
-  ASSIGN_OR_RETURN(ProposalFile proposal, ReadProposalFile(file));
-  for (size_t i = 1; i < o.files.size(); ++i) {
-    ASSIGN_OR_RETURN(const ProposalFile copy, ReadProposalFile(o.files[i]));
-    RETURN_IF_ERROR(Annotate(AddSignatures(copy, proposal), o.files[i]));
+// With the signatures of all copies.
+template <auto kRead>
+auto ReadCopies(const std::vector<std::string>& files) -> decltype(kRead("")) {
+  ASSIGN_OR_RETURN(auto proposal, kRead(files.front()));
+  for (size_t i = 1; i < files.size(); ++i) {
+    ASSIGN_OR_RETURN(const auto copy, kRead(files[i]));
+    RETURN_IF_ERROR(Annotate(AddSignatures(copy, proposal), files[i]));
   }
+  return proposal;
+}
+
+// Decisions for the ledger, in order.
+struct ReadyDecisions {
+  MembersNow now;
+  std::vector<Bytes> decisions;
+  std::vector<std::string> says;  // of each
+};
+
+absl::StatusOr<ReadyDecisions> ReadyAdmission(const SubmitOptions& o) {
+  ASSIGN_OR_RETURN(const Admission admission, ReadCopies<ReadAdmissionFile>(o.files));
+  ASSIGN_OR_RETURN(MembersNow now, AskMembers(o.profile, Remark));
+  auto decisions = AssembleAdmission(admission, now.trust);
+  if (!decisions.ok()) return Annotate(decisions.status(), o.files.front());
+  ASSIGN_OR_RETURN(const Json shown, DescribeAdmission(admission, now.trust.genesis()));
+  ReadyDecisions ready{std::move(now), *std::move(decisions), {}};
+  for (const Json& step : shown["steps"]) ready.says.push_back(step["says"]);
+  return ready;
+}
+
+absl::StatusOr<ReadyDecisions> ReadyProposal(const SubmitOptions& o) {
+  const std::string& file = o.files.front();
+  ASSIGN_OR_RETURN(const ProposalFile proposal, ReadCopies<ReadProposalFile>(o.files));
   ASSIGN_OR_RETURN(const ledger::Proposal decoded, proposal.Decode());
   ASSIGN_OR_RETURN(MembersNow now, AskMembers(o.profile, Remark));
   ASSIGN_OR_RETURN(const ledger::Membership members, MembersFor(proposal, now.trust.genesis()));
@@ -92,12 +138,27 @@ absl::StatusOr<ExitCode> Submit(const Console& console, const SubmitOptions& o) 
                         fmt::format("{}: {}; next: symbolon member sign {} --steward steward.toml", file,
                                     std::string(decision.status().message()), file));
   }
-  ASSIGN_OR_RETURN(const DecisionResult result,
-                   SubmitDecision(*now.client, now.trust, *decision, o.timeout_s * 1000,
-                                  [&](const std::string& what) { console.Note("waits for " + what); }));
-  const std::string says = ledger::DescribeChange(decoded.action, *members.registry);
-  console.Good(
-      fmt::format("decided in entry {}{}: {}", result.entry_index, result.existing ? " (before)" : "", says));
+  return ReadyDecisions{
+      std::move(now), {*decision}, {ledger::DescribeChange(decoded.action, *members.registry)}};
+}
+
+absl::StatusOr<ExitCode> Submit(const Console& console, const SubmitOptions& o) {
+  ASSIGN_OR_RETURN(ReadyDecisions ready,
+                   IsAdmissionFile(o.files.front()) ? ReadyAdmission(o) : ReadyProposal(o));
+  DecisionResult result;
+  for (size_t i = 0; i < ready.decisions.size(); ++i) {
+    const auto next =
+        SubmitDecision(*ready.now.client, ready.now.trust, ready.decisions[i], o.timeout_s * 1000,
+                       [&](const std::string& what) { console.Note("waits for " + what); });
+    if (!next.ok() && i > 0) {
+      return Annotate(next.status(), fmt::format("step {} of {}, at which the same command goes on", i + 1,
+                                                 ready.decisions.size()));
+    }
+    ASSIGN_OR_RETURN(result, next);
+    console.Good(fmt::format("decided in entry {}{}: {}", result.entry_index,
+                             result.existing ? " (before)" : "", ready.says[i]));
+  }
+  const std::string says = fmt::format("{}", fmt::join(ready.says, ". Then: "));
   if (result.shut_out) {
     console.Note(fmt::format("{} is let in no more: use the profile that takes its place", o.profile));
   }
@@ -313,7 +374,11 @@ void AddMember(CLI::App& app, Context& context) {
       ->capture_default_str();
   auto yes = std::make_shared<bool>(false);
   sign->add_flag("--yes", *yes, "Sign without being asked");
-  OnRun(sign, context, [=](const Console& console) { return SignAs(console, *file, *steward, *yes); });
+  OnRun(sign, context, [=](const Console& console) {
+    return IsAdmissionFile(*file)
+               ? SignAs<ReadAdmissionFile, WriteAdmissionFile>(console, *file, *steward, *yes)
+               : SignAs<ReadProposalFile, WriteProposalFile>(console, *file, *steward, *yes);
+  });
 
   auto profile = std::make_shared<std::string>("client.toml");
   CLI::App* show = member->add_subcommand("show", "Show what a proposal changes, and who has signed it");

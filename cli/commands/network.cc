@@ -1,7 +1,7 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "base/status_macros.h"
 #include "cli/announce_proposal.h"
@@ -13,6 +13,8 @@
 #include "cli/network/init.h"
 #include "cli/network/node_folder.h"
 #include "cli/network/plan.h"
+#include "cli/network/service.h"
+#include "cli/network/tls_key.h"
 #include "cli/network/up.h"
 #include "client/files.h"
 #include "client/governance/agency_change.h"
@@ -24,27 +26,27 @@ namespace {
 
 constexpr size_t kMaxPlanBytes = 1 << 20;
 
-absl::StatusOr<ExitCode> Init(const Console& console, const std::string& config, const std::string& out) {
+absl::StatusOr<ExitCode> Init(const Console& console, const std::string& config, const std::string& out,
+                              const std::string& token) {
   std::string text = TrainingPlan();
   if (!config.empty()) {
     ASSIGN_OR_RETURN(text, files::ReadWholeFile(config, kMaxPlanBytes));
   }
   ASSIGN_OR_RETURN(NetworkPlan plan, ParseNetworkPlan(text, config.empty() ? "the training plan" : config));
+  for (AgencyPlan& agency : plan.agencies) agency.token = token;
   RETURN_IF_ERROR(InitNetwork(plan, text, out, NowMs()));
   console.Good(fmt::format("network {} of {} agencies in {}", plan.origin, plan.agencies.size(), out));
+  const std::string notice =
+      "for training only: the private keys of all agencies are in this one directory. States found a real "
+      "network with symbolon network prepare, found and join";
+  console.Doubtful(notice);
   console.Line(fmt::format("  next: symbolon network up {}", out));
-  console.Object(
-      {{"ok", true}, {"origin", plan.origin}, {"agencies", plan.agencies.size()}, {"directory", out}});
+  console.Object({{"ok", true},
+                  {"origin", plan.origin},
+                  {"agencies", plan.agencies.size()},
+                  {"directory", out},
+                  {"notice", notice}});
   return kOk;
-}
-
-// Starts the new node if it is this machine's service; else says how to.
-std::string StartNewNode(const std::string& folder, bool service) {
-  if (!service) return fmt::format("next: symbolon network up {}", folder);
-  constexpr char kStart[] = "systemctl enable --now symbolon-node";
-  const bool has_systemd = files::FileExists("/run/systemd/system");  // as sd_booted(3) says
-  return has_systemd && std::system(kStart) == 0 ? "it runs: systemctl status symbolon-node"
-                                                 : fmt::format("next: {}", kStart);
 }
 
 // With the proposal that admits it, if the network can be asked.
@@ -57,7 +59,7 @@ absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& fol
                    AddNodeFolder(folder, wanted, static_cast<int64_t>(NowMs() / 1000)));
   console.Good(fmt::format("node {} {} of {} at {}, in {}", made.number, made.name, wanted.agency,
                            made.address, made.folder.string()));
-  console.Line("  " + StartNewNode(folder, wanted.service));
+  console.Line("  " + StartNewNode(folder, made.folder));
   Json says = {{"ok", true},
                {"number", made.number},
                {"name", made.name},
@@ -125,11 +127,16 @@ absl::StatusOr<ExitCode> MakeAgency(const Console& console, const std::string& f
   return kOk;
 }
 
+void SayCertificateToFetch(const Console& console, const Path& folder) {
+  if (const std::string todo = CertificateToFetch(folder); !todo.empty()) console.Line("  first: " + todo);
+}
+
 absl::StatusOr<ExitCode> MakeMirror(const Console& console, const std::string& folder,
                                     const NewMirror& wanted) {
   ASSIGN_OR_RETURN(const NewMirrorFolder made,
                    AddMirrorFolder(folder, wanted, static_cast<int64_t>(NowMs() / 1000)));
   console.Good(fmt::format("mirror {} of {} at {}", made.name, wanted.agency, made.address));
+  SayCertificateToFetch(console, made.config.parent_path());
   console.Line(fmt::format("  next: symbolond --config {}", made.config.string()));
   console.Line("  the agency's clients ask it first with these two lines in client.toml, above [tls]:");
   console.Line(fmt::format("    node = \"{}\"", made.name));
@@ -142,20 +149,25 @@ absl::StatusOr<ExitCode> MakeMirror(const Console& console, const std::string& f
 constexpr char kSteward[] = "steward";
 
 absl::StatusOr<ExitCode> MakeKey(const Console& console, const std::string& network,
-                                 const std::string& agency, const std::string& role) {
+                                 const std::string& agency, const std::string& role,
+                                 const std::string& token) {
   const bool is_steward = role == kSteward;
+  if (!is_steward && !token.empty()) {
+    return absl::InvalidArgumentError("--token is for a steward: a client's TLS key is a file");
+  }
   const Path first = RoleDir(network, agency, role);
   const bool is_registrar = role == ledger::RoleName(ledger::Role::kRegistrar);
   // Which batch key is in force? Without the network, the folder's own knowledge must do.
   if (is_registrar) AskMembers((first / "client.toml").string(), Remark).status().IgnoreError();
   ASSIGN_OR_RETURN(const Path folder,
-                   is_steward ? AddStewardFolder(network, agency)
+                   is_steward ? AddStewardFolder(network, agency, token)
                               : AddClientFolder(network, agency, role, static_cast<int64_t>(NowMs() / 1000)));
   console.Good(fmt::format("one more {} of {}, in {}", role, agency, folder.string()));
   if (is_registrar) {
     console.Line(
         fmt::format("  it uses the vault and the batch key in {}: keep that folder", first.string()));
   }
+  if (!is_steward) SayCertificateToFetch(console, folder);
   const std::string change =
       is_steward ? fmt::format("policy --add-steward {}", (folder / "steward.json").string())
                  : fmt::format("agency {} --add-client {}={}", agency, role, (folder / "tls.crt").string());
@@ -192,7 +204,16 @@ absl::StatusOr<ExitCode> Up(const Console& console, const std::string& folder) {
       profiles.push_back(profile.string());
     }
   }
-  console.Object({{"ok", true}, {"agencies", agencies}, {"profiles", profiles}});
+  std::vector<std::string> awaited;
+  for (const NodeFolder& node : nodes) {
+    if (!node.awaits.empty()) awaited = node.awaits;
+  }
+  if (!awaited.empty()) {
+    console.Doubtful(
+        fmt::format("no leader yet: the network runs once a majority of the voters do. Not reached: {}",
+                    fmt::join(awaited, ", ")));
+  }
+  console.Object({{"ok", true}, {"agencies", agencies}, {"profiles", profiles}, {"waits_for", awaited}});
   return kOk;
 }
 
@@ -209,14 +230,20 @@ void AddNetwork(CLI::App& app, Context& context) {
   CLI::App* network =
       app.add_subcommand("network", "Create a network, its nodes and keys, and run it on this machine");
   network->require_subcommand(1);
+  AddFounding(*network, context);
 
+  const auto add_token = [](CLI::App* command, std::string& uri) {
+    command->add_option("--token", uri, "PKCS #11 URI of a token for the new signing keys");
+  };
+  auto token = std::make_shared<std::string>();
   auto config = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>();
-  CLI::App* init =
-      network->add_subcommand("init", "Create keys, TLS certificates, genesis and configuration");
+  CLI::App* init = network->add_subcommand(
+      "init", "For training only: create a whole network, with the keys of all agencies");
   init->add_option("--config", *config, "network.toml (default: a training network of five agencies)");
   init->add_option("--out", *out, "Directory to create")->required();
-  OnRun(init, context, [=](const Console& console) { return Init(console, *config, *out); });
+  add_token(init, *token);
+  OnRun(init, context, [=](const Console& console) { return Init(console, *config, *out, *token); });
 
   auto wanted = std::make_shared<NewNode>();
   auto where = std::make_shared<std::string>();
@@ -233,6 +260,7 @@ void AddNetwork(CLI::App& app, Context& context) {
   auto profile = std::make_shared<std::string>();
   add->add_option("--profile", *profile,
                   "Client profile for reading the membership (default: the agency's operator)");
+  add_token(add, wanted->token);
   OnRun(add, context, [=](const Console& console) { return MakeNode(console, *where, *profile, *wanted); });
 
   auto reader = std::make_shared<NewMirror>();
@@ -256,6 +284,7 @@ void AddNetwork(CLI::App& app, Context& context) {
   agency->add_option("--issues", plan->issues, "Record types: birth,death")->delimiter(',');
   agency->add_option("--profile", *profile,
                      "Client profile of any member, to propose the agency (default: an operator's in DIR)");
+  add_token(agency, plan->token);
   OnRun(agency, context,
         [=](const Console& console) { return MakeAgency(console, *where, *profile, *plan); });
 
@@ -267,7 +296,9 @@ void AddNetwork(CLI::App& app, Context& context) {
   key->add_option("--role", *role, "registrar, verifier, auditor, operator or steward")
       ->required()
       ->check(CLI::IsMember({"registrar", "verifier", "auditor", "operator", kSteward}));
-  OnRun(key, context, [=](const Console& console) { return MakeKey(console, *where, *whose, *role); });
+  add_token(key, *token);
+  OnRun(key, context,
+        [=](const Console& console) { return MakeKey(console, *where, *whose, *role, *token); });
 
   AddRenew(*network, context);
 

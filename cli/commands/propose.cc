@@ -17,7 +17,7 @@ namespace {
 struct ProposeOptions {
   std::string profile = "client.toml";
   std::string out;
-  std::string request;         // add-node
+  std::string request;         // add-node, admit
   std::string kind = "voter";  // add-node
   std::string node;            // all others but withdraw
   std::string address;         // address
@@ -76,14 +76,18 @@ absl::StatusOr<ledger::Action> MakePolicy(const ProposeOptions& o, const ledger:
   return MakePolicyChange(o.policy, registry);
 }
 
+void AddProposalFiles(CLI::App* command, ProposeOptions& o) {
+  command
+      ->add_option("--profile", o.profile, "Client profile of any role, for reading the current membership")
+      ->capture_default_str();
+  command->add_option("--out", o.out, "File to write the proposal to")->required();
+}
+
 // One way of proposing; what it takes beside profile and file is added by the caller.
 CLI::App* AddProposal(CLI::App* propose, Context& context, const char* name, const char* help,
                       const std::shared_ptr<ProposeOptions>& o, MakeAction make) {
   CLI::App* command = propose->add_subcommand(name, help);
-  command
-      ->add_option("--profile", o->profile, "Client profile of any role, for reading the current membership")
-      ->capture_default_str();
-  command->add_option("--out", o->out, "File to write the proposal to")->required();
+  AddProposalFiles(command, *o);
   OnRun(command, context,
         [o, make = std::move(make)](const Console& console) { return ProposeAs(console, *o, make); });
   return command;
@@ -109,6 +113,24 @@ void AddNodeProposals(CLI::App* propose, Context& context, const std::shared_ptr
       ->required();
   AddProposal(propose, context, "withdraw", "Abandon the remaining steps of the last decision", o,
               MakeWithdraw);
+}
+
+void AddAdmission(CLI::App* propose, Context& context, const std::shared_ptr<ProposeOptions>& o) {
+  CLI::App* admit = propose->add_subcommand(
+      "admit", "Admit a new state with its steward and its node, in one signing round");
+  admit->add_option("FILE", o->request, "Its .founder file (symbolon network prepare)")->required();
+  admit
+      ->add_option("--threshold", o->policy.threshold,
+                   "How many stewards must sign afterwards (default: as now, but at least a majority)")
+      ->check(CLI::Range(1, 255));
+  AddProposalFiles(admit, *o);
+  OnRun(admit, context, [o](const Console& console) -> absl::StatusOr<ExitCode> {
+    ASSIGN_OR_RETURN(
+        const Json proposed,
+        AnnounceAdmission(console, o->request, o->profile, static_cast<size_t>(o->policy.threshold), o->out));
+    console.Object(proposed);
+    return kOk;
+  });
 }
 
 void AddAgencyProposals(CLI::App* propose, Context& context, const std::shared_ptr<ProposeOptions>& o) {
@@ -160,6 +182,7 @@ void AddPropose(CLI::App& member, Context& context) {
   CLI::App* propose = member.add_subcommand("propose", "Write a proposal for the stewards to sign");
   propose->require_subcommand(1);
   auto o = std::make_shared<ProposeOptions>();
+  AddAdmission(propose, context, o);
   AddNodeProposals(propose, context, o);
   AddAgencyProposals(propose, context, o);
 }

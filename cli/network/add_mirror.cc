@@ -5,8 +5,8 @@
 
 #include "api/client.h"
 #include "base/status_macros.h"
-#include "cli/network/certificates.h"
 #include "cli/network/free_ports.h"
+#include "cli/network/tls_key.h"
 #include "files/atomic_file.h"
 #include "ledger/members/registry.h"
 
@@ -35,20 +35,19 @@ absl::StatusOr<NewMirrorFolder> AddMirrorFolder(const Path& network, const NewMi
     return absl::InvalidArgumentError("a name has 1 to 64 of A-Z, 0-9 and '-'");
   FreePorts ports;
   ASSIGN_OR_RETURN(made.address, ports.Resolve(wanted.address));
-  ASSIGN_OR_RETURN(const api::GeneratedAuthority authority,
-                   ReadAuthority(AuthorityDir(network, wanted.agency)));
+  ASSIGN_OR_RETURN(const api::GeneratedAuthority authority, AuthorityOfAgency(network, wanted.agency));
   const Path folder = network / wanted.agency / made.name;
   made.config = folder / "mirror.toml";
   if (files::FileExists(folder.string())) {
     return absl::AlreadyExistsError(
         fmt::format("{} exists: keys are never overwritten; give another --name", folder.string()));
   }
-  RETURN_IF_ERROR(IssueInto(folder, authority,
-                            {.common_name = made.name,
-                             .dns_names = {api::ServerName(made.name)},
-                             .server = true,
-                             .now_s = now_s,
-                             .days = wanted.days})
+  RETURN_IF_ERROR(MakeTlsKey(folder, authority,
+                             {.common_name = made.name,
+                              .dns_names = {api::ServerName(made.name)},
+                              .server = true,
+                              .now_s = now_s,
+                              .days = wanted.days})
                       .status());
   RETURN_IF_ERROR(
       files::WriteFileAtomically((folder / "authorities.pem").string(), authority.certificate, 0644));

@@ -25,7 +25,7 @@ struct NewMirrorFolder {
   Path config;
 };
 
-// Makes DIR/<agency>/<name> with mirror.toml, a key and a certificate. The agency's authority key must be in the folder.
+// Makes DIR/<agency>/<name> with mirror.toml, a key, and a certificate or the request for one.
 absl::StatusOr<NewMirrorFolder> AddMirrorFolder(const Path& network, const NewMirror& wanted, int64_t now_s);
 
 }  // namespace symbolon::cli

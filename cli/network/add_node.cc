@@ -1,16 +1,14 @@
 #include "cli/network/add_node.h"
 
 #include <fmt/format.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 
 #include "base/status_macros.h"
-#include "cli/network/certificates.h"
 #include "cli/network/free_ports.h"
 #include "cli/network/node_folder.h"
+#include "cli/network/service.h"
+#include "cli/network/tls_key.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 
@@ -26,16 +24,6 @@ absl::StatusOr<std::vector<ledger::Node>> KnownNodes(const Path& network, const 
     nodes.push_back(added.node);
   }
   return nodes;
-}
-
-// Whom the node trusts until it has the registry: a new agency's own authority is in no genesis.
-absl::StatusOr<std::string> Authorities(const api::GeneratedAuthority& own, const ledger::Registry& members) {
-  std::string all = own.certificate;
-  for (const ledger::Agency& agency : members.agencies) {
-    ASSIGN_OR_RETURN(const std::string pem, api::CertificatePem(agency.ca_certificate));
-    if (pem != own.certificate) all += pem;
-  }
-  return all;
 }
 
 uint64_t NextNumber(const std::vector<ledger::Node>& nodes) {
@@ -54,43 +42,6 @@ std::string NextName(const std::vector<ledger::Node>& nodes, const std::string& 
   }
 }
 
-absl::Status CheckServiceIsFree() {
-  if (geteuid() != 0) {
-    return absl::FailedPreconditionError(
-        fmt::format("only root may write to {}: try again with sudo", kServiceDir.string()));
-  }
-  if (!files::FileExists(kServiceData.string())) {
-    return absl::FailedPreconditionError(fmt::format(
-        "there is no {}: install the package symbolon-node on this machine first", kServiceData.string()));
-  }
-  const std::string config = ConfigIn(kServiceDir).string();
-  if (!files::FileExists(config)) return absl::OkStatus();
-  return absl::AlreadyExistsError(fmt::format(
-      "{} exists: this machine has a node, and keys are never overwritten. If that node is lost or removed, "
-      "move what is in {} and {} away first",
-      config, kServiceDir.string(), kServiceData.string()));
-}
-
-// The service does not run as root: its keys and data belong to whom the package gave the data folder.
-absl::Status GiveToService() {
-  struct stat service = {};
-  if (stat(kServiceData.c_str(), &service) != 0) {
-    return files::ErrnoStatus(errno, "reading", kServiceData.string());
-  }
-  std::vector<Path> files;
-  for (const char* key : {"tls.key", "log.key", "cosigning.key"}) files.push_back(kServiceDir / key);
-  std::error_code error;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(kServiceData, error)) {
-    files.push_back(entry.path());
-  }
-  for (const Path& file : files) {
-    if (lchown(file.c_str(), service.st_uid, service.st_gid) != 0) {
-      return files::ErrnoStatus(errno, "changing the owner of", file.string());
-    }
-  }
-  return absl::OkStatus();
-}
-
 }  // namespace
 
 absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& wanted, int64_t now_s) {
@@ -102,8 +53,7 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
     return absl::InvalidArgumentError(fmt::format("the network has no agency {}", wanted.agency));
   }
   ASSIGN_OR_RETURN(const std::vector<ledger::Node> known, KnownNodes(network, members));
-  ASSIGN_OR_RETURN(const api::GeneratedAuthority authority,
-                   ReadAuthority(AuthorityDir(network, wanted.agency)));
+  ASSIGN_OR_RETURN(const api::GeneratedAuthority authority, AuthorityOfAgency(network, wanted.agency));
   FreePorts ports;
   NodePlan plan;
   plan.agency = wanted.agency;
@@ -112,11 +62,11 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
   ASSIGN_OR_RETURN(plan.address, ports.Resolve(wanted.address));
   plan.now_s = now_s;
   plan.days = wanted.days;
-  ASSIGN_OR_RETURN(plan.authorities, Authorities(authority, members));
+  plan.token = wanted.token;
+  ASSIGN_OR_RETURN(plan.authorities, AuthoritiesOfNode(authority.certificate, members));
 
   NewNodeFolder made{
       plan.number, plan.name, plan.address, AddedNodeDir(network, plan.agency, plan.number), {}};
-  Path data = made.folder / plan.data;
   if (const Path proposal = ProposalFor(network, plan.agency, plan.name);
       files::FileExists(proposal.string())) {
     return absl::AlreadyExistsError(
@@ -125,25 +75,25 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
                     "this node another --name and --number",
                     proposal.string(), plan.name));
   }
+  Undo undo;
   if (wanted.service) {
     RETURN_IF_ERROR(CheckServiceIsFree());
     made.folder = kServiceDir;
-    data = kServiceData;
-    plan.data = data.string();
-    plan.genesis = "genesis";
-    RETURN_IF_ERROR(files::WriteFileAtomically(GenesisFile(made.folder).string(), bytes));
+    RETURN_IF_ERROR(BeginService(bytes, plan, undo));
   } else if (files::FileExists(made.folder.string())) {
     return absl::AlreadyExistsError(
         fmt::format("{} exists: keys are never overwritten; give another --number", made.folder.string()));
   }
   ledger::AddNode request{plan.agency, {}};
-  ASSIGN_OR_RETURN(request.node, MakeNodeFolder(made.folder, plan, authority));
+  ASSIGN_OR_RETURN(request.node, MakeNodeKeys(undo.WillMake(made.folder), plan, authority));
   RETURN_IF_ERROR(ledger::CheckNode(request.node));
-  RETURN_IF_ERROR(CreateStore(data, ledger::NetworkId(bytes), plan.number));
+  RETURN_IF_ERROR(WriteNodeConfig(made.folder, plan));
+  RETURN_IF_ERROR(CreateStore(made.folder / plan.data, ledger::NetworkId(bytes), plan.number));
   if (wanted.service) RETURN_IF_ERROR(GiveToService());
   made.request = NodeRequest(made.folder);
   // Last: a folder with a request is complete.
   RETURN_IF_ERROR(WriteNodeRequest(made.request, request));
+  undo.Keep();
   return made;
 }
 

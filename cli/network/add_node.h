@@ -20,6 +20,7 @@ struct NewNode {
   int days = 825;                           // of validity of its certificate
   bool service = false;                     // in place for the service of this machine; needs root
   std::optional<ledger::Registry> members;  // as they are now; without it, as the genesis has them
+  std::string token = {};                   // for its signing keys; empty: files
 };
 
 struct NewNodeFolder {
@@ -30,8 +31,8 @@ struct NewNodeFolder {
   Path request;  // for the stewards
 };
 
-// Makes DIR/<agency>/node-<number>, or the service's folders. The agency's authority key must be in the folder. The node is
-// nobody's before stewards have admitted it: symbolon member propose add-node.
+// Makes DIR/<agency>/node-<number>, or the service's folders. The node is nobody's
+// before stewards have admitted it: symbolon member propose add-node.
 absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& wanted, int64_t now_s);
 
 }  // namespace symbolon::cli

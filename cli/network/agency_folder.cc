@@ -5,7 +5,9 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "cli/network/certificates.h"
+#include "cli/network/tls_key.h"
+#include "cli/network/undo.h"
+#include "client/governance/founder.h"
 #include "client/governance/requests.h"
 #include "client/json.h"
 #include "client/profile.h"
@@ -19,19 +21,19 @@ namespace {
 using files::WriteFileAtomically;
 
 constexpr uint32_t kFirstBatchKey = 1;
-constexpr uint32_t kFirstStewardKey = 1;
 // Replacing the authority replaces all certificates of the agency at once, so it lasts.
 constexpr int kAuthorityDays = 36500;
 constexpr int kClientDays = 825;
 
-absl::Status MakeAuthority(const Path& folder, int64_t now_s, AgencyFolder& made) {
-  ledger::Agency& agency = made.agency;
+absl::Status MakeAuthority(const Path& folder, const AgencyPlan& plan, int64_t now_s, AgencyFolder& made) {
+  const bool is_new = plan.authority.empty();
+  ASSIGN_OR_RETURN(made.authority, is_new ? api::CreateAuthority(plan.id, now_s, kAuthorityDays)
+                                          : ReadExistingAuthority(plan.authority, plan.authority_key, now_s));
+  ASSIGN_OR_RETURN(made.agency.ca_certificate, api::CertificateDer(made.authority.certificate));
   RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
-  ASSIGN_OR_RETURN(made.authority, api::CreateAuthority(agency.id, now_s, kAuthorityDays));
   RETURN_IF_ERROR(WriteFileAtomically((folder / "ca.crt").string(), made.authority.certificate));
-  RETURN_IF_ERROR(WriteFileAtomically((folder / "ca.key").string(), made.authority.private_key, 0600));
-  ASSIGN_OR_RETURN(agency.ca_certificate, api::CertificateDer(made.authority.certificate));
-  return absl::OkStatus();
+  return is_new ? WriteFileAtomically((folder / "ca.key").string(), made.authority.private_key, 0600)
+                : absl::OkStatus();
 }
 
 // A client's certificate with its key, and the profile that names them. `more` goes before its tables, `tables` behind.
@@ -42,7 +44,7 @@ absl::StatusOr<Digest> MakeClient(const Path& folder, const std::string& agency,
   certificate.common_name = fmt::format("{} {}", agency, role);
   certificate.now_s = now_s;
   certificate.days = days;
-  ASSIGN_OR_RETURN(const Digest spki, IssueInto(folder, authority, std::move(certificate)));
+  ASSIGN_OR_RETURN(const Digest spki, MakeTlsKey(folder, authority, certificate));
   const std::string profile = fmt::format(
       "# {} of {}.\nagency = \"{}\"\nrole = \"{}\"\ngenesis = \"../../genesis\"\n{}\n"
       "[tls]\ncertificate = \"tls.crt\"\nprivate_key = \"tls.key\"\n{}",
@@ -55,13 +57,12 @@ std::string BatchKeyTable(uint32_t id, const std::string& file) {
   return fmt::format("\n[batch_key]\nid = {}\nfile = \"{}\"\n", id, file);
 }
 
-absl::Status MakeFirstClient(const Path& folder, ledger::Role role, int64_t now_s, int days,
-                             AgencyFolder& made) {
+absl::Status MakeFirstClient(const Path& folder, ledger::Role role, const std::string& token, int64_t now_s,
+                             int days, AgencyFolder& made) {
   std::string tables;
   if (role == ledger::Role::kRegistrar) {
-    const SigningKey key = SigningKey::Generate();
     RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
-    RETURN_IF_ERROR(files::WriteKeyFile((folder / "batch.key").string(), key));
+    ASSIGN_OR_RETURN(const SigningKey key, files::MakeKeyFile((folder / "batch.key").string(), token));
     made.agency.batch_keys.push_back({kFirstBatchKey, key.public_key()});
     tables = BatchKeyTable(kFirstBatchKey, "batch.key");
   }
@@ -78,16 +79,16 @@ absl::Status MakeClients(const Path& network, const AgencyPlan& plan, int64_t no
     const std::string name(ledger::RoleName(role));
     for (const std::string& wanted : plan.clients) {
       if (wanted != name) continue;
-      RETURN_IF_ERROR(MakeFirstClient(RoleDir(network, plan.id, name), role, now_s, days, made));
+      RETURN_IF_ERROR(MakeFirstClient(RoleDir(network, plan.id, name), role, plan.token, now_s, days, made));
     }
   }
   return absl::OkStatus();
 }
 
-absl::StatusOr<ledger::Steward> MakeSteward(const Path& folder, const std::string& agency, uint32_t key_id) {
+absl::StatusOr<ledger::Steward> MakeSteward(const Path& folder, const std::string& agency, uint32_t key_id,
+                                            const std::string& token) {
   RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
-  const SigningKey key = SigningKey::Generate();
-  RETURN_IF_ERROR(files::WriteKeyFile((folder / "steward.key").string(), key));
+  ASSIGN_OR_RETURN(const SigningKey key, files::MakeKeyFile((folder / "steward.key").string(), token));
   const std::string text = fmt::format(
       "# The steward of {}.\nagency = \"{}\"\nkey_id = {}\nkey = \"steward.key\"\ngenesis = \"genesis\"\n",
       agency, agency, key_id);
@@ -122,17 +123,15 @@ absl::StatusOr<AgencyFolder> MakeAgencyFolder(const Path& network, const AgencyP
   made.agency.id = plan.id;
   made.agency.display_name = plan.name;
   ASSIGN_OR_RETURN(made.agency.record_types, RecordTypesNamed(plan.issues));
-  RETURN_IF_ERROR(MakeAuthority(AuthorityDir(network, plan.id), now_s, made));
+  RETURN_IF_ERROR(MakeAuthority(AuthorityDir(network, plan.id), plan, now_s, made));
   RETURN_IF_ERROR(MakeClients(network, plan, now_s, days, made));
-  ASSIGN_OR_RETURN(made.steward, MakeSteward(StewardDir(network, plan.id), plan.id, kFirstStewardKey));
+  ASSIGN_OR_RETURN(made.steward,
+                   MakeSteward(StewardDir(network, plan.id), plan.id, kFirstStewardKey, plan.token));
   return made;
 }
 
 absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s) {
-  if (!ledger::IsAgencyId(plan.id)) {
-    return absl::InvalidArgumentError(fmt::format(
-        "{}: an agency's id is a country and a name in capital letters, such as THA-DOPA", plan.id));
-  }
+  RETURN_IF_ERROR(CheckAgencyNames(plan.id, plan.name));
   if (!files::FileExists(GenesisFile(network).string())) {
     return absl::NotFoundError(fmt::format(
         "there is no {}: copy it from any member, it is the same everywhere", GenesisFile(network).string()));
@@ -140,21 +139,25 @@ absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const Agency
   if (const Path folder = network / plan.id; files::FileExists(folder.string())) {
     return absl::AlreadyExistsError(fmt::format("{} exists: keys are never overwritten", folder.string()));
   }
+  Undo undo;
+  undo.WillMake(network / plan.id);
   ASSIGN_OR_RETURN(AgencyFolder made, MakeAgencyFolder(network, plan, now_s, kClientDays));
   RETURN_IF_ERROR(CopyGenesis(network, StewardDir(network, plan.id)));
   Writer agency;
   ledger::EncodeAgency(made.agency, agency);
   const Json request = {{"format", kAgencyFormat},
                         {"says", ledger::DescribeChange(ledger::ChangeAgency{made.agency}, {})},
+                        {"digest", ledger::RequestDigest(made.agency)},
                         {"agency", ToBase64(agency.Take())}};
   // Last: a folder with a request is complete.
   RETURN_IF_ERROR(WriteFileAtomically(AgencyRequestFile(network, plan.id).string(), request.dump(1) + "\n"));
+  undo.Keep();
   return std::move(made.agency);
 }
 
 absl::StatusOr<Path> AddClientFolder(const Path& network, const std::string& agency, const std::string& role,
                                      int64_t now_s) {
-  ASSIGN_OR_RETURN(const api::GeneratedAuthority authority, ReadAuthority(AuthorityDir(network, agency)));
+  ASSIGN_OR_RETURN(const api::GeneratedAuthority authority, AuthorityOfAgency(network, agency));
   const Path folder = RoleDir(network, agency, fmt::format("{}-{}", role, NextFolder(network, agency, role)));
   std::string more, tables;
   if (role == ledger::RoleName(ledger::Role::kRegistrar)) {
@@ -173,14 +176,17 @@ absl::StatusOr<Path> AddClientFolder(const Path& network, const std::string& age
   return folder;
 }
 
-absl::StatusOr<Path> AddStewardFolder(const Path& network, const std::string& agency) {
+absl::StatusOr<Path> AddStewardFolder(const Path& network, const std::string& agency,
+                                      const std::string& token) {
   if (!files::FileExists((network / agency).string())) {
     return absl::NotFoundError(fmt::format("there is no folder {}", (network / agency).string()));
   }
   const uint32_t number = NextFolder(network, agency, "steward");
   const Path folder = RoleDir(network, agency, fmt::format("steward-{}", number));
-  RETURN_IF_ERROR(MakeSteward(folder, agency, number).status());
+  Undo undo;
+  RETURN_IF_ERROR(MakeSteward(undo.WillMake(folder), agency, number, token).status());
   RETURN_IF_ERROR(CopyGenesis(network, folder));
+  undo.Keep();
   return folder;
 }
 

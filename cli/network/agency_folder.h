@@ -32,6 +32,7 @@ absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const Agency
 // the batch key of the first one.
 absl::StatusOr<Path> AddClientFolder(const Path& network, const std::string& agency, const std::string& role,
                                      int64_t now_s);
-absl::StatusOr<Path> AddStewardFolder(const Path& network, const std::string& agency);
+absl::StatusOr<Path> AddStewardFolder(const Path& network, const std::string& agency,
+                                      const std::string& token = "");
 
 }  // namespace symbolon::cli

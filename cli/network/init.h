@@ -1,9 +1,7 @@
 #pragma once
 // Makes the folder of a new network: keys, certificates, genesis, node configurations and client profiles.
 //
-// For training and tests everything is made in one place. In a real network each agency makes its own keys and only
-// public halves meet in the genesis; the folders are laid out so that each can be handed to its agency and the rest of
-// it removed.
+// For training and tests only: the private keys of all agencies are made in one place. States use prepare.h and join.h.
 
 #include <absl/status/status.h>
 

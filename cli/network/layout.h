@@ -8,6 +8,7 @@
 //   DIR/THA-DOPA/registrar/{client.toml,tls.crt,tls.key,batch.key,lookup.seed}   and verifier, auditor, operator
 //   DIR/THA-DOPA/steward/{steward.toml,steward.key,steward.json,genesis}
 //   DIR/THA-DOPA/request.json                                          of an agency that was added later
+//   DIR/THA-DOPA.founder  DIR/THA-DOPA/prepared.json                   of a state that has made its own keys
 
 #include <cstdint>
 #include <filesystem>
@@ -30,6 +31,14 @@ inline Path TrustFile(const Path& network) {
 }
 inline Path PlanFile(const Path& network) {
   return network / "network.toml";
+}
+
+inline Path FounderFile(const Path& network, const std::string& agency) {
+  return network / (agency + ".founder");
+}
+// The state's own copy of that file: the other one travels, and may come back changed.
+inline Path PreparedFile(const Path& network, const std::string& agency) {
+  return network / agency / "prepared.json";
 }
 
 inline Path AuthorityDir(const Path& network, const std::string& agency) {
@@ -64,10 +73,6 @@ inline Path ProposalFor(const Path& network, const std::string& agency, const st
 }
 inline Path AddedNodeDir(const Path& network, const std::string& agency, uint64_t number) {
   return network / agency / ("node-" + std::to_string(number));
-}
-// The node that `network init` makes for an agency.
-inline std::string FoundingNodeName(const std::string& agency) {
-  return agency + "-1";
 }
 inline Path NodeRequest(const Path& node_dir) {
   return node_dir / "request.json";

@@ -8,7 +8,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/console.h"
-#include "cli/network/certificates.h"
+#include "cli/network/tls_key.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "storage/store.h"
@@ -32,38 +32,50 @@ std::string ConfigText(const NodePlan& plan) {
       "node = {}\n{}"
       "genesis = \"{}\"\n"
       "data_dir = \"{}\"\n"
-      "listen = \"{}\"\n"
+      "listen = {}\n"
       "certificate = \"tls.crt\"\nprivate_key = \"tls.key\"\n"
       "log_key = \"log.key\"\ncosigning_key = \"cosigning.key\"\n{}",
-      plan.agency, plan.number, who, plan.genesis, plan.data, plan.address,
+      plan.agency, plan.number, who, plan.genesis, plan.data,
+      Json(plan.address).dump(-1, ' ', false, Json::error_handler_t::replace),
       plan.lookups ? "\n[lookup]\nseed = \"lookup.seed\"\n" : "");
 }
 
 }  // namespace
 
-absl::StatusOr<ledger::Node> MakeNodeFolder(const Path& folder, const NodePlan& plan,
-                                            const api::GeneratedAuthority& authority) {
+absl::StatusOr<ledger::Node> MakeNodeKeys(const Path& folder, const NodePlan& plan,
+                                          const api::GeneratedAuthority& authority) {
   ledger::Node node;
   node.number = plan.number;
   node.name = plan.name;
   node.address = plan.address;
-  ASSIGN_OR_RETURN(node.tls_spki, IssueInto(folder, authority,
-                                            {.common_name = plan.name,
-                                             .dns_names = {api::ServerName(plan.name)},
-                                             .server = true,
-                                             .now_s = plan.now_s,
-                                             .days = plan.days}));
-  const SigningKey log_key = SigningKey::Generate();
-  const SigningKey cosigning_key = SigningKey::Generate();
+  ASSIGN_OR_RETURN(node.tls_spki, MakeTlsKey(folder, authority,
+                                             {.common_name = plan.name,
+                                              .dns_names = {api::ServerName(plan.name)},
+                                              .server = true,
+                                              .now_s = plan.now_s,
+                                              .days = plan.days}));
+  ASSIGN_OR_RETURN(const SigningKey log_key, files::MakeKeyFile((folder / "log.key").string(), plan.token));
+  ASSIGN_OR_RETURN(const SigningKey cosigning_key,
+                   files::MakeKeyFile((folder / "cosigning.key").string(), plan.token));
   node.log_key = log_key.public_key();
   node.cosigning_key = cosigning_key.public_key();
-  RETURN_IF_ERROR(files::WriteKeyFile((folder / "log.key").string(), log_key));
-  RETURN_IF_ERROR(files::WriteKeyFile((folder / "cosigning.key").string(), cosigning_key));
+  return node;
+}
+
+absl::Status WriteNodeConfig(const Path& folder, const NodePlan& plan) {
   if (!plan.founding) {
     RETURN_IF_ERROR(WriteFileAtomically((folder / "authorities.pem").string(), plan.authorities, 0644));
   }
-  RETURN_IF_ERROR(WriteFileAtomically((folder / "node.toml").string(), ConfigText(plan), 0644));
-  return node;
+  return WriteFileAtomically(ConfigIn(folder).string(), ConfigText(plan), 0644);
+}
+
+absl::StatusOr<std::string> AuthoritiesOfNode(const std::string& own, const ledger::Registry& members) {
+  std::string all = own;
+  for (const ledger::Agency& agency : members.agencies) {
+    ASSIGN_OR_RETURN(const std::string pem, api::CertificatePem(agency.ca_certificate));
+    if (pem != own) all += pem;
+  }
+  return all;
 }
 
 absl::Status CreateStore(const Path& data, const Digest& network, uint64_t node_number) {

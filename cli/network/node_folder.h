@@ -27,11 +27,15 @@ struct NodePlan {
   std::string data = "data";
   std::string authorities = {};  // PEM, its own agency's first; the genesis is enough for a founding node
   bool lookups = false;          // it answers them, with lookup.seed in its folder
+  std::string token = {};        // for its signing keys; empty: files
 };
 
-// Everything but the store, which needs the network's id.
-absl::StatusOr<ledger::Node> MakeNodeFolder(const Path& folder, const NodePlan& plan,
-                                            const api::GeneratedAuthority& authority);
+// Its keys, and its certificate or the request for one (tls_key.h).
+absl::StatusOr<ledger::Node> MakeNodeKeys(const Path& folder, const NodePlan& plan,
+                                          const api::GeneratedAuthority& authority);
+absl::Status WriteNodeConfig(const Path& folder, const NodePlan& plan);
+// NodePlan::authorities: whom the node trusts until it has the registry. A new agency's `own` one is in no genesis.
+absl::StatusOr<std::string> AuthoritiesOfNode(const std::string& own, const ledger::Registry& members);
 
 // The stamp of a node's store is made once, here: a node never makes an empty store by itself, since a lost
 // disk would then come back as a node that has forgotten its votes.

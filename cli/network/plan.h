@@ -17,6 +17,9 @@ struct AgencyPlan {
   std::vector<std::string> issues;   // record types by name
   std::string address;               // of its node; port 0: a free one is chosen when the network is made
   std::vector<std::string> clients;  // roles
+  std::string authority = {};        // file with the certificate of its own CA; empty: a new one is made
+  std::string authority_key = {};    // file; empty: that CA gets signing requests
+  std::string token = {};            // for its signing keys (files/key_file.h); empty: files
 };
 
 struct NetworkPlan {

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <deque>
 #include <fstream>
+#include <optional>
 #include <thread>
 
 #include "base/status_macros.h"
@@ -13,6 +14,7 @@
 #include "cli/network/node_folder.h"
 #include "cli/network/process.h"
 #include "client/connect.h"
+#include "client/governance/founder.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "storage/place.h"
@@ -25,6 +27,8 @@ using Clock = std::chrono::steady_clock;
 constexpr int kStopGraceMs = 20000;
 constexpr int kReadyTimeoutMs = 60000;
 constexpr int kCallTimeoutMs = 2000;
+// So long a node gets to reach the voters on other machines, before they count as not started.
+constexpr auto kReachOthers = std::chrono::seconds(2);
 constexpr auto kPoll = std::chrono::milliseconds(50);
 
 NodeFolder FoundingNode(const Path& network, const std::string& agency) {
@@ -103,11 +107,23 @@ bool IsRemoved(const NodeFolder& node, const ledger::Registry& members) {
   return found && !found->node->IsMember();
 }
 
+// The voters elsewhere without whom the node can have no leader. Empty if it reaches a majority, or `nodes` are one.
+std::vector<std::string> AwaitedBy(const api::NodeState& state, const std::vector<NodeFolder>& nodes) {
+  std::vector<std::string> awaited;
+  for (const api::PeerState& peer : state.peers) {
+    const bool is_here = std::ranges::find(nodes, peer.agency, &NodeFolder::agency) != nodes.end();
+    if (peer.kind == "voter" && !peer.reachable && !is_here) awaited.push_back(peer.name);
+  }
+  if (2 * awaited.size() < state.voters) awaited.clear();
+  return awaited;
+}
+
 // The agency whose node leads; empty when that node is not one of these. Nodes that are no members yet, or no longer, know no leader
-// and need none.
+// and need none. Unless `leader_is_here`, neither does one that waits for other states.
 absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes, int timeout_ms,
                                             bool leader_is_here) {
   std::string leader;
+  std::optional<Clock::time_point> first_answer;
   RETURN_IF_ERROR(Poll(nodes, timeout_ms, [&]() -> absl::Status {
     leader.clear();
     std::string leader_name;
@@ -116,9 +132,16 @@ absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes
       if (IsOfNoMember(node, answer.status())) continue;
       ASSIGN_OR_RETURN(const api::NodeState state, answer);
       if (state.kind == "joining" || state.kind == "removed") continue;
+      if (!first_answer) first_answer = Clock::now();
+      if (!leader_is_here && Clock::now() > *first_answer + kReachOthers && !AwaitedBy(state, nodes).empty())
+        continue;
       if (state.leader_name.empty() || (!leader_name.empty() && leader_name != state.leader_name)) {
         return absl::UnavailableError(
             fmt::format("{} of {} knows no leader yet", state.node_name, node.agency));
+      }
+      if (state.kind == "voter" && state.head_size == 0) {  // a learner may catch up for hours
+        return absl::UnavailableError(
+            fmt::format("{} of {} has no final head yet", state.node_name, node.agency));
       }
       leader_name = state.leader_name;
       if (state.node_name == state.leader_name) leader = node.agency;
@@ -213,7 +236,10 @@ absl::StatusOr<std::vector<NodeFolder>> NetworkUp(const Path& network) {
   std::vector<NodeFolder> out;
   for (const NodeFolder& node : nodes) {
     const auto state = StateOf(node);  // it has answered a moment ago, and may be busy now
-    if (!state.ok() || state->kind != "removed") out.push_back(node);
+    if (state.ok() && state->kind == "removed") continue;
+    out.push_back(node);
+    if (state.ok() && state->leader_name.empty() && state->kind != "joining")
+      out.back().awaits = AwaitedBy(*state, nodes);
   }
   return out;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Runs every node of a network as a process on this machine, for training and tests.
+// Runs the nodes in a network's folder as processes on this machine: one state's, or all of a training network.
 
 #include <absl/status/statusor.h>
 
@@ -21,7 +21,8 @@ absl::StatusOr<ledger::Registry> MembersKnownIn(const Path& network);
 struct NodeFolder {
   std::string agency;
   Path dir;
-  std::string node;  // as ConnectToNode takes it
+  std::string node;                      // as ConnectToNode takes it
+  std::vector<std::string> awaits = {};  // of NetworkUp: voters of other states, of whom too few run
 };
 absl::StatusOr<std::vector<NodeFolder>> NodesOf(const Path& network);
 
@@ -39,8 +40,8 @@ absl::StatusOr<std::string> WaitForLeader(const Path& network, const std::vector
 // Waits until the node of `agency` has applied entry `index` and can prove it.
 absl::Status WaitForApplied(const Path& network, const std::string& agency, uint64_t index, int timeout_ms);
 
-// Starts every node of the folder that does not run yet, and waits until all that are members know the same leader, wherever it runs.
-// Returns the nodes without those that were removed.
+// Starts every node of the folder that does not run yet, and waits until all that are members know the same leader, wherever it runs,
+// and have a final head. It does not wait for other states to start their nodes. Returns the nodes without those that were removed.
 absl::StatusOr<std::vector<NodeFolder>> NetworkUp(const Path& network);
 absl::Status NetworkDown(const Path& network);
 

@@ -19,7 +19,7 @@ Membership After(const Membership& now, const Action& action) {
 }
 
 std::string LowerThreshold(size_t stewards) {
-  return fmt::format("symbolon member propose policy --threshold {}", stewards / 2 + 1);
+  return fmt::format("symbolon member propose policy --threshold {}", MajorityOf(stewards));
 }
 
 // When one lost key ends all decisions, and did not before.
@@ -35,6 +35,29 @@ std::string WarnOfLostKeys(const Policy& now, const Policy& then, const char* wh
           ? fmt::format("Lower the threshold {}: {}", when, LowerThreshold(all))
           : fmt::format("Add a steward {}: symbolon member propose policy --add-steward steward.json", when);
   return fmt::format("Afterwards {}. If a key is lost, nobody can decide anything any more. {}", who, remedy);
+}
+
+std::string WarnOfMinority(const Policy& then) {
+  const size_t all = then.stewards.size();
+  if (all == 0 || then.steward_threshold >= MajorityOf(all)) return "";
+  return fmt::format(
+      "Afterwards the threshold is {} of {} stewards, which is no majority: they can decide against the "
+      "others. For a majority: symbolon member propose policy --threshold {}",
+      then.steward_threshold, all, MajorityOf(all));
+}
+
+// An agency's named clients count as long as the steward does who signed their list.
+void WarnOfNamedClients(const Policy& now, const Action& action, std::vector<std::string>& warnings) {
+  const auto* const change = std::get_if<ledger::ChangePolicy>(&action);
+  if (change == nullptr) return;
+  for (const ledger::Steward& steward : now.stewards) {
+    if (std::ranges::count(change->policy.stewards, steward) > 0) continue;
+    warnings.push_back(
+        fmt::format("Named clients of {0} that only the steward {0}/{1} has signed for will be refused. "
+                    "Another steward of "
+                    "{0} should run symbolon client sign before this is decided, or a new one right after",
+                    steward.agency, steward.key_id));
+  }
 }
 
 }  // namespace
@@ -54,8 +77,11 @@ std::vector<std::string> WarningsOf(const Membership& now, const Action& action)
         "{} will have no vote afterwards, until the stewards add or promote a node for it", agency));
   }
   const char* const when = std::holds_alternative<ledger::ChangePolicy>(action) ? "instead" : "first";
-  std::string lost_keys = WarnOfLostKeys(*now.registry, *After(now, action).registry, when);
-  if (!lost_keys.empty()) warnings.push_back(std::move(lost_keys));
+  const Membership then = After(now, action);
+  warnings.push_back(WarnOfLostKeys(*now.registry, *then.registry, when));
+  warnings.push_back(WarnOfMinority(*then.registry));
+  WarnOfNamedClients(*now.registry, action, warnings);
+  std::erase(warnings, "");
   return warnings;
 }
 

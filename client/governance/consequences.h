@@ -8,6 +8,10 @@
 
 namespace symbolon {
 
+inline size_t MajorityOf(size_t all) {
+  return all / 2 + 1;
+}
+
 // Agencies that were to have a vote, and will have none if this is decided as things are now.
 std::vector<std::string> AgenciesLosingTheirVote(const ledger::Membership& now, const ledger::Action& action);
 

@@ -10,7 +10,6 @@
 #include "base/text_encoding.h"
 #include "base/toml_table.h"
 #include "client/files.h"
-#include "client/json.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "ledger/members/genesis.h"
@@ -19,7 +18,6 @@ namespace symbolon {
 namespace {
 
 constexpr char kFormat[] = "symbolon-proposal/v1";
-constexpr size_t kMaxProposalBytes = 8 << 20;  // as a trust bundle
 constexpr size_t kMaxStewardBytes = 64 << 10;
 
 // False when it is no base64 text.
@@ -65,7 +63,10 @@ absl::Status CheckAuthority(const ledger::Action& action, const ledger::Registry
 
 absl::StatusOr<ProposalFile> ReadProposalFile(const std::string& file) {
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxProposalBytes));
-  const Json json = ParseJson(text);
+  return ProposalFromJson(ParseJson(text), file);
+}
+
+absl::StatusOr<ProposalFile> ProposalFromJson(const Json& json, const std::string& file) {
   const auto wrong = [&](const std::string& what) {
     return absl::InvalidArgumentError(fmt::format("{}: {}", file, what));
   };
@@ -91,6 +92,11 @@ absl::StatusOr<ProposalFile> ReadProposalFile(const std::string& file) {
 }
 
 absl::Status WriteProposalFile(const std::string& file, const ProposalFile& proposal) {
+  ASSIGN_OR_RETURN(const Json json, ProposalToJson(proposal));
+  return files::WriteFileAtomically(file, json.dump(1) + "\n", 0644);
+}
+
+absl::StatusOr<Json> ProposalToJson(const ProposalFile& proposal) {
   ASSIGN_OR_RETURN(const ledger::Proposal decoded, proposal.Decode());
   Json json = {{"format", kFormat},
                {"says", fmt::format("{}, in version {} of the registry",
@@ -103,7 +109,7 @@ absl::Status WriteProposalFile(const std::string& file, const ProposalFile& prop
                                   {"signature", ToBase64(View(signature.signature))}});
   }
   for (const Bytes& header : proposal.membership) json["membership"].push_back(ToBase64(header));
-  return files::WriteFileAtomically(file, json.dump(1) + "\n", 0644);
+  return json;
 }
 
 absl::StatusOr<ledger::Membership> MembersFor(const ProposalFile& file, const ledger::Genesis& genesis) {
@@ -180,7 +186,9 @@ absl::Status Sign(const StewardFile& steward, const ledger::Membership& members,
   std::erase_if(file.signatures, [&](const ledger::StewardSignature& s) {
     return s.agency == who.agency && s.key_id == who.key_id;
   });
-  file.signatures.push_back(ledger::SignProposal(file.proposal, who, steward.key));
+  ledger::StewardSignature signature = ledger::SignProposal(file.proposal, who, steward.key);
+  RETURN_IF_ERROR(steward.key.Failure());
+  file.signatures.push_back(std::move(signature));
   const auto good = CountSignatures(file, proposal, members).good;
   if (std::ranges::find(good, file.signatures.back()) != good.end()) return absl::OkStatus();
   file.signatures.pop_back();

@@ -10,11 +10,14 @@
 #include <vector>
 
 #include "base/bytes.h"
+#include "client/json.h"
 #include "ledger/entries/governance.h"
 #include "ledger/members/membership.h"
 #include "ledger/proofs/trust.h"
 
 namespace symbolon {
+
+inline constexpr size_t kMaxProposalBytes = 8 << 20;  // as a trust bundle
 
 struct ProposalFile {
   Bytes proposal;  // exact bytes: what is signed
@@ -30,6 +33,9 @@ struct ProposalFile {
 // InvalidArgument, naming file and field.
 absl::StatusOr<ProposalFile> ReadProposalFile(const std::string& file);
 absl::Status WriteProposalFile(const std::string& file, const ProposalFile& proposal);
+// The same as a part of the file `file`.
+absl::StatusOr<ProposalFile> ProposalFromJson(const Json& json, const std::string& file);
+absl::StatusOr<Json> ProposalToJson(const ProposalFile& proposal);
 
 // The members whom the proposal changes. InvalidArgument when it is another network's, or the file does not lead to them.
 absl::StatusOr<ledger::Membership> MembersFor(const ProposalFile& file, const ledger::Genesis& genesis);

@@ -7,9 +7,11 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/governance/founder.h"
 #include "client/json.h"
 #include "files/atomic_file.h"
 #include "identity/catalogue/catalogue.h"
+#include "ledger/entries/action_words.h"
 
 namespace symbolon {
 namespace {
@@ -18,9 +20,12 @@ constexpr size_t kMaxRequestFile = 1 << 20;
 
 absl::StatusOr<Json> ReadRequest(const std::string& file, const char* format) {
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxRequestFile));
-  Json json = Json::parse(text, nullptr, false);
+  Json json = ParseJson(text);
   if (json.is_object() && json.value("format", Json()) == format) return json;
-  return absl::InvalidArgumentError(fmt::format("{}: has not the format {}", file, format));
+  const bool is_founder = json.is_object() && json.value("format", Json()) == kFounderFormat;
+  return absl::InvalidArgumentError(
+      fmt::format("{}: has not the format {}{}", file, format,
+                  is_founder ? ". A .founder file is for symbolon member propose admit" : ""));
 }
 
 std::string TextOf(const Json& json, const char* field) {
@@ -37,6 +42,10 @@ absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file) {
   Reader in(*bytes, "agency");
   ledger::Agency agency = ledger::DecodeAgency(in);
   RETURN_IF_ERROR(Annotate(in.ExpectEnd(), file));
+  if (json.contains("digest") && TextOf(json, "digest") != ledger::RequestDigest(agency)) {
+    return absl::InvalidArgumentError(
+        file + " was altered or is damaged: it does not have the digest that it states. Ask for it again");
+  }
   return agency;
 }
 

@@ -201,7 +201,8 @@ TEST_F(ConsequencesTest, NobodyMissesThatOneLostKeyWillEndAllDecisions) {
   policy.steward_threshold = 1;
   ASSERT_EQ(ledger_.AppendDecision(ledger::ChangePolicy{policy}, {0, 1, 2}).verdict,
             ledger::Verdict::kAccepted);
-  EXPECT_THAT(WarningsOf(now(), leave), testing::IsEmpty());
+  EXPECT_THAT(WarningsOf(now(), leave),
+              testing::ElementsAre(HasSubstr("1 of 2 stewards, which is no majority")));
 }
 
 TEST_F(ConsequencesTest, StewardsReadWhatChangesAndNothingElse) {

@@ -1,0 +1,31 @@
+#pragma once
+// Takes back the files of a command that fails half way.
+
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "client/files.h"
+
+namespace symbolon::cli {
+
+// Unless Keep() is called, the destructor removes what was made. It never removes what was there before.
+class Undo {
+ public:
+  Undo() = default;
+  ~Undo();
+  Undo(const Undo&) = delete;
+  Undo& operator=(const Undo&) = delete;
+
+  // Before a file or folder is made. Returns the path.
+  Path WillMake(Path path);
+  // Before files with unknown names are made in a folder to which nobody else writes.
+  void WillFill(const Path& folder);
+  void Keep();
+
+ private:
+  std::vector<Path> made_;
+  std::vector<std::pair<Path, std::set<Path>>> filled_;  // with what they held
+};
+
+}  // namespace symbolon::cli

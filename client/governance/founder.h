@@ -1,0 +1,56 @@
+#pragma once
+// What one state brings to a network: the public halves of its keys, in a file that its steward has signed
+// (docs/founding.md). The signature shows damage. Who made the file is known only by comparing its digest.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/ed25519.h"
+#include "ledger/members/registry.h"
+
+namespace symbolon {
+
+inline constexpr char kFounderFormat[] = "symbolon-founder/v1";
+inline constexpr uint32_t kFirstStewardKey = 1;
+
+struct Founder {
+  uint64_t created_ms = 0;
+  ledger::Agency agency;  // with one node: a voter, which has no number yet
+  PublicKey steward_key{};
+
+  const ledger::Node& node() const { return agency.nodes.front(); }
+  ledger::Steward steward() const { return {agency.id, kFirstStewardKey, steward_key}; }
+  bool operator==(const Founder&) const = default;
+};
+
+// The name of an agency's first node.
+std::string FoundingNodeName(const std::string& agency);
+
+// What can be judged before any key is made. InvalidArgument says what is expected.
+absl::Status CheckAgencyNames(const std::string& id, const std::string& display_name);
+absl::Status CheckNodeAddress(const std::string& address);
+// All rules for a founder. InvalidArgument names the field.
+absl::Status CheckFounder(const Founder& founder);
+
+// The text of its .founder file.
+absl::StatusOr<std::string> SignFounder(const Founder& founder, const SigningKey& steward);
+// InvalidArgument, naming the file, unless it is a founder's file in which nothing was changed.
+absl::StatusOr<Founder> ReadFounderFile(const std::string& file);
+
+// An agency's part of a registry, as its founder's file would state it, but for the time. InvalidArgument says what no such file has.
+absl::StatusOr<Founder> FounderIn(const ledger::Registry& registry, const ledger::Agency& agency);
+
+// In groups that can be read aloud. It covers all but the time and the node's number, so a founder has the same one in its file, in the
+// genesis, and in the proposal that admits it.
+std::string FounderDigest(const Founder& founder);
+// The same for any member, with all its nodes and stewards.
+std::string MemberDigest(const ledger::Registry& registry, const ledger::Agency& agency);
+// "12ab 34cd …"
+std::string InGroups(const std::string& digits);
+
+std::vector<std::string> RecordTypeNamesOf(const ledger::Agency& agency);
+
+}  // namespace symbolon

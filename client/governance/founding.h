@@ -1,0 +1,49 @@
+#pragma once
+// A genesis from the files of its founders, and what a state checks before it joins (docs/founding.md).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "client/governance/founder.h"
+#include "ledger/members/genesis.h"
+
+namespace symbolon {
+
+struct FoundingTerms {
+  std::string origin;
+  Digest agreement{};  // zero: none
+  uint32_t issue_time_granularity_s = 3600;
+  size_t steward_threshold = 0;  // 0: a majority
+};
+
+// InvalidArgument names a file that is wrong, or the two that are of one agency.
+absl::StatusOr<std::vector<Founder>> ReadFounderFiles(const std::vector<std::string>& files);
+
+// The same founders give the same genesis, in any order: nodes are numbered by their agencies' ids, and the time is that of the oldest
+// file. InvalidArgument when the founders do not fit together, or the terms do not fit them.
+absl::StatusOr<ledger::Genesis> AssembleGenesis(std::vector<Founder> founders, const FoundingTerms& terms);
+
+// OK when AssembleGenesis could have made the genesis from `own` and other founders. Who those are shows only in the digest.
+// NotFound when it does not name the agency. Else InvalidArgument, which says what differs.
+absl::Status CheckGenesisFor(const Founder& own, const ledger::Genesis& genesis);
+
+// InvalidArgument, which says what differs, unless the registry has exactly this founder's agency, node and steward.
+absl::Status CheckOwnPart(const Founder& own, const ledger::Registry& registry);
+
+// InvalidArgument when the founder has the address of another agency's node, or an authority with the name of another one.
+absl::Status CheckFitsWith(const Founder& founder, const ledger::Registry& registry);
+
+// What a number of voters withstands (docs/threat-model.md).
+struct Tolerance {
+  size_t failed = 0;  // and the network goes on
+  size_t lying = 0;   // and only one history gets receipts
+};
+Tolerance ToleranceOf(size_t voters);
+
+// What is allowed but unwise about these members, in sentences.
+std::vector<std::string> WarningsOfMembers(const ledger::Registry& registry);
+
+}  // namespace symbolon
