@@ -5,6 +5,8 @@
 #include <mutex>
 #include <unordered_map>
 
+#include "api/client_lists.h"
+#include "api/refusal.h"
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -76,6 +78,8 @@ const std::map<std::string, RoleSet, std::less<>>& RpcRules() {
       {"/symbolon.v1.ConsensusTransport/Introduce", kAnyCertificate},
       {"/symbolon.v1.Governance/SubmitDecision", kHandingIn},
       {"/symbolon.v1.Governance/GetMembership", kAnyRegistered},
+      {"/symbolon.v1.ClientLists/PutClientList", kAnyRegistered},
+      {"/symbolon.v1.ClientLists/ReadClientList", kAnyRegistered},
       {"/grpc.health.v1.Health/Check", kAnyRegistered},
       {"/grpc.health.v1.Health/Watch", kAnyRegistered},
   };
@@ -95,7 +99,11 @@ class Authorizer::DigestCache {
     std::string key(pem);
     ASSIGN_OR_RETURN(const Digest digest, SpkiDigest(key));
     const std::lock_guard lock(mutex_);
-    if (digests_.size() >= kMaxEntries) digests_.clear();
+    if (bytes_ >= kMaxBytes) {
+      digests_.clear();
+      bytes_ = 0;
+    }
+    bytes_ += key.size();
     digests_.emplace(std::move(key), digest);
     return digest;
   }
@@ -104,8 +112,9 @@ class Authorizer::DigestCache {
   struct Hash : std::hash<std::string_view> {
     using is_transparent = void;  // looks up without a copy
   };
-  static constexpr size_t kMaxEntries = 1024;
+  static constexpr size_t kMaxBytes = size_t{16} << 20;
   std::mutex mutex_;
+  size_t bytes_ = 0;
   std::unordered_map<std::string, Digest, Hash, std::equal_to<>> digests_;
 };
 
@@ -122,20 +131,22 @@ absl::StatusOr<Digest> Authorizer::KeyDigest(std::string_view certificate_pem) c
 absl::StatusOr<Caller> Authorizer::Identify(std::string_view certificate_pem) const {
   const absl::StatusOr<Digest> digest = KeyDigest(certificate_pem);
   if (!digest.ok()) return digest.status();
-  std::optional<Caller> caller = backend_->FindCaller(*digest);
-  if (!caller) {
-    return absl::PermissionDeniedError(fmt::format(
-        "the key of this client certificate is not registered in the ledger (key digest {}): ask the "
-        "agency's stewards to register it, or use the certificate that was registered",
-        ToHex(*digest)));
+  std::optional<Caller> registered = backend_->FindCaller(*digest);
+  if (const ClientLists* lists = backend_->client_lists()) {
+    absl::StatusOr<Caller> caller = lists->Identify(*digest, certificate_pem, registered);
+    if (!absl::IsNotFound(caller.status())) return caller;
   }
-  return *std::move(caller);
+  if (registered) return *std::move(registered);
+  return absl::PermissionDeniedError(fmt::format(
+      "the key of this client certificate {} {}) and is no named client that this node knows: ask "
+      "the agency to add it, or use the certificate that was added",
+      kUnknownClient, ToHex(*digest)));
 }
 
 absl::StatusOr<Caller> Authorizer::Authorize(std::string_view method,
                                              std::string_view certificate_pem) const {
   const auto rule = RpcRules().find(method);
-  if (rule == RpcRules().end()) return absl::PermissionDeniedError("this node offers no such method");
+  if (rule == RpcRules().end()) return absl::PermissionDeniedError(std::string(kUnknownCall));
   absl::StatusOr<Caller> identified = Identify(certificate_pem);
   if (!identified.ok() && rule->second.Contains(Role::kUnregistered)) {
     return kStranger;

@@ -44,7 +44,7 @@ class Authorizer {
   // The name of a certificate's key in the registry. PERMISSION_DENIED when the certificate cannot be read.
   absl::StatusOr<Digest> KeyDigest(std::string_view certificate_pem) const;
 
-  // The registered holder of a certificate's key. PERMISSION_DENIED when there is none.
+  // The holder of a certificate, registered or named. PERMISSION_DENIED when there is none; see api/client_lists.h, too.
   absl::StatusOr<Caller> Identify(std::string_view certificate_pem) const;
 
   // The caller, or PERMISSION_DENIED with a message that names the role that is needed. Only the operator and other nodes

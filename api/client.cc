@@ -11,6 +11,7 @@
 #include "api/internal/stall_guard.h"
 #include "api/internal/verify_many.h"
 #include "base/status_macros.h"
+#include "proto/clients.grpc.pb.h"
 #include "proto/governance.grpc.pb.h"
 #include "proto/ledger.grpc.pb.h"
 #include "proto/lookup.grpc.pb.h"
@@ -47,6 +48,7 @@ class GrpcClient final : public Client {
         ledger_(v1::LedgerReading::NewStub(channel)),
         node_(v1::NodeAdmin::NewStub(channel)),
         governance_(v1::Governance::NewStub(channel)),
+        client_lists_(v1::ClientLists::NewStub(channel)),
         lookup_(v1::Lookup::NewStub(channel)) {}
 
   std::string NodeName() const override { return options_.node_name; }
@@ -237,6 +239,21 @@ class GrpcClient final : public Client {
     return Read(std::move(reply));
   }
 
+  absl::StatusOr<Bytes> ReadClientList(const Bytes& digest) override {
+    v1::ReadClientListRequest request;
+    request.set_digest(digest);
+    v1::ReadClientListReply reply;
+    RETURN_IF_ERROR(Call(*client_lists_, &v1::ClientLists::Stub::ReadClientList, request, &reply));
+    return std::move(*reply.mutable_data());
+  }
+
+  absl::Status PutClientList(const Bytes& list) override {
+    v1::PutClientListRequest request;
+    request.set_list(list);
+    v1::PutClientListReply reply;
+    return Call(*client_lists_, &v1::ClientLists::Stub::PutClientList, request, &reply);
+  }
+
  private:
   // All matches do not fit into one answer.
   absl::StatusOr<std::vector<TagMatch>> FindHalves(const std::string& issuer,
@@ -300,6 +317,7 @@ class GrpcClient final : public Client {
   const std::unique_ptr<v1::LedgerReading::Stub> ledger_;
   const std::unique_ptr<v1::NodeAdmin::Stub> node_;
   const std::unique_ptr<v1::Governance::Stub> governance_;
+  const std::unique_ptr<v1::ClientLists::Stub> client_lists_;
   const std::unique_ptr<v1::Lookup::Stub> lookup_;
 };
 

@@ -99,7 +99,7 @@ class LedgerService final : public Service {
     if (first > last) return new EndedStream<v1::LedgerEntry>(grpc::Status::OK);  // up to date
     auto slot = runtime_->Take(runtime_->ledger_streams, *context);
     if (!slot.ok()) return new EndedStream<v1::LedgerEntry>(ToGrpc(slot.status()));
-    return new ChunkStream<v1::LedgerEntry>(runtime_, *std::move(slot),
+    return new ChunkStream<v1::LedgerEntry>(runtime_, context, *std::move(slot),
                                             EntriesOf(runtime_->backend, first, last));
   }
 

@@ -73,7 +73,7 @@ class LookupService final : public Service {
     auto slot = runtime_->Take(runtime_->ledger_streams, *context);
     if (!slot.ok()) return refuse(slot.status());
     return new ChunkStream<v1::JournalPage>(
-        runtime_, *std::move(slot),
+        runtime_, context, *std::move(slot),
         [pages = *pages](const std::atomic<bool>&, std::deque<v1::JournalPage>* chunk) {
           auto page = pages();
           if (page.ok() && *page) Write(**std::move(page), &chunk->emplace_back());

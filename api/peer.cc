@@ -19,6 +19,7 @@
 #include "api/internal/conversion.h"
 #include "api/internal/deliver_call.h"
 #include "base/status_macros.h"
+#include "proto/clients.grpc.pb.h"
 #include "proto/governance.grpc.pb.h"
 #include "proto/ledger.grpc.pb.h"
 
@@ -54,6 +55,7 @@ struct Stubs {
   std::unique_ptr<v1::ConsensusTransport::Stub> transport;
   std::unique_ptr<v1::LedgerReading::Stub> ledger;
   std::unique_ptr<v1::Governance::Stub> governance;
+  std::unique_ptr<v1::ClientLists::Stub> client_lists;
 };
 
 absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection) {
@@ -67,9 +69,9 @@ absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& conn
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   auto identity = connection.identity.Get();
   ASSIGN_OR_RETURN(const auto channel, internal::Connect(connection, arguments));
-  return std::make_shared<const Stubs>(Stubs{std::move(identity), v1::ConsensusTransport::NewStub(channel),
-                                             v1::LedgerReading::NewStub(channel),
-                                             v1::Governance::NewStub(channel)});
+  return std::make_shared<const Stubs>(Stubs{
+      std::move(identity), v1::ConsensusTransport::NewStub(channel), v1::LedgerReading::NewStub(channel),
+      v1::Governance::NewStub(channel), v1::ClientLists::NewStub(channel)});
 }
 
 uint64_t WallMs() {
@@ -123,6 +125,7 @@ class GrpcPeer final : public Peer {
   void Forward(const Transaction& transaction, Done<Forwarded> done) override;
   void FetchHead(Done<NewestHead> done) override;
   void FetchMembers(uint64_t after_index, const Done<MembershipState>& done) override;
+  void ReadClientList(const Bytes& digest, const Done<Bytes>& done) override;
 
  private:
   bool IsRepeated(const consensus::Message& message) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
@@ -332,6 +335,16 @@ void GrpcPeer::FetchMembers(uint64_t after_index, const Done<MembershipState>& d
       done);
 }
 
+void GrpcPeer::ReadClientList(const Bytes& digest, const Done<Bytes>& done) {
+  using Lists = v1::ClientLists::StubInterface::async_interface;
+  constexpr int kListTimeoutMs = 30'000;  // megabytes
+  v1::ReadClientListRequest request;
+  request.set_digest(digest);
+  Ask<Lists, v1::ReadClientListRequest, v1::ReadClientListReply, Bytes>(
+      stubs()->client_lists->async(), &Lists::ReadClientList, kListTimeoutMs, std::move(request),
+      [](v1::ReadClientListReply&& reply) { return std::move(*reply.mutable_data()); }, done);
+}
+
 absl::StatusOr<std::unique_ptr<Peer>> CreateLink(PeerOptions options) {
   ASSIGN_OR_RETURN(auto stubs, MakeStubs(options.connection));
   return std::make_unique<GrpcPeer>(std::move(options), std::move(stubs));
@@ -363,6 +376,9 @@ class TwoLinks final : public Peer {
   void FetchHead(Done<NewestHead> done) override { bulk_->FetchHead(std::move(done)); }
   void FetchMembers(uint64_t after_index, const Done<MembershipState>& done) override {
     bulk_->FetchMembers(after_index, done);
+  }
+  void ReadClientList(const Bytes& digest, const Done<Bytes>& done) override {
+    bulk_->ReadClientList(digest, done);
   }
 
  private:

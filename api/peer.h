@@ -47,6 +47,10 @@ class Peer {
   virtual void FetchMembers(uint64_t /*after_index*/, const Done<MembershipState>& done) {
     done(absl::UnimplementedError("this link carries no such question"));
   }
+  // As api/client_lists.h says. A node of the first release answers PERMISSION_DENIED. `done` as above.
+  virtual void ReadClientList(const Bytes& /*digest*/, const Done<Bytes>& done) {
+    done(absl::UnimplementedError(""));
+  }
 };
 
 }  // namespace symbolon::api

@@ -11,14 +11,20 @@ namespace {
 constexpr char kRejectedReason[] = "rejected.";  // and the verdict's name
 constexpr char kMirrorReason[] = "mirror";
 constexpr char kNoLookupsReason[] = "no_lookups";
+constexpr char kUnknownClientReason[] = "unknown_client";
+constexpr char kUnknownCallReason[] = "unknown_call";
 
 }  // namespace
 
 // Released nodes send nothing but these marks, so they are part of the protocol. A node that passes on the leader's error
 // puts an address before them.
 absl::Status WithRefusalReason(const absl::Status& received) {
-  if (!absl::IsFailedPrecondition(received)) return received;
   const std::string message(received.message());
+  if (absl::IsPermissionDenied(received)) {
+    if (message.find(kUnknownClient) != std::string::npos) return WithReason(received, kUnknownClientReason);
+    if (message.find(kUnknownCall) != std::string::npos) return WithReason(received, kUnknownCallReason);
+  }
+  if (!absl::IsFailedPrecondition(received)) return received;
   if (const size_t mark = message.find(kRejected); mark != std::string::npos) {
     const size_t name = mark + kRejected.size();
     return WithReason(received, kRejectedReason + message.substr(name, message.find(' ', name) - name));
@@ -38,6 +44,14 @@ bool IsRejectedAs(const absl::Status& status, ledger::Verdict verdict) {
 
 bool IsMirror(const absl::Status& status) {
   return ReasonOf(status) == kMirrorReason;
+}
+
+bool IsUnknownClient(const absl::Status& status) {
+  return ReasonOf(status) == kUnknownClientReason;
+}
+
+bool IsUnknownCall(const absl::Status& status) {
+  return ReasonOf(status) == kUnknownCallReason;
 }
 
 }  // namespace symbolon::api

@@ -1,11 +1,16 @@
 #pragma once
-// The kinds of FAILED_PRECONDITION with which a node refuses. Errors of a Client have them as reasons (base/error_reason.h).
+// The kinds of refusal by a node. Errors of a Client have them as reasons (base/error_reason.h).
 
 #include <absl/status/status.h>
+
+#include <string_view>
 
 #include "ledger/state/verdict.h"
 
 namespace symbolon::api {
+
+inline constexpr std::string_view kUnknownClient = "is not registered in the ledger (key digest";
+inline constexpr std::string_view kUnknownCall = "this node offers no such method";
 
 // A node's error as it came over the wire, with the reason that its mark (api/backend.h) stands for.
 absl::Status WithRefusalReason(const absl::Status& received);
@@ -15,5 +20,9 @@ bool IsRejected(const absl::Status& status);
 bool IsRejectedAs(const absl::Status& status, ledger::Verdict verdict);
 // Whether the node is a mirror, which takes nothing new.
 bool IsMirror(const absl::Status& status);
+// Whether the node has never heard of the client. Another may have the list that names it.
+bool IsUnknownClient(const absl::Status& status);
+// Whether the node is older than the call.
+bool IsUnknownCall(const absl::Status& status);
 
 }  // namespace symbolon::api

@@ -39,7 +39,7 @@ bool WasRemoved(const absl::Status& status) {
 }
 
 bool MayAnotherAnswer(const absl::Status& status) {
-  return IsAway(status) || WasRemoved(status);
+  return IsAway(status) || WasRemoved(status) || api::IsUnknownClient(status);
 }
 
 // What an answer claims without proof, as a text by which two answers are compared. Empty: nothing.
@@ -333,8 +333,9 @@ class AnyNode final : public api::Client {
         (lies ? from.accused : from.told).exchange(true))
       return;
     const std::string what = lies ? fmt::format("is not believed ({})", std::string(why.message()))
-                             : WasRemoved(why) ? "was removed from the network"
-                                               : "cannot answer now";
+                             : WasRemoved(why)           ? "was removed from the network"
+                             : api::IsUnknownClient(why) ? "does not know this client"
+                                                         : "cannot answer now";
     note_(fmt::format("{} {}: asking {}", from.client->NodeName(), what, to.client->NodeName()));
   }
 

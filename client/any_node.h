@@ -11,8 +11,8 @@
 
 namespace symbolon {
 
-// Asks the first node, and keeps to a node as long as it answers. When a node cannot be reached, is not ready or was
-// removed, the next one is asked, and `note` is told. When none answers, the error is that of the
+// Asks the first node, and keeps to a node as long as it answers. When a node cannot be reached, is not ready, was
+// removed or does not know the client, the next one is asked, and `note` is told. When none answers, the error is that of the
 // node that was asked first.
 //
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.

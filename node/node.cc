@@ -95,8 +95,11 @@ absl::Status RunningNode::Begin() {
                    }));
   FollowAuthorities();
   RETURN_IF_ERROR(OpenOthers());
-  answering_ = std::make_unique<Answering>(&context_, applying_.get(), proposing_.get(), others_.get());
-  upkeep_ = std::make_unique<Upkeep>(&context_, store_.get(), applying_.get(), others_.get());
+  clients_ = std::make_unique<NamedClients>(&context_, applying_.get());
+  RETURN_IF_ERROR(clients_->Load());
+  answering_ = std::make_unique<Answering>(&context_, applying_.get(), proposing_.get(), others_.get(),
+                                           clients_.get());
+  upkeep_ = std::make_unique<Upkeep>(&context_, store_.get(), applying_.get(), others_.get(), clients_.get());
   context_.log->Info("started", {{"applied_index", applying_->view()->applied_index},
                                  {"last_index", raft_log_->LastIndex().value()},
                                  {"term", raft_log_->hard_state().term.value()},
@@ -126,6 +129,9 @@ absl::Status RunningNode::Start() {
   RETURN_IF_ERROR(answering_->Listen());
   if (agreement_ == nullptr) {
     static_cast<Follower&>(*others_).Start([this] { OnTick(nullptr); });
+    for (const std::string& url : context_.config.mirror.sources) {
+      ASSIGN_OR_RETURN(list_sources_.emplace_back(), ListsFromSource::Start(&context_, clients_.get(), url));
+    }
   } else {
     agreement_->Start(
         {.tick = [this](consensus::Raft& raft) { OnTick(&raft); },
@@ -221,6 +227,7 @@ void RunningNode::EndDrain() {
 void RunningNode::StopObjects(int grace_ms) {
   if (answering_) answering_->EndWaits();
   if (upkeep_) upkeep_->Stop();
+  list_sources_.clear();
   if (others_) others_->Stop();
   if (proposing_) proposing_->Stop();
   if (applying_) applying_->Stop();

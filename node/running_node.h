@@ -16,10 +16,13 @@
 #include <memory>
 #include <mutex>
 #include <thread>
+#include <vector>
 
 #include "node/agreement/agreement.h"
 #include "node/answering/answering.h"
 #include "node/applying/applying.h"
+#include "node/clients/lists_from_source.h"
+#include "node/clients/named_clients.h"
 #include "node/context.h"
 #include "node/node.h"
 #include "node/others.h"
@@ -77,6 +80,8 @@ class RunningNode final : public Node {
   std::unique_ptr<Proposing> proposing_;
   std::unique_ptr<Others> others_;  // Agreement, or, in a mirror, Follower
   Agreement* agreement_ = nullptr;  // null in a mirror
+  std::unique_ptr<NamedClients> clients_;
+  std::vector<std::unique_ptr<ListsFromSource>> list_sources_;  // of a mirror
   std::unique_ptr<Answering> answering_;
   std::unique_ptr<Upkeep> upkeep_;
 

@@ -14,6 +14,8 @@
 
 #include "api/internal/consensus_conversion.h"
 #include "api/internal/conversion.h"
+#include "ledger/members/client_list.h"
+#include "proto/clients.pb.h"
 
 namespace symbolon::api::internal {
 
@@ -48,6 +50,8 @@ template <>
 inline constexpr Bounds kBounds<v1::FindTagsRequest> = {40 * kMaxLookups + 256, 3 * kMaxLookups + 16};
 template <>
 inline constexpr Bounds kBounds<v1::PutStatusListRequest> = {kMaxStatusListBytes + 256, 16};
+template <>
+inline constexpr Bounds kBounds<v1::PutClientListRequest> = {ledger::kMaxClientListBytes + 256, 16};
 template <>
 inline constexpr Bounds kBounds<v1::ForwardRequest> = {kMaxSignedBytes + kMaxBodyBytes + 256, 16};
 template <>

@@ -9,6 +9,7 @@
 #include <memory>
 #include <utility>
 
+#include "api/internal/readmission.h"
 #include "api/internal/runtime.h"
 #include "api/internal/status_conversion.h"
 
@@ -24,13 +25,15 @@ class ChunkStream final : public grpc::ServerWriteReactor<Message> {
   // Fills an empty chunk, unless that was all. An error behind some messages must come again when it is called again.
   using Fill = std::function<absl::Status(const std::atomic<bool>& cancelled, Chunk* chunk)>;
 
-  ChunkStream(Runtime* runtime, std::shared_ptr<Slot> slot, Fill fill)
-      : runtime_(runtime), slot_(std::move(slot)), fill_(std::move(fill)) {
+  ChunkStream(Runtime* runtime, const grpc::CallbackServerContext* context, std::shared_ptr<Slot> slot,
+              Fill fill)
+      : runtime_(runtime), readmission_(runtime, context), slot_(std::move(slot)), fill_(std::move(fill)) {
     ReadChunk();
   }
 
   void OnWriteDone(bool ok) override {
     if (!ok || cancelled_) return Stop({grpc::StatusCode::CANCELLED, "the client has gone"});
+    if (const absl::Status admitted = readmission_.Check(); !admitted.ok()) return Stop(ToGrpc(admitted));
     chunk_.pop_front();
     if (!chunk_.empty()) return WriteFront();
     ReadChunk();
@@ -57,6 +60,7 @@ class ChunkStream final : public grpc::ServerWriteReactor<Message> {
   }
 
   Runtime* runtime_;
+  Readmission readmission_;
   std::shared_ptr<Slot> slot_;
   const Fill fill_;
   Chunk chunk_;

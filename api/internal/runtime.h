@@ -103,6 +103,7 @@ std::unique_ptr<grpc::Service> MakeLookupService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeLedgerService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeNodeService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeGovernanceService(Runtime* runtime);
+std::unique_ptr<grpc::Service> MakeClientsService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeConsensusService(Runtime* runtime);
 
 }  // namespace symbolon::api::internal

@@ -36,11 +36,13 @@ VerifyStream* VerifyStream::Start(Runtime* runtime, grpc::CallbackServerContext*
 }
 
 void VerifyStream::OnReadDone(bool ok) {
-  if (ok) TakeRequest();
+  const absl::Status admitted = ok ? readmission_.Check() : absl::OkStatus();
+  if (ok && admitted.ok()) TakeRequest();
   {
     const std::lock_guard lock(mutex_);
     reading_ = false;
-    if (!ok) read_all_ = true;
+    if (!ok || !admitted.ok()) read_all_ = true;
+    refused_ = admitted;
   }
   Advance();
 }
@@ -117,6 +119,7 @@ void VerifyStream::OnDone() {
 void VerifyStream::Advance() {
   bool finish = false;
   bool read = false;
+  absl::Status refused;
   const v1::VerifyManyReply* write = nullptr;
   {
     const std::lock_guard lock(mutex_);
@@ -124,6 +127,7 @@ void VerifyStream::Advance() {
     const bool answered = read_all_ && waiting_ == 0 && replies_.empty();
     if (!reading_ && !writing_ && (*broken_ || answered)) {
       finished_ = finish = true;
+      refused = refused_;
     } else if (!*broken_) {
       if (!reading_ && !read_all_ && waiting_ + replies_.size() < kWindow) reading_ = read = true;
       if (!writing_ && !replies_.empty()) {
@@ -134,7 +138,7 @@ void VerifyStream::Advance() {
   }
   if (finish) {
     slot_->Release();
-    Finish(*broken_ ? grpc::Status(grpc::StatusCode::CANCELLED, "the client has gone") : grpc::Status::OK);
+    Finish(*broken_ ? grpc::Status(grpc::StatusCode::CANCELLED, "the client has gone") : ToGrpc(refused));
     return;
   }
   if (read) StartRead(&request_);

@@ -10,6 +10,7 @@
 #include <mutex>
 
 #include "api/internal/bounded.h"
+#include "api/internal/readmission.h"
 #include "api/internal/runtime.h"
 #include "proto/verification.pb.h"
 
@@ -26,7 +27,7 @@ class VerifyStream final
                              std::shared_ptr<Slot> slot);
 
   VerifyStream(Runtime* runtime, grpc::CallbackServerContext* context, std::shared_ptr<Slot> slot)
-      : runtime_(runtime), context_(context), slot_(std::move(slot)) {}
+      : runtime_(runtime), context_(context), slot_(std::move(slot)), readmission_(runtime, context) {}
 
   void OnReadDone(bool ok) override;
   void OnWriteDone(bool ok) override;
@@ -44,6 +45,7 @@ class VerifyStream final
   Runtime* runtime_;
   grpc::CallbackServerContext* context_;
   std::shared_ptr<Slot> slot_;
+  Readmission readmission_;  // of the running read
   const std::shared_ptr<std::atomic<bool>> broken_ = std::make_shared<std::atomic<bool>>(false);
   std::shared_ptr<VerifyStream> self_;
 
@@ -55,6 +57,7 @@ class VerifyStream final
   bool reading_ ABSL_GUARDED_BY(mutex_) = false;
   bool writing_ ABSL_GUARDED_BY(mutex_) = false;
   bool read_all_ ABSL_GUARDED_BY(mutex_) = false;
+  absl::Status refused_ ABSL_GUARDED_BY(mutex_);  // the caller is no longer admitted
   bool finished_ ABSL_GUARDED_BY(mutex_) = false;
 };
 

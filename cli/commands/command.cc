@@ -37,6 +37,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddExport(app, context);
   AddNode(app, context);
   AddMember(app, context);
+  AddClient(app, context);
   AddSigner(app, context);
   AddDemo(app, context);
   std::reverse(arguments.begin(), arguments.end());  // as CLI11 wants it

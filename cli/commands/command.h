@@ -55,6 +55,7 @@ void AddNode(CLI::App& app, Context& context);
 void AddBackup(CLI::App& node, Context& context);  // of `node`
 void AddMember(CLI::App& app, Context& context);
 void AddPropose(CLI::App& member, Context& context);  // of `member`
+void AddClient(CLI::App& app, Context& context);
 void AddSigner(CLI::App& app, Context& context);
 void AddDemo(CLI::App& app, Context& context);
 void AddDesk(CLI::App& app, Context& context);

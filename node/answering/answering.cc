@@ -56,11 +56,13 @@ absl::Status AskVoter() {
 
 }  // namespace
 
-Answering::Answering(Context* context, Applying* applying, Proposing* proposing, Others* others)
+Answering::Answering(Context* context, Applying* applying, Proposing* proposing, Others* others,
+                     NamedClients* clients)
     : context_(context),
       applying_(applying),
       proposing_(proposing),
       others_(others),
+      clients_(clients),
       queries_(
           &applying->state(), applying->ledger(),
           Queries::CheckpointKeys{context->files.genesis.origin,
@@ -69,7 +71,7 @@ Answering::Answering(Context* context, Applying* applying, Proposing* proposing,
                                   context->self.value(), PassedOn(*context, others)}),
       lookups_(context, applying),
       witnesses_(context, &queries_),
-      files_(context, applying, &queries_, &witnesses_, [this] { return MayServe(); }),
+      files_(context, applying, &queries_, &witnesses_, clients, [this] { return MayServe(); }),
       reads_([others](EventLoop::Task task) { return others->Post(std::move(task)); }),
       submissions_(context->self, context->runtime,
                    std::chrono::milliseconds(context->config.limits.submission_timeout_ms), MakeCallbacks()),

@@ -21,6 +21,7 @@
 #include "node/answering/submissions.h"
 #include "node/answering/web.h"
 #include "node/applying/applying.h"
+#include "node/clients/named_clients.h"
 #include "node/context.h"
 #include "node/others.h"
 #include "node/proposing/proposing.h"
@@ -31,7 +32,8 @@ namespace symbolon::node {
 class Answering final : public api::Backend {
  public:
   // All must outlive it.
-  Answering(Context* context, Applying* applying, Proposing* proposing, Others* others);
+  Answering(Context* context, Applying* applying, Proposing* proposing, Others* others,
+            NamedClients* clients);
   ~Answering() override { Stop(0); }
 
   // From now on there are callers.
@@ -57,6 +59,7 @@ class Answering final : public api::Backend {
   std::optional<api::Caller> FindCaller(const Digest& spki_digest) const override {
     return others_->FindCaller(spki_digest);
   }
+  api::ClientLists* client_lists() const override { return clients_; }
   absl::Status MayServe() const override;
   void Submit(const api::Caller& caller, api::Transaction transaction,
               api::Done<api::Submitted> done) override;
@@ -122,6 +125,7 @@ class Answering final : public api::Backend {
   Applying* const applying_;
   Proposing* const proposing_;
   Others* const others_;
+  NamedClients* const clients_;
   const Queries queries_;
   Lookups lookups_;
   OutsideWitnesses witnesses_;

@@ -8,12 +8,14 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "ledger/merkle/tile.h"
 
 namespace symbolon::node {
 namespace {
 
 constexpr std::string_view kBody = "body/";
+constexpr std::string_view kClientFiles = "clients/";
 constexpr size_t kMaxRecentBytes = 8 << 20;
 constexpr size_t kMaxRecentFiles = 256;
 
@@ -43,6 +45,7 @@ absl::StatusOr<LedgerFile> LedgerFiles::Read(std::string_view name) const {
     return LedgerFile{std::move(cosigned), false};
   }
   if (name == "keys") return LedgerFile{Keys(), false};
+  if (name.starts_with(kClientFiles)) return ReadClients(name.substr(kClientFiles.size()));
   if (name == "membership") {
     Writer out;
     for (const Bytes& header : applying_->membership()->headers) out.Vec16(header);
@@ -63,6 +66,19 @@ absl::StatusOr<LedgerFile> LedgerFiles::Read(std::string_view name) const {
     recent_.files.pop_front();
   }
   return LedgerFile{std::move(file), true};
+}
+
+absl::StatusOr<LedgerFile> LedgerFiles::ReadClients(std::string_view name) const {
+  if (name == "index") {
+    // A mirror that starts takes it for the newest.
+    if (!clients_->caught_up()) return absl::UnavailableError("");
+    ASSIGN_OR_RETURN(Bytes index, clients_->Read(""));
+    return LedgerFile{std::move(index), false};
+  }
+  const auto digest = DigestFromHex(name);
+  if (!digest.ok()) return absl::NotFoundError("");
+  ASSIGN_OR_RETURN(Bytes list, clients_->Read(View(*digest)));
+  return LedgerFile{std::move(list), true};
 }
 
 // Each checkpoint costs a signature.

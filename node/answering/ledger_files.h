@@ -17,6 +17,7 @@
 #include "node/answering/outside_witnesses.h"
 #include "node/answering/queries.h"
 #include "node/applying/applying.h"
+#include "node/clients/named_clients.h"
 #include "node/context.h"
 
 namespace symbolon::node {
@@ -34,15 +35,18 @@ class LedgerFiles {
  public:
   // All must outlive it. While `may_serve` gives an error, so does Read.
   LedgerFiles(const Context* context, const Applying* applying, const Queries* queries,
-              const OutsideWitnesses* witnesses, std::function<absl::Status()> may_serve)
+              const OutsideWitnesses* witnesses, const NamedClients* clients,
+              std::function<absl::Status()> may_serve)
       : context_(context),
         applying_(applying),
         queries_(queries),
         witnesses_(witnesses),
+        clients_(clients),
         may_serve_(std::move(may_serve)) {}
 
   // `name` as in an export, or "cosigned": the newest checkpoint that outside witnesses have cosigned, or "keys": with which the
-  // members sign checkpoints. NotFound: there is no such file, or not yet.
+  // members sign checkpoints, or a file of "clients/" (docs/formats.md section 4.3).
+  // NotFound: there is no such file, or not yet.
   absl::StatusOr<LedgerFile> Read(std::string_view name) const;
 
  private:
@@ -57,12 +61,14 @@ class LedgerFiles {
   absl::StatusOr<api::NewestHead> ReadHead() const;
   absl::StatusOr<Bytes> ReadFinal(std::string_view name) const;
   absl::StatusOr<Bytes> ReadTile(std::string_view name) const;
+  absl::StatusOr<LedgerFile> ReadClients(std::string_view name) const;
   Bytes Keys() const;
 
   const Context* const context_;
   const Applying* const applying_;
   const Queries* const queries_;
   const OutsideWitnesses* const witnesses_;
+  const NamedClients* const clients_;
   const std::function<absl::Status()> may_serve_;
   mutable std::mutex mutex_;
   mutable Recent recent_ ABSL_GUARDED_BY(mutex_);

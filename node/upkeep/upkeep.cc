@@ -20,11 +20,14 @@ constexpr std::chrono::minutes kScrubAgain{1};
 
 }  // namespace
 
-Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Others* others)
+Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Others* others,
+               NamedClients* clients)
     : context_(context),
       store_(store),
       applying_(applying),
       others_(others),
+      clients_(clients),
+      client_lists_(context, applying, others, clients),
       certificates_(context),
       evidence_(context, applying),
       comparer_(
@@ -61,8 +64,13 @@ void Upkeep::Turn() {
   others_->Reconcile();
   CheckDisk();
   if (const absl::Status damage = store_->noted_damage(); !damage.ok()) return context_->Fail(damage);
+  for (const SigningKey* key : {&context_->files.log_key, &context_->files.cosigning_key}) {
+    if (const absl::Status failure = key->Failure(); !failure.ok()) return context_->Fail(failure);
+  }
   if (context_->stopping) return;
   certificates_.Turn(now);
+  clients_->FollowMembers();
+  if (!context_->config.is_mirror()) client_lists_.Turn(now);
   LookForRot(now);
   CompareHeads(now);
 }

@@ -1,6 +1,6 @@
 #pragma once
-// What must happen now and then and may take its time: connections, certificates, free space, the search for rot, and the
-// comparison with other nodes. Nothing of it holds up consensus, apply or a client.
+// What must happen now and then and may take its time: connections, certificates, free space, the search for rot, client
+// lists, and the comparison with other nodes. Nothing of it holds up consensus, apply or a client.
 
 #include <atomic>
 #include <cstdint>
@@ -8,6 +8,7 @@
 
 #include "node/applying/applying.h"
 #include "node/certificates.h"
+#include "node/clients/lists_from_peers.h"
 #include "node/context.h"
 #include "node/others.h"
 #include "node/rate_limit.h"
@@ -20,7 +21,7 @@ namespace symbolon::node {
 class Upkeep {
  public:
   // All must outlive it.
-  Upkeep(Context* context, storage::Store* store, Applying* applying, Others* others);
+  Upkeep(Context* context, storage::Store* store, Applying* applying, Others* others, NamedClients* clients);
 
   void Start() { worker_->Start(); }
   void Stop() { worker_->Stop(); }
@@ -38,6 +39,8 @@ class Upkeep {
   storage::Store* const store_;
   Applying* const applying_;
   Others* const others_;
+  NamedClients* const clients_;
+  ListsFromPeers client_lists_;
   CertificateCare certificates_;
   EvidenceKeeper evidence_;
   HeadComparer comparer_;

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <grpcpp/grpcpp.h>
 
+#include <thread>
+
 #include "api/authorizer.h"
 #include "tests/api/raw_call.h"
 #include "tests/api/test_network.h"
@@ -97,6 +99,21 @@ TEST_F(RefusalTest, ARegistrationThatEndsIsFeltByTheNextCall) {
   ASSERT_TRUE(client->Verify(1, {}).ok());
   network_.backend().Unregister(TestCertificates::Get().verifier.spki_digest);
   EXPECT_TRUE(absl::IsPermissionDenied(client->Verify(1, {}).status()));
+}
+
+TEST_F(RefusalTest, ARegistrationThatEndsStopsAStreamOfEntries) {
+  network_.backend().HoldReads();
+  absl::Status read;
+  std::thread reader([&] {
+    read = network_.ClientAs(Role::kAuditor)->ReadEntries(1, 0, [](const LedgerEntry&) {
+      return absl::OkStatus();
+    });
+  });
+  EXPECT_TRUE(Eventually([&] { return network_.server().in_flight().ledger_streams == 1; }));
+  network_.backend().Unregister(TestCertificates::Get().Of(Role::kAuditor).spki_digest);
+  network_.backend().ReleaseReads();
+  reader.join();
+  EXPECT_TRUE(absl::IsPermissionDenied(read)) << read;
 }
 
 TEST_F(RefusalTest, TheRefusalNamesTheRoleThatIsNeededAndTheOneThatCalled) {

@@ -65,8 +65,12 @@ const absl::Status kWell;
 const absl::Status kAway = absl::UnavailableError("away");
 
 TEST(AnyNodeTest, AsksTheNextNodeWhenOneCannotAnswerAndStaysThere) {
-  for (const absl::Status& status : {kAway, absl::DeadlineExceededError("slow"),
-                                     absl::FailedPreconditionError("node 1 was removed from the network")}) {
+  for (const absl::Status& status :
+       {kAway, absl::DeadlineExceededError("slow"),
+        // As version 0.1.0 says it.
+        api::WithRefusalReason(absl::PermissionDeniedError(
+            "the key of this client certificate is not registered in the ledger (key digest 00): ask")),
+        absl::FailedPreconditionError("node 1 was removed from the network")}) {
     std::string noted;
     const auto client = Asking(status, kWell, [&](const std::string& text) { noted += text; });
     EXPECT_EQ(client->NextSequence("", 1).value(), 7u);

@@ -12,6 +12,9 @@ foreach(program symbolon symbolond)
   set_target_properties(next-${program} PROPERTIES OUTPUT_NAME ${program} RUNTIME_OUTPUT_DIRECTORY ${next_version})
 endforeach()
 
+add_executable(symbolon-client-probe client_probe.cc)
+target_link_libraries(symbolon-client-probe PRIVATE symbolon_api)
+
 add_subdirectory(nemesis)
 add_subdirectory(attacker)
 

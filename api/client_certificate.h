@@ -1,0 +1,36 @@
+#pragma once
+// Reads and checks thousands of client certificates. Parsing is most of the work, so it parses each once, and the authority once for all.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "base/bytes.h"
+
+namespace symbolon::api {
+
+struct IssuedClient {
+  std::string common_name;  // UTF-8; empty: none
+  Digest spki_digest{};
+  int64_t expires_s = 0;
+};
+
+// Thread-safe.
+class ClientIssuer {
+ public:
+  // PEM: one authority or several. They need not be roots.
+  static absl::StatusOr<ClientIssuer> Of(const std::string& authorities);
+
+  // Of the first certificate in the text. InvalidArgument unless one of the authorities itself has issued it, for a client, and it
+  // is valid at `now_s`, if that is given.
+  absl::StatusOr<IssuedClient> Check(const std::string& certificate, std::optional<int64_t> now_s) const;
+
+ private:
+  struct Store;
+  std::shared_ptr<const Store> store_;
+};
+
+}  // namespace symbolon::api

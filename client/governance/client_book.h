@@ -1,0 +1,35 @@
+#pragma once
+// An agency's own record of its named clients: clients.json in its folder (docs/clients.md).
+
+#include <absl/status/statusor.h>
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "client/governance/named_clients.h"
+#include "files/file_descriptor.h"
+
+namespace symbolon {
+
+struct ClientBook {
+  struct Entry {
+    NamedClient client;   // without its certificate
+    std::string request;  // PEM; empty: it came with a certificate
+  };
+  Digest network{};
+  std::string agency;
+  std::vector<Entry> entries = {};
+};
+
+// An empty one if there is none yet. InvalidArgument: it is damaged, or of another network or agency.
+absl::StatusOr<ClientBook> ReadClientBook(const std::filesystem::path& folder, const Digest& network,
+                                          const std::string& agency);
+absl::Status WriteClientBook(const std::filesystem::path& folder, const ClientBook& book);
+// Makes the folder, and waits until nobody else holds it. It is held as long as the result lives.
+absl::StatusOr<files::FileDescriptor> LockClientBook(const std::filesystem::path& folder);
+
+absl::Status CheckClientName(const std::string& name);
+absl::StatusOr<ledger::Role> ClientRoleNamed(const std::string& name);
+
+}  // namespace symbolon

@@ -1,0 +1,69 @@
+#pragma once
+// Who holds a certificate, by the lists of the agencies and by the ledger (docs/clients.md).
+
+#include <absl/base/thread_annotations.h>
+
+#include <atomic>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/authorities.h"
+#include "api/client_lists.h"
+#include "node/applying/applying.h"
+#include "node/clients/held_lists.h"
+#include "node/context.h"
+
+namespace symbolon::node {
+
+// Thread-safe.
+class NamedClients final : public api::ClientLists {
+ public:
+  // Both must outlive it.
+  NamedClients(Context* context, const Applying* applying);
+  absl::Status Load() { return held_.Load(); }
+
+  // Now and then, from one thread. May wait for the disk.
+  void FollowMembers();
+  // This node has the lists that others took while it was down. Until then it admits no named client.
+  void SetCaughtUp() { caught_up_ = true; }
+  bool caught_up() const { return caught_up_; }
+  bool Has(const Digest& digest) const;
+  uint64_t registry_version() const { return applying_->membership()->membership.version; }
+
+  // ---- api::ClientLists
+  absl::StatusOr<api::Caller> Identify(const Digest& key, std::string_view certificate,
+                                       const std::optional<api::Caller>& registered) const override;
+  absl::StatusOr<Bytes> Read(ByteView digest) const override;
+  absl::Status Put(Bytes list) override;
+
+ private:
+  // What the decisions since the genesis say.
+  struct Past {
+    MembershipViewPtr members;
+    std::set<Digest> clients;                                 // that were ever registered
+    std::map<std::pair<std::string, Bytes>, size_t> brought;  // an agency's authority: in which order it came
+  };
+  std::shared_ptr<const Past> PastOf(const MembershipViewPtr& members) const;
+  // The agencies whose authority has issued the certificate, of those that claim its key. Whoever had the authority first is first.
+  std::vector<std::string> IssuersOf(std::string_view certificate, const std::set<std::string>& claimants,
+                                     const MembershipViewPtr& members) const;
+
+  Context* const context_;
+  const Applying* const applying_;
+  HeldLists held_;
+  std::atomic<bool> caught_up_{false};
+  MembershipViewPtr followed_;
+
+  mutable std::mutex mutex_;
+  mutable std::shared_ptr<const Past> past_ ABSL_GUARDED_BY(mutex_);
+  // By the hash of an agency and a certificate: which of `authorities_` has issued it, or null.
+  mutable std::map<Digest, const api::AgencyAuthority*> issuers_ ABSL_GUARDED_BY(mutex_);
+  mutable std::shared_ptr<const api::AgencyAuthorities> authorities_ ABSL_GUARDED_BY(mutex_);
+};
+
+}  // namespace symbolon::node
