@@ -9,6 +9,9 @@ import unittest
 from network import BIN, ONE_NODE, ROOT, Network
 
 AGENCY, RECORD = 'THA-DOPA', '910-2567-00002'
+# Makes the example print notes, and ask for linearizable answers if it has a bundle to fall back on.
+STRICT = '''options.linearizable = !options.profile.empty() && std::ifstream(options.trust_bundle);
+            options.note = [](const std::string& text) { std::cout << "note: " << text << std::endl; };'''
 
 
 def output(*command):
@@ -29,10 +32,16 @@ class LibraryTest(unittest.TestCase):
             output('cmake', '--build', folder / 'build')
         cls.example, cls.library = folder / 'build/verify', next(folder.glob('usr/**/libsymbolon.so'))
 
-    def check(self, profile, bundle, code):
-        done = subprocess.run([self.example, profile, bundle], input=code, capture_output=True, text=True, check=False)
+        source, cls.strict = folder / 'source' / next(ROOT.glob('examples/verify/*.cc')).name, cls.example
+        cls.example = shutil.copy(cls.example, folder / 'verify')
+        before, after = source.read_text().split('symbolon::Verifier verifier')
+        source.write_text(f'#include <fstream>\n{before}{STRICT}symbolon::Verifier verifier{after}')
+        output('cmake', '--build', folder / 'build')
+
+    def check(self, profile, bundle, code, program=None):
+        done = subprocess.run([program or self.example, profile, bundle], input=code, capture_output=True, text=True, check=False)
         self.assertEqual(done.stderr, '', 'the library prints nothing')
-        self.assertEqual(done.returncode == 0, done.stdout.startswith('verified'))
+        self.assertEqual(done.returncode == 0, bool(re.search('(?m)^verified', done.stdout)))
         return done.stdout
 
     def test_a_printed_certificate_is_verified_online_and_offline(self):
@@ -45,8 +54,9 @@ class LibraryTest(unittest.TestCase):
 
             self.assertRegex(self.check(profile, '', code), r'(?s)^verified online: accepted.*  family_name_latin: JAIDEE')
             self.assertRegex(self.check('', bundle, code), r'(?s)^verified offline: accepted.*  family_name_latin: JAIDEE')
-            self.assertRegex(self.check(profile, '', code[:-40]), '^not accepted online: malformed_presentation')
+            self.assertRegex(self.check(profile, '', code[:-40]), r'^not accepted online: malformed_presentation: .*\. \w')
             self.assertRegex(self.check(net.folder / 'none.toml', bundle, code), '^not accepted online: NOT_FOUND')
+            self.assertRegex(self.check(profile, net.folder / 'none.json', code, self.strict), '^note: no fallback')
 
             self.assertEqual(net.records(AGENCY, 'revoke', RECORD, '--yes').code, 0)
             self.assertRegex(self.check(profile, bundle, code), '^not accepted online: revoked')
@@ -54,6 +64,7 @@ class LibraryTest(unittest.TestCase):
             net.kill(AGENCY)
             self.assertRegex(self.check(profile, '', code), '^not accepted online: UNAVAILABLE')
             self.assertRegex(self.check(profile, bundle, code), '^verified offline: accepted')
+            self.assertRegex(self.check(profile, bundle, code, self.strict), '(?m)^not accepted online: UNAVAILABLE')
 
     def test_it_has_no_database(self):
         everything = output('ldd', self.example) + output('nm', '--demangle', self.library)

@@ -1,4 +1,4 @@
-# Real processes. Each file is one test; each has ports of its own, so two can run at a time.
+# Real processes. Each file is one test; each has ports of its own, so several can run at a time.
 add_library(tls_tap MODULE tls_tap.c)
 target_link_libraries(tls_tap PRIVATE ${CMAKE_DL_LIBS})
 
