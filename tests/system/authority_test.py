@@ -181,6 +181,7 @@ class AuthorityTest(unittest.TestCase):
 
         self.assertTrue(scan()['verified'])
 
+        self.decide('agency', PHL, '--name', 'PSA')  # the first decision about an agency needs all voters
         net.kill(UNHCR)
         thai = issuing_authority(net.folder / 'Thai', EC)
         self.assertIn('taken for stolen', self.decide('agency', THA, '--authority', thai / 'ca.crt', '--suspend'))
@@ -199,7 +200,7 @@ class AuthorityTest(unittest.TestCase):
             self.addCleanup(node.wait)
             self.addCleanup(node.kill)
         wait_until(lambda: net.status(UNHCR, 'THA-DOPA-1').get('node') == 'THA-DOPA-1', 'a client that was away to be answered')
-        wait_until(lambda: net.status(UNHCR).get('registry_version') == 2, 'the node that was away to catch up')
+        wait_until(lambda: net.status(UNHCR).get('registry_version') == 3, 'the node that was away to catch up')
         wait_until(lambda: scan().get('verified'), 'the running client to connect with its new certificate')
 
         # A mirror that knows only the genesis, and a post that knows no more and reaches nothing else.
