@@ -187,7 +187,7 @@ absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientPr
     ASSIGN_OR_RETURN(const std::unique_ptr<office::Registrar> registrar, open_registrar());
     RETURN_IF_ERROR(office::BeginPublishing(*registrar, vault).status());
     const auto now_s = static_cast<int64_t>(NowMs() / 1000);
-    return office::PublishStatusLists(vault, registrar->client(), signer, profile.status_lists_url, now_s)
+    return office::PublishStatusLists(vault, registrar->client(), signer, office::ListsOf(profile), now_s)
         .status();
   };
   const absl::Status status = sign();

@@ -29,26 +29,27 @@ bool MayAnotherEvaluate(const absl::Status& status) {
   return IsAway(status) || absl::IsFailedPrecondition(status);
 }
 
-absl::StatusOr<api::LookupAnswer> AskNode(const ClientProfile& profile, const ledger::Trust& trust,
-                                          const ledger::Node& node, api::LookupQuestion question) {
-  const JournalWitness witness(profile, trust.genesis(), node);
+}  // namespace
+
+absl::StatusOr<api::LookupAnswer> TagAsker::AskNode(const ledger::Node& node, api::LookupQuestion question) {
+  const JournalWitness witness(profile_, genesis_, node);
   question.journal_size = witness.known_size();
-  ASSIGN_OR_RETURN(const auto client, ConnectTo(profile, node.name, kIssuerTimeoutMs));
+  std::unique_ptr<api::Client>& client = clients_[node.name];
+  if (client == nullptr) {
+    ASSIGN_OR_RETURN(client, ConnectTo(profile_, node.name, kIssuerTimeoutMs));
+  }
   ASSIGN_OR_RETURN(api::LookupAnswer answer, client->Evaluate(question));
   RETURN_IF_ERROR(witness.Check(answer.journal_head, answer.journal_proof));
   return answer;
 }
 
-}  // namespace
-
-absl::StatusOr<LookupTags> AskForTags(const ClientProfile& profile, const ledger::Trust& trust,
-                                      const ledger::Agency& issuer, const ledger::LookupKey& key,
-                                      const std::string& purpose, std::vector<Bytes> inputs) {
+absl::StatusOr<LookupTags> TagAsker::Ask(const ledger::LookupKey& key, const std::string& purpose,
+                                         std::vector<Bytes> inputs) {
   ASSIGN_OR_RETURN(const lookup::Blinded blinded, lookup::Blind(std::move(inputs)));
   const api::LookupQuestion question{key.record_type, key.profile, key.epoch, purpose, blinded.elements, 0};
   absl::Status why;
-  for (const ledger::Node* node : NodesOf(issuer)) {
-    const absl::StatusOr<api::LookupAnswer> answer = AskNode(profile, trust, *node, question);
+  for (const ledger::Node* node : NodesOf(issuer_)) {
+    const absl::StatusOr<api::LookupAnswer> answer = AskNode(*node, question);
     if (!answer.ok() && !MayAnotherEvaluate(answer.status())) return answer.status();
     why.Update(answer.status());
     if (!answer.ok()) continue;
@@ -58,7 +59,7 @@ absl::StatusOr<LookupTags> AskForTags(const ClientProfile& profile, const ledger
     for (const Digest& tag : tags) found.tags.push_back({key.profile, tag});
     return found;
   }
-  why.Update(absl::UnavailableError(fmt::format("{} has no node that could answer", issuer.id)));
+  why.Update(absl::UnavailableError(fmt::format("{} has no node that could answer", issuer_.id)));
   return why;
 }
 

@@ -3,7 +3,10 @@
 
 #include <absl/status/statusor.h>
 
+#include <map>
+#include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "client/profile.h"
@@ -17,11 +20,25 @@ struct LookupTags {
   uint32_t left_today = 0;  // of the budget from which these were taken
 };
 
-// The tags of these inputs under one of the issuer's keys. Its nodes are asked in turn until one answers. PermissionDenied: the
-// issuer does not allow it, or not so often. DataLoss: the answer does not prove that this key was used, or the node has
-// removed something from its journal.
-absl::StatusOr<LookupTags> AskForTags(const ClientProfile& profile, const ledger::Trust& trust,
-                                      const ledger::Agency& issuer, const ledger::LookupKey& key,
-                                      const std::string& purpose, std::vector<Bytes> inputs);
+// Keeps its connections from one question to the next. Not thread-safe.
+class TagAsker {
+ public:
+  TagAsker(ClientProfile profile, const ledger::Trust& trust, ledger::Agency issuer)
+      : profile_(std::move(profile)), genesis_(trust.genesis()), issuer_(std::move(issuer)) {}
+
+  // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one answers.
+  // PermissionDenied: the issuer does not allow it, or not so often. DataLoss: the answer does not prove that this key was used, or
+  // the node has removed something from its journal.
+  absl::StatusOr<LookupTags> Ask(const ledger::LookupKey& key, const std::string& purpose,
+                                 std::vector<Bytes> inputs);
+
+ private:
+  absl::StatusOr<api::LookupAnswer> AskNode(const ledger::Node& node, api::LookupQuestion question);
+
+  ClientProfile profile_;
+  ledger::Genesis genesis_;
+  ledger::Agency issuer_;
+  std::map<std::string, std::unique_ptr<api::Client>> clients_;  // by the node's name
+};
 
 }  // namespace symbolon

@@ -101,7 +101,7 @@ class OneIssuer {
   absl::Status Find(const ledger::LookupKey& key, const std::vector<size_t>& people,
                     std::vector<Bytes> questions) {
     ASSIGN_OR_RETURN(const LookupTags answer,
-                     AskForTags(profile_, trust_, issuer_, key, wish_.purpose, std::move(questions)));
+                     TagAsker(profile_, trust_, issuer_).Ask(key, wish_.purpose, std::move(questions)));
     left_today_ = std::min(left_today_.value_or(UINT32_MAX), answer.left_today);
     const std::vector<ledger::LookupTag>& tags = answer.tags;
     api::Freshness freshness;

@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "base/toml_table.h"
 #include "client/files.h"
+#include "client/offices/ownership.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 
@@ -130,7 +131,7 @@ absl::StatusOr<uint32_t> FindRenewedKey(const ClientProfile& profile, const ledg
   const auto is_valid = [](const ledger::BatchKey& key) { return key.valid_until == ledger::kOpenEnd; };
   const ledger::BatchKey* const old = agency->FindBatchKey(profile.batch_key_id);
   if (old != nullptr && is_valid(*old)) return 0;
-  for (const ledger::BatchKey& key : agency->batch_keys) {
+  for (const ledger::BatchKey& key : KeysOfOffice(*agency, OfficeOf(profile))) {
     const std::string file = RenewedKeyFile(profile, key.id);
     if (!is_valid(key) || !files::FileExists(file)) continue;
     ASSIGN_OR_RETURN(const SigningKey held, files::ReadKeyFile(file));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "client/offices/ownership.h"
 #include "client/send.h"
 
 namespace symbolon {
@@ -20,6 +21,11 @@ absl::StatusOr<api::Submitted> SubmitStatusChange(const ClientProfile& profile, 
     return absl::InvalidArgumentError("one status transaction changes from 1 to 1024 attestations");
   }
   ASSIGN_OR_RETURN(const SigningKey key, LoadBatchKey(profile));
+  RETURN_IF_ERROR(FollowMembers(client, trust).status());
+  std::vector<uint64_t> numbers;
+  numbers.reserve(changes.size());
+  for (const ledger::StatusChange& change : changes) numbers.push_back(change.attestation_number);
+  RETURN_IF_ERROR(CheckOwnAttestations(profile, client, trust.registry(), std::move(numbers)));
   std::sort(changes.begin(), changes.end(),
             [](const auto& a, const auto& b) { return a.attestation_number < b.attestation_number; });
   ledger::StatusTransaction transaction;
@@ -29,6 +35,7 @@ absl::StatusOr<api::Submitted> SubmitStatusChange(const ClientProfile& profile, 
   transaction.changes = std::move(changes);
   ASSIGN_OR_RETURN(transaction.sequence, client.NextSequence(transaction.issuer, transaction.key_id));
   const Bytes signed_bytes = ledger::SignStatusTransaction(transaction, key);
+  RETURN_IF_ERROR(key.Failure());
   return SendSigned(client, trust, signed_bytes, retry_for_ms,
                     [&] { return client.SubmitStatus(signed_bytes); });
 }

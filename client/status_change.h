@@ -19,6 +19,7 @@ const char* StatusName(api::AttestationStatus status);
 // definite answer, with the same bytes. OK only when the receipt proves that the ledger has taken them
 // (receipt_check.h). When the number turns out to be taken, it fails rather than try another: the person
 // repeats a revocation knowingly. `changes` in any order, at most ledger::kMaxStatusChanges.
+// FailedPrecondition, and nothing is sent, when one of them is about an attestation of another office.
 absl::StatusOr<api::Submitted> SubmitStatusChange(const ClientProfile& profile, api::Client& client,
                                                   ledger::Trust& trust,
                                                   std::vector<ledger::StatusChange> changes,

@@ -22,6 +22,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   app.add_flag("--json", context.json, "Print one JSON object per line (docs/json-output.md)");
   AddDesk(app, context);
   AddNetwork(app, context);
+  AddOffices(app, context);
   AddPublish(app, context);
   AddRecords(app, context);
   AddOffice(app, context);

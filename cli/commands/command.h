@@ -34,6 +34,7 @@ void OnRun(CLI::App* command, Context& context, std::function<absl::StatusOr<Exi
 void AddNetwork(CLI::App& app, Context& context);
 void AddRenew(CLI::App& network, Context& context);     // of `network`
 void AddFounding(CLI::App& network, Context& context);  // of `network`
+void AddOffices(CLI::App& app, Context& context);       // after AddNetwork
 void AddPublish(CLI::App& app, Context& context);
 void AddRecords(CLI::App& app, Context& context);
 void AddVault(CLI::App& records, Context& context);        // of `records`

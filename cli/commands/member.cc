@@ -329,9 +329,9 @@ absl::StatusOr<ExitCode> Trust(const Console& console, const std::string& profil
   return kOk;
 }
 
-absl::StatusOr<ExitCode> Renew(const Console& console, const std::string& profile,
-                               const std::string& steward) {
-  ASSIGN_OR_RETURN(const RenewedKey renewed, RenewBatchKey(profile, steward, Remark));
+absl::StatusOr<ExitCode> Renew(const Console& console, const std::string& profile, const std::string& steward,
+                               const std::string& token) {
+  ASSIGN_OR_RETURN(const RenewedKey renewed, RenewBatchKey(profile, steward, Remark, token));
   console.Good(fmt::format("decided in entry {}", renewed.entry_index));
   console.Good(
       fmt::format("the office signs with batch key {} alone from now on, in {}. Valid no more: key {}",
@@ -399,10 +399,13 @@ void AddMember(CLI::App& app, Context& context) {
   OnRun(submit, context, [=](const Console& console) { return Submit(console, *options); });
 
   CLI::App* renew =
-      member->add_subcommand("renew-key", "Rotate the agency's batch key; run it again if it is interrupted");
+      member->add_subcommand("renew-key", "Rotate the office's batch key; run it again if it is interrupted");
   renew->add_option("--profile", *profile, "Registrar's client profile")->capture_default_str();
   renew->add_option("--steward", *steward, "steward.toml of the agency")->capture_default_str();
-  OnRun(renew, context, [=](const Console& console) { return Renew(console, *profile, *steward); });
+  auto token = std::make_shared<std::string>();
+  renew->add_option("--token", *token,
+                    "pkcs11: URI of a token for the new key (default: where the old one is)");
+  OnRun(renew, context, [=](const Console& console) { return Renew(console, *profile, *steward, *token); });
 
   auto change = std::make_shared<LookupChange>();
   CLI::App* lookup = member->add_subcommand(

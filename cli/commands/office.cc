@@ -122,8 +122,8 @@ class OfficeService {
     parts.opencrvs.emplace(*settings.opencrvs);
     for (const office::EventForm& form : settings.opencrvs->country.forms)
       parts.event_types.insert(form.event);
-    parts.status_lists = profile_.status_lists_url;
-    if (!parts.status_lists.empty()) {
+    parts.status_lists = office::ListsOf(profile_);
+    if (!parts.status_lists.url.empty()) {
       ASSIGN_OR_RETURN(parts.signer, LoadSigner(options_.office.profile));
     }
     front_.emplace(std::move(parts), health_);

@@ -123,7 +123,7 @@ absl::StatusOr<std::string> AsDocument(const RecordsOptions& o, const Office& of
         "this document has expired, so nobody would accept it in another form");
   ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(o.office.profile));
   const documents::StatusReference status =
-      office::StatusOfRecord(*office.vault, found.version.id, office.profile.status_lists_url);
+      office::StatusOfRecord(*office.vault, found.version.id, office::ListsOf(office.profile));
   if (o.as == "vds-nc") return documents::IssueVdsNc(found.held.record, signer, status);
   return documents::IssueSdJwtVc(found.held.record, signer, {now_s, status, o.holder_key});
 }

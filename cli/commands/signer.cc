@@ -8,8 +8,11 @@
 #include "cli/network/certificates.h"
 #include "cli/office.h"
 #include "client/files.h"
+#include "client/governance/propose.h"
+#include "client/offices/roster.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
+#include "ledger/members/offices.h"
 #include "office/publish/known.h"
 #include "office/publish/publish_lists.h"
 
@@ -23,6 +26,8 @@ struct SignerOptions {
   std::string authority;
   std::string country;
   std::string token;
+  std::string request;
+  std::string out;
 };
 
 // Both are beside the registrar's profile.
@@ -41,7 +46,8 @@ void TellExpiry(const Console& console, const Path& file, int64_t until_s) {
 }
 
 // A certificate for the key, from the authority that the network knows.
-absl::Status Certify(const Console& console, const SignerOptions& o, const documents::P256Key& key) {
+absl::Status Certify(const Console& console, const SignerOptions& o, const std::string& public_key,
+                     const Path& out) {
   const bool two_letters =
       o.country.size() == 2 && o.country.find_first_not_of(kCountryLetters) == std::string::npos;
   if (!o.country.empty() && !two_letters) {
@@ -52,10 +58,14 @@ absl::Status Certify(const Console& console, const SignerOptions& o, const docum
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
   const Path beside = std::filesystem::absolute(o.profile).parent_path().parent_path() / "authority";
   const auto authority = ReadAuthority(o.authority.empty() ? beside : Path(o.authority));
-  if (!authority.ok()) return Annotate(authority.status(), "name the authority's folder with --authority");
+  if (!authority.ok()) {
+    return Annotate(
+        authority.status(),
+        "name the authority's folder with --authority; an office without it runs: symbolon signer request");
+  }
   api::DocumentCertificateRequest request{.agency_id = profile.agency, .country = o.country};
   request.now_s = static_cast<int64_t>(NowMs() / 1000);
-  ASSIGN_OR_RETURN(request.public_key, key.PublicPem());
+  request.public_key = public_key;
   ASSIGN_OR_RETURN(const std::string certificate, api::IssueDocumentCertificate(*authority, request));
   ASSIGN_OR_RETURN(const Bytes der, api::CertificateDer(certificate));
   const auto accepted = documents::CheckSignerCertificate(der, trust.registry(), request.now_s);
@@ -65,10 +75,68 @@ absl::Status Certify(const Console& console, const SignerOptions& o, const docum
                     "that the network has registered for " +
                         profile.agency);
   }
-  RETURN_IF_ERROR(files::WriteFileAtomically(SignerCertificateOf(o).string(), certificate, 0644));
+  RETURN_IF_ERROR(files::WriteFileAtomically(out.string(), certificate, 0644));
   ASSIGN_OR_RETURN(const int64_t until, api::CertificateExpiry(certificate));
-  TellExpiry(console, SignerCertificateOf(o), until);
+  TellExpiry(console, out, until);
   return absl::OkStatus();
+}
+
+absl::Status Certify(const Console& console, const SignerOptions& o, const documents::P256Key& key) {
+  ASSIGN_OR_RETURN(const std::string public_key, key.PublicPem());
+  return Certify(console, o, public_key, SignerCertificateOf(o));
+}
+
+// What signer.key holds. The caller wipes it.
+absl::StatusOr<std::string> NewSignerKeyText(const SignerOptions& o) {
+  if (!o.token.empty()) return o.token;
+  ASSIGN_OR_RETURN(const documents::P256Key fresh, documents::P256Key::Generate());
+  return fresh.PrivatePem();
+}
+
+// For an office whose agency keeps the authority elsewhere.
+absl::StatusOr<ExitCode> RequestSigner(const Console& console, const SignerOptions& o) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  ASSIGN_OR_RETURN(const SigningKey batch_key, LoadBatchKey(profile));
+  if (!files::FileExists(SignerKeyOf(o))) {
+    ASSIGN_OR_RETURN(std::string key_text, NewSignerKeyText(o));
+    const WipeOnExit wipe(key_text);
+    RETURN_IF_ERROR(documents::P256Key::Parse(key_text).status());
+    RETURN_IF_ERROR(files::WriteFileAtomically(SignerKeyOf(o), key_text, 0600));
+  } else if (!o.token.empty()) {
+    return absl::FailedPreconditionError(SignerKeyOf(o).string() +
+                                         ": there is a key already; for another, move the file away first");
+  }
+  ASSIGN_OR_RETURN(const documents::P256Key key, documents::P256Key::ReadFile(SignerKeyOf(o)));
+  OfficeRequest request{
+      .kind = OfficeRequest::Kind::kSigner, .network = trust.network(), .agency = profile.agency};
+  ASSIGN_OR_RETURN(request.pem, key.PublicPem());
+  RETURN_IF_ERROR(SignOfficeRequest(batch_key, request));
+  const std::string file = SignerKeyOf(o).replace_extension(".request");
+  RETURN_IF_ERROR(WriteOfficeRequest(file, request));
+  console.Good("the request is " + file);
+  console.Line("  next: the agency runs: symbolon signer certify signer.request --out signer.crt");
+  console.Line("  then: put that file beside the profile");
+  console.Object({{"ok", true}, {"request", file}});
+  return kOk;
+}
+
+// The ledger says who has asked, so no telephone call is needed.
+absl::StatusOr<ExitCode> CertifySigner(const Console& console, const SignerOptions& o) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
+  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(o.profile, Remark));
+  ASSIGN_OR_RETURN(const OfficeRequest request, ReadOfficeRequest(o.request, OfficeRequest::Kind::kSigner,
+                                                                  now.trust.network(), profile.agency));
+  const ledger::Agency* const agency = now.trust.registry().FindAgency(profile.agency);
+  const ledger::BatchKey* const key =
+      agency == nullptr ? nullptr : FindKeyOnLedger(*agency, request.batch_key);
+  if (key == nullptr || key->valid_until != ledger::kOpenEnd) {
+    return absl::FailedPreconditionError(
+        fmt::format("{}: no active office of {} has signed it", o.request, profile.agency));
+  }
+  console.Line(fmt::format("the request is that of office {}", ledger::OfficeOfKey(key->id)));
+  RETURN_IF_ERROR(Certify(console, o, request.pem, o.out));
+  return kOk;
 }
 
 absl::StatusOr<ExitCode> NewSigner(const Console& console, const SignerOptions& o) {
@@ -79,12 +147,8 @@ absl::StatusOr<ExitCode> NewSigner(const Console& console, const SignerOptions& 
         "signer renew; for another key, move the file away first",
         key_file.string()));
   }
-  std::string key_text = o.token;
+  ASSIGN_OR_RETURN(std::string key_text, NewSignerKeyText(o));
   const WipeOnExit wipe(key_text);
-  if (key_text.empty()) {
-    ASSIGN_OR_RETURN(const documents::P256Key fresh, documents::P256Key::Generate());
-    ASSIGN_OR_RETURN(key_text, fresh.PrivatePem());
-  }
   ASSIGN_OR_RETURN(const documents::P256Key key, documents::P256Key::Parse(key_text));
   RETURN_IF_ERROR(Certify(console, o, key));
   RETURN_IF_ERROR(files::WriteFileAtomically(key_file.string(), key_text, 0600));
@@ -117,7 +181,7 @@ absl::StatusOr<ExitCode> PublishLists(const Console& console, const OfficeOption
   // An old copy of the vault would call a document valid by the record that has taken its place.
   RETURN_IF_ERROR(office::CheckNothingLost(*office.registrar, *office.vault));
   ASSIGN_OR_RETURN(const uint64_t count, office::PublishStatusLists(*office.vault, office.registrar->client(),
-                                                                    signer, office.profile.status_lists_url,
+                                                                    signer, office::ListsOf(office.profile),
                                                                     static_cast<int64_t>(NowMs() / 1000)));
   console.Good(fmt::format("{} {} at {}; they can be used for a week: sign them anew every day", count,
                            count == 1 ? "list" : "lists", office.profile.status_lists_url));
@@ -153,8 +217,18 @@ void AddSigner(CLI::App& app, Context& context) {
     return command;
   };
   CLI::App* make = ask_country(add("new", "Create a signer key and its X.509 certificate"));
-  make->add_option("--token", o->token,
-                   "pkcs11: URI of a P-256 key on a token, instead of a new key in a file");
+  CLI::App* request =
+      signer->add_subcommand("request", "Create an office's signer key, and a request to its agency");
+  request->add_option("--profile", o->profile, "Office's client profile")->capture_default_str();
+  for (CLI::App* command : {make, request}) {
+    command->add_option("--token", o->token,
+                        "pkcs11: URI of a P-256 key on a token, instead of a new key in a file");
+  }
+  OnRun(request, context, [=](const Console& console) { return RequestSigner(console, *o); });
+  CLI::App* certify = ask_country(add("certify", "Issue the X.509 certificate that an office has requested"));
+  certify->add_option("REQUEST", o->request, "The office's signer.request")->required();
+  certify->add_option("--out", o->out, "File to write, signer.crt")->required();
+  OnRun(certify, context, [=](const Console& console) { return CertifySigner(console, *o); });
   OnRun(make, context, [=](const Console& console) { return NewSigner(console, *o); });
   OnRun(ask_country(add("renew", "Renew the X.509 certificate, keeping the key")), context,
         [=](const Console& console) { return RenewSigner(console, *o); });

@@ -10,9 +10,11 @@
 #include "client/described_person.h"
 #include "client/files.h"
 #include "client/governance/decide.h"
+#include "client/offices/ownership.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
 #include "files/seed_file.h"
+#include "ledger/members/tagging.h"
 #include "lookup/voprf.h"
 
 namespace symbolon {
@@ -26,6 +28,7 @@ using ledger::LookupRules;
 
 constexpr std::string_view kAll = "all";
 constexpr size_t kPartsOfBudget = 5;
+constexpr uint32_t kTagsPerDay = 100'000;
 
 // One kind of question: a record type, and a profile.
 struct LookupKind {
@@ -149,6 +152,18 @@ bool IsUsed(const Secret<32>& seed, const std::string& issuer, const LookupRules
 
 }  // namespace
 
+void AllowTagging(const std::string& agency, LookupRules& rules) {
+  for (const LookupKey& key : rules.keys) {
+    const bool has_budget = std::ranges::any_of(rules.budgets, [&](const LookupBudget& row) {
+      return row.asker == agency && row.record_type == key.record_type && row.profile == key.profile &&
+             row.purpose == ledger::kTaggingPurpose;
+    });
+    if (!has_budget)
+      rules.budgets.push_back({agency, key.record_type, key.profile, ledger::kTaggingPurpose, kTagsPerDay});
+  }
+  SortLookupRules(rules);
+}
+
 absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, const LookupChange& change,
                                                const Secret<32>& newest_seed) {
   LookupRules rules = agency.lookup;
@@ -168,6 +183,7 @@ absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, con
   ASSIGN_OR_RETURN(const std::vector<LookupKind> added, KindsIn(change.add));
   AddKinds(agency.id, added, newest_seed, rules);
   for (const std::string& budget : change.budgets) RETURN_IF_ERROR(SetBudget(budget, rules));
+  if (HasOffices(agency)) AllowTagging(agency.id, rules);
   SortLookupRules(rules);
   RETURN_IF_ERROR(CheckLookupRules(rules));
   return rules;
@@ -176,6 +192,12 @@ absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, con
 absl::StatusOr<LookupChanged> ChangeLookups(const std::string& profile_file, const std::string& steward_file,
                                             const LookupChange& change, const Note& note) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  if (OfficeOf(profile) != 0) {
+    return absl::FailedPreconditionError(
+        fmt::format("{} is the profile of office {}, which must not hold the seed: give that of the agency's "
+                    "first registrar",
+                    profile_file, OfficeOf(profile)));
+  }
   ASSIGN_OR_RETURN(MembersNow now, AskMembers(profile_file, note));
   const ledger::Agency* const agency = now.trust.registry().FindAgency(profile.agency);
   if (agency == nullptr) return absl::NotFoundError(profile.agency + " is no member");

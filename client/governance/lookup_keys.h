@@ -23,10 +23,13 @@ struct LookupChange {
 };
 
 // What the agency's rules become. Without any keys it gets those that the budgets name, or all that are on by default. New keys come
-// from the newest seed.
+// from the newest seed. An agency with offices allows them tagging.
 absl::StatusOr<ledger::LookupRules> ChangedLookupRules(const ledger::Agency& agency,
                                                        const LookupChange& change,
                                                        const Secret<32>& newest_seed);
+
+// The agency's offices have no seed, and ask its node for their tags. Gives them a budget for each kind of key that has none yet.
+void AllowTagging(const std::string& agency, ledger::LookupRules& rules);
 
 struct LookupChanged {
   ledger::LookupRules rules;

@@ -10,6 +10,7 @@
 #include "client/files.h"
 #include "client/governance/agency_change.h"
 #include "client/governance/decide.h"
+#include "client/offices/ownership.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
@@ -20,7 +21,7 @@ namespace {
 // Neither the registry nor this folder has a key with this number. A call that was broken off may have left one.
 uint32_t NewKeyId(const ledger::Agency& agency, const ClientProfile& profile) {
   uint32_t id = profile.batch_key_id;
-  for (const ledger::BatchKey& key : agency.batch_keys) id = std::max(id, key.id);
+  for (const ledger::BatchKey& key : KeysOfOffice(agency, OfficeOf(profile))) id = std::max(id, key.id);
   do ++id;
   while (files::FileExists(RenewedKeyFile(profile, id)));
   return id;
@@ -67,7 +68,7 @@ absl::StatusOr<std::string> WithBatchKey(const std::string& profile, uint32_t id
 }
 
 absl::StatusOr<RenewedKey> RenewBatchKey(const std::string& profile_file, const std::string& steward_file,
-                                         const Note& note) {
+                                         const Note& note, std::string token) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
   if (profile.batch_key_id == 0) {
     return absl::InvalidArgumentError(profile_file + " has no [batch_key]: give a registrar's profile");
@@ -77,14 +78,24 @@ absl::StatusOr<RenewedKey> RenewBatchKey(const std::string& profile_file, const 
   if (agency == nullptr) return absl::NotFoundError(profile.agency + " is no member");
 
   ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));
+  ASSIGN_OR_RETURN(const std::string warning, CheckRoomForKeys(*agency, 1));
+  if (!warning.empty()) note("warning: " + warning);
+  // The old key may be lost.
+  if (token.empty()) token = files::TokenOfKeyFile(profile.batch_key_file).value_or("");
   RenewedKey renewed{.new_id = NewKeyId(*agency, profile)};
   renewed.file = RenewedKeyFile(profile, renewed.new_id);
-  const SigningKey key = SigningKey::Generate();
-  RETURN_IF_ERROR(files::WriteKeyFile(renewed.file, key));
+  if (ledger::OfficeOfKey(renewed.new_id) != OfficeOf(profile)) {
+    return absl::FailedPreconditionError(
+        fmt::format("the office has no key number left: delete the files batch-*.key beside {} that were "
+                    "never registered",
+                    profile.batch_key_file));
+  }
+  ASSIGN_OR_RETURN(const SigningKey key, files::MakeKeyFile(renewed.file, token));
   // Whichever was stolen: the profile may name one that another clerk has replaced since.
   ledger::Agency terms = TermsOf(*agency);
-  for (const ledger::BatchKey& old : terms.batch_keys) renewed.old_ids.push_back(old.id);
-  terms.batch_keys = {{renewed.new_id, key.public_key()}};
+  for (const ledger::BatchKey& old : KeysOfOffice(terms, OfficeOf(profile)))
+    renewed.old_ids.push_back(old.id);
+  SetKeysOfOffice(OfficeOf(profile), {{renewed.new_id, key.public_key()}}, terms);
   ASSIGN_OR_RETURN(renewed.entry_index,
                    DecideAlone(now, ledger::ChangeAgency{std::move(terms)}, steward,
                                Path(renewed.file).replace_extension(".proposal").string()));

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <utility>
 
+#include "api/status_list_numbers.h"
 #include "base/status_macros.h"
 #include "ledger/entries/entry_header.h"
 #include "node/answering/warnings.h"
@@ -317,7 +318,6 @@ absl::StatusOr<api::Verified> Answering::Verify(uint64_t attestation_number, api
 }
 
 absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, const Bytes& token) {
-  constexpr uint64_t kMaxLists = 4096;  // of 2^17 documents each
   const ledger::Registry& registry = applying_->membership()->registry();
   const auto self = registry.FindNode(context_->self.value());
   const std::string agency = self                           ? self->agency->id
@@ -326,8 +326,11 @@ absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, 
   if (agency != caller.agency) {
     return absl::PermissionDeniedError("a node serves the status lists of its own agency only");
   }
-  if (list >= kMaxLists || token.empty() || token.size() > api::kMaxStatusListBytes) {
-    return absl::InvalidArgumentError("a status list has a number below 4096 and 1 to 131072 bytes");
+  const ledger::Agency* const own = registry.FindAgency(agency);
+  if (own == nullptr || !api::IsListOf(*own, list) || token.empty() ||
+      token.size() > api::kMaxStatusListBytes) {
+    return absl::InvalidArgumentError(
+        "a status list has 1 to 131072 bytes, and a number below 4096 or one of a registered office");
   }
   return context_->options.disk->Replace(context_->PathInData(StatusListFile(list)), token, 0600);
 }

@@ -7,6 +7,7 @@
 
 #include "base/status_macros.h"
 #include "ledger/members/lookup_rules.h"
+#include "ledger/members/tagging.h"
 
 namespace symbolon::node {
 namespace {
@@ -91,7 +92,11 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
   const auto self = members->registry().FindNode(context_->self.value());
   if (!journal_ || !self) return DoesNone();
   const ledger::Agency& issuer = *self->agency;
-  const uint32_t per_day = BudgetFor(members->registry(), issuer.lookup, caller.agency, question);
+  // The offices' budget is large. It must not let the agency's posts try names.
+  const bool is_for_others = caller.agency == issuer.id && caller.role != api::Role::kRegistrar &&
+                             question.purpose == ledger::kTaggingPurpose;
+  const uint32_t per_day =
+      is_for_others ? 0 : BudgetFor(members->registry(), issuer.lookup, caller.agency, question);
 
   // Some key is used in any case, so that a refusal takes as long as an answer.
   const lookup::KeyUse use{issuer.id, question.record_type, question.profile, question.epoch};

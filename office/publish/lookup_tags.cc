@@ -6,8 +6,11 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "client/offices/ownership.h"
+#include "client/patience.h"
 #include "files/seed_file.h"
 #include "ledger/entries/batch_limits.h"
+#include "office/publish/blind_tags.h"
 
 namespace symbolon::office {
 namespace {
@@ -23,25 +26,78 @@ ptrdiff_t KeysOf(const LookupProfile& profile, const std::vector<OfficeLookupKey
   return std::ranges::count(keys, &profile, &OfficeLookupKey::profile);
 }
 
-absl::StatusOr<std::vector<LookupTag>> TagsOf(const identity::Record& record,
-                                              const std::vector<OfficeLookupKey>& keys) {
-  std::vector<LookupTag> tags;
-  for (const OfficeLookupKey& key : keys) {
-    size_t room = ledger::kMaxTagsPerProfile / static_cast<size_t>(KeysOf(*key.profile, keys));
-    for (Bytes& input : identity::LookupInputs(*key.profile, record)) {
+using TagsByRecord = std::vector<std::vector<LookupTag>>;
+
+// Personal data, which is wiped.
+struct TagInputs {
+  TagInputs() = default;
+  TagInputs(const TagInputs&) = delete;
+  TagInputs& operator=(const TagInputs&) = delete;
+  ~TagInputs() {
+    for (Bytes& input : all) sodium_memzero(input.data(), input.size());
+  }
+
+  // As many of the record's as a list has room for.
+  void Add(const identity::Record& record, const LookupProfile& profile,
+           const std::vector<OfficeLookupKey>& keys) {
+    const auto first = std::ssize(all);
+    const auto room = static_cast<ptrdiff_t>(ledger::kMaxTagsPerProfile) / KeysOf(profile, keys);
+    for (Bytes& input : identity::LookupInputs(profile, record)) {
       const WipeOnExit wipe(input);
-      if (room == 0) continue;
-      ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input));
       // Two people who marry may have the same names and birthday.
-      if (std::ranges::find(tags, tag, &LookupTag::tag) != tags.end()) continue;
-      tags.push_back({key.profile->id, tag});
-      --room;
+      const bool is_new = std::find(all.begin() + first, all.end(), input) == all.end();
+      if (is_new && std::ssize(all) - first < room) all.push_back(input);
     }
   }
-  return tags;
+
+  std::vector<Bytes> all;
+};
+
+absl::Status AddOwnTags(const identity::Record& record, const std::vector<OfficeLookupKey>& keys,
+                        std::vector<LookupTag>& tags) {
+  for (const OfficeLookupKey& key : keys) {
+    TagInputs inputs;
+    inputs.Add(record, *key.profile, keys);
+    for (const Bytes& input : inputs.all) {
+      ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input));
+      tags.push_back({key.profile->id, tag});
+    }
+  }
+  return absl::OkStatus();
 }
 
-void FillUp(const LookupProfile& profile, ptrdiff_t least, std::vector<std::vector<LookupTag>>& lists) {
+absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,
+                        const std::vector<OfficeLookupKey>& keys, TagsByRecord& lists) {
+  const size_t workers = std::min<size_t>(std::max(1u, std::thread::hardware_concurrency()), records.size());
+  std::vector<absl::Status> results(workers);
+  std::vector<std::thread> threads;
+  for (size_t worker = 0; worker < workers; ++worker) {
+    threads.emplace_back([&, worker] {
+      for (size_t i = worker; i < records.size() && results[worker].ok(); i += workers) {
+        if (records[i] != nullptr) results[worker] = AddOwnTags(*records[i], keys, lists[i]);
+      }
+    });
+  }
+  for (std::thread& thread : threads) thread.join();
+  for (const absl::Status& result : results) RETURN_IF_ERROR(result);
+  return absl::OkStatus();
+}
+
+// To all records or to none: `records tag` judges a batch by one of them.
+absl::Status AddAskedTags(const std::vector<const identity::Record*>& records, const OfficeLookupKey& key,
+                          const std::vector<OfficeLookupKey>& keys, TagsByRecord& lists) {
+  TagInputs inputs;
+  std::vector<size_t> owners;
+  for (size_t i = 0; i < records.size(); ++i) {
+    if (records[i] != nullptr) inputs.Add(*records[i], *key.profile, keys);
+    owners.resize(inputs.all.size(), i);
+  }
+  ASSIGN_OR_RETURN(const std::vector<Digest> tags, key.ask(inputs.all));
+  for (size_t i = 0; i < tags.size(); ++i) lists[owners[i]].push_back({key.profile->id, tags[i]});
+  return absl::OkStatus();
+}
+
+void FillUp(const LookupProfile& profile, ptrdiff_t least, TagsByRecord& lists) {
   for (const auto& list : lists) least = std::max(least, CountOf(profile, list));
   for (auto& list : lists) {
     for (ptrdiff_t missing = least - CountOf(profile, list); missing > 0; --missing) {
@@ -53,18 +109,25 @@ void FillUp(const LookupProfile& profile, ptrdiff_t least, std::vector<std::vect
 }  // namespace
 
 absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile& profile,
-                                                            const ledger::Registry& registry,
+                                                            const ledger::Trust& trust,
                                                             uint16_t record_type) {
   std::vector<OfficeLookupKey> keys;
-  const ledger::Agency* const agency = registry.FindAgency(profile.agency);
+  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
   if (agency == nullptr) return keys;
   std::vector<Secret<32>> seeds;
+  const auto asker = std::make_shared<TagAsker>(profile, trust, *agency);
   for (const ledger::LookupKey& key : agency->lookup.keys) {
     if (key.record_type != record_type) continue;
     const LookupProfile* const by = identity::FindLookupProfile(key.profile);
     if (by == nullptr) {
       return absl::FailedPreconditionError(fmt::format(
           "{} has keys for look-ups that this program does not know: install a newer version", agency->id));
+    }
+    if (OfficeOf(profile) != 0) {
+      keys.push_back({by, {}, [asker, id = agency->id, key](const std::vector<Bytes>& inputs) {
+                        return AskForOwnTags(*asker, id, key, inputs);
+                      }});
+      continue;
     }
     if (seeds.empty()) {
       auto read = files::ReadSeedFile(profile.lookup_seed_file);
@@ -88,26 +151,27 @@ absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile&
   return keys;
 }
 
-absl::StatusOr<std::vector<std::vector<LookupTag>>> MakeLookupTags(
-    const std::vector<OfficeLookupKey>& keys, const std::vector<const identity::Record*>& records) {
-  std::vector<std::vector<LookupTag>> lists(records.size());
-  const size_t workers = std::min<size_t>(std::max(1u, std::thread::hardware_concurrency()), records.size());
-  std::vector<absl::Status> results(workers);
-  std::vector<std::thread> threads;
-  for (size_t worker = 0; worker < workers; ++worker) {
-    threads.emplace_back([&, worker] {
-      for (size_t i = worker; i < records.size() && results[worker].ok(); i += workers) {
-        if (records[i] == nullptr) continue;
-        auto tags = TagsOf(*records[i], keys);
-        results[worker] = tags.status();
-        if (tags.ok()) lists[i] = *std::move(tags);
-      }
-    });
+absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input) {
+  if (!key.ask) return lookup::TagOf(key.pair, input);
+  TagInputs inputs;
+  inputs.all.push_back(input);
+  ASSIGN_OR_RETURN(const std::vector<Digest> tags, key.ask(inputs.all));
+  return tags[0];
+}
+
+absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys,
+                                        const std::vector<const identity::Record*>& records) {
+  MadeTags made{TagsByRecord(records.size()), absl::OkStatus()};
+  if (!keys.empty() && !keys[0].ask) RETURN_IF_ERROR(AddOwnTags(records, keys, made.lists));
+  std::vector<const LookupProfile*> used;
+  for (const OfficeLookupKey& key : keys) {
+    const absl::Status added = key.ask ? AddAskedTags(records, key, keys, made.lists) : absl::OkStatus();
+    made.left_out.Update(added);
+    if (IsAway(added)) break;
+    if (added.ok()) used.push_back(key.profile);
   }
-  for (std::thread& thread : threads) thread.join();
-  for (const absl::Status& result : results) RETURN_IF_ERROR(result);
-  for (const OfficeLookupKey& key : keys) FillUp(*key.profile, KeysOf(*key.profile, keys), lists);
-  return lists;
+  for (const LookupProfile* profile : used) FillUp(*profile, std::ranges::count(used, profile), made.lists);
+  return made;
 }
 
 }  // namespace symbolon::office

@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <functional>
 #include <vector>
 
 #include "client/profile.h"
@@ -13,20 +14,29 @@
 
 namespace symbolon::office {
 
+// The agency's first office has the seed, and so `pair`. The others have `ask`, which gets the tags of inputs blindly from the
+// agency's node.
 struct OfficeLookupKey {
   const identity::LookupProfile* profile = nullptr;
   lookup::KeyPair pair;
+  std::function<absl::StatusOr<std::vector<Digest>>(const std::vector<Bytes>& inputs)> ask = nullptr;
 };
 
-// The office's keys for records of this type, as the registry has them now. FailedPrecondition when the office lacks the seed of
+// The office's keys for records of this type, as the registry has them now. FailedPrecondition when the first office lacks the seed of
 // one: who publishes without it makes records that nobody finds.
 absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile& profile,
-                                                            const ledger::Registry& registry,
-                                                            uint16_t record_type);
+                                                            const ledger::Trust& trust, uint16_t record_type);
 
-// One list for each record; null: it was erased. The lists are equally long, so that nobody sees of whom less is known: what
-// is missing are random tags, by which nobody is found.
-absl::StatusOr<std::vector<std::vector<ledger::LookupTag>>> MakeLookupTags(
-    const std::vector<OfficeLookupKey>& keys, const std::vector<const identity::Record*>& records);
+absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input);
+
+struct MadeTags {
+  // One for each record. They are equally long, so that nobody sees of whom less is known: what is missing are random tags, by
+  // which nobody is found.
+  std::vector<std::vector<ledger::LookupTag>> lists;
+  absl::Status left_out;  // why the node gave no tags of some key. Then no record has one of that key
+};
+// A null record was erased.
+absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys,
+                                        const std::vector<const identity::Record*>& records);
 
 }  // namespace symbolon::office

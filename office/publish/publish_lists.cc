@@ -5,15 +5,17 @@
 #include <algorithm>
 #include <vector>
 
+#include "api/status_list_numbers.h"
 #include "base/status_macros.h"
+#include "client/offices/ownership.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr size_t kAskedAtOnce = 1000;
 
-std::string AddressOf(const std::string& url, uint64_t list) {
-  return fmt::format("{}/{}", url, list);
+std::string AddressOf(const OfficeLists& lists, uint64_t list) {
+  return fmt::format("{}/{}", lists.url, api::FirstListOf(lists.office) + list);
 }
 
 documents::DocumentStatus StatusFrom(api::AttestationStatus status) {
@@ -24,18 +26,29 @@ documents::DocumentStatus StatusFrom(api::AttestationStatus status) {
 
 }  // namespace
 
-documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const std::string& url) {
+OfficeLists ListsOf(const ClientProfile& profile) {
+  return {profile.status_lists_url, OfficeOf(profile)};
+}
+
+documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const OfficeLists& lists) {
   const documents::StatusPlace place = documents::StatusPlaceOf(vault.key().StatusListSecret(), id);
-  return {AddressOf(url, place.list), place.index};
+  return {AddressOf(lists, place.list), place.index};
 }
 
 absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
-                                            const documents::DocumentSigner& signer, const std::string& url,
+                                            const documents::DocumentSigner& signer, const OfficeLists& lists,
                                             int64_t now_s) {
   ASSIGN_OR_RETURN(const uint64_t next, vault.NextId());
-  const uint64_t lists = (next + documents::kRecordsPerList - 1) / documents::kRecordsPerList;
+  const uint64_t count = (next + documents::kRecordsPerList - 1) / documents::kRecordsPerList;
   const Secret<32> secret = vault.key().StatusListSecret();
-  for (uint64_t list = 0; list < lists; ++list) {
+  for (uint64_t list = 0; list < count; ++list) {
+    if (list == api::MaxListsOf(lists.office)) {
+      return absl::OutOfRangeError(
+          fmt::format("an office has at most {} status lists, so documents of its newer records cannot be "
+                      "checked: publish "
+                      "further records from a new office",
+                      list));
+    }
     const uint64_t first = list * documents::kRecordsPerList;
     // What the vault has lost is revoked.
     std::vector<documents::DocumentStatus> statuses(
@@ -55,11 +68,12 @@ absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
       last = versions.back().id;
       if (last >= first + documents::kRecordsPerList) break;
     }
-    ASSIGN_OR_RETURN(const std::string token,
-                     documents::SignStatusList(signer, secret, list, AddressOf(url, list), statuses, now_s));
-    RETURN_IF_ERROR(client.PutStatusList(list, token));
+    ASSIGN_OR_RETURN(
+        const std::string token,
+        documents::SignStatusList(signer, secret, list, AddressOf(lists, list), statuses, now_s));
+    RETURN_IF_ERROR(client.PutStatusList(api::FirstListOf(lists.office) + list, token));
   }
-  return lists;
+  return count;
 }
 
 }  // namespace symbolon::office

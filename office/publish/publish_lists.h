@@ -9,16 +9,24 @@
 #include "api/client.h"
 #include "client/documents/signer.h"
 #include "client/documents/status_list.h"
+#include "client/profile.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
 
-// Where the status of a version of a record can be looked up. `url` is the address of all lists.
-documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const std::string& url);
+// Where an office's lists are.
+struct OfficeLists {
+  std::string url;  // of all lists of the agency; empty: nowhere
+  uint32_t office = 0;
+};
+OfficeLists ListsOf(const ClientProfile& profile);
+
+// Where the status of a version of a record can be looked up.
+documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const OfficeLists& lists);
 
 // Signs all status lists of the vault anew, and hands them to the agency's node. Returns how many there are.
 absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
-                                            const documents::DocumentSigner& signer, const std::string& url,
+                                            const documents::DocumentSigner& signer, const OfficeLists& lists,
                                             int64_t now_s);
 
 }  // namespace symbolon::office

@@ -6,16 +6,15 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <map>
 #include <utility>
 
 #include "api/refusal.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "client/offices/ownership.h"
 #include "client/patience.h"
 #include "client/receipt_check.h"
-#include "client/revocation.h"
 #include "client/status_change.h"
 #include "files/atomic_file.h"
 #include "identity/commit.h"
@@ -43,18 +42,7 @@ absl::Status WithNextStep(const absl::Status& rejected) {
   return Annotate(
       rejected,
       "the office has another batch key now: copy the newest batch-*.key from the folder where it "
-      "was made (symbolon member renew-key)");
-}
-
-// `records` in the order of the commitments.
-absl::StatusOr<ledger::BatchBody> MakeBody(const ClientProfile& profile, const ledger::Registry& registry,
-                                           std::vector<Digest> commitments,
-                                           const std::vector<const identity::Record*>& records) {
-  ASSIGN_OR_RETURN(const std::vector<OfficeLookupKey> keys,
-                   LoadLookupKeys(profile, registry, records[0]->type->type));
-  if (keys.empty()) return ledger::BatchBody(std::move(commitments));
-  ASSIGN_OR_RETURN(auto tags, MakeLookupTags(keys, records));
-  return ledger::BatchBody::WithTags(std::move(commitments), std::move(tags));
+      "was made (symbolon member renew-key). Or the agency has stopped this office");
 }
 
 }  // namespace
@@ -115,6 +103,22 @@ absl::Status Registrar::LetOthersWork() {
   return LockKey(/*quietly=*/true);
 }
 
+// Tags can be added later, so no birth waits for them.
+absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commitments,
+                                                      const std::vector<const identity::Record*>& records) {
+  ASSIGN_OR_RETURN(const std::vector<OfficeLookupKey> keys,
+                   LoadLookupKeys(profile_, *trust_, records[0]->type->type));
+  if (keys.empty()) return ledger::BatchBody(std::move(commitments));
+  ASSIGN_OR_RETURN(MadeTags made, MakeLookupTags(keys, records));
+  if (!made.left_out.ok() && !std::exchange(told_of_tags_, true)) {
+    profile_.note(fmt::format(
+        "the records are published, but look-ups will miss them until you run `symbolon records tag`: {}",
+        std::string(made.left_out.message())));
+  }
+  if (made.lists[0].empty()) return ledger::BatchBody(std::move(commitments));
+  return ledger::BatchBody::WithTags(std::move(commitments), std::move(made.lists));
+}
+
 absl::StatusOr<VaultBatch> Registrar::Make(std::vector<HeldRecord> records, uint64_t sequence) {
   std::vector<identity::Record> contents;
   std::vector<identity::RecordSecret> secrets;
@@ -128,8 +132,7 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<HeldRecord> records, uint
   for (size_t i = 0; i < records.size(); ++i) at[committed.records[i].position] = i;
   std::vector<const identity::Record*> in_order;
   for (const size_t i : at) in_order.push_back(&contents[i]);
-  ASSIGN_OR_RETURN(const ledger::BatchBody body,
-                   MakeBody(profile_, trust_->registry(), std::move(committed.commitments), in_order));
+  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(committed.commitments), in_order));
 
   VaultBatch batch;
   batch.time_ms = NowMs();
@@ -146,6 +149,7 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<HeldRecord> records, uint
   const uint64_t granularity = trust_->registry().issue_time_granularity_s;
   header.issue_time_s = batch.time_ms / 1000 / granularity * granularity;
   batch.signed_batch = ledger::SignBatch(header, *key_);
+  RETURN_IF_ERROR(key_->Failure());
   batch.body = ledger::EncodeBatchBody(body);
   for (const size_t i : at) {
     records[i].record = std::move(contents[i]);
@@ -242,6 +246,7 @@ absl::StatusOr<PublishedBatch> Registrar::SendAndConfirm(VaultBatch& batch) {
 }
 
 absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
+  RETURN_IF_ERROR(CheckVaultIsOurs());
   std::vector<PublishedBatch> finished;
   ASSIGN_OR_RETURN(const std::vector<uint64_t> pending, vault_.Pending());
   for (const uint64_t first : pending) {
@@ -253,6 +258,10 @@ absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
           "{} belongs to another network: give the profile of that network, or another vault (vault = "
           "\"FILE\" in the profile)",
           vault_.file()));
+    }
+    if (const uint32_t office = ledger::OfficeOfKey(header.header.key_id); office != OfficeOf(profile_)) {
+      return absl::FailedPreconditionError(fmt::format(
+          "{} is not this office's vault; move it away: it is that of office {}", vault_.file(), office));
     }
     ASSIGN_OR_RETURN(finished.emplace_back(), SendAndConfirm(batch));
   }
@@ -314,124 +323,6 @@ absl::Status Registrar::TellDecisions() {
     }
     RETURN_IF_ERROR(ChangeStatus(std::move(changes)));
     RETURN_IF_ERROR(vault_.SetDone(due));
-  }
-}
-
-// Transactions of one key are numbered without gaps, so counting shows whether the vault lacks any. All keys that the office ever had
-// count: a thief may have used one that was replaced since.
-absl::StatusOr<Lost> Registrar::FindLost() {
-  Lost lost;
-  ASSIGN_OR_RETURN(lost.checked, FollowKeys(api::Freshness::Mode::kAny));
-  const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency);
-  if (agency == nullptr) return lost;
-  uint64_t made = 0;
-  for (const ledger::BatchKey& key : agency->batch_keys) {
-    ASSIGN_OR_RETURN(const uint64_t next, client_->NextSequence(profile_.agency, key.id));
-    made += next - 1;
-  }
-  ASSIGN_OR_RETURN(const uint64_t known, vault_.KnownSequence());
-  if (made < known) return lost;  // the node lags behind
-  lost.transactions = made - known;
-  if (lost.transactions > 0) RETURN_IF_ERROR(ReadLost(lost));
-  if (lost.empty()) RETURN_IF_ERROR(vault_.SetChecked(made, lost.checked));
-  return lost;
-}
-
-absl::Status Registrar::ReadLost(Lost& lost) {
-  std::map<uint64_t, LostChange> newest;  // by attestation
-  ASSIGN_OR_RETURN(const uint64_t checked, vault_.CheckedEntry());
-  RETURN_IF_ERROR(client_->ReadEntries(checked + 1, 0, [&](const api::LedgerEntry& entry) -> absl::Status {
-    const auto header = ledger::DecodeEntryHeader(entry.header);
-    if (!header.ok() || entry.verdict != 0) return absl::OkStatus();
-    if (header->kind == ledger::Kind::kBatch) {
-      const auto batch = ledger::DecodeSignedBatch(header->payload);
-      if (!batch.ok() || batch->header.issuer != profile_.agency) return absl::OkStatus();
-      ASSIGN_OR_RETURN(const bool known, vault_.KnowsBatchIn(header->index));
-      if (known) return absl::OkStatus();
-      lost.batches.push_back({header->index, header->first_attestation_number, batch->header.count,
-                              header->time_ms, Bytes(header->payload)});
-    }
-    if (header->kind == ledger::Kind::kStatus) {
-      const auto signed_changes = ledger::DecodeSignedStatusTransaction(header->payload);
-      if (!signed_changes.ok() || signed_changes->transaction.issuer != profile_.agency)
-        return absl::OkStatus();
-      for (const ledger::StatusChange& change : signed_changes->transaction.changes) {
-        newest[change.attestation_number] = {0, change.attestation_number, change.status, header->time_ms};
-      }
-    }
-    return absl::OkStatus();
-  }));
-  for (auto& [attestation, change] : newest) {
-    ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault_.ByAttestation(attestation));
-    if (!id) continue;
-    ASSIGN_OR_RETURN(const Version version, vault_.Get(*id));
-    if (version.standing != Standing::kValid || version.erased) continue;
-    ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestation));
-    if (change.status == (suspended ? ledger::Status::kSuspended : ledger::Status::kValid)) continue;
-    change.id = *id;
-    lost.changes.push_back(change);
-  }
-  return absl::OkStatus();
-}
-
-absl::Status Registrar::RevokeLost(const Lost& lost) {
-  for (const LostBatch& batch : lost.batches) {
-    for (uint32_t i = 0; i < batch.count; i += ledger::kMaxStatusChanges) {
-      std::vector<ledger::StatusChange> changes;
-      for (uint32_t j = i; j < std::min<uint32_t>(batch.count, i + ledger::kMaxStatusChanges); ++j) {
-        changes.push_back({batch.first_attestation + j, ledger::Status::kRevoked, std::nullopt});
-      }
-      RETURN_IF_ERROR(ChangeStatus(std::move(changes)));
-    }
-    RETURN_IF_ERROR(vault_.AddLost(batch.signed_batch, batch.count, batch.entry_index,
-                                   batch.first_attestation, batch.time_ms));
-  }
-  ASSIGN_OR_RETURN(const uint64_t known, vault_.KnownSequence());
-  return vault_.SetChecked(known + lost.transactions, lost.checked);
-}
-
-// A key is valid from the entry behind the decision on.
-uint64_t Registrar::FirstOfThisKey() const {
-  const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency);
-  const ledger::BatchKey* const key =
-      agency == nullptr ? nullptr : agency->FindBatchKey(profile_.batch_key_id);
-  for (const Bytes& decision : trust_->followed()) {
-    const auto header = ledger::DecodeEntryHeader(decision);
-    if (key != nullptr && header.ok() && header->index + 1 == key->valid_from) {
-      return header->first_attestation_number;
-    }
-  }
-  return 0;
-}
-
-absl::StatusOr<Registrar::CaughtUp> Registrar::CatchUp() {
-  CaughtUp done;
-  for (uint64_t last = 0;;) {
-    ASSIGN_OR_RETURN(const std::vector<DueChange> valid, vault_.Valid(last, ledger::kMaxStatusChanges));
-    if (valid.empty()) return done;
-    last = valid.back().id;
-    std::vector<uint64_t> numbers;
-    for (const DueChange& version : valid) numbers.push_back(version.attestation);
-    api::AsOf as_of;
-    const api::Freshness fresh{api::Freshness::Mode::kLinearizable, 0};
-    ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now,
-                     client_->GetStatus(numbers, fresh, &as_of));
-    std::vector<DueChange> revoked;
-    for (size_t i = 0; i < valid.size(); ++i) {
-      RETURN_IF_ERROR(vault_.SetSuspended(numbers[i], now[i] == api::AttestationStatus::kSuspended));
-      if (now[i] != api::AttestationStatus::kRevoked) continue;
-      ASSIGN_OR_RETURN(const api::Verified answer, client_->Verify(numbers[i], fresh));
-      const auto revocation = ReadRevocation(answer.revocation, *trust_, profile_.agency, numbers[i]);
-      if (revocation && revocation->successor) {
-        RETURN_IF_ERROR(vault_.Drop(valid[i].id));
-        ++done.replaced;
-        continue;
-      }
-      RETURN_IF_ERROR(vault_.Decide(valid[i].id, Standing::kToErase));
-      revoked.push_back(valid[i]);
-    }
-    RETURN_IF_ERROR(vault_.SetDone(revoked));
-    done.erased += revoked.size();
   }
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 // A registrar at work: brings the vault's batches and decisions into the ledger. Every record is attested exactly once, however
-// often and wherever the program or the power ends.
+// often and wherever the program or the power ends. What other offices of the agency publish is none of its business.
 
 #include <absl/status/statusor.h>
 
@@ -13,6 +13,7 @@
 #include "base/ed25519.h"
 #include "client/profile.h"
 #include "files/file_descriptor.h"
+#include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/proofs/trust.h"
 #include "office/vault/vault.h"
@@ -83,6 +84,7 @@ class Registrar {
   absl::Status TellDecisions();
 
   // Changes the status of attestations, whether or not the vault has their records. Those that have it already are left out.
+  // FailedPrecondition for another office's.
   absl::Status ChangeStatus(std::vector<ledger::StatusChange> changes);
 
   absl::StatusOr<Lost> FindLost();
@@ -111,8 +113,12 @@ class Registrar {
   absl::Status LoadKey();
   // Returns an index that the ledger has reached for certain.
   absl::StatusOr<uint64_t> FollowKeys(api::Freshness::Mode mode);
-  absl::Status ReadLost(Lost& lost);
+  absl::Status CheckVaultIsOurs();
+  absl::Status ReadLost(uint64_t first_entry, Lost& lost);
   absl::Status SuspendBatches();
+  // `records` in the order of the commitments.
+  absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments,
+                                             const std::vector<const identity::Record*>& records);
   absl::StatusOr<VaultBatch> Make(std::vector<HeldRecord> records, uint64_t sequence);
   absl::StatusOr<api::Submitted> Send(VaultBatch& batch);
   absl::Status MakeAnew(VaultBatch& batch, uint64_t sequence);
@@ -125,6 +131,8 @@ class Registrar {
   std::optional<SigningKey> key_;
   std::unique_ptr<api::Client> client_;
   std::optional<ledger::Trust> trust_;
+  bool vault_is_ours_ = false;
+  bool told_of_tags_ = false;
 };
 
 }  // namespace symbolon::office

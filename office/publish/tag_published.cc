@@ -33,7 +33,7 @@ absl::StatusOr<bool> HasTags(Registrar& registrar, const AttestedBatch& batch, c
     if (!records[i]) continue;
     std::vector<Bytes> inputs = identity::LookupInputs(*key.profile, records[i]->record);
     if (inputs.empty()) continue;
-    const auto tag = lookup::TagOf(key.pair, inputs[0]);
+    const auto tag = LookupTagOf(key, inputs[0]);
     for (Bytes& input : inputs) sodium_memzero(input.data(), input.size());
     RETURN_IF_ERROR(tag.status());
     ASSIGN_OR_RETURN(const std::vector<api::TagMatch> matches,
@@ -59,6 +59,7 @@ absl::Status SendTags(Registrar& registrar, const AttestedBatch& batch, const le
   transaction.tag_root = TagRoot(tags);
   ASSIGN_OR_RETURN(transaction.sequence, client.NextSequence(transaction.issuer, transaction.key_id));
   const Bytes signed_bytes = ledger::SignTagTransaction(transaction, key);
+  RETURN_IF_ERROR(key.Failure());
   Writer body;
   tags.Write(body);
   return SendSigned(client, registrar.trust(), signed_bytes, kRetryForMs,
@@ -81,9 +82,8 @@ absl::StatusOr<TaggedRecords> TagPublished(Vault& vault, Registrar& registrar,
     ASSIGN_OR_RETURN(const BatchRecords records, ReadRecords(vault, *batch));
     const auto any = std::ranges::find_if(records, [](const auto& held) { return held.has_value(); });
     if (any == records.end()) continue;
-    ASSIGN_OR_RETURN(
-        std::vector<OfficeLookupKey> keys,
-        LoadLookupKeys(registrar.profile(), registrar.trust().registry(), (*any)->record.type->type));
+    ASSIGN_OR_RETURN(std::vector<OfficeLookupKey> keys,
+                     LoadLookupKeys(registrar.profile(), registrar.trust(), (*any)->record.type->type));
     std::vector<OfficeLookupKey> missing;
     for (OfficeLookupKey& key : keys) {
       ASSIGN_OR_RETURN(const bool has, HasTags(registrar, *batch, records, key));
@@ -93,10 +93,12 @@ absl::StatusOr<TaggedRecords> TagPublished(Vault& vault, Registrar& registrar,
     if (missing.empty()) continue;
     std::vector<const identity::Record*> contents;
     for (const auto& held : records) contents.push_back(held ? &held->record : nullptr);
-    ASSIGN_OR_RETURN(auto lists, MakeLookupTags(missing, contents));
-    ASSIGN_OR_RETURN(const ledger::TagLists tags, ledger::TagLists::Make(std::move(lists)));
+    ASSIGN_OR_RETURN(MadeTags made, MakeLookupTags(missing, contents));
+    if (made.lists[0].empty()) return made.left_out;
+    ASSIGN_OR_RETURN(const ledger::TagLists tags, ledger::TagLists::Make(std::move(made.lists)));
     RETURN_IF_ERROR(SendTags(registrar, *batch, tags));
     RETURN_IF_ERROR(vault.CountTransaction());
+    RETURN_IF_ERROR(made.left_out);
     RETURN_IF_ERROR(registrar.LetOthersWork());
   }
 }

@@ -28,7 +28,7 @@ class Front {
     std::optional<OpenCrvsClient> opencrvs;
     std::set<std::string> event_types;                // whose triggers count
     std::optional<documents::DocumentSigner> signer;  // for paper credentials
-    std::string status_lists;
+    OfficeLists status_lists;
   };
   // `health` must outlive it.
   Front(Parts parts, const Health& health) : parts_(std::move(parts)), health_(health) {}

@@ -72,7 +72,7 @@ absl::StatusOr<std::string> SignPrintedClaims(const identity::Record& record,
 }  // namespace
 
 absl::StatusOr<std::string> IssueForPaper(Vault& vault, const documents::DocumentSigner& signer,
-                                          const std::string& status_lists, const documents::Json& request,
+                                          const OfficeLists& status_lists, const documents::Json& request,
                                           int64_t now_s, WrongRequests& wrong) {
   const documents::Json* data = documents::FindObject(request, "credentialData");
   const documents::Json* subject =
@@ -117,7 +117,7 @@ absl::StatusOr<std::string> IssueForPaper(Vault& vault, const documents::Documen
   return absl::OutOfRangeError(fmt::format(
       "the credential has {} bytes, and a QR code holds {}: print this certificate without the code. The "
       "signer's certificate has {} bytes and `status_lists` {}; shorter ones leave more room for names",
-      credential.size(), kMaxPaperBytes, signer.certificate().size(), status_lists.size()));
+      credential.size(), kMaxPaperBytes, signer.certificate().size(), status_lists.url.size()));
 }
 
 }  // namespace symbolon::office

@@ -8,6 +8,7 @@
 
 #include "client/documents/json.h"
 #include "client/documents/signer.h"
+#include "office/publish/publish_lists.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -19,12 +20,12 @@ inline constexpr size_t kMaxPaperBytes = 2953;
 using WrongRequests = std::map<uint64_t, int>;
 
 // Answers what OpenCRVS sends to VERIFIABLE_CREDENTIALS_RAW_JWT_SIGN_URL. The credential says what the vault has, never what the
-// request says. `status_lists` is the address below which the office publishes its status lists. Unavailable as long as the
+// request says. `status_lists` says where the office publishes its status lists. Unavailable as long as the
 // record, exactly as the certificate shows it, is not on the ledger: nobody could revoke such a paper. FailedPrecondition when
 // it is revoked or suspended, here or in OpenCRVS. OutOfRange when it would not fit into the code. ResourceExhausted after ten
 // wrong requests for one record: somebody may be trying dates of birth. Clear `wrong` every day.
 absl::StatusOr<std::string> IssueForPaper(Vault& vault, const documents::DocumentSigner& signer,
-                                          const std::string& status_lists, const documents::Json& request,
+                                          const OfficeLists& status_lists, const documents::Json& request,
                                           int64_t now_s, WrongRequests& wrong);
 
 }  // namespace symbolon::office

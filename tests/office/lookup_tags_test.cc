@@ -40,14 +40,15 @@ TEST(LookupTags, DoNotShowOfWhomLessIsKnown) {
   const std::vector<OfficeLookupKey> keys = Keys();
   const auto tags = MakeLookupTags(keys, {&kan, &mali, nullptr});
   ASSERT_TRUE(tags.ok()) << tags.status();
-  for (const OfficeLookupKey& key : keys) EXPECT_TRUE(Has((*tags)[0], key, kan));
-  EXPECT_TRUE(Has((*tags)[1], keys[2], mali));
-  for (const auto& list : *tags) {
+  for (const OfficeLookupKey& key : keys) EXPECT_TRUE(Has(tags->lists[0], key, kan));
+  EXPECT_TRUE(Has(tags->lists[1], keys[2], mali));
+  for (const auto& list : tags->lists) {
     EXPECT_EQ(std::ranges::count(list, 2, &ledger::LookupTag::profile), 2);
     EXPECT_EQ(std::ranges::count(list, 5, &ledger::LookupTag::profile), 1);
   }
-  EXPECT_NE((*tags)[1], (*MakeLookupTags(keys, {&kan, &mali, nullptr}))[1]) << "what is missing is random";
-  EXPECT_EQ((*MakeLookupTags(keys, {&mali}))[0].size(), 3u) << "also in a batch of her own";
+  EXPECT_NE(tags->lists[1], MakeLookupTags(keys, {&kan, &mali, nullptr})->lists[1])
+      << "what is missing is random";
+  EXPECT_EQ(MakeLookupTags(keys, {&mali})->lists[0].size(), 3u) << "also in a batch of her own";
 }
 
 // A thief has the ledger, the source code and the public keys, and guesses everything about Kan correctly.
@@ -66,7 +67,7 @@ TEST(LookupTags, ConfirmNoGuessWithoutTheSeed) {
   guesses.push_back(*lookup::TagOf(public_only, input));
   std::vector<OfficeLookupKey> keys;
   keys.push_back(Key("no_place", 1));
-  const std::vector<ledger::LookupTag> tags = (*MakeLookupTags(keys, {&kan}))[0];
+  const std::vector<ledger::LookupTag> tags = MakeLookupTags(keys, {&kan})->lists[0];
   ASSERT_TRUE(Has(tags, key, kan)) << "the issuer finds her";
   for (const Digest& guess : guesses) EXPECT_EQ(std::ranges::count(tags, guess, &ledger::LookupTag::tag), 0);
 }
@@ -83,8 +84,8 @@ TEST(LookupTags, BothPartiesOfAMarriageAreFoundWhileKeysAreReplaced) {
   const identity::Record two = marriage("SRISUK"), namesakes = marriage("JAIDEE");
   const auto tags = MakeLookupTags(Keys(), {&two, &namesakes});
   ASSERT_TRUE(tags.ok());
-  EXPECT_EQ(std::ranges::count((*tags)[0], 2, &ledger::LookupTag::profile), 4);
-  EXPECT_TRUE(ledger::TagLists::Make(*tags).ok()) << "no tag is there twice";
+  EXPECT_EQ(std::ranges::count(tags->lists[0], 2, &ledger::LookupTag::profile), 4);
+  EXPECT_TRUE(ledger::TagLists::Make(tags->lists).ok()) << "no tag is there twice";
 }
 
 }  // namespace

@@ -31,7 +31,7 @@ class PaperCredentialTest : public testing::Test {
     const documents::Json subject = {
         {"rn", "910256700002"}, {"gn", given_name}, {"fn", "ใจดี"}, {"dob", "2024-01-XX"}, {"sex", "M"}};
     return IssueForPaper(
-        *vault_, signer_, lists,
+        *vault_, signer_, {lists},
         {{"issuerDid", "did:web:other"}, {"credentialData", {{"credentialSubject", subject}}}},
         documents::kOfficeNow, wrong_);
   }
@@ -83,7 +83,7 @@ TEST_F(PaperCredentialTest, TheLongestNamesFitIntoTheCode) {
   ASSERT_TRUE(vault_->Confirm(batch.first, "receipt", 3, 7).ok());
   const documents::Json subject = {{"rn", "7"}, {"gn", name}, {"fn", name}, {"dob", "2024-01-02"}};
   const std::string text = documents::Must(
-      IssueForPaper(*vault_, signer_, "https://registry.example/status",
+      IssueForPaper(*vault_, signer_, {"https://registry.example/status"},
                     {{"credentialData", {{"credentialSubject", subject}}}}, documents::kOfficeNow, wrong_));
   EXPECT_LE(text.size(), 2953u);
   EXPECT_EQ(

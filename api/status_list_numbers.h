@@ -1,0 +1,31 @@
+#pragma once
+// Which numbers of status lists belong to which office of an agency (docs/documents.md#3-status-lists).
+
+#include <algorithm>
+#include <cstdint>
+
+#include "ledger/members/offices.h"
+#include "ledger/members/registry.h"
+
+namespace symbolon::api {
+
+inline constexpr uint64_t kListNumbersPerOffice = 4096;
+
+constexpr uint64_t FirstListOf(uint32_t office) {
+  return office * kListNumbersPerOffice;
+}
+// How many of its numbers it may use. With 255 offices, a node keeps at most 2.5 GiB of lists.
+constexpr uint64_t MaxListsOf(uint32_t office) {
+  return office == 0 ? kListNumbersPerOffice : 64;
+}
+
+// Whether an office of the agency may use this number.
+inline bool IsListOf(const ledger::Agency& agency, uint64_t list) {
+  if (list < MaxListsOf(0)) return true;
+  return std::ranges::any_of(agency.batch_keys, [&](const ledger::BatchKey& key) {
+    const uint32_t office = ledger::OfficeOfKey(key.id);
+    return list >= FirstListOf(office) && list - FirstListOf(office) < MaxListsOf(office);
+  });
+}
+
+}  // namespace symbolon::api

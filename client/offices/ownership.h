@@ -1,0 +1,37 @@
+#pragma once
+// Which keys and attestations of an agency are one office's (docs/offices.md).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "api/client.h"
+#include "client/profile.h"
+#include "ledger/members/offices.h"
+
+namespace symbolon {
+
+inline uint32_t OfficeOf(const ClientProfile& profile) {
+  return ledger::OfficeOfKey(profile.batch_key_id);
+}
+
+// Whether it has, or had, an office besides its first.
+bool HasOffices(const ledger::Agency& agency);
+// Ascending by id, ended ones included.
+std::vector<ledger::BatchKey> KeysOfOffice(const ledger::Agency& agency, uint32_t office);
+// In the terms of a decision: these are the office's only keys. Other offices keep theirs.
+void SetKeysOfOffice(uint32_t office, const std::vector<ledger::BatchKey>& keys, ledger::Agency& terms);
+
+// FailedPrecondition when another office of the profile's agency has published one of these attestations, or may yet do so.
+// Those of other agencies pass, because the ledger guards them. Asks nothing for an agency without offices.
+absl::Status CheckOwnAttestations(const ClientProfile& profile, api::Client& client,
+                                  const ledger::Registry& registry, std::vector<uint64_t> numbers);
+
+// The most batch keys that an agency can ever have, ended ones included.
+inline constexpr size_t kMaxBatchKeys = 255;
+// FailedPrecondition when the agency cannot have `more` new keys. Else a warning if few are left afterwards, or nothing.
+absl::StatusOr<std::string> CheckRoomForKeys(const ledger::Agency& agency, size_t more);
+
+}  // namespace symbolon

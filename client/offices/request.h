@@ -1,0 +1,38 @@
+#pragma once
+// What an office asks its agency for: a public file, signed with the office's batch key (docs/offices.md#requests).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <string>
+
+#include "base/ed25519.h"
+
+namespace symbolon {
+
+struct OfficeRequest {
+  enum class Kind : uint8_t { kRegistration = 1, kSigner = 2 };
+
+  Kind kind = Kind::kRegistration;
+  Digest network{};
+  std::string agency = {};
+  std::string name = {};  // of a registration
+  std::string pem = {};   // a signing request for TLS, or the public key of a document signer
+  PublicKey batch_key{};
+  Signature signature{};
+};
+
+// InvalidArgument unless it is 1 to 200 bytes of printable UTF-8, without a space at either end.
+absl::Status CheckOfficeName(const std::string& name);
+
+// 16 digits, which people compare by telephone. Proposals show the same.
+std::string FingerprintOf(const PublicKey& batch_key);
+
+// Sets `batch_key` and `signature`.
+absl::Status SignOfficeRequest(const SigningKey& key, OfficeRequest& request);
+absl::Status WriteOfficeRequest(const std::string& file, const OfficeRequest& request);
+// InvalidArgument, naming the file, when it is of another kind, network or agency, or was altered. Anybody may have made it.
+absl::StatusOr<OfficeRequest> ReadOfficeRequest(const std::string& file, OfficeRequest::Kind kind,
+                                                const Digest& network, const std::string& agency);
+
+}  // namespace symbolon
