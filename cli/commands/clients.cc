@@ -1,5 +1,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <algorithm>
 
@@ -73,11 +74,12 @@ ExitCode ReportClients(const Console& console, const ClientsResult& result,
   object["clients"] = std::move(clients);
   console.Object(object);
   if (!with_list.empty()) {
-    console.Good(fmt::format("{} named clients are admitted. The list is at {}", result.admitted,
-                             fmt::join(with_list, ", ")));
+    console.Good(
+        fmt::format("named clients: {}. Their list is at {}", result.admitted, fmt::join(with_list, ", ")));
   }
   if (!ok) {
-    console.Bad("No majority of the voters has the list. When they answer, run `symbolon client sign`");
+    console.Bad(
+        "No majority of the voters has confirmed the list. When they answer, run `symbolon client sign`");
   }
   return ok ? kOk : kNotChecked;
 }
@@ -124,15 +126,24 @@ absl::StatusOr<ExitCode> RequestClient(const Console& console, const ClientArgum
 absl::StatusOr<ExitCode> AddClientHere(const Console& console, const ClientArguments& a,
                                        const ClientAdmin& admin, const ClientWish& wish) {
   if (a.name.empty()) return absl::InvalidArgumentError("give files of requests or certificates, or --name");
-  const Path folder = OwnProfileDir(admin, a.name);
-  ASSIGN_OR_RETURN(const Path request, MakeClientRequest(folder, GenesisFile(a.network), wish));
-  const auto clients = ReadNewClients({request}, GenesisFile(a.network), wish);
-  const auto result = clients.ok() ? AddClients(admin, *clients, {.days = a.days}) : clients.status();
+  RETURN_IF_ERROR(CheckClientName(a.name));
+  // Only the agency's list knows whether the name is free. No client's name begins with a dot.
+  const std::string unique = fmt::format("{}-{}", NowMs(), getpid());
+  const Path fresh = OwnProfileDir(admin, ".new-" + unique), folder = OwnProfileDir(admin, a.name);
+  ASSIGN_OR_RETURN(const Path request,
+                   MakeClientRequest(fresh, GenesisFile(a.network), {wish.agency, wish.role, "request"}));
+  ASSIGN_OR_RETURN(const Bytes pem, files::ReadWholeFile(request, kMaxPemBytes));
+  const auto result = AddClients(admin, {{a.name, wish.role, pem}}, {.days = a.days});
+  std::error_code error;
   if (!result.ok()) {
-    std::error_code ignored;
-    std::filesystem::remove_all(folder, ignored);
+    std::filesystem::remove_all(fresh, error);
     return result.status();
   }
+  if (files::FileExists(folder))
+    std::filesystem::rename(folder, OwnProfileDir(admin, ".revoked-" + unique), error);
+  if (!error) std::filesystem::rename(fresh, folder, error);
+  if (error) return files::ErrnoStatus(error.value(), "moving the new client's folder", fresh);
+  RETURN_IF_ERROR(files::SyncDirectory(folder.parent_path()));
   RETURN_IF_ERROR(WriteClientCertificates(admin, a, result->clients).status());
   const std::string profile = folder / "client.toml";
   console.Good(fmt::format("added {}, with the profile {}", a.name, profile));

@@ -148,7 +148,7 @@ class NamedClients(unittest.TestCase):
         finally:
             net.must('network', 'up', net.path)
         self.wait_for(REVOKED, lost)
-        self.wait_for('OK', self.add('found'))
+        self.wait_for('OK', self.add('lost'))  # the name is free again
 
     def test_a_post_keeps_its_key_and_gets_new_certificates_for_it(self):
         request = self.request('ด่านแม่สาย')
@@ -211,7 +211,7 @@ class NamedClients(unittest.TestCase):
         def claim(name):
             folder = self.add(name, 'verifier')
             request = self.net.folder / f'{name}.csr'
-            request.write_text('-----BEGIN' + (folder / f'{name}.csr').read_text().split('-----BEGIN')[1])
+            request.write_text('-----BEGIN' + (folder / 'request.csr').read_text().split('-----BEGIN')[1])
             self.must('add', request, '--role', 'operator', agency=PHL)
             return folder
         wanted, hated = claim('wanted'), claim('hated')
