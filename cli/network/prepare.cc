@@ -74,11 +74,14 @@ absl::StatusOr<Founder> PrepareState(const Path& network, AgencyPlan plan, uint6
   RETURN_IF_ERROR(CheckCanPrepare(network, plan.id));
 
   // The agency's folder appears whole or not at all, also after a kill.
-  const bool is_new = !files::FileExists(network.string());
-  RETURN_IF_ERROR(files::CreateDirectories(network.string()));
+  std::vector<Path> new_folders;
+  for (Path at = network; !at.empty() && !files::FileExists(at.string()); at = at.parent_path()) {
+    new_folders.push_back(at);
+  }
   const absl::Cleanup remove_if_empty = [&] {
-    if (is_new) rmdir(network.c_str());
+    for (const Path& folder : new_folders) rmdir(folder.c_str());
   };
+  RETURN_IF_ERROR(files::CreateDirectories(network.string()));
   Undo undo;
   const Path stage = undo.WillMake(network / fmt::format(".unfinished-{}", getpid()));
   ASSIGN_OR_RETURN(Founder founder, MakeFounderFolder(stage, plan, now_ms, days));

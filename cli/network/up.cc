@@ -29,6 +29,8 @@ constexpr int kReadyTimeoutMs = 60000;
 constexpr int kCallTimeoutMs = 2000;
 // So long a node gets to reach the voters on other machines, before they count as not started.
 constexpr auto kReachOthers = std::chrono::seconds(2);
+// So long a final head is waited for. A network that gets none runs all the same, and its status says why.
+constexpr auto kFirstHead = std::chrono::seconds(20);
 constexpr auto kPoll = std::chrono::milliseconds(50);
 
 NodeFolder FoundingNode(const Path& network, const std::string& agency) {
@@ -123,12 +125,15 @@ std::vector<std::string> AwaitedBy(const api::NodeState& state, const std::vecto
 absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes, int timeout_ms,
                                             bool leader_is_here) {
   std::string leader;
+  const Clock::time_point began = Clock::now();
   std::optional<Clock::time_point> first_answer;
   RETURN_IF_ERROR(Poll(nodes, timeout_ms, [&]() -> absl::Status {
     leader.clear();
     std::string leader_name;
     for (const NodeFolder& node : nodes) {
       const auto answer = StateOf(node);
+      // Such a node could not even be asked. If it cannot start, it ends within moments.
+      if (absl::IsNotFound(answer.status()) && Clock::now() < began + kReachOthers) return answer.status();
       if (IsOfNoMember(node, answer.status())) continue;
       ASSIGN_OR_RETURN(const api::NodeState state, answer);
       if (state.kind == "joining" || state.kind == "removed") continue;
@@ -139,7 +144,8 @@ absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes
         return absl::UnavailableError(
             fmt::format("{} of {} knows no leader yet", state.node_name, node.agency));
       }
-      if (state.kind == "voter" && state.head_size == 0) {  // a learner may catch up for hours
+      // A learner may catch up for hours.
+      if (state.kind == "voter" && state.head_size == 0 && Clock::now() < *first_answer + kFirstHead) {
         return absl::UnavailableError(
             fmt::format("{} of {} has no final head yet", state.node_name, node.agency));
       }

@@ -22,6 +22,7 @@ namespace symbolon {
 namespace {
 
 constexpr size_t kMaxFounderFile = 256 << 10;
+constexpr size_t kMaxAuthorityBytes = 32 << 10;  // so that the agency fits into one decision
 constexpr size_t kMaxDisplayName = 256;
 constexpr size_t kSpokenDigits = 32;
 constexpr uint64_t kYear2200Ms = 7'258'118'400'000;
@@ -138,6 +139,9 @@ absl::Status CheckFounder(const Founder& founder) {
   }
   RETURN_IF_ERROR(CheckNodeAddress(node.address));
   if (TermsOf(agency).batch_keys != agency.batch_keys) return wrong("a batch key is valid only for a time");
+  if (agency.ca_certificate.size() > kMaxAuthorityBytes) {
+    return wrong(fmt::format("its authority's certificate has more than {} bytes", kMaxAuthorityBytes));
+  }
   RETURN_IF_ERROR(Annotate(api::CertificatePem(agency.ca_certificate).status(),
                            fmt::format("agency {}: its certificate authority", agency.id)));
   ledger::Registry alone = RegistryOfOne(founder);

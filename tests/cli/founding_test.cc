@@ -45,6 +45,7 @@ class FoundingTest : public testing::Test {
   void Decide(const Bytes& decision) {
     ledger::EntryHeader header;
     header.index = trust_.followed().size() + 1;
+    header.rules = 1;
     header.term = 1;
     header.kind = ledger::Kind::kGovernance;
     header.payload = decision;

@@ -195,6 +195,7 @@ class Founding(unittest.TestCase):
         for state in (tha, bgd):
             state.must(*state.preparation())
         bgd.must(*bgd.preparation(out='again'))
+        phl.refused('no record type', *phl.preparation('--issues', 'brith', out='new/net'))
         tha.refused('never overwritten', *tha.preparation())
         tha.refused('holds the keys of THA-DOPA', *bgd.preparation(out=tha.net))
 
