@@ -13,6 +13,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/publish/known.h"
+#include "office/vault/office_log.h"
 #include "office/vault/staff.h"
 
 namespace symbolon::cli {
@@ -92,6 +93,9 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
   // The ledger knows what has happened since the backup was made.
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kRegistrar));
   RETURN_IF_ERROR(office.registrar->Finish().status());
+  // Others have decided it, and their lines are lost.
+  office::OfficeLog& log = office.vault->log();
+  log.ActAs({office::Actor::Kind::kConnector, fmt::format("ledger (restore by {})", log.actor().name)});
   ASSIGN_OR_RETURN(const office::Registrar::CaughtUp since, office.registrar->CatchUp());
   // The vault is whole by now. The next publication searches again.
   const absl::StatusOr<office::Lost> found = office.registrar->FindLost();

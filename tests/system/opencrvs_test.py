@@ -416,6 +416,8 @@ class Folder(Office):
         self.assertEqual(bad.count('\n'), 2)  # the header and one row
         self.published('98')
         self.assertEqual(self.net.audit(ISSUER).json['attestations'], 6)
+        log = self.net.must('log', 'show', '--act', 'publish', '--profile', self.net.profile(ISSUER, 'registrar'))['lines']
+        self.assertEqual({(line['actor_kind'], line['actor']) for line in log}, {('connector', 'watched folder')})
         # Somebody is registered twice, and the office is told once: with numbers, but not in the log.
         again = good + '97,2024-05-07,Family,Given,F,2023-01-04,Elsewhere,9\n'
         for _ in range(2):

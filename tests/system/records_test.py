@@ -149,6 +149,9 @@ class Records(unittest.TestCase):
         self.vault.unlink()
         restored = self.do('restore', backup, *passphrase)
         self.assertEqual([restored['erased'], restored['replaced'], restored['lost']], [1, 2, 3])
+        log = self.net.must('log', 'show', '--profile', self.registrar)['lines']
+        self.assertEqual([line['act'] for line in log[:4]], ['begin_log', 'publish', 'back_up', 'restore'])
+        self.assertEqual([line['actor_kind'] for line in log if line['act'] == 'erase'], ['connector'])
         self.assertEqual(self.net.records(ISSUER, 'find', '980000000004').code, 2)
         # Nobody can show the three new ones, so they must not stay valid. All three people get new certificates.
         self.assertIn('--revoke-lost', self.publish(code=2)['error']['message'])

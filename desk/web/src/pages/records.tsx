@@ -82,7 +82,7 @@ function List({ found, onOpen }: { found: Found[]; onOpen: (record: Found) => vo
               <span>
                 {[
                   word('type', record.record_type),
-                  record.number,
+                  `\u2066${record.number}\u2069`, // its parts keep their order in Arabic
                   record.attributes.birth_date && t('records.born', { day: shown(record.record_type, 'birth_date', record.attributes.birth_date) }),
                 ]
                   .filter(Boolean)
@@ -115,7 +115,9 @@ function Confirm({ record, change, corrected, busy, asksWhy, onYes, onBack }: Co
       <Heading dir="auto">
         {whose(attributes)}
       </Heading>
-      <p>{[word('type', type), record.number].join(' · ')}</p>
+      <p>
+        {word('type', type)} · <bdi dir="ltr">{record.number}</bdi>
+      </p>
       {change === 'correct' && <Differences type={type} before={attributes} after={{ ...attributes, ...corrected }} />}
       <p>{t(`records.${change}_what` as Key)}</p>
       {record.status === 'suspended' && REPLACING.includes(change) && <p>{t('records.stays_suspended')}</p>}

@@ -1,0 +1,67 @@
+// An office with log-ins: one clerk asks, another approves, and the auditor reads it in the log.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+
+const NUMBER = '910-2567-00002';
+const REASON = '<b>Registered</b> twice';
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+async function logIn(page, name, passphrase = `the words of ${name}`) {
+  await page.getByLabel('Your name').fill(name);
+  await page.getByLabel('Your passphrase').fill(passphrase);
+  await button(page, 'Log in').click();
+}
+
+async function changeTo(page, name) {
+  await Promise.all([page.waitForEvent('load'), button(page, 'Log out').click()]);
+  await logIn(page, name);
+}
+
+test('a revocation waits for a second clerk, and the auditor sees both', async () => {
+  const network = startNetwork();
+  const profile = network.profile('THA-DOPA', 'registrar');
+  network.publish('THA-DOPA', 'births_tha');
+  for (const [name, role] of Object.entries({ ana: 'clerk', ben: 'clerk', eva: 'auditor' })) {
+    writeFileSync(join(network.folder, name), `the words of ${name}`);
+    symbolon('clerk', 'add', name, '--role', role, '--new-passphrase-file', join(network.folder, name), '--profile', profile);
+  }
+  symbolon('clerk', 'rule', 'revoke', '--profile', profile);
+  const status = () => JSON.parse(symbolon('--json', 'records', 'show', NUMBER, '--profile', profile)).status;
+  const page = await open((await startDesk(profile)).address);
+
+  await logIn(page, 'ana', 'other words');
+  await page.getByText('The name or the passphrase is wrong.').waitFor();
+  await logIn(page, 'ana');
+  await page.getByRole('link', { name: 'Find a record' }).click();
+  await page.getByRole('searchbox').fill(NUMBER);
+  await button(page, 'Find').click();
+  await button(page, 'Revoke').click();
+  await page.getByLabel('Ground').selectOption('duplicate');
+  await page.getByLabel('Reason').fill(REASON);
+  await button(page, 'Revoke this certificate').click();
+  await page.getByText('a second clerk must approve this').waitFor();
+  assert.equal(status(), 'valid');
+
+  await changeTo(page, 'ben');
+  await page.getByRole('link', { name: 'Approvals' }).click();
+  await page.getByText(REASON).waitFor();
+  await checkAccess(page);
+  await button(page, 'Approve and carry out').click();
+  await page.getByText('is approved and carried out').waitFor();
+  assert.equal(status(), 'revoked');
+
+  await changeTo(page, 'eva');
+  const line = await page.getByRole('listitem').filter({ hasText: 'Approved by' }).innerText();
+  assert.match(line, /^ana \(clerk\).*Revocation.*Reason: <b>Registered<\/b> twice.*Approved by: ben/s);
+  assert.deepEqual(await page.getByRole('navigation').getByRole('link').allInnerTexts(), ['Office log']);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a signed copy').click()]);
+  const copy = join(network.folder, 'log.jsonl');
+  await download.saveAs(copy);
+  assert(JSON.parse(symbolon('--json', 'log', 'check', copy)).ok);
+  await page.setInputFiles('input[type=file]', copy);
+  await page.getByText('The log continues your earlier copy').waitFor();
+  await checkAccess(page);
+});

@@ -1,0 +1,306 @@
+// The log of a vault, its clerks, and their approvals.
+
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
+#include <gmock/gmock.h>
+
+#include <filesystem>
+
+#include "base/error_reason.h"
+#include "files/atomic_file.h"
+#include "office/vault/approvals.h"
+#include "office/vault/log_export.h"
+#include "office/vault/sessions.h"
+#include "tests/identity/records.h"
+
+namespace symbolon::office {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+class OfficeLogTest : public testing::Test {
+ protected:
+  OfficeLogTest() {
+    std::string path = testing::TempDir() + "symbolon-clerks-XXXXXX";
+    EXPECT_NE(mkdtemp(path.data()), nullptr);
+    folder_ = path;
+    Reopen();
+  }
+  ~OfficeLogTest() override { std::filesystem::remove_all(folder_); }
+
+  std::string File(const std::string& name = "vault") const { return (folder_ / name).string(); }
+  void Reopen() {
+    vault_ = *Vault::Open(File(), {File("vault.key"), {}}, true);
+    vault_->log().ActAs({Actor::Kind::kSystemUser, "it"});
+  }
+  // As somebody who has the file, but not its key.
+  void Sql(const std::string& sql) { ASSERT_TRUE((*Sqlite::Open(File(), false))->Execute(sql).ok()); }
+  void Because(const std::string& reason, const std::string& ground = "") {
+    ASSERT_TRUE(vault_->log().Explain({ground, reason}).ok());
+  }
+
+  static HeldRecord Birth(uint64_t number, std::optional<uint64_t> replaces = {}, const char* name = "Kan") {
+    const std::string text = std::to_string(number);
+    return {text,
+            identity::RecordWith("birth", {{"given_name", name}, {"registration_number", text}}),
+            {},
+            replaces};
+  }
+  // The attestation of a version is 100 more than its id.
+  template <typename... Records>
+  void Publish(Records... records) {
+    VaultBatch batch;
+    batch.keep_until_ms = 1000;
+    (batch.records.push_back(std::move(records)), ...);
+    ASSERT_TRUE(vault_->Add(batch).ok());
+    ASSERT_TRUE(vault_->Confirm(batch.first, "receipt", batch.first, 100 + batch.first).ok());
+    ASSERT_TRUE(vault_->SetDone(*vault_->Due(10)).ok());
+  }
+  void End(const std::vector<uint64_t>& ids, Standing standing) {
+    ASSERT_TRUE(vault_->Decide(ids, standing).ok());
+    ASSERT_TRUE(vault_->SetDone(*vault_->Due(10)).ok());
+  }
+
+  // "actor act ids reason", the oldest first.
+  std::vector<std::string> Lines(const LogQuery& query = {}) {
+    std::vector<std::string> all;
+    const std::vector<LogLine> lines = *SearchLog(*vault_, query);
+    for (const LogLine& line : lines) {
+      std::string text = line.is_damaged ? "damaged" : line.actor;
+      for (const std::string& part : {line.act, line.records, line.ground, line.reason, line.approver})
+        text += part.empty() ? "" : " " + part;
+      all.insert(all.begin(), text);
+    }
+    return all;
+  }
+  std::string Export(const std::string& name) {
+    EXPECT_TRUE(ExportLog(*vault_, File(name)).ok());
+    return *files::ReadWholeFile(File(name), 1 << 20);
+  }
+  std::string FaultOf(const std::string& text, const std::optional<LogHead>& earlier = {}) {
+    EXPECT_TRUE(files::WriteFileAtomically(File("checked"), text).ok());
+    return CheckLogExport(File("checked"), earlier)->fault;
+  }
+
+  std::filesystem::path folder_;
+  std::unique_ptr<Vault> vault_;
+};
+
+TEST_F(OfficeLogTest, HasOneLineForEachChange) {
+  Publish(Birth(11), Birth(12), Birth(13));
+  Publish(Birth(11, 1, "Mali"), Birth(12, 2));
+  Because("twice", "duplicate");
+  ASSERT_TRUE(vault_->SetSuspended(103, true).ok());
+  ASSERT_TRUE(vault_->SetSuspended(103, true).ok());
+  End({3, 5}, Standing::kToRevoke);
+  ASSERT_TRUE(vault_->AddLost("signed", 10, 9, 500, 0).ok());
+  EXPECT_THAT(Lines(), ElementsAre(testing::EndsWith("begin_log"), "it publish 1-3", "it correct 1",
+                                   "it reissue 2", "it suspend 3 duplicate twice",
+                                   "it revoke 3 5 duplicate twice", "it revoke 6-15 duplicate"));
+  EXPECT_THAT(Lines({.record = 4}), ElementsAre("it publish 1-3", "it correct 1"));
+}
+
+TEST_F(OfficeLogTest, NothingChangesWithoutItsLine) {
+  Publish(Birth(11));
+  Sql("DELETE FROM settings WHERE name = 'log head'");
+  EXPECT_TRUE(absl::IsDataLoss(vault_->Decide(1, Standing::kToRevoke)));
+  EXPECT_EQ(vault_->Get(1)->standing, Standing::kValid);
+}
+
+TEST_F(OfficeLogTest, ErasingDestroysTheReasonsOfAllVersionsAndThoseThatOthersShare) {
+  Publish(Birth(11), Birth(12), Birth(13));
+  Because("adopted");
+  Publish(Birth(11, 1, "Mali"));
+  Because("twins");
+  End({2, 4}, Standing::kToRevoke);
+  Because("forged");
+  End({3}, Standing::kToRevoke);
+  EXPECT_THAT(Export("before"), HasSubstr("adopted"));
+  const LogHead before = *vault_->log().Head();
+
+  Because("she has asked", "holder_request");
+  ASSERT_TRUE(vault_->EraseEnded({4}).ok());
+  EXPECT_THAT(Lines(),
+              ElementsAre(testing::EndsWith("begin_log"), "it publish 1-3", "it correct 1", "it revoke 2 4",
+                          "it revoke 3 forged", "it export_log", "it erase 4 holder_request"));
+  EXPECT_EQ(FaultOf(Export("after"), before), "");
+  EXPECT_EQ(*vault_->EraseExpired(1000), 2u);
+  EXPECT_THAT(Export("expired"), Not(HasSubstr("forged")));
+}
+
+TEST_F(OfficeLogTest, AnExportShowsEveryChange) {
+  Publish(Birth(11));
+  Because("forged");
+  End({1}, Standing::kToRevoke);
+  const std::string text = Export("export");
+  EXPECT_EQ(FaultOf(text), "");
+  EXPECT_EQ(FaultOf(absl::StrReplaceAll(text, {{"\"revoke\"", "\"print\""}})), "line 3 was changed");
+  EXPECT_EQ(FaultOf(absl::StrReplaceAll(text, {{"forged", "lost"}})), "the reason in line 3 was changed");
+  EXPECT_THAT(FaultOf(absl::StrReplaceAll(text, {{" UTC", " CET"}})), HasSubstr("signature"));
+  EXPECT_THAT(FaultOf(text + "{}\n"), HasSubstr("added"));
+  const std::vector<std::string> rows = absl::StrSplit(text, '\n');
+  for (size_t gone = 1; gone + 1 < rows.size(); ++gone) {
+    std::vector<std::string> fewer = rows;
+    fewer.erase(fewer.begin() + gone);
+    EXPECT_NE(FaultOf(absl::StrJoin(fewer, "\n")), "") << gone;
+  }
+}
+
+TEST_F(OfficeLogTest, ALogThatWasCutOffOrWrittenAnewFailsAgainstAnEarlierHead) {
+  Publish(Birth(11));
+  End({1}, Standing::kToRevoke);
+  const LogHead earlier = *ParseLogHead(LogHeadText(*vault_->log().Head()));
+  Sql("DELETE FROM log WHERE line = 3");
+  EXPECT_THAT(Lines(), ElementsAre(testing::EndsWith("begin_log"), "it publish 1", "damaged"));
+  EXPECT_EQ(FaultOf(Export("gap")), "line 3 was changed or removed in the vault");
+
+  // Such was a vault before it had a log.
+  Sql("DROP TABLE log; DROP TABLE reasons; DROP TABLE requests; DROP TABLE ties; DROP TABLE tally;"
+      "DELETE FROM settings WHERE name = 'log head'");
+  Reopen();
+  EXPECT_THAT(Lines(), ElementsAre(testing::EndsWith("begin_log 1")));
+  EXPECT_THAT(FaultOf(Export("short"), earlier), HasSubstr("cut off"));
+  EXPECT_THAT(FaultOf(Export("as long"), earlier), HasSubstr("rewritten"));
+}
+
+TEST_F(OfficeLogTest, ATableKeepsReasonsAsText) {
+  Publish(Birth(11), Birth(12));
+  Because("=SUM(1,\"2\")");
+  End({1, 2}, Standing::kToRevoke);
+  EXPECT_THAT(Export("log.csv"), HasSubstr(",revoke,id 1-2,2,,,,\"'=SUM(1,\"\"2\"\")\","));
+}
+
+TEST_F(OfficeLogTest, TheSuccessorOfASuspendedVersionIsSuspendedBeforeItGetsACredential) {
+  Publish(Birth(11), Birth(12));
+  ASSERT_TRUE(vault_->SetSuspended(102, true).ok());
+  Publish(Birth(11, 1, "Mali"), Birth(12, 2, "Mali"), Birth(13));
+  const std::optional<AttestedBatch> due = *vault_->NextToSuspend();
+  ASSERT_TRUE(due);
+  EXPECT_EQ(std::tuple(due->first, due->count, due->first_attestation), std::tuple(4u, 1u, 104u));
+  EXPECT_TRUE(absl::IsFailedPrecondition(vault_->Credential(4).status()));
+  ASSERT_TRUE(vault_->SetToSuspend(4, false).ok());
+  EXPECT_FALSE(*vault_->NextToSuspend());
+}
+
+class ClerksTest : public OfficeLogTest {
+ protected:
+  ClerksTest() {
+    for (const char* name : {"ana", "ben"})
+      EXPECT_TRUE(Staff(*vault_).Add(name, Actor::Kind::kClerk, name).ok());
+    Publish(Birth(11), Birth(12), Birth(13), Birth(14));
+    EXPECT_TRUE(Now().SetRule(Act::kRevoke, 1).ok());
+  }
+
+  Approvals Now() { return {*vault_, now_ms_}; }
+  void As(const std::string& name) {
+    const std::vector<Actor> all = *Staff(*vault_).List();
+    vault_->log().ActAs(*std::ranges::find(all, name, &Actor::name));
+  }
+  // "" if it is permitted.
+  std::string Revoking(std::vector<uint64_t> ids) {
+    const absl::Status status = Now().Permit(Intent::Of(Act::kRevoke, std::move(ids)));
+    return status.ok() || !ReasonOf(status).empty() ? ReasonOf(status) : status.ToString();
+  }
+  uint64_t FirstRequest() { return Now().Requests()->at(0).number; }
+
+  uint64_t now_ms_ = 1'000'000'000;
+};
+
+TEST_F(ClerksTest, SplittingARevocationDoesNotEvadeTheRule) {
+  EXPECT_EQ(Revoking({1}), "");
+  EXPECT_EQ(Revoking({2}), "login_needed");
+  As("ana");
+  EXPECT_EQ(Revoking({2}), "approval_needed");
+  now_ms_ += kRuleCountsMs;
+  EXPECT_EQ(Revoking({2}), "");
+  vault_->log().ActAs({Actor::Kind::kConnector, "OpenCRVS"});
+  EXPECT_EQ(Revoking({3, 4}), "");
+}
+
+TEST_F(ClerksTest, AnApprovalIsAnothersAndCoversWhatWasAskedOnce) {
+  As("ana");
+  Because("forged");
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  EXPECT_EQ(Revoking({2, 1}), "approval_needed");
+  EXPECT_EQ(Now().Requests()->size(), 1u);
+  EXPECT_EQ(ReasonOf(Now().Approve(FirstRequest())), "own_request");
+  As("ben");
+  ASSERT_TRUE(Now().Approve(FirstRequest()).ok());
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  As("ana");
+  EXPECT_EQ(Revoking({1, 3}), "approval_needed");
+  Because("lost");
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  Because("forged");
+  EXPECT_EQ(Revoking({1, 2}), "");
+  End({1, 2}, Standing::kToRevoke);
+  EXPECT_THAT(Lines({.act = "revoke"}), ElementsAre("ana revoke 1-2 forged ben"));
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+}
+
+TEST_F(ClerksTest, ARequestEndsWithItsApproverItsRecordOrItsTime) {
+  As("ana");
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  As("ben");
+  ASSERT_TRUE(Now().Approve(FirstRequest()).ok());
+  ASSERT_TRUE(Staff(*vault_).Remove("ben").ok());
+  EXPECT_EQ(Revoking({3}), "login_needed");
+  As("ana");
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  EXPECT_EQ(Revoking({3, 4}), "approval_needed");
+  End({2}, Standing::kToErase);
+  EXPECT_EQ(Now().Requests()->size(), 1u);
+  now_ms_ += kRequestLastsMs;
+  EXPECT_EQ(Now().Requests()->size(), 0u);
+}
+
+TEST_F(ClerksTest, AnAuditorChangesNothing) {
+  EXPECT_TRUE(absl::IsAlreadyExists(Staff(*vault_).Add("ANA", Actor::Kind::kAuditor, "x")));
+  EXPECT_TRUE(absl::IsInvalidArgument(Staff(*vault_).Add("eva\n", Actor::Kind::kAuditor, "x")));
+  ASSERT_TRUE(Staff(*vault_).Add("eva", Actor::Kind::kAuditor, "x").ok());
+  As("eva");
+  for (const absl::Status& refused :
+       {vault_->Decide(1, Standing::kToRevoke), HandOut(*vault_, Act::kPrint, {1}, "pdf"), Now().Approve(1),
+        Now().SetRule(Act::kRevoke, {}), Staff(*vault_).Remove("ana")}) {
+    EXPECT_EQ(ReasonOf(refused), "auditor_only_reads");
+  }
+  EXPECT_EQ(vault_->Get(1)->standing, Standing::kValid);
+  EXPECT_EQ(FaultOf(Export("export")), "");
+}
+
+TEST_F(ClerksTest, WrongPassphrasesShutANameOutForAWhile) {
+  Staff staff(*vault_);
+  EXPECT_EQ(ReasonOf(staff.LogIn("nobody", "ana", now_ms_)), "wrong_login");
+  for (uint32_t i = 0; i < kMostWrongTries; ++i)
+    EXPECT_EQ(ReasonOf(staff.LogIn("ana", "ben", now_ms_)), "wrong_login");
+  EXPECT_EQ(ReasonOf(staff.LogIn("ana", "ana", now_ms_ + kShutOutMs - 1)), "shut_out");
+  EXPECT_TRUE(staff.LogIn("Ana", "ana", now_ms_ + kShutOutMs).ok());
+  EXPECT_EQ(vault_->log().actor().name, "ana");
+  EXPECT_EQ(Lines({.act = "lock_out"}).size(), 1u);
+}
+
+TEST_F(ClerksTest, SessionsEnd) {
+  Sessions sessions(File(), File("vault.key"));
+  const auto who = [&](const std::string& token, uint64_t at_ms, bool is_at_work = true) {
+    const absl::StatusOr<DeskUser> user = sessions.UserOf(token, at_ms, is_at_work);
+    return user.ok() ? user->actor.name : ReasonOf(user.status());
+  };
+  const std::string idle = *sessions.LogIn("ana", "ana", 0), busy = *sessions.LogIn("ben", "ben", 0);
+  EXPECT_EQ(who(idle, kSessionIdleMs - 1, false), "ana");
+  EXPECT_EQ(who(busy, kSessionIdleMs - 1), "ben");
+  EXPECT_EQ(who(idle, kSessionIdleMs), "login_needed");
+  for (uint64_t at = kSessionIdleMs; at < kSessionLastsMs; at += kSessionIdleMs / 2)
+    EXPECT_EQ(who(busy, at), "ben");
+  EXPECT_EQ(who(busy, kSessionLastsMs), "login_needed");
+
+  const std::string last = *sessions.LogIn("ana", "ana", 0);
+  for (const char* name : {"ana", "ben"}) ASSERT_TRUE(Staff(*vault_).Remove(name).ok());
+  EXPECT_EQ(who(last, 1), "login_needed");
+  EXPECT_EQ(who("", 1), "login_needed");
+}
+
+}  // namespace
+}  // namespace symbolon::office
