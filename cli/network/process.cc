@@ -55,6 +55,8 @@ Path ConfigOfNodeProcess(const Path& process) {
     if (before == "--config") {
       std::error_code error;
       const Path folder = std::filesystem::read_symlink(process / "cwd", error);
+      // Another user's node: its relative path means nothing here.
+      if (error && Path(argument).is_relative()) return {};
       return std::filesystem::weakly_canonical(folder / argument, error);
     }
     before = argument;

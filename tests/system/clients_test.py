@@ -212,7 +212,7 @@ class NamedClients(unittest.TestCase):
             folder = self.add(name, 'verifier')
             request = self.net.folder / f'{name}.csr'
             request.write_text('-----BEGIN' + (folder / 'request.csr').read_text().split('-----BEGIN')[1])
-            self.must('add', request, '--role', 'operator', agency=PHL)
+            self.must('add', request, '--name', name, '--role', 'operator', agency=PHL)
             return folder
         wanted, hated = claim('wanted'), claim('hated')
         self.must('revoke', 'hated', agency=PHL)

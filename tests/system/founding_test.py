@@ -147,7 +147,7 @@ class Founding(unittest.TestCase):
             joined = state.must('network', 'join', state.net, '--genesis', 'genesis', '--yes')
             self.assertEqual({member['id']: member['digest'] for member in joined['members']}, digests)
             self.assertEqual(joined['digest'], state.run('sha256sum', 'genesis').out.split()[0])
-            up = state.must('network', 'up', state.net)
+            up = state.must('network', 'up', 'net')
             if state is tha:
                 self.assertEqual(sorted(up['waits_for']), ['BGD-ORG-1', 'PHL-PSA-1', 'VNM-XNC-1'])
             self.assertLessEqual(state.commands, 4)
@@ -156,6 +156,11 @@ class Founding(unittest.TestCase):
         for state in states:
             wait_until(lambda s=state: s.symbolon('node', 'status', *s.profile('operator')).json.get('head_size'), 'a final head')
         self.publish_and_verify(bgd, phl)
+        if AS_USERS:  # the same relative path names another user's node
+            (bgd.net / tha.id).mkdir()
+            (bgd.net / tha.id / 'node').mkdir()
+            self.assertIn('node.toml is missing', bgd.symbolon('network', 'up', 'net').out)
+            shutil.rmtree(bgd.net / tha.id)
 
         ken = State(self, 'KEN-CRS')
         digest = ken.must(*ken.preparation())['digest']
