@@ -155,6 +155,19 @@ absl::Status CheckProof(const api::Verified& answer, uint64_t number, api::Clien
   return holds ? absl::OkStatus() : is_false;
 }
 
+// Otherwise its user learns of the change when the nodes refuse the client.
+void WarnOfFormerAuthority(const ClientProfile& profile, const api::AgencyAuthorities& authorities) {
+  if (authorities.Of(profile.agency).size() < 2) return;
+  const auto certificate = files::ReadWholeFile(profile.certificate_file, kMaxPemBytes);
+  if (!certificate.ok()) return;
+  const api::AgencyAuthority* const issuer = authorities.IssuerOf(*certificate, profile.agency, NowMs());
+  if (issuer != nullptr && issuer->IsPresent()) return;
+  profile.note(fmt::format(
+      "warning: {} is not of the present certificate authority of {}{}: ask the agency for a new one",
+      profile.certificate_file, profile.agency,
+      issuer == nullptr ? "" : ", and counts until " + TimeText(issuer->counts_until_ms)));
+}
+
 Doubts DoubtsOf(const ClientProfile& profile, const std::shared_ptr<HeadMemory>& memory) {
   return {
       .agency_of = [memory, profile](const std::string& name) -> std::string {
@@ -190,6 +203,7 @@ absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& regis
 absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profile, int timeout_ms) {
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
   const auto mirror = std::make_shared<MirrorTrust>(trust);
+  WarnOfFormerAuthority(profile, *mirror->authorities.Get());
   ASSIGN_OR_RETURN(std::vector<std::unique_ptr<api::Client>> nodes,
                    DialAll(profile, trust, mirror, timeout_ms));
   const auto memory = std::make_shared<HeadMemory>(profile, std::move(trust));

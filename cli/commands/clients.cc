@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <map>
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -10,8 +11,10 @@
 #include "cli/network/certificates.h"
 #include "cli/network/client_folder.h"
 #include "client/governance/client_book.h"
+#include "client/offices/roster.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
+#include "ledger/members/genesis.h"
 
 namespace symbolon::cli {
 namespace {
@@ -108,6 +111,24 @@ absl::StatusOr<Path> WriteClientCertificates(const ClientAdmin& admin, const Cli
   return folder;
 }
 
+struct OfficeOfClient {
+  std::string name;
+  Path certificate;  // which the agency sends it
+};
+
+// By the name of the client, which says nothing to people.
+absl::StatusOr<std::map<std::string, OfficeOfClient>> OfficesOfClients(const ClientArguments& a) {
+  std::map<std::string, OfficeOfClient> offices;
+  const Path folder = Path(a.network) / a.agency / "offices";
+  if (!files::FileExists(folder)) return offices;
+  ASSIGN_OR_RETURN(const Bytes genesis, files::ReadWholeFile(GenesisFile(a.network), kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(const Roster roster, ReadRoster(folder, ledger::NetworkId(genesis), a.agency));
+  for (const auto& [id, request] : roster) {
+    offices[ClientNameOf(request.batch_key)] = {request.name, RosterFile(folder, id, "crt")};
+  }
+  return offices;
+}
+
 absl::StatusOr<ExitCode> RequestClient(const Console& console, const ClientArguments& a) {
   ASSIGN_OR_RETURN(const ClientWish wish, WishOf(a));
   ASSIGN_OR_RETURN(const Path request, MakeClientRequest(a.out, a.genesis, wish));
@@ -176,12 +197,14 @@ absl::StatusOr<ExitCode> ListNamedClients(const Console& console, const ClientAr
   ASSIGN_OR_RETURN(const ClientAdmin admin, AdminOf(a));
   ASSIGN_OR_RETURN(ClientsResult result, ListClients(admin));
   std::ranges::stable_sort(result.clients, {}, &NamedClient::name);
+  ASSIGN_OR_RETURN(const auto offices, OfficesOfClients(a));
   for (const NamedClient& c : result.clients) {
+    const auto office = offices.find(c.name);
     const std::string state = c.revoked          ? "revoked"
                               : c.expires_s == 0 ? "admitted"
                                                  : "until " + TimeText(c.expires_s * 1000).substr(0, 10);
-    console.Line(fmt::format("{}  {:<9}  {:<16}  {}", ToHex(c.key).substr(0, 16), ledger::RoleName(c.role),
-                             state, c.name));
+    console.Line(fmt::format("{}  {:<9}  {:<16}  {}{}", ToHex(c.key).substr(0, 16), ledger::RoleName(c.role),
+                             state, c.name, office == offices.end() ? "" : " (" + office->second.name + ")"));
   }
   return ReportClients(console, result);
 }
@@ -203,9 +226,26 @@ absl::StatusOr<ExitCode> RenewNamedClients(const Console& console, const ClientA
   ASSIGN_OR_RETURN(const ClientAdmin admin, AdminOf(a, /*issues=*/true));
   ASSIGN_OR_RETURN(const ClientsResult result, RenewClients(admin, a.words, a.days));
   ASSIGN_OR_RETURN(const Path folder, WriteClientCertificates(admin, a, result.clients));
-  console.Good(
-      fmt::format("renewed the certificates of {} of {} clients", result.clients.size(), result.admitted));
-  console.Line(fmt::format("next: each client saves its certificate from {} as tls.crt", folder.string()));
+  ASSIGN_OR_RETURN(const auto offices, OfficesOfClients(a));
+  for (const NamedClient& client : result.clients) {
+    const auto office = offices.find(client.name);
+    if (office == offices.end()) continue;
+    RETURN_IF_ERROR(files::WriteFileAtomically(office->second.certificate, client.certificate));
+    console.Line(
+        fmt::format("  office {}: send it {}", office->second.name, office->second.certificate.string()));
+  }
+  if (!result.clients.empty()) {
+    console.Good(
+        fmt::format("renewed the certificates of {} of {} clients", result.clients.size(), result.admitted));
+    console.Line(fmt::format("next: each client saves its certificate from {} as tls.crt", folder.string()));
+  }
+  if (a.words.empty() && result.clients.size() < result.admitted) {
+    console.Doubtful(
+        fmt::format("NOT renewed: {} clients that came with a certificate, not a request. Each runs "
+                    "`symbolon network renew --request "
+                    "tls.crt`, and has the request signed by your authority",
+                    result.admitted - result.clients.size()));
+  }
   return ReportClients(console, result, {{"certificates", folder.string()}});
 }
 

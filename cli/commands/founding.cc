@@ -58,7 +58,8 @@ absl::StatusOr<ExitCode> PrepareAs(const Console& console, const PrepareOptions&
   return kOk;
 }
 
-Json ShowMember(const Console& console, const ledger::Registry& registry, const ledger::Agency& agency) {
+Json ShowMember(const Console& console, const ledger::Registry& registry, const ledger::Agency& agency,
+                bool with_digest) {
   const std::vector<std::string> issues = RecordTypeNamesOf(agency);
   const std::string digest = MemberDigest(registry, agency);
   std::vector<std::string> addresses;
@@ -72,22 +73,22 @@ Json ShowMember(const Console& console, const ledger::Registry& registry, const 
                            agency.standing == ledger::Standing::kSuspended ? " (suspended)" : ""));
   console.Line(fmt::format("    issues     {}", listed(issues)));
   console.Line(fmt::format("    node       {}", listed(addresses)));
-  console.Line(fmt::format("    digest     {}", digest));
+  if (with_digest) console.Line(fmt::format("    digest     {}", digest));
   return {{"id", agency.id},
           {"name", agency.display_name},
           {"issues", issues},
           {"addresses", addresses},
-          {"digest", digest}};
+          {"digest", with_digest ? Json(digest) : Json(nullptr)}};
 }
 
-// All that a state agrees to. Returns the same for scripts.
+// All that a state agrees to. Returns the same for scripts. A member's digest changes with its keys, so a newcomer sees only its own.
 Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteView genesis_bytes,
-                 const ledger::Registry& members) {
+                 const ledger::Registry& members, const std::string& newcomer = "") {
   console.Line(fmt::format("network {}, dated {}", genesis.origin, TimeText(genesis.created_ms)));
   Json agencies = Json::array();
   for (const ledger::Agency& agency : members.agencies) {
     if (agency.standing != ledger::Standing::kFormer)
-      agencies.push_back(ShowMember(console, members, agency));
+      agencies.push_back(ShowMember(console, members, agency, newcomer.empty() || agency.id == newcomer));
   }
   const std::string agreement = genesis.agreement == Digest{} ? "" : ToHex(genesis.agreement);
   const size_t voters = members.voters().size();
@@ -165,9 +166,10 @@ absl::StatusOr<ExitCode> JoinAs(const Console& console, const JoinArguments& o) 
   ASSIGN_OR_RETURN(const Joining joining,
                    CheckJoining(o.network, o.options, static_cast<int64_t>(NowMs() / 1000)));
   const std::string& id = joining.own.agency.id;
-  Json says = ShowNetwork(console, joining.genesis, joining.genesis_bytes, joining.members);
-  console.Good(fmt::format("the part of {} is as you prepared it", id));
   const bool is_founder = o.options.proposal.empty();
+  Json says =
+      ShowNetwork(console, joining.genesis, joining.genesis_bytes, joining.members, is_founder ? "" : id);
+  console.Good(fmt::format("the part of {} is as you prepared it", id));
   if (!o.yes) {
     RETURN_IF_ERROR(
         Confirm(console,

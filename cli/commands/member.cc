@@ -133,6 +133,10 @@ absl::StatusOr<ReadyDecisions> ReadyProposal(const SubmitOptions& o) {
   ASSIGN_OR_RETURN(MembersNow now, AskMembers(o.profile, Remark));
   ASSIGN_OR_RETURN(const ledger::Membership members, MembersFor(proposal, now.trust.genesis()));
   const absl::StatusOr<Bytes> decision = AssembleDecision(proposal, members);
+  if (!decision.ok() && members.version < now.trust.membership().version) {
+    return absl::FailedPreconditionError(
+        file + ": another decision came first, so more signatures do not help: propose anew");
+  }
   if (!decision.ok()) {
     return absl::Status(decision.status().code(),
                         fmt::format("{}: {}; next: symbolon member sign {} --steward steward.toml", file,

@@ -67,13 +67,22 @@ Json ToJson(const api::NodeState& s) {
 }
 
 // The node that is meant may have joined since this client last asked who the members are.
-void LearnOfNode(const std::string& profile_file, const ClientProfile& profile, const std::string& node) {
+absl::Status LearnOfNode(const std::string& profile_file, const ClientProfile& profile,
+                         const std::string& node) {
   const auto trust = LoadTrust(profile);
-  if (!trust.ok() || !profile.mirror.empty() || files::FileExists(node)) return;
+  if (!trust.ok() || !profile.mirror.empty() || files::FileExists(node)) return absl::OkStatus();
   const auto is_own = [&](const ledger::Member& member) { return member.agency == profile.agency; };
   const bool is_known = node.empty() ? std::ranges::any_of(trust->membership().in_force.members, is_own)
                                      : FindNode(trust->registry(), node).ok();
-  if (!is_known) AskMembers(profile_file, Remark).status().IgnoreError();
+  if (is_known || AskMembers(profile_file, NoNote).ok() ||
+      trust->registry().FindAgency(profile.agency) != nullptr) {
+    return absl::OkStatus();
+  }
+  return absl::UnavailableError(
+      fmt::format("no node answers {} yet: the stewards have not admitted it, or no node can be reached. To "
+                  "ask your own node, name its "
+                  "request.json",
+                  profile.agency));
 }
 
 // Of another agency, whose health says nothing about one's own.
@@ -85,7 +94,7 @@ bool IsForeignNode(const ClientProfile& profile, const std::string& name) {
 absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& profile_file,
                                     const std::string& node) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
-  LearnOfNode(profile_file, profile, node);
+  RETURN_IF_ERROR(LearnOfNode(profile_file, profile, node));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node));
   auto state = client->State();
   if (absl::IsPermissionDenied(state.status()) && files::FileExists(node)) {

@@ -13,10 +13,12 @@
 #include "cli/confirm.h"
 #include "cli/network/certificates.h"
 #include "cli/network/office_folder.h"
+#include "cli/passphrase.h"
 #include "client/offices/ownership.h"
 #include "client/offices/registration.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::cli {
 namespace {
@@ -36,6 +38,7 @@ struct OfficesOptions {
   std::string token;
   std::string steward;
   std::string vault;
+  std::string passphrase_file;
   bool replace = false;
   bool yes = false;
 };
@@ -318,6 +321,20 @@ absl::StatusOr<ExitCode> StopOneOffice(const Console& console, const OfficesOpti
   return kOk;
 }
 
+// Before the decision, which uses up a key.
+absl::Status CheckVaultOf(const Console& console, const OfficesOptions& o, const OfficeAdmin& admin,
+                          uint32_t number) {
+  const office::Opener opener{o.vault + ".key",
+                              [&] { return AskPassphrase(console, "vault", o.passphrase_file); }, nullptr};
+  ASSIGN_OR_RETURN(const auto vault, office::Vault::Open(o.vault, opener, /*create=*/false));
+  ASSIGN_OR_RETURN(const std::optional<office::AttestedBatch> batch, vault->NextBatch(0));
+  if (!batch) return absl::OkStatus();
+  const absl::Status own = CheckPublishedBy(admin.client(), batch->first_attestation, o.agency, number);
+  return absl::IsFailedPrecondition(own)
+             ? Annotate(own, fmt::format("{} is not the vault of {}", o.vault, o.name))
+             : own;
+}
+
 absl::StatusOr<ExitCode> TakeOver(const Console& console, OfficesOptions o) {
   ASSIGN_OR_RETURN(OfficeAdmin admin, OpenOfficeAdmin(o, /*issues=*/true));
   ASSIGN_OR_RETURN(const ListedOffice office, admin.Find(o.name));
@@ -326,6 +343,7 @@ absl::StatusOr<ExitCode> TakeOver(const Console& console, OfficesOptions o) {
     if (!IsUtf8(o.vault) || !files::FileExists(o.vault))
       return absl::NotFoundError("there is no vault " + o.vault);
     o.vault = std::filesystem::absolute(o.vault);
+    RETURN_IF_ERROR(CheckVaultOf(console, o, admin, office.number));
   } else if (files::FileExists(Path(o.network) / o.agency / beside)) {
     o.vault = ".." / beside;
   }
@@ -356,7 +374,7 @@ void AddOffices(CLI::App& app, Context& context) {
     return command;
   };
   constexpr char kToken[] = "pkcs11: URI of a token on which the batch key is made";
-  constexpr char kReplace[] = "Give an office that has lost its keys new ones, under its old number";
+  constexpr char kReplace[] = "Give an office new keys, under its old number";
   constexpr char kName[] = "Office, as list-offices names it";
 
   CLI::App* office =
@@ -383,6 +401,8 @@ void AddOffices(CLI::App& app, Context& context) {
   take->add_option("--name", o->name, kName)->required();
   take->add_option("--vault", o->vault,
                    "Its records.vault, with the key file beside it (default: in its directory in DIR)");
+  take->add_option("--passphrase-file", o->passphrase_file,
+                   "File with that vault's passphrase, if it has one (default: asks)");
   take->add_option("--token", o->token, kToken);
 
   for (CLI::App* command : {office, requests, stop, take}) {

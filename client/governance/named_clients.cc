@@ -207,7 +207,9 @@ class ClientCertifier {
     ASSIGN_OR_RETURN(std::string certificate, api::IssueForRequest(*authority_, pem, wanted));
     const auto issued = issuer_.Check(certificate, now_s);
     if (!issued.ok())
-      return Annotate(issued.status(), "the nodes would refuse what the authority here issues");
+      return Annotate(issued.status(),
+                      "the nodes would refuse what this authority issues; name the registered one's folder "
+                      "with --authority");
     return ClientBook::Entry{{std::move(read.common_name), role, read.spki_digest, false, issued->expires_s,
                               std::move(certificate)},
                              pem};

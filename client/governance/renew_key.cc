@@ -77,6 +77,12 @@ absl::StatusOr<RenewedKey> RenewBatchKey(const std::string& profile_file, const 
   const ledger::Agency* const agency = now.trust.registry().FindAgency(profile.agency);
   if (agency == nullptr) return absl::NotFoundError(profile.agency + " is no member");
 
+  if (OfficeOf(profile) != 0 && !files::FileExists(steward_file)) {
+    return absl::NotFoundError(
+        fmt::format("there is no {}. An office without a steward renews its key by a request: "
+                    "docs/offices.md#renewing-keys",
+                    steward_file));
+  }
   ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));
   ASSIGN_OR_RETURN(const std::string warning, CheckRoomForKeys(*agency, 1));
   if (!warning.empty()) note("warning: " + warning);

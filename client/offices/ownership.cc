@@ -19,6 +19,18 @@ absl::StatusOr<api::Verified> FindAttestation(api::Client& client, uint64_t numb
   return client.Verify(number, {api::Freshness::Mode::kLinearizable, 0});
 }
 
+struct AttestingBatch {
+  ledger::BatchHeader batch;
+  uint64_t end = 0;  // the first number behind it
+};
+
+absl::StatusOr<AttestingBatch> BatchInProof(ByteView bytes) {
+  ASSIGN_OR_RETURN(const ledger::AttestationProof proof, ledger::DecodeAttestationProof(bytes));
+  ASSIGN_OR_RETURN(const ledger::EntryHeader entry, ledger::DecodeEntryHeader(proof.entry_header));
+  ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(entry.payload));
+  return AttestingBatch{batch.header, entry.first_attestation_number + entry.attestation_count};
+}
+
 }  // namespace
 
 bool HasOffices(const ledger::Agency& agency) {
@@ -53,19 +65,28 @@ absl::Status CheckOwnAttestations(const ClientProfile& profile, api::Client& cli
     if (answer.status == api::AttestationStatus::kUnknown) {
       return absl::FailedPreconditionError(fmt::format("there is no attestation {}", number));
     }
-    ASSIGN_OR_RETURN(const ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));
-    ASSIGN_OR_RETURN(const ledger::EntryHeader entry, ledger::DecodeEntryHeader(proof.entry_header));
-    ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(entry.payload));
-    const uint32_t office = ledger::OfficeOfKey(batch.header.key_id);
-    if (batch.header.issuer == profile.agency && office != OfficeOf(profile)) {
+    ASSIGN_OR_RETURN(const AttestingBatch found, BatchInProof(answer.proof));
+    const uint32_t office = ledger::OfficeOfKey(found.batch.key_id);
+    if (found.batch.issuer == profile.agency && office != OfficeOf(profile)) {
       return absl::FailedPreconditionError(fmt::format(
           "attestation {} belongs to another office: office {} has published it, and this profile is that of "
           "office {}",
           number, office, OfficeOf(profile)));
     }
-    checked_until = entry.first_attestation_number + entry.attestation_count;
+    checked_until = found.end;
   }
   return absl::OkStatus();
+}
+
+absl::Status CheckPublishedBy(api::Client& client, uint64_t number, const std::string& agency,
+                              uint32_t office) {
+  ASSIGN_OR_RETURN(const api::Verified answer, FindAttestation(client, number));
+  const absl::StatusOr<AttestingBatch> found = BatchInProof(answer.proof);
+  if (!found.ok()) return absl::FailedPreconditionError("this network does not have its records");
+  const uint32_t publisher = ledger::OfficeOfKey(found->batch.key_id);
+  if (found->batch.issuer == agency && publisher == office) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      fmt::format("office {} of {} has published its records", publisher, found->batch.issuer));
 }
 
 absl::StatusOr<std::string> CheckRoomForKeys(const ledger::Agency& agency, size_t more) {

@@ -29,6 +29,10 @@ void SetKeysOfOffice(uint32_t office, const std::vector<ledger::BatchKey>& keys,
 absl::Status CheckOwnAttestations(const ClientProfile& profile, api::Client& client,
                                   const ledger::Registry& registry, std::vector<uint64_t> numbers);
 
+// FailedPrecondition unless this office has published the attestation, which stands for the records of a vault.
+absl::Status CheckPublishedBy(api::Client& client, uint64_t number, const std::string& agency,
+                              uint32_t office);
+
 // The most batch keys that an agency can ever have, ended ones included.
 inline constexpr size_t kMaxBatchKeys = 255;
 // FailedPrecondition when the agency cannot have `more` new keys. Else a warning if few are left afterwards, or nothing.

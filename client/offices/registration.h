@@ -45,6 +45,7 @@ class OfficeAdmin {
   static absl::StatusOr<OfficeAdmin> Open(OfficeAdminFiles files);
 
   const ledger::Agency& agency() const { return *now_.trust.registry().FindAgency(files_.agency); }
+  api::Client& client() const { return *now_.client; }
   const OfficeAdminFiles& files() const { return files_; }
   std::vector<ListedOffice> List() const { return ListOffices(agency(), roster_); }
   // NotFound for an unknown name, and for the first office.

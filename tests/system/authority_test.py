@@ -126,6 +126,8 @@ class AuthorityTest(unittest.TestCase):
             net.settle()
             self.wait_until_shown(THA, net.path / THA / 'node')
             wait_for_load()  # with certificates of the former authority
+            wait_until(lambda: 'counts until' in symbolon('status', 0, '--profile', net.profile(THA, 'verifier')).err,
+                       'a client to warn of its certificate')
             for role in 'registrar', 'verifier', 'auditor', 'operator':
                 answer(thai, net.path / THA / role / 'tls.csr')
 

@@ -170,6 +170,7 @@ class Founding(unittest.TestCase):
         ken.must('network', 'join', ken.net, '--genesis', ken.receive(vnm.home / 'genesis'),
                  '--proposal', ken.receive(proposal), '--yes')
         ken.must('network', 'up', ken.net)
+        self.assertIn('not admitted', ken.symbolon('node', 'status', *ken.profile('operator')).out)
         for state in (bgd, phl, vnm):
             self.assertIn('must sign', tha.symbolon('member', 'submit', proposal if state is bgd else tha.receive(proposal),
                                                     *tha.profile('operator')).out)

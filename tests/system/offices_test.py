@@ -176,6 +176,8 @@ class Offices(unittest.TestCase):
         self.net.must(*self.network('stop-office', '--name', 'B', '--yes'))
         self.assertEqual(symbolon('status', 0, '--profile', b).code, 3)
         self.assertEqual([office['state'] for office in self.listed()['offices']], ['active', 'active', 'stopped'])
+        self.refused('is not the vault of B', *self.network('take-over-office', '--name', 'B', '--vault',
+                                                            self.net.path / AGENCY / 'office-A/records.vault'))
         closed = self.net.must(*self.network('take-over-office', '--name', 'B'))['profile']
         self.net.must('records', 'correct', of_b, '--set', 'birth_date=2022-02-02', '--yes', '--profile', closed)
 
@@ -183,7 +185,14 @@ class Offices(unittest.TestCase):
         mixed.write_text('vault = "../office-B/records.vault"\n' + mixed.with_name('client.toml').read_text())
         self.refused("not this office's vault", *self.table(1)[0], '--profile', mixed, '--revoke-lost', '--yes')
         self.assertEqual(list(self.statuses(range(5)).values()).count('revoked'), 2)
-        self.assertEqual(self.net.audit().code, 0)
+        self.assertEqual(self.net.audit().json['revoked_by_issuer'], {AGENCY: 2})
+
+        certificate = self.net.path / AGENCY / 'offices/1003.crt'
+        old = certificate.read_text()
+        self.net.must('client', 'renew', self.net.path, '--agency', AGENCY)
+        self.assertNotEqual(certificate.read_text(), old)
+        certificate.replace(mixed.with_name('tls.crt'))
+        self.net.must('status', 0, '--profile', a)
 
     def test_tags_and_status_lists_of_an_office(self):
         self.begin(ONE_NODE, up=False)
