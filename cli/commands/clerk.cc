@@ -12,6 +12,7 @@
 #include "cli/passphrase.h"
 #include "cli/record_changes.h"
 #include "client/files.h"
+#include "office/publish/publisher.h"
 #include "office/vault/approvals.h"
 #include "office/vault/office_log.h"
 #include "office/vault/staff.h"
@@ -120,6 +121,13 @@ absl::StatusOr<std::vector<FoundRecord>> RecordsOf(office::Vault& vault,
   return all;
 }
 
+// Records and new rows that a request covers, beside those that it shows.
+uint64_t NotShown(const office::Intent& intent, const std::vector<FoundRecord>& records) {
+  const auto fresh = intent.counts.find(office::Act::kPublish);
+  const uint64_t rows = fresh == intent.counts.end() ? 0 : fresh->second;
+  return intent.records.count() - records.size() + rows - std::min<uint64_t>(rows, office::kMaxShown);
+}
+
 Json RequestJson(const office::ApprovalRequest& request, const std::vector<FoundRecord>& records) {
   Json json = {{"request", request.number},
                {"time", TimeText(request.time_ms)},
@@ -129,7 +137,7 @@ Json RequestJson(const office::ApprovalRequest& request, const std::vector<Found
                {"ground", request.why.ground},
                {"reason", request.why.reason},
                {"ids", request.intent.records.Text()},
-               {"more_records", request.intent.records.count() - records.size()},
+               {"more_records", NotShown(request.intent, records)},
                {"records", Json::array()},
                {"shown", request.intent.shown},
                {"carries_out", request.intent.is_whole},
@@ -175,6 +183,8 @@ absl::StatusOr<ExitCode> ListRequests(const Console& console, const ClerkOptions
                      RecordsOf(*office.vault, request, MostShown(request)));
     for (const std::string& line : RequestLines(request)) console.Line(line);
     for (const FoundRecord& found : records) console.Line("  " + Title(found.held));
+    if (const uint64_t more = NotShown(request.intent, records); more > 0)
+      console.Line(fmt::format("  and {} more", more));
     list.push_back(RequestJson(request, records));
   }
   console.Object({{"ok", true}, {"requests", list}});
@@ -201,6 +211,10 @@ absl::StatusOr<ExitCode> ApproveRequest(const Console& console, const ClerkOptio
   } else {
     if (IsPersonThere(console)) {
       for (const FoundRecord& found : records) console.Note("  " + Title(found.held));
+    }
+    if (const uint64_t more = NotShown(request.intent, records); more > 0) {
+      console.Note(
+          fmt::format("  and {} more, which are not shown: ask {} for them", more, request.asker.name));
     }
     if (!o.yes) RETURN_IF_ERROR(Confirm(console, request.asker.name + " may do this once.", "add --yes"));
     RETURN_IF_ERROR(approvals.Approve(o.request));

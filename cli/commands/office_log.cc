@@ -80,6 +80,7 @@ absl::StatusOr<ExitCode> ExportOfficeLog(const Console& console, const OfficeLog
 
 absl::StatusOr<ExitCode> CheckOfficeLog(const Console& console, const OfficeLogOptions& o) {
   std::optional<office::LogHead> earlier;
+  std::optional<PublicKey> earlier_key;
   if (!o.head.empty()) {
     ASSIGN_OR_RETURN(earlier, office::ParseLogHead(o.head));
   }
@@ -87,8 +88,13 @@ absl::StatusOr<ExitCode> CheckOfficeLog(const Console& console, const OfficeLogO
     ASSIGN_OR_RETURN(const office::ExportedLog before, office::CheckLogExport(o.since, std::nullopt));
     if (!before.fault.empty()) return SayExportedLog(console, o.since, before, "");
     earlier = before.head;
+    earlier_key = before.key;
   }
   ASSIGN_OR_RETURN(const office::ExportedLog log, office::CheckLogExport(o.file, earlier));
+  if (earlier_key && *earlier_key != log.key) {
+    return absl::InvalidArgumentError(
+        "these are the logs of two different vaults. If both are from one office, its vault was replaced");
+  }
   return SayExportedLog(
       console, o.file, log,
       earlier ? fmt::format("sound, and the first {} are the earlier ones", earlier->lines)

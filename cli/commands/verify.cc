@@ -9,6 +9,7 @@
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
 #include "client/files.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::cli {
@@ -135,7 +136,7 @@ class HiddenTyping {
 
 absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
   const absl::Status ready = checker.Refresh();
-  if (!o.offline && ExitCodeOf(ready) == kNotChecked) {
+  if (!o.offline && IsAway(ready)) {
     console.Note("without the network, `symbolon verify --offline` may still tell");
   }
   RETURN_IF_ERROR(ready);

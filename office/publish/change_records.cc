@@ -35,10 +35,10 @@ absl::StatusOr<ChangeOutcome> EndVersions(Registrar& registrar, Vault& vault, co
     const bool has_ended = version.standing == Standing::kEnded;
     if (has_ended && (!erase || version.erased)) {
       return absl::FailedPreconditionError(
-          change.ids.size() == 1
-              ? "this record is revoked already"
-              : fmt::format("the record with attestation {} is revoked already; nothing was changed",
-                            version.attestation.value_or(0)));
+          change.ids.size() == 1 ? "this record is revoked already"
+                                 : fmt::format("the record with attestation {} is revoked already; nothing "
+                                               "was changed. Reject any request for it",
+                                               version.attestation.value_or(0)));
     }
     (has_ended ? ended : valid).push_back(id);
     outcome.attestations.push_back(version.attestation.value_or(0));

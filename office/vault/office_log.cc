@@ -1,5 +1,7 @@
 #include "office/vault/office_log.h"
 
+#include <fmt/format.h>
+
 #include <optional>
 
 #include "base/encoding.h"
@@ -9,6 +11,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/vault/vault_format.h"
 
 namespace symbolon::office {
 namespace {
@@ -107,6 +110,7 @@ absl::Status OfficeLog::KeepReason(const LogLine& line, const IdRanges& records)
   const Bytes sealed = key_.Seal(Sealed::kReason, line.number, line.salt + line.reason);
   ASSIGN_OR_RETURN(Statement add, database_.Use("INSERT INTO reasons VALUES (?, ?)"));
   RETURN_IF_ERROR(add.Bind(0, line.number).Bind(1, ByteView(sealed)).Run());
+  RETURN_IF_ERROR(database_.Execute(fmt::format("PRAGMA user_version = {}", kFormatWithClerks)));
   return Tie(line.number, records);
 }
 

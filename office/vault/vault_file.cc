@@ -11,6 +11,7 @@
 #include "files/atomic_file.h"
 #include "office/vault/office_log.h"
 #include "office/vault/vault.h"
+#include "office/vault/vault_format.h"
 
 namespace symbolon::office {
 namespace {
@@ -35,9 +36,6 @@ CREATE TABLE IF NOT EXISTS requests (line INTEGER PRIMARY KEY, until INTEGER NOT
 CREATE TABLE IF NOT EXISTS ties (line INTEGER, first INTEGER, last INTEGER NOT NULL, PRIMARY KEY (line, first)) WITHOUT ROWID;
 CREATE TABLE IF NOT EXISTS tally (act BLOB NOT NULL, until INTEGER NOT NULL, count INTEGER NOT NULL);
 )";
-// An office without clerks can go back to a release that keeps no log.
-constexpr uint64_t kVaultFormat = 1;
-constexpr uint64_t kFormatWithClerks = 2;
 
 absl::StatusOr<bool> IsNew(Sqlite& database) {
   ASSIGN_OR_RETURN(Statement version, database.Use("PRAGMA user_version"));

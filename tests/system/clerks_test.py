@@ -1,6 +1,9 @@
 """Clerks who share a vault: the log of what they do, a second clerk's approval, and what the desk lets each of them see."""
+import contextlib
 import http.client
 import json
+import pathlib
+import sqlite3
 import unittest
 import urllib.parse
 
@@ -91,6 +94,25 @@ class Clerks(unittest.TestCase):
         self.assertNotIn('twins', after.read_text())
         self.assertEqual(symbolon('log', 'check', after, '--since', before).code, 0)
         self.assertEqual(symbolon('log', 'check', before, '--since', after).code, 1)
+
+        write_births(self.net.folder, 111)
+        self.assertEqual(self.refusal('ana', *publish), 'approval_needed')
+        self.assertEqual(self.requests()[-1]['more_records'], 3)
+
+    def test_a_vault_with_a_reason_is_closed_to_a_release_without_the_log(self):
+        def vault_format():
+            with contextlib.closing(sqlite3.connect(self.profile.with_name('records.vault'))) as vault:
+                return vault.execute('PRAGMA user_version').fetchone()[0]
+        self.do(None, 'log', 'export', '--out', first := self.net.folder / 'first.jsonl')
+        office = self.net.must('network', 'add-office', self.net.path, '--agency', ISSUER, '--name', 'B')
+        self.profile = pathlib.Path(office['profile'])
+        self.do(None, 'publish', self.csv, '--mapping', self.mapping)
+        self.assertEqual(vault_format(), 1)
+        self.do(None, 'records', 'suspend', number(1), '--reason', 'twins', '--yes')
+        self.assertEqual(vault_format(), 2)
+
+        self.do(None, 'log', 'export', '--out', second := self.net.folder / 'second.jsonl')
+        self.assertIn('two different vaults', symbolon('log', 'check', second, '--since', first).out)
 
     def test_a_suspended_record_stays_suspended_in_each_new_version(self):
         self.do(None, 'records', 'suspend', number(1), '--yes')

@@ -14,6 +14,7 @@ import { day, type Key, t, word } from '../words';
 
 /** As `records find` gives it. */
 interface Found {
+  id: number; // as the office's log names it
   record_type: string;
   number: string;
   standing: string;
@@ -161,6 +162,7 @@ function Details({ about, record, onAsk, onSave, done }: DetailsProps) {
         <p>
           {record.status && <strong>{t(`records.status_${record.status}` as Key)} · </strong>}
           {t(`standing.${record.standing.replace(/ /g, '_')}` as Key, { day: day(record.published.slice(0, 10)) })}
+          {about.user && ` · ${t('log.id')}: ${record.id}`}
         </p>
         {valid && record.status !== 'suspended' && (
           <Print label={t('records.print')} attestations={[String(record.attestation_number)]} name={nameOf(record)} />
