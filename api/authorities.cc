@@ -1,5 +1,7 @@
 #include "api/authorities.h"
 
+#include <absl/algorithm/container.h>
+
 #include <algorithm>
 #include <variant>
 
@@ -48,9 +50,9 @@ std::span<const AgencyAuthority> AgencyAuthorities::Of(std::string_view agency) 
 }
 
 bool AgencyAuthorities::Knows(ByteView authority_der) const {
-  return std::ranges::any_of(of_, [&](const auto& agency) {
-    return std::ranges::any_of(agency.second,
-                               [&](const AgencyAuthority& one) { return one.certificate == authority_der; });
+  return absl::c_any_of(of_, [&](const auto& agency) {
+    return absl::c_any_of(agency.second,
+                          [&](const AgencyAuthority& one) { return one.certificate == authority_der; });
   });
 }
 

@@ -1,11 +1,10 @@
 #include "api/certificate_checks.h"
 
+#include <absl/algorithm/container.h>
 #include <fmt/format.h>
 #include <openssl/err.h>
 #include <openssl/x509_vfy.h>
 #include <openssl/x509v3.h>
-
-#include <algorithm>
 
 #include "api/internal/openssl.h"
 #include "api/tls.h"
@@ -51,7 +50,7 @@ absl::StatusOr<X509*> LowestOf(const std::vector<X509*>& chain) {
     const auto is_below = [&](X509* other) {
       return !HaveOneKey(other, candidate) && IsSignedBy(other, candidate);
     };
-    if (std::ranges::any_of(chain, is_below)) continue;
+    if (absl::c_any_of(chain, is_below)) continue;
     if (lowest != nullptr && !HaveOneKey(lowest, candidate)) {
       return absl::InvalidArgumentError(
           "it holds certificates that are not one chain: give only the authority that issues yours");
@@ -98,7 +97,7 @@ absl::Status VerifyFor(int purpose, const std::string& chain_pem, const std::str
   const Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
   const Owned<X509_STORE_CTX, X509_STORE_CTX_free> context(X509_STORE_CTX_new());
   const auto add = [&](X509* authority) { return X509_STORE_add_cert(trusted.get(), authority) == 1; };
-  if (!trusted || !context || !std::ranges::all_of(ElementsOf(authorities), add) ||
+  if (!trusted || !context || !absl::c_all_of(ElementsOf(authorities), add) ||
       X509_STORE_CTX_init(context.get(), trusted.get(), certificate.get(), chain.get()) != 1 ||
       X509_STORE_CTX_set_purpose(context.get(), purpose) != 1) {
     return OpenSslError("preparing to check a certificate");

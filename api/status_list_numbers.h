@@ -1,7 +1,8 @@
 #pragma once
 // Which numbers of status lists belong to which office of an agency (docs/documents.md#3-status-lists).
 
-#include <algorithm>
+#include <absl/algorithm/container.h>
+
 #include <cstdint>
 
 #include "ledger/members/offices.h"
@@ -22,7 +23,7 @@ constexpr uint64_t MaxListsOf(uint32_t office) {
 // Whether an office of the agency may use this number.
 inline bool IsListOf(const ledger::Agency& agency, uint64_t list) {
   if (list < MaxListsOf(0)) return true;
-  return std::ranges::any_of(agency.batch_keys, [&](const ledger::BatchKey& key) {
+  return absl::c_any_of(agency.batch_keys, [&](const ledger::BatchKey& key) {
     const uint32_t office = ledger::OfficeOfKey(key.id);
     return list >= FirstListOf(office) && list - FirstListOf(office) < MaxListsOf(office);
   });

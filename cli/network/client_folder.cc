@@ -15,7 +15,7 @@
 namespace symbolon::cli {
 namespace {
 
-using RequestLines = std::vector<std::pair<std::string, std::string>>;
+using RequestPreamble = std::vector<std::pair<std::string, std::string>>;
 
 constexpr size_t kMaxRequestNameBytes = 64;  // of a common name
 
@@ -27,13 +27,13 @@ absl::StatusOr<ledger::Trust> TrustOfGenesisFile(const Path& file) {
 }
 
 // They stand before the PEM block, where other programs ignore them. They guard against a mix-up, and prove nothing.
-RequestLines LinesOfRequest(const Digest& network, const ClientWish& wish) {
+RequestPreamble LinesOfRequest(const Digest& network, const ClientWish& wish) {
   return {{"network", ToHex(network)},
           {"agency", wish.agency},
           {"role", std::string(ledger::RoleName(wish.role))}};
 }
 
-absl::Status CheckLinesOfRequest(const std::string& text, const RequestLines& expected) {
+absl::Status CheckLinesOfRequest(const std::string& text, const RequestPreamble& expected) {
   std::istringstream lines(text.substr(0, text.find("-----BEGIN ")));
   for (std::string line; std::getline(lines, line);) {
     if (line.ends_with('\r')) line.pop_back();
@@ -114,7 +114,7 @@ absl::StatusOr<std::vector<NewClient>> ReadNewClients(const std::vector<std::str
   if (!wish.name.empty() && found.size() > 1) {
     return absl::InvalidArgumentError("--name is for one client: of many, each has its common name");
   }
-  const RequestLines expected = LinesOfRequest(trust.network(), wish);
+  const RequestPreamble expected = LinesOfRequest(trust.network(), wish);
   std::vector<NewClient> clients;
   for (const std::string& file : found) {
     auto text = files::ReadWholeFile(file, kMaxPemBytes);

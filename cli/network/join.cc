@@ -72,7 +72,7 @@ absl::Status CheckHasNotJoined(const Joining& joining) {
 
 absl::Status TakeAsFounder(Joining& joining) {
   joining.members = joining.genesis.registry;
-  const absl::Status status = CheckGenesisFor(joining.own, joining.genesis);
+  absl::Status status = CheckGenesisFor(joining.own, joining.genesis);
   if (status.ok()) return status;
   return absl::InvalidArgumentError(
       fmt::format("{}: {}. {}", joining.options.genesis, std::string(status.message()),

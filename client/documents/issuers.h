@@ -11,8 +11,8 @@ class Issuers {
  public:
   // Under their present authorities alone.
   Issuers(const ledger::Registry& registry) : registry_(&registry) {}  // NOLINT(google-explicit-constructor)
-  Issuers(const ledger::Trust& trust)
-      : registry_(&trust.registry()), trust_(&trust) {}  // NOLINT(google-explicit-constructor)
+  Issuers(const ledger::Trust& trust)                                  // NOLINT(google-explicit-constructor)
+      : registry_(&trust.registry()), trust_(&trust) {}
 
   const ledger::Registry& registry() const { return *registry_; }
   // It reads all decisions. Empty for a registry alone.

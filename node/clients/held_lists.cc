@@ -1,8 +1,8 @@
 #include "node/clients/held_lists.h"
 
+#include <absl/algorithm/container.h>
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "base/sha256.h"
@@ -33,7 +33,7 @@ std::shared_ptr<const HeldLists::All> HeldLists::all() const {
 }
 
 void HeldLists::Publish(All lists) {
-  std::ranges::sort(lists, {}, &Held::digest);
+  absl::c_sort(lists, [](const auto& a, const auto& b) { return a->digest < b->digest; });
   auto published = std::make_shared<const All>(std::move(lists));
   const std::lock_guard lock(mutex_);
   all_.swap(published);
@@ -99,7 +99,7 @@ void HeldLists::TidyLocked(const ledger::Membership& members) {
   const std::shared_ptr<const All> before = all();
   All kept;
   for (const auto& held : *before) {
-    const bool is_outdated = std::ranges::any_of(*before, [&](const auto& other) {
+    const bool is_outdated = absl::c_any_of(*before, [&](const auto& other) {
       return other != held && Outdates(other->list, held->list, members);
     });
     if (!is_outdated || !disk_->Remove(FileOf(held->digest)).ok()) kept.push_back(held);

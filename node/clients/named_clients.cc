@@ -1,5 +1,6 @@
 #include "node/clients/named_clients.h"
 
+#include <absl/algorithm/container.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -50,7 +51,7 @@ void NamedClients::FollowMembers() {
 
 bool NamedClients::Has(const Digest& digest) const {
   const auto lists = held_.all();
-  return std::ranges::binary_search(*lists, digest, {}, &HeldLists::Held::digest);
+  return absl::c_any_of(*lists, [&](const auto& held) { return held->digest == digest; });
 }
 
 absl::StatusOr<api::Caller> NamedClients::Identify(const Digest& key, std::string_view certificate,

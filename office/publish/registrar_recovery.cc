@@ -19,8 +19,7 @@ absl::Status Registrar::CheckVaultIsOurs() {
   if (vault_is_ours_) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::optional<AttestedBatch> batch, vault_.NextBatch(0));
   if (!batch) return absl::OkStatus();
-  const absl::Status own =
-      CheckOwnAttestations(profile_, *client_, trust_->registry(), {batch->first_attestation});
+  absl::Status own = CheckOwnAttestations(profile_, *client_, trust_->registry(), {batch->first_attestation});
   const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency);
   vault_is_ours_ = own.ok() && agency != nullptr && HasOffices(*agency);  // else nothing was asked
   if (!absl::IsFailedPrecondition(own)) return own;
@@ -133,6 +132,7 @@ absl::StatusOr<Registrar::CaughtUp> Registrar::CatchUp() {
     if (valid.empty()) return done;
     last = valid.back().id;
     std::vector<uint64_t> numbers;
+    numbers.reserve(valid.size());
     for (const DueChange& version : valid) numbers.push_back(version.attestation);
     api::AsOf as_of;
     const api::Freshness fresh{api::Freshness::Mode::kLinearizable, 0};

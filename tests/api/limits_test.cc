@@ -263,7 +263,9 @@ TEST(LimitsTest, AStreamEndsWhenItsClientTakesNothing) {
   v1::VerifyManyReply reply;
   while (answers->Read(&reply)) {
   }
-  EXPECT_EQ(answers->Finish().error_code(), grpc::StatusCode::CANCELLED) << "not by the client's deadline";
+  // The node ends the call, or its whole connection, but does not wait for the client's deadline.
+  EXPECT_THAT(answers->Finish().error_code(),
+              testing::AnyOf(grpc::StatusCode::CANCELLED, grpc::StatusCode::UNAVAILABLE));
 }
 
 TEST(LimitsTest, ACallEndsWhenItsClientDoesNotTakeTheAnswer) {

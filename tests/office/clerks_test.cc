@@ -29,7 +29,7 @@ class OfficeLogTest : public testing::Test {
     folder_ = path;
     Reopen();
   }
-  ~OfficeLogTest() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
 
   std::string File(const std::string& name = "vault") const { return (folder_ / name).string(); }
   void Reopen() {
