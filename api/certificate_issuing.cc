@@ -266,9 +266,8 @@ absl::StatusOr<GeneratedCertificate> IssueCertificate(const GeneratedAuthority& 
 }
 
 absl::StatusOr<GeneratedRequest> MakeSigningRequest(const std::string& common_name,
-                                                    const std::vector<std::string>& dns_names,
-                                                    const std::string& private_key) {
-  ASSIGN_OR_RETURN(const KeyPtr key, private_key.empty() ? NewKey() : internal::ReadPrivateKey(private_key));
+                                                    const std::vector<std::string>& dns_names) {
+  ASSIGN_OR_RETURN(const KeyPtr key, NewKey());
   const internal::RequestPtr request(X509_REQ_new());
   if (!request || X509_REQ_set_pubkey(request.get(), key.get()) != 1) {
     return OpenSslError("making a signing request");
@@ -287,14 +286,9 @@ absl::StatusOr<SigningRequest> ReadSigningRequest(const std::string& request) {
   ASSIGN_OR_RETURN(const internal::RequestPtr read, internal::ReadRequest(request));
   SigningRequest says;
   ASSIGN_OR_RETURN(says.spki_digest, internal::SpkiDigestOf(X509_REQ_get_X509_PUBKEY(read.get())));
-  const X509_NAME* const subject = X509_REQ_get_subject_name(read.get());
-  const int at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
-  if (at < 0) return says;
-  unsigned char* text = nullptr;
-  const int size = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
-  if (size < 0) return OpenSslError("reading the name in a signing request");
-  says.common_name.assign(reinterpret_cast<const char*>(text), static_cast<size_t>(size));
-  OPENSSL_free(text);
+  const std::optional<std::string> name = internal::CommonNameIn(X509_REQ_get_subject_name(read.get()));
+  if (!name) return OpenSslError("reading the name in a signing request");
+  says.common_name = *name;
   return says;
 }
 

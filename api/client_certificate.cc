@@ -8,21 +8,6 @@
 #include "base/status_macros.h"
 
 namespace symbolon::api {
-namespace {
-
-std::string CommonNameOfClient(X509* certificate) {
-  const X509_NAME* const subject = X509_get_subject_name(certificate);
-  const int at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
-  if (at < 0) return "";
-  unsigned char* text = nullptr;
-  const int length = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
-  if (length < 0) return "";
-  std::string name(reinterpret_cast<const char*>(text), static_cast<size_t>(length));
-  OPENSSL_free(text);
-  return name;
-}
-
-}  // namespace
 
 struct ClientIssuer::Store {
   Owned<X509_STORE, X509_STORE_free> trusted{X509_STORE_new()};
@@ -65,7 +50,7 @@ absl::StatusOr<IssuedClient> ClientIssuer::Check(const std::string& certificate,
             ? std::string("the agency's authority has not issued this certificate")
             : fmt::format("no client can use this certificate: {}", X509_verify_cert_error_string(error)));
   }
-  IssuedClient client{.common_name = CommonNameOfClient(own.get())};
+  IssuedClient client{.common_name = internal::CommonNameIn(X509_get_subject_name(own.get())).value_or("")};
   ASSIGN_OR_RETURN(client.spki_digest, internal::SpkiDigestOf(own.get()));
   ASSIGN_OR_RETURN(client.expires_s, internal::ReadTime(X509_get0_notAfter(own.get())));
   return client;

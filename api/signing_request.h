@@ -15,10 +15,9 @@ struct GeneratedRequest {
   std::string request;
   Digest spki_digest{};
 };
-// With `dns_names` it asks for a node's certificate, else for a client's. An empty `private_key`: a fresh one.
+// With `dns_names` it asks for a node's certificate, else for a client's. The key is a fresh one.
 absl::StatusOr<GeneratedRequest> MakeSigningRequest(const std::string& common_name,
-                                                    const std::vector<std::string>& dns_names,
-                                                    const std::string& private_key = "");
+                                                    const std::vector<std::string>& dns_names);
 
 struct SigningRequest {
   std::string common_name;  // UTF-8; empty: none

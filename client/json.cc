@@ -10,6 +10,11 @@ Json ParseJson(std::string_view text) {
   return Json::parse(text, is_ours, /*allow_exceptions=*/false);
 }
 
+std::string TextField(const Json& json, const char* name) {
+  const auto found = json.find(name);
+  return found != json.end() && found->is_string() ? found->get<std::string>() : "";
+}
+
 Json ErrorJson(const absl::Status& status) {
   Json error = {{"code", absl::StatusCodeToString(status.code())},
                 {"message", std::string(status.message())}};

@@ -4,6 +4,7 @@
 #include <absl/status/status.h>
 
 #include <nlohmann/json.hpp>
+#include <string>
 #include <string_view>
 
 namespace symbolon {
@@ -13,6 +14,9 @@ using Json = nlohmann::ordered_json;
 // What a stranger may have written. Discarded if it is no JSON. What is nested deeper than any of our formats is left out, because
 // a copy of it could need more stack than there is.
 Json ParseJson(std::string_view text);
+
+// Empty if the field is missing, or no text.
+std::string TextField(const Json& json, const char* name);
 
 // {"ok": false, "error": {"code", "message", "reason" if it has one}}
 Json ErrorJson(const absl::Status& status);

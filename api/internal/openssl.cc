@@ -137,6 +137,17 @@ absl::StatusOr<Digest> SpkiDigestOf(X509_PUBKEY* key) {
   return digest;
 }
 
+std::optional<std::string> CommonNameIn(const X509_NAME* subject) {
+  const int at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1);
+  if (at < 0) return "";
+  unsigned char* text = nullptr;
+  const int size = ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
+  if (size < 0) return std::nullopt;
+  std::string name(reinterpret_cast<const char*>(text), static_cast<size_t>(size));
+  OPENSSL_free(text);
+  return name;
+}
+
 absl::StatusOr<int64_t> ReadTime(const ASN1_TIME* time) {
   const Owned<ASN1_TIME, ASN1_TIME_free> epoch(ASN1_TIME_set(nullptr, 0));
   int days = 0;

@@ -7,6 +7,7 @@
 #include <openssl/x509.h>
 
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "base/bytes.h"
@@ -43,6 +44,9 @@ absl::StatusOr<std::string> WritePrivateKey(EVP_PKEY* key);
 
 absl::StatusOr<Digest> SpkiDigestOf(X509* certificate);
 absl::StatusOr<Digest> SpkiDigestOf(X509_PUBKEY* key);
+
+// In UTF-8, and empty if the subject has none. Nothing if it cannot be decoded.
+std::optional<std::string> CommonNameIn(const X509_NAME* subject);
 
 // Seconds since 1970.
 absl::StatusOr<int64_t> ReadTime(const ASN1_TIME* time);

@@ -12,6 +12,7 @@
 #include "client/documents/p256_key.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
+#include "files/token.h"
 
 namespace symbolon::cli {
 
@@ -44,25 +45,34 @@ absl::StatusOr<std::string> RequestWithKeyIn(const std::string& key_file, const 
   RETURN_IF_ERROR(files::CheckPrivate(key_file));
   ASSIGN_OR_RETURN(std::string key, files::ReadWholeFile(key_file, kMaxPemBytes));
   const WipeOnExit wipe(key);
-  if (!key.starts_with("pkcs11:")) return api::RequestAgain(certificate, key, dns_name);
+  if (!key.starts_with(files::kTokenScheme)) return api::RequestAgain(certificate, key, dns_name);
   ASSIGN_OR_RETURN(const documents::P256Key on_token, documents::P256Key::Parse(key));
   return api::RequestAgain(certificate, on_token.get(), dns_name);
 }
 
 }  // namespace
 
+absl::StatusOr<api::GeneratedAuthority> ReadExistingAuthority(const std::string& certificate_file,
+                                                              const std::string& key_file, int64_t now_s) {
+  ASSIGN_OR_RETURN(const std::string text, files::ReadWholeFile(certificate_file, kMaxPemBytes));
+  const auto issuing = api::AuthorityIn(text, now_s);
+  if (!issuing.ok()) return Annotate(issuing.status(), certificate_file);
+  api::GeneratedAuthority authority;
+  ASSIGN_OR_RETURN(authority.certificate, api::CertificatePem(*issuing));
+  if (key_file.empty()) return authority;
+  RETURN_IF_ERROR(files::CheckPrivate(key_file));
+  ASSIGN_OR_RETURN(authority.private_key, files::ReadWholeFile(key_file, kMaxPemBytes));
+  TlsIdentity pair;
+  pair.certificate_chain = authority.certificate;
+  pair.private_key = authority.private_key;
+  RETURN_IF_ERROR(Annotate(api::CheckKeyBelongsTo(pair), key_file));
+  return authority;
+}
+
 absl::StatusOr<api::GeneratedAuthority> ReadAuthority(const Path& folder) {
   const std::string key = (folder / "ca.key").string();
-  RETURN_IF_ERROR(files::CheckPrivate(key));
-  api::GeneratedAuthority authority;
-  const std::string file = (folder / "ca.crt").string();
-  ASSIGN_OR_RETURN(const std::string chain, files::ReadWholeFile(file, kMaxPemBytes));
-  const auto issuing = api::AuthorityIn(chain, static_cast<int64_t>(NowMs() / 1000));
-  if (!issuing.ok()) return Annotate(issuing.status(), file);
-  ASSIGN_OR_RETURN(authority.certificate, api::CertificatePem(*issuing));
-  ASSIGN_OR_RETURN(authority.private_key, files::ReadWholeFile(key, kMaxPemBytes));
-  RETURN_IF_ERROR(Annotate(api::CheckKeyBelongsTo({authority.certificate, authority.private_key}), key));
-  return authority;
+  RETURN_IF_ERROR(files::CheckPrivate(key));  // first, so that the error for a wrong folder names the key
+  return ReadExistingAuthority((folder / "ca.crt").string(), key, static_cast<int64_t>(NowMs() / 1000));
 }
 
 absl::StatusOr<Digest> IssueInto(const Path& folder, const api::GeneratedAuthority& authority,

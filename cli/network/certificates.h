@@ -12,6 +12,11 @@
 
 namespace symbolon::cli {
 
+// An authority that an agency has already: a root or an intermediate one. Of a chain, the result has the issuing certificate alone.
+// `key_file` may be empty, and so is the result's key then.
+absl::StatusOr<api::GeneratedAuthority> ReadExistingAuthority(const std::string& certificate_file,
+                                                              const std::string& key_file, int64_t now_s);
+
 // ca.crt, which may hold its chain, and ca.key. FailedPrecondition when others may read the key. InvalidArgument: as api::AuthorityIn,
 // or the key is another.
 absl::StatusOr<api::GeneratedAuthority> ReadAuthority(const Path& folder);

@@ -1,12 +1,8 @@
 #include "cli/network/join.h"
 
 #include <absl/strings/ascii.h>
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <sys/file.h>
-
-#include <cerrno>
 
 #include "api/certificate_checks.h"
 #include "api/client.h"
@@ -20,6 +16,7 @@
 #include "client/governance/admission.h"
 #include "client/governance/founding.h"
 #include "files/atomic_file.h"
+#include "files/lock.h"
 
 namespace symbolon::cli {
 namespace {
@@ -188,10 +185,7 @@ absl::StatusOr<Path> JoinNetwork(const Joining& joining) {
   ASSIGN_OR_RETURN(plan.authorities, AuthoritiesOfNode(authority, joining.members));
 
   // Another join may have begun while this one waited for its answer.
-  const Path own = joining.network / agency;
-  const files::FileDescriptor lock(open(own.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!lock.valid() || flock(lock.get(), LOCK_EX) != 0)
-    return files::ErrnoStatus(errno, "locking", own.string());
+  ASSIGN_OR_RETURN(const files::FileDescriptor lock, files::LockFolder((joining.network / agency).string()));
   RETURN_IF_ERROR(CheckHasNotJoined(joining));
 
   Undo undo;

@@ -4,18 +4,12 @@
 
 #include <absl/status/statusor.h>
 
-#include <cstdint>
 #include <string>
 
 #include "api/tls.h"
 #include "cli/network/layout.h"
 
 namespace symbolon::cli {
-
-// An authority that an agency has already: a root or an intermediate one. Of a chain, the result has the issuing certificate alone.
-// `key_file` may be empty, and so is the result's key then.
-absl::StatusOr<api::GeneratedAuthority> ReadExistingAuthority(const std::string& certificate_file,
-                                                              const std::string& key_file, int64_t now_s);
 
 // That of DIR/<agency>/authority. It has no key if `network prepare` made the folder, and ca.key is not there.
 absl::StatusOr<api::GeneratedAuthority> AuthorityOfAgency(const Path& network, const std::string& agency);

@@ -1,10 +1,6 @@
 #include "client/governance/client_book.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
-
-#include <cerrno>
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -12,6 +8,7 @@
 #include "client/json.h"
 #include "client/visible.h"
 #include "files/atomic_file.h"
+#include "files/lock.h"
 
 namespace symbolon {
 namespace {
@@ -84,12 +81,7 @@ absl::Status WriteClientBook(const std::filesystem::path& folder, const ClientBo
 
 absl::StatusOr<files::FileDescriptor> LockClientBook(const std::filesystem::path& folder) {
   RETURN_IF_ERROR(files::CreateDirectories(folder.string(), 0750));
-  files::FileDescriptor held(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!held.valid()) return files::ErrnoStatus(errno, "opening", folder.string());
-  while (flock(held.get(), LOCK_EX) != 0) {
-    if (errno != EINTR) return files::ErrnoStatus(errno, "locking", folder.string());
-  }
-  return held;
+  return files::LockFolder(folder.string());
 }
 
 absl::Status CheckClientName(const std::string& name) {

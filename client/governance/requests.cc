@@ -28,21 +28,16 @@ absl::StatusOr<Json> ReadRequest(const std::string& file, const char* format) {
                   is_founder ? ". A .founder file is for symbolon member propose admit" : ""));
 }
 
-std::string TextOf(const Json& json, const char* field) {
-  const Json value = json.value(field, Json());
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
 }  // namespace
 
 absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file) {
   ASSIGN_OR_RETURN(const Json json, ReadRequest(file, kAgencyFormat));
-  const auto bytes = FromBase64(TextOf(json, "agency"));
+  const auto bytes = FromBase64(TextField(json, "agency"));
   if (!bytes.ok()) return Annotate(bytes.status(), file + ": field agency");
   Reader in(*bytes, "agency");
   ledger::Agency agency = ledger::DecodeAgency(in);
   RETURN_IF_ERROR(Annotate(in.ExpectEnd(), file));
-  if (json.contains("digest") && TextOf(json, "digest") != ledger::RequestDigest(agency)) {
+  if (json.contains("digest") && TextField(json, "digest") != ledger::RequestDigest(agency)) {
     return absl::InvalidArgumentError(
         file + " was altered or is damaged: it does not have the digest that it states. Ask for it again");
   }
@@ -51,13 +46,13 @@ absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file) {
 
 absl::StatusOr<ledger::Steward> ReadStewardRequest(const std::string& file) {
   ASSIGN_OR_RETURN(const Json json, ReadRequest(file, kStewardFormat));
-  const auto key = DigestFromHex(TextOf(json, "key"));
+  const auto key = DigestFromHex(TextField(json, "key"));
   if (!key.ok()) return Annotate(key.status(), file + ": field key");
   const Json key_id = json.value("key_id", Json());
   if (!key_id.is_number_unsigned() || key_id.get<uint64_t>() > UINT32_MAX) {
     return absl::InvalidArgumentError(file + ": field key_id is no key id");
   }
-  return ledger::Steward{TextOf(json, "agency"), key_id.get<uint32_t>(), *key};
+  return ledger::Steward{TextField(json, "agency"), key_id.get<uint32_t>(), *key};
 }
 
 absl::StatusOr<std::vector<uint16_t>> RecordTypesNamed(const std::vector<std::string>& names) {

@@ -1,11 +1,8 @@
 #include "client/offices/registration.h"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <set>
 
 #include "api/refusal.h"
@@ -18,21 +15,13 @@
 #include "client/governance/submit.h"
 #include "client/offices/ownership.h"
 #include "files/atomic_file.h"
+#include "files/lock.h"
 
 namespace symbolon {
 namespace {
 
 constexpr int kOfficeDecisionMs = 120'000;
 constexpr int kOfficeDecisionAttempts = 5;
-
-absl::StatusOr<files::FileDescriptor> LockAgencyFolder(const Path& folder) {
-  files::FileDescriptor lock(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!lock.valid()) return files::ErrnoStatus(errno, "opening", folder);
-  while (flock(lock.get(), LOCK_EX) != 0) {
-    if (errno != EINTR) return files::ErrnoStatus(errno, "locking", folder);
-  }
-  return lock;
-}
 
 // One node is enough to pass the list on.
 absl::Status CheckListIsOut(const ClientsResult& result, std::vector<std::string>& warnings) {
@@ -66,7 +55,7 @@ absl::StatusOr<ProposalFile> SignWithStewardsAtHand(const OfficeAdminFiles& file
 }  // namespace
 
 absl::StatusOr<OfficeAdmin> OfficeAdmin::Open(OfficeAdminFiles files) {
-  ASSIGN_OR_RETURN(files::FileDescriptor lock, LockAgencyFolder(files.roster.parent_path()));
+  ASSIGN_OR_RETURN(files::FileDescriptor lock, files::LockFolder(files.roster.parent_path().string()));
   ASSIGN_OR_RETURN(MembersNow now, AskMembers(files.clients.profile_file, files.clients.note));
   const ledger::Agency* const agency = now.trust.registry().FindAgency(files.agency);
   if (agency == nullptr || agency->standing == ledger::Standing::kFormer) {

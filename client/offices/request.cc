@@ -30,11 +30,6 @@ Bytes SignedPartOf(const OfficeRequest& request) {
   return out.Take();
 }
 
-std::string TextField(const Json& json, const char* field) {
-  const auto value = json.find(field);
-  return value != json.end() && value->is_string() ? value->get<std::string>() : "";
-}
-
 template <size_t N>
 bool ReadHexField(const Json& json, const char* field, std::array<uint8_t, N>& out) {
   const auto bytes = FromHex(TextField(json, field));

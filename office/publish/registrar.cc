@@ -17,6 +17,7 @@
 #include "client/receipt_check.h"
 #include "client/status_change.h"
 #include "files/atomic_file.h"
+#include "files/lock.h"
 #include "identity/commit.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
@@ -25,13 +26,6 @@
 
 namespace symbolon::office {
 namespace {
-
-absl::Status WaitForLock(int fd, const std::string& path) {
-  while (flock(fd, LOCK_EX) != 0) {
-    if (errno != EINTR) return files::ErrnoStatus(errno, "locking", path);
-  }
-  return absl::OkStatus();
-}
 
 bool IsEndedKey(const absl::Status& status) {
   return api::IsRejectedAs(status, ledger::Verdict::kKeyNotValid);
@@ -68,10 +62,10 @@ absl::Status Registrar::LockKey(bool quietly) {
   const std::string& key = profile_.batch_key_file;
   const files::FileDescriptor next(open(key.c_str(), O_RDONLY | O_CLOEXEC));
   if (!next.valid()) return files::ErrnoStatus(errno, "opening", key);
-  RETURN_IF_ERROR(WaitForLock(next.get(), key));
+  RETURN_IF_ERROR(files::WaitForLock(next.get(), key));
   if (flock(key_folder_.get(), LOCK_EX | LOCK_NB) == 0) return absl::OkStatus();
   if (!quietly) options_.note("another command works with the same batch key: waiting for our turn");
-  return WaitForLock(key_folder_.get(), key);
+  return files::WaitForLock(key_folder_.get(), key);
 }
 
 // The office may have replaced its key since this program read the profile (symbolon member renew-key).

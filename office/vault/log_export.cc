@@ -43,12 +43,6 @@ bool IsReasonDestroyed(const LogLine& line) {
   return !line.commitment.empty() && line.salt.empty();
 }
 
-// Empty if the field is missing, or no text.
-std::string TextField(const Json& json, const char* name) {
-  const auto found = json.find(name);
-  return found != json.end() && found->is_string() ? found->get<std::string>() : "";
-}
-
 uint64_t NumberField(const Json& json, const char* name) {
   const auto found = json.find(name);
   return found != json.end() && found->is_number_unsigned() ? found->get<uint64_t>() : 0;
