@@ -60,6 +60,7 @@ const std::map<std::string, RoleSet, std::less<>>& RpcRules() {
       {"/symbolon.v1.Publishing/PutStatusList", kRegistrars},
       {"/symbolon.v1.StatusRegister/SubmitStatus", kRegistrars},
       {"/symbolon.v1.StatusRegister/GetStatus", kVerifying},
+      {"/symbolon.v1.StatusRegister/GetSnapshot", kVerifying},
       {"/symbolon.v1.Verification/Verify", kVerifying},
       {"/symbolon.v1.Verification/VerifyMany", kVerifying},
       {"/symbolon.v1.Verification/SignStatements", kVerifying},

@@ -207,6 +207,13 @@ struct NodeState {
   std::vector<CertificateEnd> certificates;
 };
 
+// A part of the status snapshot (docs/formats.md section 8.1).
+struct SnapshotPart {
+  enum class Kind : uint8_t { kSegment, kUpdate };
+  Kind kind = Kind::kSegment;
+  uint64_t number = 0;  // of the segment, or the ledger's size behind which the update begins
+};
+
 // Attestation numbers in one call of SignStatements.
 inline constexpr size_t kMaxStatements = 256;
 inline constexpr size_t kMaxStatusListBytes = size_t{128} << 10;
@@ -249,6 +256,8 @@ class Backend {
   virtual absl::StatusOr<Bytes> SignStatement(uint64_t attestation_number) = 0;
   virtual absl::StatusOr<std::vector<AttestationStatus>> Statuses(const std::vector<uint64_t>& numbers,
                                                                   AsOf* as_of) = 0;
+  // May wait for the disk. OUT_OF_RANGE: too much has changed for an update. UNAVAILABLE: the node is behind.
+  virtual absl::StatusOr<Bytes> ReadSnapshot(SnapshotPart /*part*/) { return absl::UnimplementedError(""); }
 
   // ---- look-up
   // `client`: digest of the caller's key. It is written down before anything is answered. PERMISSION_DENIED, always with the

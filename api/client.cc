@@ -124,6 +124,18 @@ class GrpcClient final : public Client {
     return statuses;
   }
 
+  absl::StatusOr<Bytes> ReadSnapshot(SnapshotPart part) override {
+    v1::GetSnapshotRequest request;
+    if (part.kind == SnapshotPart::Kind::kSegment) {
+      request.set_segment(part.number);
+    } else {
+      request.set_update_since(part.number);
+    }
+    v1::GetSnapshotReply reply;
+    RETURN_IF_ERROR(Call(*status_register_, &v1::StatusRegister::Stub::GetSnapshot, request, &reply));
+    return std::move(*reply.mutable_data());
+  }
+
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {
     v1::PutStatusListRequest request;
     request.set_list(list);

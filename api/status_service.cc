@@ -12,6 +12,7 @@ class StatusService final : public Service {
   explicit StatusService(Runtime* runtime) : runtime_(runtime) {
     Unary("/symbolon.v1.StatusRegister/SubmitStatus", &StatusService::SubmitStatus);
     Unary("/symbolon.v1.StatusRegister/GetStatus", &StatusService::GetStatus);
+    Unary("/symbolon.v1.StatusRegister/GetSnapshot", &StatusService::GetSnapshot);
   }
 
   grpc::ServerUnaryReactor* SubmitStatus(grpc::CallbackServerContext* context,
@@ -35,6 +36,31 @@ class StatusService final : public Service {
     return call.get();
   }
 
+  grpc::ServerUnaryReactor* GetSnapshot(grpc::CallbackServerContext* context, v1::GetSnapshotRequest* request,
+                                        v1::GetSnapshotReply* reply) {
+    if (request->part_case() == v1::GetSnapshotRequest::PART_NOT_SET) {
+      return Answer(context, {grpc::StatusCode::INVALID_ARGUMENT, "name a segment or an update"});
+    }
+    const SnapshotPart part = request->has_segment()
+                                  ? SnapshotPart{SnapshotPart::Kind::kSegment, request->segment()}
+                                  : SnapshotPart{SnapshotPart::Kind::kUpdate, request->update_since()};
+    // A part may have a megabyte, so the caller has its slot until it has taken the answer.
+    auto slot = runtime_->Take(snapshot_slots_, *context);
+    if (!slot.ok()) return Answer(context, ToGrpc(slot.status()));
+    const auto call = PendingCall::Start();
+    call->Keep(*std::move(slot));
+    const absl::Status begun = runtime_->Read(*context, [runtime = runtime_, call, part, reply] {
+      if (*call->abandoned()) return;
+      auto data = runtime->backend->ReadSnapshot(part);
+      call->End([&] {
+        if (data.ok()) reply->set_data(*std::move(data));
+        return ToGrpc(data.status());
+      });
+    });
+    if (!begun.ok()) call->End([&] { return ToGrpc(begun); });
+    return call.get();
+  }
+
  private:
   absl::Status Fill(const v1::GetStatusRequest& request, v1::GetStatusReply* reply) {
     AsOf as_of;
@@ -49,6 +75,7 @@ class StatusService final : public Service {
   }
 
   Runtime* runtime_;
+  Slots snapshot_slots_{"parts of the status snapshot under way", 64};
 };
 
 }  // namespace

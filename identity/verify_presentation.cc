@@ -127,6 +127,7 @@ Answer PresentationResult::answer() const {
     case Verdict::kRulesUnknown:
     case Verdict::kUnknownRecordType:  // of a newer program, perhaps
     case Verdict::kNeedsNode:
+    case Verdict::kSignerDistrusted:
     case Verdict::kChipNotChecked:
       return Answer::kNotChecked;
     case Verdict::kMalformedPresentation:

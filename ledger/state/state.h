@@ -99,6 +99,7 @@ class State {
 
   // nullopt: no attestation has this number.
   std::optional<Status> StatusOf(uint64_t attestation_number) const;
+  const StatusRegister& statuses() const { return status_; }
   // The proof of a number's status under MakeHead's status root. The number must exist.
   StatusProof ProveStatus(uint64_t attestation_number) const { return status_.Prove(attestation_number); }
 

@@ -109,6 +109,8 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
      "The proof states other members and keys than the trust bundle proves."},
     {Verdict::kHeadFromFuture, "head_from_future",
      "The proof is from the future: the clock here is behind, or the nodes' clocks are ahead."},
+    {Verdict::kSignerDistrusted, "signer_distrusted",
+     "This code rests on the signature of a node that is not trusted here: ask online."},
     {Verdict::kMalformedPresentation, "malformed_presentation",
      "This is no presentation, or it was damaged on its way."},
     {Verdict::kTrustTooOld, "trust_too_old",

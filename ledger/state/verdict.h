@@ -105,6 +105,7 @@ enum class Verdict : uint16_t {
   kTooFewSignatures = 227,
   kRegistryDiffers = 228,
   kHeadFromFuture = 229,
+  kSignerDistrusted = 230,
 
   // A presentation.
   kMalformedPresentation = 240,
