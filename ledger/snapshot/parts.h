@@ -1,0 +1,64 @@
+#pragma once
+// What a node sends of the status snapshot: segments and updates (docs/formats.md section 8.1). Segments may be of different
+// moments and from different nodes, because one update brings them all to one signed head.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <map>
+
+#include "ledger/entries/entry_header.h"
+#include "ledger/proofs/head.h"
+#include "ledger/snapshot/status_runs.h"
+#include "ledger/state/verdict.h"
+
+namespace symbolon::ledger {
+
+inline constexpr uint64_t kNumbersPerSegment = uint64_t{1} << 20;
+inline constexpr uint64_t kMaxSnapshotNumbers = uint64_t{1} << 34;
+inline constexpr size_t kMaxSnapshotPartBytes = size_t{8} << 20;
+
+constexpr uint64_t SegmentCount(uint64_t status_count) {
+  return (status_count + kNumbersPerSegment - 1) / kNumbersPerSegment;
+}
+
+// The statuses of kNumbersPerSegment numbers, at one size of the ledger. Nothing proves it by itself.
+struct SnapshotSegment {
+  uint64_t number = 0;
+  uint64_t size = 0;
+  uint64_t status_count = 0;  // of the whole ledger at that size
+  Bytes runs;                 // WriteRuns, counted from the segment's first number
+};
+
+// The status of each number that an entry behind `since` has changed or made void. It fits every size from `since` to the head's.
+struct SnapshotUpdate {
+  SignedHead head;
+  uint64_t since = 0;
+  StatusRuns runs;
+};
+
+Bytes EncodeSegment(const SnapshotSegment& segment);
+Bytes EncodeUpdate(const Digest& network, const SnapshotUpdate& update);
+// InvalidArgument unless the bytes are exactly one. Neither verifies.
+absl::StatusOr<SnapshotSegment> DecodeSegment(ByteView bytes);
+absl::StatusOr<SnapshotUpdate> DecodeUpdate(ByteView bytes, const Digest& network);
+
+// The head in a snapshot or an update. InvalidArgument also for more than kMaxSnapshotNumbers.
+absl::StatusOr<SignedHead> ReadSnapshotHead(Reader& in, const Digest& network);
+
+// Whether an update must know this entry.
+bool ChangesStatuses(const EntryHeader& header, Verdict verdict);
+
+// Collects the runs of an update from entries, in the ledger's order.
+class UpdateBuilder {
+ public:
+  absl::Status Add(const EntryHeader& header, Verdict verdict);
+  // Runs() has no more.
+  size_t size() const { return runs_.size(); }
+  StatusRuns Runs() const;
+
+ private:
+  std::map<uint64_t, StatusRun> runs_;  // by first number
+};
+
+}  // namespace symbolon::ledger

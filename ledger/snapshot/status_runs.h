@@ -1,0 +1,43 @@
+#pragma once
+// Statuses as runs of numbers, and their compressed form (docs/formats.md section 8.1). A run costs about two bits more than the
+// binary logarithm of the mean distance between runs.
+
+#include <absl/status/statusor.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "base/encoding.h"
+#include "ledger/entries/status_change.h"
+
+namespace symbolon::ledger {
+
+inline constexpr size_t kMaxStatusRuns = size_t{1} << 20;
+
+struct StatusRun {
+  uint64_t first = 0;
+  uint64_t count = 0;  // at least 1
+  Status status = Status::kValid;
+
+  uint64_t end() const { return first + count; }
+  bool operator==(const StatusRun&) const = default;
+};
+
+// Ascending and disjoint.
+using StatusRuns = std::vector<StatusRun>;
+
+// Joins it to the last run if it continues that.
+void AppendRun(StatusRuns& runs, const StatusRun& run);
+
+// At most kMaxStatusRuns, below 2^40.
+void WriteRuns(const StatusRuns& runs, Writer& out);
+// Fails `in` unless the runs are disjoint, at most kMaxStatusRuns, and below `end`, which is at most 2^40.
+StatusRuns ReadRuns(Reader& in, uint64_t end);
+
+// Of statuses packed as in the register: all that are not valid.
+StatusRuns RunsIn(ByteView packed);
+// `packed` must have room for the run.
+void SetRun(Bytes& packed, const StatusRun& run);
+
+}  // namespace symbolon::ledger
