@@ -39,7 +39,8 @@ bool WasRemoved(const absl::Status& status) {
 }
 
 bool MayAnotherAnswer(const absl::Status& status) {
-  return IsAway(status) || WasRemoved(status) || api::IsUnknownClient(status);
+  return IsAway(status) || WasRemoved(status) || api::IsUnknownClient(status) ||
+         absl::IsUnimplemented(status);
 }
 
 // What an answer claims without proof, as a text by which two answers are compared. Empty: nothing.
@@ -123,6 +124,9 @@ class AnyNode final : public api::Client {
     const bool is_linearizable = freshness.mode == api::Freshness::Mode::kLinearizable;
     return Ask([&](api::Client& node) { return node.GetStatus(numbers, freshness, as_of); },
                [&](const auto& answer) { return is_linearizable ? ClaimOf(*answer) : ""; });
+  }
+  absl::StatusOr<Bytes> ReadSnapshot(api::SnapshotPart part) override {
+    return Ask([&](api::Client& node) { return node.ReadSnapshot(part); });
   }
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {
     return At(current_).client->PutStatusList(list, token);

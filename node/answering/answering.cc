@@ -70,9 +70,10 @@ Answering::Answering(Context* context, Applying* applying, Proposing* proposing,
                                   ledger::CosigningName(context->files.genesis, context->files.node_name),
                                   &context->files.log_key, &context->files.cosigning_key,
                                   context->self.value(), PassedOn(*context, others)}),
+      snapshots_(&applying->state(), applying->ledger(), context->runtime, context->files.network),
       lookups_(context, applying),
       witnesses_(context, &queries_),
-      files_(context, applying, &queries_, &witnesses_, clients, [this] { return MayServe(); }),
+      files_(context, applying, &queries_, &witnesses_, clients, &snapshots_, [this] { return MayServe(); }),
       reads_([others](EventLoop::Task task) { return others->Post(std::move(task)); }),
       submissions_(context->self, context->runtime,
                    std::chrono::milliseconds(context->config.limits.submission_timeout_ms), MakeCallbacks()),
@@ -349,6 +350,11 @@ absl::StatusOr<std::vector<api::AttestationStatus>> Answering::Statuses(const st
                                                                         api::AsOf* as_of) {
   RETURN_IF_ERROR(MayServe());
   return queries_.Statuses(numbers, as_of);
+}
+
+absl::StatusOr<Bytes> Answering::ReadSnapshot(api::SnapshotPart part) {
+  RETURN_IF_ERROR(MayServe());
+  return snapshots_.Part(part);
 }
 
 absl::StatusOr<api::LookupAnswer> Answering::Evaluate(const api::Caller& caller, const Digest& client,

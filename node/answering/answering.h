@@ -18,6 +18,7 @@
 #include "node/answering/lookups.h"
 #include "node/answering/outside_witnesses.h"
 #include "node/answering/queries.h"
+#include "node/answering/snapshots.h"
 #include "node/answering/submissions.h"
 #include "node/answering/web.h"
 #include "node/applying/applying.h"
@@ -71,6 +72,7 @@ class Answering final : public api::Backend {
   absl::StatusOr<Bytes> SignStatement(uint64_t attestation_number) override;
   absl::StatusOr<std::vector<api::AttestationStatus>> Statuses(const std::vector<uint64_t>& numbers,
                                                                api::AsOf* as_of) override;
+  absl::StatusOr<Bytes> ReadSnapshot(api::SnapshotPart part) override;
   absl::StatusOr<api::LookupAnswer> Evaluate(const api::Caller& caller, const Digest& client,
                                              const api::LookupQuestion& question) override;
   absl::StatusOr<std::vector<api::TagMatch>> FindTags(const std::string& issuer,
@@ -127,6 +129,7 @@ class Answering final : public api::Backend {
   Others* const others_;
   NamedClients* const clients_;
   const Queries queries_;
+  Snapshots snapshots_;
   Lookups lookups_;
   OutsideWitnesses witnesses_;
   const LedgerFiles files_;

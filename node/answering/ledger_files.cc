@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,7 @@ namespace {
 
 constexpr std::string_view kBody = "body/";
 constexpr std::string_view kClientFiles = "clients/";
+constexpr std::string_view kStatusFiles = "status/";
 constexpr size_t kMaxRecentBytes = 8 << 20;
 constexpr size_t kMaxRecentFiles = 256;
 
@@ -46,6 +48,10 @@ absl::StatusOr<LedgerFile> LedgerFiles::Read(std::string_view name) const {
   }
   if (name == "keys") return LedgerFile{Keys(), false};
   if (name.starts_with(kClientFiles)) return ReadClients(name.substr(kClientFiles.size()));
+  if (name.starts_with(kStatusFiles)) {
+    ASSIGN_OR_RETURN(Bytes file, ReadStatuses(name.substr(kStatusFiles.size())));
+    return LedgerFile{std::move(file), false};
+  }
   if (name == "membership") {
     Writer out;
     for (const Bytes& header : applying_->membership()->headers) out.Vec16(header);
@@ -79,6 +85,17 @@ absl::StatusOr<LedgerFile> LedgerFiles::ReadClients(std::string_view name) const
   if (!digest.ok()) return absl::NotFoundError("");
   ASSIGN_OR_RETURN(Bytes list, clients_->Read(View(*digest)));
   return LedgerFile{std::move(list), true};
+}
+
+absl::StatusOr<Bytes> LedgerFiles::ReadStatuses(std::string_view name) const {
+  if (name == "snapshot") return snapshots_->Whole();
+  using Kind = api::SnapshotPart::Kind;
+  const std::string_view folder = name.substr(0, name.find('/') + 1), text = name.substr(folder.size());
+  api::SnapshotPart part{folder == "segment/" ? Kind::kSegment : Kind::kUpdate};
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), part.number);
+  const bool is_number = error == std::errc() && end == text.data() + text.size();
+  if (!is_number || (folder != "segment/" && folder != "update/")) return absl::NotFoundError("");
+  return snapshots_->Part(part);
 }
 
 // Each checkpoint costs a signature.

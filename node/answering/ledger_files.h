@@ -16,6 +16,7 @@
 #include "base/bytes.h"
 #include "node/answering/outside_witnesses.h"
 #include "node/answering/queries.h"
+#include "node/answering/snapshots.h"
 #include "node/applying/applying.h"
 #include "node/clients/named_clients.h"
 #include "node/context.h"
@@ -35,18 +36,19 @@ class LedgerFiles {
  public:
   // All must outlive it. While `may_serve` gives an error, so does Read.
   LedgerFiles(const Context* context, const Applying* applying, const Queries* queries,
-              const OutsideWitnesses* witnesses, const NamedClients* clients,
+              const OutsideWitnesses* witnesses, const NamedClients* clients, Snapshots* snapshots,
               std::function<absl::Status()> may_serve)
       : context_(context),
         applying_(applying),
         queries_(queries),
         witnesses_(witnesses),
         clients_(clients),
+        snapshots_(snapshots),
         may_serve_(std::move(may_serve)) {}
 
   // `name` as in an export, or "cosigned": the newest checkpoint that outside witnesses have cosigned, or "keys": with which the
-  // members sign checkpoints, or a file of "clients/" (docs/formats.md section 4.3).
-  // NotFound: there is no such file, or not yet.
+  // members sign checkpoints, or a file of "clients/" (docs/formats.md section 4.3) or "status/" (section 8.1).
+  // NotFound: there is no such file, or not yet. OutOfRange: there is no update since then.
   absl::StatusOr<LedgerFile> Read(std::string_view name) const;
 
  private:
@@ -62,6 +64,7 @@ class LedgerFiles {
   absl::StatusOr<Bytes> ReadFinal(std::string_view name) const;
   absl::StatusOr<Bytes> ReadTile(std::string_view name) const;
   absl::StatusOr<LedgerFile> ReadClients(std::string_view name) const;
+  absl::StatusOr<Bytes> ReadStatuses(std::string_view name) const;
   Bytes Keys() const;
 
   const Context* const context_;
@@ -69,6 +72,7 @@ class LedgerFiles {
   const Queries* const queries_;
   const OutsideWitnesses* const witnesses_;
   const NamedClients* const clients_;
+  Snapshots* const snapshots_;
   const std::function<absl::Status()> may_serve_;
   mutable std::mutex mutex_;
   mutable Recent recent_ ABSL_GUARDED_BY(mutex_);

@@ -81,11 +81,15 @@ http::Response Web::AnswerFile(std::string_view name) const {
   if (absl::IsFailedPrecondition(file.status())) {
     return {.status = 410, .body = std::string(file.status().message()) + "\n"};
   }
+  if (absl::IsOutOfRange(file.status()) && name.starts_with("status/")) {
+    return {.status = 416, .body = std::string(file.status().message()) + "\n"};
+  }
   if (!file.ok()) return {.status = 503, .body = "try again later\n"};
   const bool is_text = name == "checkpoint" || name == "cosigned" || name == "keys";
   return {.type = is_text ? "text/plain; charset=utf-8" : "application/octet-stream",
           .body = std::move(file->bytes),
-          .is_final = file->is_final};
+          .is_final = file->is_final,
+          .for_all_pages = name.starts_with("status/")};
 }
 
 void Web::NoteMinute() {

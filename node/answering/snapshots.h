@@ -1,0 +1,56 @@
+#pragma once
+// The status snapshot as a node or mirror serves it (docs/formats.md section 8.1). It is made at the first request, and then
+// kept up by the same updates that clients get.
+
+#include <absl/base/thread_annotations.h>
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <set>
+
+#include "api/backend.h"
+#include "ledger/snapshot/status_snapshot.h"
+#include "node/applying/shared_state.h"
+#include "node/runtime.h"
+#include "storage/ledger/ledger_store.h"
+
+namespace symbolon::node {
+
+// An update covers no more.
+inline constexpr uint64_t kMaxUpdateEntries = 200'000;
+inline constexpr size_t kMaxUpdateChanges = 100'000;
+
+// Thread-safe. May wait for the disk. Errors are those of api::Backend::ReadSnapshot.
+class Snapshots {
+ public:
+  // All must outlive it.
+  Snapshots(const SharedState* state, const storage::LedgerStore* store, Runtime* runtime,
+            const Digest& network)
+      : state_(state), store_(store), runtime_(runtime), network_(network) {}
+
+  absl::StatusOr<Bytes> Part(api::SnapshotPart part);
+  absl::StatusOr<Bytes> Whole();
+
+ private:
+  absl::StatusOr<ledger::SnapshotUpdate> UpdateSince(uint64_t since) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  absl::Status Scan(uint64_t after, uint64_t last) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  absl::StatusOr<ledger::StatusSnapshot> Make() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  absl::StatusOr<const ledger::StatusSnapshot*> Current() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+
+  const SharedState* const state_;
+  const storage::LedgerStore* const store_;
+  Runtime* const runtime_;
+  const Digest network_;
+
+  std::mutex mutex_;
+  std::optional<ledger::StatusSnapshot> snapshot_ ABSL_GUARDED_BY(mutex_);
+  MonotonicTime renew_from_ ABSL_GUARDED_BY(mutex_) = kAtOnce;
+  // Of the entries behind `scanned_after_` up to `scanned_to_`, those that change statuses.
+  std::set<uint64_t> changing_ ABSL_GUARDED_BY(mutex_);
+  uint64_t scanned_after_ ABSL_GUARDED_BY(mutex_) = 0;
+  uint64_t scanned_to_ ABSL_GUARDED_BY(mutex_) = 0;
+};
+
+}  // namespace symbolon::node
