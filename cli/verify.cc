@@ -84,8 +84,9 @@ void Print(const Console& console, const PresentationResult& result) {
   } else {
     line("document", std::string(type));
   }
-  const std::string who =
-      f.attestation_number ? fmt::format("{} nodes", f.head.signers.size()) : "the issuer";
+  const std::string who = !f.attestation_number    ? "the issuer"
+                          : f.head.signers.empty() ? "the voters"
+                                                   : fmt::format("{} nodes", f.head.signers.size());
   line("status", f.status ? fmt::format("{}, as {} signed {} ago", ledger::StatusName(*f.status), who,
                                         AgeText(f.age_ms))
                           : "not known");

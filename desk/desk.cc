@@ -34,7 +34,6 @@ constexpr size_t kMaxFile = 512 << 20;
 constexpr size_t kMaxPem = 64 << 10;
 constexpr size_t kMaxLogin = 8 << 10;
 constexpr size_t kMaxLanguage = 8;
-constexpr int kMinutesBetweenTrust = 60;
 constexpr char kHello[] = "/hello/";
 constexpr char kPagePolicy[] =
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; "
@@ -95,6 +94,17 @@ absl::StatusOr<Json> Provinces(const Json& asked) {
   return Json{{"country", *code}, {"provinces", names}};
 }
 
+Json LinkJson(const offline::LinkState& link, uint64_t max_age_seconds) {
+  const auto time = [](const std::optional<uint64_t>& ms) {
+    return ms ? Json(TimeText(*ms)) : Json(nullptr);
+  };
+  return {{"offline", link.offline},
+          {"offline_since", time(link.offline ? link.contact_ms : std::nullopt)},
+          {"snapshot_as_of", time(link.snapshot_ms)},
+          {"too_old", link.snapshot_ms && *link.snapshot_ms + max_age_seconds * 1000 < NowMs()},
+          {"problem", std::string(link.problem.message())}};
+}
+
 http::Response Refuse(const absl::Status& status) {
   return Say(absl::IsPermissionDenied(status) || absl::IsUnauthenticated(status) ? 403 : 400,
              {{"error", std::string(status.message())}, {"reason", ReasonOf(status)}});
@@ -115,8 +125,11 @@ class LocalDesk final : public Desk {
  public:
   LocalDesk(const DeskOptions& options, ClientProfile profile, FileFolder files, RunCommand run)
       : profile_file_(options.profile),
-        trust_file_(options.profile + ".trust.json"),
+        trust_file_(offline::PostOf(options.profile).bundle),
         language_file_(options.profile + ".language"),
+        link_(options.link),
+        max_age_seconds_(options.max_age_seconds),
+        verify_arguments_(options.verify_arguments),
         profile_(std::move(profile)),
         files_(std::move(files)),
         sessions_(profile_.role == "registrar" ? profile_.vault_file : "", profile_.vault_file + ".key"),
@@ -175,11 +188,7 @@ class LocalDesk final : public Desk {
     return {.body = ToHex(ByteView(reinterpret_cast<const char*>(proof), sizeof proof))};
   }
 
-  // A trust list for days without a network.
   void EveryMinute() {
-    if (minutes_++ % kMinutesBetweenTrust == 0) {
-      jobs_.Start({}, {"member", "trust", "--profile", profile_file_, "--out", trust_file_}, "trust");
-    }
     jobs_.Forget();
     files_.Forget();
     const std::lock_guard lock(folders_mutex_);
@@ -242,6 +251,7 @@ class LocalDesk final : public Desk {
     if (post.path == "/api/run") return Run(user, folder, asked);
     if (post.path == "/api/job") return WaitFor(user, asked);
     if (post.path == "/api/read") return Read(folder, asked);
+    if (post.path == "/api/import") return Say(Import(folder, asked));
     if (post.path == "/api/words") return Say(Words(asked));
     if (post.path == "/api/provinces") return Say(Provinces(asked));
     return Say(404, {{"error", "there is no such service"}});
@@ -255,10 +265,19 @@ class LocalDesk final : public Desk {
                   {"role", profile_.role},
                   {"issues_documents", !profile_.status_lists_url.empty()},
                   {"trust", files::FileExists(trust_file_)},
+                  {"link", LinkJson(link_->state(), max_age_seconds_)},
                   {"login_needed", !user.ok()}};
     if (user.ok() && !user->actor.name.empty())
       about["user"] = {{"name", user->actor.name}, {"role", KindName(user->actor.kind)}};
     return about;
+  }
+
+  // {"trust", "snapshot"}: files that the page has sent.
+  absl::StatusOr<Json> Import(const FileFolder& folder, const Json& asked) {
+    ASSIGN_OR_RETURN(const std::string bundle, PathOf(folder.path(), asked.value("trust", Json())));
+    ASSIGN_OR_RETURN(const std::string snapshot, PathOf(folder.path(), asked.value("snapshot", Json())));
+    ASSIGN_OR_RETURN(const offline::Synced synced, link_->Import(bundle, snapshot));
+    return Json{{"as_of", TimeText(synced.time_ms)}};
   }
 
   // {"name", "passphrase"}
@@ -301,6 +320,9 @@ class LocalDesk final : public Desk {
     const std::string_view login = user.actor.name.empty() ? "" : KindName(user.actor.kind);
     auto arguments = ArgumentsOf(asked, {profile_.role, profile_file_, trust_file_, folder.path(), login});
     if (!arguments.ok()) return Refuse(arguments.status());
+    if (arguments->front() == "verify") {
+      arguments->insert(arguments->begin() + 1, verify_arguments_.begin(), verify_arguments_.end());
+    }
     folder.Use(*arguments);
     const uint64_t job = jobs_.Start(user, *std::move(arguments), asked.value("about", Json()));
     if (job == 0) return Say(503, {{"error", "the desk is busy: try again in a moment"}});
@@ -315,11 +337,13 @@ class LocalDesk final : public Desk {
   const std::string profile_file_;
   const std::string trust_file_;
   const std::string language_file_;
+  offline::PostLink* const link_;
+  const uint64_t max_age_seconds_;
+  const std::vector<std::string> verify_arguments_;
   const ClientProfile profile_;
   const FileFolder files_;
   const std::string key_ = RandomName(16);
   std::string address_;
-  std::atomic<int> minutes_ = 0;
   std::mutex folders_mutex_;
   std::map<std::string, FileFolder> folders_;  // by the clerk's stamp
   office::Sessions sessions_;

@@ -12,7 +12,9 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
+#include "client/offline/post_link.h"
 #include "desk/jobs.h"
 
 namespace symbolon::desk {
@@ -26,6 +28,10 @@ struct DeskOptions {
   // Of the vault. Asked at the start if it has clerks, or with `unlock`.
   std::function<absl::StatusOr<std::string>()> ask_passphrase;
   bool unlock = false;
+  offline::PostLink* link = nullptr;  // of the profile; must be set, and outlive the desk
+  // The post's policy: how old a snapshot may be, and what each `verify` is told.
+  uint64_t max_age_seconds = 0;
+  std::vector<std::string> verify_arguments;
 };
 
 class Desk {

@@ -30,6 +30,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddOfficeLog(app, context);
   AddPresent(app, context);
   AddVerify(app, context);
+  AddSync(app, context);
   AddLookup(app, context);
   AddStatus(app, context);
   AddAudit(app, context);

@@ -46,6 +46,7 @@ void AddClerk(CLI::App& app, Context& context);
 void AddOfficeLog(CLI::App& app, Context& context);
 void AddPresent(CLI::App& app, Context& context);
 void AddVerify(CLI::App& app, Context& context);
+void AddSync(CLI::App& app, Context& context);
 void AddLookup(CLI::App& app, Context& context);
 void AddStatus(CLI::App& app, Context& context);
 void AddAudit(CLI::App& app, Context& context);

@@ -11,6 +11,9 @@
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
 #include "cli/passphrase.h"
+#include "cli/post_policy.h"
+#include "client/offline/post_link.h"
+#include "client/profile.h"
 
 namespace symbolon::cli {
 namespace {
@@ -19,6 +22,7 @@ struct DeskArguments {
   desk::DeskOptions desk;
   std::string passphrase_file;
   bool stay_closed = false;
+  PostPolicy policy;
 };
 
 // The system's own way to open a file. Nobody is told when there is no screen: the address is printed anyway.
@@ -36,12 +40,17 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
   sigemptyset(&ends);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-  KeptChecker kept;
+  RETURN_IF_ERROR(LoadProfile(o.desk.profile).status());  // before files are made beside it
+  offline::PostLink link(offline::PostOf(o.desk.profile));
+  KeptChecker kept(&link);
   const auto run = [&kept](std::vector<std::string> arguments, const office::DeskUser& user,
                            const std::function<void(const Json&)>& take) {
     return RunProgram(std::move(arguments), {.take = take, .kept_checker = &kept, .desk_user = &user});
   };
   desk::DeskOptions options = o.desk;
+  options.link = &link;
+  options.max_age_seconds = o.policy.max_age_seconds;
+  options.verify_arguments = ArgumentsOf(o.policy);
   options.unlock = !o.passphrase_file.empty();
   options.ask_passphrase = [&] { return AskPassphrase(console, "vault", o.passphrase_file); };
   ASSIGN_OR_RETURN(const std::unique_ptr<desk::Desk> desk, desk::Desk::Start(options, run));
@@ -73,6 +82,7 @@ void AddDesk(CLI::App& app, Context& context) {
   key->needs(certificate);
   desk->add_option("--passphrase-file", o->passphrase_file,
                    "File whose first line is the vault's passphrase, so that no page asks for it");
+  AddPostPolicy(*desk, o->policy);
   desk->add_flag("--no-browser", o->stay_closed, "Only print the URL");
   OnRun(desk, context, [=](const Console& console) { return Serve(console, *o); });
 }

@@ -3,12 +3,15 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <chrono>
 #include <sstream>
 
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
+#include "cli/post_policy.h"
 #include "client/files.h"
+#include "client/offline/sync.h"
 #include "client/patience.h"
 #include "files/atomic_file.h"
 
@@ -18,6 +21,7 @@ namespace {
 constexpr uint64_t kMsPerSecond = 1000;
 constexpr uint64_t kMsPerDay = 86400 * kMsPerSecond;
 constexpr size_t kMaxListBytes = size_t{256} << 20;
+constexpr std::chrono::seconds kScansShareTrust{10};
 constexpr uint64_t kMaxAgeDays = uint64_t{100} * 365;
 
 struct VerifyArguments {
@@ -27,9 +31,9 @@ struct VerifyArguments {
   bool offline = false;
   std::string trust = "trust.json";
   std::string or_offline;  // a trust bundle
+  PostPolicy policy;
   bool linearizable = false;
   bool require_status = false;
-  uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / kMsPerSecond;
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
   size_t signatures = 0;
   ChipFiles chip;
@@ -46,23 +50,28 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
            "certificates";
   }
   const bool doubtful = result.answer() == identity::Answer::kStatusUnknown;
+  if (result.reason == ledger::Verdict::kNeedsNode || result.reason == ledger::Verdict::kSignerDistrusted) {
+    return "ask online, or ask the holder for a newly printed paper";
+  }
   if (result.answer() == identity::Answer::kNotChecked || result.reason == ledger::Verdict::kTrustTooOld) {
-    return offline ? "ask online, or get a newer trust bundle (symbolon member trust)" : "ask another node";
+    return offline ? "ask online, or get a newer trust bundle (symbolon sync)" : "ask another node";
   }
   if (!doubtful) return "";
   if (result.facts && !result.facts->attestation_number) {
     return offline ? "ask online" : "ask again later, or ask the issuer";
   }
-  return offline ? "ask online, or ask the holder for a newer presentation" : "ask again with --linearizable";
+  return offline ? "ask online, or get a newer status snapshot (symbolon sync)"
+                 : "ask again with --linearizable";
 }
 
 absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments& o, PaperChecker& checker,
                                   const absl::StatusOr<std::string>& text) {
   if (!text.ok() && !absl::IsInvalidArgument(text.status())) return text.status();
   const CheckOptions options{
-      .limits = {0, o.max_age_seconds * kMsPerSecond, o.max_trust_age_days * kMsPerDay, o.signatures},
+      .limits = {0, o.policy.max_age_seconds * kMsPerSecond, o.max_trust_age_days * kMsPerDay, o.signatures},
       .linearizable = o.linearizable,
-      .chip = o.chip};
+      .chip = o.chip,
+      .distrusted = o.policy.distrusted};
   ASSIGN_OR_RETURN(const CheckedPaper paper,
                    text.ok() ? checker.Check(*text, options) : UnreadablePaper(text.status()));
   const identity::PresentationResult& result = paper.result;
@@ -73,8 +82,10 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
   if (paper.issuer_has_left)
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
   if (paper.fell_back) console.Line("  No node has answered: this was checked offline.");
+  if (paper.by_snapshot) console.Line("  The status is that of the snapshot.");
   console.Object(PaperJson(paper));
-  if (const std::string next = NextStep(result, o.offline || paper.fell_back); !next.empty())
+  if (const std::string next = NextStep(result, o.offline || o.policy.by_snapshot || paper.fell_back);
+      !next.empty())
     console.Line("  next: " + next);
   const ExitCode code = ExitCodeOf(result.answer());
   return o.require_status && code != kOk ? kNotVerified : code;
@@ -151,7 +162,14 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
   const HiddenTyping hidden;
   if (hidden.is_person()) console.Note("ready: scan a code (Ctrl-D ends)");
   std::optional<ExitCode> worst;
+  using Clock = std::chrono::steady_clock;
+  Clock::time_point refreshed = Clock::now();
   while (const std::optional<std::string> line = NextScan()) {
+    // A sync may have brought a newer snapshot.
+    if ((o.offline || o.policy.by_snapshot) && Clock::now() >= refreshed + kScansShareTrust) {
+      checker.Refresh().IgnoreError();  // the check tries again
+      refreshed = Clock::now();
+    }
     const auto checked = CheckOne(console, o, checker, *line);
     if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
     const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
@@ -193,9 +211,8 @@ void AddVerify(CLI::App& app, Context& context) {
       ->excludes(offline);
   verify->add_flag("--require-status", o->require_status,
                    "Exit with 1 for all that is not verified, also when only the status is unknown");
-  verify->add_option("--max-age", o->max_age_seconds, "Maximum age of the status proof, in seconds")
-      ->check(CLI::Range(uint64_t{0}, kMaxAgeDays * 86400))
-      ->capture_default_str();
+  AddPostPolicy(*verify, o->policy);
+  verify->get_option("--by-snapshot")->excludes("--linearizable");
   verify->add_option("--signatures", o->signatures, "Voter signatures required (default: a majority)");
   verify->add_option("--chip", o->chip.dg1,
                      "DG1 file read from the passport's chip; must match the disclosed dg1_hash");
@@ -215,8 +232,10 @@ void AddVerify(CLI::App& app, Context& context) {
   OnRun(verify, context, [o, &context](const Console& console) {
     KeptChecker own;
     KeptChecker& kept = context.kept_checker != nullptr ? *context.kept_checker : own;
+    if (o->policy.by_snapshot && o->or_offline.empty()) o->or_offline = offline::PostOf(o->profile).bundle;
     std::unique_ptr<PaperChecker> checker =
-        kept.Take(o->offline ? TrustSources{.bundle = o->trust} : TrustSources{o->profile, o->or_offline});
+        kept.Take(o->offline ? TrustSources{.bundle = o->trust}
+                             : TrustSources{o->profile, o->or_offline, o->policy.by_snapshot});
     absl::StatusOr<ExitCode> code = Verify(console, *o, *checker);
     kept.Keep(std::move(checker));
     return code;

@@ -49,6 +49,7 @@ absl::Status TellCertificate(Stage& stage);
 absl::Status TellTampering(Stage& stage);
 absl::Status TellRevocation(Stage& stage);
 absl::Status TellFailover(Stage& stage, uint64_t records);
+absl::Status TellOfflinePost(Stage& stage);
 absl::Status TellAudit(Stage& stage);
 absl::Status TellDamage(Stage& stage);
 

@@ -1,15 +1,22 @@
 #include "client/verify/paper_checker.h"
 
+#include <chrono>
+#include <utility>
+
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
+#include "client/offline/post_link.h"
 #include "client/patience.h"
 #include "client/verify/online.h"
 #include "client/verify/result_json.h"
 
 namespace symbolon {
 namespace {
+
+// Long enough to get past one node that is down.
+constexpr std::chrono::seconds kWaitForNodes{3};
 
 // With profile and trust bundle in one folder, what was asked for online also serves offline.
 std::string ListsBeside(const std::string& file) {
@@ -27,32 +34,70 @@ Json PaperJson(const CheckedPaper& paper) {
   if (paper.chip) json["chip"] = paper.chip->json;
   if (paper.issuer_has_left) json["issuer_has_left"] = true;
   if (paper.fell_back) json["offline"] = true;
+  if (paper.by_snapshot) json["by_snapshot"] = true;
   return json;
+}
+
+absl::StatusOr<PaperChecker::Connection> PaperChecker::Reach(const TrustSources& sources, const Note& note,
+                                                             std::unique_ptr<api::Client> open,
+                                                             const std::string& first_node) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources.profile, note));
+  if (sources.by_snapshot && sources.link == nullptr) {
+    RETURN_IF_ERROR(offline::SyncFromNodes({sources.bundle, sources.profile}, {.note = note}).status());
+  }
+  // Another agency's node learns what is checked here, so the first node gets a new chance.
+  if (open && open->NodeName() == first_node) {
+    auto trust = LoadTrust(profile, *open);
+    if (trust.ok()) return Connection{std::move(open), first_node, *std::move(trust)};
+    if (IsAway(trust.status()))
+      return trust.status();  // otherwise the profile may have a new certificate by now
+  }
+  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
+  std::string first = client->NodeName();
+  ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
+  return Connection{std::move(client), std::move(first), std::move(trust)};
+}
+
+absl::Status PaperChecker::Take(absl::StatusOr<Connection> reached) {
+  if (IsAway(reached.status()) && !sources_.bundle.empty()) {
+    if (sources_.link != nullptr) sources_.link->Wake(/*is_away=*/true);
+    return ReadBundle();
+  }
+  trust_.reset();
+  RETURN_IF_ERROR(reached.status());
+  client_ = std::move(reached->client);
+  first_node_ = std::move(reached->first_node);
+  trust_ = std::move(reached->trust);
+  lists_.emplace(ListsBeside(sources_.profile), /*online=*/true);
+  if (!sources_.bundle.empty()) statuses_.emplace(sources_.bundle, *trust_, note_);
+  return absl::OkStatus();
 }
 
 absl::Status PaperChecker::Refresh() {
   trust_.reset();
   if (sources_.profile.empty()) return ReadBundle();
-  // Another agency's node learns what is checked here, so the first node gets a new chance.
-  if (client_ && client_->NodeName() != first_node_) client_.reset();
-  const bool was_open = client_ != nullptr;
-  absl::Status asked = AskNetwork();
-  // The profile may have a new certificate by now.
-  if (!asked.ok() && was_open && !IsAway(asked)) asked = AskNetwork();
-  return IsAway(asked) && !sources_.bundle.empty() ? ReadBundle() : asked;
+  if (sources_.link != nullptr) return RefreshInTime();
+  return Take(Reach(sources_, note_, std::move(client_), first_node_));
 }
 
-absl::Status PaperChecker::AskNetwork() {
-  std::unique_ptr<api::Client> client = std::move(client_);  // an error closes it
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile, note_));
-  if (!client) {
-    ASSIGN_OR_RETURN(client, Connect(profile));
-    first_node_ = client->NodeName();
+absl::Status PaperChecker::RefreshInTime() {
+  const auto ends_within = [this](std::chrono::seconds time) {
+    return reaching_.wait_for(time) == std::future_status::ready;
+  };
+  // Its connection is of use, but what it has learned may be hours old.
+  if (reaching_.valid() && ends_within({})) {
+    if (auto late = reaching_.get(); late.ok()) {
+      client_ = std::move(late->client);
+      first_node_ = std::move(late->first_node);
+    }
   }
-  ASSIGN_OR_RETURN(trust_, LoadTrust(profile, *client));
-  client_ = std::move(client);
-  lists_.emplace(ListsBeside(sources_.profile), /*online=*/true);
-  return absl::OkStatus();
+  if (sources_.link->state().offline && ReadBundle().ok()) return absl::OkStatus();
+  if (!reaching_.valid()) {
+    reaching_ = std::async(std::launch::async, &Reach, sources_, note_, std::move(client_), first_node_);
+    if (ends_within(kWaitForNodes)) return Take(reaching_.get());
+    sources_.link->Wake(/*is_away=*/false);
+  }
+  return ReadBundle().ok() ? absl::OkStatus() : Take(reaching_.get());
 }
 
 absl::Status PaperChecker::ReadBundle() {
@@ -61,29 +106,59 @@ absl::Status PaperChecker::ReadBundle() {
   if (sources_.bundle.empty()) return absl::InvalidArgumentError("name a profile or a trust bundle");
   ASSIGN_OR_RETURN(trust_, ReadNewestTrustFile(sources_.bundle, note_));
   lists_.emplace(ListsBeside(sources_.bundle), /*online=*/false);
+  statuses_.emplace(sources_.bundle, *trust_, note_);
   return absl::OkStatus();
 }
 
-absl::StatusOr<identity::PresentationResult> PaperChecker::Judge(std::string_view text,
-                                                                 const CheckOptions& options) {
+absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options) {
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
-  if (documents::IsDocument(text)) return documents::CheckDocument(text, *trust_, *lists_, limits);
+  CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
+  if (documents::IsDocument(text)) {
+    paper.result = documents::CheckDocument(text, *trust_, *lists_, limits);
+    return paper;
+  }
   const auto presentation = identity::DecodePresentationText(text);
-  if (!presentation.ok()) return UnreadablePaper(presentation.status()).result;
-  if (!client_) return identity::VerifyPresentation(*presentation, *trust_, limits);
-  return VerifyOnline(*presentation, *trust_, *client_, options.linearizable, limits);
+  if (!presentation.ok()) {
+    paper.result = UnreadablePaper(presentation.status()).result;
+    return paper;
+  }
+  const bool asks = client_ && !sources_.by_snapshot;
+  if (asks) {
+    ASSIGN_OR_RETURN(paper.result,
+                     VerifyOnline(*presentation, *trust_, *client_, options.linearizable, limits));
+  } else {
+    paper.result = identity::VerifyPresentation(*presentation, *trust_, limits);
+  }
+  if (!statuses_) return paper;
+  ASSIGN_OR_RETURN(paper.by_snapshot, statuses_->Amend(paper.result, *trust_, limits));
+  // Also online, so that a wrong name shows before the outage.
+  ASSIGN_OR_RETURN(const auto distrusted, offline::FindDistrusted(options.distrusted, *trust_));
+  if (!asks) {
+    offline::Distrust(distrusted, *presentation, *trust_, limits, paper.result);
+  } else if (const absl::Status kept = statuses_->Remember(paper.result); !kept.ok()) {
+    note_("this refusal will not be known offline: " + std::string(kept.message()));
+  }
+  return paper;
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
   if (!trust_) RETURN_IF_ERROR(Refresh());
-  absl::StatusOr<identity::PresentationResult> result = Judge(text, options);
-  if (IsAway(result.status()) && !sources_.bundle.empty()) {
-    RETURN_IF_ERROR(ReadBundle());
-    result = Judge(text, options);
+  absl::StatusOr<CheckedPaper> judged = Judge(text, options);
+  const auto is_open = [](identity::Answer answer) {
+    return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;
+  };
+  // What cannot be settled offline is worth the wait for a slow link.
+  if (judged.ok() && is_open(judged->result.answer()) && reaching_.valid() &&
+      !sources_.link->state().offline) {
+    RETURN_IF_ERROR(Take(reaching_.get()));
+    judged = Judge(text, options);
   }
-  RETURN_IF_ERROR(result.status());
-  CheckedPaper paper{.result = *std::move(result), .fell_back = !client_ && !sources_.profile.empty()};
+  if (IsAway(judged.status()) && !sources_.bundle.empty()) {
+    RETURN_IF_ERROR(Take(judged.status()));
+    judged = Judge(text, options);
+  }
+  ASSIGN_OR_RETURN(CheckedPaper paper, std::move(judged));
   ASSIGN_OR_RETURN(paper.chip, CompareChip(options.chip, NowMs(), paper.result));
   if (paper.result.facts && paper.result.reason != ledger::Verdict::kRevoked) {
     const ledger::Agency* const issuer = trust_->registry().FindAgency(paper.result.facts->issuer);

@@ -4,22 +4,35 @@
 
 #include <absl/status/statusor.h>
 
+#include <future>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "api/client.h"
 #include "client/documents/list_cache.h"
 #include "client/observer.h"
+#include "client/offline/known_statuses.h"
 #include "client/verify/chip_report.h"
 
 namespace symbolon {
 
-// By what papers are judged. With both files, the trust bundle counts when no node answers.
+namespace offline {
+class PostLink;
+}
+
+// By what papers are judged. With both files, the trust bundle counts when no node answers. So does the status
+// snapshot beside it (docs/offline.md).
 struct TrustSources {
   std::string profile = {};  // empty: offline
   std::string bundle = {};   // empty: online only
+  // With both files: sync the snapshot and judge by it, so that no node learns an attestation number.
+  bool by_snapshot = false;
+  // Keeps these files current, and must outlive the checker. With it, a paper that can be judged offline waits for the nodes for at
+  // most three seconds, and not at all while the post is offline.
+  offline::PostLink* link = nullptr;
 
   bool operator==(const TrustSources&) const = default;
 };
@@ -28,6 +41,7 @@ struct CheckOptions {
   identity::VerifyOptions limits = {};  // the time is this machine's, whatever is said here
   bool linearizable = false;            // as in VerifyOnline
   ChipFiles chip = {};
+  std::vector<std::string> distrusted = {};  // nodes whose signatures in a code do not count
 };
 
 struct CheckedPaper {
@@ -35,6 +49,7 @@ struct CheckedPaper {
   std::optional<ChipReport> chip = {};
   bool issuer_has_left = false;  // nobody can revoke the paper any more
   bool fell_back = false;        // no node has answered, so the trust bundle was used
+  bool by_snapshot = false;      // the status is the snapshot's
 };
 
 // The verdict on what could not even be read as a text.
@@ -60,9 +75,18 @@ class PaperChecker {
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
 
  private:
-  absl::Status AskNetwork();
+  struct Connection {
+    std::unique_ptr<api::Client> client;
+    std::string first_node;
+    ledger::Trust trust;
+  };
+
+  static absl::StatusOr<Connection> Reach(const TrustSources& sources, const Note& note,
+                                          std::unique_ptr<api::Client> open, const std::string& first_node);
+  absl::Status Take(absl::StatusOr<Connection> reached);
+  absl::Status RefreshInTime();
   absl::Status ReadBundle();
-  absl::StatusOr<identity::PresentationResult> Judge(std::string_view text, const CheckOptions& options);
+  absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options);
 
   TrustSources sources_;
   Note note_;
@@ -70,6 +94,8 @@ class PaperChecker {
   std::string first_node_;
   std::optional<ledger::Trust> trust_;
   std::optional<documents::ListCache> lists_;
+  std::optional<offline::KnownStatuses> statuses_;    // with a bundle
+  std::future<absl::StatusOr<Connection>> reaching_;  // with a link: an attempt that took too long
 };
 
 }  // namespace symbolon

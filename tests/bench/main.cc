@@ -22,6 +22,7 @@
 #include "tests/bench/options.h"
 #include "tests/bench/process_stats.h"
 #include "tests/bench/setup.h"
+#include "tests/bench/snapshot.h"
 #include "tests/bench/sustained.h"
 #include "tests/bench/table.h"
 #include "tests/bench/writes.h"
@@ -60,10 +61,10 @@ absl::Status Run(const Options& options) {
   DescribeSetup(options, folder.path(), report);
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
   const std::pair<const char*, Measure> groups[] = {
-      {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},           {"sustained", &MeasureSustained},
-      {"failover", &MeasureFailover}, {"learner", &MeasureLearner},     {"office", &MeasureOffice},
-      {"lookup", &MeasureLookup},     {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
-      {"growth", &MeasureGrowth}};
+      {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},         {"sustained", &MeasureSustained},
+      {"snapshot", &MeasureSnapshot}, {"failover", &MeasureFailover}, {"learner", &MeasureLearner},
+      {"office", &MeasureOffice},     {"lookup", &MeasureLookup},     {"audit", &MeasureAuditOfExport},
+      {"mirrors", &MeasureMirrors},   {"growth", &MeasureGrowth}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

@@ -34,7 +34,7 @@ const char kUsage[] =
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
     "                      [--sustained-seconds N] [--grow-to N]\n"
     "  Measures three nodes of this project, three of etcd and a gRPC echo, one after the other.\n"
-    "  Groups of rows: writes, bulk, sustained, failover, learner, office, lookup, audit (all by\n"
+    "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, audit (all by\n"
     "  default), mirrors and growth.\n";
 
 bool Options::Wants(const std::string& group) const {

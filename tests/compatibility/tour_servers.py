@@ -115,6 +115,9 @@ def two_ledgers(t):
 def ledger_routes(port):
     for path in ('/ready', '/health', '/', '/checkpoint', '/genesis', '/head', '/keys', '/membership'):
         port.ask(path, until=200)
+    port.ask('/status/snapshot')
+    port.ask('/status/segment/0', route='/status/segment/NUMBER')
+    port.ask('/status/update/0', route='/status/update/SIZE')
     port.ask('/tile/0/000.p/1', route='/tile/LEVEL/INDEX')
     port.ask('/tile/entries/000.p/1', route='/tile/entries/INDEX')
     body = min(file for file in pathlib.Path('export').glob('bod*/**/*') if file.is_file()).relative_to('export')

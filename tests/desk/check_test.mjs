@@ -214,13 +214,37 @@ test('who takes the place of a desk that has ended gets nothing, and cannot call
 });
 
 // The last one: the network does not come back.
-test('without the network a paper is checked with what the desk knew last, and it says so', async () => {
-  const paper = join(network.folder, 'last.pdf');
-  symbolon('records', 'certificate', '910-2567-00003', '--out', paper, '--profile', registrar);
-  const page = await open(officer.address);
-  await page.locator('#code').waitFor();
-  symbolon('network', 'down', network.net);
-  await page.setInputFiles('input[type=file]', paper);
-  await page.getByText('Checked without the network').waitFor();
-  assert.equal(await answer(page), 'Valid');
+test('an offline post says since when, knows revocations, and takes newer ones from a USB stick', async () => {
+  const [good, revoked, later] = ['00003', '00038', '00039'].map((number) => {
+    const paper = join(network.folder, number + '.pdf');
+    symbolon('records', 'certificate', '910-2567-' + number, '--out', paper, '--profile', registrar);
+    return paper;
+  });
+  const post = network.profile('PHL-PSA', 'verifier');
+  const stick = (name) => ['trust.json', 'status.snapshot'].map((file) => join(network.folder, name, file));
+  symbolon('sync', '--profile', post, '--out', join(network.folder, 'old'));
+  symbolon('records', 'revoke', '910-2567-00038', '--yes', '--profile', registrar);
+  symbolon('sync', '--profile', post);
+  symbolon('records', 'revoke', '910-2567-00039', '--yes', '--profile', registrar);
+  symbolon('sync', '--profile', post, '--out', join(network.folder, 'new'));
+  network.kill('');
+
+  const page = await open((await startDesk(post)).address);
+  const check = async (paper) => {
+    await page.setInputFiles('.ask input[type=file]', paper);
+    await page.getByText('Checked without the network').waitFor();
+    const said = await answer(page);
+    await page.getByRole('button', { name: 'Next person' }).click();
+    return said;
+  };
+  assert.equal(await check(good), 'Valid');
+  assert.equal(await check(revoked), 'Not valid');
+  await page.getByText(/Offline since .*Revocations are known until/).waitFor();
+  await checkAccess(page);
+  await page.setInputFiles('.link input', stick('old'));
+  await page.getByText('older than what the desk has').waitFor();
+  assert.equal(await check(later), 'Valid');
+  await page.setInputFiles('.link input', stick('new'));
+  await page.getByText('older than what the desk has').waitFor({ state: 'detached' });
+  assert.equal(await check(later), 'Not valid');
 });

@@ -5,7 +5,8 @@ from network import symbolon
 
 STEPS = {'network_init', 'network_up', 'publish', 'publish_again', 'verify', 'lookup_permitted', 'lookup', 'lookup_other',
          'certificate', 'tamper_value', 'tamper_salt', 'tamper_receipt', 'tamper_proof', 'revoke', 'revoked_everywhere',
-         'leader_killed', 'none_lost_none_twice', 'catch_up', 'audit', 'flip', 'audit_finds_damage', 'repair', 'end'}
+         'leader_killed', 'none_lost_none_twice', 'catch_up', 'snapshot', 'offline_valid', 'offline_revoked',
+         'audit', 'flip', 'audit_finds_damage', 'repair', 'end'}
 
 
 class Demo(unittest.TestCase):

@@ -62,7 +62,7 @@ class DeskScansTest(unittest.TestCase):
             self.assertEqual(wait_until(lambda: desk.connections_to(port), 'a connection that stays'), kept)
 
             net.kill(AGENCY)
-            self.assertEqual(desk.scan(code), ('accepted', True))
+            self.assertEqual(desk.scan(code), ('suspended', True), 'the desk remembers what it has refused')
             net.must('network', 'up', net.path)
             wait_until(lambda: desk.scan(code) == ('suspended', False), 'the desk to ask the node again')
 

@@ -13,6 +13,7 @@ import { Network } from './pages/network';
 import { Show } from './pages/show';
 import { Records } from './pages/records';
 import { Register } from './pages/register';
+import { LinkBanner } from './parts/link';
 import { Trouble } from './parts/trouble';
 import { choose, type Key, language, LANGUAGES, t } from './words';
 
@@ -120,6 +121,7 @@ function Desk() {
         {error && <Trouble error={error} />}
         {me?.login_needed && <Login onDone={() => about().then(setMe)} />}
         {me && page && <page.Content about={me} key={page.name} />}
+        {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}
       </main>
     </>
   );

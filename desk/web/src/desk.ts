@@ -3,11 +3,22 @@ import { FIRST_ADDRESS } from './words';
 
 export type Json = any; // what the program's commands print with --json
 
+/** Whether the desk reaches the network, and what it knows without. */
+export interface Link {
+  offline: boolean;
+  offline_since: string | null;
+  snapshot_as_of: string | null;
+  too_old: boolean;
+  /** Why the snapshot is not renewed although there is a network. */
+  problem: string;
+}
+
 export interface About {
   agency: string;
   role: 'registrar' | 'verifier' | 'auditor' | 'operator';
   issues_documents: boolean;
   trust: boolean;
+  link: Link;
   login_needed: boolean;
   /** Who is logged in, in an office that has clerks. */
   user?: { name: string; role: 'clerk' | 'auditor' };
@@ -93,6 +104,7 @@ export async function logIn(name: string, passphrase: string): Promise<void> {
   sessionStorage.setItem(SESSION, (await ask<{ token: string }>('login', { name, passphrase })).token);
 }
 export const logOut = () => ask<Json>('logout').finally(beginAnew);
+export const importSnapshot = (trust: string, snapshot: string) => ask<Json>('import', { trust, snapshot });
 export const jobs = () => ask<Job[]>('jobs');
 /** For the next desk, too, which has another address. */
 export const remember = (language: string) => ask<Json>('language', { language });

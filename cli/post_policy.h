@@ -1,0 +1,45 @@
+#pragma once
+// The options by which `verify` and the desk say what a post accepts.
+
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "identity/verify_presentation.h"
+
+namespace symbolon::cli {
+
+struct PostPolicy {
+  uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / 1000;
+  std::vector<std::string> distrusted;
+  bool by_snapshot = false;
+};
+
+inline void AddPostPolicy(CLI::App& command, PostPolicy& policy) {
+  constexpr uint64_t kHour = 3600, kDay = 24 * kHour;
+  command
+      .add_option("--max-age", policy.max_age_seconds,
+                  "Maximum age of a status proof or snapshot: seconds, or as 12h or 7d")
+      ->transform(CLI::AsNumberWithUnit(std::map<std::string, uint64_t>{{"s", 1}, {"h", kHour}, {"d", kDay}})
+                      .description(""))
+      ->check(CLI::Range(uint64_t{0}, kDay * 365 * 100))
+      ->capture_default_str();
+  command
+      .add_option("--distrust", policy.distrusted,
+                  "A former voter whose signatures in a code do not count; repeatable")
+      ->allow_extra_args(false);
+  command.add_flag("--by-snapshot", policy.by_snapshot,
+                   "Judge by a synced snapshot also online, so that no node learns what is checked");
+}
+
+// The same as arguments of `verify`.
+inline std::vector<std::string> ArgumentsOf(const PostPolicy& policy) {
+  std::vector<std::string> arguments = {"--max-age=" + std::to_string(policy.max_age_seconds)};
+  for (const std::string& node : policy.distrusted) arguments.push_back("--distrust=" + node);
+  if (policy.by_snapshot) arguments.emplace_back("--by-snapshot");
+  return arguments;
+}
+
+}  // namespace symbolon::cli

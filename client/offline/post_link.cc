@@ -1,0 +1,72 @@
+#include "client/offline/post_link.h"
+
+#include <utility>
+
+#include "base/error_reason.h"
+#include "client/files.h"
+#include "client/offline/snapshot_file.h"
+#include "client/patience.h"
+
+namespace symbolon::offline {
+namespace {
+
+constexpr absl::Duration kBetweenSyncs = absl::Minutes(1);
+constexpr absl::Duration kBetweenAttempts = absl::Seconds(5);
+
+}  // namespace
+
+PostLink::PostLink(Post post) : post_(std::move(post)) {
+  ReadDates();
+  thread_ = std::thread([this] { Run(); });
+}
+
+PostLink::~PostLink() {
+  {
+    const absl::MutexLock lock(&mutex_);
+    is_ending_ = is_woken_ = true;
+  }
+  thread_.join();
+}
+
+LinkState PostLink::state() const {
+  const absl::MutexLock lock(&mutex_);
+  return state_;
+}
+
+void PostLink::Wake(bool is_away) {
+  const absl::MutexLock lock(&mutex_);
+  is_woken_ = true;
+  state_.offline |= is_away;
+}
+
+absl::StatusOr<Synced> PostLink::Import(const std::string& bundle, const std::string& snapshot) {
+  absl::StatusOr<Synced> imported = offline::Import(bundle, snapshot, post_);
+  ReadDates();
+  return imported;
+}
+
+// From the files, because a command may have imported newer ones.
+void PostLink::ReadDates() {
+  const auto trust = ReadNewestTrustFile(post_.bundle);
+  if (!trust.ok() || !trust->date()) return;
+  const auto snapshot = ReadNewestSnapshot(SnapshotBeside(post_.bundle), *trust, NoNote);
+  const absl::MutexLock lock(&mutex_);
+  if (!state_.contact_ms) state_.contact_ms = trust->date()->time_ms;
+  state_.snapshot_ms = snapshot ? std::optional(snapshot->head.time_ms) : std::nullopt;
+}
+
+void PostLink::Run() {
+  while (true) {
+    const absl::Status synced = SyncFromNodes(post_, {}).status();
+    ReadDates();
+    const absl::MutexLock lock(&mutex_);
+    state_.offline = IsAway(synced) && ReasonOf(synced) != kOnlyBundle;
+    if (!state_.offline) state_.contact_ms = NowMs();
+    state_.problem = state_.offline ? absl::OkStatus() : synced;
+    mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced) ? kBetweenAttempts : kBetweenSyncs);
+    if (is_ending_) return;
+    is_woken_ = false;
+  }
+}
+
+}  // namespace symbolon::offline

@@ -1,0 +1,50 @@
+#pragma once
+// Syncs a post in the background, and so knows whether it is offline before anybody has to wait for that.
+
+#include <absl/base/thread_annotations.h>
+#include <absl/status/status.h>
+#include <absl/synchronization/mutex.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <thread>
+
+#include "client/offline/sync.h"
+
+namespace symbolon::offline {
+
+struct LinkState {
+  bool offline = false;                     // no node has answered the last sync
+  std::optional<uint64_t> contact_ms = {};  // of the last sync; after a start, of the newest head
+  std::optional<uint64_t> snapshot_ms = {};
+  absl::Status problem = {};  // why the last sync failed, although a node answered
+};
+
+// Thread-safe. It syncs every minute, and every five seconds while offline.
+class PostLink {
+ public:
+  explicit PostLink(Post post);
+  ~PostLink();  // waits for the attempt under way
+  PostLink(const PostLink&) = delete;
+  PostLink& operator=(const PostLink&) = delete;
+
+  LinkState state() const;
+  // Syncs at once. With `is_away`, the post counts as offline until that succeeds.
+  void Wake(bool is_away);
+  // offline::Import into this post.
+  absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot);
+
+ private:
+  void Run();
+  void ReadDates();
+
+  const Post post_;
+  mutable absl::Mutex mutex_;
+  LinkState state_ ABSL_GUARDED_BY(mutex_);
+  bool is_woken_ ABSL_GUARDED_BY(mutex_) = false;
+  bool is_ending_ ABSL_GUARDED_BY(mutex_) = false;
+  std::thread thread_;
+};
+
+}  // namespace symbolon::offline

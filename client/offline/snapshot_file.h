@@ -1,0 +1,42 @@
+#pragma once
+// The status snapshot beside a trust bundle. As with the bundle, a copy named ".newest" holds the last good one.
+
+#include <absl/status/statusor.h>
+
+#include <optional>
+#include <string>
+
+#include "client/observer.h"
+#include "ledger/proofs/trust.h"
+#include "ledger/snapshot/status_snapshot.h"
+
+namespace symbolon::offline {
+
+// A snapshot whose head the voters have signed.
+struct ProvedSnapshot {
+  ledger::StatusSnapshot statuses;
+  ledger::HeadFacts head;
+};
+
+// "status.snapshot" in the bundle's folder. For "NAME.trust.json" it is "NAME.status.snapshot".
+std::string SnapshotBeside(const std::string& bundle);
+
+// InvalidArgument unless the voters have signed its head.
+absl::StatusOr<ProvedSnapshot> Prove(ledger::StatusSnapshot snapshot, const ledger::Trust& trust);
+
+// Checks all of it. InvalidArgument: it is altered, cut off or another network's.
+absl::StatusOr<ProvedSnapshot> ReadSnapshotFile(const std::string& file, const ledger::Trust& trust);
+
+// OK if `next` may take the place of `kept`. FailedPrecondition: it is older. DataLoss: the two contradict each other.
+absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next);
+
+// The newest good snapshot that was ever in `file`; nothing if there was none. A new file is checked whole, once. `note` hears
+// why it is refused.
+std::optional<ProvedSnapshot> ReadNewestSnapshot(const std::string& file, const ledger::Trust& trust,
+                                                 const Note& note);
+
+// Writes the file and its copy, each atomically.
+absl::Status KeepSnapshot(const std::string& file, const ledger::StatusSnapshot& snapshot,
+                          const Digest& network);
+
+}  // namespace symbolon::offline

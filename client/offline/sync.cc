@@ -1,0 +1,287 @@
+#include "client/offline/sync.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/connect.h"
+#include "client/files.h"
+#include "client/offline/known_statuses.h"
+#include "client/offline/snapshot_file.h"
+#include "files/atomic_file.h"
+#include "files/lock.h"
+#include "http/client.h"
+
+namespace symbolon::offline {
+namespace {
+
+using Part = api::SnapshotPart;
+
+absl::Status OtherNetwork(const std::string& what, const Digest& theirs, const Digest& ours) {
+  const auto name = [](const Digest& id) { return ToHex(View(id)).substr(0, 16); };
+  return WithReason(absl::FailedPreconditionError(
+                        fmt::format("{} is of another network: {}, not {}", what, name(theirs), name(ours))),
+                    "other_network");
+}
+
+// One sync or import of a post at a time.
+absl::StatusOr<files::FileDescriptor> LockPost(const Post& post) {
+  const std::string folder = Path(post.bundle).parent_path().string(),
+                    file = SnapshotBeside(post.bundle) + ".lock";
+  if (!folder.empty()) RETURN_IF_ERROR(files::CreateDirectories(folder));
+  files::FileDescriptor fd(::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  if (!fd.valid()) return files::ErrnoStatus(errno, "opening", file);
+  RETURN_IF_ERROR(files::WaitForLock(fd.get(), file));
+  return fd;
+}
+
+absl::Status Merge(const ledger::Trust& other, ledger::Trust& trust) {
+  for (const Bytes& header : other.followed()) RETURN_IF_ERROR(trust.FollowNew(header));
+  // A head that the newer members do not bear out gives no date, and does no harm.
+  if (other.date()) static_cast<void>(trust.SetDate(other.date()->head));
+  return absl::OkStatus();
+}
+
+// All that the post trusts so far. Nothing: it is new, and has no profile.
+absl::StatusOr<std::optional<ledger::Trust>> TrustOf(const Post& post) {
+  std::optional<ledger::Trust> trust;
+  if (!post.profile.empty()) {
+    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
+    ASSIGN_OR_RETURN(trust, LoadTrust(profile));
+  }
+  bool is_remembered = post.bundle == PostOf(post.profile).bundle;
+  for (const std::string& file : {post.bundle + ".newest", post.bundle}) {
+    const auto kept = ReadTrustFile(file);
+    if (!kept.ok()) continue;
+    if (!trust) trust = *kept;
+    if (kept->network() == trust->network()) {
+      RETURN_IF_ERROR(Annotate(Merge(*kept, *trust), file));
+      is_remembered = true;
+    } else if (!is_remembered) {
+      return OtherNetwork(post.bundle, kept->network(), trust->network());
+    }
+  }
+  return trust;
+}
+
+absl::Status KeepTrust(const Post& post, const ledger::Trust& trust) {
+  RETURN_IF_ERROR(RenewTrustFile(post.bundle, trust));
+  return ReadNewestTrustFile(post.bundle).status();  // it remembers
+}
+
+absl::StatusOr<Synced> KeepAll(const Post& post, const ledger::Trust& trust, const ProvedSnapshot& snapshot) {
+  const std::string file = SnapshotBeside(post.bundle);
+  RETURN_IF_ERROR(KeepSnapshot(file, snapshot.statuses, trust.network()));
+  ForgetRefusals(file, trust.network(), snapshot.head.size);
+  return Synced{trust.network(), snapshot.head.size, snapshot.head.time_ms,
+                snapshot.statuses.head().head.status_count};
+}
+
+// Gets a snapshot from a source.
+class Download {
+ public:
+  Download(const SnapshotSource& source, const Post& post, const Observer& observer, ledger::Trust& trust)
+      : source_(source),
+        post_(post),
+        observer_(observer),
+        trust_(trust),
+        parts_(SnapshotBeside(post.bundle) + ".parts") {}
+
+  uint64_t received_bytes() const { return received_bytes_; }
+
+  absl::StatusOr<ledger::StatusSnapshot> Get(const std::optional<ProvedSnapshot>& kept) {
+    // An update would carry damage on.
+    if (kept && kept->statuses.CheckSegments().ok()) {
+      const auto update = Update(kept->head.size);
+      if (update.ok()) return kept->statuses.Updated(*update);
+      if (!absl::IsOutOfRange(update.status())) return update.status();
+    }
+    const bool resumes = files::FileExists(parts_.string());
+    auto whole = Whole();
+    // What an earlier call has left may be too old, or false.
+    return resumes && IsNoUse(whole.status()) ? Whole() : std::move(whole);
+  }
+
+ private:
+  static bool IsNoUse(const absl::Status& status) {
+    return absl::IsOutOfRange(status) || absl::IsInvalidArgument(status);
+  }
+
+  absl::StatusOr<Bytes> Read(Part::Kind kind, uint64_t number) {
+    ASSIGN_OR_RETURN(Bytes bytes, source_.read({kind, number}));
+    received_bytes_ += bytes.size();
+    return bytes;
+  }
+
+  absl::StatusOr<ledger::SnapshotUpdate> Update(uint64_t since) {
+    ASSIGN_OR_RETURN(const Bytes bytes, Read(Part::Kind::kUpdate, since));
+    ASSIGN_OR_RETURN(ledger::SnapshotUpdate update, ledger::DecodeUpdate(bytes, trust_.network()));
+    // The members may have changed during a long download.
+    if (const auto head = trust_.VerifyHead(update.head); !head.ok() || head->newer_registry) {
+      RETURN_IF_ERROR(source_.follow(trust_));
+      RETURN_IF_ERROR(KeepTrust(post_, trust_));
+    }
+    const auto head = trust_.VerifyHead(update.head);
+    if (!head.ok()) return absl::InvalidArgumentError("snapshot update: " + head.message());
+    return update;
+  }
+
+  absl::StatusOr<ledger::SnapshotSegment> Segment(uint64_t number) {
+    const std::string file = (parts_ / std::to_string(number)).string();
+    auto kept = ledger::DecodeSegment(files::ReadWholeFile(file, ledger::kMaxSnapshotPartBytes).value_or(""));
+    if (kept.ok()) return kept;
+    ASSIGN_OR_RETURN(const Bytes bytes, Read(Part::Kind::kSegment, number));
+    ASSIGN_OR_RETURN(ledger::SnapshotSegment segment, ledger::DecodeSegment(bytes));
+    RETURN_IF_ERROR(files::CreateDirectories(parts_.string()));
+    RETURN_IF_ERROR(files::WriteFileAtomically(file, bytes));
+    return segment;
+  }
+
+  // The signed head says how many segments there are, so a source cannot send them without end.
+  absl::StatusOr<ledger::StatusSnapshot> Assemble() {
+    const auto& date = trust_.date();
+    if (!date) return absl::UnavailableError("no head is final yet: ask again");
+    const uint64_t count = ledger::SegmentCount(date->head.head.status_count);
+    uint64_t since = date->head.head.size;
+    size_t bytes = 0;
+    std::vector<ledger::SnapshotSegment> segments;
+    while (segments.size() < count) {
+      ASSIGN_OR_RETURN(ledger::SnapshotSegment segment, Segment(segments.size()));
+      since = std::min(since, segment.size);
+      bytes += segment.runs.size();
+      if (bytes > ledger::kMaxSnapshotBytes)
+        return absl::InvalidArgumentError("the snapshot is above 256 MiB");
+      segments.push_back(std::move(segment));
+      observer_.progress(segments.size(), count);
+    }
+    ASSIGN_OR_RETURN(const ledger::SnapshotUpdate update, Update(since));
+    return ledger::StatusSnapshot::Assemble(segments, update);
+  }
+
+  absl::StatusOr<ledger::StatusSnapshot> Whole() {
+    auto snapshot = Assemble();
+    std::error_code ignored;
+    if (snapshot.ok() || IsNoUse(snapshot.status())) std::filesystem::remove_all(parts_, ignored);
+    return snapshot;
+  }
+
+  const SnapshotSource& source_;
+  const Post& post_;
+  const Observer& observer_;
+  ledger::Trust& trust_;
+  const Path parts_;
+  uint64_t received_bytes_ = 0;
+};
+
+absl::Status NoSnapshotServed() {
+  return absl::UnimplementedError(
+      "the trust bundle is renewed, but the node serves no status snapshot: it needs version 0.2.0");
+}
+
+absl::StatusOr<Bytes> GetFromWeb(http::Connection& web, const std::string& url, const std::string& name) {
+  ASSIGN_OR_RETURN(std::vector<http::Answer> answers, web.Get({&name, 1}));
+  const int status = answers.front().status;
+  if (status == 200) return std::move(answers.front().body);
+  const std::string what = fmt::format("{} answers {} for {}", url, status, name);
+  if (status == 416) return absl::OutOfRangeError(what);
+  if (status == 404 && name.starts_with("status/")) return NoSnapshotServed();
+  return status >= 500 ? absl::UnavailableError(what)
+                       : absl::InvalidArgumentError(what + ": name the web port of a node or mirror");
+}
+
+}  // namespace
+
+Post PostOf(const std::string& profile) {
+  return {profile + ".trust.json", profile};
+}
+
+absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer) {
+  ASSIGN_OR_RETURN(const files::FileDescriptor lock, LockPost(post));
+  ASSIGN_OR_RETURN(std::optional<ledger::Trust> trust, TrustOf(post));
+  if (!trust) {
+    return absl::FailedPreconditionError(fmt::format(
+        "a server must not choose the network: name a profile, or put the network's trust bundle at {}",
+        post.bundle));
+  }
+  RETURN_IF_ERROR(source.follow(*trust));
+  RETURN_IF_ERROR(KeepTrust(post, *trust));
+  const std::optional<ProvedSnapshot> kept =
+      ReadNewestSnapshot(SnapshotBeside(post.bundle), *trust, observer.note);
+  Download download(source, post, observer, *trust);
+  absl::StatusOr<ledger::StatusSnapshot> statuses = download.Get(kept);
+  if (!statuses.ok()) return WithReason(statuses.status(), kOnlyBundle);
+  ASSIGN_OR_RETURN(const ProvedSnapshot next, Prove(*std::move(statuses), *trust));
+  // Another node may not have the newest signatures of the same head yet.
+  const absl::Status newer = kept ? MayReplace(*kept, next) : absl::OkStatus();
+  const bool stays = kept && absl::IsFailedPrecondition(newer) && next.head.size == kept->head.size;
+  if (!stays) RETURN_IF_ERROR(newer);
+  ASSIGN_OR_RETURN(Synced synced, KeepAll(post, *trust, stays ? *kept : next));
+  synced.received_bytes = download.received_bytes();
+  return synced;
+}
+
+absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile, observer.note));
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
+  const auto follow = [&](ledger::Trust& trust) -> absl::Status {
+    ASSIGN_OR_RETURN(const api::NewestHead newest, client->Head());
+    RETURN_IF_ERROR(FollowMembers(*client, trust).status());
+    return SetDate(newest.head, client->NodeName(), trust);
+  };
+  const auto read = [&](Part part) -> absl::StatusOr<Bytes> {
+    auto bytes = client->ReadSnapshot(part);
+    return absl::IsUnimplemented(bytes.status()) ? NoSnapshotServed() : std::move(bytes);
+  };
+  return SyncFrom({follow, read}, post, observer);
+}
+
+absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<http::Connection> web,
+                   http::Connection::To(url.ends_with('/') ? url : url + "/", ""));
+  const auto follow = [&](ledger::Trust& trust) -> absl::Status {
+    ASSIGN_OR_RETURN(const Bytes genesis, GetFromWeb(*web, url, "genesis"));
+    const Digest network = ledger::NetworkId(genesis);
+    if (network != trust.network()) return OtherNetwork(url, network, trust.network());
+    ASSIGN_OR_RETURN(const Bytes head, GetFromWeb(*web, url, "head"));
+    ASSIGN_OR_RETURN(const Bytes membership, GetFromWeb(*web, url, "membership"));
+    RETURN_IF_ERROR(Annotate(trust.FollowFile(membership), url));
+    return SetDate(head, url, trust);
+  };
+  const auto read = [&](Part part) {
+    const char* const kind = part.kind == Part::Kind::kSegment ? "segment" : "update";
+    return GetFromWeb(*web, url, fmt::format("status/{}/{}", kind, part.number));
+  };
+  return SyncFrom({follow, read}, post, observer);
+}
+
+// The files are judged by all that the post knows. So a bundle that leaves out a change of voters cannot bring their keys back.
+absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post) {
+  ASSIGN_OR_RETURN(const ledger::Trust brought, ReadTrustFile(bundle));
+  ASSIGN_OR_RETURN(const files::FileDescriptor lock, LockPost(post));
+  ASSIGN_OR_RETURN(const std::optional<ledger::Trust> own, TrustOf(post));
+  ledger::Trust trust = own.value_or(brought);
+  if (brought.network() != trust.network()) return OtherNetwork(bundle, brought.network(), trust.network());
+  const std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(SnapshotBeside(post.bundle), trust, NoNote);
+  RETURN_IF_ERROR(Annotate(Merge(brought, trust), bundle));
+  ASSIGN_OR_RETURN(const ProvedSnapshot next, ReadSnapshotFile(snapshot, trust));
+  if (kept) RETURN_IF_ERROR(MayReplace(*kept, next));
+  if (next.head.newer_registry) {
+    return absl::InvalidArgumentError(bundle + ": lacks changes of the members that the snapshot covers");
+  }
+  static_cast<void>(trust.SetDate(next.statuses.head()));  // it is verified
+  RETURN_IF_ERROR(KeepTrust(post, trust));
+  ASSIGN_OR_RETURN(Synced synced, KeepAll(post, trust, next));
+  synced.is_first = !own;
+  return synced;
+}
+
+}  // namespace symbolon::offline

@@ -1,0 +1,59 @@
+#pragma once
+// Keeps a post's trust bundle, and the status snapshot beside it, current. A post keeps its network and never goes back to an
+// older state. After an error, its files are as good as before.
+//
+// Errors: FailedPrecondition for another network or an older state, InvalidArgument for what the voters have not signed, and
+// those of a link (client/patience.h).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "api/backend.h"
+#include "client/observer.h"
+#include "ledger/proofs/trust.h"
+
+namespace symbolon::offline {
+
+// The reason of an error (base/error_reason.h) after a node has answered and the bundle is renewed.
+inline constexpr char kOnlyBundle[] = "snapshot_not_renewed";
+
+struct Post {
+  std::string bundle;
+  std::string profile = {};  // empty: the bundle alone says which network it is
+};
+
+// The files that a profile keeps for itself, as the desk does.
+Post PostOf(const std::string& profile);
+
+struct Synced {
+  Digest network{};
+  uint64_t size = 0;     // of the snapshot's head
+  uint64_t time_ms = 0;  // of that head
+  uint64_t attestations = 0;
+  uint64_t received_bytes = 0;  // of segments and updates
+  bool is_first = false;        // neither a profile nor a bundle named the network before
+};
+
+// A node, however it is reached.
+struct SnapshotSource {
+  // Brings a trust up to the node's members and newest head.
+  std::function<absl::Status(ledger::Trust&)> follow;
+  // As api::Client::ReadSnapshot.
+  std::function<absl::StatusOr<Bytes>(api::SnapshotPart)> read;
+};
+
+// Gets an update, or else the segments. Those that have arrived stay on disk, and the next call resumes behind them. Progress counts
+// segments. With nodes of release 0.1.0 it renews the bundle, and then gives Unimplemented.
+absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer);
+// The same over gRPC. The post must have a profile.
+absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer);
+// The same from the web port of a node or mirror, or from a cache in front of it. The post must know its network.
+absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer);
+
+// Takes over the two files that another post has synced.
+absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post);
+
+}  // namespace symbolon::offline

@@ -1,0 +1,204 @@
+// A post without a network: syncing, importing, and what it then says about papers.
+
+#include <gmock/gmock.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "base/error_reason.h"
+#include "client/offline/snapshot_file.h"
+#include "client/verify/paper_checker.h"
+#include "files/atomic_file.h"
+#include "tests/client/status_world.h"
+
+namespace symbolon::offline {
+namespace {
+
+using ledger::Status;
+using ledger::Verdict;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+constexpr uint64_t kOneHourMs = uint64_t{3600} * 1000;
+constexpr uint64_t kThreeYearsMs = kOneHourMs * 24 * 365 * 3;
+
+class OfflinePost : public ::testing::Test {
+ protected:
+  void TearDown() override { std::filesystem::remove_all(folder_); }
+
+  void Sync(const Post& post) { ASSERT_EQ(SyncFrom(world_.Source(), post, {}).status(), absl::OkStatus()); }
+  Post Stick(const std::string& name) {
+    Post stick = world_.NewPost(folder_ / name);
+    Sync(stick);
+    return stick;
+  }
+  absl::Status ImportFrom(const Post& stick) {
+    return Import(stick.bundle, SnapshotBeside(stick.bundle), post_).status();
+  }
+  Verdict Reason(const std::string& paper, const CheckOptions& options = {}) {
+    PaperChecker checker({.bundle = post_.bundle}, [this](const std::string& text) { notes_ += text; });
+    const auto checked = checker.Check(paper, options);
+    EXPECT_EQ(checked.status(), absl::OkStatus());
+    return checked.ok() ? checked->result.reason : Verdict::kMalformedHeader;
+  }
+  std::string OldPaper(uint64_t number) { return world_.Paper(number, NowMs() - kThreeYearsMs); }
+  static Bytes Contents(const std::string& file) { return files::ReadWholeFile(file, 1 << 24).value_or(""); }
+
+  const Path folder_ = ::testing::TempDir() + "post_" + std::to_string(getpid());
+  StatusWorld world_{1000};
+  const Post post_ = world_.NewPost(folder_ / "post");
+  std::string notes_;
+};
+
+TEST_F(OfflinePost, AnOldPaperHasTheStatusOfTheSnapshot) {
+  world_.Set(1, Status::kRevoked);
+  world_.Set(2, Status::kSuspended);
+  world_.Publish(10, Status::kVoid);
+  EXPECT_EQ(Reason(OldPaper(0)), Verdict::kTooOld);
+  Sync(post_);
+  EXPECT_EQ(Reason(OldPaper(0)), Verdict::kAccepted);
+  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(2)), Verdict::kSuspended);
+  EXPECT_EQ(Reason(OldPaper(1005)), Verdict::kAttestationVoid);
+  EXPECT_EQ(Reason(OldPaper(2000)), Verdict::kUnknownAttestation);
+  EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kOneHourMs, Status::kSuspended)), Verdict::kAccepted)
+      << "it was reinstated";
+}
+
+TEST_F(OfflinePost, ANewerPaperSpeaksForItselfButARevocationWins) {
+  world_.now_ms -= 48 * kOneHourMs;
+  world_.Set(1, Status::kRevoked);
+  world_.Set(2, Status::kSuspended);
+  Sync(post_);
+  EXPECT_EQ(Reason(world_.Paper(2000, NowMs())), Verdict::kAccepted);
+  EXPECT_EQ(Reason(world_.Paper(2, NowMs())), Verdict::kAccepted);
+  EXPECT_EQ(Reason(world_.Paper(1, NowMs())), Verdict::kRevoked);
+  EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kThreeYearsMs, Status::kRevoked)), Verdict::kRevoked);
+}
+
+TEST_F(OfflinePost, ThePolicySaysHowOldASnapshotMayBe) {
+  world_.now_ms -= 48 * kOneHourMs;
+  world_.Set(1, Status::kRevoked);
+  Sync(post_);
+  EXPECT_EQ(Reason(OldPaper(0)), Verdict::kTooOld);
+  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(0), {.limits = {.max_status_age_ms = 72 * kOneHourMs}}), Verdict::kAccepted);
+}
+
+TEST_F(OfflinePost, FormerVotersCountUntilTheyAreDistrusted) {
+  const std::string good = OldPaper(0), revoked = OldPaper(1);
+  ASSERT_EQ(world_.members.AppendDecision(ledger::RemoveNode{1}).verdict, Verdict::kAccepted);
+  world_.members.CarryOut();
+  world_.Set(1, Status::kRevoked);
+  Sync(post_);
+  EXPECT_EQ(Reason(good), Verdict::kAccepted);
+  const CheckOptions wary{.distrusted = {"AAA-REG-1"}};
+  EXPECT_EQ(Reason(good, wary), Verdict::kSignerDistrusted);
+  EXPECT_EQ(Reason(revoked, wary), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(0), wary), Verdict::kAccepted) << "signed by today's voters";
+  PaperChecker checker({.bundle = post_.bundle}, NoNote);
+  EXPECT_TRUE(absl::IsNotFound(checker.Check(good, {.distrusted = {"AAA-REG-9"}}).status()));
+}
+
+TEST_F(OfflinePost, ABadSnapshotIsRefusedAndTheLastGoodOneStays) {
+  const Post older = Stick("older");
+  world_.Set(1, Status::kRevoked);
+  Sync(post_);
+  world_.Set(2, Status::kRevoked);
+  const Post newer = Stick("newer");
+  StatusWorld other(1000, 4);
+  const Post foreign = other.NewPost(folder_ / "foreign");
+  ASSERT_TRUE(SyncFrom(other.Source(), foreign, {}).ok());
+  EXPECT_EQ(ReasonOf(ImportFrom(older)), "older_state");
+  EXPECT_EQ(ReasonOf(ImportFrom(foreign)), "other_network");
+
+  const std::string file = SnapshotBeside(newer.bundle);
+  const Bytes good = Contents(file);
+  Bytes altered = good;
+  altered[altered.size() - 9] ^= 0x40;  // in the runs of the revoked
+  for (const Bytes& bad :
+       {altered, good.substr(0, good.size() - 1), Bytes(), Contents(SnapshotBeside(older.bundle)),
+        Contents(SnapshotBeside(foreign.bundle))}) {
+    ASSERT_TRUE(files::WriteFileAtomically(file, bad).ok());
+    EXPECT_FALSE(ImportFrom(newer).ok());
+    // Also when somebody copies it over the post's file.
+    ASSERT_TRUE(files::WriteFileAtomically(SnapshotBeside(post_.bundle), bad).ok());
+    notes_.clear();
+    EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+    EXPECT_EQ(Reason(OldPaper(2)), Verdict::kAccepted);
+    EXPECT_THAT(notes_, HasSubstr("using the last good one"));
+  }
+  ASSERT_TRUE(files::WriteFileAtomically(file, good).ok());
+  EXPECT_EQ(ImportFrom(newer), absl::OkStatus());
+  EXPECT_EQ(Reason(OldPaper(2)), Verdict::kRevoked);
+}
+
+TEST_F(OfflinePost, RemovedVotersCannotBringASnapshotOfTheirOwn) {
+  StatusWorld thieves(1000);
+  ASSERT_EQ(world_.members.AppendDecision(ledger::RemoveNode{1}).verdict, Verdict::kAccepted);
+  world_.members.CarryOut();
+  world_.Set(1, Status::kRevoked);
+  Sync(post_);
+  thieves.size = 5000;
+  const Post stick = thieves.NewPost(folder_ / "stick");
+  ASSERT_TRUE(SyncFrom(thieves.Source(), stick, {}).ok());
+  EXPECT_FALSE(ImportFrom(stick).ok());
+  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+}
+
+TEST_F(OfflinePost, ASyncResumesWhileTheLedgerGoesOn) {
+  world_.Publish(2 * ledger::kNumbersPerSegment);
+  world_.Set(3, Status::kSuspended);
+  std::vector<uint64_t> segments;
+  bool is_broken = true;
+  SnapshotSource source = world_.Source();
+  source.read = [&, read = source.read](api::SnapshotPart part) -> absl::StatusOr<Bytes> {
+    if (part.kind != api::SnapshotPart::Kind::kSegment) return read(part);
+    if (is_broken && part.number == 2) return absl::UnavailableError("the link broke");
+    segments.push_back(part.number);
+    return read(part);
+  };
+  EXPECT_TRUE(absl::IsUnavailable(SyncFrom(source, post_, {}).status()));
+  world_.Set(3, Status::kValid);
+  world_.Set(4, Status::kRevoked);
+  is_broken = false;
+  ASSERT_EQ(SyncFrom(source, post_, {}).status(), absl::OkStatus());
+  EXPECT_EQ(Reason(OldPaper(3)), Verdict::kAccepted);
+  EXPECT_EQ(Reason(OldPaper(4)), Verdict::kRevoked);
+
+  world_.Publish(ledger::kNumbersPerSegment);
+  world_.Set(3 * ledger::kNumbersPerSegment, Status::kRevoked);
+  ASSERT_EQ(SyncFrom(source, post_, {}).status(), absl::OkStatus());
+  EXPECT_EQ(Reason(OldPaper(3 * ledger::kNumbersPerSegment)), Verdict::kRevoked);
+  EXPECT_THAT(segments, ElementsAre(0, 1, 2)) << "each once, and then only updates";
+}
+
+TEST_F(OfflinePost, ASourceThatHidesARevocationIsRefused) {
+  Sync(post_);
+  const Bytes before = Contents(SnapshotBeside(post_.bundle));
+  world_.Set(1, Status::kRevoked);
+  SnapshotSource liar = world_.Source();
+  liar.read = [&](api::SnapshotPart) {
+    return ledger::EncodeUpdate(world_.members.network().id(), {world_.Head(), 0, {}});
+  };
+  EXPECT_TRUE(absl::IsInvalidArgument(SyncFrom(liar, post_, {}).status()));
+  EXPECT_EQ(Contents(SnapshotBeside(post_.bundle)), before);
+}
+
+TEST_F(OfflinePost, AfterTooManyChangesItGetsTheSegmentsAgain) {
+  Sync(post_);
+  world_.Set(1, Status::kRevoked);
+  SnapshotSource source = world_.Source();
+  source.read = [&, read = source.read](api::SnapshotPart part) -> absl::StatusOr<Bytes> {
+    if (part.kind == api::SnapshotPart::Kind::kUpdate && part.number < world_.size)
+      return absl::OutOfRangeError("");
+    return read(part);
+  };
+  ASSERT_EQ(SyncFrom(source, post_, {}).status(), absl::OkStatus());
+  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+}
+
+}  // namespace
+}  // namespace symbolon::offline
