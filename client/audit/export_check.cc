@@ -11,6 +11,7 @@
 #include "client/audit/export_writer.h"
 #include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
+#include "ledger/entries/entry_header.h"
 #include "ledger/merkle/compact_range.h"
 
 namespace symbolon {

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/text_encoding.h"
 #include "office/certificate/sections.h"
 #include "office/certificate/svg_tree.h"
 

@@ -9,6 +9,7 @@
 #include "client/patience.h"
 #include "client/revocation.h"
 #include "ledger/entries/batch.h"
+#include "ledger/entries/entry_header.h"
 #include "ledger/entries/status_change.h"
 #include "office/publish/registrar.h"
 
