@@ -5,6 +5,7 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "cli/network/certificates.h"
 #include "cli/network/tls_key.h"
 #include "cli/network/undo.h"
 #include "client/governance/founder.h"
