@@ -84,6 +84,7 @@ Json ToJson(const std::vector<LookupFinding>& findings) {
         {{"issuer", finding.issuer}, {"answer", KindName(finding.kind)}, {"records", records}});
     Json& issuer = json["issuers"].back();
     if (finding.left_today) issuer["left_today"] = *finding.left_today;
+    if (!finding.by.empty()) issuer["by"] = finding.by;
     if (finding.why.ok()) continue;
     issuer["code"] = absl::StatusCodeToString(finding.why.code());
     issuer["reason"] = std::string(finding.why.message());
@@ -114,6 +115,7 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings) {
       console.Line(fmt::format("  {:<12} {}", finding.issuer, text));
     };
     for (const PresentationResult& record : finding.records) line(DescribeRecord(record));
+    if (!finding.by.empty()) line(fmt::format("found by {}", finding.by));
     if (finding.records.empty()) line(finding.why.ok() ? "nobody" : std::string(finding.why.message()));
     if (finding.left_today) line(fmt::format("answers {} more such questions today", *finding.left_today));
   }

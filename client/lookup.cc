@@ -74,6 +74,7 @@ class OneIssuer {
     bool asked = false;
     absl::Status why;  // a question was not answered
     std::vector<PresentationResult> records = {};
+    std::string_view by;
   };
 
   // The question with this number about each person who has not been found yet.
@@ -91,6 +92,7 @@ class OneIssuer {
       const absl::Status found = Find(key, open, std::move(questions));
       for (const size_t person : open) {
         people_[person].asked = true;
+        if (!people_[person].records.empty()) people_[person].by = by.name;
         people_[person].why.Update(found);
       }
       all.Update(found);
@@ -103,19 +105,11 @@ class OneIssuer {
     ASSIGN_OR_RETURN(const LookupTags answer,
                      TagAsker(profile_, trust_, issuer_).Ask(key, wish_.purpose, std::move(questions)));
     left_today_ = std::min(left_today_.value_or(UINT32_MAX), answer.left_today);
-    const std::vector<ledger::LookupTag>& tags = answer.tags;
-    api::Freshness freshness;
-    if (wish_.linearizable) freshness.mode = api::Freshness::Mode::kLinearizable;
-    ASSIGN_OR_RETURN(const std::vector<api::TagMatch> matches, client_.FindTags(issuer_.id, tags, freshness));
-    if (matches.empty()) return absl::OkStatus();
     ledger::Trust trust = trust_;
-    RETURN_IF_ERROR(FollowMembers(client_, trust).status());  // to those who have signed the proofs
-    for (const api::TagMatch& match : matches) {
-      if (match.tag >= tags.size())
-        return absl::DataLossError("the node's answer names a tag that was not asked for");
-      ASSIGN_OR_RETURN(auto record,
-                       ReadTagMatch(match, tags[match.tag], issuer_.id, wish_.type->type, trust));
-      if (record) Add(*std::move(record), people_[people[match.tag]].records);
+    ASSIGN_OR_RETURN(auto found, FindTagged(client_, {issuer_.id, wish_.type->type, wish_.linearizable},
+                                            answer.tags, trust));
+    for (size_t i = 0; i < found.size(); ++i) {
+      for (PresentationResult& record : found[i]) Add(std::move(record), people_[people[i]].records);
     }
     return absl::OkStatus();
   }
@@ -147,6 +141,7 @@ class OneIssuer {
       }
       finding.records = std::move(person.records);
       finding.left_today = left_today_;
+      finding.by = person.by;
     }
     return findings;
   }
@@ -159,17 +154,6 @@ class OneIssuer {
   std::vector<Person> people_;
   std::optional<uint32_t> left_today_;
 };
-
-// The node that looks for the tags. Issuers know whose they are, and another agency could tell them.
-absl::Status CheckFinder(const std::string& node, const ClientProfile& profile,
-                         const ledger::Registry& registry) {
-  const auto finder = registry.FindNodeByName(node);  // none: the own agency's mirror
-  if (!finder || finder->agency->id == profile.agency) return absl::OkStatus();
-  return absl::FailedPreconditionError(
-      fmt::format("this client asks {}, so {} could learn for whom you ask. Your agency needs a node or "
-                  "a mirror of its own (docs/operating.md)",
-                  node, finder->agency->id));
-}
 
 absl::Status CheckWish(const LookupWish& wish, const ledger::Registry& registry) {
   if (wish.people.empty() || wish.people.size() > api::kMaxLookups || wish.issuers.empty()) {
@@ -201,7 +185,7 @@ absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfi
   }
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile, *client));
   RETURN_IF_ERROR(CheckWish(wish, trust.registry()));
-  RETURN_IF_ERROR(CheckFinder(finder, profile, trust.registry()));
+  RETURN_IF_ERROR(CheckFinder(finder, profile.agency, trust.registry()));
   // Else a question would be used up, and the issuer blamed.
   const std::vector<ledger::LookupTag> nobody = {{wish.profiles[0]->id, Digest{}}};
   const auto finds = client->FindTags(wish.issuers[0], nobody, {});

@@ -45,6 +45,7 @@ struct LookupFinding {
   absl::Status why = {};  // of kRefused and kNotAnswered
   // How many more such questions the issuer answers today. With several profiles, where the fewest are left.
   std::optional<uint32_t> left_today = {};
+  std::string_view by = {};  // the profile that has found the records
 };
 
 // For each person, in order: one finding for each issuer, in their order. InvalidArgument when too little is known of a person,

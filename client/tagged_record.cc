@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/profile.h"
 #include "client/revocation.h"
 #include "ledger/proofs/tag_proof.h"
 
@@ -25,7 +26,7 @@ absl::Status NotProved(uint64_t number, const std::string& why) {
 }
 
 PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts proved,
-                         const ledger::Trust& trust) {
+                         const ledger::Trust& trust, identity::VerifyOptions options) {
   PresentationFacts facts;
   facts.record_type = identity::FindRecordType(proved.batch.record_type, proved.batch.version);
   if (facts.record_type == nullptr) return {Verdict::kUnknownRecordType, "entry of the batch", {}};
@@ -35,7 +36,7 @@ PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts pr
   facts.head = std::move(proved.head);
   facts.status = proved.status;
   AddIssuer(trust, facts);
-  const identity::VerifyOptions options{.now_ms = NowMs()};
+  options.now_ms = NowMs();
   facts.age_ms = options.now_ms - std::min(options.now_ms, facts.head.time_ms);
   PresentationResult result{JudgeStatus(facts, options), "", std::move(facts)};
   if (result.reason != Verdict::kRevoked) return result;
@@ -49,11 +50,9 @@ PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts pr
 
 }  // namespace
 
-absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(const api::TagMatch& match,
-                                                               const ledger::LookupTag& tag,
-                                                               const std::string& issuer,
-                                                               uint16_t record_type,
-                                                               const ledger::Trust& trust) {
+absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
+    const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
+    const ledger::Trust& trust, const identity::VerifyOptions& limits) {
   const uint64_t number = match.attestation_number;
   const auto proof = ledger::DecodeAttestationProof(match.attestation.proof);
   const auto tag_proof = ledger::DecodeTagProof(match.tag_proof);
@@ -63,12 +62,52 @@ absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(const api::TagMat
     return NotProved(number, "the proof cannot be read");
   }
   std::ranges::copy(match.attestation.commitment, commitment.begin());
-  auto proved = ledger::VerifyAttestation(*proof, commitment, trust);
+  auto proved = ledger::VerifyAttestation(*proof, commitment, trust, {.signatures = limits.signatures});
   if (!proved.ok()) return NotProved(number, proved.message());
   const auto tagged = ledger::VerifyTag(*tag_proof, tag, *proved, trust);
   if (!tagged.ok()) return NotProved(number, tagged.message());
   if (proved->batch.issuer != issuer || proved->batch.record_type != record_type) return std::nullopt;
-  return Judge(match, *std::move(proved), trust);
+  return Judge(match, *std::move(proved), trust, limits);
+}
+
+absl::StatusOr<std::vector<std::vector<PresentationResult>>> FindTagged(
+    api::Client& node, const TagSearch& search, const std::vector<ledger::LookupTag>& tags,
+    ledger::Trust& trust) {
+  api::Freshness freshness;
+  if (search.linearizable) freshness.mode = api::Freshness::Mode::kLinearizable;
+  std::vector<std::vector<PresentationResult>> found(tags.size());
+  for (size_t first = 0, count = tags.size(); first < tags.size();) {
+    count = std::min(count, tags.size() - first);
+    const auto begin = tags.begin() + static_cast<ptrdiff_t>(first);
+    const auto matches =
+        node.FindTags(search.issuer, {begin, begin + static_cast<ptrdiff_t>(count)}, freshness);
+    // Records that were often corrected do not fit into one answer.
+    if (absl::IsOutOfRange(matches.status()) && count > 1) {
+      count /= 2;
+      continue;
+    }
+    RETURN_IF_ERROR(matches.status());
+    if (!matches->empty()) RETURN_IF_ERROR(FollowMembers(node, trust).status());
+    for (const api::TagMatch& match : *matches) {
+      if (match.tag >= count)
+        return absl::DataLossError("the node's answer names a tag that was not asked for");
+      ASSIGN_OR_RETURN(auto record, ReadTagMatch(match, tags[first + match.tag], search.issuer,
+                                                 search.record_type, trust, search.limits));
+      if (record) found[first + match.tag].push_back(*std::move(record));
+    }
+    first += count;
+  }
+  return found;
+}
+
+absl::Status CheckFinder(const std::string& node, const std::string& agency,
+                         const ledger::Registry& registry) {
+  const auto finder = registry.FindNodeByName(node);  // none: the own agency's mirror
+  if (!finder || finder->agency->id == agency) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      fmt::format("this client asks {}, so {} could learn for whom you ask. Your agency needs a node or "
+                  "a mirror of its own (docs/operating.md)",
+                  node, finder->agency->id));
 }
 
 }  // namespace symbolon

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "api/client.h"
 #include "identity/verify_presentation.h"
@@ -14,10 +15,25 @@ namespace symbolon {
 
 // The record that the match proves, with its status and without attributes. Nothing if it is one of another issuer or type:
 // anybody can put somebody else's tag on records of their own. DataLoss when the match proves nothing.
-absl::StatusOr<std::optional<identity::PresentationResult>> ReadTagMatch(const api::TagMatch& match,
-                                                                         const ledger::LookupTag& tag,
-                                                                         const std::string& issuer,
-                                                                         uint16_t record_type,
-                                                                         const ledger::Trust& trust);
+absl::StatusOr<std::optional<identity::PresentationResult>> ReadTagMatch(
+    const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
+    const ledger::Trust& trust, const identity::VerifyOptions& limits = {});
+
+struct TagSearch {
+  std::string issuer;
+  uint16_t record_type = 0;
+  bool linearizable = false;
+  identity::VerifyOptions limits = {};
+};
+// For each of at most api::kMaxLookups tags, the records that the node proves for it. `trust` follows the members to those who
+// have signed the proofs.
+absl::StatusOr<std::vector<std::vector<identity::PresentationResult>>> FindTagged(
+    api::Client& node, const TagSearch& search, const std::vector<ledger::LookupTag>& tags,
+    ledger::Trust& trust);
+
+// FailedPrecondition unless the node with this name may look for the tags of this agency's questions. Issuers know whose they
+// are, and another agency could tell them.
+absl::Status CheckFinder(const std::string& node, const std::string& agency,
+                         const ledger::Registry& registry);
 
 }  // namespace symbolon

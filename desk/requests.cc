@@ -42,6 +42,7 @@ const std::vector<Command>& Commands() {
        {{"offline", kFlag},
         {"or-offline", Takes::kTrust},
         {"lines", kFlag},
+        {"purpose"},
         {"linearizable", kFlag},
         {"chip", kFile},
         {"sod", kFile},

@@ -121,16 +121,22 @@ Answer PresentationResult::answer() const {
     case Verdict::kHeadFromFuture:
     case Verdict::kTooOld:
     case Verdict::kIssuerSuspended:
+    case Verdict::kPassportExpired:
       return Answer::kStatusUnknown;
     case Verdict::kVotersUnknown:
     case Verdict::kTrustOutdated:
     case Verdict::kRulesUnknown:
     case Verdict::kUnknownRecordType:  // of a newer program, perhaps
+    case Verdict::kNumberOnly:
+    case Verdict::kNotRegistered:
+    case Verdict::kStateNoMember:
+    case Verdict::kOfficeNotAsked:
     case Verdict::kNeedsNode:
     case Verdict::kSignerDistrusted:
     case Verdict::kChipNotChecked:
       return Answer::kNotChecked;
     case Verdict::kMalformedPresentation:
+    case Verdict::kBadZone:
       return Answer::kUnreadable;
     default:
       return Answer::kNotVerified;

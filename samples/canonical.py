@@ -306,9 +306,21 @@ PROFILES = {
                 'father_family_name_latin', 'father_given_name_latin'),
     'document': ('issuing_country', 'document_number'),
     'personal_number': ('issuing_country', 'personal_number'),
-    'heard': ('heard_name', 'birth_date!', 'sex', 'birth_subdivision')}
+    'heard': ('heard_name', 'birth_date!', 'sex', 'birth_subdivision'),
+    'zone': ('mrz',),
+    'one_family_name': ('family_names', 'given_name_latin', 'birth_date!', 'sex')}
 MAY_BE_EMPTY = {'given_name_latin', 'first_given', 'mother_given_name_latin', 'father_family_name_latin',
                 'father_given_name_latin'}
+PARTICLES = set('AL BEN BIN BINT BINTI DA DAS DE DEL DELA DELLA DELOS DEN DER DI DO DOS DU E EL I IBN LA LAS LOS SAN '
+                'SANTA VAN VON Y'.split())
+
+
+def family_names(family, given):
+    """The values of family_names that an issuer publishes. The last one is the whole name."""
+    *front, last = family.split('<') if given else [family]
+    parts = [p for p in front if p not in PARTICLES] + [last]
+    marked = [p + '<*' for p in dict.fromkeys((parts[0], last))] if len(parts) > 1 else []
+    return marked + ['<'.join(parts)]
 
 
 def lookup_fields(profile, record):
@@ -318,6 +330,7 @@ def lookup_fields(profile, record):
     r['first_given'] = r.get('given_name_latin', '').split('<')[0]
     r['name_set'] = '<'.join(sorted((r.get('family_name_latin', '') + '<' + r.get('given_name_latin', '')).split('<'))
                              ).strip('<')
+    r['family_names'] = family_names(r.get('family_name_latin', ''), r.get('given_name_latin', ''))[-1]
     r['heard_name'] = heard_name.variants(r.get('family_name_latin', ''), r.get('given_name_latin', ''))[0]
     if r.get('birth_date', 'X')[:4].isdigit():
         r['birth_year'] = r['birth_date'][:4]

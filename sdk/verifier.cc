@@ -110,6 +110,7 @@ Verifier::Verifier(VerifierOptions options) {
   limits.max_trust_age_ms = AgeMs(options.max_trust_age, limits.max_trust_age_ms);
   limits.signatures = options.signatures;
   state_->options.linearizable = options.linearizable;
+  if (!options.purpose.empty()) state_->options.purpose = options.purpose;
 }
 
 Verifier::Verifier(Verifier&&) noexcept = default;

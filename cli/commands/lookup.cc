@@ -91,6 +91,11 @@ absl::StatusOr<ExitCode> OnePerson(const Console& console, LookupArguments o, co
   wish.people.push_back(*std::move(person));
   ASSIGN_OR_RETURN(const auto findings, LookUp(profile, wish));
   Print(console, findings[0]);
+  const identity::LookupProfile* const one_name = identity::FindLookupProfile("one_family_name");
+  if (SumUp(findings[0]) == Found::kNobody && std::ranges::count(wish.profiles, one_name) == 0 &&
+      identity::LookupQuestions(*one_name, wish.people[0]).size() > 1) {
+    console.Line("  next: if the person may have two family names, one is enough with --by one_family_name");
+  }
   console.Object(ToJson(findings[0]));
   return ExitCodeOf(SumUp(findings[0]));
 }

@@ -48,6 +48,9 @@ Json ToJson(const office::PublishSummary& s, bool check_only) {
     refusals.push_back({{"line", r.line}, {"column", r.column}, {"reason", r.reason}});
   Json twice = Json::array();
   for (const office::Twice& one : s.twice) twice.push_back({{"line", one.line}});
+  Json unsearchable = Json::array();
+  for (const office::Unsearchable& way : s.unsearchable)
+    unsearchable.push_back({{"by", way.by}, {"missing", way.missing}});
   return {{"ok", s.refused == 0 || !s.refused_file.empty()},
           {"checked_only", check_only},
           {"rows", s.rows},
@@ -61,6 +64,7 @@ Json ToJson(const office::PublishSummary& s, bool check_only) {
           {"refusals", refusals},
           {"sums", sums(s.sums)},
           {"warnings", sums(s.warnings)},
+          {"unsearchable", unsearchable},
           {"twice", twice},
           {"refused_file", s.refused_file},
           {"batches", batches}};
@@ -146,6 +150,7 @@ void PrintWarnings(const Console& console, const office::PublishSummary& s) {
         console.Note(fmt::format("  line {}: {} and {}", one.line, one.record.number, one.other_number));
     }
   }
+  for (const office::Unsearchable& way : s.unsearchable) console.Doubtful(way.Sentence());
   if (s.warnings.empty()) return;
   console.Doubtful("Please look at this. It is allowed, but often a mistake:");
   PrintSums(console, s.warnings);
@@ -236,13 +241,21 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
   return office::Publish(*office.registrar, *office.vault, o.publish);
 }
 
+// As far as this machine knows them. A check needs neither a network nor a profile.
+ledger::LookupRules KnownLookupRules(const std::string& profile_file) {
+  const absl::StatusOr<ClientProfile> profile = LoadProfile(profile_file);
+  const absl::StatusOr<ledger::Trust> trust = profile.ok() ? LoadTrust(*profile) : profile.status();
+  return trust.ok() ? office::LookupRulesOf(*trust, profile->agency) : ledger::LookupRules();
+}
+
 // With --correct, also compares with what was published before, if anything was.
 absl::StatusOr<office::PublishSummary> Check(const Console& console, const PublishArguments& o) {
-  if (!o.publish.correct) return office::CheckFile(o.publish, nullptr);
+  const ledger::LookupRules lookups = KnownLookupRules(o.office.profile);
+  if (!o.publish.correct) return office::CheckFile(o.publish, nullptr, lookups);
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile, Remark));
-  if (!files::FileExists(profile.vault_file)) return office::CheckFile(o.publish, nullptr);
+  if (!files::FileExists(profile.vault_file)) return office::CheckFile(o.publish, nullptr, lookups);
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
-  return office::CheckFile(o.publish, office.vault.get());
+  return office::CheckFile(o.publish, office.vault.get(), lookups);
 }
 
 absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {

@@ -10,6 +10,7 @@
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
 #include "cli/post_policy.h"
+#include "cli/verify_passport.h"
 #include "client/files.h"
 #include "client/offline/sync.h"
 #include "client/patience.h"
@@ -37,6 +38,7 @@ struct VerifyArguments {
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
   size_t signatures = 0;
   ChipFiles chip;
+  std::string purpose = passports::kDefaultPurpose;
 };
 
 std::string NextStep(const identity::PresentationResult& result, bool offline) {
@@ -49,6 +51,9 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
     return "this does not show a forgery: inspect the passport itself, and get the state's current "
            "certificates";
   }
+  if (result.reason == ledger::Verdict::kBadZone) return "read the zone again, with all its lines";
+  if (result.reason >= ledger::Verdict::kNumberOnly && result.reason < ledger::Verdict::kBadZone)
+    return "";  // PrintPassport says it
   const bool doubtful = result.answer() == identity::Answer::kStatusUnknown;
   if (result.reason == ledger::Verdict::kNeedsNode || result.reason == ledger::Verdict::kSignerDistrusted) {
     return "ask online, or ask the holder for a newly printed paper";
@@ -71,11 +76,13 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
       .limits = {0, o.policy.max_age_seconds * kMsPerSecond, o.max_trust_age_days * kMsPerDay, o.signatures},
       .linearizable = o.linearizable,
       .chip = o.chip,
-      .distrusted = o.policy.distrusted};
+      .distrusted = o.policy.distrusted,
+      .purpose = o.purpose};
   ASSIGN_OR_RETURN(const CheckedPaper paper,
                    text.ok() ? checker.Check(*text, options) : UnreadablePaper(text.status()));
   const identity::PresentationResult& result = paper.result;
-  Print(console, result);
+  paper.zone&& paper.passport ? PrintPassport(console, result, *paper.zone, *paper.passport)
+                              : Print(console, result);
   if (paper.chip) {
     for (const std::string& line : paper.chip->lines) console.Line(line);
   }
@@ -96,9 +103,12 @@ absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArgument
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(o.presentation, kMaxListBytes));
   std::istringstream in(text);
   std::vector<std::string> codes;
+  passports::ZoneJoiner joiner;
   for (std::string line; std::getline(in, line);) {
-    if (line.find_first_not_of(" \t\r") != std::string::npos) codes.push_back(std::move(line));
+    if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
+    for (std::string& code : joiner.Add(std::move(line))) codes.push_back(std::move(code));
   }
+  for (std::string& code : joiner.Finish()) codes.push_back(std::move(code));
   if (codes.empty()) return absl::InvalidArgumentError(o.presentation + ": has no codes");
   Progress progress(console, "checking", codes.size());
   ExitCode worst = kOk;
@@ -116,7 +126,7 @@ std::optional<std::string> NextScan() {
   int c;
   constexpr int kEndOfInput = 4;  // Ctrl-D, from a terminal that does not interpret it
   while ((c = std::getchar()) != EOF && c != kEndOfInput) {
-    if (c == '\n' && !line.empty()) return line;
+    if ((c == '\n' || c == '\r') && !line.empty()) return line;
     if (c != '\n' && c != '\r' && line.size() <= identity::kMaxPresentationText)
       line.push_back(static_cast<char>(c));
   }
@@ -158,23 +168,28 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
   }
   if (o.lines) return CheckLines(console, o, checker);
   if (o.presentation != "-") return CheckOne(console, o, checker, ReadShownFile(o.presentation));
-  // A scanner types one line for each person.
+  // A scanner types one line for each person, and a passport reader two or three.
   const HiddenTyping hidden;
-  if (hidden.is_person()) console.Note("ready: scan a code (Ctrl-D ends)");
+  if (hidden.is_person()) console.Note("ready: scan a code or a passport (Ctrl-D ends)");
   std::optional<ExitCode> worst;
   using Clock = std::chrono::steady_clock;
   Clock::time_point refreshed = Clock::now();
-  while (const std::optional<std::string> line = NextScan()) {
+  passports::ZoneJoiner joiner;
+  for (bool more = true; more;) {
+    std::optional<std::string> line = NextScan();
+    more = line.has_value();
     // A sync may have brought a newer snapshot.
     if ((o.offline || o.policy.by_snapshot) && Clock::now() >= refreshed + kScansShareTrust) {
       checker.Refresh().IgnoreError();  // the check tries again
       refreshed = Clock::now();
     }
-    const auto checked = CheckOne(console, o, checker, *line);
-    if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
-    const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
-    if (!worst || code != kOk) worst = code;
-    console.Line("");
+    for (const std::string& text : line ? joiner.Add(*std::move(line)) : joiner.Finish()) {
+      const auto checked = CheckOne(console, o, checker, text);
+      if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
+      const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
+      if (!worst || code != kOk) worst = code;
+      console.Line("");
+    }
   }
   if (worst || hidden.is_person()) return worst.value_or(kOk);
   return CheckOne(
@@ -186,13 +201,18 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
 
 void AddVerify(CLI::App& app, Context& context) {
   auto o = std::make_shared<VerifyArguments>();
-  CLI::App* verify =
-      app.add_subcommand("verify", "Verify a presentation, an SD-JWT credential or a VDS-NC seal");
+  CLI::App* verify = app.add_subcommand("verify",
+                                        "Verify a presentation, an SD-JWT credential, a VDS-NC seal or the "
+                                        "machine-readable zone of a passport");
   verify
       ->add_option("PRESENTATION", o->presentation,
                    "File to verify, or - to read one after another from standard input (a scanner)")
       ->required();
   verify->add_flag("--lines", o->lines, "The file has many presentations, one on each line");
+  verify
+      ->add_option("--purpose", o->purpose,
+                   "Purpose of the query about a passport, as the issuer's quotas name it")
+      ->capture_default_str();
   auto* profile =
       verify->add_option("--profile", o->profile, "Verifier's client profile")->capture_default_str();
   auto* offline = verify->add_flag("--offline", o->offline, "Verify offline, against the trust bundle");

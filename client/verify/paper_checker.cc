@@ -32,6 +32,8 @@ CheckedPaper UnreadablePaper(const absl::Status& why) {
 Json PaperJson(const CheckedPaper& paper) {
   Json json = VerdictJson(paper.result);
   if (paper.chip) json["chip"] = paper.chip->json;
+  if (paper.passport) json["passport"] = passports::FindingJson(*paper.passport);
+  if (paper.zone) json["passport"]["zone"] = passports::ZoneJson(*paper.zone);
   if (paper.issuer_has_left) json["issuer_has_left"] = true;
   if (paper.fell_back) json["offline"] = true;
   if (paper.by_snapshot) json["by_snapshot"] = true;
@@ -144,6 +146,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
   if (!trust_) RETURN_IF_ERROR(Refresh());
+  if (passports::LooksLikeZone(text)) return CheckZone(text, options);
   absl::StatusOr<CheckedPaper> judged = Judge(text, options);
   const auto is_open = [](identity::Answer answer) {
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;

@@ -1,6 +1,6 @@
 #pragma once
-// The one entrance to the verdict on what somebody shows: a presentation, an SD-JWT credential or a VDS-NC seal, with a
-// passport's chip or without.
+// The one entrance to the verdict on what somebody shows: a presentation, an SD-JWT credential, a VDS-NC seal or a
+// machine-readable zone, with a passport's chip or without.
 
 #include <absl/status/statusor.h>
 
@@ -15,6 +15,7 @@
 #include "client/documents/list_cache.h"
 #include "client/observer.h"
 #include "client/offline/known_statuses.h"
+#include "client/passports/passport_checker.h"
 #include "client/verify/chip_report.h"
 
 namespace symbolon {
@@ -41,7 +42,8 @@ struct CheckOptions {
   identity::VerifyOptions limits = {};  // the time is this machine's, whatever is said here
   bool linearizable = false;            // as in VerifyOnline
   ChipFiles chip = {};
-  std::vector<std::string> distrusted = {};  // nodes whose signatures in a code do not count
+  std::vector<std::string> distrusted = {};          // nodes whose signatures in a code do not count
+  std::string purpose = passports::kDefaultPurpose;  // for which a passport's office is asked
 };
 
 struct CheckedPaper {
@@ -50,6 +52,9 @@ struct CheckedPaper {
   bool issuer_has_left = false;  // nobody can revoke the paper any more
   bool fell_back = false;        // no node has answered, so the trust bundle was used
   bool by_snapshot = false;      // the status is the snapshot's
+  // Both are set if the text is a machine-readable zone that can be read.
+  std::optional<passports::Zone> zone = {};
+  std::optional<passports::Finding> passport = {};
 };
 
 // The verdict on what could not even be read as a text.
@@ -74,6 +79,12 @@ class PaperChecker {
   // nothing is known about the paper.
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
 
+  // As PassportChecker's Check and Count. They call Refresh, too.
+  absl::StatusOr<std::vector<passports::Finding>> CheckPassports(const std::vector<passports::Passport>& all,
+                                                                 const passports::AskOptions& options);
+  absl::StatusOr<std::vector<passports::Queries>> CountQueries(const std::vector<passports::Passport>& all,
+                                                               const std::string& purpose);
+
  private:
   struct Connection {
     std::unique_ptr<api::Client> client;
@@ -85,6 +96,7 @@ class PaperChecker {
                                           std::unique_ptr<api::Client> open, const std::string& first_node);
   absl::Status Take(absl::StatusOr<Connection> reached);
   absl::Status RefreshInTime();
+  absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
   absl::Status ReadBundle();
   absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options);
 
@@ -96,6 +108,7 @@ class PaperChecker {
   std::optional<documents::ListCache> lists_;
   std::optional<offline::KnownStatuses> statuses_;    // with a bundle
   std::future<absl::StatusOr<Connection>> reaching_;  // with a link: an attempt that took too long
+  passports::PassportChecker passports_{sources_.profile, note_};
 };
 
 }  // namespace symbolon

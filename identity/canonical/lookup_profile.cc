@@ -1,6 +1,9 @@
 #include "identity/canonical/lookup_profile.h"
 
+#include <algorithm>
+
 #include "base/encoding.h"
+#include "identity/canonical/family_names.h"
 #include "identity/canonical/heard_name.h"
 #include "identity/canonical/latin_name.h"
 
@@ -23,6 +26,8 @@ constexpr std::string_view kParents[] = {"given_name_latin",         "birth_year
 constexpr std::string_view kDocument[] = {"issuing_country", "document_number"};
 constexpr std::string_view kPersonalNumber[] = {"issuing_country", "personal_number"};
 constexpr std::string_view kHeard[] = {"heard_name", "birth_date!", "sex", "birth_subdivision"};
+constexpr std::string_view kZone[] = {"mrz"};
+constexpr std::string_view kOneFamilyName[] = {"family_names", "given_name_latin", "birth_date!", "sex"};
 
 constexpr LookupProfile kProfiles[] = {
     {1, "strict", kStrict, true},
@@ -34,6 +39,8 @@ constexpr LookupProfile kProfiles[] = {
     {7, "document", kDocument, true},
     {8, "personal_number", kPersonalNumber, false},
     {9, "heard", kHeard, true},
+    {10, "zone", kZone, true},
+    {11, "one_family_name", kOneFamilyName, true},
 };
 
 // A person with a single name has no given name, and the father may be unknown. All other fields are needed.
@@ -52,6 +59,10 @@ Bytes Field(std::string_view name, const AttributeSource& attributes) {
     const ByteView given = attributes("given_name_latin");
     return name == "name_set" ? SortedName(NameComponents(family, given)) : HeardName(family, given);
   }
+  if (name == "family_names") {
+    const ByteView family = attributes("family_name_latin");
+    return FamilyNames(family, attributes("given_name_latin"));
+  }
   if (name == "birth_year") {
     const ByteView year = attributes("birth_date").substr(0, 4);
     return year.find('X') == ByteView::npos ? Bytes(year) : Bytes();
@@ -62,6 +73,22 @@ Bytes Field(std::string_view name, const AttributeSource& attributes) {
     return Bytes(country.empty() ? attributes("issuing_state") : country);
   }
   return Bytes(attributes(name));
+}
+
+// An input for each form of the person's name. The first field is the one that has several.
+using NameForms = std::vector<Bytes> (*)(ByteView family_latin, ByteView given_latin);
+std::vector<Bytes> InputsOfForms(const LookupProfile& profile, const AttributeSource& attributes,
+                                 NameForms forms) {
+  std::vector<Bytes> inputs;
+  std::optional<std::vector<Bytes>> fields = LookupFields(profile, attributes);
+  if (!fields) return inputs;
+  for (Bytes& form : forms == nullptr
+                         ? std::vector{fields->front()}
+                         : forms(attributes("family_name_latin"), attributes("given_name_latin"))) {
+    fields->front() = std::move(form);
+    inputs.push_back(LookupInput(profile, *fields));
+  }
+  return inputs;
 }
 
 }  // namespace
@@ -106,25 +133,30 @@ Bytes LookupInput(const LookupProfile& profile, const std::vector<Bytes>& fields
 }
 
 std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& record) {
-  std::vector<Bytes> inputs;
+  std::vector<std::vector<Bytes>> by_person;
   for (const std::string prefix : {"", "party_1_", "party_2_"}) {
-    const auto fields =
-        LookupFields(profile, [&](std::string_view name) { return record.Get(prefix + std::string(name)); });
-    if (fields) inputs.push_back(LookupInput(profile, *fields));
+    by_person.push_back(InputsOfForms(
+        profile, [&](std::string_view name) { return record.Get(prefix + std::string(name)); },
+        profile.fields[0] == "family_names" ? PublishedFamilyNames : nullptr));
+  }
+  // In turns, because an issuer publishes only the first few.
+  size_t most = 0;
+  for (const std::vector<Bytes>& forms : by_person) most = std::max(most, forms.size());
+  std::vector<Bytes> inputs;
+  for (size_t turn = 0; turn < most; ++turn) {
+    for (std::vector<Bytes>& forms : by_person) {
+      if (turn < forms.size()) inputs.push_back(std::move(forms[turn]));
+    }
   }
   return inputs;
 }
 
 std::vector<Bytes> LookupQuestions(const LookupProfile& profile, const Record& person) {
-  if (profile.fields[0] != "heard_name") return LookupInputs(profile, person);
-  auto fields = LookupFields(profile, [&](std::string_view name) { return person.Get(name); });
-  std::vector<Bytes> inputs;
-  if (!fields) return inputs;
-  for (Bytes& heard : HeardNameVariants(person.Get("family_name_latin"), person.Get("given_name_latin"))) {
-    fields->front() = std::move(heard);
-    inputs.push_back(LookupInput(profile, *fields));
-  }
-  return inputs;
+  const bool is_heard = profile.fields[0] == "heard_name";
+  if (!is_heard && profile.fields[0] != "family_names") return LookupInputs(profile, person);
+  return InputsOfForms(
+      profile, [&](std::string_view name) { return person.Get(name); },
+      is_heard ? HeardNameVariants : AskedFamilyNames);
 }
 
 }  // namespace symbolon::identity

@@ -16,7 +16,7 @@ namespace symbolon::identity {
 struct LookupProfile {
   uint16_t id;  // in tag lists; never changes
   std::string_view name;
-  // In order. A '!' after birth_date means that the full date is needed. first_given, name_set and
+  // In order. A '!' after birth_date means that the full date is needed. first_given, name_set, family_names and
   // heard_name are computed from the Latin names, and birth_year from birth_date.
   std::span<const std::string_view> fields;
   bool on_by_default;  // a profile that is off needs a named purpose and tight limits
@@ -40,10 +40,11 @@ std::optional<std::vector<Bytes>> LookupFields(const LookupProfile& profile,
 Bytes LookupInput(const LookupProfile& profile, const std::vector<Bytes>& fields);
 
 // All inputs by which `profile` can find `record`: one or none, or for a marriage one for each party.
+// Two family names give three (PublishedFamilyNames).
 std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& record);
 
 // What a desk asks for, one after the other, until somebody is found: the same, and for a name that is heard what
-// the register may have instead (HeardNameVariants). `person` describes one person.
+// the register may have instead (HeardNameVariants, AskedFamilyNames). `person` describes one person.
 std::vector<Bytes> LookupQuestions(const LookupProfile& profile, const Record& person);
 
 }  // namespace symbolon::identity

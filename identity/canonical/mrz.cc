@@ -126,6 +126,32 @@ std::string_view MrzFormatName(ByteView canonical_mrz) {
   return format == nullptr ? std::string_view() : format->name;
 }
 
+MrzFields FieldsOfMrz(ByteView canonical_mrz) {
+  const Lines views = SplitLines(canonical_mrz);
+  const std::vector<std::string> lines(views.begin(), views.end());
+  const std::string &first = lines[0], &second = lines[1];
+  // A long number goes on in the optional data, and has its check digit there.
+  const auto number = [](const std::string& line, size_t at, size_t optional) {
+    std::string all = line.substr(at, 9);
+    const size_t end = line.find('<', optional);
+    if (line[at + 9] == '<' && end > optional)
+      all += line.substr(optional, std::min(end, line.size()) - optional - 1);
+    std::erase(all, '<');
+    return all;
+  };
+  if (lines.size() == 3) {
+    return {first.substr(2, 3),  lines[2], number(first, 5, 15), second.substr(15, 3), second.substr(0, 6),
+            second.substr(8, 6), second[7]};
+  }
+  return {first.substr(2, 3),
+          first.substr(5),
+          number(second, 0, 28),
+          second.substr(10, 3),
+          second.substr(13, 6),
+          second.substr(21, 6),
+          second[20]};
+}
+
 char MrzCheckDigit(ByteView field) {
   constexpr int kWeights[] = {7, 3, 1};
   int sum = 0;

@@ -3,6 +3,8 @@
 // joined by U+000A. They must have a format of ICAO Doc 9303 parts 4-7 and correct check digits (part 3
 // section 4.9).
 
+#include <string>
+
 #include "base/bytes.h"
 #include "identity/canonical/reject.h"
 
@@ -13,6 +15,13 @@ Canonical<Bytes> CanonicalMrz(ByteView value);
 
 // The format of a canonical MRZ, as a token of the slot mrz_format: "td3".
 std::string_view MrzFormatName(ByteView canonical_mrz);
+
+// The fields of a canonical MRZ, as they are printed (Doc 9303 parts 4 to 7, section 4.2). Only the number has no fillers.
+struct MrzFields {
+  std::string state, name, number, nationality, birth, expiry;
+  char sex = '<';
+};
+MrzFields FieldsOfMrz(ByteView canonical_mrz);
 
 // The check digit of a field: the weights 7, 3, 1 apply to the values of 0-9, A-Z (10-35) and '<' (0).
 char MrzCheckDigit(ByteView field);

@@ -135,6 +135,16 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
      "The record is genuine, but the signer of this chip cannot be checked."},
     {Verdict::kChipSignerRevoked, "chip_signer_revoked",
      "The record is genuine, but the state has revoked the signer of this chip."},
+
+    {Verdict::kNumberOnly, "number_only",
+     "A valid record has this number, but nothing confirms the rest of the zone."},
+    {Verdict::kPassportExpired, "passport_expired",
+     "The zone matches a valid record, but the document has expired."},
+    {Verdict::kNotRegistered, "not_registered",
+     "The issuing state has no record of this document. It may not have published it."},
+    {Verdict::kStateNoMember, "state_no_member", "The issuing state is no member of the network."},
+    {Verdict::kOfficeNotAsked, "office_not_asked", "The office of the issuing state could not be asked."},
+    {Verdict::kBadZone, "bad_zone", "This machine-readable zone is incomplete, or was misread."},
 });
 
 const VerdictInfo* Find(Verdict verdict) {

@@ -123,6 +123,14 @@ enum class Verdict : uint16_t {
   kIssuerSuspended = 252,
   kChipNotChecked = 253,
   kChipSignerRevoked = 254,
+
+  // A machine-readable zone.
+  kNumberOnly = 255,
+  kPassportExpired = 256,
+  kNotRegistered = 257,
+  kStateNoMember = 258,
+  kOfficeNotAsked = 259,
+  kBadZone = 260,
 };
 
 struct VerdictInfo {

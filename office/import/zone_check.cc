@@ -12,37 +12,6 @@
 namespace symbolon::office {
 namespace {
 
-// The fields of a zone, as they are printed (Doc 9303 parts 4 to 7, section 4.2).
-struct ZoneFields {
-  std::string state, name, number, nationality, birth, expiry;
-  char sex = '<';
-};
-
-ZoneFields FieldsOfZone(const Bytes& mrz) {
-  const std::vector<std::string> lines = absl::StrSplit(mrz, '\n');
-  const std::string &first = lines[0], &second = lines[1];
-  // A long number goes on in the optional data, and has its check digit there.
-  const auto number = [](const std::string& line, size_t at, size_t optional) {
-    std::string all = line.substr(at, 9);
-    const size_t end = line.find('<', optional);
-    if (line[at + 9] == '<' && end > optional)
-      all += line.substr(optional, std::min(end, line.size()) - optional - 1);
-    std::erase(all, '<');
-    return all;
-  };
-  if (lines.size() == 3) {
-    return {first.substr(2, 3),  lines[2], number(first, 5, 15), second.substr(15, 3), second.substr(0, 6),
-            second.substr(8, 6), second[7]};
-  }
-  return {first.substr(2, 3),
-          first.substr(5),
-          number(second, 0, 28),
-          second.substr(10, 3),
-          second.substr(13, 6),
-          second.substr(21, 6),
-          second[20]};
-}
-
 bool ZoneHasOtherDate(const std::string& zone, ByteView date) {
   for (size_t part = 0; part < 3; ++part) {
     const std::string printed = zone.substr(2 * part, 2);
@@ -101,7 +70,7 @@ Bytes ZoneInLines(ByteView cell) {
 }
 
 Bytes ValueInZone(const Bytes& mrz, std::string_view attribute) {
-  const ZoneFields zone = FieldsOfZone(mrz);
+  const identity::MrzFields zone = identity::FieldsOfMrz(mrz);
   const auto before_filler = [](const Bytes& field) { return field.substr(0, field.find('<')); };
   if (attribute == "mrz_format") return Bytes(identity::MrzFormatName(mrz));
   if (attribute == "document_code") return before_filler(mrz.substr(0, 2));
@@ -114,7 +83,7 @@ ZoneDifferences CompareWithZone(const identity::Record& record) {
   const identity::Slot* const zone_slot = identity::FindSlot(*record.type, "mrz");
   const Bytes mrz = zone_slot == nullptr ? "" : record.values[zone_slot->number].value_or("");
   if (identity::MrzFormatName(mrz).empty()) return {};
-  const ZoneFields zone = FieldsOfZone(mrz);
+  const identity::MrzFields zone = identity::FieldsOfMrz(mrz);
   ZoneDifferences found;
   const auto check = [&](const char* attribute, const auto& differs,
                          std::vector<const identity::Slot*>& list) {

@@ -207,7 +207,9 @@ class Publisher {
   PublishSummary summary_;
 };
 
-void Report(Survey& survey, const Mapping& mapping, PublishSummary& summary) {
+void Report(Survey& survey, const Mapping& mapping, const ledger::LookupRules& lookups,
+            PublishSummary& summary) {
+  if (survey.seen && survey.good > 0) summary.unsearchable = FindUnsearchable(*survey.seen, lookups);
   summary.rows = survey.good;
   summary.refused = survey.bad;
   summary.refusals = std::move(survey.refusals);
@@ -232,7 +234,8 @@ std::string BadRowsFile(const PublishOptions& options) {
 
 }  // namespace
 
-absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* vault) {
+absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* vault,
+                                         const ledger::LookupRules& lookups) {
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
   PublishSummary summary;
   const auto compare = [&](ImportedRow& row) -> absl::StatusOr<std::string> {
@@ -247,7 +250,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     return "";
   };
   ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare));
-  Report(survey, mapping, summary);
+  Report(survey, mapping, lookups, summary);
   return summary;
 }
 
@@ -259,7 +262,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(Survey survey,
                    SurveyFile(options.file, mapping, [&](ImportedRow& row) { return publisher.Check(row); }));
   PublishSummary& summary = publisher.summary();
-  Report(survey, mapping, summary);
+  Report(survey, mapping, LookupRulesOf(registrar.trust(), registrar.profile().agency), summary);
   if (survey.bad > 0) {
     if (!options.skip_bad || survey.unreadable) return std::move(summary);
     summary.refused_file = BadRowsFile(options);

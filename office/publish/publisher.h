@@ -18,6 +18,7 @@
 #include "identity/record.h"
 #include "office/import/importer.h"
 #include "office/publish/registrar.h"
+#include "office/publish/unsearchable.h"
 
 namespace symbolon::office {
 
@@ -97,6 +98,7 @@ struct PublishSummary {
   std::string refused_file;              // with skip_bad, if there were any
   std::string twice_file;                // of a watched folder, if somebody seems to be registered twice
   std::string warnings_file;             // of a watched folder, if there are other warnings
+  std::vector<Unsearchable> unsearchable;
   std::vector<PublishedBatch> batches;
 };
 
@@ -125,7 +127,9 @@ struct PublishOptions {
 };
 
 // Step 2 alone: is every row good? With a vault, also what was published before, and what would be corrected.
-absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* vault);
+// `lookups` are the agency's, as far as they are known.
+absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* vault,
+                                         const ledger::LookupRules& lookups = {});
 
 // With refusals and not skip_bad the summary comes back with refused > 0 and nothing published. Other errors: the file,
 // mapping, vault or key cannot be used; the network cannot be reached in time (run again).

@@ -13,6 +13,7 @@
 #include "office/import/damaged_letters.h"
 #include "office/import/table/spreadsheet_text.h"
 #include "office/publish/file_source.h"
+#include "office/publish/unsearchable.h"
 
 namespace symbolon::office {
 namespace {
@@ -91,6 +92,8 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, ImportedRo
     const char* const reason = is_birth ? kNoBirthDate : kNoFamilyName;
     Note(records, {row.line, field.ReportedColumn(), reason, Why(reason)}, survey.warnings, survey.odd);
   }
+  if (!survey.seen) survey.seen.emplace(*mapping.type);
+  NoteAttributes(*row.record, *survey.seen);
   if (++survey.good <= kMostExamples) survey.examples.push_back({std::move(row.key), *std::move(row.record)});
 }
 

@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,7 @@ struct Survey {
   std::vector<ReasonSum> warnings;       // of all these
   std::vector<BadRow> bad_rows;          // all
   std::vector<NumberedRecord> examples;  // the first good ones
+  std::optional<identity::Record> seen;  // of the good rows, as NoteAttributes gathers it
   // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.
   bool unreadable = false;
   Digest digest{};

@@ -74,6 +74,9 @@ std::string OtherWarnings(const PublishSummary& summary) {
     } else if (sum.reason != identity::ReasonName(identity::RejectCode::kSamePerson))
       text += fmt::format("{}, lines {} ({} in all): {}\n", sum.column, sum.lines, sum.rows, sum.why);
   }
+  for (const Unsearchable& way : summary.unsearchable) {
+    if (way.has_key) text += way.Sentence() + "\n";
+  }
   return text.empty() ? text : "These rows were published, but may have mistakes.\n" + text;
 }
 

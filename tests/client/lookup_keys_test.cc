@@ -28,7 +28,7 @@ class LookupKeysTest : public testing::Test {
 TEST_F(LookupKeysTest, BeginWithTheUsualProfilesAndNobodyMayAsk) {
   const auto rules = Change({});
   ASSERT_TRUE(rules.ok()) << rules.status();
-  EXPECT_THAT(rules->keys, SizeIs(5)) << "strict, no_place, short_name, name_set, heard";
+  EXPECT_THAT(rules->keys, SizeIs(6)) << "strict, no_place, short_name, name_set, heard, one_family_name";
   EXPECT_THAT(rules->budgets, SizeIs(0));
   EXPECT_EQ(*Change({}), *rules) << "the same call changes nothing";
 }
@@ -59,14 +59,14 @@ TEST_F(LookupKeysTest, KeysAreReplacedWithAnOverlap) {
   ASSERT_TRUE(Change({}).ok());
   const LookupRules old = agency_.lookup;
   ASSERT_TRUE(Change({.next_epoch = true}, 2).ok());
-  EXPECT_THAT(agency_.lookup.keys, SizeIs(10));
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(12));
   EXPECT_THAT(std::string(Change({.next_epoch = true}, 3).status().message()), HasSubstr("--end-old"));
   ASSERT_TRUE(Change({.end_old = true}, 2).ok());
-  EXPECT_THAT(agency_.lookup.keys, SizeIs(5));
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(6));
   EXPECT_EQ(agency_.lookup.keys[0].epoch, 2u);
   EXPECT_NE(agency_.lookup.keys[0].key, old.keys[0].key);
   ASSERT_TRUE(Change({.next_epoch = true, .end_old = true}, 4).ok()) << "at once, after a theft";
-  EXPECT_THAT(agency_.lookup.keys, SizeIs(5));
+  EXPECT_THAT(agency_.lookup.keys, SizeIs(6));
   EXPECT_EQ(agency_.lookup.keys[0].epoch, 3u);
 }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 
 const network = startNetwork();
 const permit = (agency, budgets, ...more) =>
@@ -76,6 +76,10 @@ test('a child without papers is found as the officer hears the name', async () =
   await type(page, { ...MOHAMMED, date: ['31', '2', '2018'] });
   await search(page);
   await page.getByRole('alert').getByText('no such date').waitFor();
+
+  await type(page, { given: 'Ayesha Siddika', family: 'Rahman Khan', date: ['5', '8', '2023'], sex: 'Female' });
+  await search(page);
+  await answerOf(page, 'Bangladesh', 'one valid record').getByText('Found by: one of two family names').waitFor();
 });
 
 test('somebody whose birthday nobody knows is found where that is permitted', async () => {
@@ -101,6 +105,50 @@ test('somebody whose birthday nobody knows is found where that is permitted', as
   symbolon('network', 'up', network.net);
   await page.getByRole('button', { name: 'Ask again' }).click();
   await answerOf(page, 'Thailand', 'Found, but not valid').waitFor();
+});
+
+/** The two lines of a Vietnamese passport. */
+function zone(number, name = 'TRAN<<LE<MINH<ANH') {
+  const checked = (field) => field + ([...field].reduce((sum, c, i) => sum + (parseInt(c, 36) || 0) * [7, 3, 1][i % 3], 0) % 10);
+  const [front, born, rest] = [checked(number + '<'), checked('921002'), checked('990210') + checked('<'.repeat(14))];
+  return [`P<VNM${name}`.padEnd(44, '<'), `${front}VNM${born}F${rest}${checked(front + born + rest).at(-1)}`];
+}
+
+test('a reader types passports, with Enter after each line', async () => {
+  permit('VNM-XNC', ['all:travel_document:all:visa:100']);
+  const [header, , row] = readFileSync(join(samples, 'travel_documents_vnm.csv'), 'utf8').split('\n');
+  const table = join(network.folder, 'passports.csv');
+  // It expires in 2099.
+  writeFileSync(table, [header, [...zone('X9014002'), ...row.replace('10/02/2033', '10/02/2099').split(',').slice(2)].join(',')].join('\n'));
+  const registrar = network.profile('VNM-XNC', 'registrar');
+  symbolon('publish', table, '--mapping', join(samples, 'travel_documents_vnm.mapping.toml'), '--profile', registrar);
+  const page = await open((await startDesk(network.profile('PHL-PSA', 'verifier'))).address);
+  const verdict = (colour) => page.locator(`.result.${colour} .verdict`).innerText();
+  const read = (lines) => page.keyboard.type(lines.join('\n') + '\n');
+
+  await read(zone('X9014002'));
+  assert.match(await verdict('not_checked'), /Could not ask[^]*not permitted/);
+  await page.getByRole('button', { name: 'Ask for the purpose “Visa”' }).click();
+  assert.match(await verdict('verified'), /Valid[^]*Passport · Vietnam[^]*does not prove who holds it/);
+  await page.getByText('LE MINH ANH').waitFor();
+  await checkAccess(page);
+
+  // The last person's green is gone with the next one's first line.
+  const [first, second] = zone('X9014002', 'TRAN<<OTHER');
+  await read([first]);
+  await page.getByText('Line 1 was read').waitFor();
+  assert.equal(await page.locator('.result').count(), 0);
+  await read([second]);
+  assert.match(await verdict('not_checked'), /Only the number matches/);
+  await page.getByText('As read, and not confirmed').waitFor();
+  await read([first, second.replace('921002', '921003')]);
+  assert.match(await verdict('unreadable'), /check digit/);
+  await read(['I<UTOD231458907<<<<<<<<<<<<<<<', '7408122F1204159UTO<<<<<<<<<<<6', 'ERIKSSON<<ANNA<MARIA<<<<<<<<<<']);
+  assert.match(await verdict('not_checked'), /The state is no member[^]*Card[^]*Its last day was 15 April 2012/);
+
+  symbolon('records', 'revoke', 'X9014002', '--yes', '--profile', registrar);
+  await read(zone('X9014002'));
+  assert.match(await verdict('not_verified'), /Revoked/);
 });
 
 test('the desk that asked most stands out, and nobody can remove that', async () => {

@@ -4,6 +4,7 @@
 #include "identity/canonical/heard_name.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -12,6 +13,8 @@
 #include <set>
 #include <sstream>
 #include <unordered_map>
+
+#include "identity/canonical/family_names.h"
 
 namespace symbolon::identity {
 namespace {
@@ -103,6 +106,9 @@ class People {
   struct Person {
     Bytes registered, written;  // by two offices
     std::string sex_and_place;
+    // The same names again: those in the register, and those at the desk.
+    std::vector<Bytes> family[2] = {};
+    Bytes given[2] = {};
   };
 
   Person Next() {
@@ -115,6 +121,14 @@ class People {
       const std::vector<Bytes> name = Draw(kind.empty() || kind.ends_with('_') ? kind + sex : kind);
       person.registered += (person.registered.empty() ? "" : "<") + name[registrar];
       person.written += (person.written.empty() ? "" : "<") + name[desk];
+      for (const int side : {0, 1}) {
+        const Bytes& spelling = name[side == 0 ? registrar : desk];
+        if (kind == "family") {
+          person.family[side].push_back(spelling);
+        } else {
+          person.given[side] += (person.given[side].empty() ? "" : "<") + spelling;
+        }
+      }
     }
     return person;
   }
@@ -170,6 +184,44 @@ TEST(HeardName, FindsAStrangerInFewerThanOneOf10000Lookups) {
   }
   fmt::print("together   {:.2f}\n", 1e4 * strangers);
   EXPECT_LT(strangers, 1e-4);
+}
+
+// The same ledger, asked by one_family_name, which needs no place. Either the register or the desk has only one of two names.
+TEST(HeardName, OneFamilyNameFindsNoMoreStrangers) {
+  constexpr int kRegistered = 20'000, kLookups = 5'000, kDays = 80 * 365;
+  const auto names = ReadNames();
+  for (const int short_side : {0, 1}) {
+    double strangers = 0;
+    for (const Language& language : kLanguages) {
+      People people(language, names.at(language.name));
+      const auto next = [&](int side, int turn) {
+        People::Person person = people.Next();
+        std::vector<Bytes>& family = person.family[side];
+        if (side == short_side && family.size() == 2) family.erase(family.begin() + turn % 2);
+        const Bytes given = family.empty() ? "" : person.given[side];
+        const Bytes whole = family.empty() ? person.given[side] : fmt::format("{}", fmt::join(family, "<"));
+        std::vector<Bytes> values =
+            side == 0 ? PublishedFamilyNames(whole, given) : AskedFamilyNames(whole, given);
+        for (Bytes& value : values) value += fmt::format(" {} {}", given, person.sex_and_place[0]);
+        return values;
+      };
+      std::unordered_map<Bytes, int> ledger;
+      for (int i = 0; i < kRegistered; ++i) {
+        for (const Bytes& published : next(0, i)) ++ledger[published];
+      }
+      int found = 0;
+      for (int i = 0; i < kLookups; ++i) {
+        for (const Bytes& asked : next(1, i)) found += ledger[asked];
+      }
+      const double in_own_ledger = 1e6 / kRegistered * found / kLookups / kDays;
+      fmt::print("{:<10} {:.2f} strangers in 10,000 look-ups if all speak it\n", language.name,
+                 1e4 * in_own_ledger);
+      strangers += in_own_ledger / std::size(kLanguages) / std::size(kLanguages);
+    }
+    fmt::print("together   {:.2f}, with one name {}\n", 1e4 * strangers,
+               short_side == 0 ? "in the register" : "at the desk");
+    EXPECT_LT(strangers, 0.35e-4) << "docs/records.md says 0.3 of 10,000";
+  }
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 
 #include "base/text_encoding.h"
@@ -26,7 +27,8 @@ const Attributes kAyesha = {{"family_name_latin", "RAHMAN"}, {"given_name_latin"
 TEST(LookupProfile, IdsAreFixed) {
   const std::pair<const char*, int> ids[] = {{"strict", 1},   {"no_place", 2},        {"short_name", 3},
                                              {"name_set", 4}, {"birth_year_only", 5}, {"parents", 6},
-                                             {"document", 7}, {"personal_number", 8}, {"heard", 9}};
+                                             {"document", 7}, {"personal_number", 8}, {"heard", 9},
+                                             {"zone", 10},    {"one_family_name", 11}};
   for (const auto& [name, id] : ids) {
     EXPECT_EQ(FindLookupProfile(name)->id, id);
     EXPECT_EQ(FindLookupProfile(static_cast<uint16_t>(id))->name, name);
@@ -110,6 +112,67 @@ TEST(LookupProfile, EachPartyOfAMarriageCanBeFound) {
             (std::vector<Bytes>{LookupInput(profile, {"JAIDEE", "SOMCHAI", "1990-01-02", "M"}),
                                 LookupInput(profile, {"MALI", "", "1991-03-04", "F"})}));
   EXPECT_TRUE(LookupInputs(*FindLookupProfile("strict"), marriage).empty());
+}
+
+Record Called(const char* family, const char* given = "LUCIA") {
+  Record person =
+      RecordWith("birth", {{"family_name_latin", family}, {"birth_date", "2019-03-04"}, {"sex", "F"}});
+  if (*given != '\0') person.values[3] = given;
+  return person;
+}
+
+bool FindsByOneName(const Record& said, const std::vector<Bytes>& published) {
+  const std::vector<Bytes> asked = LookupQuestions(*FindLookupProfile("one_family_name"), said);
+  EXPECT_LE(asked.size(), 3u);
+  return std::ranges::find_first_of(asked, published) != asked.end();
+}
+
+TEST(LookupProfile, OneOfTwoFamilyNamesIsEnoughInBothDirections) {
+  const struct {
+    const char *one, *other;
+    bool is_found;
+  } cases[] = {{"PENA<GARCIA", "PENA<GARCIA", true},
+               {"PENA<GARCIA", "PENA", true},
+               {"PENA<GARCIA", "GARCIA", true},
+               {"PENA", "PENA", true},
+               {"PENA<DE<LA<CRUZ", "DELA<CRUZ", true},
+               {"DE<LEON<Y<PENA", "DE<LEON", true},
+               {"ROY<DAS", "DAS", true},
+               {"LE<NGUYEN", "LE", true},
+               {"PENA<GARCIA", "PENA<LOPEZ", false},
+               {"PENA<GARCIA", "GARCIA<PENA", false},
+               {"PENA<DE<LA<CRUZ", "DE", false},
+               {"PENA", "GARCIA", false}};
+  const LookupProfile& by = *FindLookupProfile("one_family_name");
+  for (const auto& c : cases) {
+    EXPECT_EQ(FindsByOneName(Called(c.one), LookupInputs(by, Called(c.other))), c.is_found)
+        << c.one << " " << c.other;
+    EXPECT_EQ(FindsByOneName(Called(c.other), LookupInputs(by, Called(c.one))), c.is_found)
+        << c.other << " " << c.one;
+  }
+  EXPECT_FALSE(FindsByOneName(Called("PENA", "MARIA"), LookupInputs(by, Called("PENA<GARCIA"))));
+  EXPECT_FALSE(FindsByOneName(Called("AUNG", ""), LookupInputs(by, Called("AUNG<MIN", ""))))
+      << "a mononym is one name";
+  const auto input = [&](const char* family) {
+    return LookupInput(by, {family, "LUCIA", "2019-03-04", "F"});
+  };
+  EXPECT_EQ(LookupInputs(by, Called("PENA<DE<LA<CRUZ")),
+            (std::vector{input("PENA<*"), input("CRUZ<*"), input("PENA<CRUZ")}));
+}
+
+TEST(LookupProfile, TheFourTagsOfAMarriageHaveAllFamilyNames) {
+  const Record marriage = RecordWith("marriage", {{"party_1_family_name_latin", "PENA<CRUZ"},
+                                                  {"party_1_given_name_latin", "LUCIA"},
+                                                  {"party_1_birth_date", "2019-03-04"},
+                                                  {"party_1_sex", "F"},
+                                                  {"party_2_family_name_latin", "RUIZ<SOTO"},
+                                                  {"party_2_given_name_latin", "ANA"},
+                                                  {"party_2_birth_date", "2019-03-04"},
+                                                  {"party_2_sex", "F"}});
+  std::vector<Bytes> published = LookupInputs(*FindLookupProfile("one_family_name"), marriage);
+  published.resize(4);
+  for (const Record& said : {Called("PENA"), Called("CRUZ"), Called("RUIZ", "ANA"), Called("SOTO", "ANA")})
+    EXPECT_TRUE(FindsByOneName(said, published)) << said.Get("family_name_latin");
 }
 
 // They would let an asker test what somebody is.

@@ -1,12 +1,13 @@
 """Stories about people who have no documents with them, with five agencies and nothing but the command line."""
 import csv
+import datetime
 import os
 import shutil
 import signal
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, SAMPLES, Network, start, symbolon, wait_until, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, Result, start, symbolon, wait_until, write_births
 
 SAMPLE_OF = {'THA-DOPA': 'births_tha', 'BGD-ORG': 'births_bgd', 'PHL-PSA': 'identity_documents_phl', 'VNM-XNC': 'travel_documents_vnm',
         'UNHCR-REG': 'protection_status_unhcr'}
@@ -28,6 +29,27 @@ def look(net, who, issuer, kind, by, *said):
 def records_of(found):
     """{attestation number: status} of all that was found."""
     return {r['attestation_number']: r['status']['value'] for issuer in found.json['issuers'] for r in issuer['records']}
+
+
+def zone(number, name='DOE<<JANE', state='VNM', days=400):
+    """The two lines of a passport that expires in so many days."""
+    def checked(field):
+        return field + str(sum(int(c.replace('<', '0'), 36) * (7, 3, 1)[i % 3] for i, c in enumerate(field)) % 10)
+    expiry = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days)
+    number, born, rest = checked(number.ljust(9, '<')), checked('800102'), checked(f'{expiry:%y%m%d}') + checked('<' * 14)
+    return f'P<{state}{name}'.ljust(44, '<') + f'\n{number}{state}{born}F{rest}{checked(number + born + rest)[-1]}'
+
+
+PASSPORT_MAPPING = """version = 1
+record_type = "travel_document"
+record_version = 1
+[fields]
+mrz = { column = "zone" }
+family_name = { const = "Doe" }
+family_name_latin = { const = "Doe" }
+sex = { const = "F" }
+expiry_date = { column = "expiry", format = "MRZ" }
+""" + ''.join(f'{name} = {{ from = "mrz" }}\n' for name in ('mrz_format', 'document_code', 'issuing_state', 'document_number'))
 
 
 class Lookup(unittest.TestCase):
@@ -145,6 +167,72 @@ class Lookup(unittest.TestCase):
         offline = symbolon('verify', shown, '--offline', '--trust', trust)
         self.assertEqual((offline.json['answer'], offline.json['status']['value']), ('verified', 'valid'), offline.out)
         self.assertEqual(symbolon('verify', shown, '--offline', '--trust', trust, '--max-age', 0).json['reason'], 'too_old')
+
+    def test_passports_at_a_border(self):
+        net, verifier = self.net, self.net.profile('THA-DOPA', 'verifier')
+        table, mapping, shown = (net.folder / name for name in ('zones.csv', 'zones.toml', 'zones.txt'))
+        mapping.write_text(PASSPORT_MAPPING)
+
+        def publish(*zones):
+            table.write_text('zone,expiry\n' + ''.join(f'{z.replace(chr(10), " ")},{z[66:72]}\n' for z in zones))
+            done = net.publish('VNM-XNC', table, mapping, '--correct', '--yes')
+            self.assertEqual(done.code, 0, done.out)
+
+        def check(text, *more):
+            shown.write_text(text)
+            said = symbolon('verify', shown, '--linearizable', '--profile', verifier, *more)
+            return said.code, said.json['passport']['outcome'], said.json['passport']['why']
+
+        # The office has published before there was a key for zones.
+        permit(net, 'VNM-XNC', '--remove', 'travel_document:zone')
+        good, stolen, expired, mistyped, thai = zone('B1'), zone('B2'), zone('B3', days=-2), zone('B4', 'DOE<<JANA'), zone('B5', state='THA')
+        publish(good, stolen, expired, mistyped, thai)
+        self.assertEqual(check(good), (3, 'not_asked', 'not_permitted'))
+        self.assertEqual(check(good, '--purpose', 'registration'), (3, 'number_only', 'no_key'))
+        permit(net, 'VNM-XNC', '--add', 'travel_document:zone', '--budget', 'all:travel_document:all:border:11')
+        self.assertEqual(check(good), (3, 'number_only', 'zone_differs'))
+        net.records('VNM-XNC', 'tag')
+        self.assertEqual(check(good), (0, 'valid', ''))
+        self.assertEqual(check(expired), (4, 'expired', ''))
+        publish(zone('B4'))
+        net.records('VNM-XNC', 'reissue', 'B1', '--yes')
+        net.records('VNM-XNC', 'revoke', 'B2', '--yes')
+        self.assertEqual(check(stolen), (1, 'revoked', ''))
+        self.assertEqual(check(mistyped), (3, 'number_only', 'zone_revoked'))
+        self.assertEqual(check(thai), (3, 'not_asked', 'no_office'), 'Viet Nam does not speak for Thailand')
+
+        # A reader types line after line, and loses one.
+        typed = '\n'.join([good, good[:44], zone('B4'), zone('B9'), zone('C01X00T47', state='D<<'), ''])
+        reasons = ['accepted', 'bad_zone', 'accepted', 'not_registered', 'state_no_member']
+        read = subprocess.run([BIN / 'symbolon', '--json', 'verify', '-', '--profile', verifier], input=typed.replace('\n', '\r').encode(),
+                              capture_output=True, check=False)
+        self.assertEqual([o['reason'] for o in Result(read.returncode, read.stdout.decode(), '').objects], reasons)
+        shown.write_text(typed)
+        self.assertEqual([o['reason'] for o in symbolon('verify', shown, '--lines', '--profile', verifier).objects], reasons)
+        self.assertEqual(check(good), (3, 'number_only', 'budget_used_up'))
+        asked = {r['look_up']: r['asked'] for r in self.journal('VNM-XNC').json['rows'] if r['purpose'] == 'border'}
+        self.assertEqual(asked, {'travel_document:zone': 11, 'travel_document:document': 6})
+
+        foreign = verifier.with_name('foreign.toml')
+        foreign.write_text('node = "VNM-XNC-1"\n' + verifier.read_text())
+        self.assertEqual(symbolon('verify', shown, '--profile', foreign).json['passport']['why'], 'no_own_node')
+        offline = symbolon('verify', shown, '--offline', '--trust', net.path / 'trust.json')
+        self.assertEqual((offline.code, offline.json['passport']['why']), (3, 'offline'), offline.out)
+
+    def test_one_of_two_family_names_is_enough_and_publishing_warns_of_a_missing_province(self):
+        table, mapping = write_births(self.net.folder, 2, first=7000)
+        rows = table.read_text().replace('Family,Given', 'Peña de la Cruz,Lucía', 1).replace('Family,Given', 'Soto,Ana', 1)
+        table.write_text(rows)
+        born = [row.split(',')[5] for row in rows.splitlines()[1:]]
+        done = self.net.publish('THA-DOPA', table, mapping)
+        self.assertEqual({way['by']: way['missing'] for way in done.json['unsearchable'] if way['by'] != 'birth_year_only'},
+                         {'strict': ['birth_subdivision'], 'heard': ['birth_subdivision'], 'short_name': ['birth_country']}, done.out)
+        for family, given, day, found in (('Peña', 'Lucía', born[0], 'one'), ('de la Cruz', 'Lucía', born[0], 'one'),
+                                          ('Peña López', 'Lucía', born[0], 'nobody'), ('Ruiz Soto', 'Ana', born[1], 'one')):
+            said = look(self.net, 'BGD-ORG', 'THA-DOPA', 'birth', 'no_place,one_family_name', f'family_name={family}',
+                        f'given_name={given}', f'birth_date={day}', 'sex=F')
+            self.assertEqual(said.json['found'], found, said.out)
+            self.assertEqual(said.json['issuers'][0].get('by'), 'one_family_name' if found == 'one' else None)
 
     def test_old_and_new_certificates_are_found_by_the_same_words(self):
         rahman = ('family_name=Rahman', 'birth_date=2023-08-05', 'sex=F')

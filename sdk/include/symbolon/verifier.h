@@ -1,5 +1,5 @@
 #pragma once
-// Verifies presentations, SD-JWT credentials and VDS-NC seals, as `symbolon verify` does. See docs/library.md.
+// Verifies presentations, SD-JWT credentials, VDS-NC seals and passports, as `symbolon verify` does. See docs/library.md.
 
 #include <chrono>
 #include <cstddef>
@@ -34,6 +34,9 @@ struct VerifierOptions {
 
   // Takes remarks for a log, such as that another node is asked. They hold no personal data. Must not throw.
   std::function<void(const std::string&)> note = {};
+
+  // Why the office of a passport is asked, as its quotas name it. Empty: "border".
+  std::string purpose = {};
 };
 
 // Files of a passport's chip, as `symbolon verify` takes them. Empty: not read.
@@ -53,8 +56,8 @@ class Verifier {
   Verifier& operator=(Verifier&&) noexcept;
   ~Verifier();
 
-  // `code` is the text of a QR code or a file. Waits up to 30 seconds for each node that it asks. A node learns only the
-  // attestation number.
+  // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that it asks.
+  // A node learns only the attestation number.
   [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
 
  private:

@@ -6,8 +6,10 @@ import { Camera } from '../parts/camera';
 import { Chip, type ChipFiles, ChipFindings, chipOptions } from '../parts/chip';
 import { codesInFile } from '../parts/codes';
 import { Heading } from '../parts/heading';
+import { PassportResult } from '../parts/passport';
 import { Trouble } from '../parts/trouble';
-import { duration, type Key, t, time } from '../words';
+import { addLine } from '../parts/zone_lines';
+import { duration, type Key, number, t, time } from '../words';
 
 export interface Checked {
   answer: 'verified' | 'not_verified' | 'status_unknown' | 'not_checked' | 'unreadable';
@@ -23,8 +25,8 @@ export function verify(file: string, options: Command['options'], onProgress?: (
   return run({ command: 'verify', words: [file], options: { ...options, 'or-offline': true } }, onProgress);
 }
 
-export async function check(code: string, chip?: ChipFiles): Promise<Checked> {
-  const options = chip ? await chipOptions(chip) : {};
+export async function check(code: string, chip?: ChipFiles, purpose?: string): Promise<Checked> {
+  const options = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}) };
   const { objects } = await verify(await send(code, 'txt'), options);
   const result = objects[objects.length - 1];
   return { answer: result.answer, offline: result.offline === true, result, code, chip };
@@ -39,8 +41,25 @@ function Issuer({ id, name }: { id: string; name: string }) {
   );
 }
 
-function Result({ checked, onNext, onChip }: { checked: Checked; onNext: () => void; onChip: (files: ChipFiles) => void }) {
+interface ResultProps {
+  checked: Checked;
+  onNext: () => void;
+  onChip: (files: ChipFiles) => void;
+  onPurpose: (purpose: string) => void;
+}
+
+function Result({ checked, onNext, onChip, onPurpose }: ResultProps) {
   const { answer, offline, result } = checked;
+  if (result.passport) {
+    return (
+      <PassportResult result={result} onPurpose={onPurpose}>
+        {result.chip && <ChipFindings of={result.chip} />}
+        <button type="button" onClick={onNext}>
+          {t('check.next')}
+        </button>
+      </PassportResult>
+    );
+  }
   const isGenuine = answer === 'verified' || answer === 'status_unknown';
   return (
     <section class={`result ${answer}`} aria-live="assertive">
@@ -95,8 +114,10 @@ function Result({ checked, onNext, onChip }: { checked: Checked; onNext: () => v
 }
 
 /** A text field that a hand scanner types into. It listens also when nothing has the focus, or the heading of a result. */
-function Scanned({ onCode, busy }: { onCode: (code: string) => void; busy: boolean }) {
+function Scanned({ onCode, onLine, busy }: { onCode: (code: string) => void; onLine: () => void; busy: boolean }) {
   const field = useRef<HTMLInputElement>(null);
+  const held = useRef<string[]>([]); // a reader types faster than the page is drawn
+  const [lines, setLines] = useState(0);
   useEffect(() => {
     field.current?.focus();
     const listen = (event: KeyboardEvent) => {
@@ -113,7 +134,12 @@ function Scanned({ onCode, busy }: { onCode: (code: string) => void; busy: boole
         event.preventDefault();
         const code = field.current!.value; // a space at its end can be a part of it
         field.current!.value = '';
-        if (code.trim()) onCode(code);
+        if (!code.trim()) return;
+        const joined = addLine(held.current, code);
+        held.current = joined.held;
+        setLines(joined.held.length);
+        if (joined.held.length > 0) onLine();
+        else onCode(joined.papers[joined.papers.length - 1]);
       }}
     >
       <label for="code">{t('check.scan')}</label>
@@ -121,6 +147,7 @@ function Scanned({ onCode, busy }: { onCode: (code: string) => void; busy: boole
         <input id="code" ref={field} autocomplete="off" spellcheck={false} dir="ltr" />
         <button disabled={busy}>{t('check.check')}</button>
       </div>
+      {lines > 0 && <p role="status">{t('passport.next_line', { line: number(lines) })}</p>}
     </form>
   );
 }
@@ -130,13 +157,14 @@ export function Check(_: { about: About }) {
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
   const [camera, setCamera] = useState(false);
+  const purpose = useRef<string>(); // for passports, once the officer has chosen one
 
   const checkCode = async (code: string | undefined, chip?: ChipFiles) => {
     setCamera(false);
     setError(undefined);
     setBusy(true);
     try {
-      setChecked(code ? await check(code, chip) : { answer: 'unreadable', offline: false, result: UNREADABLE });
+      setChecked(code ? await check(code, chip, purpose.current) : { answer: 'unreadable', offline: false, result: UNREADABLE });
     } catch (e) {
       setError(e as Error);
     }
@@ -144,6 +172,10 @@ export function Check(_: { about: About }) {
   };
   const checkChip = (files: ChipFiles) =>
     Object.keys(files).length > 0 ? checkCode(checked!.code, files) : setError(new Error(t('chip.none')));
+  const checkFor = (chosen: string) => {
+    purpose.current = chosen;
+    void checkCode(checked!.code, checked!.chip);
+  };
   const checkFile = async (file: File | undefined) => {
     if (!file) return;
     setBusy(true);
@@ -162,11 +194,12 @@ export function Check(_: { about: About }) {
       }}
     >
       {checked && !busy ? (
-        <Result checked={checked} onNext={() => setChecked(undefined)} onChip={checkChip} />
+        <Result checked={checked} onNext={() => setChecked(undefined)} onChip={checkChip} onPurpose={checkFor} />
       ) : (
         <section class="ask">
           <h1>{t('check.title')}</h1>
           <p>{t('check.how')}</p>
+          <p>{t('passport.how')}</p>
           {camera && <Camera onCode={checkCode} />}
           <div class="choices">
             <button type="button" class={camera ? 'quiet' : ''} onClick={() => setCamera(!camera)}>
@@ -181,7 +214,7 @@ export function Check(_: { about: About }) {
       )}
       {busy && <p role="status">{t('check.busy')}</p>}
       {error && <Trouble error={error} />}
-      <Scanned onCode={checkCode} busy={busy} />
+      <Scanned onCode={checkCode} onLine={() => setChecked(undefined)} busy={busy} />
     </div>
   );
 }

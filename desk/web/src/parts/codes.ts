@@ -1,5 +1,6 @@
 // Finds codes in pictures, PDF files and what a camera sees. Everything stays in this browser.
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader';
+import { joinZones } from './zone_lines';
 
 prepareZXingModule({ overrides: { locateFile: (name: string) => '/' + name } });
 
@@ -37,5 +38,5 @@ export async function codesInFile(file: File): Promise<string[]> {
   const text = await file.text();
   // A seal and a holder's file are one text with several lines.
   if (text.trimStart().startsWith('{')) return [text];
-  return text.split(/\r?\n/).filter((line) => line.trim() !== '');
+  return joinZones(text.split(/[\r\n]/).filter((line) => line.trim() !== ''));
 }

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks';
-import { counted, day, number, t, whyOf } from '../words';
+import { counted, day, number, t, whyOf, word } from '../words';
 import { Attributes } from './attributes';
 import { labelOf, numberOf, slotsOf, typedIn, whose } from './catalogue';
 import { Differences } from './differences';
@@ -19,6 +19,7 @@ export interface Checked {
   sums: Sum[];
   odd: Row[];
   warnings: Sum[];
+  unsearchable: { by: string; missing: string[] }[];
   examples: Record<string, string>[];
   corrections: { line: number; before: Record<string, string>; after: Record<string, string>; is_second: boolean }[];
   kept: { line: number; corrected: string; attributes: Record<string, string> }[];
@@ -155,6 +156,17 @@ export function Problems({ checked }: { checked: Checked }) {
         <section>
           <h2>{t('register.warnings')}</h2>
           <Sums sums={checked.warnings} rows={checked.odd} most={MOST_ODD_ROWS} type={checked.record_type} />
+        </section>
+      )}
+      {checked.unsearchable.length > 0 && (
+        <section>
+          <h2>{t('register.unsearchable')}</h2>
+          <ul>
+            {checked.unsearchable.map(({ by, missing }) => (
+              <li key={by}>{t('register.unsearchable_by', { by: word('by', by), missing: missing.map(labelOf).join(', ') })}</li>
+            ))}
+          </ul>
+          <p>{t('register.unsearchable_next')}</p>
         </section>
       )}
     </>

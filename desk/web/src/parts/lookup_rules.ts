@@ -41,10 +41,11 @@ const NEEDS: Record<string, Need[]> = {
   strict: ['day', 'birth_subdivision'],
   no_place: ['day'],
   name_set: ['day'],
+  one_family_name: ['day'],
   birth_year_only: ['birth_country'],
   heard: ['day', 'birth_subdivision'],
 };
-const BY_DAY = ['strict', 'no_place', 'name_set']; // the most exact one first
+const BY_DAY = ['strict', 'no_place', 'name_set', 'one_family_name']; // the most exact one first
 const BY_YEAR = ['birth_year_only'];
 
 /** What must still be known to look for the person in this way. */

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { DeskError, isAway, type Json, run } from '../desk';
-import { counted, type Key, number, t, time } from '../words';
+import { counted, type Key, number, t, time, word } from '../words';
 import { why } from './answer';
 import { lacks, missing, type Permission, type Said, waysToAsk } from './lookup_rules';
 import { Office } from './office';
@@ -11,6 +11,7 @@ const LOOKS: Partial<Record<Found, string>> = { one: 'verified', not_valid: 'not
 interface Answer {
   found: Found;
   records?: Json[];
+  by?: string; // the look-up profile that has found them
   left?: number; // such questions today
   reason?: string; // what only the program has words for
 }
@@ -30,7 +31,7 @@ function read({ found, issuers: [issuer] }: Json, by: string[]): Answer {
   const { answer, records, code, reason, left_today: left } = issuer;
   // One that was revoked says little when there is another one.
   const standing = records.filter(({ status }: Json) => status?.value !== 'revoked');
-  if (records.length > 0) return { found, records: standing.length > 0 ? standing : records, left };
+  if (records.length > 0) return { found, records: standing.length > 0 ? standing : records, left, by: issuer.by };
   if (answer === 'refused') return { found: 'used_up', left: 0 };
   if (answer === 'none') return { found: by === SIMILAR ? 'nobody_similar' : 'nobody', left };
   return ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'FAILED_PRECONDITION'].includes(code) ? { found: 'away' } : { found: 'doubtful', reason };
@@ -115,7 +116,7 @@ export function OfficeAnswer({ said, permitted, onWrong }: Props) {
     void search(by);
   };
 
-  const { found, records, left, reason } = answer;
+  const { found, records, left, reason, by: foundBy } = answer;
   return (
     <section class={`result ${LOOKS[found] ?? ''}`} aria-busy={found === 'asking'}>
       <div class="verdict" role="status">
@@ -125,6 +126,7 @@ export function OfficeAnswer({ said, permitted, onWrong }: Props) {
         <h2 tabIndex={-1} ref={heading}>
           {t(`lookup.${found.replace('_similar', '')}` as Key)}
         </h2>
+        {foundBy && <p>{t('lookup.found_by', { by: word('by', foundBy) })}</p>}
         {found === 'not_valid' && <p>{why(records![0])}</p>}
         {found === 'too_little' && missing(said, permitted).map((need) => <p key={need}>{t(`lookup.needs_${need}` as Key)}</p>)}
         {found !== 'too_little' && found !== 'asking' && <p>{t(`lookup.${found}_next` as Key, { time: tomorrow() })}</p>}

@@ -1,0 +1,86 @@
+#include "cli/verify_passport.h"
+
+#include <fmt/format.h>
+
+#include <string>
+
+#include "cli/verify.h"
+#include "client/files.h"
+
+namespace symbolon::cli {
+namespace {
+
+using ledger::Verdict;
+
+void PrintPassportVerdict(const Console& console, const identity::PresentationResult& result,
+                          const passports::Finding& finding) {
+  const auto doubtful = [&](std::string_view heading) {
+    console.Doubtful(fmt::format("{}: {} ({}{}{})", heading, ledger::VerdictSentence(result.reason),
+                                 ledger::VerdictName(result.reason), result.part.empty() ? "" : ": ",
+                                 result.part));
+  };
+  switch (result.reason) {
+    case Verdict::kAccepted:
+      return console.Good("VERIFIED: the whole zone matches a valid record");
+    case Verdict::kRevoked:
+    case Verdict::kSuspended:
+      return console.Bad(fmt::format("NOT VERIFIED: the office has {0} the document with this {1} ({0})",
+                                     ledger::VerdictName(result.reason),
+                                     finding.zone_matches ? "zone" : "number"));
+    case Verdict::kNumberOnly:
+      return doubtful("ONLY THE NUMBER MATCHES");
+    case Verdict::kPassportExpired:
+      return doubtful("EXPIRED");
+    case Verdict::kNotRegistered:
+      return doubtful("NOT REGISTERED");
+    case Verdict::kStateNoMember:
+      return doubtful("NO MEMBER");
+    case Verdict::kOfficeNotAsked:
+      return doubtful("COULD NOT ASK");
+    default:
+      return Print(console, identity::PresentationResult{result.reason, result.part, std::nullopt});
+  }
+}
+
+}  // namespace
+
+void PrintPassport(const Console& console, const identity::PresentationResult& result,
+                   const passports::Zone& zone, const passports::Finding& finding) {
+  PrintPassportVerdict(console, result, finding);
+  const auto line = [&](std::string_view name, const std::string& text) {
+    if (!text.empty()) console.Line(fmt::format("  {:<24} {}", name, text));
+  };
+  if (!finding.zone_matches) console.Line("  As read, and not confirmed:");
+  line(zone.kind, fmt::format("{} of {}", zone.number, zone.issuing_state));
+  line("family_name", zone.family_name);
+  line("given_name", zone.given_name);
+  line("birth_date", zone.birth_date);
+  line("sex", zone.sex);
+  line("nationality", zone.nationality);
+  line("expiry_date", zone.expiry_date + (finding.expired ? " (EXPIRED)" : ""));
+  line("office",
+       finding.office + (finding.left_today
+                             ? fmt::format(", which answers {} more such queries today", *finding.left_today)
+                             : ""));
+  if (finding.record && finding.record->facts) {
+    const identity::PresentationFacts& facts = *finding.record->facts;
+    line("record",
+         fmt::format("attestation {}: {}, as {} nodes signed {} ago", facts.attestation_number.value_or(0),
+                     facts.status ? ledger::StatusName(*facts.status) : "not known",
+                     facts.head.signers.size(), AgeText(facts.age_ms)));
+    if (facts.revoked_at_ms) line("revoked", TimeText(*facts.revoked_at_ms));
+  }
+  if (result.answer() == identity::Answer::kVerified) {
+    console.Line(
+        "  Not confirmed: the portrait, and all else outside the zone. A copy has the same zone, and it does "
+        "not prove who holds it.");
+  } else if (!finding.other_purposes.empty()) {
+    console.Line("  next: if one of these purposes is yours, name it with --purpose");
+  } else if (result.reason == Verdict::kNumberOnly) {
+    console.Line("  next: read the zone again, and inspect the document itself");
+  } else if (result.answer() == identity::Answer::kNotChecked && result.reason != Verdict::kChipNotChecked) {
+    console.Line("  next: this does not show a forgery: inspect the document itself");
+  }
+}
+
+}  // namespace symbolon::cli

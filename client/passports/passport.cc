@@ -1,0 +1,96 @@
+#include "client/passports/passport.h"
+
+#include "identity/catalogue/catalogue.h"
+
+namespace symbolon::passports {
+namespace {
+
+using ledger::Verdict;
+
+Verdict ReasonOf(const Finding& finding) {
+  switch (finding.outcome) {
+    case Outcome::kValid:
+      return Verdict::kAccepted;
+    case Outcome::kNumberOnly:
+      return Verdict::kNumberOnly;
+    case Outcome::kExpired:
+      return finding.zone_matches ? Verdict::kPassportExpired : Verdict::kNumberOnly;
+    case Outcome::kRevoked:
+      return Verdict::kRevoked;
+    case Outcome::kSuspended:
+      return Verdict::kSuspended;
+    case Outcome::kNotRegistered:
+      return Verdict::kNotRegistered;
+    case Outcome::kNoMember:
+      return Verdict::kStateNoMember;
+    case Outcome::kNotAsked:
+      break;
+  }
+  return finding.zone_matches && finding.record ? finding.record->reason : Verdict::kOfficeNotAsked;
+}
+
+}  // namespace
+
+Passport PassportOf(const Zone& zone) {
+  return {zone.issuing_state, zone.number, zone.expiry_date, zone.mrz};
+}
+
+std::string_view OutcomeName(Outcome outcome) {
+  constexpr std::string_view kNames[] = {"valid",     "number_only",    "expired",   "revoked",
+                                         "suspended", "not_registered", "no_member", "not_asked"};
+  return kNames[static_cast<size_t>(outcome)];
+}
+
+std::string_view WhyName(Why why) {
+  constexpr std::string_view kNames[] = {"",
+                                         "offline",
+                                         "bad_input",
+                                         "no_office",
+                                         "no_key",
+                                         "not_permitted",
+                                         "budget_used_up",
+                                         "no_own_node",
+                                         "no_answer",
+                                         "bad_answer",
+                                         "status_in_doubt",
+                                         "no_zone",
+                                         "zone_differs",
+                                         "zone_revoked"};
+  return kNames[static_cast<size_t>(why)];
+}
+
+identity::PresentationResult VerdictOn(const Passport& passport, const Finding& finding) {
+  identity::PresentationResult result{ReasonOf(finding), finding.detail, std::nullopt};
+  // Facts say that the paper is genuine, and anybody can print a number.
+  if (!finding.record || !(finding.zone_matches || result.answer() == identity::Answer::kNotVerified))
+    return result;
+  result.facts = finding.record->facts;
+  if (!result.facts || !finding.zone_matches) return result;
+  result.facts->attributes = {{identity::FindSlot(*result.facts->record_type, "mrz"), passport.mrz}};
+  return result;
+}
+
+Json FindingJson(const Finding& finding) {
+  Json json = {
+      {"outcome", OutcomeName(finding.outcome)}, {"why", WhyName(finding.why)}, {"detail", finding.detail},
+      {"zone_matches", finding.zone_matches},    {"expired", finding.expired},  {"office", finding.office}};
+  if (!finding.other_purposes.empty()) json["other_purposes"] = finding.other_purposes;
+  if (finding.left_today) json["left_today"] = *finding.left_today;
+  return json;
+}
+
+Json ZoneJson(const Zone& zone) {
+  return {{"kind", zone.kind},
+          {"format", zone.format},
+          {"document_code", zone.document_code},
+          {"issuing_state", zone.issuing_state},
+          {"document_number", zone.number},
+          {"family_name", zone.family_name},
+          {"given_name", zone.given_name},
+          {"nationality", zone.nationality},
+          {"birth_date", zone.birth_date},
+          {"sex", zone.sex},
+          {"expiry_date", zone.expiry_date}};
+}
+
+}  // namespace symbolon::passports

@@ -1,0 +1,56 @@
+#pragma once
+// Asks the offices of the issuing states about passports, by blind look-up. They learn how many, and not which.
+
+#include <absl/status/statusor.h>
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "api/client.h"
+#include "client/observer.h"
+#include "client/passports/passport.h"
+#include "client/passports/state_inquiry.h"
+#include "ledger/proofs/trust.h"
+
+namespace symbolon::passports {
+
+struct AskOptions {
+  std::string purpose = kDefaultPurpose;
+  identity::VerifyOptions limits = {};  // the time is this machine's, whatever is said here
+  bool linearizable = false;
+  // Once for each passport, when its finding is final, in any order. Calls come from any thread, one at a time.
+  std::function<void(size_t index, const Finding&)> on_finding = [](size_t, const Finding&) {};
+};
+
+// Not thread-safe. PaperChecker has one, and gives it the connection and the trust.
+class PassportChecker {
+ public:
+  // An empty `profile_file`: offline.
+  PassportChecker(std::string profile_file, Note note);
+  ~PassportChecker();
+  PassportChecker(PassportChecker&&) noexcept;
+  PassportChecker& operator=(PassportChecker&&) noexcept;
+
+  // Asks nobody. By state, office and way; no row for a state without an office.
+  absl::StatusOr<std::vector<Queries>> Count(const std::vector<Passport>& passports,
+                                             const std::string& purpose, const ledger::Trust& trust) const;
+
+  // One finding for each passport, in order. All states are asked at the same time, and the connections stay open. A budget that
+  // is too small is used for the first passports. `own_node` finds the records; null: offline.
+  // `first_node` is the name that it had when it was made: no other gets tags. An error is about the profile.
+  absl::StatusOr<std::vector<Finding>> Check(const std::vector<Passport>& passports,
+                                             const AskOptions& options, const ledger::Trust& trust,
+                                             api::Client* own_node, const std::string& first_node);
+
+ private:
+  struct Line;  // to an office
+
+  std::string profile_file_;
+  Note note_;
+  std::map<std::string, std::unique_ptr<Line>> lines_;  // by agency id
+};
+
+}  // namespace symbolon::passports

@@ -1,0 +1,282 @@
+#include "client/passports/state_inquiry.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "api/backend.h"
+#include "identity/canonical/lookup_profile.h"
+#include "ledger/members/tagging.h"
+
+namespace symbolon::passports {
+namespace {
+
+using identity::PresentationResult;
+using ledger::Status;
+
+constexpr std::string_view kByZone = "zone", kByNumber = "document";
+
+uint16_t TravelDocuments() {
+  return identity::FindRecordType("travel_document")->type;
+}
+
+// Why an office was not asked.
+struct Obstacle {
+  Why why = Why::kNone;
+  std::string office;
+  std::string detail;
+  std::vector<std::string> other_purposes = {};
+};
+
+// One way to ask one office.
+struct Way {
+  Way(const StateInquiry& inquiry, const ledger::Agency& agency, std::string_view name)
+      : office(&agency), by(identity::FindLookupProfile(name)) {
+    for (const ledger::LookupKey& key : agency.lookup.keys) {
+      if (key.record_type == TravelDocuments() && key.profile == by->id) keys.push_back(key);
+    }
+    const auto budget = [&](const std::string& purpose) {
+      // The agency's offices make their tags with it.
+      return purpose == ledger::kTaggingPurpose
+                 ? 0
+                 : BudgetOf(agency.lookup, inquiry.asker, TravelDocuments(), by->id, purpose);
+    };
+    per_day = budget(inquiry.purpose);
+    if (keys.empty()) {
+      Close(Why::kNoKey, fmt::format("{} has not set up the look-up travel_document:{}", agency.id, name));
+    } else if (per_day == 0) {
+      std::set<std::string> others;
+      for (const ledger::LookupBudget& row : agency.lookup.budgets) {
+        if (budget(row.purpose) > 0) others.insert(row.purpose);
+      }
+      Close(Why::kNotPermitted,
+            fmt::format("{} permits {} no look-up travel_document:{} for the purpose {}{}{}", agency.id,
+                        inquiry.asker, name, inquiry.purpose, others.empty() ? "" : ", only for ",
+                        fmt::join(others, ", ")));
+      closed->other_purposes.assign(others.begin(), others.end());
+    }
+  }
+
+  void Close(Why why, std::string detail) { closed = Obstacle{why, office->id, std::move(detail)}; }
+
+  const ledger::Agency* office;
+  const identity::LookupProfile* by;
+  std::vector<ledger::LookupKey> keys;  // two while the office replaces its key
+  uint32_t per_day = 0;
+  std::optional<uint32_t> left_today;
+  bool may_be_short = false;       // a call was refused before any has told what is left
+  std::optional<Obstacle> closed;  // then nobody else is asked for in this way
+};
+
+// What all offices have said about one passport in one way.
+struct Matches {
+  const PresentationResult* With(Status status) const {
+    const PresentationResult* best = nullptr;
+    for (const PresentationResult& record : records) {
+      const bool is_better = best == nullptr || record.reason == ledger::Verdict::kAccepted;
+      if (record.facts && record.facts->status == status && is_better) best = &record;
+    }
+    return best;
+  }
+  bool IsValid() const {
+    return std::ranges::find(records, ledger::Verdict::kAccepted, &PresentationResult::reason) !=
+           records.end();
+  }
+
+  std::vector<PresentationResult> records;
+  std::optional<Obstacle> obstacle;  // the first
+};
+
+struct Open {
+  const Passport* passport;
+  Matches zone = {}, number = {};
+};
+
+void Explain(const Obstacle& obstacle, Finding& finding) {
+  finding.why = obstacle.why;
+  finding.detail = obstacle.detail;
+  finding.other_purposes = obstacle.other_purposes;
+  if (!finding.record) finding.office = obstacle.office;
+}
+
+Finding Matched(Outcome outcome, const PresentationResult& record, bool by_zone) {
+  Finding finding{
+      .outcome = outcome, .zone_matches = by_zone, .office = record.facts->issuer, .record = record};
+  if (record.facts->status != Status::kValid || record.reason == ledger::Verdict::kAccepted) return finding;
+  finding.outcome = Outcome::kNotAsked;
+  finding.why = Why::kStatusInDoubt;
+  finding.detail = fmt::format("a record matches, but its status cannot be relied on: {}",
+                               ledger::VerdictName(record.reason));
+  return finding;
+}
+
+Finding NumberOnly(const Open& open, const PresentationResult& record) {
+  Finding finding = Matched(Outcome::kNumberOnly, record, false);
+  if (finding.outcome != Outcome::kNumberOnly) return finding;
+  if (open.passport->mrz.empty()) {
+    Explain({Why::kNoZone, "", "only the number was given"}, finding);
+  } else if (open.zone.With(Status::kRevoked) != nullptr) {
+    Explain(
+        {Why::kZoneRevoked, "", "the record with this zone is revoked, and the valid one has another zone"},
+        finding);
+  } else {
+    Explain(open.zone.obstacle.value_or(
+                Obstacle{Why::kZoneDiffers, "",
+                         "the office has another zone for this number, or has not yet tagged the record"}),
+            finding);
+  }
+  return finding;
+}
+
+// A correction leaves a revoked record behind, so a revoked match counts last.
+Finding Conclude(const Open& open) {
+  if (const auto* record = open.zone.With(Status::kValid)) return Matched(Outcome::kValid, *record, true);
+  if (const auto* record = open.zone.With(Status::kSuspended))
+    return Matched(Outcome::kSuspended, *record, true);
+  if (const auto* record = open.number.With(Status::kValid)) return NumberOnly(open, *record);
+  if (const auto* record = open.zone.With(Status::kRevoked)) return Matched(Outcome::kRevoked, *record, true);
+  if (const auto* record = open.number.With(Status::kSuspended))
+    return Matched(Outcome::kSuspended, *record, false);
+  if (const auto* record = open.number.With(Status::kRevoked))
+    return Matched(Outcome::kRevoked, *record, false);
+  Finding finding{.outcome = Outcome::kNotAsked};
+  if (!open.zone.records.empty() || !open.number.records.empty()) {
+    Explain(
+        {Why::kStatusInDoubt, "", "a record matches that this program cannot read: install a newer version"},
+        finding);
+    return finding;
+  }
+  if (!open.number.obstacle) return {.outcome = Outcome::kNotRegistered};
+  // An office that offers only the zone has said all that it ever says.
+  const bool is_offered =
+      open.number.obstacle->why != Why::kNoKey && open.number.obstacle->why != Why::kNotPermitted;
+  if (is_offered || open.passport->mrz.empty()) {
+    Explain(*open.number.obstacle, finding);
+  } else if (open.zone.obstacle) {
+    Explain(open.zone.obstacle->why == Why::kNoKey ? *open.number.obstacle : *open.zone.obstacle, finding);
+  } else {
+    finding.outcome = Outcome::kNotRegistered;
+  }
+  return finding;
+}
+
+Bytes InputOf(const Way& way, const Passport& passport) {
+  if (way.by->name == kByZone) return identity::LookupInput(*way.by, {passport.mrz});
+  return identity::LookupInput(*way.by, {passport.issuing_state, passport.number});
+}
+
+Matches& MatchesOf(const Way& way, Open& open) {
+  return way.by->name == kByZone ? open.zone : open.number;
+}
+
+// An office refuses a call as a whole, and does not say what would fit. A single query finds that out.
+void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::vector<Open*>& all, Way& way) {
+  size_t done = 0;
+  while (done < all.size() && !way.closed) {
+    const size_t count =
+        std::min<size_t>(all.size() - done, way.left_today.value_or(way.may_be_short ? 1 : way.per_day));
+    std::vector<Bytes> inputs;
+    for (size_t i = 0; i < count; ++i) inputs.push_back(InputOf(way, *all[done + i]->passport));
+    absl::StatusOr<OfficeReply> reply =
+        count == 0 ? absl::PermissionDeniedError("") : ask(*way.office, key, inputs);
+    if (reply.ok()) {
+      way.left_today = reply->left_today;
+      for (size_t i = 0; i < count; ++i) {
+        std::vector<PresentationResult>& records = MatchesOf(way, *all[done++]).records;
+        records.insert(records.end(), reply->records[i].begin(), reply->records[i].end());
+      }
+    } else if (!absl::IsPermissionDenied(reply.status())) {
+      way.Close(absl::IsDataLoss(reply.status()) ? Why::kBadAnswer : Why::kNoAnswer,
+                fmt::format("{}: {}", way.office->id, std::string(reply.status().message())));
+    } else if (count > 1) {
+      way.left_today.reset();
+      way.may_be_short = true;
+    } else {
+      way.left_today = 0;
+      way.Close(Why::kBudgetUsedUp,
+                fmt::format("{} answers {} such queries a day, and no more until midnight UTC",
+                            way.office->id, way.per_day));
+    }
+  }
+  for (; done < all.size(); ++done) {
+    Matches& matches = MatchesOf(way, *all[done]);
+    if (!matches.obstacle) matches.obstacle = way.closed;
+  }
+}
+
+// Each query costs budget, so none is made that could not change the finding.
+bool IsWorthAsking(const Way& way, const Open& open) {
+  if (way.by->name == kByZone) return !open.passport->mrz.empty() && !open.zone.IsValid();
+  return open.zone.With(Status::kValid) == nullptr && open.zone.With(Status::kSuspended) == nullptr &&
+         !open.number.IsValid();
+}
+
+void AskInOneWay(const AskOffice& ask, std::vector<Open>& all, Way& way) {
+  // Without a key there is one round, which notes the obstacle.
+  for (size_t i = 0; i < std::max<size_t>(way.keys.size(), 1); ++i) {
+    std::vector<Open*> worth;
+    for (Open& open : all) {
+      if (IsWorthAsking(way, open)) worth.push_back(&open);
+    }
+    AskWithKey(ask, way.keys.empty() ? ledger::LookupKey() : way.keys[i], worth, way);
+  }
+}
+
+std::vector<Way> WaysOf(const StateInquiry& inquiry) {
+  std::vector<Way> ways;
+  for (const std::string_view by : {kByZone, kByNumber}) {
+    for (const ledger::Agency* office : inquiry.offices) ways.emplace_back(inquiry, *office, by);
+  }
+  return ways;
+}
+
+}  // namespace
+
+std::vector<const ledger::Agency*> OfficesOf(const ledger::Registry& registry, const std::string& state) {
+  std::vector<const ledger::Agency*> offices;
+  for (const ledger::Agency& agency : registry.agencies) {
+    const bool is_of_state =
+        agency.id.starts_with(state + "-") && agency.standing != ledger::Standing::kFormer;
+    if (is_of_state && agency.MayIssue(TravelDocuments())) offices.push_back(&agency);
+  }
+  return offices;
+}
+
+std::vector<Queries> StateInquiry::Count() const {
+  std::vector<Queries> all;
+  for (const Way& way : WaysOf(*this)) {
+    const auto count = static_cast<size_t>(std::ranges::count_if(
+        passports, [&](const Passport& passport) { return IsWorthAsking(way, {&passport}); }));
+    if (count > 0)
+      all.push_back(
+          {way.office->id, way.by->name, count, way.closed ? 0 : count * way.keys.size(), way.per_day});
+  }
+  std::ranges::stable_sort(all, {}, &Queries::office);
+  return all;
+}
+
+void StateInquiry::Run(const AskOffice& ask,
+                       const std::function<void(size_t, const Finding&)>& on_finding) const {
+  std::vector<Way> ways = WaysOf(*this);
+  for (size_t first = 0; first < passports.size(); first += api::kMaxLookups) {
+    std::vector<Open> some;
+    for (size_t i = first; i < std::min(first + api::kMaxLookups, passports.size()); ++i)
+      some.push_back({&passports[i]});
+    for (Way& way : ways) AskInOneWay(ask, some, way);
+    for (size_t i = 0; i < some.size(); ++i) {
+      Finding finding = Conclude(some[i]);
+      if (finding.office.empty()) finding.office = offices.front()->id;
+      for (const Way& way : ways) {
+        if (way.office->id == finding.office && way.left_today)
+          finding.left_today = std::min(*way.left_today, finding.left_today.value_or(UINT32_MAX));
+      }
+      on_finding(first + i, finding);
+    }
+  }
+}
+
+}  // namespace symbolon::passports

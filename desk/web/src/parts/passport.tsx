@@ -1,0 +1,128 @@
+import type { ComponentChildren } from 'preact';
+import type { Json } from '../desk';
+import { day, duration, hasWords, type Key, number, t, time, word } from '../words';
+import { next, why } from './answer';
+import { useCountryOf } from './attributes';
+import { labelOf } from './catalogue';
+import { Heading } from './heading';
+
+interface Zone {
+  kind: 'passport' | 'card' | 'visa';
+  issuing_state: string;
+  document_number: string;
+  family_name: string;
+  given_name: string;
+  nationality: string;
+  birth_date: string;
+  sex: string;
+  expiry_date: string;
+}
+
+/** What `verify` has found about a machine-readable zone (docs/passports.md). */
+export interface Passport {
+  outcome: string;
+  why: string;
+  detail: string;
+  zone_matches: boolean;
+  expired: boolean;
+  office: string;
+  other_purposes?: string[];
+  left_today?: number;
+  zone: Zone;
+}
+
+const FEW_LEFT = 50; // queries: then it is worth a line
+
+/** A chip, or a doubt about the issuer, has a reason of its own. */
+function wordsOf(result: Json, passport: Passport): { heading: string; says: string[]; step: string } {
+  const key = `passport.${result.reason as string}`;
+  if (!hasWords(key)) return { heading: t(`answer.${result.answer as string}` as Key), says: [why(result)], step: next(result) };
+  const isRed = result.answer === 'not_verified';
+  const because = `passport.why.${passport.why}`;
+  const says = [
+    isRed ? t(passport.zone_matches ? 'passport.by_zone' : 'passport.by_number') : word('passport.means', result.reason),
+    hasWords(because) ? t(because, { office: passport.office }) : '',
+  ];
+  const step = isRed ? 'passport.next.red' : result.answer === 'verified' ? 'passport.next.green' : 'passport.next.amber';
+  return { heading: t(key), says, step: t(step) };
+}
+
+function Line({ label, children }: { label: string; children: ComponentChildren }) {
+  return (
+    <div>
+      <dt>{label}</dt>
+      <dd dir="auto">{children || '—'}</dd>
+    </div>
+  );
+}
+
+function ZoneLines({ zone, confirmed }: { zone: Zone; confirmed: boolean }) {
+  const nationality = useCountryOf(zone.nationality);
+  return (
+    <div class="attributes">
+      <p class="whose">{t(confirmed ? 'passport.confirmed' : 'passport.as_read')}</p>
+      <dl>
+        <Line label={labelOf('family_name')}>{zone.family_name}</Line>
+        <Line label={labelOf('given_name')}>{zone.given_name}</Line>
+        <Line label={labelOf('birth_date')}>{day(zone.birth_date)}</Line>
+        <Line label={labelOf('sex')}>{word('value', zone.sex)}</Line>
+        <Line label={labelOf('nationality')}>{nationality || zone.nationality}</Line>
+        <Line label={labelOf('document_number')}>{zone.document_number}</Line>
+        <Line label={labelOf('expiry_date')}>{day(zone.expiry_date)}</Line>
+      </dl>
+    </div>
+  );
+}
+
+interface Props {
+  result: Json;
+  /** The officer says that another purpose is the true one. */
+  onPurpose: (purpose: string) => void;
+  children?: ComponentChildren;
+}
+
+export function PassportResult({ result, onPurpose, children }: Props) {
+  const passport = result.passport as Passport;
+  const { zone, office, left_today: left } = passport;
+  const state = useCountryOf(zone.issuing_state);
+  const { heading, says, step } = wordsOf(result, passport);
+  return (
+    <section class={`result ${result.answer as string}`} aria-live="assertive">
+      <div class="verdict">
+        <Heading of={result}>{heading}</Heading>
+        <p class="document">
+          {t(`passport.kind.${zone.kind}`)} · {state || zone.issuing_state}
+        </p>
+        {says.filter(Boolean).map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+        {passport.expired && <p>{t('passport.expired_on', { day: day(zone.expiry_date) })}</p>}
+        {result.answer === 'verified' && <p>{t('passport.not_confirmed')}</p>}
+        <p class="next">{step}</p>
+      </div>
+      {passport.other_purposes && (
+        <div class="choices">
+          {passport.other_purposes.map((purpose) => (
+            <button key={purpose} type="button" class="quiet" onClick={() => onPurpose(purpose)}>
+              {t('passport.ask_for', { purpose: word('purpose', purpose) })}
+            </button>
+          ))}
+        </div>
+      )}
+      <ZoneLines zone={zone} confirmed={passport.zone_matches} />
+      {office && (
+        <dl class="origin">
+          <Line label={t('passport.office')}>{result.issuer_name ?? office}</Line>
+          {result.status && !result.revoked_at && (
+            <Line label={t('status')}>
+              {t('status.known', { status: word('status', result.status.value), age: duration(result.status.age_seconds) })}
+            </Line>
+          )}
+          {result.revoked_at && <Line label={t('status.revoked')}>{time(result.revoked_at)}</Line>}
+          {left !== undefined && left < FEW_LEFT && <Line label={t('passport.left')}>{number(left)}</Line>}
+        </dl>
+      )}
+      {children}
+    </section>
+  );
+}
