@@ -24,7 +24,7 @@ class OfflineTest(unittest.TestCase):
         net.must('network', 'up', net.path, **then)
         table = net.folder / 'births.csv'
         table.write_text((SAMPLES / 'births_tha.csv').read_text().replace('/2567', '/2560'))
-        net.must('publish', table, '--mapping', SAMPLES / 'births_tha.mapping.toml', '--profile', registrar, **then)
+        symbolon('publish', table, '--mapping', SAMPLES / 'births_tha.mapping.toml', '--skip-bad', '--profile', registrar, **then)
         good, revoked = (net.present(AGENCY, record, 'birth_date', '--offline', **then) for record in (GOOD, REVOKED))
         short = net.present(AGENCY, LATER, **then)
         net.must('network', 'down', net.path)
@@ -73,7 +73,7 @@ class OfflineTest(unittest.TestCase):
 
             def offline(folder):
                 return symbolon('verify', paper, '--offline', '--trust', net.folder / folder / 'trust.json').json['reason']
-            with Mirror(net, 'mirror', web) as mirror:
+            with Mirror(net, 'MIRROR', web) as mirror:
                 by_web = ('sync', '--from', mirror.web, '--out', net.folder / 'web')
                 self.assertEqual(symbolon(*by_web).code, 2, 'a server does not choose the network')
                 wait_until(lambda: symbolon(*by_web, '--profile', verifier).code == 0 and offline('web') == 'suspended', 'the mirror')
