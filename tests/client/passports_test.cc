@@ -123,7 +123,8 @@ class StateInquiryTest : public testing::Test {
  protected:
   StateInquiryTest() {
     for (const char* id : {"PHL-DFA", "VNM-MOFA", "VNM-XNC", "VNMX-REG"}) {
-      registry_.agencies.push_back({.id = id, .record_types = {kTravel}});
+      registry_.agencies.emplace_back().id = id;
+      registry_.agencies.back().record_types = {kTravel};
       for (const uint16_t by : {kByNumberId, kByZoneId}) {
         registry_.agencies.back().lookup.keys.push_back({kTravel, by, 1, {}});
         registry_.agencies.back().lookup.budgets.push_back({"", kTravel, by, "border", 1000});
