@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include "client/files.h"
+#include "client/verify/unconfirmed.h"
+#include "office/certificate/words.h"
 
 namespace symbolon::cli {
 namespace {
@@ -18,6 +20,32 @@ constexpr uint64_t kFreshMs = 20'000;
 std::string Why(const PresentationResult& result) {
   return fmt::format("{} ({}{}{})", ledger::VerdictSentence(result.reason),
                      ledger::VerdictName(result.reason), result.part.empty() ? "" : ": ", result.part);
+}
+
+// One line for each section of the certificate that has such lines.
+void PrintLines(const Console& console, std::string_view title, const std::vector<UnconfirmedLine>& lines) {
+  const auto english = [](std::string_view key) { return office::WordFor(key, office::kLanguages[0]); };
+  if (!lines.empty()) console.Line(fmt::format("  {}", title));
+  for (auto line = lines.begin(); line != lines.end();) {
+    const std::string_view section = line->section;
+    std::vector<std::string> labels;
+    for (; line != lines.end() && line->section == section; ++line) {
+      labels.push_back(
+          fmt::format("{}{}", english(line->label), line->confirmed == Confirmed::kPart ? " (in part)" : ""));
+    }
+    console.Line(fmt::format("    {}: {}", english(section), fmt::join(labels, "; ")));
+  }
+}
+
+void PrintUnconfirmed(const Console& console, const identity::PresentationFacts& facts) {
+  std::vector<UnconfirmedLine> latin, others;
+  for (const UnconfirmedLine& line : UnconfirmedLines(facts)) {
+    (line.confirmed == Confirmed::kLatin ? latin : others).push_back(line);
+  }
+  console.Line("  A paper does not prove who holds it.");
+  PrintLines(console, "Not confirmed, if the paper has these lines:", others);
+  PrintLines(console, "Confirmed only in Latin letters:", latin);
+  console.Line("  Confirmed:");
 }
 
 }  // namespace
@@ -38,7 +66,7 @@ ExitCode ExitCodeOf(Answer answer) {
   return kNotVerified;
 }
 
-void Print(const Console& console, const PresentationResult& result) {
+void Print(const Console& console, const PresentationResult& result, bool is_paper) {
   switch (result.answer()) {
     case Answer::kVerified: {
       const uint64_t age_ms = result.facts->age_ms;
@@ -69,6 +97,7 @@ void Print(const Console& console, const PresentationResult& result) {
   }
   if (!result.facts) return;
   const identity::PresentationFacts& f = *result.facts;
+  if (is_paper && result.answer() != Answer::kNotVerified) PrintUnconfirmed(console, f);
   const auto line = [&](std::string_view name, const std::string& text) {
     console.Line(fmt::format("  {:<24} {}", name, text));
   };

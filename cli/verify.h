@@ -8,6 +8,7 @@
 namespace symbolon::cli {
 
 ExitCode ExitCodeOf(identity::Answer answer);
-void Print(const Console& console, const identity::PresentationResult& result);
+// Of a paper that somebody shows, it also says what is not confirmed.
+void Print(const Console& console, const identity::PresentationResult& result, bool is_paper = false);
 
 }  // namespace symbolon::cli

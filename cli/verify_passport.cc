@@ -45,12 +45,15 @@ void PrintPassportVerdict(const Console& console, const identity::PresentationRe
 }  // namespace
 
 void PrintPassport(const Console& console, const identity::PresentationResult& result,
-                   const passports::Zone& zone, const passports::Finding& finding) {
+                   const passports::Zone& zone, const passports::Finding& finding, bool chip_accepted) {
   PrintPassportVerdict(console, result, finding);
   const auto line = [&](std::string_view name, const std::string& text) {
     if (!text.empty()) console.Line(fmt::format("  {:<24} {}", name, text));
   };
-  if (!finding.zone_matches) console.Line("  As read, and not confirmed:");
+  if (!finding.zone_matches) {
+    console.Line(chip_accepted ? "  As the state has signed it on the chip:"
+                               : "  As read, and not confirmed:");
+  }
   line(zone.kind, fmt::format("{} of {}", zone.number, zone.issuing_state));
   line("family_name", zone.family_name);
   line("given_name", zone.given_name);
@@ -72,8 +75,8 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
   }
   if (result.answer() == identity::Answer::kVerified) {
     console.Line(
-        "  Not confirmed: the portrait, and all else outside the zone. A copy has the same zone, and it does "
-        "not prove who holds it.");
+        "  Not confirmed: the printed portrait, and all else on the paper outside the zone. A copy has the "
+        "same zone, and it does not prove who holds it.");
   } else if (!finding.other_purposes.empty()) {
     console.Line("  next: if one of these purposes is yours, name it with --purpose");
   } else if (result.reason == Verdict::kNumberOnly) {

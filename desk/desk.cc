@@ -253,6 +253,7 @@ class LocalDesk final : public Desk {
     if (post.path == "/api/read") return Read(folder, asked);
     if (post.path == "/api/import") return Say(Import(folder, asked));
     if (post.path == "/api/words") return Say(Words(asked));
+    if (post.path == "/api/labels") return Say(200, office::Labels(asked.value("language", "")));
     if (post.path == "/api/provinces") return Say(Provinces(asked));
     return Say(404, {{"error", "there is no such service"}});
   }

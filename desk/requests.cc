@@ -15,7 +15,8 @@ enum class Takes : uint8_t {
   kTrust,  // a flag for the page; the command gets the desk's trust bundle
   kText,
   kName,  // of a node
-  kFile
+  kFile,
+  kBytes  // a file, or its contents as a "data:" URL, which are then written nowhere
 };
 
 struct Option {
@@ -44,8 +45,10 @@ const std::vector<Command>& Commands() {
         {"lines", kFlag},
         {"purpose"},
         {"linearizable", kFlag},
-        {"chip", kFile},
-        {"sod", kFile},
+        {"chip", Takes::kBytes},
+        {"sod", Takes::kBytes},
+        {"dg2", Takes::kBytes},
+        {"dtc", Takes::kBytes},
         {"csca", kFile},
         {"crl", kFile}}},
       {"present", "", kFile, {{"disclose"}, {"offline", kFlag}, {"full", kFlag}, {"qr", kFile}, kOut}},
@@ -108,7 +111,9 @@ absl::Status Unknown(std::string_view what) {
 }
 
 absl::StatusOr<std::string> ValueOf(Takes takes, const Json& value, const Request& request) {
-  if (takes == Takes::kFile) return PathOf(request.file_folder, value);
+  const auto* const url = value.get_ptr<const std::string*>();
+  if (takes == Takes::kBytes && url != nullptr && url->starts_with("data:;base64,")) return *url;
+  if (takes == Takes::kFile || takes == Takes::kBytes) return PathOf(request.file_folder, value);
   if (!value.is_string()) return Unknown("a value that is no text");
   std::string text = value.get<std::string>();
   // Without it, the option would take the next argument for its value.
@@ -155,7 +160,7 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
   if (offline_check) arguments.push_back(fmt::format("--trust={}", request.trust));
   if (!offline_check && name != "log check")
     arguments.push_back(fmt::format("--profile={}", request.profile));
-  if (name == "verify" && options.contains("sod")) {
+  if (name == "verify" && (options.contains("sod") || options.contains("dtc"))) {
     const std::filesystem::path csca = std::filesystem::path(request.profile).parent_path() / "csca";
     std::error_code error;
     // A folder that cannot be read must fail the check, not weaken it.

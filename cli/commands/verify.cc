@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <sstream>
+#include <utility>
 
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
@@ -81,8 +82,11 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
   ASSIGN_OR_RETURN(const CheckedPaper paper,
                    text.ok() ? checker.Check(*text, options) : UnreadablePaper(text.status()));
   const identity::PresentationResult& result = paper.result;
-  paper.zone&& paper.passport ? PrintPassport(console, result, *paper.zone, *paper.passport)
-                              : Print(console, result);
+  if (paper.zone && paper.passport) {
+    PrintPassport(console, result, *paper.zone, *paper.passport, paper.chip && paper.chip->accepted);
+  } else {
+    Print(console, result, /*is_paper=*/true);
+  }
   if (paper.chip) {
     for (const std::string& line : paper.chip->lines) console.Line(line);
   }
@@ -166,8 +170,14 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
         "this trust bundle has no date, so its age cannot be checked: it may name nodes that were "
         "removed long ago. `symbolon member trust` makes one with a date");
   }
+  if (o.presentation.empty()) return CheckOne(console, o, checker, std::string());
   if (o.lines) return CheckLines(console, o, checker);
-  if (o.presentation != "-") return CheckOne(console, o, checker, ReadShownFile(o.presentation));
+  if (o.presentation != "-") {
+    absl::StatusOr<std::string> text = ReadShownFile(o.presentation);
+    // Without a text, a chip would be checked by itself.
+    if (text.ok() && text->empty()) text = absl::InvalidArgumentError(o.presentation + ": is empty");
+    return CheckOne(console, o, checker, text);
+  }
   // A scanner types one line for each person, and a passport reader two or three.
   const HiddenTyping hidden;
   if (hidden.is_person()) console.Note("ready: scan a code or a passport (Ctrl-D ends)");
@@ -197,6 +207,21 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
       absl::InvalidArgumentError("nothing was read: take the picture again, with the whole code on it"));
 }
 
+// The files of a chip may stand where a paper does.
+absl::Status SortChipArguments(VerifyArguments& o) {
+  if (o.presentation != "-" && !o.lines && HoldsChip(o.presentation)) {
+    if (!o.chip.whole.empty()) return absl::InvalidArgumentError("name only one DTC or folder of a chip");
+    o.chip.whole = std::exchange(o.presentation, "");
+  }
+  if (o.presentation.empty() && (o.lines || !o.chip.any())) {
+    return absl::InvalidArgumentError(
+        "PRESENTATION is required: name a file, the folder of a chip, or - for a scanner");
+  }
+  if (!o.chip.csca.empty() && !o.chip.any())
+    return absl::InvalidArgumentError("--csca needs the files of a chip, or a DTC");
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 void AddVerify(CLI::App& app, Context& context) {
@@ -204,10 +229,9 @@ void AddVerify(CLI::App& app, Context& context) {
   CLI::App* verify = app.add_subcommand("verify",
                                         "Verify a presentation, an SD-JWT credential, a VDS-NC seal or the "
                                         "machine-readable zone of a passport");
-  verify
-      ->add_option("PRESENTATION", o->presentation,
-                   "File to verify, or - to read one after another from standard input (a scanner)")
-      ->required();
+  verify->add_option("PRESENTATION", o->presentation,
+                     "File to verify, a DTC, the folder of a chip, or - to read one after another from "
+                     "standard input (a scanner)");
   verify->add_flag("--lines", o->lines, "The file has many presentations, one on each line");
   verify
       ->add_option("--purpose", o->purpose,
@@ -235,21 +259,27 @@ void AddVerify(CLI::App& app, Context& context) {
   verify->get_option("--by-snapshot")->excludes("--linearizable");
   verify->add_option("--signatures", o->signatures, "Voter signatures required (default: a majority)");
   verify->add_option("--chip", o->chip.dg1,
-                     "DG1 file read from the passport's chip; must match the disclosed dg1_hash");
-  auto* sod = verify->add_option(
+                     "DG1 file read from the passport's chip, or a folder with all its files");
+  verify->add_option(
       "--sod", o->chip.sod,
       "The security object (EF.SOD) of the same chip: it must fit every disclosed chip attribute");
+  verify->add_option("--dg2", o->chip.dg2, "DG2 file of the same chip, with the portrait");
+  verify->add_option("--dtc", o->chip.whole,
+                     "ICAO Digital Travel Credential of type 1, in place of the chip's files");
+  verify->add_flag("--portrait", o->chip.with_portrait,
+                   "Print the chip's portrait in base64, if its hash matches");
   auto* csca = verify->add_option(
       "--csca", o->chip.csca,
-      "CSCA certificates, master lists and CRLs for --sod: a file or directory; repeatable");
-  csca->allow_extra_args(false)->needs(sod);
+      "CSCA certificates, master lists and CRLs for the chip: a file or directory; repeatable");
+  csca->allow_extra_args(false);
   verify
       ->add_option("--crl", o->chip.crl,
                    "Revocation lists of document signers: a file or directory; repeatable")
       ->allow_extra_args(false)
       ->needs(csca);
   offline->excludes(profile);
-  OnRun(verify, context, [o, &context](const Console& console) {
+  OnRun(verify, context, [o, &context](const Console& console) -> absl::StatusOr<ExitCode> {
+    RETURN_IF_ERROR(SortChipArguments(*o));
     KeptChecker own;
     KeptChecker& kept = context.kept_checker != nullptr ? *context.kept_checker : own;
     if (o->policy.by_snapshot && o->or_offline.empty()) o->or_offline = offline::PostOf(o->profile).bundle;

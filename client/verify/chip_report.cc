@@ -3,20 +3,18 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "client/documents/chip/check_chip.h"
-#include "client/documents/chip/data_group_1.h"
-#include "client/documents/chip/security_object.h"
 #include "client/files.h"
-#include "files/atomic_file.h"
 
 namespace symbolon {
 namespace {
 
 using documents::ChipCheck;
 using documents::ChipComparison;
-
-constexpr size_t kMaxDataGroup1 = 4096;  // it has at most 95 bytes
 
 struct ChipWords {
   const char* code;  // for JSON
@@ -119,11 +117,46 @@ Json ChipJson(const ChipCheck& check, uint64_t now_ms) {
   if (const auto& issued = check.revocation.issued_at_ms)
     revocation["age_seconds"] = AgeAt(now_ms, *issued) / 1000;
   add_time(revocation, "revoked_at", check.revocation.revoked_at_ms);
-  return {{"attributes", attributes},
-          {"data_group_1", WordsFor(check.data_group_1).code},
-          {"portrait", WordsFor(check.portrait).code},
-          {"signer", signer},
-          {"revocation", revocation}};
+
+  Json json = Json::object();
+  if (!check.attributes.empty()) {
+    json = {{"attributes", attributes},
+            {"data_group_1", WordsFor(check.data_group_1).code},
+            {"portrait", WordsFor(check.portrait).code}};
+  }
+  json.update({{"signer", signer}, {"revocation", revocation}, {"zone", WordsFor(check.zone).code}});
+  Json& groups = json["data_groups"] = Json::object();
+  for (const auto& [number, result] : check.data_groups)
+    groups[std::to_string(number)] = WordsFor(result).code;
+  return json;
+}
+
+std::string ChipLine(std::string_view name, std::string_view text) {
+  return fmt::format("  {:<24} {}", name, text);
+}
+
+std::vector<int> DataGroupsThatAre(ChipComparison wanted, const ChipCheck& check) {
+  std::vector<int> numbers;
+  for (const auto& [number, result] : check.data_groups) {
+    if (result == wanted) numbers.push_back(number);
+  }
+  return numbers;
+}
+
+// What does not depend on a record.
+void AddSignedFiles(const ChipCheck& check, std::vector<std::string>& lines) {
+  for (const auto& [label, result] : {std::pair("NOT as signed", ChipComparison::kDiffers),
+                                      {"as signed", ChipComparison::kSame},
+                                      {"read, not checked", ChipComparison::kNotRead}}) {
+    const std::vector<int> numbers = DataGroupsThatAre(result, check);
+    if (!numbers.empty())
+      lines.push_back(ChipLine(label, fmt::format("data group {}", fmt::join(numbers, ", "))));
+  }
+  if (!check.attributes.empty()) return;
+  lines.push_back(
+      ChipLine("zone on the paper", check.zone == ChipComparison::kSame      ? "the same as on the chip"
+                                    : check.zone == ChipComparison::kDiffers ? "NOT as on the chip"
+                                                                             : "not compared"));
 }
 
 std::vector<std::string_view> SlotsThatAre(ChipComparison wanted, const ChipCheck& check) {
@@ -137,7 +170,7 @@ std::vector<std::string_view> SlotsThatAre(ChipComparison wanted, const ChipChec
 std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
   std::vector<std::string> lines = {"  The chip:"};
   const auto line = [&](std::string_view name, const std::string& text) {
-    lines.push_back(fmt::format("  {:<24} {}", name, text));
+    lines.push_back(ChipLine(name, text));
   };
   const auto when = [](const char* before, const std::optional<uint64_t>& ms) {
     return ms ? before + TimeText(*ms) : "";
@@ -148,10 +181,12 @@ std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
     const auto slots = SlotsThatAre(result, check);
     if (!slots.empty()) line(label, fmt::format("{}", fmt::join(slots, ", ")));
   }
-  line("data group 1", WordsFor(check.data_group_1).text);
-  line("portrait", check.portrait == ChipComparison::kSame
-                       ? "its hash is as in the record; the picture itself is not read"
-                       : WordsFor(check.portrait).text);
+  if (!check.attributes.empty()) {
+    line("data group 1", WordsFor(check.data_group_1).text);
+    line("portrait", check.portrait == ChipComparison::kSame ? "its hash is as in the record"
+                                                             : WordsFor(check.portrait).text);
+  }
+  AddSignedFiles(check, lines);
   const documents::SignerCheck& signer = check.signer;
   line("signer", WordsFor(signer.state).text);
   if (signer.state == documents::SignerCheck::State::kNoCsca) line("CSCA that it names", signer.issuer);
@@ -177,7 +212,8 @@ std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
 
 // What the verdict is about.
 std::string ChipPart(const ChipCheck& check) {
-  if (check.verdict == ledger::Verdict::kChipSignerRevoked) return "";
+  if (check.verdict == ledger::Verdict::kAccepted || check.verdict == ledger::Verdict::kChipSignerRevoked)
+    return "";
   if (check.verdict == ledger::Verdict::kChipNotChecked) {
     return check.signer.state == documents::SignerCheck::State::kTrusted
                ? WordsFor(check.revocation.state).text
@@ -185,40 +221,101 @@ std::string ChipPart(const ChipCheck& check) {
   }
   if (check.signer.state == documents::SignerCheck::State::kBadSignature)
     return WordsFor(check.signer.state).text;
-  return check.data_group_1 == ChipComparison::kDiffers ? "data group 1" : "security object";
+  if (check.data_group_1 == ChipComparison::kDiffers) return "data group 1";
+  const auto is_other = [](const auto& attribute) { return attribute.second == ChipComparison::kDiffers; };
+  if (std::ranges::any_of(check.attributes, is_other)) return "security object";
+  const std::vector<int> altered = DataGroupsThatAre(ChipComparison::kDiffers, check);
+  if (!altered.empty()) return fmt::format("data group {}", fmt::join(altered, ", "));
+  return "the zone on the paper is not the chip's; if the reader may have erred, read it again";
 }
 
-absl::StatusOr<ChipCheck> CheckChipFiles(const ChipFiles& files, const identity::PresentationFacts& facts,
-                                         uint64_t now_ms) {
-  documents::ChipContents chip;
-  if (!files.dg1.empty()) {
-    ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(files.dg1, kMaxDataGroup1));
-    const absl::StatusOr<Bytes> mrz = documents::ReadMrz(bytes);
-    if (!mrz.ok()) return Annotate(mrz.status(), files.dg1);
-    chip.mrz = *mrz;
+void AddPicture(const ChipCheck& check, const documents::ChipContents& chip, bool with_bytes,
+                ChipReport& report) {
+  if (!check.picture)
+    return report.lines.push_back(
+        ChipLine("picture", chip.data_groups.contains(2) ? "not shown" : "not read"));
+  if (!check.picture->ok()) {
+    const std::string why(check.picture->status().message());
+    report.json["picture_problem"] = why;
+    return report.lines.push_back(ChipLine("picture", "cannot be shown: " + why));
   }
-  if (!files.sod.empty()) {
-    ASSIGN_OR_RETURN(chip.ef_sod, files::ReadWholeFile(files.sod, documents::kMaxSecurityObjectBytes));
-  }
+  const documents::Portrait& portrait = **check.picture;
+  const bool is_confirmed = report.accepted;
+  Json& json = report.json["picture"] = {
+      {"media_type", portrait.media_type}, {"width", portrait.width},
+      {"height", portrait.height},         {"offset", chip.data_group_2_at + portrait.offset},
+      {"length", portrait.length},         {"confirmed", is_confirmed}};
+  report.lines.push_back(
+      ChipLine("picture", fmt::format("{}, {} x {}{}", portrait.media_type, portrait.width, portrait.height,
+                                      is_confirmed ? "" : "; NOT CONFIRMED, because of its signer")));
+  if (!with_bytes) return report.lines.push_back(ChipLine("", "the desk shows it, and --portrait prints it"));
+  const std::string base64 =
+      ToBase64(ByteView(chip.data_groups.at(2)).substr(portrait.offset, portrait.length));
+  json["base64"] = base64;
+  report.lines.push_back(ChipLine("", fmt::format("data:{};base64,{}", portrait.media_type, base64)));
+}
+
+struct ReportedChip {
+  ChipCheck check;
+  ChipReport report;
+};
+
+// `check` takes the chip and a CscaStore, which may be null.
+template <typename Check>
+absl::StatusOr<ReportedChip> ReportChip(const ChipFiles& files, uint64_t now_ms, const Check& check) {
+  ASSIGN_OR_RETURN(const documents::ChipContents chip, ReadChipFiles(files));
   std::optional<documents::CscaStore> store;
   std::vector<std::string> csca = files.csca;
   std::erase(csca, "");  // a script's way to say none
   if (!csca.empty() || !files.crl.empty()) {
     ASSIGN_OR_RETURN(store, documents::CscaStore::Read(csca, files.crl));
   }
-  absl::StatusOr<ChipCheck> check = documents::CheckChip(chip, facts, store ? &*store : nullptr, now_ms);
-  if (absl::IsInvalidArgument(check.status())) return Annotate(check.status(), files.sod);
-  if (!check.ok()) return absl::InvalidArgumentError(check.status().message());
-  return check;
+  const absl::StatusOr<ChipCheck> checked = check(chip, store ? &*store : nullptr);
+  if (absl::IsInvalidArgument(checked.status()) && !files.sod.empty() && !IsDataUrl(files.sod))
+    return Annotate(checked.status(), files.sod);
+  if (!checked.ok()) return absl::InvalidArgumentError(checked.status().message());
+  ChipReport report{ChipJson(*checked, now_ms), ChipLines(*checked, now_ms),
+                    checked->verdict == ledger::Verdict::kAccepted};
+  AddPicture(*checked, chip, files.with_portrait, report);
+  return ReportedChip{*checked, std::move(report)};
 }
 
 }  // namespace
 
+absl::StatusOr<PassportChip> CheckPassportChip(const ChipFiles& files, const std::optional<std::string>& zone,
+                                               uint64_t now_ms) {
+  std::string mrz;
+  const auto authenticate = [&](const documents::ChipContents& chip, const documents::CscaStore* store) {
+    mrz = zone.value_or(chip.mrz.value_or(""));
+    return documents::AuthenticateChip(chip, zone, store, now_ms);
+  };
+  ASSIGN_OR_RETURN(ReportedChip chip, ReportChip(files, now_ms, authenticate));
+  return PassportChip{mrz, chip.check.verdict, ChipPart(chip.check), std::move(chip.report)};
+}
+
+ChipReport PassportChip::Join(identity::PresentationResult& result) const {
+  ChipReport joined = report;
+  joined.json["reason"] = ledger::VerdictName(verdict);
+  joined.json["record_reason"] = ledger::VerdictName(result.reason);
+  // Answers are ordered from the worst to the best.
+  if (identity::PresentationResult{verdict, "", std::nullopt}.answer() < result.answer()) {
+    joined.lines.push_back(ChipLine("without the chip", ledger::VerdictName(result.reason)));
+    result.reason = verdict;
+    result.part = part;
+  }
+  return joined;
+}
+
 absl::StatusOr<std::optional<ChipReport>> CompareChip(const ChipFiles& files, uint64_t now_ms,
                                                       identity::PresentationResult& result) {
   if (!files.any() || !result.facts || result.answer() == identity::Answer::kNotVerified) return std::nullopt;
-  ASSIGN_OR_RETURN(const ChipCheck check, CheckChipFiles(files, *result.facts, now_ms));
-  ChipReport report{ChipJson(check, now_ms), ChipLines(check, now_ms)};
+  const auto compare = [&, &facts = *result.facts](const documents::ChipContents& chip,
+                                                   const documents::CscaStore* store) {
+    return documents::CheckChip(chip, facts, store, now_ms);
+  };
+  ASSIGN_OR_RETURN(ReportedChip chip, ReportChip(files, now_ms, compare));
+  auto& [check, report] = chip;
+  report.json["reason"] = ledger::VerdictName(check.verdict);
   report.json["record_reason"] = ledger::VerdictName(result.reason);
   if (check.verdict == ledger::Verdict::kAccepted) return report;
   // The chip's reason must not hide a doubt about the record.

@@ -11,6 +11,7 @@
 #include "client/patience.h"
 #include "client/verify/online.h"
 #include "client/verify/result_json.h"
+#include "client/verify/unconfirmed.h"
 
 namespace symbolon {
 namespace {
@@ -31,6 +32,7 @@ CheckedPaper UnreadablePaper(const absl::Status& why) {
 
 Json PaperJson(const CheckedPaper& paper) {
   Json json = VerdictJson(paper.result);
+  if (paper.result.facts && !paper.passport) json.update(UnconfirmedJson(*paper.result.facts));
   if (paper.chip) json["chip"] = paper.chip->json;
   if (paper.passport) json["passport"] = passports::FindingJson(*paper.passport);
   if (paper.zone) json["passport"]["zone"] = passports::ZoneJson(*paper.zone);
@@ -146,7 +148,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
   if (!trust_) RETURN_IF_ERROR(Refresh());
-  if (passports::LooksLikeZone(text)) return CheckZone(text, options);
+  if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
   absl::StatusOr<CheckedPaper> judged = Judge(text, options);
   const auto is_open = [](identity::Answer answer) {
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;

@@ -1,5 +1,6 @@
 // PaperChecker's way with machine-readable zones.
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -44,18 +45,28 @@ absl::StatusOr<std::vector<passports::Queries>> PaperChecker::CountQueries(
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::CheckZone(std::string_view text, const CheckOptions& options) {
-  absl::StatusOr<passports::Zone> zone = passports::ReadZone(text, std::stoi(TimeText(NowMs())));
-  if (!zone.ok()) {
-    return CheckedPaper{.result = {ledger::Verdict::kBadZone, std::string(zone.status().message()), {}}};
+  const auto read = [](std::string_view lines) {
+    return passports::ReadZone(lines, std::stoi(TimeText(NowMs())));
+  };
+  absl::StatusOr<passports::Zone> zone = read(text);
+  // The chip comes first, so that a wrong file costs no query.
+  std::optional<PassportChip> chip;
+  if (options.chip.any() && (zone.ok() || text.empty())) {
+    ASSIGN_OR_RETURN(
+        chip, CheckPassportChip(options.chip, zone.ok() ? std::optional(zone->mrz) : std::nullopt, NowMs()));
+    zone = read(chip->zone);
   }
-  const passports::Passport passport = passports::PassportOf(*zone);
-  ASSIGN_OR_RETURN(std::vector<passports::Finding> found,
-                   CheckPassports({passport}, {options.purpose, options.limits, options.linearizable}));
-  CheckedPaper paper{.result = passports::VerdictOn(passport, found[0]),
-                     .fell_back = !client_ && !sources_.profile.empty(),
-                     .zone = *std::move(zone),
-                     .passport = std::move(found[0])};
-  ASSIGN_OR_RETURN(paper.chip, CompareChip(options.chip, NowMs(), paper.result));
+  CheckedPaper paper{.result = {ledger::Verdict::kBadZone, std::string(zone.status().message()), {}}};
+  if (zone.ok()) {
+    const passports::Passport passport = passports::PassportOf(*zone);
+    ASSIGN_OR_RETURN(std::vector<passports::Finding> found,
+                     CheckPassports({passport}, {options.purpose, options.limits, options.linearizable}));
+    paper = {.result = passports::VerdictOn(passport, found[0]),
+             .fell_back = !client_ && !sources_.profile.empty(),
+             .zone = *std::move(zone),
+             .passport = std::move(found[0])};
+  }
+  if (chip) paper.chip = chip->Join(paper.result);
   return paper;
 }
 

@@ -7,7 +7,11 @@ const [folder, source] = process.argv.slice(2);
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 await build({
-  entryPoints: { app: 'src/app.tsx', 'pdf.worker': 'pdfjs-dist/legacy/build/pdf.worker.min.mjs' },
+  entryPoints: {
+    app: 'src/app.tsx',
+    'jpeg2000.worker': 'src/jpeg2000.worker.ts',
+    'pdf.worker': 'pdfjs-dist/legacy/build/pdf.worker.min.mjs',
+  },
   outdir: folder,
   bundle: true,
   splitting: true, // what only one page needs is loaded with it

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/text_encoding.h"
-#include "office/certificate/sections.h"
+#include "identity/display/sections.h"
 #include "office/certificate/svg_tree.h"
 
 namespace symbolon::office {
@@ -94,11 +94,11 @@ class MasterPageWriter {
     const double row_height = is_english_ ? 6.2 : 7.2;
     double y = is_english_ ? 48 : 52;
     out_ += "<g data-rows=\"\" data-bottom=\"211\">\n";
-    for (const CertificateSection& section : SectionsOf(type_)) {
+    for (const identity::CertificateSection& section : identity::SectionsOf(type_)) {
       out_ += fmt::format("<g data-rows=\"\" transform=\"translate(0 {:.1f})\">\n", y);
       Heading(section.heading);
       double inner = 6.5;
-      for (const CertificateRow& row : section.rows) {
+      for (const identity::CertificateRow& row : section.rows) {
         out_ += fmt::format("<g transform=\"translate(0 {:.1f})\">\n", inner);
         Row(row);
         out_ += "</g>\n";
@@ -127,7 +127,7 @@ class MasterPageWriter {
          fmt::format(" font-family=\"{}\" font-size=\"2.1\"", kSans));
   }
 
-  void Row(const CertificateRow& row) {
+  void Row(const identity::CertificateRow& row) {
     Label(kLeft, kValueColumn - kLeft - kGap, row.label);
     const std::string english = is_english_ ? WithoutTranslations(row.english) : std::string(row.english);
     Text(kValueColumn, 0, (english.empty() ? kRight : kEnglishColumn - kGap) - kValueColumn, row.value);

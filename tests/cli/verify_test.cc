@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "client/verify/online.h"
+#include "client/verify/unconfirmed.h"
 #include "identity/present.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/issued.h"
@@ -110,6 +111,41 @@ TEST_F(VerifyOnlineTest, AFalseStatementIsEvidenceAgainstItsSigners) {
   EXPECT_EQ(result.reason, Verdict::kRevoked);
   EXPECT_EQ(result.facts->revoked_at_ms, issued_.TimeOfEntry(issued_.size()));
   EXPECT_EQ(result.liars, (std::vector<std::string>{"NODE-1", "NODE-2", "NODE-3"}));
+}
+
+// "section line how": what is not confirmed of a birth certificate whose code shows these attributes.
+std::vector<std::string> NotConfirmed(const std::map<std::string, std::optional<Bytes>>& shown) {
+  identity::PresentationFacts facts;
+  facts.record_type = identity::FindRecordType("birth");
+  for (const auto& [name, value] : shown)
+    facts.attributes.push_back({FindSlot(*facts.record_type, name), value});
+  const Json json = UnconfirmedJson(facts);
+  std::vector<std::string> lines;
+  for (const Json& line : json["not_confirmed"]) {
+    lines.push_back(line.value("section", "") + " " + line.value("line", "") + " " +
+                    line.value("confirmed", ""));
+  }
+  return lines;
+}
+
+TEST(VerifyOffline, NamesEachLineOfThePaperThatTheCodeDoesNotWhollyConfirm) {
+  using ::testing::Contains, ::testing::Not, ::testing::StartsWith;
+  const auto lines = NotConfirmed({{"family_name_latin", "JAIDEE"},
+                                   {"given_name", "Kan"},
+                                   {"birth_date", "2024-01-12"},
+                                   {"birth_country", "THA"},
+                                   {"personal_number", std::nullopt}});
+  EXPECT_THAT(lines,
+              ::testing::IsSupersetOf({"child family_name latin", "child given_name part",
+                                       "child birth_place part", "child nationality nothing",
+                                       "mother family_name nothing", "entry registration_number nothing"}));
+  EXPECT_THAT(lines, Not(Contains(StartsWith("child birth_date"))));
+  EXPECT_THAT(lines, Not(Contains(StartsWith("child personal_number"))));  // confirmed to be none
+
+  std::map<std::string, std::optional<Bytes>> all;
+  for (const identity::Slot& slot : identity::FindRecordType("birth")->slots)
+    all[std::string(slot.name)] = "x";
+  EXPECT_THAT(NotConfirmed(all), ::testing::IsEmpty());
 }
 
 TEST(VerifyOffline, EachAnswerHasAWordAndAnExitCode) {

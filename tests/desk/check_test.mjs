@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -38,7 +38,11 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
   await page.getByText('Thailand', { exact: true }).waitFor();
   assert.match(
     await page.locator('main').innerText(),
-    /Birth certificate[^]*Provincial Administration[^]*JAIDEE[^]*12 January 2024[^]*Mother[^]*SOMYING[^]*Father[^]*SOMCHAI[^]*does not confirm the other lines/,
+    /Birth certificate[^]*Provincial Administration[^]*JAIDEE[^]*12 January 2024[^]*Mother[^]*SOMYING[^]*Father[^]*SOMCHAI/,
+  );
+  assert.match(
+    await page.locator('.verdict + .limits').innerText(),
+    /does not prove who holds it[^]*Not confirmed.*\s+Child: Place of birth \(in part\) · Nationality[^]*only in Latin letters\s+Mother: Family name/,
   );
   await checkAccess(page);
   await page.getByRole('button', { name: 'Next person' }).click();
@@ -106,6 +110,9 @@ test('a camera reads a printed certificate', async () => {
 });
 
 test('the chip of a passport is compared with its record', async () => {
+  const steward = join(network.net, 'VNM-XNC', 'steward', 'steward.toml');
+  const budget = ['--budget', 'all:travel_document:all:border:100'];
+  symbolon('member', 'lookup-keys', '--profile', network.profile('VNM-XNC', 'registrar'), '--steward', steward, ...budget);
   network.publish('VNM-XNC', 'travel_documents_vnm');
   const file = (name) => join(network.folder, name);
   symbolon('records', 'export', 'X9007001', '--out', file('own.json'), '--profile', network.profile('VNM-XNC', 'registrar'));
@@ -151,6 +158,78 @@ test('the chip of a passport is compared with its record', async () => {
   await page.setInputFiles('input[type=file]', file('shown.txt'));
   await page.getByLabel('Choose the files of the chip').setInputFiles(chip(lines.replace('NGUYEN', 'NGUYAN')));
   await page.getByText('Not valid').waitFor();
+});
+
+// 12 x 16 pixels, red above blue, by OpenJPEG's opj_compress.
+const JPEG_2000 = Buffer.from(
+  'AAAADGpQICANCocKAAAAFGZ0eXBqcDIgAAAAAGpwMiAAAAAtanAyaAAAABZpaGRyAAAAEAAAAAwAAwcHAAAAAAAPY29scgEAAAAAABAAAADLan' +
+    'AyY/9P/1EALwAAAAAADAAAABAAAAAAAAAAAAAAAAwAAAAQAAAAAAAAAAAAAwcBAQcBAQcBAf9SAAwAAAABAQEEBAAB/1wAB0BASEhQ/2QABQAB' +
+    'eP+QAAoAAAAAAHAAAf+Tx9QaEVBUrbT7IAAGEhL/f9+A2DF3DgqlqzvOXhEscs3S55Z9Wf6D8Oz6D6/I59+A0BQAWC45G0ew8NWT4JIw7Uo5N2' +
+    'S5J/hE4toTgKPtBwAA0rKfMJhho+0HAAOCup8wmGH/2Q==',
+  'base64',
+);
+
+function tlv(tag, ...parts) {
+  const value = Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'hex') : part)));
+  const { length } = value;
+  const header = length < 128 ? [length] : length < 256 ? [0x81, length] : [0x82, length >> 8, length & 255];
+  return Buffer.concat([Buffer.from(tag, 'hex'), Buffer.from(header), value]);
+}
+
+// It needs the passport and the state's key of the test before.
+test('a Digital Travel Credential is checked with the state and the ledger, and its portrait is shown but not kept', async () => {
+  const issuer = ['--profile', network.profile('VNM-XNC', 'registrar')];
+  const lines = readFileSync(join(samples, 'travel_documents_vnm.csv'), 'utf8').split('\n')[1].split(',').slice(0, 2).join('');
+  const dg1 = tlv('61', tlv('5f1f', Buffer.from(lines)));
+  const face = (picture) =>
+    ['80', 'a0', 'a0', 'a1', '30', 'a1', '65', 'a1', '7f2e', '7f60', '7f61', '75'].reduce((inner, tag) => tlv(tag, inner), picture);
+  const sign = (dg2) => {
+    const hashes = [dg1, dg2].map((group, i) => tlv('30', `02010${i + 1}`, tlv('04', createHash('sha256').update(group).digest())));
+    const input = tlv('30', '020100300b0609608648016503040201', tlv('30', ...hashes));
+    const command = 'cms -sign -binary -nodetach -outform DER -signer VN.crt -inkey VN.key';
+    return tlv('77', execFileSync('openssl', command.split(' '), { cwd: network.folder, input }));
+  };
+  const dtc = (sod, dg2, ...more) => tlv('30', '020101', tlv('30', tlv('80', sod), tlv('81', dg1), tlv('82', dg2)), ...more);
+
+  const memory = join(network.folder, 'memory');
+  mkdirSync(memory);
+  const desk = await startDesk(network.profile('VNM-XNC', 'verifier'), { XDG_RUNTIME_DIR: memory });
+  const page = await open(desk.address);
+  const answers = [];
+  page.on('response', (response) => response.url().includes('/api/') && answers.push(response.text()));
+  const choose = async (...buffers) => {
+    await page.getByLabel('Choose chip files or a DTC').setInputFiles(buffers.map((buffer, i) => ({ name: `${i}`, mimeType: '', buffer })));
+  };
+  const next = () => page.getByRole('button', { name: 'Next person' }).click();
+  const portrait = page.getByRole('img', { name: 'Portrait' });
+  const colourAt = (y) => portrait.evaluate((canvas, at) => [...canvas.getContext('2d').getImageData(5, at, 1, 1).data], y);
+
+  const dg2 = face(JPEG_2000);
+  const sod = sign(dg2);
+  await choose(dtc(sod, dg2));
+  assert.equal(await answer(page), 'Valid');
+  assert.deepEqual([await colourAt(2), await colourAt(13)], [[200, 30, 30, 255], [30, 30, 200, 255]]);
+  assert.match(await page.locator('main').innerText(), /Compare it with the person[^]*NGUYEN[^]*as signed\s+DG1, DG2[^]*Certified by a state/);
+  await checkAccess(page);
+  const kept = readdirSync(memory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  assert.deepEqual(kept.map(({ name }) => name), ['.door.html']);
+  const said = await Promise.all(answers);
+  assert(said.some((text) => text.includes('"picture"')) && !said.some((text) => text.includes(JPEG_2000.toString('base64').slice(0, 40))));
+
+  await next();
+  const jpeg = face(await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 16, height: 16 } }));
+  await choose(dtc(sod, jpeg)); // another face than the state has signed
+  assert.equal(await answer(page), 'Not valid');
+  assert.equal(await portrait.count(), 0);
+
+  await next();
+  await choose(dtc(sod, dg2, 'a0023000a1023000'));
+  await page.getByRole('alert').getByText('of type 2 (eMRTD-PC-bound)').waitFor();
+
+  symbolon('records', 'revoke', 'X9007001', '--yes', ...issuer);
+  await choose(jpeg, sign(jpeg), dg1);
+  assert.equal(await page.locator('.result.not_verified').count(), 1);
+  assert.equal((await colourAt(2))[3], 255); // drawn
 });
 
 test('pages of others, and other users of the machine, get nothing', async () => {

@@ -64,8 +64,11 @@ export function startNetwork() {
   };
 }
 
-export async function startDesk(profile) {
-  const desk = spawn(join(programs, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', profile], { stdio: ['ignore', 'pipe', 'inherit'] });
+export async function startDesk(profile, env = {}) {
+  const desk = spawn(join(programs, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', profile], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+    env: { ...process.env, ...env },
+  });
   after(() => desk.kill());
   const [line] = await new Promise((resolve) => createInterface(desk.stdout).once('line', (text) => resolve([text])));
   const { ok, address, error } = JSON.parse(line);

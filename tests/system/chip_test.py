@@ -1,4 +1,5 @@
 """A passport's chip: its office attests what the state has signed on it, and a gate compares the chip of a traveller with that."""
+import base64
 import csv
 import hashlib
 import subprocess
@@ -43,6 +44,18 @@ def data_group_1(row):
     return b'\x61\x5b\x5f\x1f\x58' + lines
 
 
+def tlv(tag, *parts):
+    value = b''.join(parts)
+    return bytes.fromhex(tag) + b'\x82' + len(value).to_bytes(2, 'big') + value
+
+
+def data_group_2(picture):
+    """By ISO/IEC 19794-5."""
+    face = (32 + len(picture)).to_bytes(4, 'big') + bytes(28) + picture
+    record = b'FAC\x00010\x00' + (14 + len(face)).to_bytes(4, 'big') + b'\x00\x01' + face
+    return tlv('75', tlv('7f61', b'\x02\x01\x01', tlv('7f60', tlv('5f2e', record))))
+
+
 class Chip(unittest.TestCase):
     def sign(self, dg1, portrait=b'face'):
         """EF.SOD by the openssl program."""
@@ -72,9 +85,50 @@ class Chip(unittest.TestCase):
         (self.folder / name).write_bytes(content)
         return self.folder / name
 
+    def check_chips_by_themselves(self, net, rows, csca):
+        picture = bytes.fromhex('ffd8 ffc0 000b 08 0213 019d 01011100 ffd9')
+        dg1, dg2 = data_group_1(rows[0]), data_group_2(picture)
+        sod = self.sign(dg1, dg2)
+        folder, gate = self.folder / 'reader', net.profile('PHL-PSA', 'verifier')
+        folder.mkdir()
+        for name, content in (('a', dg1), ('b', dg2 + bytes(5)), ('c', sod), ('log.txt', b'written by a reader'), ('csca.crt', csca.read_bytes())):
+            (folder / name).write_bytes(content)
+        dtc = self.file('traveller', tlv('30', b'\x02\x01\x01', tlv('30', tlv('80', sod), tlv('81', dg1), tlv('82', dg2))))
+        zones = [self.file(f'zone{i}.txt', f'{row["mrz_line1"]}\r\n{row["mrz_line2"]}\r\n'.encode()) for i, row in enumerate(rows)]
+
+        def verify(*more, how=('--profile', gate, '--linearizable')):
+            done = symbolon('verify', *more, *how)
+            return (done.code, done.json.get('reason')), done.json
+
+        flags = ('--chip', folder / 'a', '--dg2', folder / 'b', '--sod', folder / 'c')
+        for given in ((folder,), (dtc,), flags, (zones[0], '--dtc', dtc)):
+            verdict, said = verify(*given, '--csca', csca)
+            self.assertEqual(verdict, (0, 'accepted'), said)
+            self.assertEqual(said['chip']['data_groups'], {'1': 'same', '2': 'same'})
+            self.assertEqual(said['chip']['zone'], 'same' if zones[0] in given else 'not_read')
+            self.assertNotIn('base64', said['chip']['picture'])
+        self.assertEqual(base64.b64decode(verify(dtc, '--portrait')[1]['chip']['picture']['base64']), picture)
+        verdict, said = verify(folder)  # the certificate in it does not count
+        self.assertEqual((verdict, said['chip']['picture']['confirmed']), ((3, 'chip_not_checked'), False))
+        verdict, said = verify(zones[1], '--chip', folder, '--csca', csca)  # a valid passport, with another's chip
+        self.assertEqual((verdict, said['chip']['record_reason'], 'picture' in said['chip']), ((1, 'dg1_mismatch'), 'accepted', False))
+        self.assertEqual(verify(self.file('empty.txt', b''), '--dtc', dtc, '--csca', csca)[0][0], 5)
+
+        net.must('member', 'trust', '--profile', gate, '--out', self.folder / 'trust.json')
+        offline = ('--offline', '--trust', self.folder / 'trust.json')
+        verdict, said = verify(dtc, '--csca', csca, how=offline)
+        self.assertEqual((verdict, said['chip']['reason']), ((3, 'office_not_asked'), 'accepted'))
+        (folder / 'b').write_bytes(data_group_2(picture + b'another face'))
+        self.assertEqual(verify(folder, '--csca', csca, how=offline)[0], (1, 'dg1_mismatch'))
+        (folder / 'last person').write_bytes(data_group_1(rows[1]))
+        self.assertIn('one chip only', verify(folder, how=offline)[1]['error']['message'])
+
     def test_a_chip_is_compared_with_its_record_and_its_state(self):
         with Network() as net:
             self.folder = net.folder
+            net.must('member', 'lookup-keys', '--profile', net.profile('VNM-XNC', 'registrar'), '--steward',
+                     net.path / 'VNM-XNC/steward/steward.toml', '--budget', 'all:travel_document:all:border:100')
+            net.settle()
             csca = self.certify('csca')
             signer = self.certify('signer', '-CA', csca, '-CAkey', self.folder / 'csca.key')
             with (SAMPLES / 'travel_documents_vnm.csv').open(encoding='utf-8-sig', newline='') as source:
@@ -140,6 +194,8 @@ class Chip(unittest.TestCase):
 
             shown = net.present('VNM-XNC', number, 'birth_date')
             self.assertEqual(verify('--chip', good), (2, None))  # nothing to compare it with
+
+            self.check_chips_by_themselves(net, rows, csca)
 
 
 if __name__ == '__main__':

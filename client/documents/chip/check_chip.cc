@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/status_macros.h"
 #include "client/documents/chip/data_group_1.h"
 #include "client/documents/chip/security_object.h"
 
@@ -49,26 +50,66 @@ ChipComparison CompareDataGroup1(ByteView mrz, const identity::PresentationFacts
   return object == nullptr ? ChipComparison::kNotRead : SameIf(IsHashOfMrz(object->hashes.at(1), mrz));
 }
 
-std::string IssuingStateOf(const ChipContents& chip, const identity::PresentationFacts& facts) {
-  const Bytes mrz = chip.mrz.value_or(ShownValue(facts, "mrz"));
-  const std::string code = mrz.size() > 5 ? mrz.substr(2, 3) : ShownValue(facts, "issuing_state");
+std::string IssuingStateOf(const Bytes& mrz, const Bytes& otherwise) {
+  const std::string code = mrz.size() > 5 ? mrz.substr(2, 3) : otherwise;
   return code == "D<<" || code == "D" ? "DEU" : code;
 }
 
-ledger::Verdict ChipVerdict(const ChipCheck& check) {
+// Sets all of `check` that the security object decides alone. Nothing: it is missing or altered.
+absl::StatusOr<std::optional<SecurityObject>> CheckSignedFiles(const ChipContents& chip,
+                                                               const std::string& issuing_state,
+                                                               const CscaStore* store, uint64_t now_ms,
+                                                               ChipCheck& check) {
+  std::optional<SecurityObject> object;
+  if (chip.ef_sod) {
+    auto read =
+        ReadSecurityObject(*chip.ef_sod, store ? store->certificates() : std::vector<pki::Certificate>());
+    if (absl::IsDataLoss(read.status())) {
+      check.signer.state = SignerCheck::State::kBadSignature;
+    } else {
+      ASSIGN_OR_RETURN(object, std::move(read));
+      auto [signer, revocation] = CheckDocumentSigner(object->signature, store, issuing_state, now_ms);
+      check.signer = std::move(signer);
+      check.revocation = std::move(revocation);
+    }
+  }
+  const auto compare = [&](int number, ByteView file) {
+    if (!object) return ChipComparison::kNotRead;
+    const auto hash = object->hashes.find(number);  // a file that the state has not signed was added later
+    return SameIf(hash != object->hashes.end() && HashOfLength(file, hash->second.size()) == hash->second);
+  };
+  if (chip.mrz) check.data_groups[1] = compare(1, DataGroup1(*chip.mrz));
+  for (const auto& [number, file] : chip.data_groups) check.data_groups[number] = compare(number, file);
+  return object;
+}
+
+// `needs_state`: nothing else answers for what is shown of this chip.
+ledger::Verdict ChipVerdict(const ChipCheck& check, bool needs_state) {
   using State = SignerCheck::State;
-  const bool differs = check.data_group_1 == ChipComparison::kDiffers ||
-                       std::ranges::any_of(check.attributes, [](const auto& attribute) {
-                         return attribute.second == ChipComparison::kDiffers;
-                       });
+  const auto is_other = [](const auto& compared) { return compared.second == ChipComparison::kDiffers; };
+  const bool differs =
+      check.data_group_1 == ChipComparison::kDiffers || check.zone == ChipComparison::kDiffers ||
+      std::ranges::any_of(check.attributes, is_other) || std::ranges::any_of(check.data_groups, is_other);
   const State signer = check.signer.state;
   if (differs || signer == State::kBadSignature) return ledger::Verdict::kDg1Mismatch;
   if (check.revocation.state == RevocationCheck::State::kRevoked) return ledger::Verdict::kChipSignerRevoked;
-  const bool is_settled =
-      signer == State::kNotRead || signer == State::kNotChecked || signer == State::kTrusted;
+  const bool is_settled = signer == State::kTrusted ||
+                          (!needs_state && (signer == State::kNotRead || signer == State::kNotChecked));
   return is_settled && check.revocation.state != RevocationCheck::State::kUnverified
              ? ledger::Verdict::kAccepted
              : ledger::Verdict::kChipNotChecked;
+}
+
+bool HasSignedPortrait(const ChipCheck& check) {
+  const auto compared = check.data_groups.find(2);
+  return compared != check.data_groups.end() && compared->second == ChipComparison::kSame;
+}
+
+void Conclude(const ChipContents& chip, bool needs_state, ChipCheck& check) {
+  check.verdict = ChipVerdict(check, needs_state);
+  if (check.verdict != ledger::Verdict::kDg1Mismatch && HasSignedPortrait(check)) {
+    check.picture = FindPortrait(chip.data_groups.at(2));
+  }
 }
 
 }  // namespace
@@ -82,22 +123,11 @@ absl::StatusOr<ChipCheck> CheckChip(const ChipContents& chip, const identity::Pr
         "disclose it, too");
   }
   ChipCheck check;
-  absl::StatusOr<SecurityObject> read;
-  if (chip.ef_sod) {
-    read = ReadSecurityObject(*chip.ef_sod, store ? store->certificates() : std::vector<pki::Certificate>());
-    if (absl::IsDataLoss(read.status())) {
-      check.signer.state = SignerCheck::State::kBadSignature;
-    } else if (!read.ok()) {
-      return read.status();
-    }
-  }
-  const SecurityObject* const object = read.ok() ? &*read : nullptr;
-  if (object != nullptr) {
-    auto [signer, revocation] =
-        CheckDocumentSigner(object->signature, store, IssuingStateOf(chip, facts), now_ms);
-    check.signer = std::move(signer);
-    check.revocation = std::move(revocation);
-  }
+  const std::string state =
+      IssuingStateOf(chip.mrz.value_or(ShownValue(facts, "mrz")), ShownValue(facts, "issuing_state"));
+  ASSIGN_OR_RETURN(const std::optional<SecurityObject> read,
+                   CheckSignedFiles(chip, state, store, now_ms, check));
+  const SecurityObject* const object = read ? &*read : nullptr;
 
   if (chip.mrz) check.data_group_1 = CompareDataGroup1(*chip.mrz, facts, object);
   const std::string_view personal_data = shows("dg1_hash") || !shows("mrz") ? "dg1_hash" : "mrz";
@@ -116,7 +146,27 @@ absl::StatusOr<ChipCheck> CheckChip(const ChipContents& chip, const identity::Pr
       CompareSlot("sod_hash", facts, object) == ChipComparison::kSame) {
     check.portrait = ChipComparison::kSame;
   }
-  check.verdict = ChipVerdict(check);
+  // Anybody can sign a genuine data group 1 together with another face.
+  Conclude(chip, /*needs_state=*/HasSignedPortrait(check) && check.portrait != ChipComparison::kSame, check);
+  return check;
+}
+
+absl::StatusOr<ChipCheck> AuthenticateChip(const ChipContents& chip, const std::optional<Bytes>& zone,
+                                           const CscaStore* store, uint64_t now_ms) {
+  if (!chip.mrz && !zone) {
+    return absl::FailedPreconditionError(
+        "these files do not say whose chip it is: give data group 1 (EF.DG1), too");
+  }
+  ChipCheck check;
+  const std::string state = IssuingStateOf(chip.mrz.value_or(zone.value_or("")), "");
+  ASSIGN_OR_RETURN(const std::optional<SecurityObject> object,
+                   CheckSignedFiles(chip, state, store, now_ms, check));
+  if (zone && chip.mrz) {
+    check.zone = SameIf(*zone == *chip.mrz);
+  } else if (zone && object) {
+    check.zone = SameIf(IsHashOfMrz(object->hashes.at(1), *zone));
+  }
+  Conclude(chip, /*needs_state=*/true, check);
   return check;
 }
 

@@ -117,6 +117,9 @@ export interface WordedSection {
 export const inWords = (record_type: string, attributes: Json, language: string) =>
   ask<WordedSection[]>('words', { record_type, attributes, language });
 
+/** The headings and labels of certificates, by their keys. */
+export const labelsIn = (language: string) => ask<Record<string, string>>('labels', { language });
+
 /** The country's code in records, and its provinces by their codes. `country` has two letters. */
 export const provincesOf = (country: string, language: string) =>
   ask<{ country: string; provinces: Record<string, string> }>('provinces', { country, language });

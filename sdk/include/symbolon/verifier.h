@@ -41,7 +41,7 @@ struct VerifierOptions {
 
 // Files of a passport's chip, as `symbolon verify` takes them. Empty: not read.
 struct Chip {
-  std::string dg1 = {};
+  std::string dg1 = {};  // or a folder with all files of the chip, or a Digital Travel Credential
   std::string sod = {};
   std::vector<std::string> csca = {};
   std::vector<std::string> crl = {};
@@ -57,7 +57,7 @@ class Verifier {
   ~Verifier();
 
   // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that it asks.
-  // A node learns only the attestation number.
+  // A node learns only the attestation number. With an empty `code`, the chip is checked by itself.
   [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
 
  private:

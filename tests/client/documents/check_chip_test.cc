@@ -6,9 +6,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include "base/error_reason.h"
 #include "client/documents/chip/data_group_1.h"
 #include "client/documents/chip/security_object.h"
-#include "tests/client/documents/passports.h"
+#include "tests/client/documents/chip_files.h"
 
 namespace symbolon::documents::passports {
 namespace {
@@ -100,6 +101,140 @@ TEST_F(ChipTest, TheZoneOrTheWholeObjectStandsInForTheHash) {
   }
   EXPECT_FALSE(Compare({kSpecimenMrz, std::nullopt}, whole).ok());
   EXPECT_FALSE(Compare({kSpecimenMrz, sod_}, {{"hash_algorithm", "sha256"}}).ok());
+}
+
+class WholeChipTest : public ChipTest {
+ protected:
+  WholeChipTest() { EXPECT_EQ(store_.Add(Der(csca_), "file"), absl::OkStatus()); }
+
+  ChipContents SignedBy(const Party& signer, const Bytes& dg2) const {
+    const Bytes lds = Lds("sha256", {{1, hash_}, {2, HashOfLength(dg2, 32)}, {14, HashOfLength(dg14_, 32)}});
+    return {kSpecimenMrz, EfSod(lds, signer), {{2, dg2}, {14, dg14_}}};
+  }
+  ChipCheck Alone(const ChipContents& chip, const std::optional<Bytes>& zone = {}) const {
+    return AuthenticateChip(chip, zone, &store_, kNowMs).value();
+  }
+
+  CscaStore store_;
+  const Bytes dg2_ = DataGroup2By19794(Jpeg(413, 531)), dg14_ = Tlv('\x6e', "keys");
+  const Bytes other_face_ = DataGroup2By19794(Jpeg(413, 532));
+  const Bytes other_mrz_ = Bytes(kSpecimenMrz).replace(7, 1, "X");
+  const ChipContents chip_ = SignedBy(signer_, dg2_);
+};
+
+TEST_F(WholeChipTest, AnyFileThatIsNotAsSignedRefusesTheChipAndHidesItsPortrait) {
+  EXPECT_EQ(Alone(chip_).verdict, Verdict::kAccepted);
+  EXPECT_EQ(Alone(chip_).picture.value()->height, 531U);
+  std::vector<ChipContents> altered(5, chip_);
+  altered[0].mrz = other_mrz_;
+  altered[1].data_groups[2] = other_face_;
+  altered[2].data_groups[14] = Tlv('\x6e', "other keys");
+  altered[3].data_groups[11] = Tlv('\x6b', "never signed");
+  altered[4].ef_sod->back() ^= 1;
+  for (size_t i = 0; i < altered.size(); ++i) {
+    EXPECT_EQ(Alone(altered[i]).verdict, Verdict::kDg1Mismatch) << i;
+    EXPECT_FALSE(Alone(altered[i]).picture) << i;
+  }
+}
+
+TEST_F(WholeChipTest, ByItselfItNeedsAState) {
+  const Party forger = Certify(EcKey(), {});
+  EXPECT_EQ(Alone(SignedBy(forger, other_face_)).verdict, Verdict::kChipNotChecked);
+  EXPECT_EQ(AuthenticateChip(chip_, {}, nullptr, kNowMs)->verdict, Verdict::kChipNotChecked);
+  const ChipCheck without_object = Alone({kSpecimenMrz, std::nullopt, chip_.data_groups});
+  EXPECT_EQ(without_object.verdict, Verdict::kChipNotChecked);
+  EXPECT_FALSE(without_object.picture);
+  ASSERT_EQ(store_.Add(Crl(csca_, {2}), "crl"), absl::OkStatus());
+  EXPECT_EQ(Alone(chip_).verdict, Verdict::kChipSignerRevoked);
+}
+
+TEST_F(WholeChipTest, TheZoneOnThePaperMustBeTheChips) {
+  const ChipContents only_object = {std::nullopt, chip_.ef_sod};
+  for (const ChipContents& chip : {chip_, only_object}) {
+    EXPECT_EQ(Alone(chip, kSpecimenMrz).zone, ChipComparison::kSame);
+    EXPECT_EQ(Alone(chip, other_mrz_).verdict, Verdict::kDg1Mismatch);
+  }
+  EXPECT_EQ(Alone(chip_).zone, ChipComparison::kNotRead);
+  EXPECT_FALSE(AuthenticateChip(only_object, {}, &store_, kNowMs).ok());
+}
+
+TEST_F(WholeChipTest, BesideARecordAPortraitNeedsTheStateOrTheRecord) {
+  const Shown data = {{"dg1_hash", hash_}},
+              face = {{"dg1_hash", hash_}, {"dg2_hash", HashOfLength(dg2_, 32)}};
+  const ChipContents forged = SignedBy(Certify(EcKey(), {}), other_face_);
+  EXPECT_EQ(Compare(forged, data)->verdict, Verdict::kChipNotChecked);
+  EXPECT_EQ(Compare(forged, face)->verdict, Verdict::kDg1Mismatch);
+  EXPECT_EQ(Compare(chip_, face)->verdict, Verdict::kAccepted);
+  EXPECT_EQ(Compare(chip_, data, {Der(csca_)})->verdict, Verdict::kAccepted);
+}
+
+TEST(Portrait, IsFoundInBothWrappersAndBothFormats) {
+  for (const auto& [picture, type] : {std::pair(Jpeg(240, 320), "image/jpeg"),
+                                      {Jp2(240, 320), "image/jp2"},
+                                      {Codestream(240, 320), "image/jp2"}}) {
+    for (const Bytes& file :
+         {DataGroup2By19794(picture), DataGroup2By19794(picture, 3), DataGroup2By39794(picture)}) {
+      const Portrait found = FindPortrait(file).value();
+      EXPECT_EQ(file.substr(found.offset, found.length), picture);
+      EXPECT_EQ(std::tuple(found.media_type, found.width, found.height), std::tuple(type, 240U, 320U));
+    }
+  }
+}
+
+TEST(Portrait, OneThatIsTooLargeOrOfAnotherFormatIsNotOffered) {
+  const auto problem = [](const Bytes& picture) {
+    return FindPortrait(DataGroup2By39794(picture)).status().ToString();
+  };
+  EXPECT_EQ(problem(Jpeg(2048, 2048)), "OK");
+  EXPECT_THAT(problem(Jpeg(2049, 10)), HasSubstr("2049 x 10 pixels"));
+  EXPECT_THAT(problem(Jp2(10, 4'000'000'000)), HasSubstr("the limit is 2048"));
+  for (const Bytes& other : {Bytes("<svg/>"), Jpeg(0, 0), Jp2(240, 320).substr(0, 50)}) {
+    EXPECT_THAT(problem(other), HasSubstr("no usable header"));
+  }
+  EXPECT_THAT(problem(""), HasSubstr("no face"));
+}
+
+TEST(ChipFiles, AreKnownByTheirContentsAndReadWithoutPadding) {
+  const Bytes dg1 = DataGroup1(kSpecimenMrz), dg2 = DataGroup2By39794(Jp2(240, 320));
+  EXPECT_EQ(ChipFileNumber(dg1), 1);
+  EXPECT_EQ(ChipFileNumber(dg2.substr(0, 20)), 2);
+  EXPECT_EQ(ChipFileNumber(Tlv('\x76', "iris")), 4);
+  for (const Bytes& other :
+       {Bytes("a reader's log"), Bytes("written today"), Tlv('\x61', Tlv('\x4f', "EF.DIR"))}) {
+    EXPECT_EQ(ChipFileNumber(other), std::nullopt) << other;
+  }
+  ChipContents chip;
+  EXPECT_THAT(AddChipFile(2, dg2.substr(0, 20), chip).ToString(), HasSubstr("cut off"));
+  EXPECT_THAT(AddChipFile(2, dg1, chip).ToString(), HasSubstr("not data group 2"));
+  EXPECT_EQ(AddChipFile(2, dg2 + Bytes(7, '\xff'), chip), absl::OkStatus());
+  EXPECT_EQ(chip.data_groups.at(2), dg2);
+  EXPECT_EQ(AddChipFile(2, dg2, chip), absl::OkStatus());
+  EXPECT_THAT(AddChipFile(2, DataGroup2By39794(Jp2(1, 1)), chip).ToString(), HasSubstr("one chip only"));
+}
+
+TEST_F(WholeChipTest, OnlyAWholeDtcOfType1IsRead) {
+  const std::pair<int, Bytes> sod = {0, *chip_.ef_sod}, dg1 = {1, DataGroup1(kSpecimenMrz)}, dg2 = {2, dg2_};
+  const Bytes dtc = Dtc({sod, dg1, dg2, {14, dg14_}});
+  ChipContents read;
+  ASSERT_EQ(AddDtc(dtc, read), absl::OkStatus());
+  EXPECT_EQ(std::tie(read.mrz, read.ef_sod, read.data_groups),
+            std::tie(chip_.mrz, chip_.ef_sod, chip_.data_groups));
+  EXPECT_EQ(dtc.substr(read.data_group_2_at, dg2_.size()), dg2_);
+
+  const auto add = [](const Bytes& bytes) {
+    ChipContents chip;
+    return AddDtc(bytes, chip);
+  };
+  const Bytes info = Tlv('\xb6', Tlv('\x30', "")),
+              signature = Tlv('\xa0', Tlv('\x30', "")) + Tlv('\xa1', Tlv('\x30', ""));
+  EXPECT_EQ(ReasonOf(add(Dtc({sod, dg1, dg2}, "", signature))), "dtc_type_2");
+  EXPECT_THAT(add(Dtc({sod, dg1, dg2}, info)).ToString(), HasSubstr("type 2 (eMRTD-PC-bound)"));
+  EXPECT_THAT(add(Dtc({dg1, dg2}, info, signature)).ToString(), HasSubstr("type 3 (PC-bound)"));
+  EXPECT_THAT(add(Dtc({dg1, dg2})).ToString(), HasSubstr("lacks EF.SOD"));
+  EXPECT_THAT(add(Dtc({sod, dg1, dg2, {2, other_face_}})).ToString(), HasSubstr("twice"));
+  EXPECT_THAT(add(dtc.substr(0, dtc.size() - 1)).ToString(), HasSubstr("cut off"));
+  EXPECT_THAT(add(Bytes(dtc).replace(6, 1, "\x02")).ToString(), HasSubstr("version"));
+  EXPECT_THAT(add(dtc + Bytes(kMaxChipFileBytes, '\0')).ToString(), HasSubstr("1 MiB"));
 }
 
 TEST_F(ChipTest, TheAlgorithmsOfRealStatesAreTrusted) {

@@ -3,11 +3,12 @@ import { type About, type Command, type Job, type Json, run, send } from '../des
 import { documentOf, next, UNREADABLE, why } from '../parts/answer';
 import { Attributes, useCountryOf } from '../parts/attributes';
 import { Camera } from '../parts/camera';
-import { Chip, type ChipFiles, ChipFindings, chipOptions } from '../parts/chip';
+import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait } from '../parts/chip';
 import { codesInFile } from '../parts/codes';
 import { Heading } from '../parts/heading';
 import { PassportResult } from '../parts/passport';
 import { Trouble } from '../parts/trouble';
+import { Unconfirmed } from '../parts/unconfirmed';
 import { addLine } from '../parts/zone_lines';
 import { duration, type Key, number, t, time } from '../words';
 
@@ -21,13 +22,14 @@ export interface Checked {
 }
 
 /** Asks the network, and without one the trust list that the desk has kept. */
-export function verify(file: string, options: Command['options'], onProgress?: (job: Job) => void) {
-  return run({ command: 'verify', words: [file], options: { ...options, 'or-offline': true } }, onProgress);
+export function verify(file: string | undefined, options: Command['options'], onProgress?: (job: Job) => void) {
+  return run({ command: 'verify', words: file ? [file] : [], options: { ...options, 'or-offline': true } }, onProgress);
 }
 
-export async function check(code: string, chip?: ChipFiles, purpose?: string): Promise<Checked> {
+/** Without a code, the chip is checked by itself. */
+export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string): Promise<Checked> {
   const options = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}) };
-  const { objects } = await verify(await send(code, 'txt'), options);
+  const { objects } = await verify(code && (await send(code, 'txt')), options);
   const result = objects[objects.length - 1];
   return { answer: result.answer, offline: result.offline === true, result, code, chip };
 }
@@ -44,23 +46,26 @@ function Issuer({ id, name }: { id: string; name: string }) {
 interface ResultProps {
   checked: Checked;
   onNext: () => void;
-  onChip: (files: ChipFiles) => void;
+  onChip: (files: File[]) => void;
+  onAgain: () => void;
   onPurpose: (purpose: string) => void;
 }
 
-function Result({ checked, onNext, onChip, onPurpose }: ResultProps) {
+function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   const { answer, offline, result } = checked;
+  const portrait = result.chip && <ChipPortrait of={result.chip} files={checked.chip} />;
+  const askForChip = answer !== 'not_verified' && <Chip checked={checked.chip} onFiles={onChip} onAgain={onAgain} />;
   if (result.passport) {
     return (
-      <PassportResult result={result} onPurpose={onPurpose}>
+      <PassportResult result={result} onPurpose={onPurpose} portrait={portrait}>
         {result.chip && <ChipFindings of={result.chip} />}
+        {askForChip}
         <button type="button" onClick={onNext}>
           {t('check.next')}
         </button>
       </PassportResult>
     );
   }
-  const isGenuine = answer === 'verified' || answer === 'status_unknown';
   return (
     <section class={`result ${answer}`} aria-live="assertive">
       <div class="verdict">
@@ -72,12 +77,13 @@ function Result({ checked, onNext, onChip, onPurpose }: ResultProps) {
         {answer !== 'verified' && <p>{why(result)}</p>}
         {offline && <p>{t('check.offline')}</p>}
         {result.chip && answer === 'verified' && <p>{t('chip.fits')}</p>}
-        {result.chip && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
+        {result.chip?.attributes && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
         <p class="next">{next(result)}</p>
       </div>
+      {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} />}
+      {portrait}
       {result.chip && <ChipFindings of={result.chip} />}
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
-      {isGenuine && <p class="hint">{t('check.others')}</p>}
       {result.issuer && (
         <dl class="origin">
           {result.status && !result.revoked_at && (
@@ -105,7 +111,7 @@ function Result({ checked, onNext, onChip, onPurpose }: ResultProps) {
           )}
         </dl>
       )}
-      {result.record_type === 'travel_document' && answer !== 'not_verified' && <Chip checked={checked.chip} onFiles={onChip} />}
+      {result.record_type === 'travel_document' && askForChip}
       <button type="button" onClick={onNext}>
         {t('check.next')}
       </button>
@@ -164,23 +170,30 @@ export function Check(_: { about: About }) {
     setError(undefined);
     setBusy(true);
     try {
-      setChecked(code ? await check(code, chip, purpose.current) : { answer: 'unreadable', offline: false, result: UNREADABLE });
+      setChecked(code || chip ? await check(code, chip, purpose.current) : { answer: 'unreadable', offline: false, result: UNREADABLE });
     } catch (e) {
+      if (!code || !chip) setChecked(undefined); // it was about the last person
       setError(e as Error);
     }
     setBusy(false);
   };
-  const checkChip = (files: ChipFiles) =>
-    Object.keys(files).length > 0 ? checkCode(checked!.code, files) : setError(new Error(t('chip.none')));
   const checkFor = (chosen: string) => {
     purpose.current = chosen;
     void checkCode(checked!.code, checked!.chip);
   };
-  const checkFile = async (file: File | undefined) => {
-    if (!file) return;
+  const fail = (e: Error) => (setError(e), setBusy(false));
+  const checkChip = async (files: File[], code?: string) => {
     setBusy(true);
-    const codes = await codesInFile(file).catch(() => []);
-    await checkCode(codes[0]);
+    const chip = await chipFilesIn(files);
+    if (!chip) throw new Error(t('chip.none'));
+    await checkCode(code, chip);
+  };
+  const checkFiles = async (files: File[]) => {
+    if (files.length === 0) return;
+    setChecked(undefined);
+    setBusy(true);
+    const chip = await chipFilesIn(files);
+    await (chip ? checkCode(undefined, chip) : checkCode((await codesInFile(files[0]).catch(() => []))[0]));
   };
 
   return (
@@ -190,11 +203,17 @@ export function Check(_: { about: About }) {
       onDragOver={(event) => event.preventDefault()}
       onDrop={(event) => {
         event.preventDefault();
-        void checkFile(event.dataTransfer?.files[0]);
+        checkFiles([...(event.dataTransfer?.files ?? [])]).catch(fail);
       }}
     >
       {checked && !busy ? (
-        <Result checked={checked} onNext={() => setChecked(undefined)} onChip={checkChip} onPurpose={checkFor} />
+        <Result
+          checked={checked}
+          onNext={() => setChecked(undefined)}
+          onChip={(files) => (checked.code ? checkChip(files, checked.code) : checkFiles(files)).catch(fail)}
+          onAgain={() => checkCode(checked.code, checked.chip)}
+          onPurpose={checkFor}
+        />
       ) : (
         <section class="ask">
           <h1>{t('check.title')}</h1>
@@ -207,7 +226,11 @@ export function Check(_: { about: About }) {
             </button>
             <label class="button">
               {t('check.file')}
-              <input type="file" accept="image/*,.pdf,.txt,.json" onChange={(e) => checkFile(e.currentTarget.files?.[0])} />
+              <input type="file" accept="image/*,.pdf,.txt,.json" onChange={(e) => checkFiles([...e.currentTarget.files!]).catch(fail)} />
+            </label>
+            <label class="button">
+              {t('chip.alone')}
+              <input type="file" multiple onChange={(e) => checkChip([...e.currentTarget.files!]).catch(fail)} />
             </label>
           </div>
         </section>

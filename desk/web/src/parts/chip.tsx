@@ -1,15 +1,18 @@
 import { useState } from 'preact/hooks';
 import { type Json, send } from '../desk';
 import { duration, language, number, t, time, word } from '../words';
+import { Portrait } from './portrait';
 
 /** What a chip reader has saved, by the options of `verify` that take it. */
-export interface ChipFiles {
-  chip?: Blob;
-  sod?: Blob;
-}
+export type ChipFiles = Partial<Record<'chip' | 'sod' | 'dg2' | 'dtc', Uint8Array>>;
 
-// ICAO 9303 gives each file of a chip its own first byte.
-const FIRST_BYTES: Record<number, keyof ChipFiles> = { 0x61: 'chip', 0x77: 'sod' };
+// ICAO 9303 gives each file of a chip its own first byte. These are letters, so the next bytes must not be those of a text.
+const BEGINNINGS: [keyof ChipFiles, RegExp][] = [
+  ['chip', /^61..5f1f/],
+  ['sod', /^778[1-4]/],
+  ['dg2', /^758[1-4]/],
+  ['dtc', /^30(81..|82....|83......)0201..30/],
+];
 // The program refuses a file of this size, so more need not be sent.
 const TOO_LONG = (4 << 20) + 1;
 
@@ -20,21 +23,27 @@ let certificates: Blob[] = [];
 // A reader overwrites its files, and the browser cannot read a file that has changed since it was chosen.
 const copyOf = async (file: File) => new Blob([await file.slice(0, TOO_LONG).arrayBuffer()]);
 
-async function sorted(files: Iterable<File>): Promise<ChipFiles> {
-  const found: ChipFiles = {};
+/** Those of the files that are of a chip; none if there are none. Throws if they are of several chips. */
+export async function chipFilesIn(files: File[]): Promise<ChipFiles | undefined> {
+  let found: ChipFiles | undefined;
   for (const file of files) {
-    const [first] = new Uint8Array(await file.slice(0, 1).arrayBuffer());
-    const kind = FIRST_BYTES[first];
-    if (kind) found[kind] = await copyOf(file);
+    const bytes = new Uint8Array(await file.slice(0, TOO_LONG).arrayBuffer());
+    const beginning = Array.from(bytes.subarray(0, 10), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const kind = BEGINNINGS.find(([, pattern]) => pattern.test(beginning))?.[0];
+    if (!kind) continue;
+    if (found?.[kind] && found[kind].join() !== bytes.join()) throw new Error(t('chip.several'));
+    found = { ...found, [kind]: bytes };
   }
   return found;
 }
 
-/** The options of `verify` for this chip. */
+/** The options of `verify` for this chip. They hold its files themselves, so that the desk writes none of them. */
 export async function chipOptions(chip: ChipFiles) {
   const options: Record<string, string | string[]> = {};
-  for (const [name, file] of Object.entries(chip)) options[name] = await send(file, 'bin');
-  if (chip.sod) options.csca = await Promise.all(certificates.map((file) => send(file, 'bin')));
+  for (const [name, bytes] of Object.entries(chip)) {
+    options[name] = 'data:;base64,' + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  }
+  if (chip.sod || chip.dtc) options.csca = await Promise.all(certificates.map((file) => send(file, 'bin')));
   return options;
 }
 
@@ -50,15 +59,19 @@ const SIGNER: Record<string, string> = {
 const countryName = (code = '') => (/^[A-Z]{2}$/.test(code) ? new Intl.DisplayNames(language, { type: 'region' }).of(code) : code);
 
 /** What was compared and what was not: `chip` of the program's answer. */
-export function ChipFindings({ of: { attributes, data_group_1, portrait, signer, revocation } }: { of: Json }) {
-  const named = (state: string) =>
-    Object.keys(attributes)
-      .filter((name) => attributes[name] === state)
-      .map((name) => word('attribute', name));
+export function ChipFindings({ of: { attributes, data_group_1, portrait, data_groups, zone, signer, revocation } }: { of: Json }) {
+  const thatAre = (state: string, compared: Record<string, string> = {}) => Object.keys(compared).filter((name) => compared[name] === state);
+  const named = (state: string) => thatAre(state, attributes).map((name) => word('attribute', name));
+  const groups = (state: string) => [thatAre(state, data_groups).map((group) => `DG${group}`).join(', ')];
   const list = signer.master_list;
+  // Without `attributes` there was no code, and so no record to compare the chip with.
   const rows: [string, (string | false | undefined)[]][] = [
-    [t('chip.data'), [word('chip.is', data_group_1)]],
-    [t('chip.portrait'), [portrait === 'same' ? t('chip.portrait_same') : word('chip.is', portrait)]],
+    [t('chip.data'), [attributes && word('chip.is', data_group_1)]],
+    [t('chip.portrait'), [attributes && (portrait === 'same' ? t('chip.portrait_same') : word('chip.is', portrait))]],
+    [t('chip.groups.differs'), groups('differs')],
+    [t('chip.groups.same'), groups('same')],
+    [t('chip.groups.not_read'), groups('not_read')],
+    [t('chip.zone'), [!attributes && word('chip.zone', zone)]],
     [
       t('chip.signer'),
       [word('chip.signer', SIGNER[signer.state] ?? signer.state), countryName(signer.country), list && !list.anchored && t('chip.list_unconfirmed')],
@@ -79,7 +92,7 @@ export function ChipFindings({ of: { attributes, data_group_1, portrait, signer,
     <div class="attributes">
       <dl aria-label={t('chip.findings')}>
         {rows
-          .filter(([, lines]) => lines.length > 0)
+          .filter(([, lines]) => lines.some(Boolean))
           .map(([label, lines]) => (
             <div key={label}>
               <dt>{label}</dt>
@@ -92,13 +105,19 @@ export function ChipFindings({ of: { attributes, data_group_1, portrait, signer,
   );
 }
 
-/** Asks for the chip of the passport whose record was just checked. Without a file of a chip, `onFiles` gets {}. */
-export function Chip({ checked, onFiles }: { checked?: ChipFiles; onFiles: (files: ChipFiles) => void }) {
+/** The portrait, if the program has found that its hash matches. */
+export function ChipPortrait({ of, files }: { of: Json; files?: ChipFiles }) {
+  const file = files?.dtc ?? files?.dg2;
+  return file && (of.picture || of.picture_problem) ? <Portrait file={file} picture={of.picture} /> : null;
+}
+
+/** Asks for the chip of the passport that was just checked. `onAgain`: the same chip must be checked with other certificates. */
+export function Chip({ checked, onFiles, onAgain }: { checked?: ChipFiles; onFiles: (files: File[]) => void; onAgain: () => void }) {
   const [count, setCount] = useState(certificates.length);
   const keep = async (files: FileList) => {
     certificates = await Promise.all(Array.from(files, copyOf));
     setCount(certificates.length);
-    if (checked?.sod) onFiles(checked);
+    if (checked?.sod || checked?.dtc) onAgain();
   };
   return (
     <div class="chip">
@@ -108,7 +127,7 @@ export function Chip({ checked, onFiles }: { checked?: ChipFiles; onFiles: (file
       <div class="choices">
         <label class="button quiet">
           {t('chip.choose')}
-          <input type="file" multiple onChange={async (e) => onFiles(await sorted(e.currentTarget.files!))} />
+          <input type="file" multiple onChange={(e) => onFiles([...e.currentTarget.files!])} />
         </label>
         <label class="button quiet">
           {t('chip.certificates')}

@@ -56,11 +56,11 @@ function Line({ label, children }: { label: string; children: ComponentChildren 
   );
 }
 
-function ZoneLines({ zone, confirmed }: { zone: Zone; confirmed: boolean }) {
+function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
   const nationality = useCountryOf(zone.nationality);
   return (
     <div class="attributes">
-      <p class="whose">{t(confirmed ? 'passport.confirmed' : 'passport.as_read')}</p>
+      <p class="whose">{t(source)}</p>
       <dl>
         <Line label={labelOf('family_name')}>{zone.family_name}</Line>
         <Line label={labelOf('given_name')}>{zone.given_name}</Line>
@@ -78,14 +78,16 @@ interface Props {
   result: Json;
   /** The officer says that another purpose is the true one. */
   onPurpose: (purpose: string) => void;
+  portrait?: ComponentChildren;
   children?: ComponentChildren;
 }
 
-export function PassportResult({ result, onPurpose, children }: Props) {
+export function PassportResult({ result, onPurpose, portrait, children }: Props) {
   const passport = result.passport as Passport;
   const { zone, office, left_today: left } = passport;
   const state = useCountryOf(zone.issuing_state);
   const { heading, says, step } = wordsOf(result, passport);
+  const isSigned = result.chip?.reason === 'accepted';
   return (
     <section class={`result ${result.answer as string}`} aria-live="assertive">
       <div class="verdict">
@@ -97,7 +99,9 @@ export function PassportResult({ result, onPurpose, children }: Props) {
           <p key={sentence}>{sentence}</p>
         ))}
         {passport.expired && <p>{t('passport.expired_on', { day: day(zone.expiry_date) })}</p>}
-        {result.answer === 'verified' && <p>{t('passport.not_confirmed')}</p>}
+        {isSigned && <p>{t('chip.signed')}</p>}
+        {result.chip && ![result.reason, 'accepted'].includes(result.chip.reason) && <p>{why({ reason: result.chip.reason })}</p>}
+        {result.answer === 'verified' && <p>{t(result.chip?.picture ? 'passport.beyond_chip' : 'passport.not_confirmed')}</p>}
         <p class="next">{step}</p>
       </div>
       {passport.other_purposes && (
@@ -109,7 +113,8 @@ export function PassportResult({ result, onPurpose, children }: Props) {
           ))}
         </div>
       )}
-      <ZoneLines zone={zone} confirmed={passport.zone_matches} />
+      {portrait}
+      <ZoneLines zone={zone} source={passport.zone_matches ? 'passport.confirmed' : isSigned ? 'passport.as_signed' : 'passport.as_read'} />
       {office && (
         <dl class="origin">
           <Line label={t('passport.office')}>{result.issuer_name ?? office}</Line>

@@ -1,8 +1,10 @@
-#include "office/certificate/sections.h"
+#include "identity/display/sections.h"
 
+#include <algorithm>
+#include <set>
 #include <utility>
 
-namespace symbolon::office {
+namespace symbolon::identity {
 namespace {
 
 // Derived slots, hashes and the machine-readable zone are left out: they are there for computers.
@@ -145,6 +147,16 @@ constexpr std::pair<std::string_view, std::span<const CertificateSection>> kSect
     {"protection_status", kProtectionSections},
 };
 
+// The attributes that a text with placeholders names: "{birth_place, birth_country.en}".
+void NoteNames(std::string_view text, std::set<std::string_view>& names) {
+  constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz0123456789_";
+  while ((text.remove_prefix(std::min(text.find_first_of(kLetters), text.size())), !text.empty())) {
+    const size_t end = std::min(text.find_first_not_of(kLetters), text.size());
+    names.insert(text.substr(0, end));
+    text.remove_prefix(end);
+  }
+}
+
 }  // namespace
 
 std::span<const CertificateSection> SectionsOf(const identity::RecordType& type) {
@@ -154,4 +166,15 @@ std::span<const CertificateSection> SectionsOf(const identity::RecordType& type)
   return {};
 }
 
-}  // namespace symbolon::office
+std::vector<const Slot*> SlotsOf(const CertificateRow& row, const RecordType& type) {
+  std::set<std::string_view> names;
+  NoteNames(row.value, names);
+  NoteNames(row.english, names);
+  std::vector<const Slot*> slots;
+  for (const Slot& slot : type.slots) {
+    if (names.contains(slot.name)) slots.push_back(&slot);
+  }
+  return slots;
+}
+
+}  // namespace symbolon::identity
