@@ -120,8 +120,8 @@ function Desk() {
       <main id="main" tabIndex={-1}>
         {error && <Trouble error={error} />}
         {me?.login_needed && <Login onDone={() => about().then(setMe)} />}
-        {me && page && <page.Content about={me} key={page.name} />}
         {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}
+        {me && page && <page.Content about={me} key={page.name} />}
       </main>
     </>
   );
