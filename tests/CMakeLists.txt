@@ -2,16 +2,19 @@ find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 include(GoogleTest)
 
-# symbolon_tests(name [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
-# current folder; each test of it is a test of ctest.
+# symbolon_tests(name [OPTIMISED] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
+# current folder; each test of it is a test of ctest. Optimising the tests' own code takes longer than it saves, unless they simulate.
 function(symbolon_tests name)
-  cmake_parse_arguments(T "" "" "DEPENDS;LABELS" ${ARGN})
+  cmake_parse_arguments(T "OPTIMISED" "" "DEPENDS;LABELS" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS *.cc)
   if(NOT sources)
     return()
   endif()
   add_executable(${name}_test ${sources})
   target_link_libraries(${name}_test PRIVATE ${T_DEPENDS} GTest::gmock GTest::gtest_main)
+  if(NOT T_OPTIMISED)
+    target_compile_options(${name}_test PRIVATE -O0)
+  endif()
   if(NOT T_LABELS)
     set(T_LABELS unit)
   endif()

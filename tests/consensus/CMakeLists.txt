@@ -1,1 +1,1 @@
-symbolon_tests(consensus DEPENDS symbolon_test_support LABELS tsan)
+symbolon_tests(consensus OPTIMISED DEPENDS symbolon_test_support LABELS tsan)
