@@ -91,10 +91,12 @@ class Chip(unittest.TestCase):
         sod = self.sign(dg1, dg2)
         folder, gate = self.folder / 'reader', net.profile('PHL-PSA', 'verifier')
         folder.mkdir()
-        for name, content in (('a', dg1), ('b', dg2 + bytes(5)), ('c', sod), ('log.txt', b'written by a reader'), ('csca.crt', csca.read_bytes())):
+        saved = {'a': dg1, 'b': dg2 + bytes(5), 'c': sod, 'log.txt': b'written by a reader', 'csca.crt': csca.read_bytes()}
+        for name, content in saved.items():
             (folder / name).write_bytes(content)
         dtc = self.file('traveller', tlv('30', b'\x02\x01\x01', tlv('30', tlv('80', sod), tlv('81', dg1), tlv('82', dg2))))
-        zones = [self.file(f'zone{i}.txt', f'{row["mrz_line1"]}\r\n{row["mrz_line2"]}\r\n'.encode()) for i, row in enumerate(rows)]
+        zones = [self.file(f'zone{i}.txt', f'{row["mrz_line1"]}\r\n{row["mrz_line2"]}\r\n'.encode())
+                 for i, row in enumerate(rows)]
 
         def verify(*more, how=('--profile', gate, '--linearizable')):
             done = symbolon('verify', *more, *how)
@@ -111,7 +113,8 @@ class Chip(unittest.TestCase):
         verdict, said = verify(folder)  # the certificate in it does not count
         self.assertEqual((verdict, said['chip']['picture']['confirmed']), ((3, 'chip_not_checked'), False))
         verdict, said = verify(zones[1], '--chip', folder, '--csca', csca)  # a valid passport, with another's chip
-        self.assertEqual((verdict, said['chip']['record_reason'], 'picture' in said['chip']), ((1, 'dg1_mismatch'), 'accepted', False))
+        self.assertEqual((verdict, said['chip']['record_reason']), ((1, 'dg1_mismatch'), 'accepted'))
+        self.assertNotIn('picture', said['chip'])
         self.assertEqual(verify(self.file('empty.txt', b''), '--dtc', dtc, '--csca', csca)[0][0], 5)
 
         net.must('member', 'trust', '--profile', gate, '--out', self.folder / 'trust.json')

@@ -3,7 +3,7 @@ import { type About, type Command, type Job, type Json, run, send } from '../des
 import { documentOf, next, UNREADABLE, why } from '../parts/answer';
 import { Attributes, useCountryOf } from '../parts/attributes';
 import { Camera } from '../parts/camera';
-import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait } from '../parts/chip';
+import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait, takeFiles } from '../parts/chip';
 import { codesInFile } from '../parts/codes';
 import { Heading } from '../parts/heading';
 import { PassportResult } from '../parts/passport';
@@ -230,7 +230,7 @@ export function Check(_: { about: About }) {
             </label>
             <label class="button">
               {t('chip.alone')}
-              <input type="file" multiple onChange={(e) => checkChip([...e.currentTarget.files!]).catch(fail)} />
+              <input type="file" multiple onChange={(e) => checkChip(takeFiles(e.currentTarget)).catch(fail)} />
             </label>
           </div>
         </section>

@@ -37,6 +37,13 @@ export async function chipFilesIn(files: File[]): Promise<ChipFiles | undefined>
   return found;
 }
 
+/** A reader saves each chip under the same names, and an input does not report the same choice twice. */
+export function takeFiles(input: HTMLInputElement): File[] {
+  const files = [...input.files!];
+  input.value = '';
+  return files;
+}
+
 /** The options of `verify` for this chip. They hold its files themselves, so that the desk writes none of them. */
 export async function chipOptions(chip: ChipFiles) {
   const options: Record<string, string | string[]> = {};
@@ -127,7 +134,7 @@ export function Chip({ checked, onFiles, onAgain }: { checked?: ChipFiles; onFil
       <div class="choices">
         <label class="button quiet">
           {t('chip.choose')}
-          <input type="file" multiple onChange={(e) => onFiles([...e.currentTarget.files!])} />
+          <input type="file" multiple onChange={(e) => onFiles(takeFiles(e.currentTarget))} />
         </label>
         <label class="button quiet">
           {t('chip.certificates')}
