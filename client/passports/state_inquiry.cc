@@ -241,7 +241,9 @@ std::vector<const ledger::Agency*> OfficesOf(const ledger::Registry& registry, c
   for (const ledger::Agency& agency : registry.agencies) {
     const bool is_of_state =
         agency.id.starts_with(state + "-") && agency.standing != ledger::Standing::kFormer;
-    if (is_of_state && agency.MayIssue(TravelDocuments())) offices.push_back(&agency);
+    // Not MayIssue: what a suspended office has revoked must still be red.
+    if (is_of_state && std::ranges::binary_search(agency.record_types, TravelDocuments()))
+      offices.push_back(&agency);
   }
   return offices;
 }

@@ -36,8 +36,8 @@ using AskOffice = std::function<absl::StatusOr<OfficeReply>(
 struct StateInquiry {
   std::string asker;  // agency id
   std::string purpose;
-  std::vector<const ledger::Agency*> offices;
-  std::vector<Passport> passports;  // different ones, with state and number in canonical form
+  std::vector<const ledger::Agency*> offices;  // at least one
+  std::vector<Passport> passports;             // different ones, with state and number in canonical form
 
   // Two rows for each office, or one if no passport has a zone.
   std::vector<Queries> Count() const;

@@ -77,6 +77,7 @@ test('a child without papers is found as the officer hears the name', async () =
   await search(page);
   await page.getByRole('alert').getByText('no such date').waitFor();
 
+  await page.reload();
   await type(page, { given: 'Ayesha Siddika', family: 'Rahman Khan', date: ['5', '8', '2023'], sex: 'Female' });
   await search(page);
   await answerOf(page, 'Bangladesh', 'one valid record').getByText('Found by: one of two family names').waitFor();

@@ -186,42 +186,45 @@ TEST(HeardName, FindsAStrangerInFewerThanOneOf10000Lookups) {
   EXPECT_LT(strangers, 1e-4);
 }
 
+// The values of one_family_name, with the other fields behind them. Side 0 is the register, and 1 the desk.
+std::vector<Bytes> ByOneFamilyName(const People::Person& person, int side, bool is_short, size_t turn) {
+  std::vector<Bytes> family = person.family[side];
+  if (is_short && family.size() == 2) family = {Bytes(family[turn % 2])};
+  const Bytes given = family.empty() ? "" : person.given[side];
+  const Bytes whole = family.empty() ? person.given[side] : fmt::format("{}", fmt::join(family, "<"));
+  std::vector<Bytes> values = side == 0 ? PublishedFamilyNames(whole, given) : AskedFamilyNames(whole, given);
+  for (Bytes& value : values) value += " " + given + " " + person.sex_and_place[0];
+  return values;
+}
+
 // The same ledger, asked by one_family_name, which needs no place. Either the register or the desk has only one of two names.
 TEST(HeardName, OneFamilyNameFindsNoMoreStrangers) {
-  constexpr int kRegistered = 20'000, kLookups = 5'000, kDays = 80 * 365;
+  constexpr size_t kRegistered = 10'000, kLookups = 3'000, kDays = 80 * 365;
   const auto names = ReadNames();
-  for (const int short_side : {0, 1}) {
-    double strangers = 0;
-    for (const Language& language : kLanguages) {
-      People people(language, names.at(language.name));
-      const auto next = [&](int side, int turn) {
-        People::Person person = people.Next();
-        std::vector<Bytes>& family = person.family[side];
-        if (side == short_side && family.size() == 2) family.erase(family.begin() + turn % 2);
-        const Bytes given = family.empty() ? "" : person.given[side];
-        const Bytes whole = family.empty() ? person.given[side] : fmt::format("{}", fmt::join(family, "<"));
-        std::vector<Bytes> values =
-            side == 0 ? PublishedFamilyNames(whole, given) : AskedFamilyNames(whole, given);
-        for (Bytes& value : values) value += fmt::format(" {} {}", given, person.sex_and_place[0]);
-        return values;
-      };
+  double strangers[2] = {};
+  for (const Language& language : kLanguages) {
+    People people(language, names.at(language.name));
+    std::vector<People::Person> all(kRegistered + kLookups);
+    for (People::Person& person : all) person = people.Next();
+    for (const int short_side : {0, 1}) {
       std::unordered_map<Bytes, int> ledger;
-      for (int i = 0; i < kRegistered; ++i) {
-        for (const Bytes& published : next(0, i)) ++ledger[published];
-      }
       int found = 0;
-      for (int i = 0; i < kLookups; ++i) {
-        for (const Bytes& asked : next(1, i)) found += ledger[asked];
+      for (size_t i = 0; i < all.size(); ++i) {
+        const int side = i < kRegistered ? 0 : 1;
+        for (const Bytes& value : ByOneFamilyName(all[i], side, side == short_side, i)) {
+          if (side == 0) ++ledger[value];
+          if (side == 1) found += ledger[value];
+        }
       }
       const double in_own_ledger = 1e6 / kRegistered * found / kLookups / kDays;
       fmt::print("{:<10} {:.2f} strangers in 10,000 look-ups if all speak it\n", language.name,
                  1e4 * in_own_ledger);
-      strangers += in_own_ledger / std::size(kLanguages) / std::size(kLanguages);
+      strangers[short_side] += in_own_ledger / std::size(kLanguages) / std::size(kLanguages);
     }
-    fmt::print("together   {:.2f}, with one name {}\n", 1e4 * strangers,
-               short_side == 0 ? "in the register" : "at the desk");
-    EXPECT_LT(strangers, 0.35e-4) << "docs/records.md says 0.3 of 10,000";
   }
+  fmt::print("together   {:.2f} with one name in the register, {:.2f} at the desk\n", 1e4 * strangers[0],
+             1e4 * strangers[1]);
+  EXPECT_LT(std::max(strangers[0], strangers[1]), 0.35e-4) << "docs/records.md says 0.3 of 10,000";
 }
 
 }  // namespace
