@@ -77,6 +77,15 @@ std::optional<std::string> CountryOfNationality(const std::string& folded) {
   return found;
 }
 
+std::optional<std::string> TokenCell(const std::string& text, const identity::Slot& slot) {
+  for (const std::string_view token : slot.enum_values) {
+    if (Folded(text) == Folded(token) || SaysCell(text, token)) return std::string(token);
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
 std::optional<std::string> CountryCell(const std::string& text, bool& sure) {
   for (const Words& row : CellWords()) {
     if (row.meaning.size() == 3 && identity::CanonicalCountry(row.meaning).ok() &&
@@ -93,15 +102,6 @@ std::optional<std::string> CountryCell(const std::string& text, bool& sure) {
   sure &= !similar;
   return similar;
 }
-
-std::optional<std::string> TokenCell(const std::string& text, const identity::Slot& slot) {
-  for (const std::string_view token : slot.enum_values) {
-    if (Folded(text) == Folded(token) || SaysCell(text, token)) return std::string(token);
-  }
-  return std::nullopt;
-}
-
-}  // namespace
 
 bool HasNoWord(std::string_view text) {
   return Folded(text).empty();

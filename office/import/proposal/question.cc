@@ -8,14 +8,15 @@
 namespace symbolon::office {
 namespace {
 
-constexpr std::string_view kQuestionKinds[] = {"sheet", "encoding", "date", "sex", "none", "join"};
+constexpr std::string_view kQuestionKinds[] = {"sheet", "encoding", "date",  "sex",        "none",
+                                               "join",  "column",   "state", "nationality"};
 
 }  // namespace
 
 absl::Status AddAnswer(const std::string& said, Answers& answers) {
   const std::string kind = said.substr(0, said.find_first_of(":="));
   // Names of sheets and columns can have '=', and so can texts. No question has them on both sides.
-  const size_t end = kind == "sheet" || kind == "join" ? said.find('=') : said.rfind('=');
+  const size_t end = kind == "sheet" || kind == "join" || kind == "column" ? said.find('=') : said.rfind('=');
   if (end == std::string::npos || std::ranges::find(kQuestionKinds, kind) == std::end(kQuestionKinds)) {
     return absl::InvalidArgumentError(
         "write --answer \"QUESTION=ANSWER\" as the question shows it, such as \"encoding=windows-1250\"");
@@ -61,6 +62,17 @@ std::string Question::Sentence(bool with_values) const {
     case Kind::kJoin:
       return fmt::format("Do the columns {} belong together?", column) +
              (reads.empty() ? "" : fmt::format(" With {} a value is \"{}\".", answer, reads));
+    case Kind::kColumn:
+      return text == "number"
+                 ? fmt::format("Which column of {} has the passport numbers?", column)
+                 : fmt::format(
+                       "Which column of {} tells the issuing states, or which state has issued all "
+                       "passports? A nationality need not be the issuing state.",
+                       column);
+    case Kind::kState:
+      return fmt::format("Which state is \"{}\"?", text);
+    case Kind::kNationality:
+      return "Some passports have no issuing state. Shall the state of the nationality be asked?";
   }
   return "";
 }

@@ -26,6 +26,10 @@ struct Question {
     kSex,       // "sex:TEXT": M, F or X; or "wrong"
     kNone,      // "none:COLUMN:TEXT": does the text mean that there is no value? "yes" or "no"
     kJoin,      // "join:ATTRIBUTE": "all" of the columns, or the name of one
+    // Of lists of travellers.
+    kColumn,  // "column:number", "column:state": the name of a column, or for the latter the state of all rows
+    kState,   // "state:TEXT": a state's code, or "unknown"
+    kNationality,  // "nationality": does it stand in for an issuing state that is missing? "yes" or "no"
   };
   struct Choice {
     std::string answer;

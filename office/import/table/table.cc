@@ -63,11 +63,16 @@ std::vector<std::string> AsColumnNames(const TableRow& row) {
 }
 
 // "Mother" stands above "Surname" and "Given names", in merged cells. Only names that occur twice show such a header.
-std::vector<std::string> WithRowAbove(std::vector<std::string> names, std::vector<std::string> above) {
+std::vector<std::string> WithRowAbove(std::vector<std::string> names, std::vector<std::string> above,
+                                      bool is_form) {
   std::set<std::string> seen;
   const bool repeats = std::ranges::any_of(
       names, [&](const std::string& name) { return !name.empty() && !seen.insert(name).second; });
-  if (!repeats) return names;
+  // In a form, an empty cell above a name is enough: it is merged with the one before it.
+  bool is_merged = false;
+  for (size_t i = 0; is_form && i < names.size(); ++i)
+    is_merged |= !names[i].empty() && (i >= above.size() || above[i].empty());
+  if (!repeats && !is_merged) return names;
   names.resize(std::max(names.size(), above.size()));
   above.resize(names.size());
   std::string group;
@@ -87,17 +92,20 @@ struct Table::Top {
   std::vector<std::string> names;
   size_t score = 0;
 
-  static absl::StatusOr<Top> Read(RowSource& source, const HeaderScore& score_of) {
+  static absl::StatusOr<Top> Read(RowSource& source, const HeaderScore& score_of, bool is_form) {
+    const size_t most_above = is_form ? kMaxRowsAboveHeaderOfForm : kMaxRowsAboveHeader;
     Top top;
-    while (top.rows.size() < kMaxRowsAboveHeader + 2) {
+    while (top.rows.size() < most_above + 2) {
       TableRow row;
       ASSIGN_OR_RETURN(const bool more, NextFilled(source, row));
       if (!more) break;
-      if (!row.problem && top.rows.size() <= kMaxRowsAboveHeader) {
+      // A form may have a second table below the first.
+      const bool may_be_header = !is_form || top.score == 0 || top.rows.size() == top.header + 1;
+      if (!row.problem && top.rows.size() <= most_above && may_be_header) {
         const std::vector<std::string> alone = AsColumnNames(row);
         top.Try(alone, score_of);
         const std::vector<std::string> both =
-            top.rows.empty() ? alone : WithRowAbove(alone, AsColumnNames(top.rows.back()));
+            top.rows.empty() ? alone : WithRowAbove(alone, AsColumnNames(top.rows.back()), is_form);
         if (both != alone) top.Try(both, score_of);
       }
       top.rows.push_back(std::move(row));
@@ -183,7 +191,7 @@ absl::Status Table::OpenText(const TableFile& file, std::string start, const Tab
   for (const char delimiter : delimiters) {
     ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
     CsvReader trial(StartAndRest(start, FileOfBytes("")), std::move(decoder), delimiter);
-    ASSIGN_OR_RETURN(Top top, Top::Read(trial, score));
+    ASSIGN_OR_RETURN(Top top, Top::Read(trial, score, settings.is_form));
     if (best && top.Rank() <= best->Rank()) continue;
     best = std::move(top);
     delimiter_ = delimiter;
@@ -191,7 +199,7 @@ absl::Status Table::OpenText(const TableFile& file, std::string start, const Tab
   ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
   return Begin(
       std::make_unique<CsvReader>(StartAndRest(std::move(start), file), std::move(decoder), delimiter_),
-      score);
+      score, settings.is_form);
 }
 
 absl::Status Table::OpenWorkbook(const TableFile& file, const TableSettings& settings,
@@ -204,7 +212,7 @@ absl::Status Table::OpenWorkbook(const TableFile& file, const TableSettings& set
   for (const Workbook::Sheet& sheet : workbook_->sheets()) {
     const bool is_named = ColumnKey(sheet.name) == ColumnKey(settings.sheet);
     if (sheet.hidden && !is_named) continue;
-    ASSIGN_OR_RETURN(const Top top, Top::Read(*workbook_->Read(sheet), score));
+    ASSIGN_OR_RETURN(const Top top, Top::Read(*workbook_->Read(sheet), score, settings.is_form));
     // A sheet that cannot be read may be the one with the records.
     if (top.score == 0 && !top.rows.empty() && top.rows.back().problem)
       return Rejected(top.WhyNoHeader().problem.value_or(identity::RejectCode::kBadWorkbook));
@@ -215,11 +223,11 @@ absl::Status Table::OpenWorkbook(const TableFile& file, const TableSettings& set
     chosen = &sheet;
   }
   sheet_ = chosen->name;
-  return Begin(workbook_->Read(*chosen), score);
+  return Begin(workbook_->Read(*chosen), score, settings.is_form);
 }
 
-absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& score) {
-  ASSIGN_OR_RETURN(Top top, Top::Read(*rows, score));
+absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& score, bool is_form) {
+  ASSIGN_OR_RETURN(Top top, Top::Read(*rows, score, is_form));
   if (top.score == 0) {
     header_ = top.WhyNoHeader();
     return absl::OkStatus();

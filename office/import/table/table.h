@@ -19,6 +19,7 @@ class Workbook;
 
 // A title may stand above the names of the columns. Empty rows do not count.
 inline constexpr size_t kMaxRowsAboveHeader = 9;
+inline constexpr size_t kMaxRowsAboveHeaderOfForm = 30;
 
 inline constexpr char kDelimiters[] = {',', ';', '\t', '|'};
 
@@ -27,6 +28,7 @@ struct TableSettings {
   std::string encoding = "utf-8";  // "utf-8-sig", or a name that ICU knows
   std::optional<char> delimiter{};
   std::string sheet{};
+  bool is_form = false;  // it has boxes above the table, and any heading may take two rows
 };
 
 // How much a row looks like the header that is expected; 0: not at all. The names are as CanonicalText() gives them,
@@ -76,7 +78,7 @@ class Table {
   absl::Status OpenText(const TableFile& file, std::string start, const TableSettings& settings,
                         const HeaderScore& score);
   absl::Status OpenWorkbook(const TableFile& file, const TableSettings& settings, const HeaderScore& score);
-  absl::Status Begin(std::unique_ptr<RowSource> rows, const HeaderScore& score);
+  absl::Status Begin(std::unique_ptr<RowSource> rows, const HeaderScore& score, bool is_form);
 
   std::unique_ptr<Workbook> workbook_;
   std::unique_ptr<RowSource> rows_;

@@ -1,0 +1,53 @@
+#pragma once
+// The syntax of UN/EDIFACT (ISO 9735): segments, elements, components, the service string advice UNA and the release
+// character. Line ends mean nothing, as messages are wrapped on their way. Text around an interchange, such as the
+// address lines of a teletype message, is skipped.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace symbolon::office {
+
+inline constexpr size_t kMaxSegmentBytes = 4096;
+
+struct Segment {
+  uint64_t line = 0;  // where it begins, from 1
+  std::string tag;
+  std::vector<std::vector<std::string>> elements;  // after the tag
+
+  // Both count from 0. Without spaces around it, and empty if there is none.
+  std::string_view Value(size_t element, size_t component = 0) const;
+};
+
+// Whether an interchange, or a message without an envelope, begins in the first kilobytes.
+bool IsEdifact(std::string_view text);
+
+// One text, which may have several interchanges. It must outlive the reader.
+class EdifactReader {
+ public:
+  explicit EdifactReader(std::string_view text) : text_(text) {}
+
+  // False at the end. UNA is no segment. Refuses with kListCutOff and kListDamaged (traveller.h).
+  absl::StatusOr<bool> Next(Segment& segment);
+
+ private:
+  struct Separators {
+    char component = ':', element = '+', release = '?', terminator = '\'';
+  };
+
+  absl::Status BeginInterchange();
+  absl::Status ReadSegment(Segment& segment);
+  void SkipTo(size_t position);
+
+  std::string_view text_;
+  size_t at_ = 0;
+  uint64_t line_ = 1;
+  Separators separators_;
+  std::string last_tag_;  // of the interchange that is being read; empty between two
+};
+
+}  // namespace symbolon::office

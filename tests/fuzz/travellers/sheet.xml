@@ -1,0 +1,1 @@
+<row><c t="inlineStr"><is><t>Surname</t></is></c><c t="inlineStr"><is><t>Issuing country</t></is></c><c t="inlineStr"><is><t>Passport no</t></is></c><c t="inlineStr"><is><t>Expiry</t></is></c></row><row><c t="inlineStr"><is><t>Lim</t></is></c><c t="inlineStr"><is><t>Republic of the Philippines</t></is></c><c s="1"><v>1234567</v></c><c s="2"><v>47000</v></c></row>
