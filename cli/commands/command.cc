@@ -32,6 +32,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddVerify(app, context);
   AddSync(app, context);
   AddLookup(app, context);
+  AddTravellers(app, context);
   AddStatus(app, context);
   AddAudit(app, context);
   AddEvidence(app, context);

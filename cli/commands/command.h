@@ -48,6 +48,7 @@ void AddPresent(CLI::App& app, Context& context);
 void AddVerify(CLI::App& app, Context& context);
 void AddSync(CLI::App& app, Context& context);
 void AddLookup(CLI::App& app, Context& context);
+void AddTravellers(CLI::App& app, Context& context);
 void AddStatus(CLI::App& app, Context& context);
 void AddAudit(CLI::App& app, Context& context);
 void AddEvidence(CLI::App& app, Context& context);

@@ -16,6 +16,7 @@
 #include "client/offline/sync.h"
 #include "client/patience.h"
 #include "files/atomic_file.h"
+#include "office/travellers/check_list.h"
 
 namespace symbolon::cli {
 namespace {
@@ -159,7 +160,18 @@ class HiddenTyping {
   const bool is_person_;
 };
 
+ExitCode PointToTravellers(const Console& console, const VerifyArguments& o) {
+  constexpr char kWhat[] = "this is a passenger or crew list: check it with `symbolon travellers FILE`";
+  console.Doubtful(std::string("NOT CHECKED: ") + kWhat);
+  Json json = PaperJson(UnreadablePaper(absl::InvalidArgumentError(kWhat)));
+  json["traveller_list"] = true;
+  console.Object(json);
+  return o.require_status ? kNotVerified : kUnreadable;
+}
+
 absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
+  if (office::IsTravellerFile(o.presentation == "-" ? "/dev/stdin" : o.presentation))
+    return PointToTravellers(console, o);
   const absl::Status ready = checker.Refresh();
   if (!o.offline && IsAway(ready)) {
     console.Note("without the network, `symbolon verify --offline` may still tell");

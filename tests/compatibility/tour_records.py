@@ -149,6 +149,11 @@ def look_up(t):
     t.case('too little', f'{LOOK_UP} registration sex=F')
     write('tables/people.csv', 'family_name,given_name,birth_date,sex\nJaidee,Kan,2024-01-12,M\nJaidee,Nobody,2024-01-12,M\n')
     t.must(f'{LOOK_UP} registration --table tables/people.csv --answers tables/answers.csv', 'table')
+    write('tables/crew.csv', 'Name,Nationality,Passport\nTran,VNM,X9014002\nSignature,,\n')
+    t.case('question', f'travellers tables/crew.csv {VERIFIER}')
+    t.must(f'travellers tables/crew.csv --answer column:state=Nationality --count {VERIFIER}', 'count')
+    t.case('', f'travellers tables/crew.csv --answer column:state=VNM --yes --report tables/report.csv {VERIFIER}')
+    t.case('list', f'verify tables/crew.csv {VERIFIER}')
 
     t.must(f'journal show {AUDITOR}')
     t.must(f'journal verify {AUDITOR}')

@@ -1,6 +1,7 @@
 // Many papers at once: what needs attention comes first, also in the report.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
@@ -39,4 +40,79 @@ test('pictures, PDF files and a list of codes are checked together', async () =>
   const report = readFileSync(await download.path(), 'utf8').split('\r\n');
   assert.match(report[1], /^"Not valid","The office that issued it has revoked it.","[^"]+","THA-DOPA","\d+","codes.txt, code 2"$/);
   assert.match(report[3] + report[4], /"'=1\+1\.pdf"/, 'a spreadsheet takes no cell for a formula');
+});
+
+const xnc = network.profile('VNM-XNC', 'registrar');
+const upload = (page, name, text) => page.setInputFiles('input[type=file]', { name, mimeType: '', buffer: Buffer.from(text) });
+
+/** A PAXLST. Each person is [name, passport number, issuing state]. */
+function paxlst(people) {
+  const details = people.flatMap(([name, number, state]) => [`NAD+FL+++${name}`, ...(number ? [`DOC+P+${number}`, `LOC+91+${state}`] : [])]);
+  const segments = ['UNH+1+PAXLST:D:05B:UN:IATA', 'BGM+745', 'TDT+20+ZZ10', 'LOC+125+HAN', 'LOC+87+BKK', ...details, `CNT+42:${people.length}`];
+  return ['UNB+UNOA:4+AIR+GOV+260301:0900+7', ...segments, `UNT+${segments.length + 1}+1`, 'UNZ+1+7'].map((segment) => segment + "'\n").join('');
+}
+
+/** What the command says with --json, and its exit code. */
+function command(...args) {
+  const { stdout, status } = spawnSync(join(process.env.SYMBOLON_BIN, 'symbolon'), ['--json', ...args], { encoding: 'utf8' });
+  return { ...JSON.parse(stdout), exit: status };
+}
+
+test('a passenger list costs what was said, and only after a click', async () => {
+  const steward = join(network.net, 'VNM-XNC', 'steward', 'steward.toml');
+  symbolon('member', 'lookup-keys', '--profile', xnc, '--steward', steward, '--budget', 'all:travel_document:all:border:4');
+  network.publish('VNM-XNC', 'travel_documents_vnm');
+  symbolon('records', 'revoke', 'X9014002', '--yes', '--profile', xnc);
+  const linh = ['NGUYEN:THI MAI LINH', 'X9007001', 'VNM'];
+  const list = paxlst([linh, ['MARTIN:LEA', '12AB34567', 'FRA'], ['=A1', 'X9999999', 'VNM'], linh, ['LE:AN'], ['TRAN:MINH ANH', 'X9014002', 'VNM']]);
+  const file = join(network.folder, 'flight.edi');
+  writeFileSync(file, list);
+  const verifier = ['--profile', network.profile('VNM-XNC', 'verifier')];
+  assert.deepEqual(command('travellers', file, '--count', ...verifier).budget, [{ office: 'VNM-XNC', passports: 3, queries: 3, per_day: 4 }]);
+  assert.equal(command('travellers', file, ...verifier).error.code, 'FAILED_PRECONDITION');
+  for (const how of [[], ['--lines']]) assert.equal(command('verify', file, ...how, ...verifier).traveller_list, true);
+
+  const page = await open(desk.address);
+  await upload(page, 'flight.txt', list);
+  await page.getByText('Open “Check a list”, and choose the file there.').waitFor();
+  await page.getByRole('link', { name: 'Check a list' }).click();
+  await upload(page, 'cut.edi', list.slice(0, -30));
+  await page.getByText('The list is cut off, so nobody was asked.').waitFor();
+  await page.getByRole('button', { name: 'Choose other files' }).click();
+  await upload(page, 'flight.txt', list);
+  await page.getByText('Up to 3 of the 4 for a day.').waitFor();
+  await checkAccess(page);
+  await page.getByRole('button', { name: 'Check the travellers' }).click();
+  await page.getByRole('heading', { name: 'Problems: 2 of 6. Not checked: 2' }).waitFor();
+  const answers = () => page.locator('tbody strong').allTextContents();
+  assert.deepEqual(await answers(), ['Not valid', 'Not found', 'Not checked', 'Not checked', 'Number matches', 'Number matches']);
+  await page.getByText('A match proves only that the issuing state has a valid passport with this number.').waitFor();
+  await checkAccess(page);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the report' }).click()]);
+  assert.match(readFileSync(await download.path(), 'utf8').split('\r\n')[2], /^"Not found",".*","'=A1",.*"VNM","X9999999","VNM-XNC","line 13"$/);
+
+  // One query is left, so nothing before the click has used any.
+  await page.getByRole('button', { name: 'Check others' }).click();
+  await upload(page, 'crew.csv', 'Name,Rank,Nationality,Passport No.\nTran Minh Anh,Master,Viet Nam,X9014002\nNguyen Linh,Cook,VN,X9007001\n');
+  assert(await page.getByRole('button', { name: 'Check the travellers' }).isDisabled());
+  await page.getByLabel('Which state has issued the passports in crew.csv?').selectOption('Column “Nationality”');
+  await page.getByRole('button', { name: 'Check the travellers' }).click();
+  await page.getByText('The office answers no more questions today. The issuing state is assumed.').waitFor();
+  assert.deepEqual(await answers(), ['Not valid', 'Not checked']);
+});
+
+test('a PDF file is counted by its pages, and names have no filler signs', async () => {
+  const pdf = join(network.folder, 'passports.pdf');
+  symbolon('records', 'certificate', 'X9007001', 'X9021003', '--out', pdf, '--profile', xnc);
+  const page = await open(desk.address);
+  await page.getByRole('link', { name: 'Check a list' }).click();
+  await page.evaluate(() => {
+    globalThis.shown = new Set();
+    const note = () => globalThis.shown.add(document.querySelector('label[for=progress]')?.textContent);
+    new MutationObserver(note).observe(document.body, { subtree: true, childList: true, characterData: true });
+  });
+  await page.setInputFiles('input[type=file]', pdf);
+  await page.getByRole('heading', { name: '2 of 2 are valid' }).waitFor();
+  assert(await page.evaluate(() => globalThis.shown.has('Looking for codes: 1 of 2 pages')));
+  assert.deepEqual(await page.locator('tbody td:nth-child(2)').allTextContents(), ['THI MAI LINH NGUYEN', 'VAN AN NGUYEN']);
 });

@@ -7,6 +7,7 @@ import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortr
 import { codesInFile } from '../parts/codes';
 import { Heading } from '../parts/heading';
 import { PassportResult } from '../parts/passport';
+import { isTravellerList } from '../parts/traveller_list';
 import { Trouble } from '../parts/trouble';
 import { Unconfirmed } from '../parts/unconfirmed';
 import { addLine } from '../parts/zone_lines';
@@ -193,6 +194,10 @@ export function Check(_: { about: About }) {
     setChecked(undefined);
     setBusy(true);
     const chip = await chipFilesIn(files);
+    if (!chip && (await isTravellerList(files[0]))) {
+      setChecked({ answer: 'unreadable', offline: false, result: { ...UNREADABLE, traveller_list: true } });
+      return setBusy(false);
+    }
     await (chip ? checkCode(undefined, chip) : checkCode((await codesInFile(files[0]).catch(() => []))[0]));
   };
 

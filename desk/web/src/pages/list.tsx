@@ -1,9 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, type Json, saveAs, send } from '../desk';
 import { documentOf, UNREADABLE, why } from '../parts/answer';
-import { codesInFile } from '../parts/codes';
+import { latinName } from '../parts/catalogue';
+import { codesInFile, countPages } from '../parts/codes';
 import { tableFile } from '../parts/table_file';
 import { Heading } from '../parts/heading';
+import { isMeantAsList } from '../parts/traveller_list';
+import { Travellers } from '../parts/travellers';
 import { Trouble } from '../parts/trouble';
 import { type Key, number, t } from '../words';
 import { check, type Checked, verify } from './check';
@@ -24,8 +27,8 @@ interface Progress {
 // What needs somebody's attention comes first.
 const ORDER: Checked['answer'][] = ['not_verified', 'unreadable', 'not_checked', 'status_unknown', 'verified'];
 
-async function linesIn(file: File): Promise<Line[]> {
-  const codes = await codesInFile(file).catch(() => []);
+async function linesIn(file: File, onPage: (done: number) => void): Promise<Line[]> {
+  const codes = await codesInFile(file, onPage).catch(() => []);
   const line = (from: string, code?: string): Line => ({ from, code, answer: 'unreadable', result: UNREADABLE });
   if (codes.length === 0) return [line(file.name)];
   return codes.map((code, i) => line(codes.length > 1 ? t('list.from', { file: file.name, line: number(i + 1) }) : file.name, code));
@@ -41,7 +44,8 @@ async function checkTogether(lines: Line[], onProgress: (done: number, of: numbe
 
 function whose({ attributes: of = {} }: Json): string {
   const of_one = (prefix: string) =>
-    [of[prefix + 'given_name'] ?? of[prefix + 'given_name_latin'], of[prefix + 'family_name'] ?? of[prefix + 'family_name_latin']]
+    ['given_name', 'family_name']
+      .map((name) => of[prefix + name] ?? latinName(of[`${prefix}${name}_latin`] ?? ''))
       .filter(Boolean)
       .join(' ');
   return [of_one(''), of_one('party_1_'), of_one('party_2_')].filter(Boolean).join(', ');
@@ -102,9 +106,10 @@ function Results({ lines, onNext }: { lines: Line[]; onNext: () => void }) {
   );
 }
 
-export function List(_: { about: About }) {
+export function List({ about }: { about: About }) {
   const [progress, setProgress] = useState<Progress>();
   const [lines, setLines] = useState<Line[]>();
+  const [travellerFiles, setTravellerFiles] = useState<File[]>();
   const [error, setError] = useState<Error>();
 
   // The work is done in this page, and would be lost with it.
@@ -116,10 +121,19 @@ export function List(_: { about: About }) {
   }, [!progress]);
 
   const checkAll = async (files: File[]) => {
+    setProgress({ doing: 'list.reading', done: 0, of: files.length });
+    const areLists: boolean[] = [];
+    for (const file of files) areLists.push(await isMeantAsList(file));
+    if (areLists.every(Boolean)) return setTravellerFiles(files);
+    if (areLists.some(Boolean)) throw new Error(t('travellers.mixed'));
+    const pages: number[] = [];
+    for (const file of files) pages.push(await countPages(file));
+    const sum = (counts: number[]) => counts.reduce((all, count) => all + count, 0);
     const found: Line[] = [];
     for (const [i, file] of files.entries()) {
-      setProgress({ doing: 'list.reading', done: i, of: files.length });
-      found.push(...(await linesIn(file)));
+      const onPage = (done: number) => setProgress({ doing: 'list.reading', done: sum(pages.slice(0, i)) + done, of: sum(pages) });
+      onPage(0);
+      found.push(...(await linesIn(file, onPage)));
     }
     await checkTogether(
       found.filter(({ code }) => code && !code.includes('\n')),
@@ -135,6 +149,7 @@ export function List(_: { about: About }) {
     setProgress(undefined);
   };
 
+  if (travellerFiles) return <Travellers files={travellerFiles} agency={about.agency} onNext={() => setTravellerFiles(undefined)} />;
   if (lines) return <Results lines={lines} onNext={() => setLines(undefined)} />;
   return (
     <section
@@ -154,7 +169,7 @@ export function List(_: { about: About }) {
       ) : (
         <label class="button">
           {t('list.open')}
-          <input type="file" multiple accept="image/*,.pdf,.txt,.json" onChange={(event) => start(event.currentTarget.files)} />
+          <input type="file" multiple accept="image/*,.pdf,.txt,.json,.edi,.csv,.tsv,.xlsx" onChange={(event) => start(event.currentTarget.files)} />
         </label>
       )}
       {error && <Trouble error={error} />}

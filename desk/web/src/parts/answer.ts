@@ -23,12 +23,14 @@ const reasonOf = ({ reason }: Json): string => SAME[reason] ?? reason;
 /** Why it is not valid: a sentence, or nothing. */
 export function why(result: Json): string {
   if (result.answer === 'verified') return '';
+  if (result.traveller_list) return t('travellers.is_list');
   const key = `reason.${reasonOf(result)}`;
   return hasWords(key) ? t(key) : result.sentence;
 }
 
 /** What to do now. */
 export function next(result: Json): string {
+  if (result.traveller_list) return t('travellers.elsewhere', { page: t('menu.list') });
   const died = result.answer === 'verified' && result.record_type === 'death';
   const key = `next.${died ? 'death' : reasonOf(result)}`;
   return hasWords(key) ? t(key) : word('next', result.answer);

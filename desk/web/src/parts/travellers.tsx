@@ -1,0 +1,294 @@
+// A passenger or crew list, from what was read and what it costs to the report.
+import { useEffect, useState } from 'preact/hooks';
+import { type DeskError, saveAs } from '../desk';
+import { hasWords, type Key, number, t } from '../words';
+import { type Choice, countries } from './choices';
+import { Heading } from './heading';
+import { permissionsOf } from './lookup_rules';
+import { SelectField } from './select_field';
+import { tableFile } from './table_file';
+import { ANSWERS, checkList, type Listed, type ListedDocument, type ListQuestion, type ListReport, type ListWish, readList, type Traveller } from './traveller_list';
+import { Trouble } from './trouble';
+import { purposeName } from './whom';
+
+const USUAL_PURPOSE = 'border';
+// The marks and colours of papers. A match of the number alone is never green.
+const LOOKS = { not_valid: 'not_verified', not_found: 'problem', expired: 'problem', not_checked: '', number_matches: 'number_matches' };
+// For the officer, these come to the same.
+const SAME_REASON: Record<string, string> = { no_office: 'no_key', no_own_node: 'no_answer', bad_answer: 'no_answer', status_in_doubt: 'no_answer' };
+
+const answerOf = ({ answer }: { answer: string }) => t(`travellers.answer.${answer}` as Key);
+
+function reasonOf(document: ListedDocument): string {
+  const key = `travellers.reason.${SAME_REASON[document.reason] ?? document.reason}`;
+  if (!hasWords(key) && document.answer === 'not_checked') return document.sentence;
+  return [
+    hasWords(key) && t(key),
+    document.expired && t('travellers.expired'),
+    document.shared && t('travellers.shared'),
+    document.state_assumed && document.issuing_state && t('travellers.assumed'),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+const placeOf = ({ source, line }: Traveller, { sources }: Listed) =>
+  (sources.length > 1 ? source + t('register.comma') : '') + t('travellers.line', { line: number(line) });
+
+function remarksOf({ remarks }: Listed): string[] {
+  return remarks.map(({ code, sentence, numbers }) => {
+    const key = `travellers.remark.${code}`;
+    const all = numbers.map(number);
+    return hasWords(key) ? t(key, { first: all[0], second: all[1], all: all.join(t('register.comma')) }) : sentence;
+  });
+}
+
+function reportFile(report: ListReport): Blob {
+  const headings: Key[] = ['list.result', 'list.why', 'list.whose', 'travellers.born', 'travellers.crew', 'travellers.state', 'travellers.passport', 'issuer', 'list.where'];
+  const rows = report.people.flatMap((one) =>
+    one.documents.map((document) => [
+      answerOf(document),
+      [reasonOf(document), document.answer === 'number_matches' ? t('travellers.proves') : ''].join(' ').trim(),
+      one.name,
+      one.birth_date,
+      one.crew ? t('travellers.crew') : '',
+      document.issuing_state,
+      document.number,
+      document.office,
+      placeOf(one, report),
+    ]),
+  );
+  return tableFile([headings.map((key) => t(key)), ...rows, ...remarksOf(report).map((remark) => headings.map((_, i) => (i === 1 ? remark : '')))]);
+}
+
+function Summary({ listed }: { listed: Listed }) {
+  return (
+    <>
+      <p>
+        <bdi>{(listed.journeys.length > 0 ? listed.journeys : listed.sources).join('; ')}</bdi>
+        {' · '}
+        {t('travellers.read', { all: number(listed.travellers), crew: number(listed.crew) })}
+      </p>
+      {remarksOf(listed).map((remark, i) => (
+        <p key={i} class={listed.remarks[i].code === 'skipped' ? 'hint' : 'trouble later'}>
+          {remark}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function Group({ title, people, report }: { title: Key; people: Traveller[]; report: ListReport }) {
+  if (people.length === 0) return null;
+  return (
+    <>
+      <h2>
+        {t(title)} ({number(people.length)})
+      </h2>
+      <table class="answers travellers">
+        <thead>
+          <tr>
+            <th scope="col">{t('list.result')}</th>
+            <th scope="col">{t('list.whose')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {people.flatMap((one, i) =>
+            one.documents.map((document, j) => (
+              <tr key={`${i}-${j}`} class={one.problem && document.answer !== 'not_valid' ? 'problem' : LOOKS[document.answer]}>
+                <td>
+                  <strong>{answerOf(document)}</strong>
+                  <span class="hint">{reasonOf(document)}</span>
+                </td>
+                <td>
+                  <bdi>{one.name}</bdi>
+                  {document.number && (
+                    <span class="hint">
+                      <bdi>{`${document.issuing_state} ${document.number}`}</bdi>
+                    </span>
+                  )}
+                  <span class="hint">{[one.crew && t('travellers.crew'), placeOf(one, report)].filter(Boolean).join(' · ')}</span>
+                </td>
+              </tr>
+            )),
+          )}
+        </tbody>
+      </table>
+    </>
+  );
+}
+
+function Report({ report, onNext }: { report: ListReport; onNext: () => void }) {
+  const others = (answer: string) => report.people.filter((one) => !one.problem && one.answer === answer);
+  const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
+  return (
+    <section>
+      <Heading>{t('travellers.summary', counts)}</Heading>
+      <Summary listed={report} />
+      <p>{ANSWERS.map((answer) => `${answerOf({ answer })}: ${number(report.answers[answer])}`).join(' · ')}</p>
+      <p>{t('travellers.proves')}</p>
+      <div class="choices">
+        <button type="button" onClick={() => saveAs(reportFile(report), 'report.csv')}>
+          {t('list.save')}
+        </button>
+        <button type="button" class="quiet" onClick={() => print()}>
+          {t('print')}
+        </button>
+        <button type="button" class="quiet" onClick={onNext}>
+          {t('list.next')}
+        </button>
+      </div>
+      <Group title="travellers.problems" people={report.people.filter((one) => one.problem)} report={report} />
+      <Group title="travellers.answer.not_checked" people={others('not_checked')} report={report} />
+      <Group title="travellers.answer.number_matches" people={others('number_matches')} report={report} />
+    </section>
+  );
+}
+
+function choicesOf({ kind, text, choices }: ListQuestion): Choice[] {
+  if (kind === 'encoding') return choices.map(({ answer, reads }) => [answer, `${reads} (${answer})`]);
+  if (kind === 'nationality') return choices.map(({ answer }) => [answer, t(`travellers.nationality.${answer}` as Key)]);
+  const named = choices.filter(({ answer, reads }) => !reads && answer !== 'unknown');
+  const columns = named.map(({ answer }): Choice => [answer, t('travellers.column', { column: answer })]);
+  if (kind === 'state') return [['unknown', t('travellers.unknown')], ...countries()];
+  return text === 'state' ? [...columns, ...countries().map(([code, name]): Choice => [code, t('travellers.all_from', { state: name })])] : columns;
+}
+
+function labelOf({ kind, text, column }: ListQuestion): string {
+  if (kind === 'encoding') return t('question.encoding');
+  return t(`travellers.question.${kind === 'column' ? 'column_' + text : kind}` as Key, { text, file: column });
+}
+
+function Budget({ budget }: { budget: NonNullable<Listed['budget']> }) {
+  if (budget.length === 0) return <p>{t('travellers.no_office')}</p>;
+  return (
+    <>
+      <table class="askers">
+        <thead>
+          <tr>
+            <th scope="col">{t('travellers.office')}</th>
+            <th scope="col">{t('travellers.needs')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {budget.map(({ office, passports, queries, per_day }) => (
+            <tr key={office}>
+              <th scope="row">{office}</th>
+              <td>
+                {queries === 0 ? t('travellers.not_permitted', { count: number(passports) }) : t('travellers.of_day', { count: number(queries), all: number(per_day) })}
+                {queries > per_day && <strong> {t('travellers.too_many')}</strong>}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p class="hint">{t('travellers.used_before')}</p>
+    </>
+  );
+}
+
+/** The purposes for which any office answers this agency about passport numbers. */
+function usePurposes(agency: string): string[] {
+  const [purposes, setPurposes] = useState<string[]>([]);
+  useEffect(() => {
+    permissionsOf(agency).then(
+      (all) => setPurposes(all.filter(({ type, by }) => type === 'travel_document' && by === 'document').map(({ purpose }) => purpose)),
+      () => undefined, // without a network, nobody is asked for any purpose
+    );
+  }, [agency]);
+  return [...new Set([USUAL_PURPOSE, ...purposes])];
+}
+
+export function Travellers({ files, agency, onNext }: { files: File[]; agency: string; onNext: () => void }) {
+  const [wish, setWish] = useState<ListWish>({ files, answers: {} });
+  const [read, setRead] = useState<{ wish: ListWish; listed: Listed }>();
+  const [done, setDone] = useState<number>();
+  const [report, setReport] = useState<ListReport>();
+  const [error, setError] = useState<DeskError>();
+  const purposes = usePurposes(agency);
+
+  useEffect(() => {
+    let isLast = true;
+    setError(undefined);
+    readList(wish).then(
+      (listed) => isLast && setRead({ wish, listed }),
+      (why) => isLast && setError(why),
+    );
+    return () => (isLast = false);
+  }, [wish]);
+
+  // The answers would be lost with the page, and the queries with them.
+  useEffect(() => {
+    if (done === undefined) return;
+    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+    addEventListener('beforeunload', ask);
+    return () => removeEventListener('beforeunload', ask);
+  }, [done === undefined]);
+
+  const check = async () => {
+    setError(undefined);
+    setDone(0);
+    await checkList(wish, (job) => setDone(job.progress)).then(setReport, setError);
+    setDone(undefined);
+  };
+
+  if (report) return <Report report={report} onNext={onNext} />;
+  const listed = read?.listed;
+  const isCounted = read?.wish === wish && listed?.budget !== undefined;
+  return (
+    <section class="listed">
+      <Heading>{t('travellers.title')}</Heading>
+      {listed ? <Summary listed={listed} /> : !error && <p role="status">{t('travellers.reading')}</p>}
+      <fieldset disabled={done !== undefined}>
+        {listed?.questions.map((question, i) => (
+          <SelectField
+            key={question.id}
+            id={`question-${i}`}
+            label={labelOf(question)}
+            value={wish.answers[question.id] ?? question.answer}
+            choices={[['', t('register.choose')], ...choicesOf(question)]}
+            onChoose={(answer) => setWish({ ...wish, answers: { ...wish.answers, [question.id]: answer } })}
+          />
+        ))}
+        {listed?.budget && purposes.length > 1 && (
+          <SelectField
+            id="purpose"
+            label={t('lookup.purpose')}
+            value={wish.purpose ?? USUAL_PURPOSE}
+            choices={purposes.map((purpose): Choice => [purpose, purposeName(purpose)])}
+            onChoose={(purpose) => setWish({ ...wish, purpose })}
+          />
+        )}
+      </fieldset>
+      {listed?.budget && <Budget budget={listed.budget} />}
+      {error && <Trouble error={error} />}
+      {error && error.reason !== 'list_incomplete' && hasWords(`trouble.${error.reason}`) && (
+        <p class="hint" lang="en" dir="ltr">
+          {error.message}
+        </p>
+      )}
+      {listed && done !== undefined ? (
+        <>
+          <label for="progress">{t('travellers.checking', { done: number(done), all: number(listed.travellers) })}</label>
+          <progress id="progress" value={done} max={listed.travellers} />
+        </>
+      ) : (
+        <div class="choices">
+          {listed && (
+            <button type="button" disabled={!isCounted} onClick={check}>
+              {t('travellers.check')}
+            </button>
+          )}
+          {error?.reason === 'list_incomplete' && (
+            <button type="button" onClick={() => setWish({ ...wish, incomplete: true })}>
+              {t('travellers.go_on')}
+            </button>
+          )}
+          <button type="button" class="quiet" onClick={onNext}>
+            {t('travellers.other_files')}
+          </button>
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,77 @@
+#pragma once
+// Checks the passports of a passenger or crew list by their numbers, each at the office of its issuing state
+// (docs/traveller-lists.md).
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "client/observer.h"
+#include "client/verify/paper_checker.h"
+#include "office/import/travellers/read_list.h"
+
+namespace symbolon::office {
+
+// Reads the files as ReadTravellerList does, in this year. Of a file that is too large, only the start is read.
+absl::StatusOr<TravellerList> ReadTravellerFiles(const std::vector<std::string>& paths, ListOptions options);
+
+// Whether the file is meant to be such a list. False if it cannot be read, or only once, as a pipe.
+bool IsTravellerFile(const std::string& path);
+
+// What a check would cost.
+struct ListPlan {
+  size_t passports = 0;                     // different ones that have a number and a state
+  std::vector<passports::Queries> queries;  // none for a state without an office
+
+  size_t at_most() const;  // queries in all
+};
+
+// Asks no office. FailedPrecondition while the list has open questions.
+absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::string& purpose,
+                                       PaperChecker& checker);
+
+// In the order of the report.
+enum class ListAnswer : uint8_t {
+  kNotValid,       // revoked or suspended
+  kNotFound,       // the office has answered, and has no record with this number
+  kExpired,        // the number matches, but the date on the list is over
+  kNotChecked,     // nothing is known
+  kNumberMatches,  // a valid record has this number. That confirms neither the name nor who holds the passport.
+};
+inline constexpr ListAnswer kListAnswers[] = {ListAnswer::kNotValid, ListAnswer::kNotFound,
+                                              ListAnswer::kExpired, ListAnswer::kNotChecked,
+                                              ListAnswer::kNumberMatches};
+
+// A line of the report: a passport, or a traveller who has none.
+struct CheckedDocument {
+  ListedDocument document{};
+  ListAnswer answer = ListAnswer::kNotChecked;
+  std::string_view reason{};     // docs/traveller-lists.md has them
+  passports::Finding finding{};  // empty if the list does not say enough to ask
+  bool shared = false;           // the list has it under another name, too
+};
+
+struct CheckedTraveller {
+  size_t index = 0;                             // in the list
+  ListAnswer answer = ListAnswer::kNotChecked;  // the first in the order above that a document has
+  std::vector<CheckedDocument> documents{};     // at least one
+
+  // Also if the list itself shows an expired or a shared passport.
+  bool has_problem() const;
+};
+
+// Uses the offices' budgets. Problems come first, and otherwise the list's order stays. Progress counts travellers, and
+// comes from any thread. FailedPrecondition while the list has open questions.
+absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerList& list,
+                                                              passports::AskOptions options,
+                                                              PaperChecker& checker,
+                                                              const Observer& observer);
+
+// The two halves of CheckTravellers that need no network: what is asked, and the report from one finding for each.
+std::vector<passports::Passport> PassportsToAsk(const TravellerList& list);
+std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
+                                           std::vector<passports::Finding> findings);
+
+}  // namespace symbolon::office

@@ -1,0 +1,150 @@
+#include "office/travellers/list_report.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "office/import/table/spreadsheet_text.h"
+#include "office/publish/propose.h"
+
+namespace symbolon::office {
+namespace {
+
+std::string ReasonOnList(const CheckedDocument& checked) {
+  static const std::map<std::string_view, std::string_view> sentences = {
+      {"revoked", "The issuer has revoked the passport with this number."},
+      {"suspended", "The issuer has suspended the passport with this number."},
+      {"not_registered",
+       "The issuer has registered no passport with this number. That does not show a forgery."},
+      {"expired", "The number matches."},
+      {"number_only", "A valid passport has this number. The name and the holder were not checked."},
+      {"no_member", "The issuing state is no member."},
+      {"no_document", "The list names no document."},
+      {"no_passport", "The list names a document that is no passport."},
+      {"bad_number", "The number on the list cannot be read as one passport number."},
+      {"no_state", "The list names no issuing state."},
+      {"unknown_state", "The issuing state on the list is not known."},
+      {"bad_row", "The row has more cells than the header, or is damaged."}};
+  const auto found = sentences.find(checked.reason);
+  return found != sentences.end() ? std::string(found->second)
+                                  : fmt::format("The office could not be asked: {}.", checked.finding.detail);
+}
+
+const std::string& StateOnList(const ListedDocument& document) {
+  return document.state.empty() ? document.written_state : document.state;
+}
+
+Json CheckedDocumentJson(const CheckedDocument& checked) {
+  const ListedDocument& document = checked.document;
+  return {{"answer", ListAnswerName(checked.answer)},
+          {"reason", checked.reason},
+          {"sentence", DocumentSentence(checked)},
+          {"number", document.written_number},
+          {"issuing_state", StateOnList(document)},
+          {"state_assumed", document.state_assumed},
+          {"expiry_date", document.written_expiry},
+          {"expired", checked.finding.expired},
+          {"shared", checked.shared},
+          {"office", checked.finding.office},
+          {"other_purposes", checked.finding.other_purposes}};
+}
+
+}  // namespace
+
+std::string_view ListAnswerName(ListAnswer answer) {
+  constexpr std::string_view kNames[] = {"not_valid", "not_found", "expired", "not_checked",
+                                         "number_matches"};
+  return kNames[static_cast<size_t>(answer)];
+}
+
+std::string DocumentSentence(const CheckedDocument& checked) {
+  std::string sentence = ReasonOnList(checked);
+  if (checked.finding.expired) sentence += " By the list, the passport has expired.";
+  if (checked.shared) sentence += " The list has this passport under another name, too.";
+  if (checked.document.state_assumed && !checked.document.state.empty())
+    sentence += " The issuing state is assumed.";
+  return sentence;
+}
+
+std::string PlaceOnList(const TravellerList& list, const Traveller& traveller) {
+  return fmt::format("{}line {}", list.sources.size() > 1 ? list.sources[traveller.source] + ", " : "",
+                     traveller.line);
+}
+
+Json ListJson(const TravellerList& list, const ListPlan* plan) {
+  Json remarks = Json::array(), questions = Json::array(), budget = Json::array();
+  for (const ListRemark& remark : list.remarks)
+    remarks.push_back({{"code", remark.code}, {"sentence", remark.sentence}, {"numbers", remark.numbers}});
+  for (const Question& question : list.questions) questions.push_back(ToJson(question));
+  Json json = {{"ok", plan != nullptr},
+               {"travellers", list.travellers.size()},
+               {"crew", std::ranges::count_if(list.travellers, &Traveller::crew)},
+               {"sources", list.sources},
+               {"journeys", list.journeys},
+               {"remarks", remarks},
+               {"questions", questions}};
+  if (plan == nullptr) return json;
+  for (const passports::Queries& queries : plan->queries) {
+    budget.push_back({{"office", queries.office},
+                      {"passports", queries.passports},
+                      {"queries", queries.at_most},
+                      {"per_day", queries.per_day}});
+  }
+  json["passports"] = plan->passports;
+  json["budget"] = budget;
+  return json;
+}
+
+Json ListReportJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
+  Json answers = Json::object(), people = Json::array();
+  for (const ListAnswer answer : kListAnswers)
+    answers[std::string(ListAnswerName(answer))] =
+        std::ranges::count(checked, answer, &CheckedTraveller::answer);
+  for (const CheckedTraveller& one : checked) {
+    const Traveller& traveller = list.travellers[one.index];
+    Json documents = Json::array();
+    for (const CheckedDocument& document : one.documents) documents.push_back(CheckedDocumentJson(document));
+    people.push_back({{"answer", ListAnswerName(one.answer)},
+                      {"problem", one.has_problem()},
+                      {"name", traveller.name},
+                      {"birth_date", traveller.birth_date},
+                      {"nationality", traveller.nationality},
+                      {"crew", traveller.crew},
+                      {"source", list.sources[traveller.source]},
+                      {"line", traveller.line},
+                      {"documents", std::move(documents)}});
+  }
+  return {{"answers", answers},
+          {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
+          {"match_proves", kWhatAMatchProves},
+          {"people", std::move(people)}};
+}
+
+std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
+  std::vector<std::string> cells = {
+      "answer",        "reason",          "explanation", "name",   "birth_date", "nationality", "crew",
+      "issuing_state", "passport_number", "expiry_date", "office", "source",     "line"};
+  // Without the byte order mark, Excel takes the text for a code page.
+  std::string csv = "\xEF\xBB\xBF" + SpreadsheetLine(cells, ',');
+  for (const CheckedTraveller& one : checked) {
+    const Traveller& traveller = list.travellers[one.index];
+    for (const CheckedDocument& document : one.documents) {
+      csv += SpreadsheetLine(
+          {std::string(ListAnswerName(document.answer)), std::string(document.reason),
+           DocumentSentence(document), traveller.name, traveller.birth_date, traveller.nationality,
+           traveller.crew ? "yes" : "no", StateOnList(document.document), document.document.written_number,
+           document.document.written_expiry, document.finding.office, list.sources[traveller.source],
+           std::to_string(traveller.line)},
+          ',');
+    }
+  }
+  for (const ListRemark& remark : list.remarks) {
+    std::vector<std::string> row = {"remark", remark.code, remark.sentence};
+    row.resize(cells.size());
+    csv += SpreadsheetLine(row, ',');
+  }
+  return csv;
+}
+
+}  // namespace symbolon::office
