@@ -25,6 +25,7 @@
 #include "tests/bench/snapshot.h"
 #include "tests/bench/sustained.h"
 #include "tests/bench/table.h"
+#include "tests/bench/travellers.h"
 #include "tests/bench/writes.h"
 
 namespace symbolon::bench {
@@ -61,10 +62,10 @@ absl::Status Run(const Options& options) {
   DescribeSetup(options, folder.path(), report);
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
   const std::pair<const char*, Measure> groups[] = {
-      {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},         {"sustained", &MeasureSustained},
-      {"snapshot", &MeasureSnapshot}, {"failover", &MeasureFailover}, {"learner", &MeasureLearner},
-      {"office", &MeasureOffice},     {"lookup", &MeasureLookup},     {"audit", &MeasureAuditOfExport},
-      {"mirrors", &MeasureMirrors},   {"growth", &MeasureGrowth}};
+      {"writes", &MeasureWrites},       {"bulk", &MeasureBulk},         {"sustained", &MeasureSustained},
+      {"snapshot", &MeasureSnapshot},   {"failover", &MeasureFailover}, {"learner", &MeasureLearner},
+      {"office", &MeasureOffice},       {"lookup", &MeasureLookup},     {"travellers", &MeasureTravellers},
+      {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},   {"growth", &MeasureGrowth}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

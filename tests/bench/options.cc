@@ -34,8 +34,8 @@ const char kUsage[] =
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
     "                      [--sustained-seconds N] [--grow-to N]\n"
     "  Measures three nodes of this project, three of etcd and a gRPC echo, one after the other.\n"
-    "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, audit (all by\n"
-    "  default), mirrors and growth.\n";
+    "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
+    "  audit (all by default), mirrors and growth.\n";
 
 bool Options::Wants(const std::string& group) const {
   if (only.empty()) return group != "growth" && group != "mirrors";

@@ -24,15 +24,13 @@ namespace {
 constexpr int kTimeoutMs = 60000;
 constexpr size_t kMaxGenesisBytes = 4 << 20;
 
-constexpr const char* kAgencies[] = {"THA-DOPA", "PHL-PSA", "VNM-XNC"};
-
-std::string Plan() {
+std::string Plan(const std::vector<std::string>& agencies, const std::string& type) {
   std::string plan = "origin = \"bench.symbolon.example\"\n";
-  for (const char* id : kAgencies) {
+  for (const std::string& id : agencies) {
     plan += fmt::format(
-        "[[agency]]\nid = \"{0}\"\nname = \"{0}\"\nissues = [\"birth\"]\n"
+        "[[agency]]\nid = \"{0}\"\nname = \"{0}\"\nissues = [\"{1}\"]\n"
         "clients = [\"registrar\", \"verifier\", \"auditor\", \"operator\"]\n",
-        id);
+        id, type);
   }
   return plan;
 }
@@ -44,9 +42,10 @@ uint64_t NowMs() {
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::Start(const Path& folder, int issuers) {
+absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::Start(
+    const Path& folder, int issuers, const std::vector<std::string>& agencies, const std::string& type) {
   std::unique_ptr<SymbolonNetwork> network(new SymbolonNetwork(folder));
-  RETURN_IF_ERROR(network->Create(issuers));
+  RETURN_IF_ERROR(network->Create(issuers, Plan(agencies, type)));
   RETURN_IF_ERROR(cli::NetworkUp(folder).status());
   return network;
 }
@@ -61,9 +60,9 @@ absl::Status SymbolonNetwork::Stop() {
   return cli::NetworkDown(folder_);
 }
 
-absl::Status SymbolonNetwork::Create(int issuers) {
-  ASSIGN_OR_RETURN(const cli::NetworkPlan plan, cli::ParseNetworkPlan(Plan(), "network.toml"));
-  RETURN_IF_ERROR(cli::InitNetwork(plan, Plan(), folder_, NowMs()));
+absl::Status SymbolonNetwork::Create(int issuers, const std::string& plan_text) {
+  ASSIGN_OR_RETURN(const cli::NetworkPlan plan, cli::ParseNetworkPlan(plan_text, "network.toml"));
+  RETURN_IF_ERROR(cli::InitNetwork(plan, plan_text, folder_, NowMs()));
   RETURN_IF_ERROR(AddIssuers(issuers));
   ASSIGN_OR_RETURN(agencies_, cli::AgenciesOf(folder_));
   return OpenWebPorts();

@@ -29,8 +29,11 @@ struct Issuer {
 class SymbolonNetwork {
  public:
   // Makes the network in the (new) folder, with `issuers` keys spread evenly over the agencies, and waits for
-  // a leader.
-  static absl::StatusOr<std::unique_ptr<SymbolonNetwork>> Start(const Path& folder, int issuers);
+  // a leader. All agencies issue records of `type`.
+  static absl::StatusOr<std::unique_ptr<SymbolonNetwork>> Start(
+      const Path& folder, int issuers,
+      const std::vector<std::string>& agencies = {"THA-DOPA", "PHL-PSA", "VNM-XNC"},
+      const std::string& type = "birth");
   // Ends the nodes and removes the folder.
   ~SymbolonNetwork();
 
@@ -60,7 +63,7 @@ class SymbolonNetwork {
 
  private:
   explicit SymbolonNetwork(Path folder) : folder_(std::move(folder)) {}
-  absl::Status Create(int issuers);
+  absl::Status Create(int issuers, const std::string& plan_text);
   absl::Status AddIssuers(int issuers);
   absl::Status OpenWebPorts();
 

@@ -1,0 +1,161 @@
+#include "tests/bench/travellers.h"
+
+#include <fmt/format.h>
+
+#include <chrono>
+
+#include "base/status_macros.h"
+#include "cli/commands/command.h"
+#include "client/verify/paper_checker.h"
+#include "files/atomic_file.h"
+#include "tests/bench/symbolon_network.h"
+
+namespace symbolon::bench {
+namespace {
+
+constexpr const char* kStates[] = {"THA", "PHL", "VNM", "BGD", "KEN"};
+constexpr int kPerState = 100;  // travellers; the first passport is revoked, and the last is not registered
+constexpr int kRegistered = 1000;
+
+constexpr char kPassportMapping[] = R"(version = 1
+record_type = "travel_document"
+keep_years = 20
+[fields]
+mrz = { columns = ["line1", "line2"], join = "\n" }
+mrz_format = { const = "td3" }
+document_code = { const = "P" }
+issuing_state = { column = "state" }
+document_number = { column = "number" }
+family_name = { column = "family" }
+given_name = { column = "given" }
+sex = { column = "sex" }
+birth_date = { column = "born" }
+expiry_date = { column = "expires" }
+)";
+
+std::string OfficeOf(const std::string& state) {
+  return state + "-PASS";
+}
+
+std::string PassportNumber(int i) {
+  return fmt::format("X{:08}", i);
+}
+
+// Doc 9303-3 section 4.9.
+std::string WithCheckDigit(const std::string& field) {
+  constexpr int kWeights[] = {7, 3, 1};
+  int sum = 0;
+  for (size_t i = 0; i < field.size(); ++i)
+    sum += kWeights[i % 3] * (field[i] == '<' ? 0 : field[i] >= 'A' ? field[i] - 'A' + 10 : field[i] - '0');
+  return field + std::to_string(sum % 10);
+}
+
+std::string PassportTable(const std::string& state) {
+  std::string table = "line1,line2,state,number,family,given,sex,born,expires\n";
+  for (int i = 0; i < kRegistered; ++i) {
+    const std::string number = WithCheckDigit(PassportNumber(i)), born = WithCheckDigit("800102"),
+                      rest = WithCheckDigit("500102") + WithCheckDigit(std::string(14, '<'));
+    table += fmt::format("{:<<44},{}{}{}F{}{},{},{},Specimen,Ann,F,1980-01-02,2050-01-02\n",
+                         fmt::format("P<{}SPECIMEN<<ANN", state), number, state, born, rest,
+                         WithCheckDigit(fmt::format("{}{}{}", number, born, rest)).back(), state,
+                         PassportNumber(i));
+  }
+  return table;
+}
+
+std::vector<passports::Passport> PassportsAboard() {
+  std::vector<passports::Passport> all;
+  for (int i = 0; i < kPerState; ++i) {
+    for (const char* state : kStates)
+      all.push_back({state, PassportNumber(i + 1 == kPerState ? kRegistered : i)});
+  }
+  return all;
+}
+
+std::string PassengerList(const std::vector<passports::Passport>& aboard) {
+  std::string text = "UNB+UNOA:4+AIR+GOV+260301:0900+1'UNH+1+PAXLST:D:05B:UN:IATA'BGM+745'TDT+20+ZZ10'\n";
+  for (const passports::Passport& one : aboard) {
+    text +=
+        fmt::format("NAD+FL+++SPECIMEN:ANN'DTM+329:800102'NAT+2+{0}'DOC+P+{1}'DTM+36:500102'LOC+91+{0}'\n",
+                    one.issuing_state, one.number);
+  }
+  return text + fmt::format("CNT+42:{}'UNT+{}+1'UNZ+1+1'", aboard.size(), 6 * aboard.size() + 5);
+}
+
+// The last object that the command says.
+absl::StatusOr<Json> RunSymbolon(const std::vector<std::string>& arguments, int expected_exit = cli::kOk) {
+  Json last;
+  const int exit = cli::RunProgram(arguments, {.take = [&](const Json& object) { last = object; }});
+  if (exit == expected_exit) return last;
+  return absl::InternalError(
+      fmt::format("{}: exit code {}: {}", arguments[0], exit, last.dump().substr(0, 500)));
+}
+
+absl::Status IssuePassports(const std::string& folder, const std::string& state) {
+  const std::string profile = "--profile=" + cli::Profile(folder, OfficeOf(state), "registrar").string();
+  const std::string steward =
+      "--steward=" + (cli::StewardDir(folder, OfficeOf(state)) / "steward.toml").string();
+  const std::string table = folder + "/passports.csv", mapping = folder + "/passports.toml";
+  RETURN_IF_ERROR(files::WriteFileAtomically(table, PassportTable(state)));
+  RETURN_IF_ERROR(files::WriteFileAtomically(mapping, kPassportMapping));
+  RETURN_IF_ERROR(
+      RunSymbolon({"member", "lookup-keys", profile, steward, "--budget=all:travel_document:all:border:1000"})
+          .status());
+  RETURN_IF_ERROR(RunSymbolon({"publish", table, "--mapping=" + mapping, "--yes", profile}).status());
+  return RunSymbolon({"records", "revoke", PassportNumber(0), "--yes", profile}).status();
+}
+
+double SecondsSince(std::chrono::steady_clock::time_point start) {
+  return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+}
+
+absl::StatusOr<double> OneByOne(const std::string& profile, const std::vector<passports::Passport>& aboard) {
+  const auto start = std::chrono::steady_clock::now();
+  PaperChecker checker({.profile = profile}, NoNote);
+  for (const passports::Passport& one : aboard) {
+    ASSIGN_OR_RETURN(const std::vector<passports::Finding> findings, checker.CheckPassports({one}, {}));
+    if (findings[0].outcome == passports::Outcome::kNotAsked) return absl::InternalError(findings[0].detail);
+  }
+  return SecondsSince(start);
+}
+
+}  // namespace
+
+absl::Status MeasureTravellers(const Options& /*options*/, const std::string& folder, Report& report) {
+  std::vector<std::string> offices;
+  for (const char* state : kStates) offices.push_back(OfficeOf(state));
+  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 0, offices, "travel_document"));
+  for (const char* state : kStates) RETURN_IF_ERROR(IssuePassports(folder, state));
+  const std::string profile = cli::Profile(folder, offices[0], "verifier").string(),
+                    list = folder + "/list.edi";
+  // The post's node has all of it after this.
+  RETURN_IF_ERROR(RunSymbolon({"status", "1", "--linearizable", "--profile=" + profile}).status());
+  const std::vector<passports::Passport> aboard = PassportsAboard();
+  RETURN_IF_ERROR(files::WriteFileAtomically(list, PassengerList(aboard)));
+
+  const auto start = std::chrono::steady_clock::now();
+  ASSIGN_OR_RETURN(const Json said,
+                   RunSymbolon({"travellers", list, "--yes", "--profile=" + profile}, cli::kNotVerified));
+  const double seconds = SecondsSince(start);
+  const size_t states = std::size(kStates);
+  const Json expected = {{"not_valid", states},
+                         {"not_found", states},
+                         {"expired", 0},
+                         {"not_checked", 0},
+                         {"number_matches", aboard.size() - 2 * states}};
+  if (said.at("answers") != expected)
+    return absl::InternalError("wrong answers: " + said.at("answers").dump());
+  ASSIGN_OR_RETURN(const double one_by_one, OneByOne(profile, aboard));
+  report.Add({.what = "a list of 500 travellers from five states",
+              .against = "the same passports one by one, on open connections",
+              .unit = "s",
+              .value = seconds,
+              .reference = one_by_one,
+              .lower_is_better = true,
+              .at_least = 1,
+              .aim = 0.5,
+              .note = "five nodes; from the PAXLST file to the report, with connecting"});
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::bench
