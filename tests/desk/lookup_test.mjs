@@ -83,6 +83,15 @@ test('a child without papers is found as the officer hears the name', async () =
   await answerOf(page, 'Bangladesh', 'one valid record').getByText('Found by: one of two family names').waitFor();
 });
 
+test('a registrar hears which searches a table without provinces makes impossible', async () => {
+  const table = join(network.folder, 'no-province.csv');
+  writeFileSync(table, 'registration number,registration date,family name,given name,sex,date of birth\n1,2024-05-26,Peña Cruz,Lucía,F,2024-05-20\n');
+  const page = await open((await startDesk(network.profile('PHL-PSA', 'registrar'))).address);
+  await page.getByRole('link', { name: 'Publish records' }).click();
+  await page.setInputFiles('input[type=file]', table);
+  assert.match(await page.locator('main').innerText(), /will not find these people[^]*similar spellings.*Province of birth/);
+});
+
 test('somebody whose birthday nobody knows is found where that is permitted', async () => {
   permit('THA-DOPA', ['PHL-PSA:birth:birth_year_only:registration:5'], '--add', 'birth:birth_year_only');
   network.publish('THA-DOPA', 'births_tha');

@@ -43,7 +43,8 @@ function wordsOf(result: Json, passport: Passport): { heading: string; says: str
     isRed ? t(passport.zone_matches ? 'passport.by_zone' : 'passport.by_number') : word('passport.means', result.reason),
     hasWords(because) ? t(because, { office: passport.office }) : '',
   ];
-  const step = isRed ? 'passport.next.red' : result.answer === 'verified' ? 'passport.next.green' : 'passport.next.amber';
+  const amber = result.reason === 'number_only' ? 'passport.next.number' : 'passport.next.amber';
+  const step = isRed ? 'passport.next.red' : result.answer === 'verified' ? 'passport.next.green' : amber;
   return { heading: t(key), says, step: t(step) };
 }
 
