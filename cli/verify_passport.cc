@@ -79,7 +79,7 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
         "same zone, and it does not prove who holds it.");
   } else if (!finding.other_purposes.empty()) {
     console.Line("  next: if one of these purposes is yours, name it with --purpose");
-  } else if (result.reason == Verdict::kNumberOnly) {
+  } else if (finding.why == passports::Why::kZoneDiffers) {
     console.Line("  next: read the zone again, and inspect the document itself");
   } else if (result.answer() == identity::Answer::kNotChecked && result.reason != Verdict::kChipNotChecked) {
     console.Line("  next: this does not show a forgery: inspect the document itself");

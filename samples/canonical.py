@@ -318,6 +318,8 @@ PARTICLES = set('AL BEN BIN BINT BINTI DA DAS DE DEL DELA DELLA DELOS DEN DER DI
 def family_names(family, given):
     """The values of family_names that an issuer publishes. The last one is the whole name."""
     *front, last = family.split('<') if given else [family]
+    if front and last in ('FILHO', 'II', 'III', 'IV', 'JR', 'JUNIOR', 'SR'):
+        last = front.pop()
     parts = [p for p in front if p not in PARTICLES] + [last]
     marked = [p + '<*' for p in dict.fromkeys((parts[0], last))] if len(parts) > 1 else []
     return marked + ['<'.join(parts)]

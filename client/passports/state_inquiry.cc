@@ -96,6 +96,11 @@ struct Open {
   Matches zone = {}, number = {};
 };
 
+// Visas are numbered apart, so a record with the same number would be a stranger's passport.
+bool IsVisa(const Passport& passport) {
+  return passport.mrz.starts_with('V');
+}
+
 void Explain(const Obstacle& obstacle, Finding& finding) {
   finding.why = obstacle.why;
   finding.detail = obstacle.detail;
@@ -148,6 +153,10 @@ Finding Conclude(const Open& open) {
     Explain(
         {Why::kStatusInDoubt, "", "a record matches that this program cannot read: install a newer version"},
         finding);
+    return finding;
+  }
+  if (IsVisa(*open.passport) && open.zone.obstacle) {
+    Explain(*open.zone.obstacle, finding);
     return finding;
   }
   if (!open.number.obstacle) return {.outcome = Outcome::kNotRegistered};
@@ -211,8 +220,8 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
 // Each query costs budget, so none is made that could not change the finding.
 bool IsWorthAsking(const Way& way, const Open& open) {
   if (way.by->name == kByZone) return !open.passport->mrz.empty() && !open.zone.IsValid();
-  return open.zone.With(Status::kValid) == nullptr && open.zone.With(Status::kSuspended) == nullptr &&
-         !open.number.IsValid();
+  return !IsVisa(*open.passport) && open.zone.With(Status::kValid) == nullptr &&
+         open.zone.With(Status::kSuspended) == nullptr && !open.number.IsValid();
 }
 
 void AskInOneWay(const AskOffice& ask, std::vector<Open>& all, Way& way) {

@@ -94,6 +94,12 @@ std::string WithSpaces(const std::string& field) {
   return absl::StrJoin(absl::StrSplit(field, '<', absl::SkipEmpty()), " ");
 }
 
+// Records count every expiry to this century. But no document holds for fifty years, so "95" is 1995.
+std::string InLivingMemory(std::string expiry, int this_year) {
+  constexpr int kMostYears = 50;
+  return std::stoi(expiry) > this_year + kMostYears ? expiry.replace(0, 2, "19") : expiry;
+}
+
 std::string CountryInZone(const std::string& field) {
   const identity::Canonical<Bytes> code = identity::CanonicalCountry(field);
   return code.ok() ? *code : WithSpaces(field);
@@ -117,6 +123,10 @@ absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
   if (!absl::ascii_isupper(mrz->front()) || std::any_of(mrz->begin() + 2, mrz->begin() + 5, IsZoneDigit))
     return absl::InvalidArgumentError("it does not begin with a document code and a state, such as P<VNM");
   if (!identity::CanonicalMrz(*mrz).ok()) {
+    if (mrz->starts_with("IDFRA") && (*mrz)[kTd2Width] == '\n') {
+      return absl::InvalidArgumentError(
+          "French cards from before 2021 have a format of their own, which is not read");
+    }
     return absl::InvalidArgumentError(
         fmt::format("the check digit of {} is wrong", FieldWithWrongDigit(*mrz)));
   }
@@ -143,7 +153,7 @@ absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
               .nationality = CountryInZone(fields.nationality),
               .birth_date = birth.ok() ? *birth : "",
               .sex = std::string(1, fields.sex == 'F' || fields.sex == 'M' ? fields.sex : 'X'),
-              .expiry_date = *expiry};
+              .expiry_date = InLivingMemory(*expiry, this_year)};
 }
 
 std::vector<std::string> ZoneJoiner::Add(std::string line) {

@@ -28,7 +28,15 @@ absl::Status LearnOfficesRules(api::Client& node, bool linearizable, ledger::Tru
 absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
     const std::vector<passports::Passport>& all, const passports::AskOptions& options) {
   // Only the first node finds passports, so it gets a new chance.
-  if (!trust_ || (client_ && client_->NodeName() != first_node_)) RETURN_IF_ERROR(Refresh());
+  if (!trust_ || (client_ && client_->NodeName() != first_node_)) {
+    const absl::Status refreshed = Refresh();
+    if (IsAway(refreshed)) {  // and there is no bundle
+      ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile));
+      ASSIGN_OR_RETURN(const ledger::Trust known, LoadTrust(profile));
+      return passports_.Check(all, options, known, nullptr, first_node_);
+    }
+    RETURN_IF_ERROR(refreshed);
+  }
   // No passport is settled offline, so a slow link is worth the wait.
   if (reaching_.valid() && !sources_.link->state().offline) RETURN_IF_ERROR(Take(reaching_.get()));
   const absl::Status learned =

@@ -13,12 +13,15 @@ constexpr std::string_view kFamilyParticles[] = {
     "AL",    "BEN",   "BIN", "BINT", "BINTI", "DA",  "DAS",   "DE",  "DEL", "DELA",
     "DELLA", "DELOS", "DEN", "DER",  "DI",    "DO",  "DOS",   "DU",  "E",   "EL",
     "I",     "IBN",   "LA",  "LAS",  "LOS",   "SAN", "SANTA", "VAN", "VON", "Y"};
+constexpr std::string_view kFamilySuffixes[] = {"FILHO", "II", "III", "IV", "JR", "JUNIOR", "SR"};
 constexpr char kPartMark[] = "<*";
 
 // The components of a mononym are no family names. A particle at the end is a name, as DAS in ROY<DAS.
 std::vector<Bytes> FamilyParts(ByteView family_latin, ByteView given_latin) {
   if (given_latin.empty() || family_latin.empty()) return {Bytes(family_latin)};
   std::vector<Bytes> parts = NameComponents(family_latin, {});
+  if (parts.size() > 1 && std::ranges::find(kFamilySuffixes, parts.back()) != std::end(kFamilySuffixes))
+    parts.pop_back();
   const auto is_particle = [](const Bytes& part) {
     return std::ranges::find(kFamilyParticles, part) != std::end(kFamilyParticles);
   };

@@ -38,7 +38,9 @@ bool NumberChecks(ByteView number, char digit, ByteView optional) {
   if (digit != '<') return Checks(number, digit);
   const ByteView rest = optional.substr(0, optional.find('<'));
   if (rest.size() < 2) return false;
-  return Checks(Bytes(number) + Bytes(rest.substr(0, rest.size() - 1)), rest.back());
+  const Bytes more(rest.substr(0, rest.size() - 1));
+  // Belgian cards count the '<' between the two parts.
+  return Checks(Bytes(number) + more, rest.back()) || Checks(Bytes(number) + '<' + more, rest.back());
 }
 
 // Checks number, birth date and expiry date, which are in the same places of the second line in all

@@ -67,6 +67,10 @@ TEST(Zone, HasItsFields) {
   EXPECT_EQ(
       Read(std::string("I<UTOD23145890<7349<<<<<<<<<<<3407127M9507122UTO<<<<<<<<<<<2") + kTd1Third).number,
       "D23145890734");
+  EXPECT_EQ(visa.expiry_date, "1996-12-10");
+  EXPECT_EQ(
+      Read(std::string("IDBEL123456789<0153<<<<<<<<<<<7408122F1204159BEL<<<<<<<<<<<2") + kTd1Third).number,
+      "123456789015");
   const Zone german = Read(Changed(Changed(Td3(), "UTO", "D<<"), "UTO", "D<<"));
   EXPECT_THAT((std::vector{german.issuing_state, german.nationality}), ElementsAre("DEU", "DEU"));
 }
@@ -208,6 +212,11 @@ TEST_F(StateInquiryTest, IsRedOnlyIfThereAreMatchesAndNoneIsValid) {
   Publish("N3", "lost", Status::kSuspended);
   EXPECT_EQ(Says("N3", "lost"), "suspended: suspended");
   EXPECT_EQ(Says("N3", ""), "suspended: suspended");
+}
+
+TEST_F(StateInquiryTest, AVisaIsNotTakenForThePassportWithItsNumber) {
+  Publish("X1", "P<VNM1", Status::kRevoked);
+  EXPECT_EQ(Says("X1", "V<VNM1"), "not_registered: not_registered");
 }
 
 TEST_F(StateInquiryTest, OnlyTheStatesOwnMembersSpeakForIt) {

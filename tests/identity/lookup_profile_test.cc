@@ -135,6 +135,7 @@ TEST(LookupProfile, OneOfTwoFamilyNamesIsEnoughInBothDirections) {
                {"PENA<GARCIA", "PENA", true},
                {"PENA<GARCIA", "GARCIA", true},
                {"PENA", "PENA", true},
+               {"SILVA<COSTA<JUNIOR", "COSTA", true},
                {"PENA<DE<LA<CRUZ", "DELA<CRUZ", true},
                {"DE<LEON<Y<PENA", "DE<LEON", true},
                {"ROY<DAS", "DAS", true},
