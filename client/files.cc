@@ -129,9 +129,14 @@ absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file) {
 }
 
 absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file, const Note& note) {
-  ASSIGN_OR_RETURN(ledger::Trust trust, ReadTrustFile(file));
   const std::string memory = file + ".newest";
   auto known = ReadTrustFile(memory);
+  auto read = ReadTrustFile(file);
+  if (absl::IsInvalidArgument(read.status()) && known.ok()) {
+    note(fmt::format("{}. Using {}", std::string(read.status().message()), memory));
+    return known;
+  }
+  ASSIGN_OR_RETURN(ledger::Trust trust, std::move(read));
   const bool is_known = known.ok() && known->network() == trust.network();
   if (is_known && IsNewer(*known, trust)) {
     note(fmt::format("{} is older than what was there before: using {}", file, memory));

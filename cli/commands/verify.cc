@@ -172,24 +172,32 @@ ExitCode PointToTravellers(const Console& console, const VerifyArguments& o) {
 absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
   if (office::IsTravellerFile(o.presentation == "-" ? "/dev/stdin" : o.presentation))
     return PointToTravellers(console, o);
+  const bool is_one = !o.lines && o.presentation != "-";
+  absl::StatusOr<std::string> shown =
+      is_one && !o.presentation.empty() ? ReadShownFile(o.presentation) : std::string();
+  const bool is_passport =
+      is_one && (o.presentation.empty() || (shown.ok() && passports::LooksLikeZone(*shown)));
+  // A passport has an answer also when no node does.
+  if (is_passport && !o.offline && o.or_offline.empty()) return CheckOne(console, o, checker, shown);
   const absl::Status ready = checker.Refresh();
   if (!o.offline && IsAway(ready)) {
     console.Note("without the network, `symbolon verify --offline` may still tell");
   }
   RETURN_IF_ERROR(ready);
+  // Otherwise this would show only in an outage.
+  if (!o.or_offline.empty() && !files::FileExists(o.or_offline)) {
+    console.Note(o.or_offline + " does not exist, so there is no fallback: run `symbolon sync`");
+  }
   if (o.offline && !checker.trust()->date()) {
     console.Note(
         "this trust bundle has no date, so its age cannot be checked: it may name nodes that were "
         "removed long ago. `symbolon member trust` makes one with a date");
   }
-  if (o.presentation.empty()) return CheckOne(console, o, checker, std::string());
   if (o.lines) return CheckLines(console, o, checker);
-  if (o.presentation != "-") {
-    absl::StatusOr<std::string> text = ReadShownFile(o.presentation);
-    // Without a text, a chip would be checked by itself.
-    if (text.ok() && text->empty()) text = absl::InvalidArgumentError(o.presentation + ": is empty");
-    return CheckOne(console, o, checker, text);
-  }
+  // Without a text, a chip would be checked by itself.
+  if (is_one && !is_passport && shown.ok() && shown->empty())
+    shown = absl::InvalidArgumentError(o.presentation + ": is empty");
+  if (is_one) return CheckOne(console, o, checker, shown);
   // A scanner types one line for each person, and a passport reader two or three.
   const HiddenTyping hidden;
   if (hidden.is_person()) console.Note("ready: scan a code or a passport (Ctrl-D ends)");
@@ -201,8 +209,9 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
     std::optional<std::string> line = NextScan();
     more = line.has_value();
     // A sync may have brought a newer snapshot.
-    if ((o.offline || o.policy.by_snapshot) && Clock::now() >= refreshed + kScansShareTrust) {
-      checker.Refresh().IgnoreError();  // the check tries again
+    if (Clock::now() >= refreshed + kScansShareTrust) {
+      (o.policy.by_snapshot ? checker.Refresh() : checker.ReadFilesAgain())
+          .IgnoreError();  // the check tries again
       refreshed = Clock::now();
     }
     for (const std::string& text : line ? joiner.Add(*std::move(line)) : joiner.Finish()) {
@@ -229,8 +238,11 @@ absl::Status SortChipArguments(VerifyArguments& o) {
     return absl::InvalidArgumentError(
         "PRESENTATION is required: name a file, the folder of a chip, or - for a scanner");
   }
-  if (!o.chip.csca.empty() && !o.chip.any())
+  if (!o.chip.csca.empty() && !o.chip.any()) {
+    if (o.presentation != "-" && !files::FileExists(o.presentation))
+      return ReadShownFile(o.presentation).status();
     return absl::InvalidArgumentError("--csca needs the files of a chip, or a DTC");
+  }
   return absl::OkStatus();
 }
 
@@ -259,8 +271,7 @@ void AddVerify(CLI::App& app, Context& context) {
       ->excludes(offline);
   verify->add_option("--max-trust-age", o->max_trust_age_days, "Maximum age of the trust bundle, in days")
       ->check(CLI::Range(uint64_t{0}, kMaxAgeDays))
-      ->capture_default_str()
-      ->needs(offline);
+      ->capture_default_str();
   verify
       ->add_flag("--linearizable", o->linearizable,
                  "Linearizable read: include every change acknowledged so far")

@@ -13,7 +13,16 @@
 namespace symbolon::offline {
 namespace {
 
-constexpr char kNewestCopy[] = ".newest";
+// Hidden, so that copying a stick's files over a post's does not replace it.
+std::string LastGoodOf(const std::string& file) {
+  return Path(file).replace_filename("." + Path(file).filename().string() + ".newest").string();
+}
+
+absl::StatusOr<Bytes> ReadSnapshotBytes(const std::string& file) {
+  absl::StatusOr<Bytes> bytes = files::ReadWholeFile(file, ledger::kMaxSnapshotBytes);
+  if (!absl::IsResourceExhausted(bytes.status())) return bytes;
+  return absl::InvalidArgumentError(file + ": is above 256 MiB, the limit for a snapshot");
+}
 
 // Its segments are checked when they are used.
 absl::StatusOr<ProvedSnapshot> OpenSnapshot(const absl::StatusOr<Bytes>& bytes, const ledger::Trust& trust) {
@@ -44,7 +53,7 @@ absl::StatusOr<ProvedSnapshot> Prove(ledger::StatusSnapshot snapshot, const ledg
 }
 
 absl::StatusOr<ProvedSnapshot> ReadSnapshotFile(const std::string& file, const ledger::Trust& trust) {
-  ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, ledger::kMaxSnapshotBytes));
+  ASSIGN_OR_RETURN(Bytes bytes, ReadSnapshotBytes(file));
   auto snapshot = OpenWholeSnapshot(std::move(bytes), trust);
   if (!snapshot.ok()) return Annotate(snapshot.status(), file);
   return snapshot;
@@ -68,8 +77,8 @@ absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next) 
 
 std::optional<ProvedSnapshot> ReadNewestSnapshot(const std::string& file, const ledger::Trust& trust,
                                                  const Note& note) {
-  const auto copy = files::ReadWholeFile(file + kNewestCopy, ledger::kMaxSnapshotBytes);
-  const auto bytes = files::ReadWholeFile(file, ledger::kMaxSnapshotBytes);
+  const auto copy = ReadSnapshotBytes(LastGoodOf(file));
+  const auto bytes = ReadSnapshotBytes(file);
   auto kept = OpenSnapshot(copy, trust);
   if (kept.ok() && (absl::IsNotFound(bytes.status()) || (bytes.ok() && *bytes == *copy)))
     return *std::move(kept);
@@ -79,7 +88,7 @@ std::optional<ProvedSnapshot> ReadNewestSnapshot(const std::string& file, const 
   const absl::Status taken = next.ok() && kept.ok() ? MayReplace(*kept, *next) : next.status();
   if (taken.ok()) {
     // Who may not write here checks the file each time.
-    files::WriteFileAtomically(file + kNewestCopy, *bytes).IgnoreError();
+    files::WriteFileAtomically(LastGoodOf(file), *bytes).IgnoreError();
     return *std::move(next);
   }
   note(fmt::format("{} is refused ({}): {}", file, std::string(taken.message()),
@@ -92,7 +101,7 @@ absl::Status KeepSnapshot(const std::string& file, const ledger::StatusSnapshot&
                           const Digest& network) {
   const Bytes bytes = snapshot.Encode(network);
   RETURN_IF_ERROR(files::WriteFileAtomically(file, bytes));
-  return files::WriteFileAtomically(file + kNewestCopy, bytes);
+  return files::WriteFileAtomically(LastGoodOf(file), bytes);
 }
 
 }  // namespace symbolon::offline

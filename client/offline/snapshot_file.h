@@ -1,5 +1,5 @@
 #pragma once
-// The status snapshot beside a trust bundle. As with the bundle, a copy named ".newest" holds the last good one.
+// The status snapshot beside a trust bundle. A hidden copy holds the last good one.
 
 #include <absl/status/statusor.h>
 

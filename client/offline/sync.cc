@@ -33,6 +33,17 @@ absl::Status OtherNetwork(const std::string& what, const Digest& theirs, const D
                     "other_network");
 }
 
+// A killed sync leaves them, and each may have megabytes.
+void RemoveUnfinishedSnapshots(const std::string& folder, const std::string& snapshot) {
+  std::error_code error, ignored;
+  for (std::filesystem::directory_iterator file(folder.empty() ? "." : folder, error), end;
+       !error && file != end; file.increment(error)) {
+    const std::string name = file->path().filename().string();
+    const bool is_ours = name.starts_with(snapshot) || name.starts_with("." + snapshot);
+    if (is_ours && files::IsUnfinished(name)) std::filesystem::remove(file->path(), ignored);
+  }
+}
+
 // One sync or import of a post at a time.
 absl::StatusOr<files::FileDescriptor> LockPost(const Post& post) {
   const std::string folder = Path(post.bundle).parent_path().string(),
@@ -41,6 +52,7 @@ absl::StatusOr<files::FileDescriptor> LockPost(const Post& post) {
   files::FileDescriptor fd(::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
   if (!fd.valid()) return files::ErrnoStatus(errno, "opening", file);
   RETURN_IF_ERROR(files::WaitForLock(fd.get(), file));
+  RemoveUnfinishedSnapshots(folder, Path(file).stem().string());
   return fd;
 }
 

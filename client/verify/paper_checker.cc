@@ -84,6 +84,13 @@ absl::Status PaperChecker::Refresh() {
   return Take(Reach(sources_, note_, std::move(client_), first_node_));
 }
 
+absl::Status PaperChecker::ReadFilesAgain() {
+  if (sources_.bundle.empty() || !trust_) return absl::OkStatus();
+  if (!client_) return ReadBundle();
+  statuses_.emplace(sources_.bundle, *trust_, note_);
+  return absl::OkStatus();
+}
+
 absl::Status PaperChecker::RefreshInTime() {
   const auto ends_within = [this](std::chrono::seconds time) {
     return reaching_.wait_for(time) == std::future_status::ready;
@@ -147,8 +154,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
-  if (!trust_) RETURN_IF_ERROR(Refresh());
   if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
+  if (!trust_) RETURN_IF_ERROR(Refresh());
   absl::StatusOr<CheckedPaper> judged = Judge(text, options);
   const auto is_open = [](identity::Answer answer) {
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;

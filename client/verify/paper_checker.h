@@ -72,6 +72,8 @@ class PaperChecker {
 
   // Learns who the members are now. The connection stays open from one call to the next while the first node answers.
   absl::Status Refresh();
+  // Takes in a newer bundle or snapshot, and asks nobody.
+  absl::Status ReadFilesAgain();
   // By what the last Refresh has learned. Null before it, or when it has failed.
   const ledger::Trust* trust() const { return trust_ ? &*trust_ : nullptr; }
 
