@@ -38,7 +38,7 @@ std::string OfficeOf(const std::string& state) {
 }
 
 std::string PassportNumber(int i) {
-  return fmt::format("X{:08}", i);
+  return fmt::format("X{:08}", i + 1);
 }
 
 // Doc 9303-3 section 4.9.
