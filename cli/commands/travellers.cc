@@ -69,7 +69,9 @@ void PrintListPlan(const Console& console, const office::ListPlan& plan, const s
     one.at_most > one.per_day ? console.Doubtful(needs + ". The last passports stay unchecked")
                               : console.Line("  " + needs);
   }
-  if (plan.queries.empty()) console.Line("  No office is asked: none of these states has one here.");
+  if (plan.queries.empty()) console.Line("  No office can be asked about these travellers.");
+  if (plan.at_most() > 0)
+    console.Line("  What your agency has already used today is not known here, and counts too.");
 }
 
 void PrintListReport(const Console& console, const office::TravellerList& list,

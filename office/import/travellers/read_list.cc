@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 
 #include "base/status_macros.h"
 #include "office/import/proposal/cell_guess.h"
@@ -47,6 +49,19 @@ void RemarkOnDates(TravellerList& list) {
                             {unread}});
 }
 
+// As when a file is given twice. They stay on the list, because twins without papers may look the same.
+void RemarkOnRepeats(TravellerList& list) {
+  std::set<std::tuple<std::string, std::string, std::string>> different;
+  for (const Traveller& traveller : list.travellers) {
+    different.emplace(traveller.name, traveller.birth_date,
+                      traveller.documents.empty() ? "" : traveller.documents[0].written_number);
+  }
+  const uint64_t repeats = list.travellers.size() - different.size();
+  if (repeats > 0)
+    list.remarks.push_back(
+        {"repeated", fmt::format("Travellers who repeat an earlier one: {}.", repeats), {repeats}});
+}
+
 }  // namespace
 
 absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& files,
@@ -71,6 +86,7 @@ absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& fil
     return ListRefused(kListEmpty, "the list names no traveller");
   RETURN_IF_ERROR(SettleIssuingStates(options.answers, list));
   RemarkOnDates(list);
+  RemarkOnRepeats(list);
   return list;
 }
 

@@ -61,7 +61,7 @@ std::string ListedText(std::string_view text) {
   std::u32string shown;
   for (const char32_t c : *points) {
     if (shown.size() == kMaxListedCharacters) return identity::EncodeUtf8(shown + U'…');
-    if (c == U'<' || c < U' ' || identity::IsWhiteSpace(c)) {
+    if (c == U'<' || c < U' ' || (c >= 0x7F && c <= 0x9F) || identity::IsWhiteSpace(c)) {
       if (!shown.empty() && shown.back() != U' ') shown.push_back(U' ');
     } else if (!identity::IsInvisible(c)) {
       shown.push_back(c);
@@ -91,7 +91,11 @@ ListedDocument::Kind DocumentKindOf(std::string_view text) {
   const bool is_code = word.size() <= 2;
   // The United States' passport card is an identity card.
   if (word.ends_with(" CARD")) return Kind::kOther;
-  if (word.empty() || word == "39" || (is_code && word[0] == 'P') || NamesPassport(word))
+  // Forms also have a short form, a slip, or only the class of the passport.
+  constexpr std::string_view kAlsoPassports[] = {"39",       "P P",     "PPT",        "PASS",     "PASPORT",
+                                                 "ORDINARY", "REGULAR", "DIPLOMATIC", "OFFICIAL", "SERVICE"};
+  if (word.empty() || std::ranges::count(kAlsoPassports, word) > 0 || (is_code && word[0] == 'P') ||
+      NamesPassport(word))
     return Kind::kPassport;
   return (is_code && word[0] == 'V') || word.starts_with("VISA") ? Kind::kVisa : Kind::kOther;
 }

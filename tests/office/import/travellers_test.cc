@@ -308,6 +308,20 @@ TEST(TravellerTable, WordsOfTheFormHideNoTraveller) {
               ElementsAre("Firma: VNM X1", "A: ", "Sum: KHM X2"));
 }
 
+TEST(TravellerTable, KnowsShortFormsOfPassport) {
+  EXPECT_THAT(Aboard("Name,Type of document,Document number,Issuing "
+                     "state\nA,P/P,X1,VNM\nB,Ordinary,X2,VNM\nC,ID card,X3,VNM\n"),
+              ElementsAre("A: VNM X1", "B: VNM X2", "C: other"));
+}
+
+TEST(TravellerList, AFileThatIsGivenTwiceGetsARemark) {
+  const std::string text = "Name,Passport,Issuing state\nA,X1,VNM\nB,X2,VNM\n";
+  const absl::StatusOr<TravellerList> list = ListOf({text, text});
+  ASSERT_TRUE(list.ok());
+  ASSERT_EQ(list->remarks.size(), 1U);
+  EXPECT_EQ(list->remarks[0].sentence, "Travellers who repeat an earlier one: 2.");
+}
+
 TEST(TravellerTable, ACutOrDoubledTableIsRefused) {
   const std::string text = "No,Name,Passport,Issuing state\n1,A,X1,VNM\n";
   for (const char* rest : {"2", "2,B", "2,B,X90"}) EXPECT_EQ(RefusalOf({text + rest}), kListCutOff) << rest;
