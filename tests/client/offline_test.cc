@@ -135,6 +135,17 @@ TEST_F(OfflinePost, ABadSnapshotIsRefusedAndTheLastGoodOneStays) {
   EXPECT_EQ(Reason(OldPaper(2)), Verdict::kRevoked);
 }
 
+TEST_F(OfflinePost, ARunningCheckerTakesInANewSnapshotAlsoBesideADamagedBundle) {
+  Sync(post_);
+  PaperChecker checker({.bundle = post_.bundle}, NoNote);
+  EXPECT_EQ(checker.Check(OldPaper(1), {})->result.reason, Verdict::kAccepted);
+  world_.Set(1, Status::kRevoked);
+  Sync(post_);
+  ASSERT_TRUE(files::WriteFileAtomically(post_.bundle, "{").ok());
+  ASSERT_EQ(checker.ReadFilesAgain(), absl::OkStatus());
+  EXPECT_EQ(checker.Check(OldPaper(1), {})->result.reason, Verdict::kRevoked);
+}
+
 TEST_F(OfflinePost, RemovedVotersCannotBringASnapshotOfTheirOwn) {
   StatusWorld thieves(1000);
   ASSERT_EQ(world_.members.AppendDecision(ledger::RemoveNode{1}).verdict, Verdict::kAccepted);

@@ -51,6 +51,9 @@ class OfflineTest(unittest.TestCase):
         self.assertEqual(verdict(good, '--distrust', 'THA-DOPA-1'), (3, 'signer_distrusted'))
         self.assertEqual(verdict(good, '--max-age', '0'), (4, 'too_old'))
         self.assertEqual(verdict(good, '--max-age', '7d'), (0, 'accepted'))
+        zone = net.folder / 'zone'
+        zone.write_text('P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10\n')
+        self.assertEqual(symbolon('verify', zone, '--profile', registrar).json['reason'], 'office_not_asked')
 
     def test_nodes_and_mirrors_serve_it_and_learn_no_number(self):
         with Network(ONE_NODE, up=False) as net:
