@@ -79,7 +79,8 @@ class OfflineTest(unittest.TestCase):
             with Mirror(net, 'MIRROR', web) as mirror:
                 by_web = ('sync', '--from', mirror.web, '--out', net.folder / 'web')
                 self.assertEqual(symbolon(*by_web).code, 2, 'a server does not choose the network')
-                wait_until(lambda: symbolon(*by_web, '--profile', verifier).code == 0 and offline('web') == 'suspended', 'the mirror')
+                wait_until(lambda: symbolon(*by_web, '--profile', verifier).code == 0 and offline('web') == 'suspended',
+                           'the mirror')
                 self.assertEqual(net.records(AGENCY, 'revoke', GOOD, '--yes').code, 0)
                 wait_until(lambda: symbolon(*by_web).code == 0 and offline('web') == 'revoked', 'an update from the mirror')
                 net.must('sync', '--profile', mirror.profile('verifier'), '--out', net.folder / 'grpc')
