@@ -23,10 +23,10 @@ bool IsServiceCharacter(char c) {
 
 // "UNA" and "UNB" alone are names, too, and may stand in a table. A long code has any few letters by chance.
 bool BeginsInterchange(std::string_view text) {
-  constexpr size_t kHeaderBytes = 32;
+  constexpr size_t kInterchangeStartBytes = 32;
   if (text.size() < kAdviceBytes || !IsServiceCharacter(text[kTagBytes])) return false;
   const auto has = [&](std::string_view part) {
-    return text.substr(0, kHeaderBytes).find(part) != std::string_view::npos;
+    return text.substr(0, kInterchangeStartBytes).find(part) != std::string_view::npos;
   };
   if (text.starts_with("UNB")) return text.substr(4, 3) == "UNO" || text.substr(4, 3) == "IAT";
   if (text.starts_with("UNH+")) return has("+PAXLST:");
