@@ -21,5 +21,5 @@ target_link_libraries(symbolon_bench_proto PUBLIC protobuf::libprotobuf gRPC::gr
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 add_executable(symbolon-bench ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD OFF)  # the clusters that are compared have functions of one name
-target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto)
+target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
 target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}")
