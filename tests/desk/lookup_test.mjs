@@ -120,7 +120,7 @@ test('somebody whose birthday nobody knows is found where that is permitted', as
 /** The two lines of a Vietnamese passport. */
 function zone(number, name = 'TRAN<<LE<MINH<ANH') {
   const checked = (field) => field + ([...field].reduce((sum, c, i) => sum + (parseInt(c, 36) || 0) * [7, 3, 1][i % 3], 0) % 10);
-  const [front, born, rest] = [checked(number + '<'), checked('921002'), checked('990210') + checked('<'.repeat(14))];
+  const [front, born, rest] = [checked(number + '<'), checked('921002'), checked('700210') + checked('<'.repeat(14))];
   return [`P<VNM${name}`.padEnd(44, '<'), `${front}VNM${born}F${rest}${checked(front + born + rest).at(-1)}`];
 }
 
@@ -128,8 +128,8 @@ test('a reader types passports, with Enter after each line', async () => {
   permit('VNM-XNC', ['all:travel_document:all:visa:100']);
   const [header, , row] = readFileSync(join(samples, 'travel_documents_vnm.csv'), 'utf8').split('\n');
   const table = join(network.folder, 'passports.csv');
-  // It expires in 2099.
-  writeFileSync(table, [header, [...zone('X9014002'), ...row.replace('10/02/2033', '10/02/2099').split(',').slice(2)].join(',')].join('\n'));
+  // It expires in 2070.
+  writeFileSync(table, [header, [...zone('X9014002'), ...row.replace('10/02/2033', '10/02/2070').split(',').slice(2)].join(',')].join('\n'));
   const registrar = network.profile('VNM-XNC', 'registrar');
   symbolon('publish', table, '--mapping', join(samples, 'travel_documents_vnm.mapping.toml'), '--profile', registrar);
   const page = await open((await startDesk(network.profile('PHL-PSA', 'verifier'))).address);
