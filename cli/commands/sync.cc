@@ -20,14 +20,14 @@
 namespace symbolon::cli {
 namespace {
 
-struct SyncArguments {
+struct PostSyncArguments {
   std::string profile;
   std::string out;
   std::string from;
   uint32_t every_s = 0;
 };
 
-absl::StatusOr<offline::Synced> SyncPost(const Console& console, const SyncArguments& o,
+absl::StatusOr<offline::Synced> SyncPost(const Console& console, const PostSyncArguments& o,
                                          const offline::Post& post) {
   if (o.from.empty()) return offline::SyncFromNodes(post, console.Watch("syncing"));
   if (o.from.starts_with("http://") || o.from.starts_with("https://")) {
@@ -37,7 +37,8 @@ absl::StatusOr<offline::Synced> SyncPost(const Console& console, const SyncArgum
   return offline::Import(bundle, offline::SnapshotBeside(bundle), post);
 }
 
-absl::StatusOr<ExitCode> SyncOnce(const Console& console, const SyncArguments& o, const offline::Post& post) {
+absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArguments& o,
+                                  const offline::Post& post) {
   const absl::StatusOr<offline::Synced> synced = SyncPost(console, o, post);
   if (IsAway(synced.status())) console.Note("what was here still counts, and the next sync resumes");
   RETURN_IF_ERROR(synced.status());
@@ -60,7 +61,7 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const SyncArguments& o
   return kOk;
 }
 
-absl::StatusOr<ExitCode> RunSync(const Console& console, SyncArguments o) {
+absl::StatusOr<ExitCode> RunSync(const Console& console, PostSyncArguments o) {
   if (o.profile.empty() && (o.from.empty() || o.out.empty())) o.profile = "client.toml";
   const offline::Post post = o.out.empty() ? offline::PostOf(o.profile)
                                            : offline::Post{(Path(o.out) / "trust.json").string(), o.profile};
@@ -75,7 +76,7 @@ absl::StatusOr<ExitCode> RunSync(const Console& console, SyncArguments o) {
 }  // namespace
 
 void AddSync(CLI::App& app, Context& context) {
-  auto o = std::make_shared<SyncArguments>();
+  auto o = std::make_shared<PostSyncArguments>();
   CLI::App* command =
       app.add_subcommand("sync", "Get the trust bundle and the status snapshot, to verify offline");
   command->add_option("--profile", o->profile,

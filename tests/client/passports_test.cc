@@ -252,6 +252,7 @@ TEST_F(StateInquiryTest, AnOfficeMayOfferOnlyOneWayOrNone) {
 
 TEST_F(StateInquiryTest, AsksInBatchesAndUsesWhatIsLeftOfABudget) {
   std::vector<Passport> list;
+  list.reserve(200);
   for (int i = 0; i < 200; ++i) list.push_back({"VNM", std::to_string(i)});
   const std::vector<Queries> counted = Inquiry(list).Count();
   ASSERT_EQ(counted.size(), 1u);

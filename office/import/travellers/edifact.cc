@@ -93,7 +93,9 @@ absl::Status EdifactReader::ReadSegment(Segment& segment) {
     if (c != separators_.terminator && (c == '\r' || c == '\n')) continue;
     if (std::exchange(released, false)) {
       segment.elements.back().back() += c;
-    } else if (c == separators_.terminator) {
+      continue;
+    }
+    if (c == separators_.terminator) {
       ended = true;
     } else if (c == separators_.element) {
       segment.elements.push_back({""});

@@ -163,7 +163,7 @@ absl::Status PaxlstReader::Read(std::string_view text) {
     if (message) {
       RETURN_IF_ERROR(message->Take(segment));
       if (segment.tag != "UNT") continue;
-      RETURN_IF_ERROR(Add(*std::move(message)));
+      RETURN_IF_ERROR(Add(std::move(*message)));
       message.reset();
     } else if (!is_envelope) {
       return ListRefused(kListDamaged,
