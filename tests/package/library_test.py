@@ -63,7 +63,7 @@ class LibraryTest(unittest.TestCase):
 
             net.kill(AGENCY)
             self.assertRegex(self.check(profile, '', code), '^not accepted online: UNAVAILABLE')
-            self.assertRegex(self.check(profile, bundle, code), '^verified offline: accepted')
+            self.assertRegex(self.check(profile, bundle, code), '^not accepted offline: revoked', 'as it has seen online')
             self.assertRegex(self.check(profile, bundle, code, self.strict), '(?m)^not accepted online: UNAVAILABLE')
 
     def test_it_has_no_database(self):
