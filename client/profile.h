@@ -32,6 +32,8 @@ struct ClientProfile {
   std::string vault_file;        // registrars only: the office's records (office/vault/vault.h)
   std::string lookup_seed_file;  // beside it: from which its look-up keys come (files/seed_file.h)
   std::string status_lists_url;  // where everybody can read its status lists; empty: nowhere
+  std::string check_at;          // the public check page that its certificates name; empty: none
+  bool check_at_code = false;    // its certificates show that address as a second QR code, too
 };
 
 // Errors name file, line and field.
