@@ -47,6 +47,8 @@ void AddOfficeLog(CLI::App& app, Context& context);
 void AddPresent(CLI::App& app, Context& context);
 void AddVerify(CLI::App& app, Context& context);
 void AddSync(CLI::App& app, Context& context);
+void AddSite(CLI::App& app, Context& context);
+void AddServe(CLI::App& app, Context& context);
 void AddLookup(CLI::App& app, Context& context);
 void AddTravellers(CLI::App& app, Context& context);
 void AddStatus(CLI::App& app, Context& context);
