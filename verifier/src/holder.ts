@@ -1,0 +1,50 @@
+// Selective disclosure: from what a holder has to a presentation that shows less.
+import { need } from './bytes.js';
+import { findRecordType, isReserved } from './catalogue.js';
+import { readCredential } from './credential.js';
+import { needArgument, withErrorCode } from './error.js';
+import { readPresentation, withoutMargin, writePresentation } from './presentation.js';
+import { attributesOf, climb } from './record.js';
+import type { Holding, Presented } from './types.js';
+
+function open(text: string) {
+  needArgument(typeof text === 'string', 'the text must be a string');
+  const isCredential = withoutMargin(text).startsWith('{');
+  return withErrorCode('bad_holding', isCredential ? 'credential' : 'code', () => {
+    const { proof, ...held } = isCredential ? readCredential(text) : readPresentation(text);
+    need(proof.is === 'statement', "this is a proof for a court: take the holder's file instead");
+    const type = findRecordType(proof.recordType, proof.version);
+    need(type, 'the record is of a newer kind: install a newer version');
+    climb(type, held); // refuses a multiproof of the wrong length
+    return { type, held, statement: proof };
+  });
+}
+
+/** What a code, a presentation or a credential file can show. Throws `bad_holding`. */
+export function readHolding(text: string): Holding {
+  const { type, held } = open(text);
+  const withValues = held.disclosures.filter(({ value }) => value);
+  return { record_type: type.name, attributes: attributesOf(type, withValues) as Record<string, string> };
+}
+
+/**
+ * A presentation with only the named attributes. One that the record lacks is disclosed as absent. The voters' signatures stay in
+ * it, unless `offline` is false: that code is smaller, but needs a verifier with a network. Throws `bad_holding`, `bad_argument`.
+ */
+export function present(text: string, disclose: readonly string[], options: { offline?: boolean } = {}): Presented {
+  const { type, held, statement } = open(text);
+  needArgument(Array.isArray(disclose) && disclose.length > 0, 'name at least one attribute to disclose');
+  const possible = held.disclosures.map(({ slot }) => type.slots[slot]);
+  disclose.forEach((name, i) => {
+    needArgument(possible.includes(name), `"${name}" cannot be shown; choose from ${possible.filter((p) => !isReserved(p)).join(', ')}`);
+    needArgument(disclose.indexOf(name) === i, `"${name}" is named twice`);
+  });
+  const disclosures = held.disclosures.filter(({ slot }) => disclose.includes(type.slots[slot]));
+  const slots = disclosures.map(({ slot }) => slot);
+  const signatures = options.offline === false ? [] : statement.signatures;
+  return {
+    ...writePresentation({ disclosures, multiproof: climb(type, held, slots).multiproof }, statement, signatures),
+    disclosed: slots.map((slot) => type.slots[slot]),
+    status: signatures.length > 0 ? statement.status : null,
+  };
+}

@@ -1,0 +1,20 @@
+// Documents that `symbolon verify` takes and this package does not. They must not be taken for damaged or forged codes.
+
+const MAX_ZONE_TEXT = 1024;
+const ZONE_LENGTHS = [72, 88, 90];
+const SHORTEST_LINE = 28;
+const MISREAD = 2;
+
+function looksLikeZone(text: string): boolean {
+  if (text.length > MAX_ZONE_TEXT) return false;
+  const zone = text.replace(/[^!-\uffff]/g, '');
+  const others = zone.replace(/[A-Z0-9<]/gi, '').length;
+  return zone.includes('<') ? zone.length >= SHORTEST_LINE && others <= MISREAD : others === 0 && ZONE_LENGTHS.includes(zone.length);
+}
+
+/** What the text looks like, in English. It has no margin. */
+export function otherDocument(text: string): string | undefined {
+  if (text.startsWith('{') && text.includes('"hdr"')) return 'VDS-NC seal';
+  if (/^(eyJ|eyA|ewo|ew0)/.test(text) || (text.startsWith('{') && text.includes('"protected"'))) return 'SD-JWT credential';
+  return looksLikeZone(text) ? 'machine-readable zone' : undefined;
+}

@@ -1,0 +1,149 @@
+// The verdict on a presentation, offline (docs/formats.md section 10.4).
+import { fromLatin1, Malformed } from './bytes.js';
+import { needArgument } from './error.js';
+import { otherDocument } from './other_documents.js';
+import { type Presentation, readPresentation, withoutMargin } from './presentation.js';
+import { prove, type Proved } from './prove.js';
+import { attributesOf } from './record.js';
+import { type Node, nodesOf } from './registry.js';
+import { SignedStatuses } from './snapshot.js';
+import { fromUtf8, timeText } from './text.js';
+import { type Members, membersOf, type Vouched } from './trust.js';
+import type { Facts, Result, Status, VerifyOptions } from './types.js';
+import { unconfirmedLines } from './unconfirmed.js';
+import { type Reason, Refusal, VERDICTS } from './verdicts.js';
+
+const DAY_SECONDS = 86400;
+const CLOCKS_DIFFER_MS = 120_000n;
+const SNAPSHOT = 'status snapshot';
+
+type Post = ReturnType<typeof readOptions>;
+
+function wholeNumber(value: unknown, name: string): bigint {
+  needArgument(typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER, `${name} must be a number from 0 to 2^53-1`);
+  return BigInt(Math.floor(value));
+}
+
+function findNode(trust: Members, which: string): Node {
+  const found = nodesOf(trust.registry).find(({ number, name }) => (/^\d+$/.test(which) ? number === BigInt(which) : name === which));
+  needArgument(found, `distrust: no node has the number or name ${which}`);
+  return found;
+}
+
+function readOptions(options: VerifyOptions) {
+  const trust = membersOf(options?.trust);
+  const { snapshot, now, maxAgeSeconds = DAY_SECONDS, maxTrustAgeSeconds = 30 * DAY_SECONDS, signatures = 0, distrust = [] } = options;
+  needArgument(snapshot === undefined || snapshot instanceof SignedStatuses, 'snapshot must come from readSnapshot');
+  needArgument(Array.isArray(distrust), 'distrust must be a list of names');
+  return {
+    trust,
+    snapshot,
+    now: wholeNumber(now instanceof Date ? now.getTime() : now, 'now'),
+    maxAge: wholeNumber(maxAgeSeconds, 'maxAgeSeconds') * 1000n,
+    maxTrustAge: wholeNumber(maxTrustAgeSeconds, 'maxTrustAgeSeconds') * 1000n,
+    signatures: Number(wholeNumber(signatures, 'signatures')),
+    distrusted: distrust.map((which) => findNode(trust, which)),
+  };
+}
+
+function unlessRefused<T>(check: () => T): T | undefined {
+  try {
+    return check();
+  } catch (error) {
+    if (error instanceof Refusal) return undefined;
+    throw error;
+  }
+}
+
+// A statement has no size, so only its time can be compared.
+function overrules(status: Status, { size, time }: Vouched, paper: Proved): boolean {
+  if ((status === 'revoked') !== (paper.status === 'revoked')) return status === 'revoked';
+  if (paper.vouched.size !== 0n && paper.vouched.size !== size) return size > paper.vouched.size;
+  return time > paper.vouched.time || (time === paper.vouched.time && status !== 'valid');
+}
+
+/** The record with the snapshot's status, if that counts. */
+function amend(paper: Proved, { snapshot, trust, signatures }: Post): Proved | undefined {
+  if (!snapshot) return undefined;
+  let vouched: Vouched | undefined = snapshot.vouchedUnder(trust);
+  const status = snapshot.statusOf(paper.number);
+  // Only dishonest voters sign for a number that is void, or that a later head does not have.
+  if (status === 'void') throw new Refusal('attestation_void', SNAPSHOT);
+  if (!status && paper.vouched.time + CLOCKS_DIFFER_MS < vouched.time) throw new Refusal('unknown_attestation', SNAPSHOT);
+  if (status === 'valid' && signatures > 0) vouched = unlessRefused(() => trust.checkHead(snapshot.statuses.head, signatures));
+  return status && vouched && overrules(status, vouched, paper) ? { ...paper, status, vouched } : undefined;
+}
+
+const issuerOf = ({ issuer }: Proved, trust: Members) => trust.agencies.find(({ id }) => id === issuer);
+
+function judgeStatus(record: Proved, { trust, now, maxAge, maxTrustAge }: Post): Reason {
+  if (record.status !== 'valid') return record.status;
+  if (issuerOf(record, trust)?.standing === 'suspended') return 'issuer_suspended';
+  const dated = trust.date?.time ?? now;
+  if (dated + maxTrustAge < now) return 'trust_too_old';
+  if ([record.vouched.time, dated].some((time) => time > now + CLOCKS_DIFFER_MS)) return 'head_from_future';
+  return record.vouched.time + maxAge < now ? 'too_old' : 'accepted';
+}
+
+/** The names of the distrusted signers, if the presentation proves nothing without them. */
+function neededDistrusted(shown: Presentation, { distrusted, trust, signatures }: Post): string[] {
+  const signers = [...new Set(distrusted)].filter(({ number }) => shown.proof.signatures.some(({ node }) => node === number));
+  if (signers.length === 0) return [];
+  const others = shown.proof.signatures.filter(({ node }) => !signers.some(({ number }) => number === node));
+  const holds = unlessRefused(() => prove({ ...shown, proof: { ...shown.proof, signatures: others } }, trust, signatures));
+  return holds ? [] : signers.map(({ name }) => name);
+}
+
+function factsOf(record: Proved, shown: Presentation, { trust, now }: Post): Facts {
+  const { size, time } = record.vouched;
+  const attributes = attributesOf(record.type, shown.disclosures);
+  const issuer = fromUtf8(fromLatin1(record.issuer));
+  const agency = issuerOf(record, trust); // the voters may know one that this trust does not know yet
+  return {
+    record_type: record.type.name,
+    attributes,
+    issuer,
+    issuer_name: agency?.name ?? issuer,
+    attestation_number: Number(record.number),
+    attested_at: timeText(record.attestedAt),
+    head_size: Number(size),
+    status: { value: record.status, as_of: timeText(time), age_seconds: time < now ? Number((now - time) / 1000n) : 0 },
+    trust_as_of: trust.date ? timeText(trust.date.time) : null,
+    not_confirmed: unconfirmedLines(record.type, attributes),
+    proves_holder: false,
+    ...(agency?.standing === 'former' && record.status !== 'revoked' && { issuer_has_left: true }),
+  };
+}
+
+function verdict(reason: Reason, part = ''): Result {
+  const [answer, sentence] = VERDICTS[reason];
+  return { ok: answer === 'verified', verified: answer === 'verified', answer, reason, sentence, part };
+}
+
+function judge(shown: Presentation, post: Post): Result {
+  const paper = prove(shown, post.trust, post.signatures);
+  const amended = amend(paper, post);
+  const record = amended ?? paper;
+  const reason = judgeStatus(record, post);
+  const names = record.status === 'valid' ? neededDistrusted(shown, post) : [];
+  const result = names.length > 0 ? verdict('signer_distrusted', names.join(', ')) : { ...verdict(reason), ...factsOf(record, shown, post) };
+  return amended ? { ...result, by_snapshot: true } : result;
+}
+
+/**
+ * The verdict on the text of a QR code or of a presentation file. Any text gets one.
+ * Throws `bad_argument`, and `bad_snapshot` if the segment that has the record's status is damaged.
+ */
+export function verify(text: string, options: VerifyOptions): Result {
+  needArgument(typeof text === 'string', 'the text must be a string');
+  const post = readOptions(options);
+  const other = otherDocument(withoutMargin(text));
+  if (other) return verdict('not_supported', other);
+  try {
+    return judge(readPresentation(text), post);
+  } catch (error) {
+    if (error instanceof Malformed) return verdict('malformed_presentation', error.message);
+    if (!(error instanceof Refusal)) throw error;
+    return { ...verdict(error.reason, error.part), ...(error.part === SNAPSHOT && { by_snapshot: true }) };
+  }
+}
