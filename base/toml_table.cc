@@ -122,6 +122,13 @@ absl::StatusOr<int64_t> TomlTable::IntegerOr(const std::string& key, int64_t min
   return Has(key) ? Integer(key, min, max) : otherwise;
 }
 
+absl::StatusOr<bool> TomlTable::BooleanOr(const std::string& key, bool otherwise) const {
+  if (!Has(key)) return otherwise;
+  const toml::value& v = node_->value.as_table().at(key);
+  if (!v.is_boolean()) return Error(key, "must be true or false, without quotes");
+  return v.as_boolean();
+}
+
 absl::StatusOr<std::vector<std::string>> TomlTable::Strings(const std::string& key) const {
   std::vector<std::string> out;
   if (!Has(key)) return out;

@@ -28,6 +28,7 @@ class TomlTable {
   absl::StatusOr<int64_t> Integer(const std::string& key, int64_t min, int64_t max) const;
   absl::StatusOr<int64_t> IntegerOr(const std::string& key, int64_t min, int64_t max,
                                     int64_t otherwise) const;
+  absl::StatusOr<bool> BooleanOr(const std::string& key, bool otherwise) const;
   absl::StatusOr<std::vector<std::string>> Strings(const std::string& key) const;
   absl::StatusOr<TomlTable> Table(const std::string& key) const;
   // An array of tables; an absent one is empty.

@@ -15,7 +15,8 @@ struct PrintOptions {
   std::string out;  // .pdf, or .png for a single one
   std::string language = "en";
   std::string templates = {};  // folder with those that the office has changed
-  std::string check_at = {};   // an address to be printed, where anybody can check the code
+  std::string check_at =
+      {};  // an address to be printed, where anybody can check the code; empty: the profile's
 };
 
 // Prints these versions of records, in this order. True when the voters have signed their status, so that the codes can be

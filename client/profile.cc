@@ -7,6 +7,7 @@
 #include "base/format0.h"
 #include "base/status_macros.h"
 #include "base/toml_table.h"
+#include "client/check_address.h"
 #include "client/files.h"
 #include "client/offices/ownership.h"
 #include "files/atomic_file.h"
@@ -17,8 +18,8 @@ namespace symbolon {
 absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(file, kMaxProfileBytes));
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(text, file));
-  RETURN_IF_ERROR(top.OnlyThese(
-      {"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault", "status_lists"}));
+  RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
+                                 "status_lists", "check_at", "check_at_code"}));
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto path = [&](const TomlTable& table, const char* key) -> absl::StatusOr<std::string> {
     ASSIGN_OR_RETURN(std::string relative, table.String(key));
@@ -62,6 +63,14 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   if (top.Has("status_lists")) {
     ASSIGN_OR_RETURN(p.status_lists_url, top.String("status_lists"));
     while (p.status_lists_url.ends_with('/')) p.status_lists_url.pop_back();
+  }
+  ASSIGN_OR_RETURN(p.check_at_code, top.BooleanOr("check_at_code", false));
+  if (top.Has("check_at")) {
+    ASSIGN_OR_RETURN(p.check_at, top.String("check_at"));
+    const absl::Status valid = ValidateCheckAddress(p.check_at, p.check_at_code);
+    if (!valid.ok()) return top.Error("check_at", std::string(valid.message()));
+  } else if (p.check_at_code) {
+    return top.Error("check_at_code", "needs `check_at`, the address");
   }
   return p;
 }

@@ -95,7 +95,8 @@ void AddCertificate(CLI::App& records, Context& context) {
   print->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr or es")
       ->capture_default_str();
   print->add_option("--templates", o->print.templates, "Directory of custom templates");
-  print->add_option("--check-at", o->print.check_at, "URL to print, where anybody can verify the QR code");
+  print->add_option("--check-at", o->print.check_at,
+                    "URL to print, where anybody can verify the QR code (default: check_at of the profile)");
   AddOfficeOptions(*print, o->office);
   AddReasonOptions(*print, o->office);
   OnRun(print, context, [=](const Console& console) { return Certificate(console, *o); });

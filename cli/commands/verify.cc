@@ -3,6 +3,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <sstream>
 #include <utility>
@@ -11,7 +12,9 @@
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
 #include "cli/post_policy.h"
+#include "cli/scanner.h"
 #include "cli/verify_passport.h"
+#include "client/check_address.h"
 #include "client/files.h"
 #include "client/offline/sync.h"
 #include "client/patience.h"
@@ -114,6 +117,7 @@ absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArgument
     for (std::string& code : joiner.Add(std::move(line))) codes.push_back(std::move(code));
   }
   for (std::string& code : joiner.Finish()) codes.push_back(std::move(code));
+  if (!std::ranges::all_of(codes, IsWebAddress)) std::erase_if(codes, IsWebAddress);
   if (codes.empty()) return absl::InvalidArgumentError(o.presentation + ": has no codes");
   Progress progress(console, "checking", codes.size());
   ExitCode worst = kOk;
@@ -123,19 +127,6 @@ absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArgument
     progress.Set(i + 1);
   }
   return worst;
-}
-
-// The next line that a scanner types into standard input. Nothing at its end.
-std::optional<std::string> NextScan() {
-  std::string line;
-  int c;
-  constexpr int kEndOfInput = 4;  // Ctrl-D, from a terminal that does not interpret it
-  while ((c = std::getchar()) != EOF && c != kEndOfInput) {
-    if ((c == '\n' || c == '\r') && !line.empty()) return line;
-    if (c != '\n' && c != '\r' && line.size() <= identity::kMaxPresentationText)
-      line.push_back(static_cast<char>(c));
-  }
-  return line.empty() ? std::nullopt : std::optional(line);
 }
 
 // What a scanner types is long and personal: it does not appear on the screen.
@@ -202,11 +193,13 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
   const HiddenTyping hidden;
   if (hidden.is_person()) console.Note("ready: scan a code or a passport (Ctrl-D ends)");
   std::optional<ExitCode> worst;
+  std::optional<ExitCode> of_address;  // counts only if no paper comes
+  Scanner scanner;
   using Clock = std::chrono::steady_clock;
   Clock::time_point refreshed = Clock::now();
   passports::ZoneJoiner joiner;
   for (bool more = true; more;) {
-    std::optional<std::string> line = NextScan();
+    std::optional<std::string> line = scanner.Next();
     more = line.has_value();
     // A sync may have brought a newer snapshot.
     if (Clock::now() >= refreshed + kScansShareTrust) {
@@ -218,10 +211,12 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
       const auto checked = CheckOne(console, o, checker, text);
       if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
       const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
-      if (!worst || code != kOk) worst = code;
+      std::optional<ExitCode>& counted = IsWebAddress(text) ? of_address : worst;
+      if (!counted || code != kOk) counted = code;
       console.Line("");
     }
   }
+  if (!worst) worst = of_address;
   if (worst || hidden.is_person()) return worst.value_or(kOk);
   return CheckOne(
       console, o, checker,

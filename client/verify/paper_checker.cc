@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/check_address.h"
 #include "client/connect.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
@@ -129,7 +130,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
     paper.result = documents::CheckDocument(text, *trust_, *lists_, limits);
     return paper;
   }
-  const auto presentation = identity::DecodePresentationText(text);
+  const absl::StatusOr<identity::Presentation> presentation =
+      IsWebAddress(text) ? WebAddressIsNoPaper() : identity::DecodePresentationText(text);
   if (!presentation.ok()) {
     paper.result = UnreadablePaper(presentation.status()).result;
     return paper;
@@ -155,6 +157,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
   if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
+  std::string without_address;
+  if (text.find("://") != std::string_view::npos) text = without_address = WithoutWebAddresses(text);
   if (!trust_) RETURN_IF_ERROR(Refresh());
   absl::StatusOr<CheckedPaper> judged = Judge(text, options);
   const auto is_open = [](identity::Answer answer) {

@@ -54,6 +54,10 @@ absl::StatusOr<CodePath> DrawCode(const std::string& text, double side) {
     return absl::InvalidArgumentError(
         "the text of the code may have only 0-9, A-Z, spaces and $%*+-./: and must not be empty");
   }
+  return DrawAnyText(text, side);
+}
+
+absl::StatusOr<CodePath> DrawAnyText(const std::string& text, double side) {
   for (const QRecLevel level : {QR_ECLEVEL_M, QR_ECLEVEL_L}) {
     const Code code = Encode(text, level);
     if (code && side / ModulesOf(code) >= kSmallestModule) return CodePath{PathOf(*code), ModulesOf(code)};

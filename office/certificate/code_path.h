@@ -20,6 +20,9 @@ inline constexpr double kSmallestModule = 0.5;
 // A-Z, space and $%*+-./:), or is too long for the square.
 absl::StatusOr<CodePath> DrawCode(const std::string& text, double side);
 
+// The same for a text with any characters, such as a web address.
+absl::StatusOr<CodePath> DrawAnyText(const std::string& text, double side);
+
 // Any text as a picture of its own (SVG), with as few modules as it needs. Only the owner may read the file. ResourceExhausted when
 // no code holds the text.
 absl::Status WriteCodePicture(const std::string& file, const std::string& text);

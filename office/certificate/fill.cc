@@ -34,6 +34,10 @@ bool IsCodeSquare(const SvgNode& node) {
   return node.name == "rect" && node.Attribute("id") == "code";
 }
 
+bool IsAddressSquare(const SvgNode& node) {
+  return node.name == "rect" && node.Attribute("id") == "check_at_code";
+}
+
 // The second number of "translate(x, y)", which is how text editors and Inkscape move a group.
 double MovedDown(const SvgNode& node) {
   std::string_view transform = node.Attribute("transform");
@@ -121,7 +125,9 @@ class Filler {
 
   absl::StatusOr<Part> Fill(const SvgNode& node, Font font, bool in_text = false) {
     if (node.name.empty()) return FillPiece(node, in_text);
-    if (IsCodeSquare(node)) return FillCode(node);
+    if (IsCodeSquare(node)) return FillCode(node, page_.code, DrawCode);
+    if (IsAddressSquare(node))
+      return page_.check_at_code ? FillCode(node, page_.check_at, DrawAnyText) : Part();
     Inherit(font, node);
     if (node.name == "text" && node.Has("data-width")) return FillFitted(node, font);
     if (node.Has("data-rows")) return FillRows(node, font);
@@ -238,9 +244,10 @@ class Filler {
     return part;
   }
 
-  absl::StatusOr<Part> FillCode(const SvgNode& node) const {
+  static absl::StatusOr<Part> FillCode(const SvgNode& node, const std::string& text,
+                                       decltype(DrawCode)& draw) {
     const double side = std::min(node.Number("width"), node.Number("height"));
-    ASSIGN_OR_RETURN(const CodePath code, DrawCode(page_.code, side));
+    ASSIGN_OR_RETURN(const CodePath code, draw(text, side));
     return Part{fmt::format(
         "<g transform=\"{} translate({} {}) scale({:.6f})\">"
         "<path style=\"fill:#fff;stroke:none\" d=\"M0 0h{}v{}H0z\"/>"
@@ -270,6 +277,10 @@ absl::Status CheckTexts(const SvgNode& node, const identity::RecordType& type) {
 }
 
 }  // namespace
+
+bool HasAddressSquare(const SvgNode& svg) {
+  return IsAddressSquare(svg) || std::ranges::any_of(svg.children, HasAddressSquare);
+}
 
 absl::Status CheckTemplate(const SvgNode& svg, const identity::RecordType& type) {
   if (!HasCodeSquare(svg)) {

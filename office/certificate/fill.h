@@ -14,6 +14,9 @@ namespace symbolon::office {
 // for the code.
 absl::Status CheckTemplate(const SvgNode& svg, const identity::RecordType& type);
 
+// Whether the template has a place for the small code with the address.
+bool HasAddressSquare(const SvgNode& svg);
+
 // The SVG picture of the page. `svg` must have passed CheckTemplate(), and `page` CheckPage().
 absl::StatusOr<std::string> FillTemplate(const SvgNode& svg, const CertificatePage& page);
 

@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish.
-constexpr std::array<Meaning, 66> kAllLabel = {{
+constexpr std::array<Meaning, 67> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -184,21 +184,22 @@ constexpr std::array<Meaning, 66> kAllLabel = {{
        "Dokumento sa paglalakbay", "Document de voyage", "Documento de viaje"}}},
     // Beside the code.
     {"check",
-     {{"Anybody can check this certificate: scan the code with Symbolon, or show it to a registry office "
-       "that uses Symbolon.",
-       "ทุกคนตรวจสอบเอกสารนี้ได้ โดยสแกนรหัสด้วย Symbolon หรือนำไปแสดงที่สำนักทะเบียนที่ใช้ Symbolon",
-       "যে কেউ এই সনদ যাচাই করতে পারেন: Symbolon দিয়ে কোডটি স্ক্যান করুন, অথবা Symbolon ব্যবহার করে এমন নিবন্ধন "
-       "কার্যালয়ে দেখান।",
-       "يمكن لأي شخص التحقق من هذه الشهادة: امسح الرمز ببرنامج Symbolon، أو اعرضها على مكتب سجل يستخدم "
-       "Symbolon.",
-       "Ai cũng có thể kiểm tra giấy này: quét mã bằng Symbolon, hoặc đưa cho cơ quan hộ tịch có dùng "
-       "Symbolon.",
-       "Maaaring suriin ng sinuman ang katibayang ito: i-scan ang code gamit ang Symbolon, o ipakita ito sa "
-       "tanggapan ng rehistro na gumagamit ng Symbolon.",
-       "Chacun peut vérifier ce certificat : il suffit de scanner le code avec Symbolon ou de le présenter à "
-       "un bureau d’état civil qui utilise Symbolon.",
-       "Cualquiera puede comprobar este certificado: escanee el código con Symbolon o muéstrelo en una "
-       "oficina de registro que use Symbolon."}}},
+     {{"An office that uses Symbolon can check this certificate.", "สำนักงานที่ใช้ Symbolon ตรวจสอบเอกสารนี้ได้",
+       "Symbolon ব্যবহার করে এমন কার্যালয় এই সনদ যাচাই করতে পারে।",
+       "يمكن لمكتب يستخدم Symbolon التحقق من هذه الشهادة.",
+       "Cơ quan có dùng Symbolon có thể kiểm tra giấy này.",
+       "Masusuri ang katibayang ito ng tanggapang may Symbolon.",
+       "Un bureau qui utilise Symbolon peut vérifier ce certificat.",
+       "Una oficina que use Symbolon puede comprobar este certificado."}}},
+    {"check_at",
+     {{"Anybody can check it: open this site and scan the large code.",
+       "ทุกคนตรวจสอบได้ โดยเปิดเว็บไซต์นี้แล้วสแกนรหัสขนาดใหญ่",
+       "যে কেউ যাচাই করতে পারেন: এই সাইট খুলে বড় কোডটি স্ক্যান করুন।",
+       "يمكن لأي شخص التحقق منها: افتح هذا الموقع وامسح الرمز الكبير.",
+       "Ai cũng có thể kiểm tra: mở trang web này và quét mã lớn.",
+       "Masusuri ito ng sinuman: i-scan ang malaking code sa site na ito.",
+       "Chacun peut le vérifier : ouvrez ce site et scannez le grand code.",
+       "Cualquiera puede hacerlo: escanee el código grande en este sitio."}}},
     {"attestation_number",
      {{"Attestation", "เลขที่การรับรอง", "প্রত্যয়ন নম্বর", "رقم التصديق", "Số chứng thực", "Numero ng pagpapatunay",
        "Attestation", "Atestación"}}},

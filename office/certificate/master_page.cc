@@ -19,6 +19,7 @@ constexpr double kGap = 4;
 constexpr double kCodeSide = 66;  // room for 1,540 characters
 constexpr double kCodeTop = 215;
 constexpr double kBesideCode = 92;
+constexpr double kAddressCodeSide = 23;  // room for 106 characters
 
 constexpr std::string_view kSans =
     "Noto Sans, Noto Sans Thai, Noto Sans Bengali, Noto Sans Arabic, sans-serif";
@@ -50,10 +51,12 @@ class MasterPageWriter {
  private:
   double X(double x) const { return language_.right_to_left ? kPageWidth - x : x; }
 
-  // A text that begins at `x`.
-  void Text(double x, double y, double width, std::string_view text, const std::string& look = {}) {
+  // A text that begins at `x`. On a mirrored page one that `is_latin` ends there, or its last sign would come first.
+  void Text(double x, double y, double width, std::string_view text, const std::string& look = {},
+            bool is_latin = false) {
+    const char* const mirrored = is_latin ? " text-anchor=\"end\"" : " direction=\"rtl\"";
     out_ += fmt::format("<text x=\"{}\" y=\"{}\" data-width=\"{}\"{}{}>{}</text>\n", X(x), y, width,
-                        language_.right_to_left ? " direction=\"rtl\"" : "", look, EscapedForMarkup(text));
+                        language_.right_to_left ? mirrored : "", look, EscapedForMarkup(text));
   }
   // The same in English, in the same place. English is written from left to right on every page.
   void English(double x, double y, double width, std::string_view text, const std::string& look = {}) {
@@ -144,14 +147,20 @@ class MasterPageWriter {
                : std::string(first) + "}";
   }
 
-  void Code() {
+  void Square(std::string_view id, double x, double y, double side) {
     out_ += fmt::format(
-        "<rect id=\"code\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" fill=\"none\" stroke=\"#000\" "
+        "<rect id=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" fill=\"none\" stroke=\"#000\" "
         "stroke-width=\"0.2\"/>\n",
-        language_.right_to_left ? kPageWidth - kLeft + 2 - kCodeSide : kLeft - 2, kCodeTop, kCodeSide,
-        kCodeSide);
+        id, language_.right_to_left ? kPageWidth - x - side : x, y, side, side);
+  }
+
+  void Code() {
+    // Both squares have a white margin.
+    const double address_code = kRight + 2 - kAddressCodeSide;
+    Square("code", kLeft - 2, kCodeTop, kCodeSide);
+    Square("check_at_code", address_code, kCodeTop + kCodeSide - kAddressCodeSide, kAddressCodeSide);
     const double width = kRight - kBesideCode;
-    const std::string small = fmt::format(" font-family=\"{}\" font-size=\"2.5\"", kSans);
+    const double narrow = address_code - kBesideCode;  // of what may come to stand beside the small code
     double y = kCodeTop + 5;
     const auto row = [&](double height, const auto& write) {
       out_ += fmt::format("<g transform=\"translate(0 {:.1f})\">\n", y);
@@ -159,16 +168,28 @@ class MasterPageWriter {
       out_ += "</g>\n";
       y += height;
     };
+    const auto sentence = [&](std::string_view key) {
+      row(is_english_ ? 6 : 4.4, [&] { Text(kBesideCode, 0, width, Word(key), " font-size=\"3.3\""); });
+      if (is_english_) return;
+      row(5.6, [&] {
+        Text(kBesideCode, 0, width, EnglishWord(key),
+             fmt::format(" font-family=\"{}\" font-size=\"2.5\"", kSans), /*is_latin=*/true);
+      });
+    };
+    out_ += "<g data-rows=\"\" data-bottom=\"280\">\n";
+    sentence("check");
+    // Without an address this group has no value, so its promise disappears too.
     out_ += "<g data-rows=\"\">\n";
-    row(6, [&] { Text(kBesideCode, 0, width, Word("check"), " font-size=\"3.3\""); });
-    if (!is_english_) row(6, [&] { English(kBesideCode, 0, width, EnglishWord("check"), small); });
+    sentence("check_at");
     row(8, [&] {
-      Text(kBesideCode, 0, width, "{check_at}", fmt::format(" font-size=\"3.3\" fill=\"{}\"", kColour));
+      Text(kBesideCode, 0, width, "{check_at}", fmt::format(" font-size=\"3.3\" fill=\"{}\"", kColour),
+           /*is_latin=*/true);
     });
+    out_ += "</g>\n";
     for (const std::string_view fact : {"attestation_number", "attested_date", "status_date"}) {
       row(is_english_ ? 6 : 7, [&] {
         Label(kBesideCode, 38, fact);
-        Text(kBesideCode + 40, 0, width - 40, fmt::format("{{{}}}", fact), " font-size=\"3.3\"");
+        Text(kBesideCode + 40, 0, narrow - 40, fmt::format("{{{}}}", fact), " font-size=\"3.3\"");
       });
     }
     out_ += "</g>\n";

@@ -18,7 +18,8 @@ struct CertificatePage {
   std::string code;              // text of the QR code, in its alphanumeric mode; up to 1,540 characters
   std::string check_at = {};     // an address where anybody can check the code, if there is one
   std::string status_date = {};  // YYYY-MM-DD, if the code has a signed status
-  std::string number = {};  // as the register writes it, with its separators; empty: as the record has it
+  std::string number = {};     // as the register writes it, with its separators; empty: as the record has it
+  bool check_at_code = false;  // `check_at` is a small QR code too, if the template has a square for it
 };
 
 // InvalidArgument unless all values have their canonical form: no control characters, no endless texts. Names

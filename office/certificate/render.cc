@@ -65,12 +65,12 @@ absl::Status CairoError(cairo_status_t status) {
 
 // Takes what Cairo writes, and keeps the first error for the caller.
 struct PdfOutput {
-  files::GrowingFile file;
+  std::function<absl::Status(ByteView)> append;
   absl::Status status;
 
   static cairo_status_t Write(void* self, const unsigned char* data, unsigned int size) {
     auto& output = *static_cast<PdfOutput*>(self);
-    if (output.status.ok()) output.status = output.file.Append({reinterpret_cast<const char*>(data), size});
+    if (output.status.ok()) output.status = output.append({reinterpret_cast<const char*>(data), size});
     return output.status.ok() ? CAIRO_STATUS_SUCCESS : CAIRO_STATUS_WRITE_ERROR;
   }
 };
@@ -80,13 +80,10 @@ cairo_status_t AppendPng(void* png, const unsigned char* data, unsigned int size
   return CAIRO_STATUS_SUCCESS;
 }
 
-}  // namespace
-
-absl::Status RenderPdf(Templates& templates, const std::string& file,
-                       const std::function<absl::Status(const PrintPage& print)>& pages) {
+absl::Status DrawPdf(Templates& templates, const std::function<absl::Status(const PrintPage& print)>& pages,
+                     std::function<absl::Status(ByteView)> append) {
   RETURN_IF_ERROR(LoadDrawingLibraries());
-  ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file, 0600));
-  PdfOutput output{std::move(growing), absl::OkStatus()};
+  PdfOutput output{std::move(append), absl::OkStatus()};
   const Drawn<cairo_surface_t> surface(cairo_pdf_surface_create_for_stream(&PdfOutput::Write, &output, 1, 1));
   const Drawn<cairo_t> drawing(cairo_create(surface.get()));
   absl::Status printed = pages([&](const CertificatePage& page) -> absl::Status {
@@ -103,10 +100,30 @@ absl::Status RenderPdf(Templates& templates, const std::string& file,
   if (const auto status = cairo_surface_status(surface.get()); status != CAIRO_STATUS_SUCCESS) {
     return CairoError(status);
   }
-  return output.file.Finish();
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::Status RenderPdf(Templates& templates, const std::string& file,
+                       const std::function<absl::Status(const PrintPage& print)>& pages) {
+  ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file, 0600));
+  RETURN_IF_ERROR(DrawPdf(templates, pages, [&](ByteView bytes) { return growing.Append(bytes); }));
+  return growing.Finish();
+}
+
+absl::StatusOr<Bytes> RenderPdfBytes(Templates& templates,
+                                     const std::function<absl::Status(const PrintPage& print)>& pages) {
+  Bytes pdf;
+  RETURN_IF_ERROR(DrawPdf(templates, pages, [&](ByteView bytes) {
+    pdf += bytes;
+    return absl::OkStatus();
+  }));
+  return pdf;
 }
 
 absl::StatusOr<Bytes> RenderPng(Templates& templates, const CertificatePage& page, double dots_per_inch) {
+  RETURN_IF_ERROR(LoadDrawingLibraries());
   ASSIGN_OR_RETURN(const Picture picture, LoadPage(templates, page, dots_per_inch));
   ASSIGN_OR_RETURN(const PageSize size, SizeOf(picture));
   const Drawn<cairo_surface_t> surface(

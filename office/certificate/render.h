@@ -22,6 +22,10 @@ using PrintPage = std::function<absl::Status(const CertificatePage& page)>;
 absl::Status RenderPdf(Templates& templates, const std::string& file,
                        const std::function<absl::Status(const PrintPage& print)>& pages);
 
+// The same in memory.
+absl::StatusOr<Bytes> RenderPdfBytes(Templates& templates,
+                                     const std::function<absl::Status(const PrintPage& print)>& pages);
+
 // The bytes of a PNG file. A page of A4 has 1654 x 2339 pixels at 200 dots per inch.
 absl::StatusOr<Bytes> RenderPng(Templates& templates, const CertificatePage& page, double dots_per_inch);
 

@@ -12,18 +12,18 @@ namespace {
 
 constexpr size_t kLargestTemplate = 16 << 20;  // an emblem in it may be a picture
 
+std::string FileNameOf(const identity::RecordType& type, const std::string& language) {
+  return fmt::format("{}.{}.svg", type.name, language);
+}
+
+}  // namespace
+
 absl::StatusOr<const Language*> LanguageOf(const std::string& code) {
   if (const Language* const language = FindLanguage(code)) return language;
   std::string codes;
   for (const Language& language : kLanguages) codes += fmt::format(" {}", language.code);
   return absl::InvalidArgumentError(fmt::format("certificates have these languages:{}", codes));
 }
-
-std::string FileNameOf(const identity::RecordType& type, const std::string& language) {
-  return fmt::format("{}.{}.svg", type.name, language);
-}
-
-}  // namespace
 
 absl::StatusOr<const SvgNode*> Templates::Find(const identity::RecordType& type,
                                                const std::string& language) {

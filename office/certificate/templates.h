@@ -9,8 +9,12 @@
 
 #include "identity/catalogue/catalogue.h"
 #include "office/certificate/svg_tree.h"
+#include "office/certificate/words.h"
 
 namespace symbolon::office {
+
+// InvalidArgument, with those that there are, for another language.
+absl::StatusOr<const Language*> LanguageOf(const std::string& code);
 
 // Not thread-safe.
 class Templates {

@@ -4,6 +4,7 @@
 
 #include <regex>
 
+#include "office/certificate/fill.h"
 #include "office/certificate/subdivision.h"
 #include "office/certificate/words.h"
 #include "tests/office/certificates.h"
@@ -33,6 +34,29 @@ TEST(CertificateText, WhatIsNotKnownIsNotMentioned) {
   page.status_date.clear();
   EXPECT_THAT(PrintedText(page), AllOf(Not(HasSubstr("Mother")), Not(HasSubstr("Father")),
                                        Not(HasSubstr("Status")), HasSubstr("Entry in the register")));
+}
+
+TEST(CertificateText, OnlyASheetWithAnAddressPromisesThatAnybodyCanCheckIt) {
+  const auto record = SampleMarriage();
+  Templates templates;
+  for (const Language& language : kLanguages) {
+    CertificatePage page = PageOf(record, std::string(language.code));
+    const SvgNode& svg = *templates.Find(*record.type, page.language).value();
+    const std::string promise(WordFor("check_at", language).substr(0, 15));  // the rest may wrap
+    EXPECT_THAT(FillTemplate(svg, page).value(), AllOf(HasSubstr(promise), HasSubstr("Anybody")));
+    page.check_at.clear();
+    EXPECT_THAT(FillTemplate(svg, page).value(),
+                AllOf(Not(HasSubstr(promise)), Not(HasSubstr("Anybody")), HasSubstr("An office that uses")));
+  }
+}
+
+TEST(CertificateText, APdfFileIsAlsoMadeInMemory) {
+  const auto record = SampleMarriage();
+  const TemporaryFolder folder;
+  Templates templates;
+  const auto print_one = [&](const PrintPage& print) { return print(PageOf(record, "en")); };
+  WriteFile(folder / "page.pdf", RenderPdfBytes(templates, print_one).value());
+  EXPECT_THAT(OutputOf("pdftotext " + folder / "page.pdf" + " -"), HasSubstr("Whitfield"));
 }
 
 TEST(CertificateText, CodesAreWords) {
@@ -119,6 +143,7 @@ TEST(CertificateText, NothingOverlapsOrLeavesThePage) {
     for (const auto& [record, language] : pages) {
       CertificatePage page = PageOf(record, language);
       page.code = "A";  // a large one takes half of the time
+      if (language == "es" || language == "ar") page.check_at.resize(256, 'w');
       EXPECT_EQ(print(page), absl::OkStatus());
     }
     return absl::OkStatus();

@@ -1,0 +1,28 @@
+#pragma once
+// The lines that a scanner, or a program, writes into standard input.
+
+#include <optional>
+#include <string>
+
+namespace symbolon::cli {
+
+class Scanner {
+ public:
+  // The next line that is not empty; nothing at the end. A reader that sees both codes of a certificate gives them at once, so
+  // a web address is left out if another line comes with it. One that comes alone is given: its sender waits for an answer.
+  std::optional<std::string> Next();
+
+ private:
+  std::optional<std::string> NextLine();
+  // Whether a further line begins within this time.
+  bool HasMore(int wait_ms);
+  // False at the end of the input, or when nothing comes in time. -1 waits for ever.
+  bool Fill(int wait_ms);
+
+  std::string buffer_;
+  size_t taken_ = 0;  // of the buffer
+  bool has_ended_ = false;
+  bool came_with_last_ = false;  // the next line was there before the last one was answered
+};
+
+}  // namespace symbolon::cli

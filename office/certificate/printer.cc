@@ -1,0 +1,132 @@
+#include "office/certificate/printer.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/check_address.h"
+#include "client/files.h"
+#include "client/statements.h"
+#include "identity/canonical/value.h"
+#include "office/certificate/code_text.h"
+#include "office/certificate/fill.h"
+#include "office/certificate/words.h"
+#include "office/vault/approvals.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr double kPictureDotsPerInch = 200;
+
+std::string PrintedDay(uint64_t time_ms) {
+  return TimeText(time_ms).substr(0, 10);
+}
+
+absl::StatusOr<std::vector<uint64_t>> AttestationsToPrint(Vault& vault, const std::vector<uint64_t>& ids) {
+  std::vector<uint64_t> numbers;
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Version version, vault.Get(id));
+    if (!version.attestation)
+      return absl::FailedPreconditionError("a record is still on its way: publish it first");
+    numbers.push_back(*version.attestation);
+  }
+  return numbers;
+}
+
+}  // namespace
+
+absl::Status CheckPrinterOptions(const PrinterOptions& options) {
+  RETURN_IF_ERROR(LanguageOf(options.language).status());
+  // Any text may be printed, such as an address without https://.
+  const auto canonical = identity::CanonicalText(options.check_at);
+  if (canonical.ok() && *canonical == options.check_at) return absl::OkStatus();
+  return absl::InvalidArgumentError(
+      "certificate: check_at has control characters, needless spaces, or more than 256 bytes");
+}
+
+CertificatePrinter::CertificatePrinter(Vault& vault, std::vector<uint64_t> ids, PrinterOptions options)
+    : vault_(&vault), ids_(std::move(ids)), options_(std::move(options)), templates_(options_.templates) {}
+
+absl::StatusOr<CertificatePrinter> CertificatePrinter::Open(const ClientProfile& profile, Vault& vault,
+                                                            std::vector<uint64_t> ids,
+                                                            PrinterOptions options) {
+  if (options.check_at.empty()) options.check_at = profile.check_at;
+  RETURN_IF_ERROR(CheckPrinterOptions(options));
+  if (profile.check_at_code)
+    RETURN_IF_ERROR(Annotate(ValidateCheckAddress(options.check_at, /*as_code=*/true), "check_at"));
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> numbers, AttestationsToPrint(vault, ids));
+
+  CertificatePrinter printer(vault, std::move(ids), std::move(options));
+  printer.note_ = profile.note;
+  printer.has_address_code_ = profile.check_at_code;
+  // Without the network the codes are short ones, which need a network themselves.
+  auto statements = GetStatements(profile, numbers);
+  printer.signed_status_ = statements.status();
+  if (statements.ok()) printer.statements_ = *std::move(statements);
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
+  printer.issuer_ = agency == nullptr ? profile.agency : agency->display_name;
+  RETURN_IF_ERROR(HandOut(vault, Act::kPrint, printer.ids_, printer.options_.form));
+  return printer;
+}
+
+absl::StatusOr<identity::Credential> CertificatePrinter::CredentialAt(size_t index) {
+  ASSIGN_OR_RETURN(identity::Credential credential, vault_->Credential(ids_.at(index)));
+  if (!statements_.empty()) credential.statement = statements_[index];
+  return credential;
+}
+
+absl::Status CertificatePrinter::NoteMissingSquare(const identity::RecordType& type) {
+  ASSIGN_OR_RETURN(const SvgNode* const svg, templates_.Find(type, options_.language));
+  if (HasAddressSquare(*svg)) return absl::OkStatus();
+  std::exchange(note_, NoNote)(fmt::format(
+      "the template {}.{}.svg has no <rect id=\"check_at_code\">, so its sheets lack the small QR code",
+      type.name, options_.language));
+  return absl::OkStatus();
+}
+
+absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
+  ASSIGN_OR_RETURN(const identity::Credential credential, CredentialAt(index));
+  ASSIGN_OR_RETURN(const HeldRecord held, vault_->Record(ids_[index]));
+  ASSIGN_OR_RETURN(const std::string code, CodeText(credential));
+  if (has_address_code_) RETURN_IF_ERROR(NoteMissingSquare(*credential.record.type));
+  const ledger::SignedStatement& said = credential.statement;
+  return print({.record = credential.record,
+                .language = options_.language,
+                .issuer = issuer_,
+                .attestation_number = std::to_string(said.statement.attestation_number),
+                .attested_date = PrintedDay(said.statement.attested_at_ms),
+                .code = code,
+                .check_at = options_.check_at,
+                .status_date = said.signatures.empty() ? "" : PrintedDay(said.signatures[0].time_ms),
+                .number = held.number,
+                .check_at_code = has_address_code_});
+}
+
+absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {
+  ASSIGN_OR_RETURN(const identity::Credential credential, CredentialAt(index));
+  return CodeText(credential);
+}
+
+absl::StatusOr<Bytes> CertificatePrinter::Pdf(size_t index) {
+  return RenderPdfBytes(templates_, [&](const PrintPage& print) { return Print(index, print); });
+}
+
+absl::StatusOr<Bytes> CertificatePrinter::Png(size_t index) {
+  absl::StatusOr<Bytes> picture;
+  RETURN_IF_ERROR(Print(index, [&](const CertificatePage& page) {
+    picture = RenderPng(templates_, page, kPictureDotsPerInch);
+    return picture.status();
+  }));
+  return picture;
+}
+
+absl::Status CertificatePrinter::WritePdf(const std::string& file) {
+  return RenderPdf(templates_, file, [&](const PrintPage& print) {
+    for (size_t i = 0; i < ids_.size(); ++i) RETURN_IF_ERROR(Print(i, print));
+    return absl::OkStatus();
+  });
+}
+
+}  // namespace symbolon::office
