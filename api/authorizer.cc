@@ -83,6 +83,8 @@ const std::map<std::string, RoleSet, std::less<>>& RpcRules() {
       {"/symbolon.v1.ClientLists/ReadClientList", kAnyRegistered},
       {"/grpc.health.v1.Health/Check", kAnyRegistered},
       {"/grpc.health.v1.Health/Watch", kAnyRegistered},
+      {"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", kAnyRegistered},
+      {"/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo", kAnyRegistered},
   };
   return rules;
 }

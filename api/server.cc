@@ -101,6 +101,7 @@ class GrpcServer final : public Server {
     services_.push_back(internal::MakeGovernanceService(&runtime_));
     services_.push_back(internal::MakeClientsService(&runtime_));
     services_.push_back(internal::MakeConsensusService(&runtime_));
+    services_.push_back(internal::MakeReflectionService(&runtime_));
   }
 
   ~GrpcServer() override { Shutdown(0); }

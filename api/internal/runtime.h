@@ -105,5 +105,6 @@ std::unique_ptr<grpc::Service> MakeNodeService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeGovernanceService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeClientsService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeConsensusService(Runtime* runtime);
+std::unique_ptr<grpc::Service> MakeReflectionService(Runtime* runtime);
 
 }  // namespace symbolon::api::internal

@@ -10,6 +10,7 @@
 #include "proto/ledger.grpc.pb.h"
 #include "proto/publishing.grpc.pb.h"
 #include "proto/verification.grpc.pb.h"
+#include "tests/api/raw_call.h"
 #include "tests/api/raw_connection.h"
 #include "tests/api/test_network.h"
 
@@ -283,6 +284,28 @@ TEST(LimitsTest, AConnectionEndsWhenItsClientDoesNotReadIt) {
   deaf.Call("/symbolon.v1.LedgerReading/ReadEntries", 8, RawConnection::Then::kRequest, "\x08\x01");
   EXPECT_TRUE(Eventually([&] { return network.server().in_flight().ledger_streams > 0; }));
   EXPECT_TRUE(Eventually([&] { return network.server().in_flight().calls == 0; }));
+}
+
+TEST(LimitsTest, SilentReflectionStreamsUseUpOnlyTheirCallersShare) {
+  TestNetwork network;
+  const std::string old_name = "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
+  const std::string new_name = "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo";
+  const auto list_services = [&](Role role, const std::string& method) {
+    return RawCall(network.Channel(TestCertificates::Get().Of(role)), method, "\x3a\x01*");
+  };
+  {
+    RawConnection silent(network, TestCertificates::Get().verifier);
+    silent.Call(new_name, 16, RawConnection::Then::kNothing);
+    EXPECT_TRUE(Eventually([&] {
+      silent.Call(new_name, 1,
+                  RawConnection::Then::kNothing);  // in place of one that a question has kept out
+      return list_services(Role::kVerifier, old_name).status.error_code() ==
+             grpc::StatusCode::RESOURCE_EXHAUSTED;
+    }));
+    for (const std::string& method : {old_name, new_name})
+      EXPECT_THAT(list_services(Role::kAuditor, method).message, HasSubstr("symbolon.v1.Verification"));
+  }
+  EXPECT_TRUE(Eventually([&] { return list_services(Role::kVerifier, new_name).answered; }));
 }
 
 // gRPC's own limit holds only for clients that agree to it.

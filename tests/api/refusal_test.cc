@@ -18,6 +18,8 @@ using testing::HasSubstr;
 const std::vector<std::string> kOfGrpcItself = {
     "/grpc.health.v1.Health/Check",
     "/grpc.health.v1.Health/Watch",
+    "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
+    "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
 };
 
 std::vector<std::string> AllMethods() {
