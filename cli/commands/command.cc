@@ -31,6 +31,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddPresent(app, context);
   AddVerify(app, context);
   AddSync(app, context);
+  AddSite(app, context);
   AddLookup(app, context);
   AddTravellers(app, context);
   AddStatus(app, context);

@@ -1,4 +1,4 @@
-// `symbolon sync`: what a post needs to verify without a network.
+// `symbolon sync`: what a post needs to verify without a network. `symbolon site`: the same with the public check page.
 
 #include "client/offline/sync.h"
 
@@ -13,9 +13,11 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
+#include "cli/post_policy.h"
 #include "client/files.h"
 #include "client/offline/snapshot_file.h"
 #include "client/patience.h"
+#include "desk/site.h"
 
 namespace symbolon::cli {
 namespace {
@@ -37,34 +39,66 @@ absl::StatusOr<offline::Synced> SyncPost(const Console& console, const PostSyncA
   return offline::Import(bundle, offline::SnapshotBeside(bundle), post);
 }
 
-absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArguments& o,
-                                  const offline::Post& post) {
-  const absl::StatusOr<offline::Synced> synced = SyncPost(console, o, post);
-  if (IsAway(synced.status())) console.Note("what was here still counts, and the next sync resumes");
-  RETURN_IF_ERROR(synced.status());
-  const std::string snapshot = offline::SnapshotBeside(post.bundle), date = TimeText(synced->time_ms);
-  const std::string network = ToHex(View(synced->network));
+// Says what has come of it, and gives the same for --json.
+Json TellSynced(const Console& console, const offline::Post& post, const offline::Synced& synced) {
+  const std::string snapshot = offline::SnapshotBeside(post.bundle), date = TimeText(synced.time_ms);
+  const std::string network = ToHex(View(synced.network));
   console.Good(fmt::format("{} and {}: the status of {} attestations, as of {}", post.bundle, snapshot,
-                           synced->attestations, date));
-  if (synced->is_first) {
+                           synced.attestations, date));
+  if (synced.is_first) {
     console.Line(fmt::format(
         "  This folder now belongs to the network {}. Compare that id with your agency's.", network));
   }
-  console.Object({{"ok", true},
-                  {"trust", post.bundle},
-                  {"snapshot", snapshot},
-                  {"network", network},
-                  {"as_of", date},
-                  {"head_size", synced->size},
-                  {"attestations", synced->attestations},
-                  {"received_bytes", synced->received_bytes}});
+  return {{"ok", true},
+          {"trust", post.bundle},
+          {"snapshot", snapshot},
+          {"network", network},
+          {"as_of", date},
+          {"head_size", synced.size},
+          {"attestations", synced.attestations},
+          {"received_bytes", synced.received_bytes}};
+}
+
+// Sets the default profile.
+offline::Post ChoosePost(PostSyncArguments& o) {
+  if (o.profile.empty() && (o.from.empty() || o.out.empty())) o.profile = "client.toml";
+  return o.out.empty() ? offline::PostOf(o.profile)
+                       : offline::Post{(Path(o.out) / "trust.json").string(), o.profile};
+}
+
+absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArguments& o,
+                                  const offline::Post& post) {
+  const auto sync = [&](const offline::Post& into) { return SyncPost(console, o, into); };
+  const bool is_site = !o.out.empty() && desk::IsSite(o.out);
+  const absl::StatusOr<offline::Synced> synced =
+      is_site ? desk::SyncSite({o.out, o.profile}, sync) : sync(post);
+  if (IsAway(synced.status())) {
+    console.Note(is_site ? "the site keeps what it had"
+                         : "what was here still counts, and the next sync resumes");
+  }
+  RETURN_IF_ERROR(synced.status());
+  console.Object(TellSynced(console, post, *synced));
+  return kOk;
+}
+
+absl::StatusOr<ExitCode> RunSite(const Console& console, PostSyncArguments o, uint64_t max_age_seconds) {
+  if (o.out.empty()) return absl::InvalidArgumentError("--out is empty: name a directory");
+  const offline::Post post = ChoosePost(o);
+  const auto sync = [&](const offline::Post& into) { return SyncPost(console, o, into); };
+  ASSIGN_OR_RETURN(const offline::Synced synced, desk::WriteSite({o.out, o.profile}, max_age_seconds, sync));
+  const std::string page = (Path(o.out) / "index.html").string();
+  console.Good(page + ": the check page");
+  Json told = TellSynced(console, post, synced);
+  console.Line(fmt::format(
+      "  Serve {0} over HTTPS. Keep it current with: symbolon sync --out {0} --every 60{1}{2}", o.out,
+      o.profile.empty() ? "" : " --profile " + o.profile, o.from.empty() ? "" : " --from " + o.from));
+  told["page"] = page;
+  console.Object(told);
   return kOk;
 }
 
 absl::StatusOr<ExitCode> RunSync(const Console& console, PostSyncArguments o) {
-  if (o.profile.empty() && (o.from.empty() || o.out.empty())) o.profile = "client.toml";
-  const offline::Post post = o.out.empty() ? offline::PostOf(o.profile)
-                                           : offline::Post{(Path(o.out) / "trust.json").string(), o.profile};
+  const offline::Post post = ChoosePost(o);
   while (true) {
     absl::StatusOr<ExitCode> code = SyncOnce(console, o, post);
     if (o.every_s == 0) return code;
@@ -81,15 +115,34 @@ void AddSync(CLI::App& app, Context& context) {
       app.add_subcommand("sync", "Get the trust bundle and the status snapshot, to verify offline");
   command->add_option("--profile", o->profile,
                       "Client profile (default: client.toml; not needed with --from and --out)");
-  command->add_option(
-      "--out", o->out,
-      "Directory for trust.json and status.snapshot (default: the files of the profile's desk)");
+  command->add_option("--out", o->out,
+                      "Directory for trust.json and status.snapshot, or of a site (default: the files of the "
+                      "profile's desk)");
   command->add_option(
       "--from", o->from,
       "Import a directory that sync has written, or read the web port of a node or mirror (a URL)");
   command->add_option("--every", o->every_s, "Go on, and sync again after this many seconds")
       ->check(CLI::Range(1, 86400));
   OnRun(command, context, [=](const Console& console) { return RunSync(console, *o); });
+}
+
+void AddSite(CLI::App& app, Context& context) {
+  auto o = std::make_shared<PostSyncArguments>();
+  auto policy = std::make_shared<PostPolicy>();
+  CLI::App* command =
+      app.add_subcommand("site", "Write the public check page, as a static site for any web server");
+  command->add_option("--out", o->out, "Directory to serve: a new or empty one, or a site to renew")
+      ->required();
+  command->add_option("--profile", o->profile,
+                      "Client profile (default: client.toml; not needed with --from)");
+  command->add_option("--from", o->from,
+                      "As for sync: a directory, or the web port of a node or mirror (a URL)");
+  AddPostPolicy(*command, *policy);
+  // Of a post's policy, the page has only the age.
+  for (const char* const name : {"--distrust", "--by-snapshot"})
+    command->remove_option(command->get_option(name));
+  OnRun(command, context,
+        [=](const Console& console) { return RunSite(console, *o, policy->max_age_seconds); });
 }
 
 }  // namespace symbolon::cli

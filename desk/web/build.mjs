@@ -1,6 +1,6 @@
 // Bundles the pages, and writes the C++ file that holds them (desk/pages.h).
 import { build } from 'esbuild';
-import { copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 
 const [folder, source] = process.argv.slice(2);
@@ -10,11 +10,13 @@ await build({
   entryPoints: {
     app: 'src/app.tsx',
     'jpeg2000.worker': 'src/jpeg2000.worker.ts',
+    pdf: 'pdfjs-dist/legacy/build/pdf.mjs',
+    site: 'src/site/main.tsx',
+    'symbolon-worker': 'src/site/worker.ts',
     'pdf.worker': 'pdfjs-dist/legacy/build/pdf.worker.min.mjs',
   },
   outdir: folder,
   bundle: true,
-  splitting: true, // what only one page needs is loaded with it
   format: 'esm',
   target: 'es2020',
   minify: true,
@@ -24,13 +26,26 @@ await build({
   logLevel: 'warning',
 });
 copyFileSync('src/index.html', join(folder, 'index.html'));
+copyFileSync('src/site/index.html', join(folder, 'site.html'));
 copyFileSync('src/style.css', join(folder, 'style.css'));
 copyFileSync('node_modules/zxing-wasm/dist/reader/zxing_reader.wasm', join(folder, 'zxing_reader.wasm'));
+
+// The public page loads one language. Its texts "public.KEY" take the place of the desk's KEY.
+const textsIn = (file) => JSON.parse(readFileSync(join('src/languages', file), 'utf8'));
+for (const file of readdirSync('src/languages')) {
+  const texts = { ...textsIn('en.json'), ...textsIn(file) };
+  for (const key of Object.keys(texts).filter((name) => name.startsWith('public.'))) {
+    texts[key.slice('public.'.length)] = texts[key];
+    delete texts[key];
+  }
+  writeFileSync(join(folder, 'texts.' + file), JSON.stringify(texts));
+}
 
 const types = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
+  '.json': 'application/json',
   '.wasm': 'application/wasm',
 };
 const names = readdirSync(folder).sort();

@@ -6,6 +6,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { film, withCamera } from './camera.mjs';
 import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 
 const network = startNetwork();
@@ -14,16 +15,6 @@ const registrar = network.profile('THA-DOPA', 'registrar');
 const officer = await startDesk(network.profile('VNM-XNC', 'verifier'));
 const pdf = join(network.folder, 'certificate.pdf');
 symbolon('records', 'certificate', '910-2567-00002', '--out', pdf, '--profile', registrar);
-
-/** A video of one picture: the lower half of the page, a little turned, as a hand holds it. */
-async function film(picture, video) {
-  const page = await open('about:blank');
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  const url = 'data:image/png;base64,' + readFileSync(picture, 'base64');
-  await page.setContent(`<body style="margin:0;background:#777;overflow:hidden">
-    <img src="${url}" style="position:absolute;bottom:-60px;width:1500px;transform:rotate(2deg)">`);
-  writeFileSync(video, await page.screenshot({ type: 'jpeg', quality: 80 }));
-}
 
 const answer = (page) => page.locator('.verdict h1').textContent();
 
@@ -101,10 +92,7 @@ test('a camera reads a printed certificate', async () => {
   symbolon('records', 'certificate', '910-2567-00008', '--out', join(network.folder, 'c.png'), '--profile', registrar);
   const video = join(network.folder, 'paper.mjpeg');
   await film(join(network.folder, 'c.png'), video);
-  const page = await open(officer.address, {
-    args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream', `--use-file-for-fake-video-capture=${video}`],
-    permissions: ['camera'],
-  });
+  const page = await open(officer.address, withCamera(video));
   await page.getByRole('button', { name: 'Use the camera' }).click();
   assert.equal(await answer(page), 'Valid');
 });

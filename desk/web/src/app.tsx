@@ -1,3 +1,4 @@
+import './desk_host';
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { about, type About, beginAnew, DeskError, logOut, remember } from './desk';
@@ -13,9 +14,10 @@ import { Network } from './pages/network';
 import { Show } from './pages/show';
 import { Records } from './pages/records';
 import { Register } from './pages/register';
+import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
 import { Trouble } from './parts/trouble';
-import { choose, type Key, language, LANGUAGES, t } from './words';
+import { type Key, t } from './words';
 
 // Those of profiles, and of log-ins. A clerk has the profile's role, too.
 type Role = About['role'] | 'clerk' | 'office_auditor';
@@ -101,21 +103,7 @@ function Desk() {
             </button>
           </span>
         )}
-        <select
-          aria-label={t('language')}
-          value={language}
-          onChange={async (e) => {
-            const code = e.currentTarget.value;
-            await remember(code).catch(() => {}); // the desk may be closed
-            choose(code);
-          }}
-        >
-          {Object.entries(LANGUAGES).map(([code, { name }]) => (
-            <option key={code} value={code} lang={code}>
-              {name}
-            </option>
-          ))}
-        </select>
+        <LanguageChoice before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
       </header>
       <main id="main" tabIndex={-1}>
         {error && <Trouble error={error} />}

@@ -1,5 +1,8 @@
 // What the pages ask of `symbolon desk` on this machine (desk/desk.h).
+import type { WordedSection } from './parts/host';
 import { FIRST_ADDRESS } from './words';
+
+export { saveAs } from './parts/save';
 
 export type Json = any; // what the program's commands print with --json
 
@@ -109,10 +112,6 @@ export const jobs = () => ask<Job[]>('jobs');
 /** For the next desk, too, which has another address. */
 export const remember = (language: string) => ask<Json>('language', { language });
 
-export interface WordedSection {
-  heading: string;
-  rows: { label: string; value: string; in_english: string; attributes: string[] }[];
-}
 /** A record in the words of its printed certificate. */
 export const inWords = (record_type: string, attributes: Json, language: string) =>
   ask<WordedSection[]>('words', { record_type, attributes, language });
@@ -168,12 +167,4 @@ export function newFile(ending: string): string {
 
 export async function read(file: string, type = 'application/octet-stream'): Promise<Blob> {
   return new Blob([await (await post('read', JSON.stringify({ file }))).arrayBuffer()], { type });
-}
-
-export function saveAs(blob: Blob, name: string): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(blob);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

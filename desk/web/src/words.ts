@@ -1,20 +1,14 @@
 // The pages' words: one file for each language. English stands in for what is missing.
-import ar from './languages/ar.json';
-import bn from './languages/bn.json';
-import en from './languages/en.json';
-import fr from './languages/fr.json';
-import th from './languages/th.json';
+import type en from './languages/en.json';
 
 export type Key = keyof typeof en;
-type Words = Partial<Record<Key, string>>;
+export type Words = Record<Key, string>;
 
-export const LANGUAGES: Record<string, { name: string; words: Words }> = {
-  en: { name: 'English', words: en },
-  fr: { name: 'Français', words: fr },
-  ar: { name: 'العربية', words: ar },
-  th: { name: 'ไทย', words: th },
-  bn: { name: 'বাংলা', words: bn },
-};
+export const LANGUAGES: Record<string, string> = { en: 'English', fr: 'Français', ar: 'العربية', th: 'ไทย', bn: 'বাংলা' };
+
+let words: Words;
+/** A page calls this before it asks for any word. */
+export const speak = (chosen: Words) => void (words = chosen);
 
 /** '#', the key, and the language that was chosen last. */
 export const FIRST_ADDRESS = /^#([0-9a-f]{32})(?:-(\w+))?$/;
@@ -22,13 +16,20 @@ export const FIRST_ADDRESS = /^#([0-9a-f]{32})(?:-(\w+))?$/;
 const STORED = 'language';
 const said = FIRST_ADDRESS.exec(location.hash)?.[2];
 if (said) localStorage.setItem(STORED, said);
-const chosen = localStorage.getItem(STORED) ?? navigator.language.slice(0, 2);
+function stored(): string | null {
+  try {
+    return localStorage.getItem(STORED);
+  } catch {
+    return null; // the browser lets pages keep nothing
+  }
+}
+const chosen = stored() ?? navigator.language.slice(0, 2);
 export const language = chosen in LANGUAGES ? chosen : 'en';
 document.documentElement.lang = language;
 document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
 
 // For dates and numbers.
-const locale = language === 'en' ? 'en-GB' : language;
+export const locale = language === 'en' ? 'en-GB' : language;
 
 export function choose(code: string): void {
   localStorage.setItem(STORED, code);
@@ -37,18 +38,16 @@ export function choose(code: string): void {
 
 /** The text with {name} filled in. */
 export function t(key: Key, values: Record<string, string | number> = {}): string {
-  const text = LANGUAGES[language].words[key] ?? en[key];
-  return text.replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? ''));
+  return words[key].replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? ''));
 }
 
 /** The text for this many: "key.one", "key.other", and what other languages have. */
 export function counted(key: string, count: number, values: Record<string, string | number> = {}): string {
   const exact = `${key}.${new Intl.PluralRules(locale).select(count)}` as Key;
-  const known = LANGUAGES[language].words[exact] ?? en[exact];
-  return t(known ? exact : (`${key}.other` as Key), { count: number(count), ...values });
+  return t(hasWords(exact) ? exact : (`${key}.other` as Key), { count: number(count), ...values });
 }
 
-export const hasWords = (key: string): key is Key => key in en;
+export const hasWords = (key: string): key is Key => key in words;
 
 /** The same for a key that the program has sent, such as an attribute. Without words for it, it is shown as it is. */
 export function word(prefix: string, name: string): string {
@@ -59,8 +58,8 @@ export function word(prefix: string, name: string): string {
 /** Why a row cannot be published, or is odd. A reason without words of its own has the program's `sentence`. */
 export function whyOf(reason: string, rows: number, sentence: string): string {
   const key = `why.${reason}`;
-  if (key in en) return t(key as Key);
-  return `${key}.other` in en ? counted(key, rows) : sentence;
+  if (key in words) return t(key as Key);
+  return `${key}.other` in words ? counted(key, rows) : sentence;
 }
 
 export const number = (value: number) => new Intl.NumberFormat(locale).format(value);

@@ -1,17 +1,17 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type About, type Command, type Job, type Json, run, send } from '../desk';
-import { documentOf, next, UNREADABLE, why } from '../parts/answer';
-import { Attributes, useCountryOf } from '../parts/attributes';
+import { ADDRESS_ONLY, UNREADABLE } from '../parts/answer';
+import { Attributes } from '../parts/attributes';
 import { Camera } from '../parts/camera';
 import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait, takeFiles } from '../parts/chip';
-import { codesInFile } from '../parts/codes';
-import { Heading } from '../parts/heading';
+import { codesInFile, isAddress, papersAmong } from '../parts/codes';
 import { PassportResult } from '../parts/passport';
 import { isTravellerList } from '../parts/traveller_list';
 import { Trouble } from '../parts/trouble';
 import { Unconfirmed } from '../parts/unconfirmed';
+import { Origin, Verdict } from '../parts/verdict';
 import { addLine } from '../parts/zone_lines';
-import { duration, type Key, number, t, time } from '../words';
+import { number, t } from '../words';
 
 export interface Checked {
   answer: 'verified' | 'not_verified' | 'status_unknown' | 'not_checked' | 'unreadable';
@@ -29,19 +29,11 @@ export function verify(file: string | undefined, options: Command['options'], on
 
 /** Without a code, the chip is checked by itself. */
 export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string): Promise<Checked> {
+  if (code && isAddress(code)) return { answer: 'unreadable', offline: false, result: ADDRESS_ONLY };
   const options = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}) };
   const { objects } = await verify(code && (await send(code, 'txt')), options);
   const result = objects[objects.length - 1];
   return { answer: result.answer, offline: result.offline === true, result, code, chip };
-}
-
-function Issuer({ id, name }: { id: string; name: string }) {
-  const country = useCountryOf(id);
-  return (
-    <p class="document">
-      {t('issuer')}: <bdi>{name}</bdi> {country ? `· ${country}` : `(${id})`}
-    </p>
-  );
 }
 
 interface ResultProps {
@@ -69,49 +61,16 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   }
   return (
     <section class={`result ${answer}`} aria-live="assertive">
-      <div class="verdict">
-        <Heading of={checked}>
-          {t(`answer.${answer}` as Key)}
-        </Heading>
-        {result.record_type && <p class="document">{documentOf(result)}</p>}
-        {result.issuer && <Issuer id={result.issuer} name={result.issuer_name} />}
-        {answer !== 'verified' && <p>{why(result)}</p>}
+      <Verdict result={result} of={checked}>
         {offline && <p>{t('check.offline')}</p>}
         {result.chip && answer === 'verified' && <p>{t('chip.fits')}</p>}
         {result.chip?.attributes && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
-        <p class="next">{next(result)}</p>
-      </div>
+      </Verdict>
       {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} />}
       {portrait}
       {result.chip && <ChipFindings of={result.chip} />}
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
-      {result.issuer && (
-        <dl class="origin">
-          {result.status && !result.revoked_at && (
-            <div>
-              <dt>{t('status')}</dt>
-              <dd>
-                {t('status.known', {
-                  status: t(`status.${result.status.value}` as Key),
-                  age: duration(result.status.age_seconds),
-                })}
-              </dd>
-            </div>
-          )}
-          {result.revoked_at && (
-            <div>
-              <dt>{t('status.revoked')}</dt>
-              <dd>{time(result.revoked_at)}</dd>
-            </div>
-          )}
-          {result.attestation_number != null && (
-            <div>
-              <dt>{t('attestation')}</dt>
-              <dd>{result.attestation_number}</dd>
-            </div>
-          )}
-        </dl>
-      )}
+      {result.issuer && <Origin result={result} />}
       {result.record_type === 'travel_document' && askForChip}
       <button type="button" onClick={onNext}>
         {t('check.next')}
@@ -198,7 +157,7 @@ export function Check(_: { about: About }) {
       setChecked({ answer: 'unreadable', offline: false, result: { ...UNREADABLE, traveller_list: true } });
       return setBusy(false);
     }
-    await (chip ? checkCode(undefined, chip) : checkCode((await codesInFile(files[0]).catch(() => []))[0]));
+    await (chip ? checkCode(undefined, chip) : checkCode(papersAmong(await codesInFile(files[0]).catch(() => []))[0]));
   };
 
   return (

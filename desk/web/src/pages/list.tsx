@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, type Json, saveAs, send } from '../desk';
-import { documentOf, UNREADABLE, why } from '../parts/answer';
+import { ADDRESS_ONLY, documentOf, UNREADABLE, why } from '../parts/answer';
 import { latinName } from '../parts/catalogue';
-import { codesInFile, countPages } from '../parts/codes';
+import { codesInFile, countPages, isAddress } from '../parts/codes';
 import { tableFile } from '../parts/table_file';
 import { Heading } from '../parts/heading';
 import { isMeantAsList } from '../parts/traveller_list';
@@ -29,7 +29,8 @@ const ORDER: Checked['answer'][] = ['not_verified', 'unreadable', 'not_checked',
 
 async function linesIn(file: File, onPage: (done: number) => void): Promise<Line[]> {
   const codes = await codesInFile(file, onPage).catch(() => []);
-  const line = (from: string, code?: string): Line => ({ from, code, answer: 'unreadable', result: UNREADABLE });
+  const line = (from: string, code?: string): Line =>
+    code && isAddress(code) ? { from, answer: 'unreadable', result: ADDRESS_ONLY } : { from, code, answer: 'unreadable', result: UNREADABLE };
   if (codes.length === 0) return [line(file.name)];
   return codes.map((code, i) => line(codes.length > 1 ? t('list.from', { file: file.name, line: number(i + 1) }) : file.name, code));
 }

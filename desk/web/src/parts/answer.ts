@@ -4,6 +4,8 @@ import { hasWords, t, word } from '../words';
 
 /** What the program would say of a picture without a code. */
 export const UNREADABLE = { answer: 'unreadable', reason: 'malformed_presentation' };
+/** The same of the small code of a certificate, which only leads to the public check page. */
+export const ADDRESS_ONLY = { answer: 'unreadable', reason: 'address_only' };
 
 // These mean the same here.
 const SAME: Record<string, string> = {

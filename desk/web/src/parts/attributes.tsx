@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { inWords, type Json, type WordedSection } from '../desk';
-import { hasWords, language, t, word } from '../words';
+import type { Json } from '../desk';
+import { hasWords, t, word } from '../words';
+import { host, type WordedSection } from './host';
 
 /** The sections of a record's certificate; those without a heading have names of attributes as labels. */
 export function useWords(type: string, of: Record<string, Json>): WordedSection[] {
@@ -14,7 +15,7 @@ export function useWords(type: string, of: Record<string, Json>): WordedSection[
       });
       if (!over) setSections(said.map(named));
     };
-    inWords(type, of, language).then(show, () => {}); // the desk has ended: whatever is done next says so
+    host.inWords(type, of).then(show, () => {}); // the desk has ended: whatever is done next says so
     return () => void (over = true);
   }, [type, of]);
   return sections;

@@ -1,13 +1,15 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../words';
-import { codesIn } from './codes';
+import { codesIn, isAddress } from './codes';
+import { MissingFile } from './host';
 
 const PAUSE_MS = 150;
 
-/** Shows what the camera sees until it has seen a code. */
+/** Shows what the camera sees until it has seen a code that is no address. */
 export function Camera({ onCode }: { onCode: (code: string) => void }) {
   const video = useRef<HTMLVideoElement>(null);
-  const [failed, setFailed] = useState(false);
+  const [failed, setFailed] = useState<Error>();
+  const [sawAddress, setSawAddress] = useState(false);
 
   useEffect(() => {
     let stream: MediaStream | undefined;
@@ -22,7 +24,8 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
           canvas.height = videoHeight;
           context.drawImage(video.current!, 0, 0);
           const [code] = await codesIn(context.getImageData(0, 0, videoWidth, videoHeight));
-          if (code && !over) return onCode(code);
+          if (code && isAddress(code)) setSawAddress(true);
+          else if (code && !over) return onCode(code);
         }
         await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       }
@@ -37,7 +40,7 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
         await video.current!.play();
         await look();
       })
-      .catch(() => setFailed(!over));
+      .catch((error) => over || setFailed(error));
     return () => {
       over = true;
       stream?.getTracks().forEach((track) => track.stop());
@@ -46,7 +49,16 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
 
   return (
     <div class="camera">
-      {failed ? <p role="alert">{t('check.no_camera')}</p> : <video ref={video} muted playsInline aria-label={t('check.camera_sees')} />}
+      {failed ? (
+        <p role="alert">{t(failed instanceof MissingFile ? 'trouble.missing_file' : 'check.no_camera')}</p>
+      ) : (
+        <video ref={video} muted playsInline aria-label={t('check.camera_sees')} />
+      )}
+      {sawAddress && (
+        <p class="trouble later" role="alert">
+          {t('reason.address_only')} {t('next.address_only')}
+        </p>
+      )}
     </div>
   );
 }

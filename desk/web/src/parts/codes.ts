@@ -1,23 +1,57 @@
 // Finds codes in pictures, PDF files and what a camera sees. Everything stays in this browser.
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader';
+import { host } from './host';
 import { joinZones } from './zone_lines';
-
-prepareZXingModule({ overrides: { locateFile: (name: string) => '/' + name } });
 
 const PDF_PIXELS_PER_POINT = 200 / 72;
 const MOST_PAGES = 200; // a large family has fewer certificates
 
-/** The texts of the codes in a picture; none if there are none. */
+let reader: Promise<unknown> | undefined;
+
+/** Loads the reader of codes, once. It gets bytes, because not every web server knows the media type of WebAssembly. */
+export function loadReader(): Promise<unknown> {
+  reader ??= host.bytesOf('zxing_reader.wasm').then(
+    (wasmBinary) => prepareZXingModule({ overrides: { wasmBinary }, fireImmediately: true }),
+    (error) => ((reader = undefined), Promise.reject(error)),
+  );
+  return reader;
+}
+
+/** A certificate may have a second, small code with the address of the public check page. */
+export const isAddress = (code: string) => /^\s*https?:\/\/\S+\s*$/i.test(code);
+
+/** Without addresses, unless there is nothing else. */
+export function papersAmong(codes: string[]): string[] {
+  const papers = codes.filter((code) => !isAddress(code));
+  return papers.length > 0 ? papers : codes.slice(0, 1);
+}
+
+/** The texts of the codes in a picture; none if there are none. An address is among them only if it is the only one. */
 export async function codesIn(picture: Blob | ImageData): Promise<string[]> {
-  const found = await readBarcodes(picture, { formats: ['QRCode'], tryHarder: true, maxNumberOfSymbols: 16 });
-  return found.filter((code) => code.isValid && code.text.trim()).map((code) => code.text);
+  await loadReader();
+  const found = await readBarcodes(picture, { formats: ['QRCode'], tryHarder: true, maxNumberOfSymbols: 32 });
+  return papersAmong(found.filter((code) => code.isValid && code.text.trim()).map((code) => code.text));
+}
+
+/** The reader knows JPEG and PNG. Phones also have WebP and HEIC, which their browsers know. */
+async function codesInPicture(file: File): Promise<string[]> {
+  if (['image/jpeg', 'image/png'].includes(file.type)) return codesIn(file);
+  const bitmap = await createImageBitmap(file).catch(() => undefined);
+  if (!bitmap) return codesIn(file);
+  const { width, height } = bitmap;
+  const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d')!;
+  context.fillStyle = '#fff';
+  context.fillRect(0, 0, width, height);
+  context.drawImage(bitmap, 0, 0);
+  return codesIn(context.getImageData(0, 0, width, height));
 }
 
 const isPdf = (file: File) => file.type === 'application/pdf' || file.name.endsWith('.pdf');
 
 async function openPdf(file: Blob) {
-  const pdf = await import('pdfjs-dist/legacy/build/pdf.mjs');
-  pdf.GlobalWorkerOptions.workerSrc = '/pdf.worker.js';
+  const [library, worker] = await Promise.all([host.addressOf('pdf.js'), host.addressOf('pdf.worker.js')]);
+  const pdf: typeof import('pdfjs-dist') = await import(library);
+  pdf.GlobalWorkerOptions.workerSrc = worker;
   return pdf.getDocument({ data: await file.arrayBuffer(), isEvalSupported: false }).promise;
 }
 
@@ -49,9 +83,9 @@ async function codesInPdf(file: Blob, onPage?: (done: number) => void): Promise<
 /** The codes in a file that somebody dropped: a PDF, a picture, or a text with a code on each line. With `onPage`, a PDF is read to its end. */
 export async function codesInFile(file: File, onPage?: (done: number) => void): Promise<string[]> {
   if (isPdf(file)) return codesInPdf(file, onPage);
-  if (file.type.startsWith('image/')) return codesIn(file);
+  if (file.type.startsWith('image/')) return codesInPicture(file);
   const text = await file.text();
   // A seal and a holder's file are one text with several lines.
   if (text.trimStart().startsWith('{')) return [text];
-  return joinZones(text.split(/[\r\n]/).filter((line) => line.trim() !== ''));
+  return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => line.trim() !== '')));
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { labelsIn } from '../desk';
-import { language, t } from '../words';
+import { t } from '../words';
+import { host } from './host';
 
 /** One of `not_confirmed` in the program's answer. */
 export interface UnconfirmedLine {
@@ -34,7 +34,7 @@ function Lines({ title, lines, labels }: { title: string; lines: UnconfirmedLine
 export function Unconfirmed({ lines }: { lines: UnconfirmedLine[] }) {
   const [labels, setLabels] = useState(known);
   useEffect(() => {
-    if (!known) labelsIn(language).then((got) => setLabels((known = got)), () => {}); // the keys are English words
+    if (!known) host.labels().then((got) => setLabels((known = got)), () => {}); // the keys are English words
   }, []);
   return (
     <div class="limits">

@@ -1,0 +1,29 @@
+import { choose, language, LANGUAGES, t } from '../words';
+
+interface Props {
+  /** Runs before the page is loaded anew. If it fails, the language stays. */
+  before: (code: string) => Promise<unknown>;
+  onError?: (error: Error) => void;
+}
+
+export function LanguageChoice({ before, onError }: Props) {
+  const change = async (select: HTMLSelectElement) => {
+    const code = select.value;
+    try {
+      await before(code);
+      choose(code);
+    } catch (error) {
+      select.value = language;
+      onError?.(error as Error);
+    }
+  };
+  return (
+    <select aria-label={t('language')} value={language} onChange={(event) => change(event.currentTarget)}>
+      {Object.entries(LANGUAGES).map(([code, name]) => (
+        <option key={code} value={code} lang={code}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+}

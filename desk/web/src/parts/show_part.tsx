@@ -1,0 +1,150 @@
+// A holder chooses some attributes, and gets a code that shows only these.
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { type Key, t } from '../words';
+import { Attributes, useWords } from './attributes';
+import { Heading } from './heading';
+import { saveAs } from './save';
+
+/** What there is to choose from: all of the holder's file, or what the code on a certificate shows. */
+export interface Held {
+  record_type: string;
+  attributes: Record<string, string>;
+}
+
+export interface Code {
+  names: string[];
+  picture: Blob;
+  status: string | null; // null: it can be checked with a network only
+}
+
+const PIXELS_PER_SQUARE = 10;
+
+/** Phones keep pictures of dots, not drawings. `text` is SVG, with one unit for each square. */
+export async function asDots(text: string): Promise<Blob> {
+  const side = Number(/viewBox="0 0 (\d+)/.exec(text)![1]) * PIXELS_PER_SQUARE;
+  const sized = text.replace('<svg ', `<svg width="${side}" height="${side}" `);
+  const image = new Image();
+  image.src = URL.createObjectURL(new Blob([sized], { type: 'image/svg+xml' }));
+  await image.decode();
+  const canvas = document.createElement('canvas');
+  canvas.width = canvas.height = side;
+  canvas.getContext('2d')!.drawImage(image, 0, 0);
+  URL.revokeObjectURL(image.src);
+  return new Promise((resolve) => canvas.toBlob((picture) => resolve(picture!), 'image/png'));
+}
+
+const NAME_AND_BIRTH = ['family_name', 'given_name', 'family_name_latin', 'given_name_latin', 'birth_date'];
+
+/** The least that shows that somebody is of age now; nothing if it cannot be shown. */
+function ofAge(of: Record<string, string>): string[] {
+  const today = new Date();
+  if ('death_date' in of) return [];
+  if (of.over_18_at_issue === 'true') return ['over_18_at_issue'];
+  if (Number(of.birth_year) < today.getFullYear() - 18) return ['birth_year'];
+  return new Date(of.adult_from ?? NaN) <= today ? ['adult_from'] : [];
+}
+
+function usefulSets(of: Record<string, string>): [Key, string[]][] {
+  const sets: [Key, string[]][] = [
+    ['show.of_age', ofAge(of)],
+    ['show.name_and_birth', 'birth_date' in of ? NAME_AND_BIRTH.filter((name) => name in of) : []],
+    ['show.everything', Object.keys(of)],
+  ];
+  return sets.filter(([, names]) => names.length > 0);
+}
+
+interface ChooseProps {
+  held: Held;
+  before: string[];
+  busy: boolean;
+  onChosen: (names: string[]) => void;
+}
+
+export function Choose({ held, before, busy, onChosen }: ChooseProps) {
+  const [chosen, setChosen] = useState(new Set(before));
+  const sections = useWords(held.record_type, held.attributes);
+  const tick = (names: string[], on: boolean) => {
+    const next = new Set(chosen);
+    for (const name of names) next[on ? 'add' : 'delete'](name);
+    setChosen(next);
+  };
+  return (
+    <section>
+      <Heading>{t('show.what')}</Heading>
+      <div class="choices">
+        {usefulSets(held.attributes).map(([key, names]) => (
+          <button type="button" key={key} disabled={busy} onClick={() => onChosen(names)}>
+            {t(key)}
+          </button>
+        ))}
+      </div>
+      <h2>{t('show.choose')}</h2>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          onChosen(Object.keys(held.attributes).filter((name) => chosen.has(name)));
+        }}
+      >
+        {sections.map(({ heading, rows }) => (
+          <fieldset key={heading} class="ticks">
+            <legend>{heading || t('show.others')}</legend>
+            {rows.map(({ label, value, in_english, attributes }) => (
+              <label key={label}>
+                <input
+                  type="checkbox"
+                  checked={attributes.every((name) => chosen.has(name))}
+                  onChange={(event) => tick(attributes, event.currentTarget.checked)}
+                />
+                <span>{label}</span>
+                <strong dir="auto">{value || in_english}</strong>
+              </label>
+            ))}
+          </fieldset>
+        ))}
+        <button disabled={busy || chosen.size === 0}>{t('show.make')}</button>
+      </form>
+    </section>
+  );
+}
+
+export function Ready({ held, code, onOther, onNext }: { held: Held; code: Code; onOther: () => void; onNext: () => void }) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const address = useMemo(() => URL.createObjectURL(code.picture), [code.picture]);
+  const shown = useMemo(() => Object.fromEntries(code.names.map((name) => [name, held.attributes[name]])), [code.names]);
+  useEffect(() => {
+    heading.current?.focus();
+    return () => URL.revokeObjectURL(address);
+  }, [address]);
+  return (
+    <section class="code">
+      <h1 tabIndex={-1} ref={heading}>
+        {t('show.ready')}
+      </h1>
+      {code.status && code.status !== 'valid' && (
+        <p class="trouble" role="alert">
+          {t('show.not_valid', { status: t(`status.${code.status}` as Key) })}
+        </p>
+      )}
+      <img src={address} alt={t('show.picture')} />
+      <div>
+        <p>{t('show.says')}</p>
+        <Attributes type={held.record_type} of={shown} />
+        <p class="hint">{t(code.status ? 'show.anywhere' : 'show.network_only')}</p>
+        <div class="choices">
+          <button type="button" onClick={() => saveAs(code.picture, 'code.png')}>
+            {t('show.save')}
+          </button>
+          <button type="button" onClick={() => print()}>
+            {t('print')}
+          </button>
+          <button type="button" class="quiet" onClick={onOther}>
+            {t('show.other')}
+          </button>
+          <button type="button" class="quiet" onClick={onNext}>
+            {t('show.next')}
+          </button>
+        </div>
+      </div>
+    </section>
+  );
+}

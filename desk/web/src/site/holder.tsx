@@ -1,0 +1,157 @@
+// A holder keeps certificates on the device, and shows a part of one.
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { encode } from 'uqr';
+import { present, readHolding } from '../../../../verifier/src/index';
+import { documentOf, why } from '../parts/answer';
+import { useAttempt } from '../parts/attempt';
+import { whose } from '../parts/catalogue';
+import { isAddress, papersAmong } from '../parts/codes';
+import { asDots, Choose, type Code, type Held, Ready } from '../parts/show_part';
+import { Trouble } from '../parts/trouble';
+import { t } from '../words';
+import { judge } from './judge';
+import type { Lists } from './lists';
+import { Open } from './open';
+import { stored } from './store';
+
+const MOST_CHARACTERS = 4296; // of a QR code
+const QUIET_SQUARES = 4;
+
+function heldIn(text: string): Held | undefined {
+  try {
+    return readHolding(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function drawing(text: string): string {
+  const { size, data } = encode(text, { ecc: 'L', boostEcc: true, border: QUIET_SQUARES });
+  const squares = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : ''))).join('');
+  const paper = `<path fill="#fff" d="M0 0h${size}v${size}H0z"/>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}">${paper}<path d="${squares}"/></svg>`;
+}
+
+async function makeCode(text: string, names: string[]): Promise<Code> {
+  const made = [true, false].map((offline) => present(text, names, { offline })).find(({ code }) => code.length <= MOST_CHARACTERS);
+  if (!made) throw new Error(t('site.too_much'));
+  return { names, picture: await asDots(drawing(made.code)), status: made.status };
+}
+
+/** A code often has the names in Latin letters only. */
+function nameIn({ attributes }: Held): string {
+  const latin = Object.entries(attributes).filter(([name]) => name.endsWith('_latin'));
+  return whose({ ...Object.fromEntries(latin.map(([name, value]) => [name.replace('_latin', ''), value.replace(/</g, ' ')])), ...attributes });
+}
+
+function Part({ text, lists, keeping, onClose }: { text: string; lists?: Lists; keeping: preact.JSX.Element; onClose: () => void }) {
+  const held = useMemo(() => readHolding(text), [text]);
+  const verdict = useMemo(() => judge(text, lists), [text, lists]);
+  const [code, setCode] = useState<Code>();
+  const [before, setBefore] = useState<string[]>([]);
+  const { busy, error, attempt } = useAttempt();
+  // The snapshot may know better than the code.
+  const status = code?.status ? (verdict.status?.value ?? code.status) : null;
+  const choose = (names: string[]) => (setBefore(names), attempt(async () => setCode(await makeCode(text, names))));
+  return (
+    <div aria-busy={busy}>
+      {error && <Trouble error={error} />}
+      {verdict.answer === 'not_verified' && !(status && verdict.status) && (
+        <p class="trouble" role="alert">
+          <strong>{t('answer.not_verified')}.</strong> {why(verdict)}
+        </p>
+      )}
+      {code ? (
+        <Ready held={held} code={{ ...code, status }} onOther={() => setCode(undefined)} onNext={onClose} />
+      ) : (
+        <>
+          <section>
+            <Named held={held} />
+            {keeping}
+          </section>
+          <Choose held={held} before={before} busy={busy} onChosen={choose} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Named({ held }: { held: Held }) {
+  return (
+    <p class="named">
+      <strong dir="auto">{nameIn(held)}</strong> {documentOf(held)}
+    </p>
+  );
+}
+
+/** `text` is the certificate that is open. */
+export function Holder({ text, lists, onOpen }: { text?: string; lists?: Lists; onOpen: (text?: string) => void }) {
+  const [kept, setKept] = useState<string[]>([]);
+  const { busy, error, attempt } = useAttempt();
+  useEffect(() => void attempt(async () => setKept((await stored('certificates').catch(() => [])) ?? [])), []);
+
+  const change = (one: string, keep: boolean) =>
+    attempt(async () => {
+      const changed = (all: string[] = []) => [...all.filter((other) => other !== one), ...(keep ? [one] : [])];
+      setKept((await stored('certificates', changed).catch(() => Promise.reject(new Error(t('site.cannot_keep')))))!);
+      if (keep) void navigator.storage?.persist?.();
+    });
+  const remove = (one: string) => (
+    <button type="button" class="quiet" onClick={() => confirm(t('site.remove_sure')) && change(one, false)}>
+      {t('site.remove')}
+    </button>
+  );
+  const keeping = (one: string) => (
+    <>
+      <p class="hint" role="status">
+        {t(kept.includes(one) ? 'site.is_kept' : 'site.keep_hint')}
+      </p>
+      <div class="choices">
+        {kept.includes(one) ? (
+          remove(one)
+        ) : (
+          <button type="button" class="quiet" onClick={() => change(one, true)}>
+            {t('site.keep')}
+          </button>
+        )}
+        <button type="button" class="quiet" onClick={() => onOpen()}>
+          {t('close')}
+        </button>
+      </div>
+    </>
+  );
+  const open = (codes: string[]) => {
+    const [found] = papersAmong(codes);
+    if (!found) throw new Error(`${t('reason.malformed_presentation')} ${t('next.unreadable')}`);
+    if (isAddress(found)) throw new Error(`${t('reason.address_only')} ${t('next.address_only')}`);
+    if (!heldIn(found)) throw new Error(t('site.no_certificate'));
+    onOpen(found);
+  };
+
+  return (
+    <div aria-busy={busy}>
+      {error && <Trouble error={error} />}
+      {text ? (
+        <Part key={text} text={text} lists={lists} keeping={keeping(text)} onClose={() => onOpen()} />
+      ) : (
+        <>
+          {kept.filter(heldIn).map((one) => (
+            <section key={one} class="kept">
+              <Named held={readHolding(one)} />
+              <div class="choices">
+                <button type="button" onClick={() => onOpen(one)}>
+                  {t('menu.show')}
+                </button>
+                {remove(one)}
+              </div>
+            </section>
+          ))}
+          <Open onCodes={open}>
+            <h1>{t('show.title')}</h1>
+            <p>{t('show.how')}</p>
+          </Open>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+// The trust bundle and the status snapshot. When they are fetched never depends on a paper.
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { readSnapshot, readTrust, type Snapshot, SymbolonError, type Trust } from '../../../../verifier/src/index';
+import { settings } from './settings';
+import { stored } from './store';
+
+const RENEW_MS = 5 * 60_000;
+const PATIENCE_MS = 4000; // then the kept lists judge, until the server's arrive
+
+export interface Lists {
+  trust: Trust;
+  snapshot: Snapshot;
+  membership: string[];
+}
+
+/** Why the server's lists are not in use. */
+export type Problem = 'away' | 'older_state' | 'other_network' | 'damaged';
+
+export interface Knowledge {
+  lists?: Lists;
+  problem?: Problem;
+  /** A verdict should wait. */
+  busy: boolean;
+}
+
+interface Files {
+  trust: string;
+  snapshot: Uint8Array;
+}
+
+function read(files: Files): Lists {
+  const trust = readTrust(files.trust, { network: settings.network });
+  return { trust, snapshot: readSnapshot(files.snapshot, trust), membership: JSON.parse(files.trust).membership ?? [] };
+}
+
+/** A bundle that leaves out a change of members would bring ended keys back, whatever its date. */
+function isOlder(next: Lists, kept: Lists): boolean {
+  const order = next.snapshot.headSize - kept.snapshot.headSize || +next.snapshot.asOf - +kept.snapshot.asOf;
+  const forgets = kept.membership.some((header, i) => header !== next.membership[i]);
+  return order < 0 || forgets || Number(next.trust.asOf) < Number(kept.trust.asOf);
+}
+
+/** The newer of what the device has kept, and `known`. */
+async function newest(known?: Lists): Promise<Lists | undefined> {
+  const kept = await stored('lists')
+    .then((files) => files && read(files))
+    .catch(() => undefined);
+  return !kept || (known && !isOlder(known, kept)) ? known : kept;
+}
+
+async function download(name: string): Promise<Response> {
+  const response = await fetch(name, { cache: 'no-cache' });
+  if (response.status >= 500) throw new Error(`${name}: ${response.status}`);
+  return response;
+}
+
+async function fetchLists(known?: Lists): Promise<Omit<Knowledge, 'busy'>> {
+  let files: Files;
+  try {
+    // `symbolon sync` writes them in the other order. So the bundle is never older than the snapshot.
+    const snapshot = new Uint8Array(await (await download('status.snapshot')).arrayBuffer());
+    files = { snapshot, trust: await (await download('trust.json')).text() };
+  } catch {
+    return { lists: known, problem: 'away' };
+  }
+  const kept = await newest(known);
+  try {
+    const lists = read(files);
+    if (kept && isOlder(lists, kept)) return { lists: kept, problem: 'older_state' };
+    lists.snapshot.checkAll();
+    await stored('lists', () => files).catch(() => {}); // then they count for this visit
+    return { lists };
+  } catch (error) {
+    return { lists: kept, problem: error instanceof SymbolonError && error.code === 'other_network' ? 'other_network' : 'damaged' };
+  }
+}
+
+/** The best lists so far, and a call that asks the server again. */
+export function useKnowledge(): [Knowledge, () => void] {
+  const [knowledge, setKnowledge] = useState<Knowledge>({ busy: true });
+  const state = useRef<{ lists?: Lists; running?: boolean; askedAt: number }>({ askedAt: 0 }).current;
+
+  const renew = async () => {
+    if (state.running) return;
+    state.running = true;
+    state.askedAt = Date.now();
+    setKnowledge((before) => ({ ...before, busy: true }));
+    const known = await newest(state.lists);
+    const impatient = known && setTimeout(() => setKnowledge((before) => ({ ...before, lists: known, busy: false })), PATIENCE_MS);
+    const fetched = await fetchLists(known);
+    clearTimeout(impatient);
+    state.lists = fetched.lists;
+    state.running = false;
+    setKnowledge({ ...fetched, busy: false });
+  };
+
+  useEffect(() => {
+    void renew();
+    // Timers stand still while a phone sleeps.
+    const timer = setInterval(() => document.hidden || Math.abs(Date.now() - state.askedAt) < RENEW_MS || renew(), 1000);
+    addEventListener('online', renew);
+    return () => (clearInterval(timer), removeEventListener('online', renew));
+  }, []);
+  return [knowledge, renew];
+}

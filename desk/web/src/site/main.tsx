@@ -1,0 +1,91 @@
+// The public check page (docs/check-page.md).
+import { render } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { loadReader } from '../parts/codes';
+import { setHost } from '../parts/host';
+import { LanguageChoice } from '../parts/language_choice';
+import { Trouble } from '../parts/trouble';
+import { language, speak, t, type Words } from '../words';
+import { assetAddress, assetBytes, keepPage } from './assets';
+import { Check } from './check';
+import { Holder } from './holder';
+import { Known, Warnings } from './known';
+import { useKnowledge } from './lists';
+import { inWords, type Tables } from './wording';
+
+const HOLDER = '#mine';
+
+/** The reader is loaded at once, so that no request tells whether a visitor checks anything. */
+async function prepare(): Promise<boolean> {
+  await loadReader();
+  return keepPage(['site.js', 'style.css', 'zxing_reader.wasm', `${language}.json`]);
+}
+
+function Site() {
+  const [knowledge, renew] = useKnowledge();
+  const [isHolder, setIsHolder] = useState(location.hash === HOLDER);
+  const [held, setHeld] = useState<string>();
+  const [worksOffline, setWorksOffline] = useState(false);
+  const [error, setError] = useState<Error>();
+
+  useEffect(() => {
+    const keep = () => prepare().then(setWorksOffline, () => {}); // what needs a missing file says so
+    void keep();
+    addEventListener('online', keep);
+    addEventListener('hashchange', () => {
+      setIsHolder(location.hash === HOLDER);
+      setError(undefined);
+      if (location.hash !== HOLDER) setHeld(undefined);
+    });
+  }, []);
+  useEffect(() => void (document.title = `${t(isHolder ? 'site.menu_mine' : 'menu.check')} · Symbolon`), [isHolder]);
+
+  return (
+    <>
+      <header>
+        <strong class="brand">Symbolon</strong>
+        <nav aria-label={t('menu')}>
+          <a href="#check" aria-current={isHolder ? undefined : 'page'}>
+            {t('menu.check')}
+          </a>
+          <a href={HOLDER} aria-current={isHolder ? 'page' : undefined} onClick={() => setHeld(undefined)}>
+            {t('site.menu_mine')}
+          </a>
+        </nav>
+        <LanguageChoice before={(code) => assetBytes(`${code}.json`)} onError={setError} />
+      </header>
+      <main>
+        {error && <Trouble error={error} />}
+        <Warnings knowledge={knowledge} />
+        {isHolder ? (
+          <Holder text={held} lists={knowledge.lists} onOpen={setHeld} />
+        ) : (
+          <Check knowledge={knowledge} onMine={(code) => (setHeld(code), (location.hash = HOLDER))} />
+        )}
+        <Known knowledge={knowledge} worksOffline={worksOffline} onRenew={renew} />
+      </main>
+    </>
+  );
+}
+
+function start(file: ArrayBuffer): void {
+  const tables: Tables & { texts: Words } = JSON.parse(new TextDecoder().decode(file));
+  speak(tables.texts);
+  setHost({
+    inWords: async (type, attributes) => inWords(tables, type, attributes),
+    labels: async () => tables.labels,
+    bytesOf: assetBytes,
+    addressOf: assetAddress,
+  });
+  document.body.replaceChildren();
+  render(<Site />, document.body);
+}
+
+assetBytes(`${language}.json`).then(start, () =>
+  render(
+    <p class="trouble" role="alert" lang="en" dir="ltr">
+      This page cannot be loaded. Try again with a network.
+    </p>,
+    document.body,
+  ),
+);

@@ -1,0 +1,285 @@
+// The public check page on a phone, and the commands that write it.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { film, withCamera } from './camera.mjs';
+import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { serve } from './web_server.mjs';
+
+const network = startNetwork();
+network.publish('THA-DOPA', 'births_tha');
+const file = (...names) => join(network.folder, ...names);
+const registrar = ['--profile', network.profile('THA-DOPA', 'registrar')];
+const verifier = ['--profile', network.profile('VNM-XNC', 'verifier')];
+const desk = await startDesk(verifier[1]);
+
+function print(number, name) {
+  symbolon('records', 'certificate', '910-2567-' + number, '--out', file(name), ...registrar);
+  return file(name);
+}
+const revoke = (number) => symbolon('records', 'revoke', '910-2567-' + number, '--yes', ...registrar);
+const codeIn = (picture) => /^SYMBOLON:.*/m.exec(execFileSync('zbarimg', ['-q', '--raw', picture], { encoding: 'utf8', stdio: 'pipe' }))[0];
+const written = (name, text) => (writeFileSync(file(name), text), file(name));
+
+const valid = print('00002', 'valid.png');
+const pdf = print('00002', 'valid.pdf');
+const revoked = print('00003', 'revoked.png');
+revoke('00003');
+const credential = file('credential.json');
+symbolon('records', 'export', '910-2567-00002', '--out', credential, ...registrar);
+const everything = Object.keys(JSON.parse(readFileSync(credential, 'utf8')).attributes).join();
+symbolon('present', credential, '--disclose', everything, '--offline', '--out', file('all.txt'));
+// The same signatures under another date of birth.
+const altered = file('altered.svg');
+const forged = written('forged.json', readFileSync(credential, 'utf8').replace('2024-01-12', '2024-01-13'));
+symbolon('present', forged, '--disclose', 'family_name_latin,birth_date', '--offline', '--qr', altered, '--out', file('altered.txt'));
+
+const video = file('camera.mjpeg');
+const PHONE = { ...withCamera(video), viewport: { width: 390, height: 844 } };
+
+async function publishSite(name, ...options) {
+  symbolon('site', '--out', file(name), ...verifier, ...options);
+  return serve(file(name));
+}
+
+async function visit(server) {
+  const page = await open(server.address, PHONE);
+  await page.getByText('now works without a network').waitFor();
+  return page;
+}
+
+/** What the page says, before it goes on to the next paper. */
+async function verdictOn(page) {
+  await page.locator('.result').waitFor();
+  const said = await page.locator('.result').innerText();
+  await page.getByRole('button', { name: /Check another|Next person/ }).click();
+  return said;
+}
+async function check(page, paper) {
+  await page.setInputFiles('.ask input[type=file]', paper);
+  return verdictOn(page);
+}
+const useCamera = (page) => page.getByRole('button', { name: 'Use the camera' }).click();
+
+function refusal(...args) {
+  try {
+    return assert.fail(symbolon('--json', ...args));
+  } catch (error) {
+    return JSON.parse(error.stdout).error;
+  }
+}
+
+test('the camera tells valid, revoked and altered apart, online and offline, and the server learns nothing', async (t) => {
+  await film(valid, file('valid.jpg'));
+  await film(revoked, file('revoked.jpg'));
+  await film(altered, file('altered.jpg'), 'top:200px;left:500px;width:600px;transform:rotate(-4deg)');
+  const server = await publishSite('camera');
+  const page = await visit(server);
+  const scan = async (name) => (copyFileSync(file(name), video), await useCamera(page), verdictOn(page));
+  const scanAll = async () => {
+    assert.match(
+      await scan('valid.jpg'),
+      /^Valid\s+Birth certificate[^]*Provincial Administration · Thailand[^]*not revoked as of \d+ \w+ ago[^]*JAIDEE[^]*12 January 2024[^]*Not confirmed/,
+    );
+    assert.match(await scan('revoked.jpg'), /^Not valid[^]*has revoked it/);
+    const said = await scan('altered.jpg');
+    assert.match(said, /^Not valid\s+It was altered/);
+    assert.doesNotMatch(said, /JAIDEE/);
+  };
+
+  // No request comes after the page has seen a paper, so none has anything of it.
+  const before = server.asked.length;
+  await scanAll();
+  assert.deepEqual(server.asked.slice(before), []);
+  const names = server.asked.map(({ name }) => name.replace(/^assets\/\w+-/, ''));
+  const own = ['en.json', 'index.html', 'site.js', 'status.snapshot', 'style.css', 'symbolon-worker.js', 'trust.json', 'zxing_reader.wasm'];
+  assert.deepEqual([...new Set(names)].sort(), own);
+  const bytes = server.asked.filter(({ name }) => name !== 'status.snapshot').reduce((sum, one) => sum + one.bytes, 0);
+  t.diagnostic(`a first visit loads ${bytes} bytes`);
+  assert(bytes <= 600_000, `${bytes} bytes for ${names}`);
+
+  await server.stop();
+  await page.reload();
+  await page.getByText('Offline, or the server does not answer').waitFor();
+  await scanAll();
+
+  await server.start();
+  server.asked.length = 0;
+  await page.reload();
+  await page.getByText('now works without a network').waitFor();
+  assert(server.asked.length > 0);
+  for (const { name, method, headers } of server.asked) {
+    assert(own.includes(name) && method === 'GET' && !/cookie|JAIDEE|SYMBOLON:/i.test(headers), `${name} ${headers}`);
+  }
+});
+
+test('pictures, PDF files and credential files are checked, and what cannot be is not called forged', async () => {
+  const server = await publishSite('files');
+  const page = await visit(server);
+  await checkAccess(page);
+  await page.setInputFiles('input[type=file]', valid);
+  await checkAccess(page);
+  assert.match(await verdictOn(page), /^Valid/);
+  assert.match(await check(page, credential), /^Valid[^]*Registration office/);
+  symbolon('present', credential, '--disclose', 'sex', '--out', file('short.txt'));
+  assert.match(await check(page, file('short.txt')), /^Cannot be checked here[^]*no sign of forgery/);
+  assert.match(await check(page, written('broken.pdf', 'no PDF')), /^Not readable/);
+
+  await server.stop();
+  await page.reload();
+  assert.match(await check(page, pdf), /^Valid/);
+  await page.getByLabel('Language').selectOption('ar');
+  await page.getByRole('alert').getByText('not on this device yet').waitFor();
+});
+
+test('a sync brings a revocation, and older, altered or foreign lists do not take it back', async () => {
+  const paper = written('later.txt', codeIn(print('00008', 'later.png')));
+  const server = await publishSite('lists');
+  cpSync(file('lists'), file('old'), { recursive: true });
+  const page = await visit(server);
+  assert.match(await check(page, paper), /^Valid/);
+  revoke('00008');
+  symbolon('sync', '--out', file('lists'), ...verifier);
+  cpSync(file('lists'), file('new'), { recursive: true });
+  const put = (from, name) => copyFileSync(file(from, name), file('lists', name));
+
+  // Between the two writes of a sync, a new visitor gets the state before it.
+  put('old', 'status.snapshot');
+  assert.match(await check(await visit(server), paper), /^Valid/);
+  put('new', 'status.snapshot');
+  await page.getByRole('button', { name: 'Update now' }).click();
+  assert.match(await check(page, paper), /has revoked it/);
+
+  const isRefused = async (why) => {
+    await page.reload();
+    await page.getByText(why).waitFor();
+    assert.match(await check(page, paper), /has revoked it/);
+  };
+  put('old', 'status.snapshot');
+  await isRefused('older than the one on this device');
+  const snapshot = readFileSync(file('new', 'status.snapshot'));
+  snapshot[snapshot.length - 9] ^= 0x80;
+  writeFileSync(file('lists', 'status.snapshot'), snapshot);
+  await isRefused('damaged or altered');
+  // The paper's own code still says that it is valid.
+  assert.match(await check(await open(server.address, PHONE), paper), /^Cannot be checked here\s+This page has no list/);
+  symbolon('network', 'init', '--out', file('other'));
+  put('other', 'trust.json');
+  await isRefused('from another network');
+
+  const error = refusal('sync', '--out', file('new'), '--from', file('old'));
+  assert.equal(error.reason, 'older_state');
+  const foreign = refusal('sync', '--out', file('new'), '--profile', file('other', 'VNM-XNC', 'verifier', 'client.toml'));
+  assert(foreign.reason === 'other_network' && foreign.message.startsWith(file('new', 'trust.json')), foreign.message);
+});
+
+test('a newer page replaces the kept one, and an old status is not green', async () => {
+  const server = await publishSite('renewed');
+  const page = await visit(server);
+  symbolon('site', '--out', file('renewed'), '--max-age', '0', ...verifier);
+  const index = readFileSync(file('renewed', 'index.html'), 'utf8');
+  const [script] = /assets\/\w+-site\.js/.exec(index);
+  const newer = readFileSync(file('renewed', script), 'utf8') + ';globalThis.isNewer = true;';
+  const name = `assets/${createHash('sha256').update(newer).digest('hex').slice(0, 12)}-site.js`;
+  writeFileSync(file('renewed', name), newer);
+  writeFileSync(file('renewed', 'index.html'), index.replaceAll(script, name));
+  await page.reload();
+  await page.getByText('now works without a network').waitFor();
+  await server.stop();
+  await page.reload();
+  assert(await page.evaluate('globalThis.isNewer'));
+  assert.match(await check(page, file('all.txt')), /^Genuine, but perhaps no longer valid/);
+  await page.setInputFiles('input[type=file]', pdf);
+  await page.getByRole('alert').getByText('The first PDF needs a network').waitFor();
+});
+
+test('a holder keeps a certificate only on request, shows a part offline, and removes it', async () => {
+  const server = await publishSite('holder');
+  const page = await visit(server);
+  const kept = page.locator('.kept');
+  const openMine = async () => {
+    await page.getByRole('link', { name: 'Check a paper' }).click();
+    await page.setInputFiles('input[type=file]', credential);
+    await page.getByRole('button', { name: 'It is mine' }).click();
+    await page.getByRole('heading', { name: 'What may others see?' }).waitFor();
+  };
+  await openMine();
+  await page.reload();
+  assert.equal(await kept.count(), 0);
+  await openMine();
+  await page.getByRole('button', { name: 'Keep on this device' }).click();
+  await checkAccess(page);
+
+  await server.stop();
+  await page.reload();
+  await kept.getByRole('button', { name: 'Show a part' }).click();
+  await page.getByRole('checkbox', { name: /Date of birth/ }).check();
+  await page.getByRole('button', { name: 'Make the code' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a picture' }).click()]);
+  await download.saveAs(file('part.png'));
+  const part = written('part.txt', codeIn(file('part.png')));
+  for (const how of [verifier, ['--offline', '--trust', join(network.net, 'trust.json')]]) {
+    const { answer, attributes } = JSON.parse(symbolon('--json', 'verify', part, ...how));
+    assert.deepEqual([answer, attributes], ['verified', { birth_date: '2024-01-12' }]);
+  }
+  assert.match(await check(await open(desk.address, PHONE), file('part.png')), /^Valid/);
+
+  await page.getByRole('button', { name: 'Close' }).click();
+  page.once('dialog', (dialog) => dialog.accept());
+  await kept.getByRole('button', { name: 'Remove' }).click();
+  await kept.waitFor({ state: 'detached' });
+  await page.reload();
+  assert.equal(await kept.count(), 0);
+});
+
+test('the page says a record in the words of the desk, and loads one language', async () => {
+  const server = await publishSite('words');
+  for (const locale of ['ar', 'th']) {
+    server.asked.length = 0;
+    const said = [];
+    for (const address of [server.address, desk.address]) {
+      const page = await open(address, { ...PHONE, locale });
+      await page.setInputFiles('input[type=file]', file('all.txt'));
+      await page.locator('.attributes').first().waitFor();
+      said.push(await page.locator('.attributes').allInnerTexts());
+    }
+    assert.deepEqual(said[0], said[1]);
+    assert.deepEqual(server.asked.flatMap(({ name }) => /-(\w+)\.json$/.exec(name)?.[1] ?? []), [locale]);
+  }
+});
+
+test('without HTTPS the page says what is missing, and still checks a picture', async () => {
+  const server = await publishSite('plain');
+  const page = await open(server.address.replace('127.0.0.1', 'plain.example'), { args: ['--host-resolver-rules=MAP plain.example 127.0.0.1'] });
+  await page.getByText('not on HTTPS').waitFor();
+  assert.equal(await page.getByRole('button', { name: 'Use the camera' }).count(), 0);
+  assert.match(await check(page, valid), /^Valid/);
+});
+
+test('the folder has only public files that everybody can read', () => {
+  const site = file('parent', 'site');
+  const umask = process.umask(0o077);
+  symbolon('site', '--out', site, ...verifier);
+  writeFileSync(join(site, 'assets', '000000000000-site.js'), 'of an earlier version');
+  symbolon('site', '--out', site, ...verifier);
+  writeFileSync(join(site, 'status.snapshot.tmp.123'), 'of a killed sync');
+  symbolon('verify', file('all.txt'), '--offline', '--trust', join(site, 'trust.json'));
+  rmSync(join(site, 'status.snapshot'));
+  symbolon('sync', '--out', site, ...verifier);
+  process.umask(umask);
+  assert.deepEqual(readdirSync(site), ['assets', 'index.html', 'status.snapshot', 'symbolon-worker.js', 'trust.json']);
+  const page = readFileSync(join(site, 'index.html'), 'utf8');
+  const assets = readdirSync(join(site, 'assets')).map((name) => 'assets/' + name);
+  assert.deepEqual(assets.filter((name) => !page.includes(name)), []);
+  for (const name of ['..', '.', ...readdirSync(site), ...assets]) {
+    const stat = statSync(join(site, name));
+    assert.equal(stat.mode & 0o777, stat.isDirectory() ? 0o755 : 0o644, name);
+  }
+
+  mkdirSync(file('home'));
+  writeFileSync(file('home', 'client.key'), '');
+  assert.match(refusal('site', '--out', file('home'), ...verifier).message, /has other files, such as client.key/);
+});
