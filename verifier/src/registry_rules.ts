@@ -16,7 +16,7 @@ const isUtf8 = (bytes: Uint8Array) => equal(toUtf8(fromUtf8(bytes)), bytes);
 const areDistinct = (items: unknown[]) => new Set(items).size === items.length;
 const isAddress = (address: string) => Number(/^[!-~]+:([1-9]\d{0,4})$/.exec(address)?.[1]) <= 0xffff;
 
-function isLookupKey(key: string): boolean {
+export function isLookupKey(key: string): boolean {
   const bytes = fromHex(key);
   bytes[31] &= 0x7f; // the nodes ignore this bit, so a ledger may have it
   try {
