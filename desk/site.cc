@@ -136,10 +136,11 @@ absl::Status WriteSitePage(const Path& folder, Json settings) {
   return absl::OkStatus();
 }
 
-// Hidden files are those of a web host or a repository.
+// Hidden files are those of a web host or a repository. A bundle that is there chooses the network.
 absl::Status CheckUnused(const std::string& folder) {
   for (const std::string& name : NamesIn(folder)) {
-    if (name.starts_with('.') || files::IsUnfinished(name)) continue;
+    const bool is_of_post = std::ranges::count(kSiteData, name) + std::ranges::count(kPostMemory, name) > 0;
+    if (is_of_post || name.starts_with('.') || files::IsUnfinished(name)) continue;
     return absl::FailedPreconditionError(fmt::format(
         "{} has other files, such as {}: the site needs a directory of its own, because all of it is public",
         folder, name));

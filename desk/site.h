@@ -24,7 +24,7 @@ struct Site {
 bool IsSite(const std::string& folder);
 
 // Writes the page, the trust bundle and the snapshot, or renews all of them. The page calls no paper valid by a status that is
-// older than `max_age_seconds`. FailedPrecondition: the folder is no site, and has files that are not hidden.
+// older than `max_age_seconds`. FailedPrecondition: the folder is no site, and has other files than hidden ones and a post's.
 absl::StatusOr<offline::Synced> WriteSite(const Site& site, uint64_t max_age_seconds, const PostSync& sync);
 
 // Renews the bundle and the snapshot. If `sync` fails, they stay as they are.

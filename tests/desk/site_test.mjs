@@ -14,6 +14,8 @@ network.publish('THA-DOPA', 'births_tha');
 const file = (...names) => join(network.folder, ...names);
 const registrar = ['--profile', network.profile('THA-DOPA', 'registrar')];
 const verifier = ['--profile', network.profile('VNM-XNC', 'verifier')];
+// Each sheet has a second, small code.
+writeFileSync(registrar[1], 'check_at = "https://check.example/"\ncheck_at_code = true\n' + readFileSync(registrar[1], 'utf8'));
 const desk = await startDesk(verifier[1]);
 
 function print(number, name) {
@@ -114,6 +116,29 @@ test('the camera tells valid, revoked and altered apart, online and offline, and
   for (const { name, method, headers } of server.asked) {
     assert(own.includes(name) && method === 'GET' && !/cookie|JAIDEE|SYMBOLON:/i.test(headers), `${name} ${headers}`);
   }
+});
+
+test('the desk and the page pass over the code with the address, and ask for the large one', async () => {
+  await film(valid, file('turned.jpg'), 'top:-60px;width:1500px;transform:rotate(182deg)');
+  await film(valid, file('small.jpg'), 'bottom:-60px;left:-700px;width:1500px');
+  for (const address of [(await publishSite('codes')).address, desk.address]) {
+    const page = await open(address, PHONE);
+    assert.match(await check(page, file('turned.jpg')), /^Valid/);
+    assert.match(await check(page, file('small.jpg')), /only holds the address[^]*Scan the large code/);
+    copyFileSync(file('small.jpg'), video);
+    await useCamera(page);
+    await page.locator('.camera').getByRole('alert').getByText('Scan the large code').waitFor();
+    await page.getByRole('button', { name: 'Close' }).click();
+    copyFileSync(file('turned.jpg'), video);
+    await useCamera(page);
+    assert.match(await verdictOn(page), /^Valid/);
+  }
+
+  const page = await open(desk.address, PHONE);
+  await page.getByRole('link', { name: 'Check a list' }).click();
+  await page.setInputFiles('input[type=file]', [pdf, file('small.jpg')]);
+  await page.locator('.answers').waitFor();
+  assert.deepEqual(await page.locator('.answers strong').allInnerTexts(), ['Not readable', 'Valid']);
 });
 
 test('pictures, PDF files and credential files are checked, and what cannot be is not called forged', async () => {
@@ -278,6 +303,10 @@ test('the folder has only public files that everybody can read', () => {
     const stat = statSync(join(site, name));
     assert.equal(stat.mode & 0o777, stat.isDirectory() ? 0o755 : 0o644, name);
   }
+
+  symbolon('sync', '--out', file('post'), ...verifier);
+  symbolon('site', '--out', file('post'), ...verifier);
+  assert.deepEqual(readdirSync(file('post')), readdirSync(site));
 
   mkdirSync(file('home'));
   writeFileSync(file('home', 'client.key'), '');
