@@ -4,8 +4,9 @@ import { toBase45 } from '../../verifier/build/text.js';
 import { agencyFaults, nodeFaults, policyFaults, randomChange, signedDecision } from './changes.mjs';
 import { ODD_SIGNERS } from './odd_keys.mjs';
 import { Random } from './random.mjs';
-import { DAY, HOUR, newBatchKey, newGenesis, REVOKED, SECOND, SEGMENT, SUSPENDED, VALID, VOID, World } from './world.mjs';
+import { DAY, HOUR, newBatchKey, newGenesis, newNode, REVOKED, SECOND, SEGMENT, SUSPENDED, VALID, VOID, World } from './world.mjs';
 import * as write from './write.mjs';
+import { u8, vec8 } from './write.mjs';
 
 const STEPS = 45;
 const POSTS = 30;
@@ -38,7 +39,16 @@ function everyBatch(moment) {
   return { bundle: JSON.stringify(moment.bundle()), now: moment.time, texts };
 }
 
-/** Lets a network live. Each change of members that is tried is a scene, with a paper if it follows. */
+/** Tries a member header. The scene has a bundle that ends in it, and a paper by the voters after it. */
+function offer(world, header) {
+  const bundle = { ...world.now().bundle(Buffer.alloc(0)), head: undefined };
+  bundle.membership.push(header.toString('base64'));
+  const records = world.offer(header) ? world.records.slice(0, 1) : [];
+  const texts = records.map((record) => asCode(write.presentation(world.now().paper(record, [0]))));
+  return { bundle: JSON.stringify(bundle), now: world.time, texts };
+}
+
+/** Lets a network live. Each change of members that is tried is a scene. */
 function live(world, scenes) {
   const { random } = world;
   const moments = [];
@@ -46,14 +56,9 @@ function live(world, scenes) {
     world.time += random.pick([SECOND, HOUR, 2 * HOUR, DAY / 2]);
     if (step % 2 === 0) publish(world);
     else world.setStatus(random.pick(world.records).number, random.pick([REVOKED, SUSPENDED, VALID, VALID]), random.pick([1, 1, 9]));
-    const before = world.now();
-    moments.push(before);
+    moments.push(world.now());
     const { name, header } = randomChange(world);
-    const bundle = { ...before.bundle(Buffer.alloc(0)), head: undefined };
-    bundle.membership.push(header.toString('base64'));
-    const follows = world.offer(header);
-    const texts = follows ? [asCode(write.presentation(world.now().paper(world.records[0], [0])))] : [];
-    scenes.push({ change: name, bundle: JSON.stringify(bundle), now: world.time, texts });
+    scenes.push({ change: name, ...offer(world, header) });
   }
   return moments;
 }
@@ -180,19 +185,34 @@ function newPost(random, moments, foreign) {
   return { at, trusted, synced, post: { bundle: JSON.stringify(bundle), snapshot: random.oneIn(5) ? undefined : snapshot, now, options } };
 }
 
-/** An agency may renew its own keys 16 times, until the stewards decide something. */
-function renewals(seed) {
-  const world = new World(new Random(seed), newGenesis('renewals.example', 3));
-  const { stewards } = world.members.registry.policy;
-  return Array.from({ length: 20 }, (_, perDay) => {
-    const rules = write.lookupRules({ keys: [], budgets: [{ asker: '', recordType: 1, profile: 1, purpose: 'a', perDay }] });
-    const decision = signedDecision(world.members, [write.u8(9), write.vec8('AAA-REG'), rules], perDay === 18 ? stewards : [stewards[0]]);
-    const header = write.entry(world.nextEntry(decision));
-    const bundle = { ...world.now().bundle(), head: undefined };
-    bundle.membership.push(header.toString('base64'));
-    world.offer(header);
-    return { bundle: JSON.stringify(bundle), now: world.time, texts: [] };
-  });
+/** Changes that chance seldom finds. */
+function rareChanges(random) {
+  const world = new World(random, newGenesis('rare.example', 3));
+  const { policy, agencies } = world.members.registry;
+  const { id } = agencies[0];
+  const decide = (signers) => (...action) => offer(world, write.entry(world.nextEntry(signedDecision(world.members, action, signers))));
+  const [byAll, byOwn] = [policy.stewards, [policy.stewards[0]]].map(decide);
+  const lookup = (perDay, keys = []) => [u8(9), vec8(id), write.lookupRules({ keys, budgets: [{ asker: '', recordType: 1, profile: 1, purpose: 'a', perDay }] })];
+  const addFourth = (kind) => {
+    const members = [...world.members.inForce.members.slice(0, 3), { ...newNode(4, kind), agency: id }];
+    const payload = write.configuration({ network: world.network, decision: world.members.lastDecision, members });
+    return offer(world, write.entry(world.nextEntry({ kind: 4, payload })));
+  };
+  return [
+    // An agency renews one key at a time, and 16 times between two decisions of all.
+    byOwn(u8(6), u8(1), write.agency({ ...agencies[0], nodes: [], batchKeys: [newBatchKey(id, 2), newBatchKey(id, 3)] })),
+    ...Array.from({ length: 20 }, (_, i) => (i === 18 ? byAll : byOwn)(lookup(i))),
+    // Only the highest bit of this key is set.
+    byOwn(lookup(0, [{ recordType: 1, profile: 1, epoch: 1, key: `${'00'.repeat(31)}80` }])),
+    // The policy ends the renewals.
+    byAll(u8(8), write.u32(1), u8(0), write.stewards(policy)),
+    byOwn(lookup(1)),
+    // With two voters of one agency, it is too late to withdraw.
+    byAll(u8(1), vec8(id), write.node(newNode(4))),
+    addFourth(2),
+    addFourth(1),
+    byAll(u8(4)),
+  ];
 }
 
 function oddGenesis(random) {
@@ -213,7 +233,7 @@ function oddGenesis(random) {
 /** The scenes of one network. All networks have the same keys, so only the network id tells them apart. */
 export function scenesOf(seed) {
   const random = new Random(seed);
-  const scenes = seed === 0 ? renewals(seed) : [];
+  const scenes = seed === 0 ? rareChanges(random) : [];
   const world = new World(random, newGenesis(`net${seed}.example`, [3, 3, 5, 2, 3, 1][seed % 6]), seed === 1 ? SEGMENT - 300 : 0);
   const all = live(world, scenes);
   const moments = seed === 1 ? all.slice(-3) : all; // two segments take long to hash
