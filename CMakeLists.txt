@@ -32,6 +32,7 @@ add_subdirectory(client)
 add_subdirectory(sdk)
 add_subdirectory(office)
 add_subdirectory(desk)
+add_subdirectory(serve)
 add_subdirectory(cli)
 
 if(SYMBOLON_TESTS)

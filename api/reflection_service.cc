@@ -1,16 +1,15 @@
 // gRPC's own reflection service holds a thread for each stream and knows only v1alpha. This one answers from memory.
 
 #include <google/protobuf/descriptor.h>
-#include <google/protobuf/descriptor.pb.h>
 
-#include <algorithm>
 #include <memory>
-#include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "api/internal/readmission.h"
 #include "api/internal/runtime.h"
+#include "api/internal/schema.h"
 #include "api/internal/service.h"
 #include "proto/reflection.pb.h"
 
@@ -24,72 +23,23 @@ namespace {
 
 constexpr int kMaxReflectionStreams = 16;  // of one caller
 
-// The node's services and their files, and nothing else that the program has. Thread-safe.
-class NodeSchema {
- public:
-  NodeSchema() {
-    for (const auto& [method, roles] : RpcRules()) {
-      if (!method.starts_with("/symbolon.")) continue;
-      const std::string name = method.substr(1, method.rfind('/') - 1);
-      const auto* service = google::protobuf::DescriptorPool::generated_pool()->FindServiceByName(name);
-      if (service != nullptr && services_.insert(name).second) Add(*service->file());
-    }
+std::vector<const google::protobuf::ServiceDescriptor*> ServicesOfNode() {
+  std::vector<const google::protobuf::ServiceDescriptor*> services;
+  for (const auto& [method, roles] : RpcRules()) {
+    if (!method.starts_with("/symbolon.")) continue;
+    const std::string name = method.substr(1, method.rfind('/') - 1);
+    const auto* service = google::protobuf::DescriptorPool::generated_pool()->FindServiceByName(name);
+    if (service != nullptr) services.push_back(service);
   }
-
-  reflection::Reply ReplyTo(const reflection::Request& request) const {
-    reflection::Reply reply;
-    reply.set_valid_host(request.host());
-    *reply.mutable_original_request() = request;
-    const google::protobuf::FileDescriptor* file = nullptr;
-    if (request.has_file_by_filename()) file = pool_.FindFileByName(request.file_by_filename());
-    if (request.has_file_containing_symbol())
-      file = pool_.FindFileContainingSymbol(request.file_containing_symbol());
-    if (file != nullptr) {
-      Describe(*file, *reply.mutable_files());
-    } else if (request.has_list_services()) {
-      for (const std::string& name : services_) reply.mutable_services()->add_services()->set_name(name);
-    } else if (pool_.FindMessageTypeByName(request.all_extension_numbers_of_type()) != nullptr) {
-      reply.mutable_extensions()->set_base_type_name(request.all_extension_numbers_of_type());
-    } else {
-      reply.mutable_failure()->set_error_code(grpc::StatusCode::NOT_FOUND);
-      reply.mutable_failure()->set_error_message("the API of this node has no such file or symbol");
-    }
-    return reply;
-  }
-
- private:
-  static google::protobuf::FileDescriptorProto ProtoOf(const google::protobuf::FileDescriptor& file) {
-    google::protobuf::FileDescriptorProto proto;
-    file.CopyTo(&proto);
-    file.CopyJsonNameTo(&proto);
-    return proto;
-  }
-
-  // The file, and then all that it imports.
-  static void Describe(const google::protobuf::FileDescriptor& file, reflection::Files& files) {
-    std::string described = ProtoOf(file).SerializeAsString();
-    if (std::ranges::count(files.descriptors(), described) != 0) return;
-    files.add_descriptors(std::move(described));
-    for (int i = 0; i < file.dependency_count(); ++i) Describe(*file.dependency(i), files);
-  }
-
-  void Add(const google::protobuf::FileDescriptor& file) {
-    if (pool_.FindFileByName(file.name()) != nullptr) return;
-    for (int i = 0; i < file.dependency_count(); ++i) Add(*file.dependency(i));
-    pool_.BuildFile(ProtoOf(file));
-  }
-
-  google::protobuf::DescriptorPool pool_;
-  std::set<std::string> services_;
-};
+  return services;
+}
 
 using ReflectionReactor = grpc::ServerBidiReactor<Bounded<reflection::Request>, reflection::Reply>;
 
 // Reads the next question when the last answer is written, so it holds one of each. Deletes itself.
 class ReflectionStream final : public ReflectionReactor {
  public:
-  ReflectionStream(const NodeSchema* schema, absl::StatusOr<std::shared_ptr<Slot>> slot,
-                   Readmission readmission)
+  ReflectionStream(const Schema* schema, absl::StatusOr<std::shared_ptr<Slot>> slot, Readmission readmission)
       : schema_(schema), slot_(std::move(slot)), readmission_(readmission) {
     if (slot_.ok()) {
       StartRead(&request_);
@@ -117,7 +67,7 @@ class ReflectionStream final : public ReflectionReactor {
     Finish(ToGrpc(status));
   }
 
-  const NodeSchema* const schema_;
+  const Schema* const schema_;
   const absl::StatusOr<std::shared_ptr<Slot>> slot_;
   Readmission readmission_;
   Bounded<reflection::Request> request_;
@@ -137,7 +87,7 @@ class ReflectionService final : public Service {
 
  private:
   Runtime* const runtime_;
-  const NodeSchema schema_;
+  const Schema schema_{ServicesOfNode()};
   Slots streams_{"reflection streams", kMaxReflectionStreams};
 };
 

@@ -10,18 +10,7 @@
 namespace symbolon::cli {
 namespace {
 
-using identity::Answer;
 using identity::PresentationResult;
-using Kind = LookupFinding::Kind;
-
-bool WasEnded(const PresentationResult& record) {
-  return record.facts && record.facts->status == ledger::Status::kRevoked;
-}
-
-const char* KindName(Kind kind) {
-  constexpr const char* kNames[] = {"none", "found", "several", "refused", "not_answered"};
-  return kNames[static_cast<size_t>(kind)];
-}
 
 // "attestation 45: valid, as 5 nodes signed 2 s ago. Taken into the ledger 2026-12-24 02:28:45 UTC"
 std::string DescribeRecord(const PresentationResult& record) {
@@ -36,29 +25,6 @@ std::string DescribeRecord(const PresentationResult& record) {
 
 }  // namespace
 
-std::string_view FoundName(Found found) {
-  constexpr std::string_view kNames[] = {"nobody", "one", "several", "not_valid", "not_answered"};
-  return kNames[static_cast<size_t>(found)];
-}
-
-// Records that were revoked say nothing about how many there are: the next one may have taken their place.
-Found SumUp(const std::vector<LookupFinding>& findings) {
-  std::vector<const PresentationResult*> standing;
-  bool any = false, all_answered = true;
-  for (const LookupFinding& finding : findings) {
-    all_answered = all_answered && finding.kind != Kind::kRefused && finding.kind != Kind::kNotAnswered;
-    any = any || !finding.records.empty();
-    for (const PresentationResult& record : finding.records) {
-      if (!WasEnded(record)) standing.push_back(&record);
-    }
-  }
-  if (standing.size() > 1) return Found::kSeveral;
-  if (standing.size() == 1)
-    return standing[0]->answer() == Answer::kVerified ? Found::kOne : Found::kNotValid;
-  if (any) return Found::kNotValid;
-  return all_answered ? Found::kNobody : Found::kNotAnswered;
-}
-
 ExitCode ExitCodeOf(Found found) {
   switch (found) {
     case Found::kOne:
@@ -72,24 +38,6 @@ ExitCode ExitCodeOf(Found found) {
       break;
   }
   return kNotVerified;
-}
-
-Json ToJson(const std::vector<LookupFinding>& findings) {
-  const Found found = SumUp(findings);
-  Json json = {{"ok", found == Found::kOne}, {"found", FoundName(found)}, {"issuers", Json::array()}};
-  for (const LookupFinding& finding : findings) {
-    Json records = Json::array();
-    for (const PresentationResult& record : finding.records) records.push_back(VerdictJson(record));
-    json["issuers"].push_back(
-        {{"issuer", finding.issuer}, {"answer", KindName(finding.kind)}, {"records", records}});
-    Json& issuer = json["issuers"].back();
-    if (finding.left_today) issuer["left_today"] = *finding.left_today;
-    if (!finding.by.empty()) issuer["by"] = finding.by;
-    if (finding.why.ok()) continue;
-    issuer["code"] = absl::StatusCodeToString(finding.why.code());
-    issuer["reason"] = std::string(finding.why.message());
-  }
-  return json;
 }
 
 void Print(const Console& console, const std::vector<LookupFinding>& findings) {

@@ -1,6 +1,7 @@
 #include "client/described_person.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -91,6 +92,17 @@ class Said {
   std::array<std::string, identity::kSlotCount> texts_;
 };
 
+// Which attributes a look-up lacks, by its name.
+absl::Status TooLittle(const LookupWish& wish) {
+  std::vector<std::string> needs;
+  for (const identity::LookupProfile* by : wish.profiles)
+    needs.push_back(fmt::format("{} needs {}", by->name, fmt::join(AttributesAsked(*wish.type, *by), ", ")));
+  return absl::InvalidArgumentError(
+      fmt::format("this is too little to look for somebody: {}. Of a person with a single name, leave the "
+                  "other name empty",
+                  fmt::join(needs, "; ")));
+}
+
 }  // namespace
 
 const RecordType& TypeOfPerson(const RecordType& type) {
@@ -119,6 +131,32 @@ absl::StatusOr<identity::Record> DescribePerson(const RecordType& type,
   Said all(TypeOfPerson(type));
   for (const std::string& one : said) RETURN_IF_ERROR(all.Take(one));
   return all.Read();
+}
+
+absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by) {
+  LookupWish wish;
+  wish.type = identity::FindRecordType(type);
+  if (wish.type == nullptr)
+    return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", type));
+  for (const std::string& name : by) {
+    wish.profiles.push_back(identity::FindLookupProfile(name));
+    if (wish.profiles.back() == nullptr || !CanBeFoundBy(*wish.type, *wish.profiles.back())) {
+      return absl::InvalidArgumentError(fmt::format(
+          "nobody can be found by \"{}\" in records of type {}: docs/records.md section 2.9 has the profiles",
+          name, type));
+    }
+  }
+  return wish;
+}
+
+absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish) {
+  ASSIGN_OR_RETURN(identity::Record person, DescribePerson(*wish.type, said));
+  const bool is_enough = std::ranges::any_of(wish.profiles, [&](const identity::LookupProfile* by) {
+    return !identity::LookupInputs(*by, person).empty();
+  });
+  if (!is_enough) return TooLittle(wish);
+  wish.people.push_back(std::move(person));
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon

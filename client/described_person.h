@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/lookup.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/record.h"
 
@@ -26,5 +27,11 @@ std::vector<std::string> AttributesAsked(const identity::RecordType& type,
 // name may be in either field. InvalidArgument says which one is wrong, and never what it is.
 absl::StatusOr<identity::Record> DescribePerson(const identity::RecordType& type,
                                                 const std::vector<std::string>& said);
+
+// A wish with this record type and these profiles, by their names. InvalidArgument if nobody can be found that way.
+absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by);
+
+// Adds DescribePerson to the wish. InvalidArgument also when it is too little for each of its profiles.
+absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish);
 
 }  // namespace symbolon

@@ -27,6 +27,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "http/internal/read_request.h"
 
 namespace symbolon::http {
 namespace {
@@ -36,13 +37,11 @@ namespace beast = boost::beast;
 namespace wire = boost::beast::http;
 using asio::use_awaitable;
 using asio::ip::tcp;
+using internal::kLeastBytesPerSecond;
+using internal::kPatience;
 
-// Of one request or a small answer.
-constexpr auto kPatience = std::chrono::seconds(10);
-constexpr size_t kLeastBytesPerSecond = 32 << 10;
 // Answers that are on their way, together.
 constexpr size_t kMaxAnswerBytes = 64 << 20;
-constexpr size_t kMaxHeaderBytes = 8 << 10;
 // Who follows the ledger must not take the processor from the node's other work: this thread runs a twentieth of the
 // time. What it leaves counts for a second, and nobody waits longer than that for its sake.
 constexpr int kNiceness = 10;
@@ -82,14 +81,17 @@ Wire ToWire(const Asked& request, Response response, const std::string& page_pol
   out.set("Content-Security-Policy", page_policy);
   out.set("Referrer-Policy", "no-referrer");
   out.set("Cross-Origin-Opener-Policy", "same-origin");
-  if (response.status == 405) out.set(wire::field::allow, "GET, HEAD");
+  if (response.status == 405) out.set(wire::field::allow, response.allow);
+  if (response.status == 401) out.set(wire::field::www_authenticate, "Bearer");
+  if (response.status == 429) out.set(wire::field::retry_after, "1");
   const size_t size = response.body.size();
   if (request.method() != wire::verb::head) out.body() = std::move(response.body);
   out.content_length(size);
   return out;
 }
 
-absl::StatusOr<asio::ssl::context> MakeTls(const TlsIdentity& identity) {
+absl::StatusOr<asio::ssl::context> MakeTls(const TlsIdentity& identity,
+                                           const std::string& client_authorities) {
   asio::ssl::context tls(asio::ssl::context::tls_server);
   tls.set_options(asio::ssl::context::no_tlsv1 | asio::ssl::context::no_tlsv1_1);
   boost::system::error_code error;
@@ -97,7 +99,33 @@ absl::StatusOr<asio::ssl::context> MakeTls(const TlsIdentity& identity) {
   if (!error) tls.use_private_key(asio::buffer(identity.private_key), asio::ssl::context::pem, error);
   if (error)
     return absl::InvalidArgumentError("the certificate or its key cannot be used: " + error.message());
+  if (client_authorities.empty()) return tls;
+  tls.add_certificate_authority(asio::buffer(client_authorities), error);
+  if (error) return absl::InvalidArgumentError("the clients' authorities cannot be used: " + error.message());
+  tls.set_verify_mode(asio::ssl::verify_peer);
+  const unsigned char sessions =
+      0;  // OpenSSL resumes no session of a verified client without a name for them
+  SSL_CTX_set_session_id_context(tls.native_handle(), &sessions, 1);
   return tls;
+}
+
+Bytes ClientCertificateOf(SSL* connection) {
+  const X509* const certificate = SSL_get0_peer_certificate(connection);
+  if (certificate == nullptr) return {};
+  Bytes der(static_cast<size_t>(i2d_X509(certificate, nullptr)), '\0');
+  auto* out = reinterpret_cast<unsigned char*>(der.data());
+  i2d_X509(certificate, &out);
+  return der;
+}
+
+Incoming IncomingOf(const Asked& asked, ByteView client_certificate) {
+  const std::string_view target = ViewOf(asked.target());
+  return {ViewOf(asked.method_string()),
+          target.substr(0, target.find('?')),
+          ViewOf(asked[wire::field::authorization]),
+          ViewOf(asked["Idempotency-Key"]),
+          client_certificate,
+          asked.body()};
 }
 
 class BeastServer final : public Server {
@@ -107,7 +135,10 @@ class BeastServer final : public Server {
         handler_(std::move(handler)),
         on_post_(std::move(options.on_post)),
         may_post_(std::move(options.may_post)),
-        max_body_bytes_(options.max_body_bytes),
+        api_(std::move(options.api)),
+        refusal_(std::move(options.refusal)),
+        client_authorities_(std::move(options.client_authorities)),
+        max_body_bytes_(on_post_ || api_ ? options.max_body_bytes : 0),
         page_policy_(std::move(options.page_policy)),
         every_minute_(std::move(options.every_minute)) {
     if (options.threads > 0) workers_.emplace(options.threads);
@@ -123,7 +154,7 @@ class BeastServer final : public Server {
   absl::Status TakeRenewed() {
     auto identity = identity_.Get();
     if (identity == shown_ || identity->certificate_chain.empty()) return absl::OkStatus();
-    ASSIGN_OR_RETURN(tls_, MakeTls(*identity));
+    ASSIGN_OR_RETURN(tls_, MakeTls(*identity, client_authorities_));
     shown_ = std::move(identity);
     return absl::OkStatus();
   }
@@ -143,7 +174,7 @@ class BeastServer final : public Server {
     if (every_minute_) asio::co_spawn(context_, CountMinutes(), asio::detached);
     thread_ = std::thread([this] {
       pthread_setname_np(pthread_self(), "http");
-      setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kNiceness);
+      if (!api_) setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), kNiceness);
       context_.run();
     });
     return absl::OkStatus();
@@ -162,6 +193,7 @@ class BeastServer final : public Server {
         co_await pause.async_wait(asio::redirect_error(use_awaitable, error));
         continue;
       }
+      socket.set_option(tcp::no_delay(true), error);
       asio::co_spawn(context_, Talk(std::move(socket)), asio::detached);
     }
   }
@@ -219,37 +251,33 @@ class BeastServer final : public Server {
       std::list<Open>::const_iterator place;
       ~Leave() { open->erase(place); }
     } const leave{&open_, place};
-    connection.expires_after(kPatience);
+    Bytes client;
     if constexpr (!std::is_same_v<Stream, beast::tcp_stream>) {
-      co_await stream.async_handshake(asio::ssl::stream_base::server, use_awaitable);
-    }
-    beast::flat_buffer buffer;
-    for (bool goes_on = true; goes_on;) {
-      wire::request_parser<wire::string_body> parser;
-      parser.header_limit(kMaxHeaderBytes);
-      parser.body_limit(on_post_ ? max_body_bytes_ : 0);
       connection.expires_after(kPatience);
-      co_await wire::async_read_header(stream, buffer, parser, use_awaitable);
-      const bool is_post = parser.get().method() == wire::verb::post;
-      if (is_post && may_post_ && !may_post_(ViewOf(parser.get()[wire::field::authorization]))) {
-        // The body stays where it is.
-        Wire refusal = ToWire(Asked(), {.status = 401, .body = "this needs the key\n"}, page_policy_);
-        refusal.keep_alive(false);
-        co_await wire::async_write(stream, refusal, use_awaitable);
+      co_await stream.async_handshake(asio::ssl::stream_base::server, use_awaitable);
+      client = ClientCertificateOf(stream.native_handle());
+    }
+    internal::RequestReader reader(stream, max_body_bytes_);
+    for (bool goes_on = true; goes_on;) {
+      std::optional<internal::Unread> unread = co_await reader.ReadHeader();
+      std::optional<Response> refused;
+      if (!unread) refused = Admit(IncomingOf(reader.request(), client));
+      if (!unread && !refused) unread = co_await reader.ReadBody();
+      if (unread) refused = refusal_(unread->status, unread->why);
+      if (refused) {
+        Wire last = ToWire(reader.request(), *std::move(refused), page_policy_);
+        co_await reader.EndWith(std::move(last));
         co_return;
       }
-      connection.expires_after(
-          kPatience + std::chrono::seconds(parser.content_length().value_or(0) / kLeastBytesPerSecond));
-      co_await wire::async_read(stream, buffer, parser, use_awaitable);
       open_.splice(open_.end(), open_, place);
-      const Asked request = parser.release();
-      place->is_answered = is_post && may_post_;
+      const Asked request = std::move(reader.request());
+      place->is_answered = api_ || (request.method() == wire::verb::post && may_post_);
       if (place->work >= kWorkAtOnce) {
         co_await Rest(place->rest);
         place->work = {};
       }
       const auto before = WorkOfThisThread();
-      Wire response = ToWire(request, co_await AnswerOnItsThread(request), page_policy_);
+      Wire response = ToWire(request, co_await AnswerOnItsThread(IncomingOf(request, client)), page_policy_);
       goes_on = response.keep_alive();
       const size_t bytes = response.body().size();
       if (!place->is_answered) {
@@ -264,7 +292,7 @@ class BeastServer final : public Server {
     }
   }
 
-  asio::awaitable<Response> AnswerOnItsThread(const Asked& request) {
+  asio::awaitable<Response> AnswerOnItsThread(Incoming request) {
     if (!workers_) co_return Answer(request);
     co_return co_await asio::co_spawn(
         *workers_, [&]() -> asio::awaitable<Response> { co_return Answer(request); }, use_awaitable);
@@ -294,17 +322,21 @@ class BeastServer final : public Server {
     }
   }
 
-  Response Answer(const Asked& request) const {
-    const std::string_view target = ViewOf(request.target());
-    const std::string_view path = target.substr(0, target.find('?'));
-    if (on_post_ && request.method() == wire::verb::post) {
-      return on_post_({path, ViewOf(request[wire::field::authorization]), request.body()});
-    }
-    if (request.method() != wire::verb::get && request.method() != wire::verb::head) {
+  std::optional<Response> Admit(const Incoming& request) const {
+    if (api_) return api_->admit(request);
+    if (request.method != "POST" || !may_post_ || may_post_(request.authorization)) return std::nullopt;
+    return Response{.status = 401, .body = "this needs the key\n"};
+  }
+
+  Response Answer(const Incoming& request) const {
+    if (api_) return api_->answer(request);
+    if (on_post_ && request.method == "POST")
+      return on_post_({request.path, request.authorization, request.body});
+    if (request.method != "GET" && request.method != "HEAD") {
       return {.status = 405, .body = "this server only answers GET and HEAD\n"};
     }
-    if (!path.starts_with('/')) return {.status = 400, .body = "a path begins with /\n"};
-    return handler_(path);
+    if (!request.path.starts_with('/')) return {.status = 400, .body = "a path begins with /\n"};
+    return handler_(request.path);
   }
 
   const LiveIdentity identity_;
@@ -313,6 +345,9 @@ class BeastServer final : public Server {
   const Handler handler_;
   const PostHandler on_post_;
   const std::function<bool(std::string_view)> may_post_;
+  const std::optional<Api> api_;
+  const std::function<Response(int, const std::string&)> refusal_;
+  const std::string client_authorities_;
   const size_t max_body_bytes_;
   const size_t max_connections_ = MaxConnections();
   const std::string page_policy_;

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -21,6 +22,7 @@ struct Response {
   bool is_final = false;
   // Pages of others may read it in a browser (CORS).
   bool for_all_pages = false;
+  const char* allow = "GET, HEAD";  // with 405
 };
 
 // Answers a GET request by its path. It may wait for the disk.
@@ -33,6 +35,23 @@ struct Post {
   ByteView body;                   // at most Options::max_body_bytes
 };
 using PostHandler = std::function<Response(const Post&)>;
+
+// A request of any method. The views are valid during the call.
+struct Incoming {
+  std::string_view method;
+  std::string_view path;
+  std::string_view authorization;    // the headers' values
+  std::string_view idempotency_key;  // likewise
+  ByteView client_certificate;       // DER, as TLS has verified it; empty: none
+  ByteView body;
+};
+
+// For a server that programs call: it decides on each request itself.
+struct Api {
+  // Called on the server's own thread, before the body is read. A response refuses the request.
+  std::function<std::optional<Response>(const Incoming&)> admit;
+  std::function<Response(const Incoming&)> answer;  // in place of the handlers
+};
 
 struct Options {
   std::string listen_address;  // host:port
@@ -50,6 +69,12 @@ struct Options {
   int threads = 0;
   // What pages may load and do (Content-Security-Policy).
   std::string page_policy = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+  std::optional<Api> api = {};
+  // PEM. With `tls`, clients may show a certificate of these authorities. Another one fails the handshake.
+  std::string client_authorities = {};
+  // The answer to a request that is malformed (400), too slow (408) or too large (413, 431).
+  std::function<Response(int status, const std::string& why)> refusal =
+      [](int status, const std::string& why) { return Response{.status = status, .body = why + "\n"}; };
 };
 
 // What Start refuses whatever the machine does now: an address that is none, or that other machines can reach without a

@@ -21,6 +21,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   app.set_version_flag("--version", context.version);
   app.add_flag("--json", context.json, "Print one JSON object per line (docs/json-output.md)");
   AddDesk(app, context);
+  AddServe(app, context);
   AddNetwork(app, context);
   AddOffices(app, context);
   AddPublish(app, context);

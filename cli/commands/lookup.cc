@@ -28,21 +28,10 @@ struct LookupArguments {
 };
 
 absl::StatusOr<LookupWish> ReadWish(const LookupArguments& o) {
-  LookupWish wish;
+  ASSIGN_OR_RETURN(LookupWish wish, WishFor(o.type, o.by));
   wish.issuers = o.issuers;
   wish.purpose = o.purpose;
   wish.linearizable = o.linearizable;
-  wish.type = identity::FindRecordType(o.type);
-  if (wish.type == nullptr)
-    return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", o.type));
-  for (const std::string& name : o.by) {
-    wish.profiles.push_back(identity::FindLookupProfile(name));
-    if (wish.profiles.back() == nullptr || !CanBeFoundBy(*wish.type, *wish.profiles.back())) {
-      return absl::InvalidArgumentError(fmt::format(
-          "nobody can be found by \"{}\" in records of type {}: docs/records.md section 2.9 has the profiles",
-          name, o.type));
-    }
-  }
   return wish;
 }
 
@@ -67,28 +56,12 @@ void AskForTheRest(const Console& console, const LookupWish& wish, std::vector<s
   }
 }
 
-// Which attributes a look-up lacks, by its name.
-absl::Status TooLittle(const LookupWish& wish) {
-  std::vector<std::string> needs;
-  for (const identity::LookupProfile* by : wish.profiles)
-    needs.push_back(fmt::format("{} needs {}", by->name, fmt::join(AttributesAsked(*wish.type, *by), ", ")));
-  return absl::InvalidArgumentError(
-      fmt::format("this is too little to look for somebody: {}. Of a person with a single name, leave the "
-                  "other name empty",
-                  fmt::join(needs, "; ")));
-}
-
 absl::StatusOr<ExitCode> OnePerson(const Console& console, LookupArguments o, const ClientProfile& profile,
                                    LookupWish wish) {
   AskForTheRest(console, wish, o.said);
-  auto person = DescribePerson(*wish.type, o.said);
+  const absl::Status added = AddPerson(o.said, wish);
   for (std::string& one : o.said) sodium_memzero(one.data(), one.size());
-  RETURN_IF_ERROR(person.status());
-  const bool is_enough = std::ranges::any_of(wish.profiles, [&](const identity::LookupProfile* by) {
-    return !identity::LookupInputs(*by, *person).empty();
-  });
-  if (!is_enough) return TooLittle(wish);
-  wish.people.push_back(*std::move(person));
+  RETURN_IF_ERROR(added);
   ASSIGN_OR_RETURN(const auto findings, LookUp(profile, wish));
   Print(console, findings[0]);
   const identity::LookupProfile* const one_name = identity::FindLookupProfile("one_family_name");

@@ -10,12 +10,6 @@ namespace {
 using identity::PresentationResult;
 using ledger::Verdict;
 
-uint64_t NumberOf(const identity::Presentation& presentation) {
-  const auto* const statement = std::get_if<ledger::SignedStatement>(&presentation.proof);
-  return statement != nullptr ? statement->statement.attestation_number
-                              : std::get<ledger::AttestationProof>(presentation.proof).attestation_number;
-}
-
 // When it was revoked, and whether another certificate took its place.
 void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const PresentationResult& alone,
                    PresentationResult& result) {
@@ -32,10 +26,32 @@ void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const Prese
 
 }  // namespace
 
+uint64_t AttestationOf(const identity::Presentation& presentation) {
+  const auto* const statement = std::get_if<ledger::SignedStatement>(&presentation.proof);
+  return statement != nullptr ? statement->statement.attestation_number
+                              : std::get<ledger::AttestationProof>(presentation.proof).attestation_number;
+}
+
+std::optional<PresentationResult> VerifyByAnswer(const identity::Presentation& presentation,
+                                                 const api::Verified& answer, const ledger::Trust& trust,
+                                                 const identity::VerifyOptions& options) {
+  absl::StatusOr<ledger::AttestationProof> proof = ledger::DecodeAttestationProof(answer.proof);
+  if (!proof.ok() || proof->attestation_number != AttestationOf(presentation)) return std::nullopt;
+  identity::Presentation proved = presentation;
+  proved.proof = *std::move(proof);
+  PresentationResult result = identity::VerifyPresentation(proved, trust, options);
+  if (!result.facts || result.facts->head.newer_registry) return std::nullopt;
+  if (result.reason == Verdict::kRevoked) {
+    AddRevocation(answer.revocation, trust,
+                  identity::VerifyPresentation(presentation, trust, {.now_ms = options.now_ms}), result);
+  }
+  return result;
+}
+
 absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentation, ledger::Trust& trust,
                                                 api::Client& client, bool linearizable,
                                                 const identity::VerifyOptions& options) {
-  const uint64_t number = NumberOf(presentation);
+  const uint64_t number = AttestationOf(presentation);
   constexpr api::Freshness kNewest{.mode = api::Freshness::Mode::kLinearizable};
   ASSIGN_OR_RETURN(api::Verified answer, client.Verify(number, linearizable ? kNewest : api::Freshness()));
   // The paper may be newer than what this node knows. Without a leader, the first answer stands.

@@ -3,6 +3,8 @@
 
 #include <absl/status/statusor.h>
 
+#include <optional>
+
 #include "api/client.h"
 #include "identity/verify_presentation.h"
 
@@ -15,5 +17,14 @@ absl::StatusOr<identity::PresentationResult> VerifyOnline(identity::Presentation
                                                           ledger::Trust& trust, api::Client& client,
                                                           bool linearizable,
                                                           const identity::VerifyOptions& options);
+
+uint64_t AttestationOf(const identity::Presentation& presentation);
+
+// The same by an answer that the node has given already, when that settles it: `trust` verifies its proof, and knows the members
+// as far as its head does. Otherwise nothing, and VerifyOnline must tell.
+std::optional<identity::PresentationResult> VerifyByAnswer(const identity::Presentation& presentation,
+                                                           const api::Verified& answer,
+                                                           const ledger::Trust& trust,
+                                                           const identity::VerifyOptions& options);
 
 }  // namespace symbolon

@@ -25,6 +25,25 @@ std::string ListsBeside(const std::string& file) {
   return (Path(file).parent_path() / "statuslists").string();
 }
 
+absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
+  return IsWebAddress(text) ? WebAddressIsNoPaper() : identity::DecodePresentationText(text);
+}
+
+std::vector<std::optional<api::Verified>> AskAboutAll(const std::shared_ptr<api::Client>& client,
+                                                      const std::vector<uint64_t>& numbers,
+                                                      api::Freshness freshness) {
+  std::vector<std::optional<api::Verified>> answers(numbers.size());
+  const auto take = [&answers](size_t i, absl::StatusOr<api::Verified> answer) {
+    if (answer.ok()) answers[i] = *std::move(answer);
+  };
+  if (numbers.size() == 1) {
+    take(0, client->Verify(numbers[0], freshness));
+  } else {
+    client->VerifyMany(numbers, freshness, take).IgnoreError();
+  }
+  return answers;
+}
+
 }  // namespace
 
 CheckedPaper UnreadablePaper(const absl::Status& why) {
@@ -44,7 +63,7 @@ Json PaperJson(const CheckedPaper& paper) {
 }
 
 absl::StatusOr<PaperChecker::Connection> PaperChecker::Reach(const TrustSources& sources, const Note& note,
-                                                             std::unique_ptr<api::Client> open,
+                                                             std::shared_ptr<api::Client> open,
                                                              const std::string& first_node) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources.profile, note));
   if (sources.by_snapshot && sources.link == nullptr) {
@@ -57,7 +76,7 @@ absl::StatusOr<PaperChecker::Connection> PaperChecker::Reach(const TrustSources&
     if (IsAway(trust.status()))
       return trust.status();  // otherwise the profile may have a new certificate by now
   }
-  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
+  ASSIGN_OR_RETURN(std::shared_ptr<api::Client> client, Connect(profile));
   std::string first = client->NodeName();
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
   return Connection{std::move(client), std::move(first), std::move(trust)};
@@ -122,7 +141,8 @@ absl::Status PaperChecker::ReadBundle() {
   return absl::OkStatus();
 }
 
-absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options) {
+absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options,
+                                                 const Prepared& prepared) {
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
   CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
@@ -130,14 +150,17 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
     paper.result = documents::CheckDocument(text, *trust_, *lists_, limits);
     return paper;
   }
-  const absl::StatusOr<identity::Presentation> presentation =
-      IsWebAddress(text) ? WebAddressIsNoPaper() : identity::DecodePresentationText(text);
+  const auto& presentation = prepared.presentation;
   if (!presentation.ok()) {
     paper.result = UnreadablePaper(presentation.status()).result;
     return paper;
   }
   const bool asks = client_ && !sources_.by_snapshot;
-  if (asks) {
+  std::optional<identity::PresentationResult> settled;
+  if (asks && prepared.answer) settled = VerifyByAnswer(*presentation, *prepared.answer, *trust_, limits);
+  if (settled) {
+    paper.result = *std::move(settled);
+  } else if (asks) {
     ASSIGN_OR_RETURN(paper.result,
                      VerifyOnline(*presentation, *trust_, *client_, options.linearizable, limits));
   } else {
@@ -156,11 +179,59 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
+  return Check(text, options, {DecodeShown(text)});
+}
+
+// What stays without an answer is asked for singly, which also finds another node.
+void PaperChecker::AskInTime(std::vector<Prepared>& all, bool linearizable) {
+  std::vector<uint64_t> numbers;
+  for (const Prepared& one : all) {
+    if (one.presentation.ok()) numbers.push_back(AttestationOf(*one.presentation));
+  }
+  if (numbers.empty()) return;
+  if (linearizable) numbers.resize(1);  // only single questions get a second opinion on how new an answer is
+  const api::Freshness freshness =
+      linearizable ? api::Freshness{.mode = api::Freshness::Mode::kLinearizable} : api::Freshness();
+  const bool is_stuck =
+      asking_.valid() && asking_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
+  if (!is_stuck)
+    asking_ = std::async(std::launch::async, &AskAboutAll, client_, std::move(numbers), freshness);
+  if (sources_.link != nullptr &&
+      (is_stuck || asking_.wait_for(kWaitForNodes) != std::future_status::ready)) {
+    sources_.link->Wake(/*is_away=*/false);
+    ReadBundle().IgnoreError();  // without one, Check waits for the nodes
+    return;
+  }
+  NodeAnswers answers = asking_.get();
+  auto answer = answers.begin();
+  for (Prepared& one : all) {
+    if (one.presentation.ok() && answer != answers.end()) one.answer = std::move(*answer++);
+  }
+}
+
+std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vector<std::string_view>& texts,
+                                                                 const CheckOptions& options) {
+  std::vector<Prepared> prepared;
+  prepared.reserve(texts.size());
+  for (const std::string_view text : texts) prepared.push_back({DecodeShown(text)});
+  absl::Status ready = trust_ ? absl::OkStatus() : Refresh();
+  if (client_ && !sources_.by_snapshot) AskInTime(prepared, options.linearizable);
+  std::vector<absl::StatusOr<CheckedPaper>> papers;
+  papers.reserve(texts.size());
+  for (size_t i = 0; i < texts.size(); ++i) {
+    papers.push_back(ready.ok() ? Check(texts[i], options, prepared[i]) : ready);
+    if (IsAway(papers.back().status())) ready = papers.back().status();  // the others need not wait again
+  }
+  return papers;
+}
+
+absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options,
+                                                 const Prepared& prepared) {
   if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
   std::string without_address;
   if (text.find("://") != std::string_view::npos) text = without_address = WithoutWebAddresses(text);
   if (!trust_) RETURN_IF_ERROR(Refresh());
-  absl::StatusOr<CheckedPaper> judged = Judge(text, options);
+  absl::StatusOr<CheckedPaper> judged = Judge(text, options, prepared);
   const auto is_open = [](identity::Answer answer) {
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;
   };
@@ -168,11 +239,11 @@ absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const Ch
   if (judged.ok() && is_open(judged->result.answer()) && reaching_.valid() &&
       !sources_.link->state().offline) {
     RETURN_IF_ERROR(Take(reaching_.get()));
-    judged = Judge(text, options);
+    judged = Judge(text, options, prepared);
   }
   if (IsAway(judged.status()) && !sources_.bundle.empty()) {
     RETURN_IF_ERROR(Take(judged.status()));
-    judged = Judge(text, options);
+    judged = Judge(text, options, prepared);
   }
   ASSIGN_OR_RETURN(CheckedPaper paper, std::move(judged));
   ASSIGN_OR_RETURN(paper.chip, CompareChip(options.chip, NowMs(), paper.result));

@@ -77,9 +77,16 @@ class PaperChecker {
   // By what the last Refresh has learned. Null before it, or when it has failed.
   const ledger::Trust* trust() const { return trust_ ? &*trust_ : nullptr; }
 
+  // Whether it asks a node, or goes by the files.
+  bool is_online() const { return client_ != nullptr; }
+
   // Calls Refresh if nothing is trusted yet. A text that is no paper is unreadable: that is a verdict, too. An error means that
   // nothing is known about the paper.
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
+
+  // The same for each text, in order. The node is asked about all at once.
+  std::vector<absl::StatusOr<CheckedPaper>> CheckAll(const std::vector<std::string_view>& texts,
+                                                     const CheckOptions& options);
 
   // As PassportChecker's Check and Count. They call Refresh, too.
   absl::StatusOr<std::vector<passports::Finding>> CheckPassports(const std::vector<passports::Passport>& all,
@@ -89,27 +96,39 @@ class PaperChecker {
 
  private:
   struct Connection {
-    std::unique_ptr<api::Client> client;
+    std::shared_ptr<api::Client> client;
     std::string first_node;
     ledger::Trust trust;
   };
 
+  // What is known of a text before it is judged.
+  struct Prepared {
+    absl::StatusOr<identity::Presentation> presentation;
+    std::optional<api::Verified> answer = {};
+  };
+  using NodeAnswers = std::vector<std::optional<api::Verified>>;
+
   static absl::StatusOr<Connection> Reach(const TrustSources& sources, const Note& note,
-                                          std::unique_ptr<api::Client> open, const std::string& first_node);
+                                          std::shared_ptr<api::Client> open, const std::string& first_node);
   absl::Status Take(absl::StatusOr<Connection> reached);
   absl::Status RefreshInTime();
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
   absl::Status ReadBundle();
-  absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options);
+  absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options,
+                                     const Prepared& prepared);
+  absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options,
+                                     const Prepared& prepared);
+  void AskInTime(std::vector<Prepared>& all, bool linearizable);
 
   TrustSources sources_;
   Note note_;
-  std::unique_ptr<api::Client> client_;  // none without a network
+  std::shared_ptr<api::Client> client_;  // none without a network
   std::string first_node_;
   std::optional<ledger::Trust> trust_;
   std::optional<documents::ListCache> lists_;
   std::optional<offline::KnownStatuses> statuses_;    // with a bundle
   std::future<absl::StatusOr<Connection>> reaching_;  // with a link: an attempt that took too long
+  std::future<NodeAnswers> asking_;                   // likewise
   passports::PassportChecker passports_{sources_.profile, note_};
 };
 

@@ -34,9 +34,11 @@ bool IsPurpose(std::string_view purpose) {
          std::ranges::all_of(purpose, [](char c) { return (c >= 'a' && c <= 'z') || c == '_'; });
 }
 
-// The identity is an element, too, but no key.
+// The identity is an element, too, but no key. Only newer versions of libsodium look at the top bit, and all nodes must agree.
 bool IsElement(const Digest& key) {
-  return key != Digest{} && crypto_core_ristretto255_is_valid_point(key.data()) == 1;
+  Digest point = key;
+  point.back() &= 0x7f;
+  return key != Digest{} && crypto_core_ristretto255_is_valid_point(point.data()) == 1;
 }
 
 const char* FaultOf(const LookupKey& key) {

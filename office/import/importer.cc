@@ -175,7 +175,7 @@ void RecordReader::ReadRow(ImportedRow& row) {
   identity::Record record(*mapping_.type);
   mapper_.Map(cells_.fields, record, row.key, row.refusals, row.warnings, cells_.kinds);
   CheckKey(record, row);
-  CheckTime(record, row);
+  RefuseFutureDates(mapping_, today_, record, row);
   if (row.ok()) CheckPerson(record, row);
   for (Refusal& refusal : row.refusals) refusal.line = row.line;
   for (Refusal& warning : row.warnings) warning.line = row.line;
@@ -200,16 +200,17 @@ void RecordReader::CheckKey(const identity::Record& record, ImportedRow& row) {
       {row.line, mapping_.Find(slot)->ReportedColumn(), identity::RejectCode::kDuplicateKey, earlier});
 }
 
-void RecordReader::CheckTime(const identity::Record& record, ImportedRow& row) const {
-  if (today_.empty()) return;
-  for (const identity::Slot& slot : mapping_.type->slots) {
+void RefuseFutureDates(const Mapping& mapping, const std::string& today, const identity::Record& record,
+                       ImportedRow& row) {
+  if (today.empty()) return;
+  for (const identity::Slot& slot : mapping.type->slots) {
     const bool has_happened =
         slot.name != "expiry_date" && slot.presence != identity::Presence::kDerived && HoldsDate(slot);
     const std::optional<Bytes>& date = record.values[slot.number];
     if (!has_happened || !date) continue;
     const ByteView known = ByteView(*date).substr(0, date->find('X'));
-    if (known <= ByteView(today_).substr(0, known.size())) continue;
-    const FieldMapping* const field = mapping_.Find(slot);
+    if (known <= ByteView(today).substr(0, known.size())) continue;
+    const FieldMapping* const field = mapping.Find(slot);
     row.refusals.push_back({row.line, field != nullptr ? field->ReportedColumn() : std::string(slot.name),
                             identity::RejectCode::kInFuture});
   }

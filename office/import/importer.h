@@ -39,6 +39,10 @@ struct RowAsItStands {
   std::string value;  // in the column that is asked about
 };
 
+// Refuses the row for each date of what has happened that is later than `today` (YYYY-MM-DD).
+void RefuseFutureDates(const Mapping& mapping, const std::string& today, const identity::Record& record,
+                       ImportedRow& row);
+
 // The table in the file that has most of the mapping's columns.
 absl::StatusOr<std::unique_ptr<Table>> OpenTableFor(const Mapping& mapping, const TableFile& file);
 
@@ -74,7 +78,6 @@ class RecordReader {
   absl::Status FollowDateOrder();
   void ReadRow(ImportedRow& row);
   void CheckKey(const identity::Record& record, ImportedRow& row);
-  void CheckTime(const identity::Record& record, ImportedRow& row) const;
   void CheckPerson(const identity::Record& record, ImportedRow& row);
   std::string ColumnName(size_t position) const;
   std::string TextOf(const FieldMapping* field) const;

@@ -152,12 +152,16 @@ absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options) {
   return mapping;
 }
 
+std::string LatestToday() {
+  return fmt::format("{:%Y-%m-%d}", fmt::gmtime(std::time(nullptr) + kFirstToday));
+}
+
 absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(FileSource& source, const Mapping& mapping) {
   ImportOptions options;
   randombytes_buf(options.fingerprint_key.data(), options.fingerprint_key.size());
   const std::time_t now = std::time(nullptr);
   options.current_year = fmt::gmtime(now).tm_year + 1900;
-  options.today = fmt::format("{:%Y-%m-%d}", fmt::gmtime(now + kFirstToday));
+  options.today = LatestToday();
   options.read_chip = documents::SetChipSlots;
   return RecordReader::Create(mapping, options, source.AsTable());
 }

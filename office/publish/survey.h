@@ -61,6 +61,9 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
 absl::Status WriteBadRows(const std::string& file, const Mapping& mapping, const Survey& survey,
                           const std::string& out);
 
+// YYYY-MM-DD where days begin first.
+std::string LatestToday();
+
 // A reader for a second look at the same file. `source` must outlive it.
 absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(class FileSource& source, const Mapping& mapping);
 

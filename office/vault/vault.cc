@@ -146,6 +146,13 @@ absl::StatusOr<HeldRecord> Vault::Record(uint64_t id) {
   return held;
 }
 
+absl::StatusOr<Bytes> Vault::Receipt(uint64_t id) {
+  ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT receipt FROM batches WHERE first = ?"));
+  RETURN_IF_ERROR(get.Bind(0, row.first).Step().status());
+  return Bytes(get.Blob(0));
+}
+
 absl::StatusOr<identity::Credential> Vault::Credential(uint64_t id) {
   ASSIGN_OR_RETURN(HeldRecord held, Record(id));
   ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
@@ -155,9 +162,8 @@ absl::StatusOr<identity::Credential> Vault::Credential(uint64_t id) {
     return absl::FailedPreconditionError(
         "this record is still on its way to the ledger: run `symbolon publish` again");
   }
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT receipt FROM batches WHERE first = ?"));
-  RETURN_IF_ERROR(get.Bind(0, row.first).Step().status());
-  ASSIGN_OR_RETURN(const ledger::Receipt receipt, ledger::DecodeReceipt(get.Blob(0)));
+  ASSIGN_OR_RETURN(const Bytes encoded, Receipt(id));
+  ASSIGN_OR_RETURN(const ledger::Receipt receipt, ledger::DecodeReceipt(encoded));
   ASSIGN_OR_RETURN(const ledger::EntryHeader entry, ledger::DecodeEntryHeader(receipt.entry_header));
   ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(entry.payload));
   identity::Credential credential(*held.record.type);

@@ -101,6 +101,9 @@ class Vault {
   // What the holder gets; the statement has no signatures. FailedPrecondition while it is on its way.
   absl::StatusOr<identity::Credential> Credential(uint64_t id);
 
+  // Of its batch. Empty while it is on its way.
+  absl::StatusOr<Bytes> Receipt(uint64_t id);
+
   // The ids of this version and of those before and after it.
   absl::StatusOr<std::vector<uint64_t>> AllVersions(uint64_t id);
 

@@ -21,14 +21,15 @@ MAY_INCLUDE = {
     'sdk': {'base', 'client'},
     'office': {'base', 'files', 'ledger', 'identity', 'lookup', 'api', 'http', 'client'},
     'desk': {'base', 'files', 'identity', 'http', 'client', 'office'},
-    'cli': {'base', 'files', 'ledger', 'identity', 'lookup', 'storage', 'api', 'http', 'client', 'office', 'desk'},
+    'serve': {'base', 'files', 'identity', 'api', 'http', 'client', 'office', 'proto'},
+    'cli': {'base', 'files', 'ledger', 'identity', 'lookup', 'storage', 'api', 'http', 'client', 'office', 'desk', 'serve'},
 }
 # Third-party headers that belong to some rooms, or folders of them.
 ONLY_IN = {
-    'grpc': {'api'}, 'google/': {'api'}, 'rocksdb': {'storage'}, 'unicode/': {'identity', 'office/import'},
+    'grpc': {'api', 'serve/internal'}, 'google/': {'api', 'serve/internal'}, 'rocksdb': {'storage'}, 'unicode/': {'identity', 'office/import'},
     'qrencode': {'office'}, 'sqlite3': {'office'}, 'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'},
     'zip.h': {'office/import'}, 'expat.h': {'office/import'}, 'uchardet': {'office/import'}, 'curl/': {'http'},
-    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node'}, 'spdlog': {'node'},
+    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve'}, 'spdlog': {'node'},
     'openssl/x509': {'api', 'client/documents'},
 }
 # Only programs print, or read standard input.

@@ -21,6 +21,7 @@
 #include "tests/bench/office.h"
 #include "tests/bench/options.h"
 #include "tests/bench/process_stats.h"
+#include "tests/bench/service.h"
 #include "tests/bench/setup.h"
 #include "tests/bench/snapshot.h"
 #include "tests/bench/sustained.h"
@@ -62,10 +63,11 @@ absl::Status Run(const Options& options) {
   DescribeSetup(options, folder.path(), report);
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
   const std::pair<const char*, Measure> groups[] = {
-      {"writes", &MeasureWrites},       {"bulk", &MeasureBulk},         {"sustained", &MeasureSustained},
-      {"snapshot", &MeasureSnapshot},   {"failover", &MeasureFailover}, {"learner", &MeasureLearner},
-      {"office", &MeasureOffice},       {"lookup", &MeasureLookup},     {"travellers", &MeasureTravellers},
-      {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},   {"growth", &MeasureGrowth}};
+      {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},           {"sustained", &MeasureSustained},
+      {"snapshot", &MeasureSnapshot}, {"failover", &MeasureFailover},   {"learner", &MeasureLearner},
+      {"office", &MeasureOffice},     {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
+      {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
+      {"growth", &MeasureGrowth}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

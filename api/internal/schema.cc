@@ -1,0 +1,64 @@
+#include "api/internal/schema.h"
+
+#include <google/protobuf/descriptor.pb.h>
+#include <grpcpp/support/status.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace symbolon::api::internal {
+namespace {
+
+google::protobuf::FileDescriptorProto ProtoOf(const google::protobuf::FileDescriptor& file) {
+  google::protobuf::FileDescriptorProto proto;
+  file.CopyTo(&proto);
+  file.CopyJsonNameTo(&proto);
+  file.CopySourceCodeInfoTo(&proto);
+  return proto;
+}
+
+// The file, and then all that it imports.
+void Describe(const google::protobuf::FileDescriptor& file, reflection::Files& files) {
+  std::string described = ProtoOf(file).SerializeAsString();
+  if (std::ranges::count(files.descriptors(), described) != 0) return;
+  files.add_descriptors(std::move(described));
+  for (int i = 0; i < file.dependency_count(); ++i) Describe(*file.dependency(i), files);
+}
+
+}  // namespace
+
+Schema::Schema(const std::vector<const google::protobuf::ServiceDescriptor*>& services) {
+  for (const google::protobuf::ServiceDescriptor* service : services) {
+    services_.insert(service->full_name());
+    Add(*service->file());
+  }
+}
+
+void Schema::Add(const google::protobuf::FileDescriptor& file) {
+  if (pool_.FindFileByName(file.name()) != nullptr) return;
+  for (int i = 0; i < file.dependency_count(); ++i) Add(*file.dependency(i));
+  pool_.BuildFile(ProtoOf(file));
+}
+
+reflection::Reply Schema::ReplyTo(const reflection::Request& request) const {
+  reflection::Reply reply;
+  reply.set_valid_host(request.host());
+  *reply.mutable_original_request() = request;
+  const google::protobuf::FileDescriptor* file = nullptr;
+  if (request.has_file_by_filename()) file = pool_.FindFileByName(request.file_by_filename());
+  if (request.has_file_containing_symbol())
+    file = pool_.FindFileContainingSymbol(request.file_containing_symbol());
+  if (file != nullptr) {
+    Describe(*file, *reply.mutable_files());
+  } else if (request.has_list_services()) {
+    for (const std::string& name : services_) reply.mutable_services()->add_services()->set_name(name);
+  } else if (pool_.FindMessageTypeByName(request.all_extension_numbers_of_type()) != nullptr) {
+    reply.mutable_extensions()->set_base_type_name(request.all_extension_numbers_of_type());
+  } else {
+    reply.mutable_failure()->set_error_code(grpc::StatusCode::NOT_FOUND);
+    reply.mutable_failure()->set_error_message("this API has no such file or symbol");
+  }
+  return reply;
+}
+
+}  // namespace symbolon::api::internal

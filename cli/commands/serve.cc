@@ -1,0 +1,118 @@
+// `symbolon serve`: verifying and publishing for other software.
+
+#include <signal.h>
+
+#include <chrono>
+#include <cstdlib>
+#include <iostream>
+#include <memory>
+#include <thread>
+
+#include "base/status_macros.h"
+#include "cli/commands/command.h"
+#include "cli/office.h"
+#include "cli/post_policy.h"
+#include "serve/service.h"
+
+namespace symbolon::cli {
+namespace {
+
+struct ServiceArguments {
+  serve::ServiceOptions service;
+  OfficeOptions office;
+  PostPolicy policy;
+  bool openapi = false;
+};
+
+absl::StatusOr<std::unique_ptr<office::Vault>> VaultToServe(const Console& console,
+                                                            const ServiceArguments& o) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
+  if (profile.batch_key_id == 0) return nullptr;
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, OfficeNeeds::kAnyVault));
+  if (o.service.keep_years == 0)
+    Remark("without --keep-years, published records are kept until you erase them");
+  return std::move(office.vault);
+}
+
+absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArguments& o) {
+  if (o.openapi) {
+    std::cout << serve::OpenApiText(o.service.version);
+    return kOk;
+  }
+  serve::ServiceOptions options = o.service;
+  options.profile = o.office.profile;
+  options.note = Remark;
+  options.check.limits.max_status_age_ms = o.policy.max_age_seconds * 1000;
+  options.check.distrusted = o.policy.distrusted;
+  options.by_snapshot = o.policy.by_snapshot;
+  RETURN_IF_ERROR(serve::CheckServiceOptions(options));
+  ASSIGN_OR_RETURN(std::unique_ptr<office::Vault> vault, VaultToServe(console, o));
+  // Blocked before other threads start, so that only this one hears them.
+  sigset_t ends;
+  sigemptyset(&ends);
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
+  pthread_sigmask(SIG_BLOCK, &ends, nullptr);
+  ASSIGN_OR_RETURN(const auto service, serve::Service::Start(options, std::move(vault)));
+  const std::string grpc = service->grpc_address(), address = service->http_address();
+  const std::string url =
+      address.empty() ? "" : (options.certificate_file.empty() ? "http://" : "https://") + address;
+  if (!url.empty()) console.Good("HTTP at " + url);
+  if (!grpc.empty()) console.Good("gRPC at " + grpc);
+  console.Object({{"ok", true}, {"http", url}, {"grpc", grpc}});
+  std::cout.flush();
+  int signal = 0;
+  sigwait(&ends, &signal);
+  // A call may wait for a node or for the batch key. Ending it loses nothing, and its caller repeats it.
+  std::thread([] {
+    std::this_thread::sleep_for(std::chrono::seconds(5));
+    std::_Exit(kOk);
+  }).detach();
+  return kOk;
+}
+
+}  // namespace
+
+void AddServe(CLI::App& app, Context& context) {
+  auto o = std::make_shared<ServiceArguments>();
+  serve::ServiceOptions& s = o->service;
+  s.version = context.version;
+  CLI::App* command =
+      app.add_subcommand("serve", "Verify and publish for other software, over gRPC and HTTP");
+  AddVaultOptions(*command, o->office);
+  command->get_option("--profile")->description("Client profile; a registrar's can publish, too");
+  command->add_option("--http", s.http, "HOST:PORT for HTTP; other machines need --certificate");
+  command->add_option("--grpc", s.grpc, "HOST:PORT for gRPC; other machines need --certificate");
+  command->add_option("--token-file", s.token_file,
+                      "Callers' bearer tokens, one on each line; made with one token if it does not exist");
+  command->add_option("--client-ca", s.client_ca_file,
+                      "Whoever has a certificate of these authorities (PEM) may call");
+  auto* certificate = command->add_option("--certificate", s.certificate_file, "TLS certificate (PEM)");
+  auto* key = command->add_option("--private-key", s.private_key_file, "Its private key (PEM)");
+  certificate->needs(key);
+  key->needs(certificate);
+  command->add_option("--rate", s.calls_per_second, "Calls that each caller may make in a second")
+      ->check(CLI::Range(1, 1'000'000))
+      ->capture_default_str();
+  AddPostPolicy(*command, o->policy);
+  auto* csca =
+      command
+          ->add_option("--csca", s.check.chip.csca,
+                       "CSCA certificates, master lists and CRLs for chips: a file or directory; repeatable")
+          ->check(CLI::ExistingPath)
+          ->allow_extra_args(false);
+  command
+      ->add_option("--crl", s.check.chip.crl,
+                   "Revocation lists of document signers: a file or directory; repeatable")
+      ->check(CLI::ExistingPath)
+      ->allow_extra_args(false)
+      ->needs(csca);
+  command
+      ->add_option("--keep-years", s.keep_years, "The office erases what callers publish after so many years")
+      ->check(CLI::Range(1, 1000));
+  command->add_option("--templates", s.templates, "Directory with the office's own certificate templates")
+      ->check(CLI::ExistingDirectory);
+  command->add_flag("--openapi", o->openapi, "Only print the OpenAPI file");
+  OnRun(command, context, [o](const Console& console) { return RunService(console, *o); });
+}
+
+}  // namespace symbolon::cli

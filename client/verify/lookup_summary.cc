@@ -1,0 +1,63 @@
+#include "client/verify/lookup_summary.h"
+
+#include <string>
+
+#include "client/verify/result_json.h"
+
+namespace symbolon {
+namespace {
+
+bool WasEnded(const identity::PresentationResult& record) {
+  return record.facts && record.facts->status == ledger::Status::kRevoked;
+}
+
+}  // namespace
+
+const char* FindingKindName(LookupFinding::Kind kind) {
+  constexpr const char* kNames[] = {"none", "found", "several", "refused", "not_answered"};
+  return kNames[static_cast<size_t>(kind)];
+}
+
+std::string_view FoundName(Found found) {
+  constexpr std::string_view kNames[] = {"nobody", "one", "several", "not_valid", "not_answered"};
+  return kNames[static_cast<size_t>(found)];
+}
+
+// Records that were revoked say nothing about how many there are: the next one may have taken their place.
+Found SumUp(const std::vector<LookupFinding>& findings) {
+  std::vector<const identity::PresentationResult*> standing;
+  bool any = false, all_answered = true;
+  for (const LookupFinding& finding : findings) {
+    all_answered = all_answered && finding.kind != LookupFinding::Kind::kRefused &&
+                   finding.kind != LookupFinding::Kind::kNotAnswered;
+    any = any || !finding.records.empty();
+    for (const identity::PresentationResult& record : finding.records) {
+      if (!WasEnded(record)) standing.push_back(&record);
+    }
+  }
+  if (standing.size() > 1) return Found::kSeveral;
+  if (standing.size() == 1)
+    return standing[0]->answer() == identity::Answer::kVerified ? Found::kOne : Found::kNotValid;
+  if (any) return Found::kNotValid;
+  return all_answered ? Found::kNobody : Found::kNotAnswered;
+}
+
+Json ToJson(const std::vector<LookupFinding>& findings) {
+  const Found found = SumUp(findings);
+  Json json = {{"ok", found == Found::kOne}, {"found", FoundName(found)}, {"issuers", Json::array()}};
+  for (const LookupFinding& finding : findings) {
+    Json records = Json::array();
+    for (const identity::PresentationResult& record : finding.records) records.push_back(VerdictJson(record));
+    json["issuers"].push_back(
+        {{"issuer", finding.issuer}, {"answer", FindingKindName(finding.kind)}, {"records", records}});
+    Json& issuer = json["issuers"].back();
+    if (finding.left_today) issuer["left_today"] = *finding.left_today;
+    if (!finding.by.empty()) issuer["by"] = finding.by;
+    if (finding.why.ok()) continue;
+    issuer["code"] = absl::StatusCodeToString(finding.why.code());
+    issuer["reason"] = std::string(finding.why.message());
+  }
+  return json;
+}
+
+}  // namespace symbolon

@@ -1,0 +1,29 @@
+#pragma once
+// What the findings of a look-up add up to.
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "client/json.h"
+#include "client/lookup.h"
+
+namespace symbolon {
+
+const char* FindingKindName(LookupFinding::Kind kind);  // "none", "found", ...
+
+// What all issuers together have about one person.
+enum class Found : uint8_t {
+  kNobody,
+  kOne,
+  kSeveral,
+  kNotValid,     // one, which is revoked, suspended or not known to be valid
+  kNotAnswered,  // nobody yet, but not all have answered
+};
+std::string_view FoundName(Found found);  // "nobody", "one", ...
+Found SumUp(const std::vector<LookupFinding>& findings);
+
+// What `symbolon --json lookup` prints.
+Json ToJson(const std::vector<LookupFinding>& findings);
+
+}  // namespace symbolon

@@ -1,0 +1,233 @@
+#include "office/registry/given_records.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "identity/canonical/number.h"
+#include "office/publish/change_records.h"
+#include "office/publish/correct.h"
+#include "office/publish/known.h"
+#include "office/publish/survey.h"
+#include "office/registry/json_records.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr char kSecurityObject[] = "ef_sod";
+constexpr size_t kLongestQuotedName = 40;
+
+RecordProblem ProblemOf(const Refusal& refusal) {
+  return {refusal.column, std::string(refusal.reason_code()),
+          std::string(identity::ReasonSentence(refusal.reason))};
+}
+
+// What is no name of an attribute may be a value in the wrong place.
+std::string QuotableName(const std::string& name) {
+  const bool is_name = name.size() <= kLongestQuotedName &&
+                       std::ranges::all_of(name, [](char c) { return c == '_' || ('A' <= c && c <= 'z'); });
+  return is_name ? name : "";
+}
+
+std::optional<RecordProblem> WhyNotGiven(const identity::RecordType& type, const std::string& name) {
+  const identity::Slot* const slot = identity::FindSlot(type, name);
+  if (slot == nullptr || slot->presence == identity::Presence::kReserved) {
+    return RecordProblem{
+        QuotableName(name), "unknown_attribute",
+        fmt::format("A {} has no such attribute: docs/records.md has the names.", type.name)};
+  }
+  if (slot->presence != identity::Presence::kDerived) return std::nullopt;
+  return RecordProblem{name, "derived_attribute", "It follows from other attributes: leave it out."};
+}
+
+// By the rules for a table's row, so that a record is the same whichever way it comes.
+ImportedRow ReadGiven(const GivenRecord& given, RecordOutcome& outcome) {
+  Mapping mapping;
+  mapping.type = identity::FindRecordType(given.type);
+  if (mapping.type == nullptr) {
+    outcome.refusals.push_back({"", "unknown_record_type", "There is no such record type."});
+    return {};
+  }
+  for (const auto& [name, value] : given.attributes) {
+    if (name == kSecurityObject && identity::FindSlot(*mapping.type, "sod_hash") != nullptr) {
+      mapping.ef_sod = name;
+    } else if (std::optional<RecordProblem> problem = WhyNotGiven(*mapping.type, name)) {
+      outcome.refusals.push_back(*std::move(problem));
+      return {};
+    }
+  }
+  for (const identity::Slot& slot : mapping.type->slots) {
+    if (!given.attributes.contains(std::string(slot.name))) continue;
+    FieldMapping& field = mapping.fields.emplace_back();
+    field.slot = &slot;
+    field.columns = {std::string(slot.name)};
+  }
+  ImportedRow row = JsonRecords::Create(mapping)->Read(
+      [&](const std::string& column) { return given.attributes.at(column); });
+  if (row.record) RefuseFutureDates(mapping, LatestToday(), *row.record, row);
+  for (const Refusal& refusal : row.refusals) outcome.refusals.push_back(ProblemOf(refusal));
+  for (const Refusal& warning : row.warnings) outcome.warnings.push_back(ProblemOf(warning));
+  return row;
+}
+
+std::optional<RecordProblem> WhyNotAgain(Known known) {
+  switch (known) {
+    case Known::kChanged:
+      return RecordProblem{"", "differs",
+                           "This number was published with other values: correct that record."};
+    case Known::kOtherPerson:
+      return RecordProblem{"", "other_person", "This number was published for somebody else."};
+    case Known::kEnded:
+    case Known::kRevokedInRegister:
+      return RecordProblem{
+          "", "revoked",
+          "This record was revoked or erased. Only `symbolon publish --again` brings it back."};
+    case Known::kNew:
+    case Known::kUnchanged:
+      break;
+  }
+  return std::nullopt;
+}
+
+// Whether the record is new to the vault. Otherwise the outcome is final.
+absl::StatusOr<bool> CompareGiven(Vault& vault, ImportedRow& row, identity::Record& record,
+                                  RecordOutcome& outcome) {
+  ASSIGN_OR_RETURN(const Comparison found, CompareWithVault(vault, record, row.key));
+  if (found.newest) {
+    ASSIGN_OR_RETURN(const Version version, vault.Get(*found.newest));
+    outcome.attestation = version.attestation;
+  }
+  if (std::optional<RecordProblem> problem = WhyNotAgain(found.known))
+    outcome.refusals.push_back(*std::move(problem));
+  return found.known == Known::kNew;
+}
+
+absl::Status NoteAttested(Vault& vault, const HeldRecord& held, RecordOutcome& outcome) {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.Newest(*held.record.type, held.number));
+  ASSIGN_OR_RETURN(const Version version, vault.Get(id.value_or(0)));
+  outcome.attestation = version.attestation;
+  outcome.is_new = true;
+  ASSIGN_OR_RETURN(const std::optional<Bytes> other, vault.SamePerson(held.record, held.number));
+  if (other) {
+    outcome.warnings.push_back(
+        {"", "same_person", "Another valid record, with another number, seems to be about the same person."});
+  }
+  return absl::OkStatus();
+}
+
+// Whether a version that has not ended has these values already.
+absl::StatusOr<bool> HasSettings(Vault& vault, uint64_t id, const GivenAttributes& corrected,
+                                 const std::vector<std::string>& settings) {
+  ASSIGN_OR_RETURN(HeldRecord held, vault.Record(id));
+  for (const auto& [name, value] : corrected) {
+    if (const std::optional<RecordProblem> problem = WhyNotGiven(*held.record.type, name))
+      return WithReason(absl::InvalidArgumentError(problem->attribute + ": " + problem->sentence),
+                        problem->reason);
+  }
+  const identity::Record before = held.record;
+  RETURN_IF_ERROR(SetAttributes(settings, held));
+  return held.record.values == before.values;
+}
+
+}  // namespace
+
+absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Vault& vault,
+                                                        const std::vector<GivenRecord>& records,
+                                                        uint64_t keep_years) {
+  RETURN_IF_ERROR(BeginPublishing(registrar, vault).status());
+  std::vector<RecordOutcome> outcomes(records.size());
+  struct Batch {
+    std::vector<size_t> places;
+    std::vector<HeldRecord> records;
+    std::set<Bytes> numbers;
+  };
+  std::map<uint16_t, Batch> batches;  // one has records of one type
+  for (size_t i = 0; i < records.size(); ++i) {
+    ImportedRow row = ReadGiven(records[i], outcomes[i]);
+    if (!row.record || !row.ok()) continue;
+    identity::Record record = *std::move(row.record);
+    ASSIGN_OR_RETURN(const bool is_new, CompareGiven(vault, row, record, outcomes[i]));
+    if (!is_new) continue;
+    Batch& batch = batches[record.type->type];
+    if (!batch.numbers.insert(identity::WithoutZerosInFront(row.key)).second) {
+      outcomes[i].refusals.push_back(
+          {"", "duplicate_key", "An earlier record of this request has the same number."});
+      continue;
+    }
+    batch.places.push_back(i);
+    batch.records.push_back({std::move(row.key), std::move(record), {}, {}, Standing::kValid});
+  }
+  for (auto& [type, batch] : batches) {
+    std::vector<HeldRecord> copies;
+    for (const HeldRecord& held : batch.records)
+      copies.push_back({held.number, held.record, {}, {}, held.standing});
+    RETURN_IF_ERROR(registrar.Attest(std::move(copies), KeepUntilMs(keep_years)).status());
+    for (size_t i = 0; i < batch.places.size(); ++i)
+      RETURN_IF_ERROR(NoteAttested(vault, batch.records[i], outcomes[batch.places[i]]));
+  }
+  return outcomes;
+}
+
+absl::StatusOr<RecordOutcome> ChangeGiven(Registrar& registrar, Vault& vault, Act act, uint64_t attestation,
+                                          const GivenAttributes& corrected) {
+  RETURN_IF_ERROR(BeginChange(registrar, vault, act));
+  ASSIGN_OR_RETURN(const Version version, VersionOf(vault, attestation));
+  RecordChange change{act, {version.id}};
+  for (const auto& [name, value] : corrected) change.settings.push_back(fmt::format("{}={}", name, value));
+  ASSIGN_OR_RETURN(const std::optional<Version> successor, SuccessorOf(vault, version));
+  ASSIGN_OR_RETURN(const ledger::Status status, StatusInVault(vault, version));
+  if (const Version& newer = successor ? *successor : version;
+      act == Act::kCorrect && newer.standing == Standing::kValid) {
+    ASSIGN_OR_RETURN(const bool is_done, HasSettings(vault, newer.id, corrected, change.settings));
+    if (is_done) return RecordOutcome{newer.attestation};
+  }
+  if (successor) return Replaced(attestation, successor->attestation.value_or(0));
+  if (act == Act::kRevoke && status == ledger::Status::kRevoked) return RecordOutcome{attestation};
+  if (status == ledger::Status::kRevoked) return Revoked();
+  // A suspension is sent even if the vault has it: the ledger may not.
+  ASSIGN_OR_RETURN(const ChangeOutcome outcome,
+                   ChangeRecords(registrar, vault, change, [](const ChangeOutcome&, const identity::Record*) {
+                     return absl::OkStatus();
+                   }));
+  const bool keeps_version = act == Act::kSuspend || act == Act::kReinstate;
+  return RecordOutcome{outcome.successor.value_or(attestation),
+                       !keeps_version || outcome.suspended != (status == ledger::Status::kSuspended)};
+}
+
+absl::Status Revoked() {
+  return WithReason(absl::FailedPreconditionError("this record is revoked"), "revoked");
+}
+
+absl::Status Replaced(uint64_t attestation, uint64_t successor) {
+  return WithReason(absl::FailedPreconditionError(
+                        fmt::format("attestation {} has taken the place of {}", successor, attestation)),
+                    "replaced");
+}
+
+absl::StatusOr<Version> VersionOf(Vault& vault, uint64_t attestation) {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.ByAttestation(attestation));
+  if (!id)
+    return absl::NotFoundError(fmt::format("this office has no record with attestation {}", attestation));
+  return vault.Get(*id);
+}
+
+absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& version) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.AllVersions(version.id));
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Version other, vault.Get(id));
+    if (other.replaces == version.id) return other;
+  }
+  return std::nullopt;
+}
+
+absl::StatusOr<ledger::Status> StatusInVault(Vault& vault, const Version& version) {
+  if (version.standing != Standing::kValid) return ledger::Status::kRevoked;
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.IsSuspended(version.attestation.value_or(UINT64_MAX)));
+  return is_suspended ? ledger::Status::kSuspended : ledger::Status::kValid;
+}
+
+}  // namespace symbolon::office

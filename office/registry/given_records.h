@@ -1,0 +1,62 @@
+#pragma once
+// Publishing and changing the records that a registry's own software names. Each call can be repeated after any failure: what
+// is so already is not done again.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "office/publish/registrar.h"
+#include "office/vault/act.h"
+
+namespace symbolon::office {
+
+// Values by the names of the catalogue, as a table's cells would have them. Dates are YYYY-MM-DD.
+using GivenAttributes = std::map<std::string, std::string>;
+
+struct GivenRecord {
+  std::string type;
+  GivenAttributes attributes;
+};
+
+// It never quotes a value.
+struct RecordProblem {
+  std::string attribute;  // empty for the whole record
+  std::string reason;     // a code
+  std::string sentence;
+};
+
+struct RecordOutcome {
+  std::optional<uint64_t> attestation = {};  // of the newest version with this number, if the vault has one
+  bool is_new = false;                       // this call has changed the ledger
+  std::vector<RecordProblem> refusals = {};  // if there are any, the record was left out
+  std::vector<RecordProblem> warnings = {};
+};
+
+// One outcome for each of at most 4,096 records, in order. A record is refused if it differs from what was published under its
+// number, or if that has ended.
+absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Vault& vault,
+                                                        const std::vector<GivenRecord>& records,
+                                                        uint64_t keep_years);
+
+// Corrects, suspends, reinstates or revokes. NotFound: the vault has no such attestation. Replaced: another version has taken
+// its place.
+absl::StatusOr<RecordOutcome> ChangeGiven(Registrar& registrar, Vault& vault, Act act, uint64_t attestation,
+                                          const GivenAttributes& corrected);
+
+// FailedPrecondition with the reasons `revoked` and `replaced`.
+absl::Status Revoked();
+absl::Status Replaced(uint64_t attestation, uint64_t successor);
+
+// The version with this attestation. NotFound: there is none.
+absl::StatusOr<Version> VersionOf(Vault& vault, uint64_t attestation);
+// The version that has taken its place, if any.
+absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& version);
+// As the office has decided.
+absl::StatusOr<ledger::Status> StatusInVault(Vault& vault, const Version& version);
+
+}  // namespace symbolon::office

@@ -1,0 +1,17 @@
+# The service's messages are apart from the node's, which must not link them. Its descriptors, with their comments, are part of
+# the program: reflection and the OpenAPI file come from them.
+set(generated ${CMAKE_BINARY_DIR}/generated)
+set(proto ${CMAKE_SOURCE_DIR}/proto/service/service.proto)
+set(out ${generated}/proto/service/service)
+add_custom_command(
+  OUTPUT ${out}.pb.cc ${out}.pb.h ${out}.descriptors
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${generated}/proto/service
+  COMMAND protobuf::protoc -I ${CMAKE_SOURCE_DIR} --cpp_out=${generated} --descriptor_set_out=${out}.descriptors
+          --include_source_info ${proto}
+  DEPENDS ${proto})
+symbolon_room(serve DEPENDS symbolon_office prometheus-cpp::core)
+target_sources(symbolon_serve PRIVATE ${out}.pb.cc)
+set_source_files_properties(${out}.pb.cc internal/descriptors.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(internal/descriptors.cc PROPERTIES OBJECT_DEPENDS ${out}.descriptors
+  COMPILE_DEFINITIONS SYMBOLON_DESCRIPTORS="${out}.descriptors")
+set_target_properties(symbolon_serve PROPERTIES UNITY_BUILD_BATCH_SIZE 6)

@@ -1,0 +1,43 @@
+#pragma once
+// PaperCheckers for calls that come at the same time. Each keeps its connection, and follows the post's syncs.
+
+#include <absl/base/thread_annotations.h>
+#include <absl/synchronization/mutex.h>
+
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "client/offline/post_link.h"
+#include "client/verify/paper_checker.h"
+#include "serve/internal/turns.h"
+
+namespace symbolon::serve::internal {
+
+// Thread-safe.
+class Checkers {
+ public:
+  // `sources` has a link. The other arguments are those of Turns.
+  Checkers(TrustSources sources, Note note, std::string work, int at_once, int may_wait)
+      : sources_(std::move(sources)), note_(std::move(note)), turns_(std::move(work), at_once, may_wait) {}
+
+  absl::Status With(const std::function<absl::Status(PaperChecker&)>& work);
+
+ private:
+  struct Kept {
+    PaperChecker checker;
+    offline::LinkState link;  // when it last learned something
+    std::chrono::steady_clock::time_point refreshed;
+  };
+  std::unique_ptr<Kept> Take();
+
+  const TrustSources sources_;
+  const Note note_;
+  Turns turns_;
+  absl::Mutex mutex_;
+  std::vector<std::unique_ptr<Kept>> idle_ ABSL_GUARDED_BY(mutex_);
+};
+
+}  // namespace symbolon::serve::internal

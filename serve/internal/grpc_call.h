@@ -1,0 +1,58 @@
+#pragma once
+// One gRPC call, for the thread that answers it. Every wait has an end.
+
+#include <absl/status/status.h>
+#include <google/protobuf/message.h>
+#include <grpcpp/generic/async_generic_service.h>
+#include <grpcpp/grpcpp.h>
+
+#include <chrono>
+#include <string>
+#include <string_view>
+
+namespace symbolon::serve::internal {
+
+// Not thread-safe.
+class GrpcCall {
+ public:
+  enum class Next : uint8_t { kRequest, kEnd, kNothingYet, kMalformed };
+
+  GrpcCall() = default;
+  ~GrpcCall();  // cancels a call that was not finished
+  GrpcCall(const GrpcCall&) = delete;
+  GrpcCall& operator=(const GrpcCall&) = delete;
+
+  // Waits for the headers of the next call. False: the server has stopped.
+  bool Accept(grpc::AsyncGenericService& service, grpc::ServerCompletionQueue& arrivals);
+
+  const std::string& path() const { return context_.method(); }
+  std::string_view Header(const char* name) const;
+  // PEM, as TLS has verified it; empty: none.
+  std::string ClientCertificate() const;
+
+  Next Read(google::protobuf::Message& request, std::chrono::milliseconds within);
+  // With `more`, it may wait for the next reply. An error: the caller has gone, or does not take it.
+  absl::Status Write(const std::string& reply, bool more = false);
+  void Finish(const absl::Status& status);
+  // Both at once.
+  void FinishWith(const std::string& reply);
+
+ private:
+  struct Operation {
+    bool is_pending = false;
+    bool ok = false;
+  };
+  static void* Begin(Operation& operation);
+  // False: the time is over.
+  bool Await(const Operation& operation, std::chrono::milliseconds within);
+
+  grpc::CompletionQueue queue_;
+  grpc::GenericServerContext context_;
+  grpc::GenericServerAsyncReaderWriter stream_{&context_};
+  grpc::ByteBuffer incoming_;
+  Operation reading_, writing_;
+  bool has_asked_ = false;  // for a request that was not taken yet
+  bool is_open_ = false;
+};
+
+}  // namespace symbolon::serve::internal

@@ -1,0 +1,148 @@
+#include "serve/internal/grpc_front.h"
+
+#include <absl/base/thread_annotations.h>
+#include <absl/synchronization/mutex.h>
+#include <fmt/format.h>
+#include <grpcpp/ext/health_check_service_server_builder_option.h>
+#include <grpcpp/resource_quota.h>
+
+#include <chrono>
+#include <set>
+#include <thread>
+#include <utility>
+
+#include "api/internal/listener.h"
+#include "base/status_macros.h"
+#include "serve/internal/grpc_methods.h"
+#include "serve/internal/limits.h"
+
+namespace symbolon::serve::internal {
+namespace {
+
+std::shared_ptr<grpc::ServerCredentials> CredentialsFor(const Tls& tls) {
+  if (tls.identity.certificate_chain.empty()) return grpc::InsecureServerCredentials();
+  grpc::SslServerCredentialsOptions options(tls.client_authorities.empty()
+                                                ? GRPC_SSL_DONT_REQUEST_CLIENT_CERTIFICATE
+                                                : GRPC_SSL_REQUEST_CLIENT_CERTIFICATE_AND_VERIFY);
+  options.pem_root_certs = tls.client_authorities;
+  options.pem_key_cert_pairs = {{tls.identity.private_key, tls.identity.certificate_chain}};
+  return grpc::SslServerCredentials(options);
+}
+
+void SetGrpcLimits(grpc::ServerBuilder& builder) {
+  constexpr size_t kMemoryBytes = size_t{256} << 20;
+  builder.SetResourceQuota(grpc::ResourceQuota("serve").Resize(kMemoryBytes));
+  builder.SetMaxReceiveMessageSize(kMaxRequestBytes);
+  // gRPC would unpack a message before it looks at its size.
+  builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_DEFLATE, false);
+  builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_GZIP, false);
+  builder.AddChannelArgument(GRPC_ARG_ENABLE_PER_MESSAGE_DECOMPRESSION, 0);
+  builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, kMaxGrpcCallsOfCaller);
+  builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS,
+                             static_cast<int>(kMessageWithin.count() * 1000));
+  builder.AddChannelArgument(GRPC_ARG_MAX_CONNECTION_IDLE_MS,
+                             static_cast<int>(std::chrono::milliseconds(kStreamIdle).count()));
+  // gRPC's own would answer strangers.
+  builder.SetOption(std::make_unique<grpc::HealthCheckServiceServerBuilderOption>(nullptr));
+}
+
+// Each call has a thread, because the library's calls block.
+class ThreadedFront final : public GrpcFront {
+ public:
+  ThreadedFront(Callers& callers, Methods& methods) : callers_(callers), methods_(methods) {}
+
+  ~ThreadedFront() override {
+    if (!server_) return;
+    listener_->Stop();
+    server_->Shutdown(std::chrono::system_clock::now() + std::chrono::seconds(2));
+    acceptor_.join();
+    arrivals_->Shutdown();
+    void* tag = nullptr;
+    for (bool ok = false; arrivals_->Next(&tag, &ok);) {
+    }
+    const absl::MutexLock lock(&mutex_, absl::Condition(this, &ThreadedFront::IsIdle));
+  }
+
+  absl::Status Listen(const std::string& address, const Tls& tls) {
+    ASSIGN_OR_RETURN(listener_, api::internal::Listener::Listen(address));
+    address_ = fmt::format("{}:{}", address.substr(0, address.rfind(':')), listener_->port());
+    grpc::ServerBuilder builder;
+    SetGrpcLimits(builder);
+    builder.RegisterAsyncGenericService(&service_);
+    arrivals_ = builder.AddCompletionQueue();
+    const std::shared_ptr<grpc::experimental::ExternalConnectionAcceptor> connections =
+        builder.experimental().AddExternalConnectionAcceptor(
+            grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, CredentialsFor(tls));
+    server_ = builder.BuildAndStart();
+    if (!server_) return absl::InvalidArgumentError("gRPC cannot start: check the certificates");
+    acceptor_ = std::thread([this] { AcceptCalls(); });
+    listener_->Start([connections](int connection) {
+      grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters parameters;
+      parameters.fd = connection;
+      connections->HandleNewConnection(&parameters);
+    });
+    return absl::OkStatus();
+  }
+
+  std::string address() const override { return address_; }
+
+ private:
+  static constexpr Digest kRefused{};  // stands for the callers who only get an error
+
+  void AcceptCalls() {
+    for (auto call = std::make_unique<GrpcCall>(); call->Accept(service_, *arrivals_);
+         call = std::make_unique<GrpcCall>()) {
+      absl::StatusOr<Digest> caller =
+          callers_.Admit(call->Header("authorization"), call->ClientCertificate());
+      if (caller.ok() && !Enter(*caller)) {
+        caller = absl::ResourceExhaustedError(
+            fmt::format("too many calls are open: a caller may have {}, and all {}", kMaxGrpcCallsOfCaller,
+                        kMaxGrpcCalls));
+      }
+      if (!caller.ok()) methods_.CountRefusal(caller.status().code());
+      if (!caller.ok() && !Enter(kRefused)) continue;
+      std::thread([this, caller, own = std::move(call)]() mutable {
+        caller.ok() ? AnswerCall(*own, methods_) : own->Finish(caller.status());
+        own.reset();
+        Leave(caller.value_or(kRefused));
+      }).detach();
+    }
+  }
+
+  bool Enter(const Digest& caller) {
+    const absl::MutexLock lock(&mutex_);
+    if (std::cmp_greater_equal(open_.count(caller), kMaxGrpcCallsOfCaller)) return false;
+    if (caller != kRefused && std::cmp_greater_equal(open_.size(), kMaxGrpcCalls)) return false;
+    open_.insert(caller);
+    return true;
+  }
+
+  bool IsIdle() const ABSL_SHARED_LOCKS_REQUIRED(mutex_) { return open_.empty(); }
+
+  void Leave(const Digest& caller) {
+    const absl::MutexLock lock(&mutex_);
+    open_.erase(open_.find(caller));
+  }
+
+  Callers& callers_;
+  Methods& methods_;
+  std::string address_;
+  grpc::AsyncGenericService service_;
+  std::unique_ptr<grpc::ServerCompletionQueue> arrivals_;
+  std::unique_ptr<api::internal::Listener> listener_;
+  std::unique_ptr<grpc::Server> server_;
+  std::thread acceptor_;
+  absl::Mutex mutex_;
+  std::multiset<Digest> open_ ABSL_GUARDED_BY(mutex_);  // the caller of each call
+};
+
+}  // namespace
+
+absl::StatusOr<std::unique_ptr<GrpcFront>> GrpcFront::Start(const std::string& address, const Tls& tls,
+                                                            Callers& callers, Methods& methods) {
+  auto front = std::make_unique<ThreadedFront>(callers, methods);
+  RETURN_IF_ERROR(front->Listen(address, tls));
+  return front;
+}
+
+}  // namespace symbolon::serve::internal

@@ -1,0 +1,24 @@
+#pragma once
+// The service over gRPC, with reflection and health. A call is authenticated by its headers, before its request is read.
+
+#include <absl/status/statusor.h>
+
+#include <memory>
+#include <string>
+
+#include "serve/internal/callers.h"
+#include "serve/internal/methods.h"
+
+namespace symbolon::serve::internal {
+
+class GrpcFront {
+ public:
+  // `callers` and `methods` must outlive it.
+  static absl::StatusOr<std::unique_ptr<GrpcFront>> Start(const std::string& address, const Tls& tls,
+                                                          Callers& callers, Methods& methods);
+  virtual ~GrpcFront() = default;
+  // host:port, with the port that was chosen for 0.
+  virtual std::string address() const = 0;
+};
+
+}  // namespace symbolon::serve::internal

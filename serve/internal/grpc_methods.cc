@@ -1,0 +1,129 @@
+#include "serve/internal/grpc_methods.h"
+
+#include <fmt/format.h>
+#include <google/protobuf/descriptor.pb.h>
+#include <google/protobuf/text_format.h>
+#include <google/protobuf/wrappers.pb.h>
+
+#include <chrono>
+#include <memory>
+#include <string>
+
+#include "api/internal/schema.h"
+#include "base/status_macros.h"
+#include "serve/internal/descriptors.h"
+#include "serve/internal/limits.h"
+
+namespace symbolon::serve::internal {
+namespace {
+
+using Next = GrpcCall::Next;
+
+// So that tools find the health service by reflection. On the wire, its messages are a StringValue and an Int32Value.
+constexpr char kHealthProto[] = R"(
+  name: "grpc/health/v1/health.proto" package: "grpc.health.v1" syntax: "proto3"
+  message_type { name: "HealthCheckRequest" field { name: "service" number: 1 type: TYPE_STRING } }
+  message_type { name: "HealthCheckResponse"
+    field { name: "status" number: 1 type: TYPE_ENUM type_name: "ServingStatus" }
+    enum_type { name: "ServingStatus" value { name: "UNKNOWN" number: 0 } value { name: "SERVING" number: 1 }
+                value { name: "NOT_SERVING" number: 2 } value { name: "SERVICE_UNKNOWN" number: 3 } } }
+  service { name: "Health"
+    method { name: "Check" input_type: "HealthCheckRequest" output_type: "HealthCheckResponse" } })";
+
+const api::internal::Schema& ServiceSchema() {
+  static const api::internal::Schema schema = [] {
+    google::protobuf::FileDescriptorProto health;
+    google::protobuf::TextFormat::ParseFromString(kHealthProto, &health);
+    google::protobuf::DescriptorPool pool;
+    return api::internal::Schema(
+        {CommentedProto().service(0), CommentedProto().service(1), pool.BuildFile(health)->service(0)});
+  }();
+  return schema;
+}
+
+absl::Status WhyNoRequest(Next next, std::chrono::seconds waited) {
+  if (next == Next::kNothingYet)
+    return absl::DeadlineExceededError(fmt::format("no whole request came within {} s", waited.count()));
+  return absl::InvalidArgumentError(next == Next::kEnd
+                                        ? "the call has no request"
+                                        : "the request is no message of this method, or nested too deeply");
+}
+
+absl::Status ReadOne(GrpcCall& call, google::protobuf::Message& request) {
+  const Next next = call.Read(request, kMessageWithin);
+  return next == Next::kRequest ? absl::OkStatus() : WhyNoRequest(next, kMessageWithin);
+}
+
+absl::StatusOr<std::string> AnswerUnary(GrpcCall& call, Methods& methods) {
+  const Method* const method = methods.Find(call.path());
+  const std::unique_ptr<Method::Message> request(method ? method->request->New() : nullptr);
+  const absl::Status read =
+      method ? ReadOne(call, *request) : absl::UnimplementedError("the service has no such method");
+  if (method == nullptr || !read.ok()) {
+    methods.CountRefusal(read.code());
+    return read;
+  }
+  const std::unique_ptr<Method::Message> reply(method->reply->New());
+  RETURN_IF_ERROR(methods.Call(*method, *request, call.Header("idempotency-key"), *reply));
+  return reply->SerializeAsString();
+}
+
+absl::StatusOr<std::string> AnswerHealth(GrpcCall& call, const Methods& methods) {
+  google::protobuf::StringValue service;
+  RETURN_IF_ERROR(ReadOne(call, service));
+  if (!service.value().empty() && CommentedProto().pool()->FindServiceByName(service.value()) == nullptr)
+    return absl::NotFoundError("there is no such service");
+  google::protobuf::Int32Value status;
+  status.set_value(methods.IsServing() ? 1 : 2);
+  return status.SerializeAsString();
+}
+
+// Waits for one paper, and takes along those that are there already. So a single one is not delayed, and many share a question to
+// the node.
+absl::Status AnswerStream(GrpcCall& call, Methods& methods) {
+  constexpr int kMostAtOnce = 256;
+  pb::VerifyManyRequest papers;
+  pb::VerifyManyReply verdicts;
+  while (true) {
+    papers.Clear();
+    verdicts.Clear();
+    Next next = Next::kRequest;
+    for (size_t bytes = 0;
+         next == Next::kRequest && papers.papers_size() < kMostAtOnce && bytes < kMaxRequestBytes;) {
+      const std::chrono::seconds within = papers.papers().empty() ? kStreamIdle : std::chrono::seconds(0);
+      pb::VerifyRequest& paper = *papers.add_papers();
+      next = call.Read(paper, within);
+      bytes += paper.ByteSizeLong();
+      if (next != Next::kRequest) papers.mutable_papers()->RemoveLast();
+    }
+    RETURN_IF_ERROR(methods.VerifyStreamed(papers, verdicts));
+    for (int i = 0; i < verdicts.verdicts_size(); ++i)
+      RETURN_IF_ERROR(call.Write(verdicts.verdicts(i).SerializeAsString(), i + 1 < verdicts.verdicts_size()));
+    if (next == Next::kEnd) return absl::OkStatus();
+    if (next == Next::kMalformed || papers.papers().empty()) return WhyNoRequest(next, kStreamIdle);
+  }
+}
+
+absl::Status AnswerReflection(GrpcCall& call) {
+  for (reflection::Request request;;) {
+    const Next next = call.Read(request, kStreamIdle);
+    if (next != Next::kRequest)
+      return next == Next::kEnd ? absl::OkStatus() : WhyNoRequest(next, kStreamIdle);
+    RETURN_IF_ERROR(call.Write(ServiceSchema().ReplyTo(request).SerializeAsString()));
+  }
+}
+
+}  // namespace
+
+void AnswerCall(GrpcCall& call, Methods& methods) {
+  const std::string& path = call.path();
+  if (path == "/symbolon.service.v1.Verifier/VerifyStream") return call.Finish(AnswerStream(call, methods));
+  if (path == "/grpc.reflection.v1.ServerReflection/ServerReflectionInfo" ||
+      path == "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo")
+    return call.Finish(AnswerReflection(call));
+  const absl::StatusOr<std::string> reply =
+      path == "/grpc.health.v1.Health/Check" ? AnswerHealth(call, methods) : AnswerUnary(call, methods);
+  reply.ok() ? call.FinishWith(*reply) : call.Finish(reply.status());
+}
+
+}  // namespace symbolon::serve::internal

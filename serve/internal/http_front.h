@@ -1,0 +1,20 @@
+#pragma once
+// The service over HTTP, with JSON bodies.
+
+#include <absl/status/statusor.h>
+
+#include <memory>
+#include <string>
+
+#include "http/server.h"
+#include "serve/internal/callers.h"
+#include "serve/internal/methods.h"
+
+namespace symbolon::serve::internal {
+
+// `callers` and `methods` must outlive the server.
+absl::StatusOr<std::unique_ptr<http::Server>> StartHttpFront(const std::string& address, const Tls& tls,
+                                                             Callers& callers, Methods& methods,
+                                                             const std::string& version);
+
+}  // namespace symbolon::serve::internal

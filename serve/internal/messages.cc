@@ -1,0 +1,117 @@
+#include "serve/internal/messages.h"
+
+#include <fmt/format.h>
+#include <google/protobuf/util/json_util.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "base/utf8.h"
+#include "client/verify/result_json.h"
+
+namespace symbolon::serve::internal {
+namespace {
+
+std::string DumpAnyBytes(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+pb::Answer AnswerFor(identity::Answer answer) {
+  switch (answer) {
+    case identity::Answer::kVerified:
+      return pb::ANSWER_VERIFIED;
+    case identity::Answer::kStatusUnknown:
+      return pb::ANSWER_STATUS_UNKNOWN;
+    case identity::Answer::kNotChecked:
+      return pb::ANSWER_NOT_CHECKED;
+    case identity::Answer::kUnreadable:
+      return pb::ANSWER_UNREADABLE;
+    case identity::Answer::kNotVerified:
+      break;
+  }
+  return pb::ANSWER_NOT_VERIFIED;
+}
+
+void FillFacts(const identity::PresentationFacts& facts, pb::Verdict& out) {
+  out.set_record_type(std::string(facts.record_type->name));
+  auto& attributes = *out.mutable_attributes();
+  for (const identity::DisclosedAttribute& attribute : facts.attributes) {
+    if (std::optional<std::string> text = TextOf(attribute)) {
+      attributes[std::string(attribute.slot->name)] = AsUtf8(*std::move(text));
+    } else {
+      out.add_absent_attributes(std::string(attribute.slot->name));
+    }
+  }
+  for (const auto& [name, value] : facts.other_claims) attributes.insert({AsUtf8(name), AsUtf8(value)});
+  out.set_issuer(AsUtf8(facts.issuer));
+  out.set_issuer_name(AsUtf8(facts.issuer_name));
+  out.set_holder_unproved(facts.holder_silent);
+  if (facts.attestation_number) out.set_attestation_number(*facts.attestation_number);
+  if (facts.revoked_at_ms) Fill(*facts.revoked_at_ms, *out.mutable_revoked_at());
+  if (!facts.status) return;
+  out.set_status(StatusFor(*facts.status));
+  Fill(facts.head.time_ms, *out.mutable_status_as_of());
+  out.set_status_age_seconds(static_cast<uint32_t>(std::min<uint64_t>(facts.age_ms / 1000, UINT32_MAX)));
+}
+
+}  // namespace
+
+std::string AsUtf8(std::string text) {
+  if (IsUtf8(text)) return text;
+  return Json::parse(DumpAnyBytes(text)).get<std::string>();
+}
+
+absl::Status FillFromJson(const Json& json, google::protobuf::Message& message) {
+  google::protobuf::util::JsonParseOptions options;
+  options.ignore_unknown_fields = true;
+  if (google::protobuf::util::JsonStringToMessage(DumpAnyBytes(json), &message, options).ok())
+    return absl::OkStatus();
+  return absl::InternalError("the answer does not fit " + message.GetTypeName());
+}
+
+void Fill(uint64_t time_ms, google::protobuf::Timestamp& out) {
+  constexpr uint64_t kLastSecond = 253402300799;  // of the year 9999; JSON has no form for later ones
+  out.set_seconds(static_cast<int64_t>(std::min(time_ms / 1000, kLastSecond)));
+}
+
+void Fill(const absl::Status& error, pb::Error& out) {
+  out.set_code(absl::StatusCodeToString(error.code()));
+  out.set_message(AsUtf8(std::string(error.message())));
+  out.set_reason(ReasonOf(error));
+}
+
+pb::Status StatusFor(ledger::Status status) {
+  if (status == ledger::Status::kValid) return pb::STATUS_VALID;
+  return status == ledger::Status::kSuspended ? pb::STATUS_SUSPENDED : pb::STATUS_REVOKED;
+}
+
+absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
+  if (paper.passport || paper.chip) {
+    const Json json = PaperJson(paper);
+    if (paper.passport) RETURN_IF_ERROR(FillFromJson(json["passport"], *out.mutable_passport()));
+    if (paper.chip) RETURN_IF_ERROR(FillFromJson(json["chip"], *out.mutable_chip()));
+  }
+  const identity::PresentationResult& result = paper.result;
+  out.set_answer(AnswerFor(result.answer()));
+  out.set_verified(out.answer() == pb::ANSWER_VERIFIED);
+  out.set_reason(std::string(ledger::VerdictName(result.reason)));
+  out.set_sentence(std::string(ledger::VerdictSentence(result.reason)));
+  out.set_part(AsUtf8(result.part));
+  out.set_issuer_has_left(paper.issuer_has_left);
+  out.set_offline(paper.fell_back);
+  out.set_by_snapshot(paper.by_snapshot);
+  if (result.facts) FillFacts(*result.facts, out);
+  return absl::OkStatus();
+}
+
+absl::Status CheckCount(size_t count, int most, const char* what) {
+  if (std::cmp_less_equal(count, most)) return absl::OkStatus();
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format("a request has at most {} {}, not {}", most, what, count)),
+      "too_many");
+}
+
+}  // namespace symbolon::serve::internal

@@ -1,0 +1,32 @@
+#pragma once
+// What the library says, as messages of the service.
+
+#include <absl/status/status.h>
+#include <google/protobuf/message.h>
+
+#include <cstdint>
+#include <string>
+
+#include "client/json.h"
+#include "client/verify/paper_checker.h"
+#include "proto/service/service.pb.h"
+
+namespace symbolon::serve::internal {
+
+namespace pb = service::v1;
+
+// Protocol Buffers refuse a string that is no UTF-8, and an issuer may have committed to any bytes.
+std::string AsUtf8(std::string text);
+
+// Takes the fields that the message has.
+absl::Status FillFromJson(const Json& json, google::protobuf::Message& message);
+
+void Fill(uint64_t time_ms, google::protobuf::Timestamp& out);
+void Fill(const absl::Status& error, pb::Error& out);
+pb::Status StatusFor(ledger::Status status);
+absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out);
+
+// InvalidArgument if a request has more than `most` of `what`.
+absl::Status CheckCount(size_t count, int most, const char* what);
+
+}  // namespace symbolon::serve::internal

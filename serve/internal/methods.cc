@@ -1,0 +1,153 @@
+#include "serve/internal/methods.h"
+
+#include <absl/strings/ascii.h>
+#include <fmt/format.h>
+#include <prometheus/text_serializer.h>
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/files.h"
+
+namespace symbolon::serve::internal {
+namespace {
+
+// A header stands in for the request's field.
+absl::Status TakeKey(std::string_view key, Method::Message& request) {
+  const auto* const field = request.GetDescriptor()->FindFieldByName("idempotency_key");
+  if (key.empty() || field == nullptr) return absl::OkStatus();
+  const std::string own = request.GetReflection()->GetString(request, field);
+  if (!own.empty() && own != key)
+    return absl::InvalidArgumentError("the header and the request have different idempotency keys");
+  request.GetReflection()->SetString(&request, field, std::string(key));
+  return absl::OkStatus();
+}
+
+prometheus::Gauge& NewGauge(prometheus::Registry& registry, const char* name, const char* help) {
+  return prometheus::BuildGauge().Name(name).Help(help).Register(registry).Add({});
+}
+
+}  // namespace
+
+absl::StatusOr<std::unique_ptr<Methods>> Methods::Open(const ServiceOptions& options,
+                                                       std::unique_ptr<office::Vault> vault) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options.profile, options.note));
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  pb::State fixed;
+  fixed.set_version(options.version);
+  fixed.set_network(ToHex(trust.network()));
+  fixed.set_agency(profile.agency);
+  fixed.set_role(profile.role);
+  ASSIGN_OR_RETURN(std::unique_ptr<StoredReplies> replies,
+                   StoredReplies::Open(options.profile + ".replies", options.note));
+  return std::unique_ptr<Methods>(
+      new Methods(options, std::move(fixed), std::move(vault), std::move(replies)));
+}
+
+template <typename Calls, typename Request, typename Reply>
+void Methods::Add(const char* name, Calls& calls, absl::Status (Calls::*call)(const Request&, Reply&)) {
+  const auto* const service = Request::descriptor()->file()->FindServiceByName(
+      std::is_same_v<Calls, VerifierCalls> ? "Verifier" : "Registrar");
+  const google::protobuf::MethodOptions& options = service->FindMethodByName(name)->options();
+  const bool is_post = options.HasExtension(pb::post);
+  all_.push_back({name, fmt::format("/{}/{}", service->full_name(), name),
+                  options.GetExtension(is_post ? pb::post : pb::get), is_post, &Request::default_instance(),
+                  &Reply::default_instance(),
+                  [&calls, call](const Method::Message& request, Method::Message& reply) {
+                    return (calls.*call)(static_cast<const Request&>(request), static_cast<Reply&>(reply));
+                  }});
+}
+
+Methods::Methods(const ServiceOptions& options, pb::State fixed, std::unique_ptr<office::Vault> vault,
+                 std::unique_ptr<StoredReplies> replies)
+    : replies_(std::move(replies)),
+      verifier_(options, std::move(fixed), *replies_),
+      registrar_(options, std::move(vault), *replies_),
+      calls_(prometheus::BuildCounter()
+                 .Name("symbolon_serve_calls_total")
+                 .Help("Calls, by method and status code")
+                 .Register(registry_)),
+      seconds_(prometheus::BuildHistogram()
+                   .Name("symbolon_serve_call_seconds")
+                   .Help("Time of a call, by method")
+                   .Register(registry_)),
+      offline_(NewGauge(registry_, "symbolon_serve_offline", "1 while no node answers")),
+      snapshot_time_(NewGauge(registry_, "symbolon_serve_snapshot_timestamp_seconds",
+                              "Time of the status snapshot; 0 without one")) {
+  auto& verdicts = prometheus::BuildCounter()
+                       .Name("symbolon_serve_verdicts_total")
+                       .Help("Verdicts, by answer")
+                       .Register(registry_);
+  verdicts_.resize(pb::Answer_ARRAYSIZE);
+  for (int answer = pb::ANSWER_VERIFIED; answer < pb::Answer_ARRAYSIZE; ++answer) {
+    const std::string name = pb::Answer_Name(answer);
+    verdicts_[answer] = &verdicts.Add({{"answer", absl::AsciiStrToLower(name.substr(name.find('_') + 1))}});
+  }
+  Add("Verify", verifier_, &VerifierCalls::Verify);
+  Add("VerifyMany", verifier_, &VerifierCalls::VerifyMany);
+  Add("CheckList", verifier_, &VerifierCalls::CheckList);
+  Add("LookUp", verifier_, &VerifierCalls::LookUp);
+  Add("GetState", verifier_, &VerifierCalls::GetState);
+  Add("Publish", registrar_, &RegistrarCalls::Publish);
+  Add("PublishMany", registrar_, &RegistrarCalls::PublishMany);
+  Add("Find", registrar_, &RegistrarCalls::Find);
+  Add("GetCertificate", registrar_, &RegistrarCalls::GetCertificate);
+  Add("Correct", registrar_, &RegistrarCalls::Correct);
+  Add("Suspend", registrar_, &RegistrarCalls::Suspend);
+  Add("Reinstate", registrar_, &RegistrarCalls::Reinstate);
+  Add("Revoke", registrar_, &RegistrarCalls::Revoke);
+}
+
+const Method* Methods::Find(std::string_view path) const {
+  const auto found = std::ranges::find_if(
+      all_, [&](const Method& one) { return one.grpc_path == path || one.http_path == path; });
+  return found == all_.end() ? nullptr : &*found;
+}
+
+void Methods::CountVerdicts(const Method::Message& reply) {
+  if (const auto* const one = dynamic_cast<const pb::Verdict*>(&reply)) verdicts_[one->answer()]->Increment();
+  if (const auto* const many = dynamic_cast<const pb::VerifyManyReply*>(&reply)) {
+    for (const pb::Verdict& one : many->verdicts()) verdicts_[one.answer()]->Increment();
+  }
+}
+
+absl::Status Methods::Call(const Method& method, Method::Message& request, std::string_view key,
+                           Method::Message& reply) {
+  const auto start = std::chrono::steady_clock::now();
+  absl::Status status = TakeKey(key, request);
+  if (status.ok()) status = method.run(request, reply);
+  if (status.ok()) CountVerdicts(reply);
+  calls_.Add({{"method", method.name}, {"code", absl::StatusCodeToString(status.code())}}).Increment();
+  seconds_
+      .Add({{"method", method.name}},
+           prometheus::Histogram::BucketBoundaries{0.002, 0.01, 0.05, 0.25, 1, 5, 30})
+      .Observe(std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count());
+  return status;
+}
+
+absl::Status Methods::VerifyStreamed(const pb::VerifyManyRequest& request, pb::VerifyManyReply& reply) {
+  RETURN_IF_ERROR(verifier_.VerifyMany(request, reply));
+  CountVerdicts(reply);
+  return absl::OkStatus();
+}
+
+void Methods::CountRefusal(absl::StatusCode code) {
+  calls_.Add({{"method", "none"}, {"code", absl::StatusCodeToString(code)}}).Increment();
+}
+
+bool Methods::IsServing() const {
+  const offline::LinkState link = verifier_.link();
+  return !link.offline || link.snapshot_ms.has_value();
+}
+
+std::string Methods::Metrics() {
+  const offline::LinkState link = verifier_.link();
+  offline_.Set(link.offline ? 1 : 0);
+  snapshot_time_.Set(static_cast<double>(link.snapshot_ms.value_or(0)) / 1000);
+  return prometheus::TextSerializer().Serialize(registry_.Collect());
+}
+
+}  // namespace symbolon::serve::internal

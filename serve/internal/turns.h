@@ -1,0 +1,54 @@
+#pragma once
+// Lets a few calls work, a few more wait, and refuses the rest.
+
+#include <absl/base/thread_annotations.h>
+#include <absl/status/statusor.h>
+#include <absl/synchronization/mutex.h>
+
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "serve/internal/limits.h"
+
+namespace symbolon::serve::internal {
+
+// Thread-safe.
+class Turns {
+ public:
+  struct GiveBack {
+    void operator()(Turns* turns) const {
+      const absl::MutexLock lock(&turns->mutex_);
+      ++turns->free_;
+    }
+  };
+  using Turn = std::unique_ptr<Turns, GiveBack>;
+
+  // `work` names the calls in an error.
+  Turns(std::string work, int at_once, int may_wait)
+      : work_(std::move(work)), free_(at_once), seats_(may_wait) {}
+
+  // ResourceExhausted: too many wait. Unavailable: the wait was too long.
+  absl::StatusOr<Turn> Take() {
+    const absl::MutexLock lock(&mutex_);
+    if (free_ == 0 && seats_ == 0)
+      return absl::ResourceExhaustedError("too many " + work_ + " wait: try again");
+    --seats_;
+    const bool has_turn =
+        mutex_.AwaitWithTimeout(absl::Condition(this, &Turns::IsFree), absl::FromChrono(kTurnWithin));
+    ++seats_;
+    if (!has_turn) return absl::UnavailableError("earlier " + work_ + " are still at work: try again");
+    --free_;
+    return Turn(this);
+  }
+
+ private:
+  bool IsFree() const ABSL_SHARED_LOCKS_REQUIRED(mutex_) { return free_ > 0; }
+
+  const std::string work_;
+  absl::Mutex mutex_;
+  int free_ ABSL_GUARDED_BY(mutex_);
+  int seats_ ABSL_GUARDED_BY(mutex_);
+};
+
+}  // namespace symbolon::serve::internal

@@ -1,0 +1,83 @@
+#include "serve/service.h"
+
+#include <optional>
+#include <utility>
+
+#include "api/tls.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "files/atomic_file.h"
+#include "serve/internal/callers.h"
+#include "serve/internal/grpc_front.h"
+#include "serve/internal/http_front.h"
+#include "serve/internal/methods.h"
+
+namespace symbolon::serve {
+namespace {
+
+absl::StatusOr<internal::Tls> ReadTls(const ServiceOptions& o) {
+  internal::Tls tls;
+  if (o.certificate_file.empty()) return tls;
+  ASSIGN_OR_RETURN(tls.identity.certificate_chain, files::ReadWholeFile(o.certificate_file, kMaxPemBytes));
+  ASSIGN_OR_RETURN(tls.identity.private_key, files::ReadWholeFile(o.private_key_file, kMaxPemBytes));
+  RETURN_IF_ERROR(Annotate(api::CheckKeyBelongsTo(tls.identity), o.certificate_file));
+  if (o.client_ca_file.empty()) return tls;
+  ASSIGN_OR_RETURN(tls.client_authorities, files::ReadWholeFile(o.client_ca_file, kMaxPemBytes));
+  if (tls.client_authorities.find("-----BEGIN CERTIFICATE-----") == std::string::npos)
+    return absl::InvalidArgumentError(o.client_ca_file + ": has no certificate in PEM");
+  return tls;
+}
+
+class RunningService final : public Service {
+ public:
+  absl::Status Start(const ServiceOptions& o, std::unique_ptr<office::Vault> vault) {
+    RETURN_IF_ERROR(CheckServiceOptions(o));
+    ASSIGN_OR_RETURN(const internal::Tls tls, ReadTls(o));
+    ASSIGN_OR_RETURN(const std::vector<std::string> tokens, internal::ReadTokens(o.token_file, o.note));
+    callers_.emplace(tokens, o.calls_per_second);
+    ASSIGN_OR_RETURN(methods_, internal::Methods::Open(o, std::move(vault)));
+    if (!o.grpc.empty()) {
+      ASSIGN_OR_RETURN(grpc_, internal::GrpcFront::Start(o.grpc, tls, *callers_, *methods_));
+    }
+    if (!o.http.empty()) {
+      ASSIGN_OR_RETURN(http_, internal::StartHttpFront(o.http, tls, *callers_, *methods_, o.version));
+    }
+    return absl::OkStatus();
+  }
+
+  std::string grpc_address() const override { return grpc_ ? grpc_->address() : ""; }
+  std::string http_address() const override { return http_ ? http_->address() : ""; }
+
+ private:
+  std::optional<internal::Callers> callers_;
+  std::unique_ptr<internal::Methods> methods_;
+  std::unique_ptr<internal::GrpcFront> grpc_;
+  std::unique_ptr<http::Server> http_;
+};
+
+}  // namespace
+
+absl::Status CheckServiceOptions(const ServiceOptions& o) {
+  if (o.grpc.empty() && o.http.empty())
+    return absl::InvalidArgumentError("say where to listen: --http HOST:PORT, --grpc HOST:PORT, or both");
+  if (o.token_file.empty() && o.client_ca_file.empty())
+    return absl::InvalidArgumentError(
+        "every caller must authenticate: give --token-file, --client-ca, or both");
+  if (!o.client_ca_file.empty() && o.certificate_file.empty())
+    return absl::InvalidArgumentError("client certificates need TLS: give --certificate and --private-key");
+  ASSIGN_OR_RETURN(const internal::Tls tls, ReadTls(o));
+  for (const std::string& address : {o.grpc, o.http}) {
+    if (!address.empty())
+      RETURN_IF_ERROR(http::CheckOptions({.listen_address = address, .tls = tls.identity}));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::unique_ptr<Service>> Service::Start(const ServiceOptions& options,
+                                                        std::unique_ptr<office::Vault> vault) {
+  auto service = std::make_unique<RunningService>();
+  RETURN_IF_ERROR(service->Start(options, std::move(vault)));
+  return service;
+}
+
+}  // namespace symbolon::serve

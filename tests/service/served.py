@@ -1,0 +1,87 @@
+"""A running `symbolon serve`, and its callers."""
+import http.client
+import json
+import signal
+import socket
+import subprocess
+import urllib.parse
+
+from grpcurl import find_grpcurl
+from network import BIN, WAIT
+
+TOKEN, OTHER_TOKEN = 'a-token-for-the-tests', 'that-of-another-caller'
+AUTH = f'Authorization: Bearer {TOKEN}'
+
+
+class Served:
+    def __init__(self, profile, *more):
+        self.profile, self.more = profile, more
+        self.tokens, self.log = profile.with_name('tokens'), profile.with_name('serve.log')
+        self.tokens.write_text(f'# callers\n{TOKEN}\n{OTHER_TOKEN}\n')
+        self.start()
+
+    def start(self):
+        with self.log.open('a') as log:
+            self.process = subprocess.Popen(
+                [BIN / 'symbolon', '--json', 'serve', '--profile', self.profile, '--token-file', self.tokens,
+                 '--http', '127.0.0.1:0', '--grpc', '127.0.0.1:0', *self.more], stdout=subprocess.PIPE, stderr=log)
+        said = json.loads(self.process.stdout.readline())
+        assert said['ok'], said
+        self.url, self.grpc = said['http'], said['grpc']
+        self.port = urllib.parse.urlsplit(self.url).port
+
+    def end(self, how=signal.SIGKILL):
+        self.process.send_signal(how)
+        self.process.stdout.close()
+        return self.process.wait(WAIT)
+
+    def ask(self, path, body=None, token=TOKEN, **headers):
+        """The status and the text."""
+        connection = http.client.HTTPConnection('127.0.0.1', self.port, timeout=WAIT)
+        try:
+            if token:
+                headers['Authorization'] = f'Bearer {token}'
+            data = json.dumps(body).encode() if isinstance(body, dict) else body
+            connection.request('GET' if body is None else 'POST', path, data, {k.replace('_', '-'): v for k, v in headers.items()})
+            answer = connection.getresponse()
+            return answer.status, answer.read().decode()
+        finally:
+            connection.close()
+
+    def call(self, route, body=None, **headers):
+        status, text = self.ask(f'/v1/{route}', body, **headers)
+        assert status == 200, f'{route}: {status} {text}'
+        return json.loads(text)
+
+    def error(self, route, body=None, **headers):
+        """The status, the reason or else the code, and the message."""
+        status, text = self.ask(f'/v1/{route}', body, **headers)
+        said = json.loads(text)
+        assert status != 200, text
+        return status, said['reason'] or said['code'], said['message']
+
+    def grpcurl(self, method, *requests, options=('-plaintext', '-H', AUTH)):
+        """The replies, and what has gone wrong."""
+        done = subprocess.run([find_grpcurl(), *options, '-d', '@', self.grpc, method], capture_output=True, text=True,
+                              input=''.join(map(json.dumps, requests)), timeout=WAIT, check=False)
+        return json.loads('[' + done.stdout.replace('}\n{', '},{') + ']'), done.stderr
+
+    def raw_grpc(self, data):
+        """A connection on which a call of Verify has sent these bytes, and never ends."""
+        def frame(kind, flags, stream, payload):
+            return len(payload).to_bytes(3, 'big') + bytes([kind, flags]) + stream.to_bytes(4, 'big') + payload
+        headers = {':method': 'POST', ':scheme': 'http', ':authority': 'here', ':path': '/symbolon.service.v1.Verifier/Verify',
+                   'content-type': 'application/grpc', 'te': 'trailers', 'authorization': f'Bearer {TOKEN}'}
+        block = ''.join(f'\0{chr(len(name))}{name}{chr(len(value))}{value}' for name, value in headers.items()).encode()
+        connection = socket.create_connection(('127.0.0.1', int(self.grpc.rpartition(':')[2])), WAIT)
+        connection.sendall(b'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' + frame(4, 0, 0, b'') + frame(1, 4, 1, block) + frame(0, 0, 1, data))
+        return connection
+
+
+def read_until(connection, words):
+    said = b''
+    while words not in said:
+        more = connection.recv(4096)
+        assert more, f'no {words} in {said}'
+        said += more
+    return said
