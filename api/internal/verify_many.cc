@@ -20,7 +20,9 @@ void WriteRequests(Stream* stream, const std::vector<uint64_t>& numbers, const F
   for (size_t i = 0; i < numbers.size(); ++i) {
     request.set_id(i);
     request.mutable_request()->set_attestation_number(numbers[i]);
-    if (!stream->Write(request)) return;  // broken: Finish has the reason
+    grpc::WriteOptions many_in_a_packet;
+    if (i + 1 < numbers.size()) many_in_a_packet.set_buffer_hint();
+    if (!stream->Write(request, many_in_a_packet)) return;  // broken: Finish has the reason
     guard->Touch();
   }
   stream->WritesDone();

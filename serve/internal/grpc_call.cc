@@ -78,6 +78,8 @@ GrpcCall::Next GrpcCall::Read(google::protobuf::Message& request, std::chrono::m
 }
 
 absl::Status GrpcCall::Write(const std::string& reply, bool more) {
+  // The first reply takes the headers along, and gRPC would wait for them for ever.
+  if (!std::exchange(has_replied_, true)) more = false;
   stream_.Write(BufferOf(reply), more ? grpc::WriteOptions().set_buffer_hint() : grpc::WriteOptions(),
                 Begin(writing_));
   if (!Await(writing_, kMessageWithin))

@@ -52,6 +52,7 @@ class GrpcCall {
   grpc::ByteBuffer incoming_;
   Operation reading_, writing_;
   bool has_asked_ = false;  // for a request that was not taken yet
+  bool has_replied_ = false;
   bool is_open_ = false;
 };
 

@@ -85,7 +85,8 @@ class Service(unittest.TestCase):
         papers = [{'code': code, 'id': str(i)} for i, code in enumerate([self.code, altered, 'hello', ''] * 100)]
         expected = list(enumerate(['ANSWER_VERIFIED', 'ANSWER_NOT_VERIFIED', 'ANSWER_UNREADABLE', 'ANSWER_UNREADABLE'] * 100))
         many = self.border.call('verify-many', {'papers': papers})['verdicts']
-        streamed, _ = self.border.grpcurl(VERIFY + 'Stream', *papers)
+        streamed, wrong = self.border.grpcurl(VERIFY + 'Stream', *papers)
+        self.assertEqual(wrong, '')
         for verdicts in (many, streamed):
             self.assertEqual([(int(one['id']), one['answer']) for one in verdicts], expected)
         self.assertEqual((many[1]['verified'], many[1]['attributes'], many[1]['status']), (False, {}, 'STATUS_UNSPECIFIED'))
