@@ -1,11 +1,17 @@
 // Bundles the pages, and writes the C++ file that holds them (desk/pages.h).
 import { build } from 'esbuild';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { extname, join } from 'node:path';
+import { basename, extname, join } from 'node:path';
 
 const [folder, source] = process.argv.slice(2);
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
+const read = (...path) => readFileSync(join('src', ...path), 'utf8');
+const words = {};
+for (const area of readdirSync('src/languages')) {
+  for (const file of readdirSync(join('src/languages', area)))
+    Object.assign((words[basename(file, '.json')] ??= {}), JSON.parse(read('languages', area, file)));
+}
 await build({
   entryPoints: {
     app: 'src/app.tsx',
@@ -23,22 +29,22 @@ await build({
   jsx: 'automatic',
   jsxImportSource: 'preact',
   loader: { '.json': 'json' },
+  define: { ALL_WORDS: JSON.stringify(words) },
   logLevel: 'warning',
 });
 copyFileSync('src/index.html', join(folder, 'index.html'));
 copyFileSync('src/site/index.html', join(folder, 'site.html'));
-copyFileSync('src/style.css', join(folder, 'style.css'));
+writeFileSync(join(folder, 'style.css'), read('style.css') + readdirSync('src/styles').map((file) => read('styles', file)).join(''));
 copyFileSync('node_modules/zxing-wasm/dist/reader/zxing_reader.wasm', join(folder, 'zxing_reader.wasm'));
 
 // The public page loads one language. Its texts "public.KEY" take the place of the desk's KEY.
-const textsIn = (file) => JSON.parse(readFileSync(join('src/languages', file), 'utf8'));
-for (const file of readdirSync('src/languages')) {
-  const texts = { ...textsIn('en.json'), ...textsIn(file) };
+for (const language of Object.keys(words)) {
+  const texts = { ...words.en, ...words[language] };
   for (const key of Object.keys(texts).filter((name) => name.startsWith('public.'))) {
     texts[key.slice('public.'.length)] = texts[key];
     delete texts[key];
   }
-  writeFileSync(join(folder, 'texts.' + file), JSON.stringify(texts));
+  writeFileSync(join(folder, `texts.${language}.json`), JSON.stringify(texts));
 }
 
 const types = {

@@ -1,15 +1,10 @@
 // Makes the shared parts those of the desk. It is imported first, because pages ask for words while they are loaded.
 import { inWords, labelsIn } from './desk';
-import ar from './languages/ar.json';
-import bn from './languages/bn.json';
-import en from './languages/en.json';
-import fr from './languages/fr.json';
-import th from './languages/th.json';
 import { setHost } from './parts/host';
 import { language, speak, type Words } from './words';
 
-const all: Record<string, Partial<Words>> = { ar, bn, en, fr, th };
-speak({ ...en, ...all[language] });
+declare const ALL_WORDS: Record<string, Words>; // by language, from build.mjs
+speak({ ...ALL_WORDS.en, ...ALL_WORDS[language] });
 
 setHost({
   inWords: (type, attributes) => inWords(type, attributes, language),

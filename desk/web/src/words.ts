@@ -1,7 +1,10 @@
-// The pages' words: one file for each language. English stands in for what is missing.
-import type en from './languages/en.json';
+// The pages' words: one file for each area and language. English stands in for what is missing.
+import type certificate from './languages/certificate/en.json';
+import type common from './languages/common/en.json';
+import type office from './languages/office/en.json';
+import type oversight from './languages/oversight/en.json';
 
-export type Key = keyof typeof en;
+export type Key = keyof (typeof certificate & typeof common & typeof office & typeof oversight);
 export type Words = Record<Key, string>;
 
 export const LANGUAGES: Record<string, string> = { en: 'English', fr: 'Français', ar: 'العربية', th: 'ไทย', bn: 'বাংলা' };
