@@ -38,7 +38,7 @@ writeFileSync(join(folder, 'style.css'), read('style.css') + readdirSync('src/st
 copyFileSync('node_modules/zxing-wasm/dist/reader/zxing_reader.wasm', join(folder, 'zxing_reader.wasm'));
 
 // The public page loads one language. Its texts "public.KEY" take the place of the desk's KEY.
-for (const language of Object.keys(words)) {
+for (const language of readdirSync('src/languages/common').map((file) => basename(file, '.json'))) {
   const texts = { ...words.en, ...words[language] };
   for (const key of Object.keys(texts).filter((name) => name.startsWith('public.'))) {
     texts[key.slice('public.'.length)] = texts[key];

@@ -33,7 +33,7 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
   );
   assert.match(
     await page.locator('.verdict + .limits').innerText(),
-    /does not prove who holds it[^]*Not confirmed.*\s+Child: Place of birth \(in part\) · Nationality[^]*only in Latin letters\s+Mother: Family name/,
+    /does not prove who holds it[^]*Not confirmed.*\s+Child: Place of birth \(in part\)\s· Nationality[^]*only in Latin letters\s+Mother: Family name/,
   );
   await checkAccess(page);
   await page.getByRole('button', { name: 'Next person' }).click();

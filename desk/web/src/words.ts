@@ -3,8 +3,9 @@ import type certificate from './languages/certificate/en.json';
 import type common from './languages/common/en.json';
 import type office from './languages/office/en.json';
 import type oversight from './languages/oversight/en.json';
+import type site from './languages/site/en.json';
 
-export type Key = keyof (typeof certificate & typeof common & typeof office & typeof oversight);
+export type Key = keyof (typeof certificate & typeof common & typeof office & typeof oversight & typeof site);
 export type Words = Record<Key, string>;
 
 export const LANGUAGES: Record<string, string> = { en: 'English', fr: 'Français', ar: 'العربية', th: 'ไทย', bn: 'বাংলা' };

@@ -22,7 +22,7 @@ function Lines({ title, lines, labels }: { title: string; lines: UnconfirmedLine
       <ul>
         {[...new Set(lines.map(({ section }) => section))].map((heading) => (
           <li key={heading}>
-            <b>{label(heading)}:</b> {lines.filter(({ section }) => section === heading).map(named).join(' · ')}
+            <b>{label(heading)}:</b> {lines.filter(({ section }) => section === heading).map(named).join('\u00a0· ')}
           </li>
         ))}
       </ul>

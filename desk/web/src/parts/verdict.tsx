@@ -10,7 +10,8 @@ function Issuer({ id, name }: { id: string; name: string }) {
   const country = useCountryOf(id);
   return (
     <p class="document">
-      {t('issuer')}: <bdi>{name}</bdi> {country ? `· ${country}` : `(${id})`}
+      {t('issuer')}: <bdi>{name}</bdi>
+      {country && <span class="dot"> ·</span>} {country || `(${id})`}
     </p>
   );
 }
