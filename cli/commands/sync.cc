@@ -2,6 +2,7 @@
 
 #include "client/offline/sync.h"
 
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
 #include <chrono>
@@ -22,6 +23,9 @@
 namespace symbolon::cli {
 namespace {
 
+// An open page asks every five minutes, and the server's own sync takes some more.
+constexpr uint64_t kShortestUsefulSiteAge = 600;
+
 struct PostSyncArguments {
   std::string profile;
   std::string out;
@@ -31,9 +35,16 @@ struct PostSyncArguments {
 
 absl::StatusOr<offline::Synced> SyncPost(const Console& console, const PostSyncArguments& o,
                                          const offline::Post& post) {
-  if (o.from.empty()) return offline::SyncFromNodes(post, console.Watch("syncing"));
+  Observer observer = console.Watch("syncing");
+  // A site is synced in a private folder, whose name would tell nobody anything.
+  observer.note = [&](const std::string& text) {
+    const std::string named = (Path(o.out) / "").string(),
+                      used = Path(post.bundle).remove_filename().string();
+    console.Note(o.out.empty() ? text : absl::StrReplaceAll(text, {{used, named}}));
+  };
+  if (o.from.empty()) return offline::SyncFromNodes(post, observer);
   if (o.from.starts_with("http://") || o.from.starts_with("https://")) {
-    return offline::SyncFromWeb(o.from, post, console.Watch("syncing"));
+    return offline::SyncFromWeb(o.from, post, observer);
   }
   const std::string bundle = (Path(o.from) / "trust.json").string();
   return offline::Import(bundle, offline::SnapshotBeside(bundle), post);
@@ -48,6 +59,8 @@ Json TellSynced(const Console& console, const offline::Post& post, const offline
   if (synced.is_first) {
     console.Line(fmt::format(
         "  This folder now belongs to the network {}. Compare that id with your agency's.", network));
+  } else {
+    console.Line("  Network id: " + network);
   }
   return {{"ok", true},
           {"trust", post.bundle},
@@ -81,6 +94,13 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
   return kOk;
 }
 
+// As --max-age takes it.
+std::string MaxAgeArgument(uint64_t seconds) {
+  constexpr uint64_t kHour = 3600, kDay = 24 * kHour;
+  if (seconds == 0 || seconds % kHour != 0) return fmt::format("{}s", seconds);
+  return seconds % kDay == 0 ? fmt::format("{}d", seconds / kDay) : fmt::format("{}h", seconds / kHour);
+}
+
 absl::StatusOr<ExitCode> RunSite(const Console& console, PostSyncArguments o, uint64_t max_age_seconds) {
   if (o.out.empty()) return absl::InvalidArgumentError("--out is empty: name a directory");
   const offline::Post post = ChoosePost(o);
@@ -89,10 +109,18 @@ absl::StatusOr<ExitCode> RunSite(const Console& console, PostSyncArguments o, ui
   const std::string page = (Path(o.out) / "index.html").string();
   console.Good(page + ": the check page");
   Json told = TellSynced(console, post, synced);
+  const std::string age = MaxAgeArgument(max_age_seconds);
+  console.Line(fmt::format("  A status that is older than {} is not shown as valid (--max-age).", age));
+  if (max_age_seconds < kShortestUsefulSiteAge) {
+    console.Note(fmt::format(
+        "with --max-age {}, the page will seldom or never say \"Valid\": choose {}s or more, such as 1d", age,
+        kShortestUsefulSiteAge));
+  }
   console.Line(fmt::format(
       "  Serve {0} over HTTPS. Keep it current with: symbolon sync --out {0} --every 60{1}{2}", o.out,
       o.profile.empty() ? "" : " --profile " + o.profile, o.from.empty() ? "" : " --from " + o.from));
   told["page"] = page;
+  told["max_age_seconds"] = max_age_seconds;
   console.Object(told);
   return kOk;
 }

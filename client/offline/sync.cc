@@ -226,8 +226,10 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   }
   RETURN_IF_ERROR(source.follow(*trust));
   RETURN_IF_ERROR(KeepTrust(post, *trust));
-  const std::optional<ProvedSnapshot> kept =
-      ReadNewestSnapshot(SnapshotBeside(post.bundle), *trust, observer.note);
+  const std::string file = SnapshotBeside(post.bundle);
+  const std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(file, *trust, [&](const std::string&) {
+    observer.note(file + " is damaged, outdated or foreign: getting a new one");
+  });
   Download download(source, post, observer, *trust);
   absl::StatusOr<ledger::StatusSnapshot> statuses = download.Get(kept);
   if (!statuses.ok()) return WithReason(statuses.status(), kOnlyBundle);

@@ -1,6 +1,6 @@
 // The public check page on a phone, and the commands that write it.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -65,6 +65,12 @@ async function check(page, paper) {
   return verdictOn(page);
 }
 const useCamera = (page) => page.getByRole('button', { name: 'Use the camera' }).click();
+
+/** With its notes. */
+function output(...args) {
+  const { stdout, stderr } = spawnSync(join(process.env.SYMBOLON_BIN, 'symbolon'), args, { encoding: 'utf8' });
+  return stdout + stderr;
+}
 
 function refusal(...args) {
   try {
@@ -151,7 +157,23 @@ test('pictures, PDF files and credential files are checked, and what cannot be i
   assert.match(await check(page, credential), /^Valid[^]*Registration office/);
   symbolon('present', credential, '--disclose', 'sex', '--out', file('short.txt'));
   assert.match(await check(page, file('short.txt')), /^Cannot be checked here[^]*no sign of forgery/);
-  assert.match(await check(page, written('broken.pdf', 'no PDF')), /^Not readable/);
+  assert.match(await check(page, written('words.txt', 'no code')), /^Not readable/);
+  for (const [name, bytes, why] of [
+    ['cut.pdf', readFileSync(pdf).subarray(0, 2000), 'cannot be opened'],
+    ['empty.png', '', 'is empty'],
+    ['broken.png', 'no picture', 'cannot be opened'],
+  ]) {
+    await page.setInputFiles('input[type=file]', written(name, bytes));
+    assert.match(await page.getByRole('alert').innerText(), new RegExp(why), name);
+  }
+
+  // Back leads to the start, and Forward does not show the paper again.
+  await page.setInputFiles('input[type=file]', file('all.txt'));
+  await page.locator('.result').waitFor();
+  await page.goBack();
+  await page.locator('.ask').waitFor();
+  await page.goForward();
+  assert.equal(await page.locator('.result').count(), 0);
 
   await server.stop();
   await page.reload();
@@ -166,6 +188,11 @@ test('a sync brings a revocation, and older, altered or foreign lists do not tak
   cpSync(file('lists'), file('old'), { recursive: true });
   const page = await visit(server);
   assert.match(await check(page, paper), /^Valid/);
+  await page.getByRole('link', { name: 'My certificates' }).click();
+  await page.setInputFiles('input[type=file]', paper);
+  await page.getByRole('button', { name: 'Keep on this device' }).click();
+  await page.getByRole('link', { name: 'My certificates' }).click();
+  assert.doesNotMatch(await page.locator('.kept').innerText(), /Not valid/);
   revoke('00008');
   symbolon('sync', '--out', file('lists'), ...verifier);
   cpSync(file('lists'), file('new'), { recursive: true });
@@ -176,6 +203,8 @@ test('a sync brings a revocation, and older, altered or foreign lists do not tak
   assert.match(await check(await visit(server), paper), /^Valid/);
   put('new', 'status.snapshot');
   await page.getByRole('button', { name: 'Update now' }).click();
+  assert.match(await page.locator('.kept').innerText(), /Not valid.*has revoked it/);
+  await page.getByRole('link', { name: 'Check a paper' }).click();
   assert.match(await check(page, paper), /has revoked it/);
 
   const isRefused = async (why) => {
@@ -204,7 +233,7 @@ test('a sync brings a revocation, and older, altered or foreign lists do not tak
 test('a newer page replaces the kept one, and an old status is not green', async () => {
   const server = await publishSite('renewed');
   const page = await visit(server);
-  symbolon('site', '--out', file('renewed'), '--max-age', '0', ...verifier);
+  assert.match(output('site', '--out', file('renewed'), '--max-age', '0', ...verifier), /seldom or never say "Valid"/);
   const index = readFileSync(file('renewed', 'index.html'), 'utf8');
   const [script] = /assets\/\w+-site\.js/.exec(index);
   const newer = readFileSync(file('renewed', script), 'utf8') + ';globalThis.isNewer = true;';
@@ -216,7 +245,7 @@ test('a newer page replaces the kept one, and an old status is not green', async
   await server.stop();
   await page.reload();
   assert(await page.evaluate('globalThis.isNewer'));
-  assert.match(await check(page, file('all.txt')), /^Genuine, but perhaps no longer valid/);
+  assert.match(await check(page, file('all.txt')), /^Genuine, but perhaps no longer valid[^]*By this device, it is now/);
   await page.setInputFiles('input[type=file]', pdf);
   await page.getByRole('alert').getByText('The first PDF needs a network').waitFor();
 });
@@ -239,6 +268,14 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   await checkAccess(page);
 
   await server.stop();
+  await page.reload();
+  await kept.getByRole('button', { name: 'Show a part' }).click();
+  await page.getByRole('button', { name: 'Everything' }).click();
+  await page.getByText(server.address).waitFor();
+  await page.locator('.attributes').first().waitFor();
+  await page.pdf({ path: file('part.pdf'), format: 'Letter' });
+  const [sheet, ...more] = execFileSync('pdftotext', [file('part.pdf'), '-'], { encoding: 'utf8' }).trim().split('\f');
+  assert(sheet.startsWith('Birth certificate') && sheet.includes(server.address) && more.length === 0, sheet);
   await page.reload();
   await kept.getByRole('button', { name: 'Show a part' }).click();
   await page.getByRole('checkbox', { name: /Date of birth/ }).check();
@@ -282,6 +319,17 @@ test('without HTTPS the page says what is missing, and still checks a picture', 
   await page.getByText('not on HTTPS').waitFor();
   assert.equal(await page.getByRole('button', { name: 'Use the camera' }).count(), 0);
   assert.match(await check(page, valid), /^Valid/);
+});
+
+test('the commands name the network and the maximum age, and sync repairs a cut snapshot', () => {
+  const options = ['--out', file('told'), ...verifier];
+  const { network: id } = JSON.parse(symbolon('--json', 'sync', ...options));
+  assert.match(output('site', ...options), new RegExp(`Network id: ${id}\\s+A status that is older than 1d `));
+  const snapshot = file('told', 'status.snapshot');
+  writeFileSync(snapshot, readFileSync(snapshot).subarray(0, 50));
+  const said = output('sync', ...options);
+  assert(said.includes(id) && said.includes(`${snapshot} is damaged`) && !said.includes('not known'), said);
+  assert.doesNotMatch(output('sync', ...options), /damaged/);
 });
 
 test('the folder has only public files that everybody can read', () => {

@@ -27,6 +27,18 @@ test('a pinned network id refuses any other network', () => {
   assert.equal(readTrust(bundle, { network: world.network.toUpperCase() }).network, world.network);
   fails(() => readTrust(foreignBundle, { network: world.network }), 'other_network', new RegExp(`not of ${world.network}`));
   fails(() => readTrust(bundle, { network: '' }), 'bad_argument', /64 hexadecimal digits/);
+  for (const pin of [world.network, { networkId: world.network }, { network: undefined }, null, [], new Map()]) {
+    fails(() => readTrust(foreignBundle, pin), 'bad_argument', /network/);
+  }
+});
+
+test('the address on a sheet does not count, before or after the code', () => {
+  const address = 'https://check.example/';
+  for (const text of [`${address}\n${code}\n`, `${code}\n${address}\n`, `\ufeff${address}\r\n${code}`, `${code}\r\n${address}`]) {
+    assert.deepEqual(verify(text, post), verify(code, post));
+    assert.deepEqual(readHolding(text), readHolding(code));
+  }
+  assert.match(verify(address + '\n', post).part, /only a web address/);
 });
 
 test('a missing or meaningless argument is an error, never a verdict', () => {
@@ -39,6 +51,9 @@ test('a missing or meaningless argument is an error, never a verdict', () => {
   fails(() => verify(code, { ...post, trust: JSON.parse(bundle) }), 'bad_argument', /readTrust/);
   fails(() => verify(code, { ...post, snapshot: moment.snapshot() }), 'bad_argument', /readSnapshot/);
   fails(() => verify(code, { ...post, distrust: ['NOBODY'] }), 'bad_argument', /NOBODY/);
+  fails(() => verify(code, { ...post, distrust: [1] }), 'bad_argument', /list of names/);
+  fails(() => verify(code, { ...post, maxAge: 60 }), 'bad_argument', /no option "maxAge"/);
+  for (const options of [false, null, { online: true }, { offline: 'false' }]) fails(() => present(code, ['sex'], options), 'bad_argument', /offline/);
   fails(() => verify(undefined, post), 'bad_argument', /string/);
   fails(() => readSnapshot(new ArrayBuffer(8), trust), 'bad_argument', /Uint8Array/);
 });
@@ -119,6 +134,7 @@ test('a holder is told what cannot be shown, and no error quotes a value', () =>
   const credential = (change) => JSON.stringify({ ...good, attributes: { family_name: 'ใจดี' }, ...change });
   assert.deepEqual(readHolding(credential()), { record_type: 'birth', attributes: { family_name: 'ใจดี' } });
   assert.equal(verify(credential(), post).answer, 'unreadable');
+  assert.match(verify(credential(), post).sentence, /credential file.*`present`/);
   const refused = [
     [credential({ secret: 'AB'.repeat(32) }), /field secret/],
     [credential({ record_type: 'death' }), /another record type/],

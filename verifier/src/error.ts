@@ -19,6 +19,13 @@ export function needArgument(condition: unknown, otherwise: string): asserts con
   if (!condition) throw new SymbolonError('bad_argument', otherwise);
 }
 
+/** A misspelt option would silently switch off a check. */
+export function needOptions(options: object, known: string[]): void {
+  const names = known.join(', ');
+  needArgument(Object.prototype.toString.call(options) === '[object Object]', `the options must be an object; it may have ${names}`);
+  for (const name of Object.keys(options)) needArgument(known.includes(name), `there is no option "${name}"; choose from ${names}`);
+}
+
 /** Runs `read`, and blames its input, `what`, for what it refuses. */
 export function withErrorCode<T>(code: ErrorCode, what: string, read: () => T): T {
   try {

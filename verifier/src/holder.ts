@@ -2,13 +2,14 @@
 import { need } from './bytes.js';
 import { findRecordType, isReserved } from './catalogue.js';
 import { readCredential } from './credential.js';
-import { needArgument, withErrorCode } from './error.js';
-import { readPresentation, withoutMargin, writePresentation } from './presentation.js';
+import { needArgument, needOptions, withErrorCode } from './error.js';
+import { readPresentation, withoutAddresses, withoutMargin, writePresentation } from './presentation.js';
 import { attributesOf, climb } from './record.js';
 import type { Holding, Presented } from './types.js';
 
-function open(text: string) {
-  needArgument(typeof text === 'string', 'the text must be a string');
+function open(scanned: string) {
+  needArgument(typeof scanned === 'string', 'the text must be a string');
+  const text = withoutAddresses(scanned);
   const isCredential = withoutMargin(text).startsWith('{');
   return withErrorCode('bad_holding', isCredential ? 'credential' : 'code', () => {
     const { proof, ...held } = isCredential ? readCredential(text) : readPresentation(text);
@@ -32,8 +33,11 @@ export function readHolding(text: string): Holding {
  * it, unless `offline` is false: that code is smaller, but needs a verifier with a network. Throws `bad_holding`, `bad_argument`.
  */
 export function present(text: string, disclose: readonly string[], options: { offline?: boolean } = {}): Presented {
+  needOptions(options, ['offline']);
+  needArgument(options.offline === undefined || typeof options.offline === 'boolean', 'offline must be true or false');
   const { type, held, statement } = open(text);
   needArgument(Array.isArray(disclose) && disclose.length > 0, 'name at least one attribute to disclose');
+  needArgument([...disclose].every((name) => typeof name === 'string'), 'the names of attributes must be strings');
   const possible = held.disclosures.map(({ slot }) => type.slots[slot]);
   disclose.forEach((name, i) => {
     needArgument(possible.includes(name), `"${name}" cannot be shown; choose from ${possible.filter((p) => !isReserved(p)).join(', ')}`);

@@ -60,6 +60,15 @@ function readDisclosure(r: Reader): Disclosure {
 
 export const withoutMargin = (text: string) => text.replace(/^\ufeff?[ \t\r\n]*/, '');
 
+const isAddress = (line: string) => /^https?:\/\/[!-~]+[ \t\r\n]*$/.test(line);
+
+/** A sheet may have a second code, with the address of a check page. As WithoutWebAddresses in client/check_address.h. */
+export function withoutAddresses(scanned: string): string {
+  if (scanned.length > MAX_TEXT || !scanned.includes('://')) return scanned;
+  const kept = withoutMargin(scanned).replace(/[^\r\n]+[\r\n]?/g, (line) => (isAddress(line) ? '' : line));
+  return withoutMargin(kept) ? kept : scanned;
+}
+
 function bytesOf(text: string): Uint8Array {
   need(text.length <= MAX_TEXT, 'the text is above 3 MiB');
   const start = withoutMargin(text);
@@ -71,6 +80,7 @@ function bytesOf(text: string): Uint8Array {
   }
   need(!start.startsWith('{'), "this looks like a credential, which is the holder's secret: show a presentation of it");
   need(!start.startsWith('symbolon-presentation-v1:'), 'this is of format 0, and not shown to be forged: its holder needs a new credential');
+  need(!isAddress(start), 'this is only a web address: scan the large code of the certificate');
   throw new Malformed(`the text begins with neither ${LINE_PREFIX} nor ${CODE_PREFIX}`);
 }
 

@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2';
 import { compare, concat, equal, fromLatin1, Malformed, need, toHex, u64 } from './bytes.js';
 import { votes } from './configuration.js';
 import { isSignedBy } from './ed25519.js';
-import { needArgument, SymbolonError, withErrorCode } from './error.js';
+import { needArgument, needOptions, SymbolonError, withErrorCode } from './error.js';
 import { encodeHead, readSignedHead, type Signature, type SignedHead } from './head.js';
 import { readJsonFile } from './json.js';
 import { follow, type Membership, readGenesis } from './membership.js';
@@ -144,12 +144,13 @@ function followAll(first: Membership, headers: unknown): Membership[] {
 
 /**
  * Reads `trust.json`, and follows its changes of members. Whoever gives you the bundle chooses the network, unless `network` pins
- * its id (hexadecimal). Throws `bad_trust`, `other_network`.
+ * its id (hexadecimal). Throws `bad_trust`, `other_network`, and `bad_argument`, also for a `network` that is undefined.
  */
-export function readTrust(bundle: string | Uint8Array, options: { network?: string | undefined } = {}): Trust {
+export function readTrust(bundle: string | Uint8Array, options: { network?: string } = {}): Trust {
+  needOptions(options, ['network']);
   const pinned = options.network;
   needArgument(typeof bundle === 'string' || bundle instanceof Uint8Array, 'the trust bundle must be a string or a Uint8Array');
-  needArgument(pinned === undefined || (typeof pinned === 'string' && /^[0-9a-f]{64}$/i.test(pinned)), 'network must be 64 hexadecimal digits');
+  needArgument(!('network' in options) || (typeof pinned === 'string' && /^[0-9a-f]{64}$/i.test(pinned)), 'network must be 64 hexadecimal digits');
   return withErrorCode('bad_trust', 'trust bundle', () => {
     need(bundle.length <= MAX_BUNDLE_BYTES, 'is above 8 MiB');
     const text = typeof bundle === 'string' ? bundle : fromUtf8(bundle);

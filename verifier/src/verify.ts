@@ -1,8 +1,8 @@
 // The verdict on a presentation, offline (docs/formats.md section 10.4).
 import { fromLatin1, Malformed } from './bytes.js';
-import { needArgument } from './error.js';
+import { needArgument, needOptions } from './error.js';
 import { otherDocument } from './other_documents.js';
-import { type Presentation, readPresentation, withoutMargin } from './presentation.js';
+import { type Presentation, readPresentation, withoutAddresses, withoutMargin } from './presentation.js';
 import { prove, type Proved } from './prove.js';
 import { attributesOf } from './record.js';
 import { type Node, nodesOf } from './registry.js';
@@ -16,6 +16,7 @@ import { type Reason, Refusal, VERDICTS } from './verdicts.js';
 const DAY_SECONDS = 86400;
 const CLOCKS_DIFFER_MS = 120_000n;
 const SNAPSHOT = 'status snapshot';
+const IS_CREDENTIAL = "This is a holder's credential file: make a presentation of it with `present`, and verify that.";
 
 type Post = ReturnType<typeof readOptions>;
 
@@ -32,9 +33,10 @@ function findNode(trust: Members, which: string): Node {
 
 function readOptions(options: VerifyOptions) {
   const trust = membersOf(options?.trust);
+  needOptions(options, ['trust', 'snapshot', 'now', 'maxAgeSeconds', 'maxTrustAgeSeconds', 'signatures', 'distrust']);
   const { snapshot, now, maxAgeSeconds = DAY_SECONDS, maxTrustAgeSeconds = 30 * DAY_SECONDS, signatures = 0, distrust = [] } = options;
   needArgument(snapshot === undefined || snapshot instanceof SignedStatuses, 'snapshot must come from readSnapshot');
-  needArgument(Array.isArray(distrust), 'distrust must be a list of names');
+  needArgument(Array.isArray(distrust) && [...distrust].every((which) => typeof which === 'string'), 'distrust must be a list of names');
   return {
     trust,
     snapshot,
@@ -131,18 +133,22 @@ function judge(shown: Presentation, post: Post): Result {
 }
 
 /**
- * The verdict on the text of a QR code or of a presentation file. Any text gets one.
+ * The verdict on the text of a QR code or of a presentation file. Any text gets one. Lines that are web addresses do not count.
  * Throws `bad_argument`, and `bad_snapshot` if the segment that has the record's status is damaged.
  */
-export function verify(text: string, options: VerifyOptions): Result {
-  needArgument(typeof text === 'string', 'the text must be a string');
+export function verify(scanned: string, options: VerifyOptions): Result {
+  needArgument(typeof scanned === 'string', 'the text must be a string');
   const post = readOptions(options);
+  const text = withoutAddresses(scanned);
   const other = otherDocument(withoutMargin(text));
   if (other) return verdict('not_supported', other);
   try {
     return judge(readPresentation(text), post);
   } catch (error) {
-    if (error instanceof Malformed) return verdict('malformed_presentation', error.message);
+    if (error instanceof Malformed) {
+      const isCredential = withoutMargin(text).startsWith('{') && text.includes('"symbolon-credential/');
+      return { ...verdict('malformed_presentation', error.message), ...(isCredential && { sentence: IS_CREDENTIAL }) };
+    }
     if (!(error instanceof Refusal)) throw error;
     return { ...verdict(error.reason, error.part), ...(error.part === SNAPSHOT && { by_snapshot: true }) };
   }

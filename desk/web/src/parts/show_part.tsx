@@ -1,4 +1,5 @@
 // A holder chooses some attributes, and gets a code that shows only these.
+import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Key, t } from '../words';
 import { Attributes, useWords } from './attributes';
@@ -14,6 +15,7 @@ export interface Held {
 export interface Code {
   names: string[];
   picture: Blob;
+  toSave?: Blob; // if that is another picture
   status: string | null; // null: it can be checked with a network only
 }
 
@@ -107,7 +109,16 @@ export function Choose({ held, before, busy, onChosen }: ChooseProps) {
   );
 }
 
-export function Ready({ held, code, onOther, onNext }: { held: Held; code: Code; onOther: () => void; onNext: () => void }) {
+interface ReadyProps {
+  held: Held;
+  code: Code;
+  /** Where the code can be checked, in the page's own words. */
+  children?: ComponentChildren;
+  onOther: () => void;
+  onNext: () => void;
+}
+
+export function Ready({ held, code, children, onOther, onNext }: ReadyProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const address = useMemo(() => URL.createObjectURL(code.picture), [code.picture]);
   const shown = useMemo(() => Object.fromEntries(code.names.map((name) => [name, held.attributes[name]])), [code.names]);
@@ -127,11 +138,12 @@ export function Ready({ held, code, onOther, onNext }: { held: Held; code: Code;
       )}
       <img src={address} alt={t('show.picture')} />
       <div>
+        {children}
         <p>{t('show.says')}</p>
         <Attributes type={held.record_type} of={shown} />
-        <p class="hint">{t(code.status ? 'show.anywhere' : 'show.network_only')}</p>
+        {!children && <p class="hint">{t(code.status ? 'show.anywhere' : 'show.network_only')}</p>}
         <div class="choices">
-          <button type="button" onClick={() => saveAs(code.picture, 'code.png')}>
+          <button type="button" onClick={() => saveAs(code.toSave ?? code.picture, 'code.png')}>
             {t('show.save')}
           </button>
           <button type="button" onClick={() => print()}>

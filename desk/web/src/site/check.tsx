@@ -5,19 +5,21 @@ import { Unconfirmed } from '../parts/unconfirmed';
 import { Origin, Verdict } from '../parts/verdict';
 import { duration, number, t } from '../words';
 import { judge } from './judge';
+import { deviceDate } from './known';
 import type { Knowledge, Lists } from './lists';
 import { Open } from './open';
+import { go, HOLDER } from './place';
 
 const JUDGE_AGAIN_MS = 60_000;
+const BY_THE_CLOCK = ['too_old', 'trust_too_old', 'head_from_future'];
 
-interface AnswerProps {
-  code: string;
-  lists?: Lists;
-  onNext: () => void;
-  onMine: () => void;
+/** Closing it then leads to the holder's list. */
+function openAsMine(held: string): void {
+  go({}, HOLDER, 'replaceState');
+  go({ held });
 }
 
-function Answer({ code, lists, onNext, onMine }: AnswerProps) {
+function Answer({ code, lists }: { code: string; lists?: Lists }) {
   // An answer that stays on the screen ages.
   const [minutes, setMinutes] = useState(0);
   useEffect(() => {
@@ -30,16 +32,17 @@ function Answer({ code, lists, onNext, onMine }: AnswerProps) {
     <section class={`result ${answer}`}>
       <Verdict result={result} of={answer}>
         {answer === 'verified' && <p>{t('site.genuine', { age: duration(status!.age_seconds) })}</p>}
+        {BY_THE_CLOCK.includes(result.reason) && <p>{deviceDate()}</p>}
       </Verdict>
       {attributes && <Attributes type={type!} of={attributes} />}
       {unconfirmed && answer !== 'not_verified' && <Unconfirmed lines={unconfirmed} />}
       {status && <Origin result={result} />}
       <div class="choices">
-        <button type="button" onClick={onNext}>
+        <button type="button" onClick={() => history.back()}>
           {t('check.next')}
         </button>
         {attributes && answer !== 'not_verified' && (
-          <button type="button" class="quiet" onClick={onMine}>
+          <button type="button" class="quiet" onClick={() => openAsMine(code)}>
             {t('site.mine')}
           </button>
         )}
@@ -48,16 +51,14 @@ function Answer({ code, lists, onNext, onMine }: AnswerProps) {
   );
 }
 
-/** `onMine`: the visitor is the holder of this code. */
-export function Check({ knowledge, onMine }: { knowledge: Knowledge; onMine: (code: string) => void }) {
-  const [codes, setCodes] = useState<string[]>();
+export function Check({ codes, knowledge }: { codes?: string[]; knowledge: Knowledge }) {
   const [at, setAt] = useState(0);
   const [waits, setWaits] = useState(false);
   useEffect(() => void (knowledge.busy || setWaits(false)), [knowledge.busy, waits]);
 
   if (!codes) {
     return (
-      <Open onCodes={(found) => (setCodes(found), setAt(0), setWaits(true))}>
+      <Open onCodes={(found) => (go({ codes: found }), setAt(0), setWaits(true))}>
         <h1>{t('check.title')}</h1>
         <p>{t('check.how')}</p>
       </Open>
@@ -81,7 +82,7 @@ export function Check({ knowledge, onMine }: { knowledge: Knowledge; onMine: (co
           </button>
         </div>
       )}
-      <Answer key={at} code={code} lists={knowledge.lists} onNext={() => setCodes(undefined)} onMine={() => onMine(code)} />
+      <Answer key={at} code={code} lists={knowledge.lists} />
     </>
   );
 }

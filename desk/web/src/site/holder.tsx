@@ -9,9 +9,12 @@ import { isAddress, papersAmong } from '../parts/codes';
 import { asDots, Choose, type Code, type Held, Ready } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
+import { withCaption } from './caption';
 import { judge } from './judge';
 import type { Lists } from './lists';
 import { Open } from './open';
+import { go, type Place } from './place';
+import { home } from './settings';
 import { stored } from './store';
 
 const MOST_CHARACTERS = 4296; // of a QR code
@@ -35,7 +38,9 @@ function drawing(text: string): string {
 async function makeCode(text: string, names: string[]): Promise<Code> {
   const made = [true, false].map((offline) => present(text, names, { offline })).find(({ code }) => code.length <= MOST_CHARACTERS);
   if (!made) throw new Error(t('site.too_much'));
-  return { names, picture: await asDots(drawing(made.code)), status: made.status };
+  const picture = await asDots(drawing(made.code));
+  const toSave = await withCaption(picture, made.status ? [t('site.check_at'), home] : [t('site.check_at_office')]);
+  return { names, picture, toSave, status: made.status };
 }
 
 /** A code often has the names in Latin letters only. */
@@ -44,25 +49,27 @@ function nameIn({ attributes }: Held): string {
   return whose({ ...Object.fromEntries(latin.map(([name, value]) => [name.replace('_latin', ''), value.replace(/</g, ' ')])), ...attributes });
 }
 
-function Part({ text, lists, keeping, onClose }: { text: string; lists?: Lists; keeping: preact.JSX.Element; onClose: () => void }) {
+function Part({ text, code, lists, keeping }: { text: string; code?: Code; lists?: Lists; keeping: preact.JSX.Element }) {
   const held = useMemo(() => readHolding(text), [text]);
   const verdict = useMemo(() => judge(text, lists), [text, lists]);
-  const [code, setCode] = useState<Code>();
   const [before, setBefore] = useState<string[]>([]);
   const { busy, error, attempt } = useAttempt();
   // The snapshot may know better than the code.
   const status = code?.status ? (verdict.status?.value ?? code.status) : null;
-  const choose = (names: string[]) => (setBefore(names), attempt(async () => setCode(await makeCode(text, names))));
+  const choose = (names: string[]) => (setBefore(names), attempt(async () => go({ held: text, code: await makeCode(text, names) })));
   return (
     <div aria-busy={busy}>
       {error && <Trouble error={error} />}
-      {verdict.answer === 'not_verified' && !(status && verdict.status) && (
-        <p class="trouble" role="alert">
-          <strong>{t('answer.not_verified')}.</strong> {why(verdict)}
-        </p>
-      )}
+      {!(status && verdict.status) && <NotValid text={text} lists={lists} />}
       {code ? (
-        <Ready held={held} code={{ ...code, status }} onOther={() => setCode(undefined)} onNext={onClose} />
+        <>
+          <h1 class="on-paper">{t('site.part_of', { document: documentOf(held) })}</h1>
+          <Ready held={held} code={{ ...code, status }} onOther={() => history.back()} onNext={() => history.go(-2)}>
+            <p class="check-at">
+              {t(status ? 'site.check_at' : 'site.check_at_office')} {status && <strong dir="ltr">{home}</strong>}
+            </p>
+          </Ready>
+        </>
       ) : (
         <>
           <section>
@@ -84,8 +91,18 @@ function Named({ held }: { held: Held }) {
   );
 }
 
-/** `text` is the certificate that is open. */
-export function Holder({ text, lists, onOpen }: { text?: string; lists?: Lists; onOpen: (text?: string) => void }) {
+/** Nothing, unless the certificate is known not to be valid. */
+function NotValid({ text, lists }: { text: string; lists?: Lists }) {
+  const verdict = useMemo(() => judge(text, lists), [text, lists]);
+  if (verdict.answer !== 'not_verified') return null;
+  return (
+    <p class="trouble" role="alert">
+      <strong>{t('answer.not_verified')}.</strong> {why(verdict)}
+    </p>
+  );
+}
+
+export function Holder({ place: { held: text, code }, lists }: { place: Place; lists?: Lists }) {
   const [kept, setKept] = useState<string[]>([]);
   const { busy, error, attempt } = useAttempt();
   useEffect(() => void attempt(async () => setKept((await stored('certificates').catch(() => [])) ?? [])), []);
@@ -114,7 +131,7 @@ export function Holder({ text, lists, onOpen }: { text?: string; lists?: Lists; 
             {t('site.keep')}
           </button>
         )}
-        <button type="button" class="quiet" onClick={() => onOpen()}>
+        <button type="button" class="quiet" onClick={() => history.back()}>
           {t('close')}
         </button>
       </div>
@@ -125,21 +142,22 @@ export function Holder({ text, lists, onOpen }: { text?: string; lists?: Lists; 
     if (!found) throw new Error(`${t('reason.malformed_presentation')} ${t('next.unreadable')}`);
     if (isAddress(found)) throw new Error(`${t('reason.address_only')} ${t('next.address_only')}`);
     if (!heldIn(found)) throw new Error(t('site.no_certificate'));
-    onOpen(found);
+    go({ held: found });
   };
 
   return (
     <div aria-busy={busy}>
       {error && <Trouble error={error} />}
       {text ? (
-        <Part key={text} text={text} lists={lists} keeping={keeping(text)} onClose={() => onOpen()} />
+        <Part key={text} text={text} code={code} lists={lists} keeping={keeping(text)} />
       ) : (
         <>
           {kept.filter(heldIn).map((one) => (
             <section key={one} class="kept">
               <Named held={readHolding(one)} />
+              <NotValid text={one} lists={lists} />
               <div class="choices">
-                <button type="button" onClick={() => onOpen(one)}>
+                <button type="button" onClick={() => go({ held: one })}>
                   {t('menu.show')}
                 </button>
                 {remove(one)}

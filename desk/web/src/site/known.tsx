@@ -7,6 +7,9 @@ const knownUntil = ({ lists }: Knowledge) => (lists ? t('link.known', { time: ti
 
 const isTooOld = ({ lists }: Knowledge) => lists !== undefined && Date.now() - +lists.snapshot.asOf > settings.max_age_seconds * 1000;
 
+/** The page cannot tell an old list from a clock that runs ahead. The visitor can. */
+export const deviceDate = () => t('site.device_date', { time: time(new Date().toISOString()) });
+
 /** Above the page, if a visitor must know it. */
 export function Warnings({ knowledge }: { knowledge: Knowledge }) {
   const { problem } = knowledge;
@@ -15,7 +18,7 @@ export function Warnings({ knowledge }: { knowledge: Knowledge }) {
       {!isSecureContext && <p class="trouble later">{t('site.insecure')}</p>}
       {(problem || isTooOld(knowledge)) && (
         <p class="trouble later" role="status">
-          {problem && <strong>{t(`site.${problem}`)}</strong>} {knownUntil(knowledge)} {isTooOld(knowledge) && t('site.too_old')}
+          {problem && <strong>{t(`site.${problem}`)}</strong>} {knownUntil(knowledge)} {isTooOld(knowledge) && `${t('site.too_old')} ${deviceDate()}`}
         </p>
       )}
     </>

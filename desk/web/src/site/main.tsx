@@ -11,9 +11,8 @@ import { Check } from './check';
 import { Holder } from './holder';
 import { Known, Warnings } from './known';
 import { useKnowledge } from './lists';
+import { CHECK, go, HOLDER, usePlace } from './place';
 import { inWords, type Tables } from './wording';
-
-const HOLDER = '#mine';
 
 /** The reader is loaded at once, so that no request tells whether a visitor checks anything. */
 async function prepare(): Promise<boolean> {
@@ -23,8 +22,8 @@ async function prepare(): Promise<boolean> {
 
 function Site() {
   const [knowledge, renew] = useKnowledge();
-  const [isHolder, setIsHolder] = useState(location.hash === HOLDER);
-  const [held, setHeld] = useState<string>();
+  const place = usePlace();
+  const isHolder = location.hash === HOLDER;
   const [worksOffline, setWorksOffline] = useState(false);
   const [error, setError] = useState<Error>();
 
@@ -32,23 +31,25 @@ function Site() {
     const keep = () => prepare().then(setWorksOffline, () => {}); // what needs a missing file says so
     void keep();
     addEventListener('online', keep);
-    addEventListener('hashchange', () => {
-      setIsHolder(location.hash === HOLDER);
-      setError(undefined);
-      if (location.hash !== HOLDER) setHeld(undefined);
-    });
   }, []);
+  useEffect(() => setError(undefined), [isHolder]);
   useEffect(() => void (document.title = `${t(isHolder ? 'site.menu_mine' : 'menu.check')} · Symbolon`), [isHolder]);
+
+  // A link to the present address would change nothing.
+  const toStart = (hash: string) => (event: Event) => {
+    event.preventDefault();
+    if (place.codes || place.held || isHolder !== (hash === HOLDER)) go({}, hash);
+  };
 
   return (
     <>
       <header>
         <strong class="brand">Symbolon</strong>
         <nav aria-label={t('menu')}>
-          <a href="#check" aria-current={isHolder ? undefined : 'page'}>
+          <a href={CHECK} aria-current={isHolder ? undefined : 'page'} onClick={toStart(CHECK)}>
             {t('menu.check')}
           </a>
-          <a href={HOLDER} aria-current={isHolder ? 'page' : undefined} onClick={() => setHeld(undefined)}>
+          <a href={HOLDER} aria-current={isHolder ? 'page' : undefined} onClick={toStart(HOLDER)}>
             {t('site.menu_mine')}
           </a>
         </nav>
@@ -57,11 +58,7 @@ function Site() {
       <main>
         {error && <Trouble error={error} />}
         <Warnings knowledge={knowledge} />
-        {isHolder ? (
-          <Holder text={held} lists={knowledge.lists} onOpen={setHeld} />
-        ) : (
-          <Check knowledge={knowledge} onMine={(code) => (setHeld(code), (location.hash = HOLDER))} />
-        )}
+        {isHolder ? <Holder place={place} lists={knowledge.lists} /> : <Check codes={place.codes} knowledge={knowledge} />}
         <Known knowledge={knowledge} worksOffline={worksOffline} onRenew={renew} />
       </main>
     </>
