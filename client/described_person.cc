@@ -149,6 +149,12 @@ absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<st
   return wish;
 }
 
+void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish) {
+  for (const std::string& issuer : issuers) {
+    if (std::ranges::count(wish.issuers, issuer) == 0) wish.issuers.push_back(issuer);
+  }
+}
+
 absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish) {
   ASSIGN_OR_RETURN(identity::Record person, DescribePerson(*wish.type, said));
   const bool is_enough = std::ranges::any_of(wish.profiles, [&](const identity::LookupProfile* by) {

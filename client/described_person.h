@@ -31,6 +31,9 @@ absl::StatusOr<identity::Record> DescribePerson(const identity::RecordType& type
 // A wish with this record type and these profiles, by their names. InvalidArgument if nobody can be found that way.
 absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by);
 
+// Each one once: its record would count as several.
+void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish);
+
 // Adds DescribePerson to the wish. InvalidArgument also when it is too little for each of its profiles.
 absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish);
 

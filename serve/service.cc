@@ -6,6 +6,7 @@
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 #include "serve/internal/callers.h"
 #include "serve/internal/grpc_front.h"
@@ -36,6 +37,10 @@ class RunningService final : public Service {
     ASSIGN_OR_RETURN(const std::vector<std::string> tokens, internal::ReadTokens(o.token_file, o.note));
     callers_.emplace(tokens, o.calls_per_second);
     ASSIGN_OR_RETURN(methods_, internal::Methods::Open(o, std::move(vault)));
+    // So that a first start with a network is healthy when it listens.
+    constexpr int kFirstSyncMs = 3000;
+    for (Patience patience(kFirstSyncMs); !methods_->IsServing() && patience.Wait();) {
+    }
     if (!o.grpc.empty()) {
       ASSIGN_OR_RETURN(grpc_, internal::GrpcFront::Start(o.grpc, tls, *callers_, *methods_));
     }

@@ -29,7 +29,7 @@ struct LookupArguments {
 
 absl::StatusOr<LookupWish> ReadWish(const LookupArguments& o) {
   ASSIGN_OR_RETURN(LookupWish wish, WishFor(o.type, o.by));
-  wish.issuers = o.issuers;
+  SetIssuers(o.issuers, wish);
   wish.purpose = o.purpose;
   wish.linearizable = o.linearizable;
   return wish;

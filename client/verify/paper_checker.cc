@@ -26,6 +26,8 @@ std::string ListsBeside(const std::string& file) {
 }
 
 absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
+  std::string without_address;
+  if (text.find("://") != std::string_view::npos) text = without_address = WithoutWebAddresses(text);
   return IsWebAddress(text) ? WebAddressIsNoPaper() : identity::DecodePresentationText(text);
 }
 
@@ -228,8 +230,6 @@ std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vect
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options,
                                                  const Prepared& prepared) {
   if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
-  std::string without_address;
-  if (text.find("://") != std::string_view::npos) text = without_address = WithoutWebAddresses(text);
   if (!trust_) RETURN_IF_ERROR(Refresh());
   absl::StatusOr<CheckedPaper> judged = Judge(text, options, prepared);
   const auto is_open = [](identity::Answer answer) {

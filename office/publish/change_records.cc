@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/by_hand.h"
@@ -87,6 +88,21 @@ absl::StatusOr<ChangeOutcome> SuspendVersion(Registrar& registrar, Vault& vault,
   return outcome;
 }
 
+absl::Status CheckNumberIsFree(Vault& vault, const HeldRecord& next, uint64_t own_id) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.WithNumber(*next.record.type, next.number));
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Version other, vault.Get(id));
+    if (id == own_id || other.standing != Standing::kValid) continue;
+    ASSIGN_OR_RETURN(const HeldRecord held, vault.Record(id));
+    if (held.number != next.number) continue;
+    return WithReason(
+        absl::FailedPreconditionError(fmt::format("the record with attestation {} has this number already",
+                                                  other.attestation.value_or(0))),
+        "number_taken");
+  }
+  return absl::OkStatus();
+}
+
 // Publishes the record once more, in the place of the version that is there.
 absl::StatusOr<ChangeOutcome> ReplaceVersion(Registrar& registrar, Vault& vault, const RecordChange& change,
                                              const MayChange& may) {
@@ -104,6 +120,7 @@ absl::StatusOr<ChangeOutcome> ReplaceVersion(Registrar& registrar, Vault& vault,
     RETURN_IF_ERROR(SetAttributes(change.settings, next));
     if (next.record.values == held.record.values)
       return absl::FailedPreconditionError("nothing was changed: the record has these values already");
+    if (next.number != held.number) RETURN_IF_ERROR(CheckNumberIsFree(vault, next, id));
     NoteByHand(held, NowMs(), next);
   }
   ChangeOutcome outcome{{version.attestation.value_or(0)}};

@@ -103,6 +103,9 @@ absl::StatusOr<bool> CompareGiven(Vault& vault, ImportedRow& row, identity::Reco
   }
   if (std::optional<RecordProblem> problem = WhyNotAgain(found.known))
     outcome.refusals.push_back(*std::move(problem));
+  if (found.kept_by_hand)
+    outcome.warnings.push_back(
+        {"", "corrected_since", "The record was corrected since, and keeps its new values."});
   return found.known == Known::kNew;
 }
 
@@ -139,6 +142,7 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
                                                         const std::vector<GivenRecord>& records,
                                                         uint64_t keep_years) {
   RETURN_IF_ERROR(BeginPublishing(registrar, vault).status());
+  const ledger::Agency* const agency = registrar.trust().registry().FindAgency(registrar.profile().agency);
   std::vector<RecordOutcome> outcomes(records.size());
   struct Batch {
     std::vector<size_t> places;
@@ -150,6 +154,11 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
     ImportedRow row = ReadGiven(records[i], outcomes[i]);
     if (!row.record || !row.ok()) continue;
     identity::Record record = *std::move(row.record);
+    if (agency != nullptr && !agency->MayIssue(record.type->type)) {
+      outcomes[i].refusals.push_back(
+          {"", "record_type_not_allowed", "This agency may not issue such records."});
+      continue;
+    }
     ASSIGN_OR_RETURN(const bool is_new, CompareGiven(vault, row, record, outcomes[i]));
     if (!is_new) continue;
     Batch& batch = batches[record.type->type];
@@ -225,7 +234,9 @@ absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& 
 }
 
 absl::StatusOr<ledger::Status> StatusInVault(Vault& vault, const Version& version) {
-  if (version.standing != Standing::kValid) return ledger::Status::kRevoked;
+  if (version.standing == Standing::kEnded) return ledger::Status::kRevoked;
+  if (version.standing != Standing::kValid)
+    return absl::UnavailableError("a change of this record is on its way to the ledger: repeat it");
   ASSIGN_OR_RETURN(const bool is_suspended, vault.IsSuspended(version.attestation.value_or(UINT64_MAX)));
   return is_suspended ? ledger::Status::kSuspended : ledger::Status::kValid;
 }

@@ -56,7 +56,7 @@ absl::Status Replaced(uint64_t attestation, uint64_t successor);
 absl::StatusOr<Version> VersionOf(Vault& vault, uint64_t attestation);
 // The version that has taken its place, if any.
 absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& version);
-// As the office has decided.
+// As the office has decided. Unavailable while the ledger has still to be told of its end.
 absl::StatusOr<ledger::Status> StatusInVault(Vault& vault, const Version& version);
 
 }  // namespace symbolon::office

@@ -3,8 +3,13 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::serve::internal {
+
+absl::Status NothingToGoBy() {
+  return absl::UnavailableError("no node answers, and there is no status snapshot yet");
+}
 
 std::unique_ptr<Checkers::Kept> Checkers::Take() {
   const absl::MutexLock lock(&mutex_);
@@ -30,7 +35,12 @@ absl::Status Checkers::With(const std::function<absl::Status(PaperChecker&)>& wo
     kept->link = link;
     kept->refreshed = std::chrono::steady_clock::now();
   }
-  absl::Status done = work(kept->checker);
+  absl::Status done;
+  if (kept->checker.trust() == nullptr && !files::FileExists(sources_.bundle)) {
+    done = link.offline ? absl::NotFoundError("") : kept->checker.Refresh();
+    if (absl::IsNotFound(done)) done = NothingToGoBy();
+  }
+  if (done.ok()) done = work(kept->checker);
   const absl::MutexLock lock(&mutex_);
   idle_.push_back(std::move(kept));
   return done;

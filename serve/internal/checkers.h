@@ -16,6 +16,9 @@
 
 namespace symbolon::serve::internal {
 
+// The error of a service that has never reached a node.
+absl::Status NothingToGoBy();
+
 // Thread-safe.
 class Checkers {
  public:

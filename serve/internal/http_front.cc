@@ -59,6 +59,8 @@ bool IsNestedTooDeeply(std::string_view json) {
 // The parser of Protocol Buffers takes some texts that are no JSON, and has no limit for arrays in arrays.
 absl::Status ReadJsonBody(std::string_view body, Method::Message& request) {
   constexpr size_t kLongestQuote = 200;
+  if (constexpr std::string_view kMark = "\xef\xbb\xbf"; body.starts_with(kMark))
+    body.remove_prefix(kMark.size());
   if (IsNestedTooDeeply(body))
     return absl::InvalidArgumentError(fmt::format("the body is nested deeper than {} levels", kMaxJsonDepth));
   if (!Json::accept(body))
@@ -96,7 +98,7 @@ class HttpRoutes {
       return {.type = "text/plain; version=0.0.4", .body = methods_.Metrics()};
     if (request.path == kHealthPath) {
       if (methods_.IsServing()) return {.type = kJsonType, .body = "{\"status\":\"SERVING\"}\n"};
-      return ErrorResponse(absl::UnavailableError("no node answers, and there is no status snapshot"));
+      return ErrorResponse(NothingToGoBy());
     }
     const Method& method = *methods_.Find(request.path);
     const std::unique_ptr<Method::Message> asked(method.request->New()), reply(method.reply->New());

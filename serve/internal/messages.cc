@@ -10,6 +10,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/utf8.h"
+#include "client/files.h"
 #include "client/verify/result_json.h"
 
 namespace symbolon::serve::internal {
@@ -46,6 +47,8 @@ void FillFacts(const identity::PresentationFacts& facts, pb::Verdict& out) {
     }
   }
   for (const auto& [name, value] : facts.other_claims) attributes.insert({AsUtf8(name), AsUtf8(value)});
+  if (const auto expiry = attributes.find("expiry_date"); expiry != attributes.end())
+    out.set_expired(expiry->second < TimeText(NowMs()).substr(0, expiry->second.size()));
   out.set_issuer(AsUtf8(facts.issuer));
   out.set_issuer_name(AsUtf8(facts.issuer_name));
   out.set_holder_unproved(facts.holder_silent);

@@ -140,7 +140,7 @@ void Methods::CountRefusal(absl::StatusCode code) {
 
 bool Methods::IsServing() const {
   const offline::LinkState link = verifier_.link();
-  return !link.offline || link.snapshot_ms.has_value();
+  return link.snapshot_ms || (link.contact_ms && !link.offline);
 }
 
 std::string Methods::Metrics() {

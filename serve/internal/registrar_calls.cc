@@ -168,16 +168,24 @@ absl::Status RegistrarCalls::Find(const pb::FindRequest& request, pb::RecordRepl
   const auto number = identity::NumberInParts(request.number());
   if (type == nullptr || !number.ok() || number->empty())
     return absl::InvalidArgumentError("give a record_type, such as birth, and the record's number");
+  // A caller may settle an unknown outcome by this, so the status is the ledger's.
+  std::vector<api::AttestationStatus> statuses;
   {
     ASSIGN_OR_RETURN(const Turns::Turn turn, TakeTurn());
+    ASSIGN_OR_RETURN(const std::unique_ptr<office::Registrar> registrar, OpenRegistrar());
+    RETURN_IF_ERROR(registrar->Finish().status());
     ASSIGN_OR_RETURN(const std::optional<office::Version> version,
                      office::FindRegistration(*vault_, *type, *number));
-    if (!version) return absl::NotFoundError("this office has no such record");
-    if (!version->attestation)
-      return absl::UnavailableError("this record is on its way to the ledger: publish it again");
+    if (!version || !version->attestation) return absl::NotFoundError("this office has no such record");
     reply.set_attestation_number(*version->attestation);
+    api::AsOf as_of;
+    ASSIGN_OR_RETURN(statuses,
+                     registrar->client().GetStatus({*version->attestation},
+                                                   {api::Freshness::Mode::kLinearizable, 0}, &as_of));
   }
-  return Describe({&reply}, nullptr);
+  RETURN_IF_ERROR(Describe({&reply}, nullptr));
+  reply.set_status(StatusFor(static_cast<ledger::Status>(statuses[0])));
+  return absl::OkStatus();
 }
 
 absl::Status RegistrarCalls::GetCertificate(const pb::GetCertificateRequest& request,

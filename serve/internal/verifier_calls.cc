@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/described_person.h"
@@ -71,7 +72,7 @@ absl::StatusOr<LookupWish> ReadGivenWish(const pb::LookUpRequest& request) {
   std::vector<std::string> by(request.by().begin(), request.by().end()), said;
   if (by.empty()) by = {"strict"};
   ASSIGN_OR_RETURN(LookupWish wish, WishFor(request.record_type(), by));
-  wish.issuers.assign(request.issuers().begin(), request.issuers().end());
+  SetIssuers({request.issuers().begin(), request.issuers().end()}, wish);
   wish.purpose = request.purpose();
   wish.linearizable = request.linearizable();
   for (const auto& [name, value] : request.attributes())
@@ -148,7 +149,10 @@ absl::Status VerifierCalls::VerifyMany(const pb::VerifyManyRequest& request, pb:
     const pb::VerifyRequest& paper = request.papers(i);
     pb::Verdict& verdict = *reply.add_verdicts();
     if (IsPassport(paper)) {
-      finish(i, VerifyPassport(paper, verdict));
+      pb::VerifyRequest keyed = paper;
+      if (keyed.idempotency_key().empty() && !request.idempotency_key().empty())
+        keyed.set_idempotency_key(ToHex(Sha256({request.idempotency_key(), "/", std::to_string(i)})));
+      finish(i, VerifyPassport(keyed, verdict));
     } else {
       places[paper.linearizable() ? 1 : 0].push_back(i);
     }

@@ -1,11 +1,13 @@
 """`symbolon serve`: a registry publishes and a border system verifies, each from its own software."""
 import base64
 import concurrent.futures
+import contextlib
 import os
 import pathlib
 import random
 import signal
 import socket
+import sqlite3
 import subprocess
 import time
 import unittest
@@ -82,7 +84,7 @@ class Service(unittest.TestCase):
                          (True, 'THA-DOPA', 'STATUS_VALID', '2023-01-02'))
         self.assertLess(good['statusAgeSeconds'], WAIT)
         altered = self.code[:60] + ('A' if self.code[60] != 'A' else 'B') + self.code[61:]
-        papers = [{'code': code, 'id': str(i)} for i, code in enumerate([self.code, altered, 'hello', ''] * 100)]
+        papers = [{'code': code, 'id': str(i)} for i, code in enumerate([f'https://check.example/\n{self.code}\n', altered, 'hello', ''] * 100)]
         expected = list(enumerate(['ANSWER_VERIFIED', 'ANSWER_NOT_VERIFIED', 'ANSWER_UNREADABLE', 'ANSWER_UNREADABLE'] * 100))
         many = self.border.call('verify-many', {'papers': papers})['verdicts']
         streamed, wrong = self.border.grpcurl(VERIFY + 'Stream', *papers)
@@ -108,6 +110,9 @@ class Service(unittest.TestCase):
         correction = {**name, 'attributes': {'given_name': 'Darra'}, 'ground': 'error', 'certificate': CODE_ONLY}
         second, again = (self.office.call('correct', correction) for _ in range(2))
         self.assertEqual((again['outcome'], again['attestationNumber']), ('OUTCOME_UNCHANGED', second['attestationNumber']))
+        taken = {'attestationNumber': second['attestationNumber'], 'attributes': {'registration_number': '77-1'}}
+        self.assertEqual(self.office.error('correct', taken)[1], 'number_taken')
+        self.assertEqual(self.publish(birth(2))['warnings'][0]['reason'], 'corrected_since')
         self.assertEqual((self.reason(first['code']), self.reason(second['code'])), ('replaced', 'accepted'))
         for route in ('revoke', 'certificate'):
             self.assertEqual(self.office.error(route, name)[1], 'replaced')
@@ -133,6 +138,10 @@ class Service(unittest.TestCase):
         for one in (said[0], said[1], said[-1]):
             self.assertEqual((self.reason(one['code']), base64.b64decode(one['pdf'])[:4]), ('accepted', b'%PDF'))
             self.assertTrue(one['receipt'])
+        foreign = Served(self.net.profile('PHL-PSA', 'registrar'))
+        self.addCleanup(foreign.end)
+        said = foreign.call('publish-many', {'records': [birth(3), passport('A2')], 'certificate': CODE_ONLY})['records']
+        self.assertEqual((said[0]['outcome'], said[1]['refusals'][0]['reason']), ('OUTCOME_DONE', 'record_type_not_allowed'))
         self.assertEqual(self.net.records('THA-DOPA', 'revoke', '77-3', '--yes').code, 0)
         self.assertEqual(self.office.call('find', {'recordType': 'birth', 'number': '77-3'})['status'], 'STATUS_REVOKED')
 
@@ -161,7 +170,7 @@ class Service(unittest.TestCase):
         person = {'family_name_latin': 'Wongsawat', 'given_name_latin': 'Dara', 'birth_date': '2023-01-02', 'sex': 'F', 'birth_subdivision': 'TH-10'}
         requests = {'verify': {'code': zone('B1', state='THA')},
                     'check-list': {'files': [{'name': 'crew.csv', 'content': base64.b64encode(table.encode()).decode()}]},
-                    'look-up': {'issuers': ['THA-DOPA'], 'recordType': 'birth', 'purpose': 'border', 'attributes': person}}
+                    'look-up': {'issuers': ['THA-DOPA'] * 2, 'recordType': 'birth', 'purpose': 'border', 'attributes': person}}
 
         def ask_all():
             return [self.border.call(route, request, Idempotency_Key=route) for route, request in requests.items()]
@@ -172,16 +181,27 @@ class Service(unittest.TestCase):
         self.assertEqual((first[0]['verified'], first[0]['passport']['outcome']), (True, 'valid'))
         self.assertEqual([(one['name'], one['answer']) for one in first[1]['people']], [('Roe John', 'not_found'), ('Doe Jane', 'number_matches')])
         self.assertEqual(first[2]['found'], 'one')
+        many = {'papers': [requests['verify']], 'idempotencyKey': 'many'}
+        self.border.call('verify-many', many)
         used = asked()
         self.assertGreater(used, 0)
         self.border.end()
         self.border.start()
         self.assertEqual(ask_all(), [{**one, 'repeated': True} for one in first])
+        self.assertTrue(self.border.call('verify-many', many)['verdicts'][0]['repeated'])
         self.assertEqual(asked(), used)
         kept = b''.join(file.read_bytes() for file in self.border.profile.parent.iterdir() if file.is_file())
         kept += self.office.log.read_bytes() + (self.border.ask('/metrics')[1] + self.office.ask('/metrics')[1]).encode()
-        self.assertIn(b'symbolon_serve_verdicts_total{answer="verified"} 1', kept)
+        self.assertIn(b'symbolon_serve_verdicts_total{answer="verified"} 2', kept)
         self.assertNotRegex(kept, b'(?i)wongsawat|Roe John|JANE')
+
+    def test_find_does_not_take_a_wish_for_a_fact(self):
+        record = self.publish(birth(9))
+        with contextlib.closing(sqlite3.connect(self.office.profile.with_name('records.vault'))) as vault, vault:
+            vault.execute('UPDATE records SET standing = 1 WHERE id = (SELECT max(id) FROM records)')  # a revocation that was cut off
+        self.assertEqual(self.office.error('certificate', {'attestationNumber': record['attestationNumber']})[0], 503)
+        self.assertEqual(self.office.call('find', {'recordType': 'birth', 'number': '77-9'})['status'], 'STATUS_REVOKED')
+        self.assertEqual(self.reason(record['code']), 'revoked')
 
     def test_it_goes_on_when_the_nodes_are_silent(self):
         gone = self.publish(birth(7))
@@ -195,6 +215,9 @@ class Service(unittest.TestCase):
             verdicts = self.border.call('verify-many', {'papers': [{'code': self.code}, {'code': gone['code']}]})['verdicts']
             self.assertEqual([(one['reason'], one['offline']) for one in verdicts], [('accepted', True), ('revoked', True)])
             self.assertEqual(self.border.ask('/health')[0], 200)
+            never_synced = Served(self.net.profile('UNHCR-REG', 'auditor'))
+            self.addCleanup(never_synced.end)
+            self.assertEqual(never_synced.ask('/health')[0], 503)
         finally:
             for pid in nodes:
                 os.kill(pid, signal.SIGCONT)
