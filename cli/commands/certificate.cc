@@ -92,7 +92,7 @@ void AddCertificate(CLI::App& records, Context& context) {
   print->add_option("--attestation", o->attestations,
                     "Attestation number or range, such as 158 or 20-158; may be repeated");
   print->add_option("--out", o->print.out, "File to write: .pdf or .png")->required();
-  print->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr or es")
+  print->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr, es or pt")
       ->capture_default_str();
   print->add_option("--templates", o->print.templates, "Directory of custom templates");
   print->add_option("--check-at", o->print.check_at,
@@ -103,7 +103,7 @@ void AddCertificate(CLI::App& records, Context& context) {
 
   CLI::App* write = records.add_subcommand("template", "Export a certificate template for editing");
   write->add_option("TYPE", o->type, "Record type, such as birth")->required();
-  write->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr or es")
+  write->add_option("--language", o->print.language, "en, th, bn, ar, vi, fil, fr, es or pt")
       ->capture_default_str();
   write->add_option("--templates", o->print.templates, "Directory to write it into")->required();
   OnRun(write, context, [=](const Console& console) { return Template(console, *o); });

@@ -13,8 +13,8 @@ struct Language {
   bool right_to_left = false;
 };
 
-inline constexpr std::array<Language, 8> kLanguages = {
-    {{"en"}, {"th"}, {"bn"}, {"ar", true}, {"vi"}, {"fil"}, {"fr"}, {"es"}}};
+inline constexpr std::array<Language, 9> kLanguages = {
+    {{"en"}, {"th"}, {"bn"}, {"ar", true}, {"vi"}, {"fil"}, {"fr"}, {"es"}, {"pt"}}};
 
 // nullptr when certificates have no such language.
 const Language* FindLanguage(std::string_view code);
