@@ -1,7 +1,7 @@
 import './desk_host';
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { about, type About, beginAnew, DeskError, logOut, remember } from './desk';
+import { about, type About, agencies, beginAnew, DeskError, logOut, remember } from './desk';
 import { Approvals } from './pages/approvals';
 import { Check } from './pages/check';
 import { Journal } from './pages/journal';
@@ -14,6 +14,7 @@ import { Network } from './pages/network';
 import { Show } from './pages/show';
 import { Records } from './pages/records';
 import { Register } from './pages/register';
+import { agencyName, knowAgencies } from './parts/agencies';
 import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
 import { Trouble } from './parts/trouble';
@@ -58,7 +59,8 @@ function Desk() {
   const [shown, setShown] = useState(pageInAddress());
 
   useEffect(() => {
-    about().then(setMe, setError);
+    const named = agencies().then(knowAgencies, () => {}); // ids will do
+    Promise.all([about(), named]).then(([now]) => setMe(now), setError);
     const follow = () => setShown(pageInAddress());
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
@@ -87,7 +89,7 @@ function Desk() {
       </a>
       <header>
         <strong class="brand">Symbolon</strong>
-        {me && <span class="agency">{me.agency}</span>}
+        {me && <span class="agency">{agencyName(me.agency)}</span>}
         <nav aria-label={t('menu')}>
           {pages.map(({ name }) => (
             <a key={name} href={'#' + name} aria-current={name === page.name ? 'page' : undefined}>

@@ -87,9 +87,9 @@ async function post(path: string, body: BodyInit): Promise<Response> {
   }
   if (response.status === 401) throw new DeskError('desk_locked', 'locked');
   if (response.ok) return response;
-  const { error, reason } = await response.json();
+  const { error, code, reason } = await response.json();
   if (reason === 'login_needed') beginAnew();
-  throw new DeskError(error, '', reason);
+  throw new DeskError(error, code, reason);
 }
 
 /** Nothing that one clerk has seen stays in the page for the next. */
@@ -103,6 +103,8 @@ async function ask<T>(path: string, body: Json = {}): Promise<T> {
 }
 
 export const about = () => ask<About>('about');
+/** Their names by their ids. */
+export const agencies = () => ask<Record<string, string>>('agencies');
 export async function logIn(name: string, passphrase: string): Promise<void> {
   sessionStorage.setItem(SESSION, (await ask<{ token: string }>('login', { name, passphrase })).token);
 }

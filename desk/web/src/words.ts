@@ -66,6 +66,9 @@ export function whyOf(reason: string, rows: number, sentence: string): string {
   return `${key}.other` in words ? counted(key, rows) : sentence;
 }
 
+/** "PENA DE LA CRUZ" for "PENA<DE<LA<CRUZ": Latin names in records have the filler signs of passports. */
+export const readableName = (text: string) => text.replace(/<+/g, ' ').trim();
+
 export const number = (value: number) => new Intl.NumberFormat(locale).format(value);
 
 /** "2026-12-23 18:50:40 UTC", as the program writes times, in the reader's own time. */

@@ -13,7 +13,7 @@ async function importFiles(files: File[]): Promise<void> {
     await importSnapshot(await send(trust, 'json'), await send(snapshot, 'snapshot'));
   } catch (error) {
     const { code, reason } = error as DeskError;
-    throw code || reason ? error : new Error(t('link.damaged'));
+    throw reason || ['closed', 'locked'].includes(code) ? error : new Error(t('link.damaged'));
   }
 }
 
