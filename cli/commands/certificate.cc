@@ -1,14 +1,21 @@
-// `symbolon records certificate` and `symbolon records template`: what people get on paper.
+// `symbolon records certificate`, `letterhead` and `template`: what people get on paper.
 
 #include <absl/strings/numbers.h>
 #include <fmt/format.h>
 
+#include <map>
+
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/office.h"
 #include "cli/print_certificates.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
 #include "identity/catalogue/catalogue.h"
+#include "office/certificate/emblem.h"
+#include "office/certificate/printer.h"
+#include "office/certificate/specimen.h"
 #include "office/certificate/templates.h"
 
 namespace symbolon::cli {
@@ -81,6 +88,104 @@ absl::StatusOr<ExitCode> Template(const Console& console, const CertificateOptio
   return kOk;
 }
 
+struct LetterheadOptions {
+  OfficeOptions office;
+  std::map<std::string, std::optional<std::string>> parts;  // the emblem by the name of its file
+  std::vector<std::string> remove;
+  bool check = false;
+  std::string preview;
+  office::PrinterOptions printer;
+};
+
+absl::StatusOr<Bytes> ReadEmblemFile(const std::string& file) {
+  absl::StatusOr<Bytes> picture = files::ReadWholeFile(file, office::kLargestEmblemFile);
+  if (absl::IsResourceExhausted(picture.status()))
+    return WithReason(absl::InvalidArgumentError("the emblem has more than 2 MiB"), "emblem_too_large");
+  if (picture.ok() && picture->empty())
+    return WithReason(absl::InvalidArgumentError("the emblem's file is empty"), "emblem_blank");
+  return picture;
+}
+
+absl::StatusOr<office::LetterheadChange> WantedLetterhead(const LetterheadOptions& o) {
+  office::LetterheadChange change;
+  for (const std::string& part : o.remove) RETURN_IF_ERROR(change.Set(part, ""));
+  for (const auto& [part, given] : o.parts) {
+    if (!given) continue;
+    ASSIGN_OR_RETURN(const Bytes value,
+                     part == "emblem" ? ReadEmblemFile(*given) : absl::StatusOr<Bytes>(*given));
+    RETURN_IF_ERROR(change.Set(part, value));
+  }
+  return change;
+}
+
+void ShowLetterhead(const Console& console, const office::Letterhead& letterhead, bool is_saved,
+                    bool is_specimen) {
+  Json said = {{"ok", true}, {"saved", is_saved}, {"specimen", is_specimen}};
+  if (is_saved) console.Good("certificates have this letterhead from now on");
+  for (const office::LetterheadPart& part : office::kLetterheadParts) {
+    const std::string& value = letterhead.*part.value;
+    const bool is_emblem = part.value == &office::Letterhead::emblem;
+    said[std::string(part.name)] = is_emblem ? Json(!value.empty()) : Json(value);
+    console.Line(fmt::format("  {:<14} {}", part.name,
+                             value.empty() ? "(none)"
+                             : is_emblem   ? "a picture"
+                                           : value));
+  }
+  if (is_specimen) console.Note("this is a training network, so its certificates say \"specimen\"");
+  console.Object(said);
+}
+
+absl::StatusOr<ExitCode> RunLetterhead(const Console& console, const LetterheadOptions& o) {
+  if (!o.preview.empty() && !o.preview.ends_with(".png"))
+    return absl::InvalidArgumentError("a preview is a PNG file: its name must end in .png");
+  RETURN_IF_ERROR(office::CheckPrinterOptions(o.printer));
+  ASSIGN_OR_RETURN(const office::LetterheadChange change, WantedLetterhead(o));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
+  if (profile.role != "registrar")
+    return absl::InvalidArgumentError("a letterhead needs a registrar's profile");
+  const bool saves = !o.check && !change.empty();
+  Office opened;
+  office::Letterhead letterhead;
+  // Only looking makes no vault.
+  if (saves || files::FileExists(profile.vault_file)) {
+    ASSIGN_OR_RETURN(opened, OpenOffice(console, o.office, OfficeNeeds::kAnyVault));
+    ASSIGN_OR_RETURN(letterhead, office::KeptLetterhead(*opened.vault).Get());
+  }
+  change.ApplyTo(letterhead);
+  if (!o.preview.empty()) {
+    ASSIGN_OR_RETURN(const Bytes picture, office::PreviewLetterhead(profile, letterhead, o.printer));
+    RETURN_IF_ERROR(files::WriteFileAtomically(o.preview, picture, 0600));
+  }
+  if (saves) {
+    ASSIGN_OR_RETURN(letterhead, office::KeptLetterhead(*opened.vault).Change(change));
+  }
+  ShowLetterhead(console, letterhead, saves, office::IsTrainingNetwork(profile.genesis_file));
+  return kOk;
+}
+
+void AddLetterhead(CLI::App& records, Context& context) {
+  auto o = std::make_shared<LetterheadOptions>();
+  CLI::App* command = records.add_subcommand(
+      "letterhead", "Show or set the state, emblem and signing officer of certificates");
+  const auto add_part = [&](const std::string& flag, const std::string& part, const std::string& help) {
+    command->add_option_function<std::string>(
+        flag, [o, part](const std::string& value) { o->parts[part] = value; }, help);
+  };
+  add_part("--state", "state", "Name of the state");
+  add_part("--state-english", "state_english", "The same in English, as a second line");
+  add_part("--officer", "officer", "Name of the officer who signs");
+  add_part("--officer-title", "officer_title", "Title of that officer");
+  add_part("--emblem", "emblem", "PNG, JPEG or SVG file of up to 2 MiB and 4,096 pixels a side");
+  command->add_option("--remove", o->remove, "Part to remove; may be repeated")
+      ->check(CLI::IsMember({"state", "state_english", "officer", "officer_title", "emblem"}));
+  command->add_flag("--check", o->check, "Show the result, but save nothing");
+  command->add_option("--preview", o->preview, "PNG file to write, with a made-up birth");
+  command->add_option("--language", o->printer.language, "Of the preview")->capture_default_str();
+  command->add_option("--templates", o->printer.templates, "Directory of custom templates, for the preview");
+  AddOfficeOptions(*command, o->office);
+  OnRun(command, context, [=](const Console& console) { return RunLetterhead(console, *o); });
+}
+
 }  // namespace
 
 void AddCertificate(CLI::App& records, Context& context) {
@@ -100,6 +205,8 @@ void AddCertificate(CLI::App& records, Context& context) {
   AddOfficeOptions(*print, o->office);
   AddReasonOptions(*print, o->office);
   OnRun(print, context, [=](const Console& console) { return Certificate(console, *o); });
+
+  AddLetterhead(records, context);
 
   CLI::App* write = records.add_subcommand("template", "Export a certificate template for editing");
   write->add_option("TYPE", o->type, "Record type, such as birth")->required();

@@ -9,6 +9,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
+#include "office/certificate/specimen.h"
 
 namespace symbolon::cli {
 namespace {
@@ -64,6 +65,7 @@ absl::Status InitNetwork(const NetworkPlan& plan, const std::string& plan_text, 
       RETURN_IF_ERROR(CreateStore(NodeData(network, agency.id), ledger::NetworkId(bytes), node.number));
     }
   }
+  RETURN_IF_ERROR(office::MarkAsTraining(GenesisFile(network).string(), bytes));
   // Last: a folder with a genesis is a complete network.
   return WriteText(GenesisFile(network), bytes);
 }

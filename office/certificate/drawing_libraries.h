@@ -3,12 +3,14 @@
 // in the usual way, these would make every start of `symbolon` take 24 ms instead of 14. Include this file in place
 // of their headers.
 
-#include <absl/status/status.h>
+#include <absl/status/statusor.h>
 #include <cairo-pdf.h>
 #include <librsvg/rsvg.h>
 #include <pango/pangocairo.h>
 
 #include <memory>
+
+#include "base/bytes.h"
 
 namespace symbolon::office {
 
@@ -31,16 +33,25 @@ void* FindDrawingFunction(const char* name);
 #define cairo_create SYMBOLON_LOADED(cairo_create)
 #define cairo_destroy SYMBOLON_LOADED(cairo_destroy)
 #define cairo_image_surface_create SYMBOLON_LOADED(cairo_image_surface_create)
+#define cairo_image_surface_create_from_png_stream SYMBOLON_LOADED(cairo_image_surface_create_from_png_stream)
+#define cairo_image_surface_get_data SYMBOLON_LOADED(cairo_image_surface_get_data)
+#define cairo_image_surface_get_width SYMBOLON_LOADED(cairo_image_surface_get_width)
 #define cairo_paint SYMBOLON_LOADED(cairo_paint)
 #define cairo_pdf_surface_create_for_stream SYMBOLON_LOADED(cairo_pdf_surface_create_for_stream)
 #define cairo_pdf_surface_set_size SYMBOLON_LOADED(cairo_pdf_surface_set_size)
+#define cairo_restore SYMBOLON_LOADED(cairo_restore)
+#define cairo_save SYMBOLON_LOADED(cairo_save)
+#define cairo_scale SYMBOLON_LOADED(cairo_scale)
 #define cairo_set_source_rgb SYMBOLON_LOADED(cairo_set_source_rgb)
+#define cairo_set_source_surface SYMBOLON_LOADED(cairo_set_source_surface)
 #define cairo_show_page SYMBOLON_LOADED(cairo_show_page)
 #define cairo_status_to_string SYMBOLON_LOADED(cairo_status_to_string)
 #define cairo_surface_destroy SYMBOLON_LOADED(cairo_surface_destroy)
 #define cairo_surface_finish SYMBOLON_LOADED(cairo_surface_finish)
+#define cairo_surface_flush SYMBOLON_LOADED(cairo_surface_flush)
 #define cairo_surface_status SYMBOLON_LOADED(cairo_surface_status)
 #define cairo_surface_write_to_png_stream SYMBOLON_LOADED(cairo_surface_write_to_png_stream)
+#define cairo_translate SYMBOLON_LOADED(cairo_translate)
 #define g_error_free SYMBOLON_LOADED(g_error_free)
 #define g_markup_error_quark SYMBOLON_LOADED(g_markup_error_quark)
 #define g_markup_parse_context_end_parse SYMBOLON_LOADED(g_markup_parse_context_end_parse)
@@ -64,6 +75,7 @@ void* FindDrawingFunction(const char* name);
 #define pango_layout_set_text SYMBOLON_LOADED(pango_layout_set_text)
 #define pango_layout_set_width SYMBOLON_LOADED(pango_layout_set_width)
 #define pango_layout_set_wrap SYMBOLON_LOADED(pango_layout_set_wrap)
+#define rsvg_handle_get_geometry_for_layer SYMBOLON_LOADED(rsvg_handle_get_geometry_for_layer)
 #define rsvg_handle_get_intrinsic_size_in_pixels SYMBOLON_LOADED(rsvg_handle_get_intrinsic_size_in_pixels)
 #define rsvg_handle_new_from_data SYMBOLON_LOADED(rsvg_handle_new_from_data)
 #define rsvg_handle_render_document SYMBOLON_LOADED(rsvg_handle_render_document)
@@ -83,5 +95,8 @@ struct ReleaseDrawing {
 };
 template <class T>
 using Drawn = std::unique_ptr<T, ReleaseDrawing>;
+
+// The bytes of a PNG file with these pixels.
+absl::StatusOr<Bytes> PngOf(cairo_surface_t* surface);
 
 }  // namespace symbolon::office

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <iterator>
 
@@ -13,6 +14,7 @@
 #include "base/text_encoding.h"
 #include "office/certificate/code_path.h"
 #include "office/certificate/placeholder.h"
+#include "office/certificate/specimen.h"
 #include "office/certificate/text_fit.h"
 
 namespace symbolon::office {
@@ -26,6 +28,7 @@ struct Part {
   double growth = 0;  // by how much what is below must move down
   bool has_placeholders = false;
   bool has_values = false;
+  std::string codes = {};  // of a specimen, in copies of their groups: they are drawn last, over its mark
 
   bool absent() const { return has_placeholders && !has_values; }
 };
@@ -36,6 +39,11 @@ bool IsCodeSquare(const SvgNode& node) {
 
 bool IsAddressSquare(const SvgNode& node) {
   return node.name == "rect" && node.Attribute("id") == "check_at_code";
+}
+
+// No id marks it: an older template may have any id for an emblem of its own.
+bool IsEmblemSquare(const SvgNode& node) {
+  return node.name == "rect" && node.Has("data-emblem");
 }
 
 // The second number of "translate(x, y)", which is how text editors and Inkscape move a group.
@@ -95,6 +103,14 @@ std::string ScaledAround(double x, double y, double scale) {
   return fmt::format("translate({:.3f} {:.3f}) scale({:.4f})", x * (1 - scale), y * (1 - scale), scale);
 }
 
+void Enclose(Part& part, const std::string& open, const std::string& element) {
+  const std::string close = "</" + element + ">";
+  // What is in <defs> and the like is drawn from elsewhere, so it must stay where it is.
+  if (element != "g" && element != "a") part.svg += std::exchange(part.codes, "");
+  part.svg = open + part.svg + close;
+  if (!part.codes.empty()) part.codes = open + part.codes + close;
+}
+
 // All text in `node`, with single spaces.
 void CollectText(const SvgNode& node, std::string& out) {
   for (const char c : node.text) {
@@ -121,24 +137,28 @@ void AppendWithText(std::string& out, const SvgNode& node, std::string& line,
 
 class Filler {
  public:
-  Filler(const CertificatePage& page, double page_width) : page_(page), page_width_(page_width) {}
+  // `mark` is laid over all of `root` but its codes.
+  Filler(const CertificatePage& page, double page_width, const SvgNode& root, std::string mark = {})
+      : page_(page), page_width_(page_width), root_(root), mark_(std::move(mark)) {}
 
   absl::StatusOr<Part> Fill(const SvgNode& node, Font font, bool in_text = false) {
     if (node.name.empty()) return FillPiece(node, in_text);
     if (IsCodeSquare(node)) return FillCode(node, page_.code, DrawCode);
     if (IsAddressSquare(node))
       return page_.check_at_code ? FillCode(node, page_.check_at, DrawAnyText) : Part();
+    if (IsEmblemSquare(node)) return FillEmblemSquare(node);
     Inherit(font, node);
     if (node.name == "text" && node.Has("data-width")) return FillFitted(node, font);
     if (node.Has("data-rows")) return FillRows(node, font);
     Part part;
-    AppendOpenTag(part.svg, node);
     for (const SvgNode& child : node.children) {
       ASSIGN_OR_RETURN(const Part inner, Fill(child, font, in_text || node.name == "text"));
       Join(part, inner);
       part.growth = std::max(part.growth, inner.growth);
     }
-    part.svg += "</" + node.name + ">";
+    std::string open;
+    AppendOpenTag(open, node);
+    Close(part, open, node);
     if (node.name == "text" && part.absent()) part.svg.clear();
     return part;
   }
@@ -158,8 +178,22 @@ class Filler {
 
   static void Join(Part& part, const Part& inner) {
     part.svg += inner.svg;
+    part.codes += inner.codes;
     part.has_placeholders |= inner.has_placeholders;
     part.has_values |= inner.has_values;
+  }
+
+  void Close(Part& part, const std::string& open, const SvgNode& node) const {
+    if (&node == &root_) part.svg += mark_;
+    Enclose(part, open, node.name);
+  }
+
+  static Part FillEmblemSquare(const SvgNode& node) {
+    return {
+        fmt::format("<rect id=\"{}\" transform=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" "
+                    "style=\"fill:none;stroke:none\"/>",
+                    kFilledEmblemSquare, EscapedForMarkup(node.Attribute("transform")), node.Number("x"),
+                    node.Number("y"), node.Number("width"), node.Number("height"))};
   }
 
   Part FillPiece(const SvgNode& node, bool in_text) const {
@@ -211,7 +245,7 @@ class Filler {
     }
     std::string open;
     AppendOpenTag(open, node, transform);
-    rows.svg = open + rows.svg + "</" + node.name + ">";
+    Close(rows, open, node);
     return rows;
   }
 
@@ -225,14 +259,14 @@ class Filler {
     size_t next = 0;  // row
     for (const SvgNode& child : node.children) {
       ASSIGN_OR_RETURN(Part row, Fill(child, font));
-      if (part.growth != 0 && !row.svg.empty()) {
-        row.svg = fmt::format("<g transform=\"translate(0 {:.3f})\">{}</g>", part.growth, row.svg);
-      }
+      if (part.growth != 0 && !(row.svg.empty() && row.codes.empty()))
+        Enclose(row, fmt::format("<g transform=\"translate(0 {:.3f})\">", part.growth), "g");
       if (ExtentOf(child)) {
         next = std::min(next + 1, tops.size() - 1);
         const double height = next == 0 ? 0 : tops[next] - tops[next - 1];
         if (row.absent()) {
           row.svg.clear();
+          row.codes.clear();
           row.growth = -height;
         } else if (!child.Has("data-rows")) {
           row.growth -= height * (1 - row_distance_);
@@ -244,21 +278,25 @@ class Filler {
     return part;
   }
 
-  static absl::StatusOr<Part> FillCode(const SvgNode& node, const std::string& text,
-                                       decltype(DrawCode)& draw) {
+  absl::StatusOr<Part> FillCode(const SvgNode& node, const std::string& text,
+                                decltype(DrawCode)& draw) const {
     const double side = std::min(node.Number("width"), node.Number("height"));
     ASSIGN_OR_RETURN(const CodePath code, draw(text, side));
-    return Part{fmt::format(
+    Part part;
+    (mark_.empty() ? part.svg : part.codes) = fmt::format(
         "<g transform=\"{} translate({} {}) scale({:.6f})\">"
         "<path style=\"fill:#fff;stroke:none\" d=\"M0 0h{}v{}H0z\"/>"
         "<path style=\"fill:none;stroke:#000;stroke-width:1;stroke-linecap:butt;stroke-dasharray:none\" "
         "d=\"{}\"/></g>",
         EscapedForMarkup(node.Attribute("transform")), node.Number("x"), node.Number("y"),
-        side / code.modules, code.modules, code.modules, code.path)};
+        side / code.modules, code.modules, code.modules, code.path);
+    return part;
   }
 
   const CertificatePage& page_;
   const double page_width_;
+  const SvgNode& root_;
+  const std::string mark_;
   double row_distance_ = 1;  // of what the template gives
 };
 
@@ -282,6 +320,10 @@ bool HasAddressSquare(const SvgNode& svg) {
   return IsAddressSquare(svg) || std::ranges::any_of(svg.children, HasAddressSquare);
 }
 
+bool HasEmblemSquare(const SvgNode& svg) {
+  return IsEmblemSquare(svg) || std::ranges::any_of(svg.children, HasEmblemSquare);
+}
+
 absl::Status CheckTemplate(const SvgNode& svg, const identity::RecordType& type) {
   if (!HasCodeSquare(svg)) {
     return absl::InvalidArgumentError(
@@ -292,13 +334,19 @@ absl::Status CheckTemplate(const SvgNode& svg, const identity::RecordType& type)
 
 absl::StatusOr<std::string> FillTemplate(const SvgNode& svg, const CertificatePage& page) {
   std::string_view box = svg.Attribute("viewBox");
-  double width = 0;
-  for (int i = 0; i < 3; ++i) {
+  std::array<double, 3> numbers{};
+  for (double& number : numbers) {
     box.remove_prefix(std::min(box.find_first_not_of(", "), box.size()));
-    const auto end = std::from_chars(box.data(), box.data() + box.size(), width).ptr;
+    const auto end = std::from_chars(box.data(), box.data() + box.size(), number).ptr;
     box.remove_prefix(static_cast<size_t>(end - box.data()));
   }
-  ASSIGN_OR_RETURN(Part part, Filler(page, width).Fill(svg, {}));
+  const auto [left, top, width] = numbers;
+  Part mark;
+  if (page.is_specimen) {
+    ASSIGN_OR_RETURN(const SvgNode words, ParseSvg(SpecimenMark(*FindLanguage(page.language), left, top)));
+    ASSIGN_OR_RETURN(mark, Filler(page, width, words).Fill(words, {}));
+  }
+  ASSIGN_OR_RETURN(Part part, Filler(page, width, svg, std::move(mark.svg)).Fill(svg, {}));
   return std::move(part.svg);
 }
 

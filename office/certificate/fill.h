@@ -17,6 +17,11 @@ absl::Status CheckTemplate(const SvgNode& svg, const identity::RecordType& type)
 // Whether the template has a place for the small code with the address.
 bool HasAddressSquare(const SvgNode& svg);
 
+// Whether it has one for the emblem.
+bool HasEmblemSquare(const SvgNode& svg);
+// The id of that place in a filled template, where it is invisible. The emblem itself is not in there.
+inline constexpr std::string_view kFilledEmblemSquare = "symbolon-emblem";
+
 // The SVG picture of the page. `svg` must have passed CheckTemplate(), and `page` CheckPage().
 absl::StatusOr<std::string> FillTemplate(const SvgNode& svg, const CertificatePage& page);
 

@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 71> kAllLabel = {{
+constexpr std::array<Meaning, 72> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -195,6 +195,10 @@ constexpr std::array<Meaning, 71> kAllLabel = {{
     {"travel_document_number",
      {{"Travel document", "เอกสารเดินทาง", "ভ্রমণ দলিল", "وثيقة السفر", "Giấy tờ đi lại",
        "Dokumento sa paglalakbay", "Document de voyage", "Documento de viaje", "Documento de viagem"}}},
+    // Before the code of a province that has no known name.
+    {"subdivision_code",
+     {{"Province code", "รหัสจังหวัด", "প্রদেশের কোড", "رمز المحافظة", "Mã tỉnh", "Kodigo ng lalawigan",
+       "Code de province", "Código de provincia", "Código de província"}}},
     // Beside the code.
     {"check",
      {{"An office that uses Symbolon can check this certificate.", "สำนักงานที่ใช้ Symbolon ตรวจสอบเอกสารนี้ได้",
@@ -225,7 +229,6 @@ constexpr std::array<Meaning, 71> kAllLabel = {{
      {{"Status signed on", "ลงนามสถานะเมื่อ", "অবস্থা স্বাক্ষরের তারিখ", "تاريخ توقيع الحالة",
        "Ký tình trạng ngày", "Nilagdaan ang katayuan noong", "État signé le", "Vigente al",
        "Estado assinado em"}}},
-    // Below the code.
     {"signature",
      {{"Signature", "ลายมือชื่อ", "স্বাক্ষর", "التوقيع", "Chữ ký", "Lagda", "Signature", "Firma", "Assinatura"}}},
     {"seal", {{"Seal", "ตราประทับ", "সিলমোহর", "الختم", "Con dấu", "Selyo", "Sceau", "Sello", "Selo"}}},

@@ -20,6 +20,9 @@ constexpr double kCodeSide = 66;  // room for 1,540 characters
 constexpr double kCodeTop = 215;
 constexpr double kBesideCode = 92;
 constexpr double kAddressCodeSide = 23;  // room for 106 characters
+constexpr double kEmblemSide = 22;
+constexpr double kNumberWidth = 36;
+constexpr double kSealRadius = 15;
 
 constexpr std::string_view kSans =
     "Noto Sans, Noto Sans Thai, Noto Sans Bengali, Noto Sans Arabic, sans-serif";
@@ -44,6 +47,7 @@ class MasterPageWriter {
     Ornament(286);
     Head();
     Sections();
+    SignatureAndSeal();
     Code();
     return out_ + "</svg>\n";
   }
@@ -79,23 +83,66 @@ class MasterPageWriter {
     out_ += "</g>\n";
   }
 
+  void Centred(double x, double y, double width, std::string_view text, const std::string& look) {
+    out_ += fmt::format("<text x=\"{}\" y=\"{}\" data-width=\"{}\" text-anchor=\"middle\"{}>{}</text>\n",
+                        X(x), y, width, look, EscapedForMarkup(text));
+  }
+
+  static std::string Sans(double size) {
+    return fmt::format(" font-family=\"{}\" font-size=\"{}\"", kSans, size);
+  }
+  static std::string Coloured(double size) {
+    return fmt::format(" font-size=\"{}\" fill=\"{}\"", size, kColour);
+  }
+
+  // The emblem, the state and the register's number stand side by side: a record with all its rows leaves no room for more.
   void Head() {
-    const double middle = kPageWidth / 2;
+    constexpr double kMiddle = kPageWidth / 2;
+    constexpr double kBetween = kRight - kLeft - 2 * (kNumberWidth + 2);
     out_ += fmt::format(
-        "<g text-anchor=\"middle\">\n"
-        "<text x=\"{0}\" y=\"24\" data-width=\"170\" font-size=\"4.2\">{{issuer}}</text>\n"
-        "<text x=\"{0}\" y=\"35.5\" data-width=\"170\" font-size=\"8.5\" fill=\"{1}\">{2}</text>\n",
-        middle, kColour, Word(type_.name));
-    if (!is_english_) {
-      out_ += fmt::format("<text x=\"{}\" y=\"41.5\" font-size=\"3.8\" fill=\"{}\">{}</text>\n", middle,
-                          kColour, EnglishWord(type_.name));
-    }
+        "<rect data-emblem=\"\" x=\"{0}\" y=\"17\" width=\"{1}\" height=\"{1}\" fill=\"none\" "
+        "stroke=\"#000\" "
+        "stroke-width=\"0.2\"/>\n",
+        language_.right_to_left ? kRight - kEmblemSide : kLeft, kEmblemSide);
+    out_ += "<g data-rows=\"\" data-bottom=\"35.5\">\n";
+    Centred(kMiddle, 23.5, kBetween, "{state}", Coloured(5.4) + " font-weight=\"bold\"");
+    Centred(kMiddle, 28.8, kBetween, "{state_english}", Coloured(3.6));
+    Centred(kMiddle, 33.8, kBetween, "{issuer}", " font-size=\"3.6\"");
     out_ += "</g>\n";
+    Number(kRight - kNumberWidth / 2);
+    Centred(kMiddle, 45.5, kRight - kLeft, Word(type_.name), Coloured(7.5));
+    if (!is_english_) Centred(kMiddle, 51, kRight - kLeft, EnglishWord(type_.name), Coloured(3.6));
+  }
+
+  void Number(double x) {
+    const std::string_view key = type_.slots[type_.key_slot].name;
+    Centred(x, 22, kNumberWidth, Word(key), Sans(2.7));
+    if (!is_english_) Centred(x, 25.2, kNumberWidth, EnglishWord(key), Sans(2.1));
+    Centred(x, is_english_ ? 27 : 29.8, kNumberWidth, fmt::format("{{{}}}", key),
+            " font-size=\"3.9\" font-weight=\"bold\"");
+  }
+
+  // The seal is as far from the large code as can be.
+  void SignatureAndSeal() {
+    constexpr double kSeal = kRight - kSealRadius;
+    constexpr double kWidth = kSeal - kSealRadius - kGap - kBesideCode;
+    out_ += fmt::format("<g transform=\"translate(0 {})\">\n", kCodeTop + 5);
+    Label(kBesideCode, kWidth, "signature");
+    out_ += fmt::format(
+        "<g fill=\"none\" stroke=\"{}\" stroke-width=\"0.2\">\n<path d=\"M{} 15H{}\"/>\n"
+        "<circle cx=\"{}\" cy=\"12\" r=\"{}\" stroke-dasharray=\"0.8 0.8\"/>\n</g>\n",
+        kColour, X(kBesideCode), X(kBesideCode + kWidth), X(kSeal), kSealRadius);
+    Centred(kSeal, is_english_ ? 13 : 11.6, 2 * kSealRadius, Word("seal"), Sans(2.9));
+    if (!is_english_) Centred(kSeal, 15, 2 * kSealRadius, EnglishWord("seal"), Sans(2.1));
+    out_ += "<g data-rows=\"\" data-bottom=\"27.5\">\n";
+    Centred(kBesideCode + kWidth / 2, 19.4, kWidth, "{officer}", " font-size=\"3.4\"");
+    Centred(kBesideCode + kWidth / 2, 23.8, kWidth, "{officer_title}", Sans(2.8));
+    out_ += "</g>\n</g>\n";
   }
 
   void Sections() {
     const double row_height = is_english_ ? 6.2 : 7.2;
-    double y = is_english_ ? 48 : 52;
+    double y = is_english_ ? 55 : 58;
     out_ += "<g data-rows=\"\" data-bottom=\"211\">\n";
     for (const identity::CertificateSection& section : identity::SectionsOf(type_)) {
       out_ += fmt::format("<g data-rows=\"\" transform=\"translate(0 {:.1f})\">\n", y);
@@ -161,35 +208,32 @@ class MasterPageWriter {
     Square("check_at_code", address_code, kCodeTop + kCodeSide - kAddressCodeSide, kAddressCodeSide);
     const double width = kRight - kBesideCode;
     const double narrow = address_code - kBesideCode;  // of what may come to stand beside the small code
-    double y = kCodeTop + 5;
+    double y = kCodeTop + 38;
     const auto row = [&](double height, const auto& write) {
       out_ += fmt::format("<g transform=\"translate(0 {:.1f})\">\n", y);
       write();
       out_ += "</g>\n";
       y += height;
     };
-    const auto sentence = [&](std::string_view key) {
-      row(is_english_ ? 6 : 4.4, [&] { Text(kBesideCode, 0, width, Word(key), " font-size=\"3.3\""); });
+    const auto sentence = [&](std::string_view key, double room) {
+      row(is_english_ ? 4.2 : 3.2, [&] { Text(kBesideCode, 0, room, Word(key), Sans(2.6)); });
       if (is_english_) return;
-      row(5.6, [&] {
-        Text(kBesideCode, 0, width, EnglishWord(key),
-             fmt::format(" font-family=\"{}\" font-size=\"2.5\"", kSans), /*is_latin=*/true);
-      });
+      row(4, [&] { Text(kBesideCode, 0, room, EnglishWord(key), Sans(2.1), /*is_latin=*/true); });
     };
     out_ += "<g data-rows=\"\" data-bottom=\"280\">\n";
-    sentence("check");
+    sentence("check", width);
     // Without an address this group has no value, so its promise disappears too.
     out_ += "<g data-rows=\"\">\n";
-    sentence("check_at");
-    row(8, [&] {
-      Text(kBesideCode, 0, width, "{check_at}", fmt::format(" font-size=\"3.3\" fill=\"{}\"", kColour),
-           /*is_latin=*/true);
-    });
+    sentence("check_at", narrow);
+    row(4.6, [&] { Text(kBesideCode, 0, narrow, "{check_at}", Coloured(3.3), /*is_latin=*/true); });
     out_ += "</g>\n";
     for (const std::string_view fact : {"attestation_number", "attested_date", "status_date"}) {
-      row(is_english_ ? 6 : 7, [&] {
-        Label(kBesideCode, 38, fact);
-        Text(kBesideCode + 40, 0, narrow - 40, fmt::format("{{{}}}", fact), " font-size=\"3.3\"");
+      const std::string label = Word(fact) == EnglishWord(fact)
+                                    ? std::string(Word(fact))
+                                    : fmt::format("{} / {}", Word(fact), EnglishWord(fact));
+      row(3.6, [&] {
+        Text(kBesideCode, 0, 43, label, Sans(2.1));
+        Text(kBesideCode + 44, 0, narrow - 44, fmt::format("{{{}}}", fact), " font-size=\"2.6\"");
       });
     }
     out_ += "</g>\n";

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "identity/record.h"
+#include "office/certificate/letterhead.h"
 
 namespace symbolon::office {
 
@@ -20,6 +21,8 @@ struct CertificatePage {
   std::string status_date = {};  // YYYY-MM-DD, if the code has a signed status
   std::string number = {};     // as the register writes it, with its separators; empty: as the record has it
   bool check_at_code = false;  // `check_at` is a small QR code too, if the template has a square for it
+  const Letterhead* letterhead = nullptr;  // must live as long as the page
+  bool is_specimen = false;
 };
 
 // InvalidArgument unless all values have their canonical form: no control characters, no endless texts. Names

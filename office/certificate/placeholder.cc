@@ -25,6 +25,12 @@ constexpr Fact kFacts[] = {{"issuer", &CertificatePage::issuer},
                            {"check_at", &CertificatePage::check_at},
                            {"status_date", &CertificatePage::status_date, true}};
 
+// Null for another name.
+const LetterheadPart* FindLetterheadText(std::string_view name) {
+  const auto* const part = std::ranges::find(kLetterheadParts, name, &LetterheadPart::name);
+  return part == kLetterheadParts.end() || part->value == &Letterhead::emblem ? nullptr : part;
+}
+
 std::string DateText(std::string_view canonical, const Language& language) {
   const auto date = identity::ParseCanonicalDate(canonical);
   return date ? identity::DateInWords(*date, language.code) : "";
@@ -35,6 +41,14 @@ std::string CountryText(std::string_view code, const Language& language) {
   if (!word.empty()) return std::string(word);
   const std::string name = identity::CountryInWords(code, language.code);
   return name.empty() ? std::string(code) : name;
+}
+
+// A province may be newer than the list of names, or older. The desk also asks for values that are no codes at all.
+std::string SubdivisionText(const std::string& code, const Language& language) {
+  std::string name = SubdivisionInWords(code, language.code);
+  if (!name.empty()) return name;
+  if (code.find('-') != 2) return code;
+  return fmt::format("{} {}", WordFor("subdivision_code", language), code.substr(3));
 }
 
 // A token of a party of a marriage means the same as that of any person.
@@ -59,10 +73,8 @@ std::string SlotText(const identity::Slot& slot, const std::string& value, const
     case ValueType::kCountry:
     case ValueType::kPastCountry:
       return CountryText(value, language);
-    case ValueType::kSubdivision: {
-      const std::string name = SubdivisionInWords(value, language.code);
-      return name.empty() ? value : name;
-    }
+    case ValueType::kSubdivision:
+      return SubdivisionText(value, language);
     case ValueType::kEnum:
     case ValueType::kSex:
     case ValueType::kMrzFormat:
@@ -90,6 +102,8 @@ std::string ValueOf(std::string_view item, const CertificatePage& page) {
   for (const Fact& fact : kFacts) {
     if (fact.name == name) return fact.is_date ? DateText(page.*fact.value, language) : page.*fact.value;
   }
+  if (const LetterheadPart* const part = FindLetterheadText(name))
+    return page.letterhead == nullptr ? "" : page.letterhead->*part->value;
   const identity::Slot* const slot = identity::FindSlot(*page.record.type, name);
   if (slot == nullptr || !page.record.values[slot->number]) return "";
   if (slot->number == page.record.type->key_slot && !page.number.empty()) return page.number;
@@ -122,20 +136,23 @@ void Walk(std::string_view text, const std::function<void(std::string_view)>& pl
 SubstitutedText Substitute(std::string_view text, const CertificatePage& page) {
   SubstitutedText out;
   bool first = true;
+  std::string_view commas = page.language;  // "{birth_type.en, birth_order}" is English up to its end
   Walk(
       text, [&](std::string_view plain) { out.text += plain; },
       [&](std::string_view name) {
         out.has_placeholders = true;
+        if (const Language* const other = ParseName(name).language) commas = other->code;
         const std::string value = ValueOf(name, page);
         if (value.empty()) return;
         out.has_values = true;
-        const Language* const other = ParseName(name).language;
-        const bool arabic = (other != nullptr ? other->code : page.language) == "ar";
-        if (!first) out.text += arabic ? "، " : ", ";
+        if (!first) out.text += commas == "ar" ? "، " : ", ";
         out.text += value;
         first = false;
       },
-      [&] { first = true; });
+      [&] {
+        first = true;
+        commas = page.language;
+      });
   return out;
 }
 
@@ -145,8 +162,8 @@ absl::Status CheckPlaceholders(std::string_view text, const identity::RecordType
       text, [](std::string_view) {},
       [&](std::string_view item) {
         const auto [name, language] = ParseName(item);
-        const bool known =
-            std::ranges::count(kFacts, name, &Fact::name) != 0 || FindSlot(type, name) != nullptr;
+        const bool known = std::ranges::count(kFacts, name, &Fact::name) != 0 ||
+                           FindLetterheadText(name) != nullptr || FindSlot(type, name) != nullptr;
         const bool language_known = name.size() == item.size() || language != nullptr;
         if (known && language_known) return;
         status = absl::InvalidArgumentError(fmt::format(

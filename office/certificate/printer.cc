@@ -11,6 +11,7 @@
 #include "identity/canonical/value.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/fill.h"
+#include "office/certificate/specimen.h"
 #include "office/certificate/words.h"
 #include "office/vault/approvals.h"
 
@@ -34,6 +35,29 @@ absl::StatusOr<std::vector<uint64_t>> AttestationsToPrint(Vault& vault, const st
   return numbers;
 }
 
+absl::StatusOr<std::string> IssuerName(const ClientProfile& profile) {
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
+  return agency == nullptr ? profile.agency : agency->display_name;
+}
+
+identity::Record MadeUpBirth(const std::string& today) {
+  identity::Record record(*identity::FindRecordType("birth"));
+  const std::pair<std::string_view, std::string_view> values[] = {{"family_name", "Example"},
+                                                                  {"given_name", "Anna"},
+                                                                  {"birth_date", today},
+                                                                  {"sex", "F"},
+                                                                  {"mother_family_name", "Example"},
+                                                                  {"mother_given_name", "Maria"},
+                                                                  {"father_family_name", "Example"},
+                                                                  {"father_given_name", "Omar"},
+                                                                  {"registration_number", "000000"},
+                                                                  {"registration_date", today}};
+  for (const auto& [name, value] : values)
+    record.values[identity::FindSlot(*record.type, name)->number] = Bytes(value);
+  return record;
+}
+
 }  // namespace
 
 absl::Status CheckPrinterOptions(const PrinterOptions& options) {
@@ -43,6 +67,30 @@ absl::Status CheckPrinterOptions(const PrinterOptions& options) {
   if (canonical.ok() && *canonical == options.check_at) return absl::OkStatus();
   return absl::InvalidArgumentError(
       "certificate: check_at has control characters, needless spaces, or more than 256 bytes");
+}
+
+absl::StatusOr<Bytes> PreviewLetterhead(const ClientProfile& profile, const Letterhead& letterhead,
+                                        const PrinterOptions& options) {
+  constexpr double kScreenDotsPerInch = 120;
+  RETURN_IF_ERROR(CheckPrinterOptions(options));
+  ASSIGN_OR_RETURN(const std::string issuer, IssuerName(profile));
+  const std::string today = PrintedDay(NowMs());
+  const identity::Record record = MadeUpBirth(today);
+  std::string code;
+  for (int i = 0; i < 30; ++i) code += "THIS IS A PREVIEW AND NO CERTIFICATE. ";
+  Templates templates(options.templates);
+  return RenderPng(templates,
+                   {.record = record,
+                    .language = options.language,
+                    .issuer = issuer,
+                    .attestation_number = "0",
+                    .attested_date = today,
+                    .code = code,
+                    .check_at = options.check_at.empty() ? profile.check_at : options.check_at,
+                    .check_at_code = profile.check_at_code,
+                    .letterhead = &letterhead,
+                    .is_specimen = IsTrainingNetwork(profile.genesis_file)},
+                   kScreenDotsPerInch);
 }
 
 CertificatePrinter::CertificatePrinter(Vault& vault, std::vector<uint64_t> ids, PrinterOptions options)
@@ -64,9 +112,9 @@ absl::StatusOr<CertificatePrinter> CertificatePrinter::Open(const ClientProfile&
   auto statements = GetStatements(profile, numbers);
   printer.signed_status_ = statements.status();
   if (statements.ok()) printer.statements_ = *std::move(statements);
-  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
-  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
-  printer.issuer_ = agency == nullptr ? profile.agency : agency->display_name;
+  ASSIGN_OR_RETURN(printer.issuer_, IssuerName(profile));
+  ASSIGN_OR_RETURN(printer.letterhead_, KeptLetterhead(vault).Get());
+  printer.is_specimen_ = IsTrainingNetwork(profile.genesis_file);
   RETURN_IF_ERROR(HandOut(vault, Act::kPrint, printer.ids_, printer.options_.form));
   return printer;
 }
@@ -77,12 +125,17 @@ absl::StatusOr<identity::Credential> CertificatePrinter::CredentialAt(size_t ind
   return credential;
 }
 
-absl::Status CertificatePrinter::NoteMissingSquare(const identity::RecordType& type) {
+absl::Status CertificatePrinter::NoteMissingSquares(const identity::RecordType& type) {
   ASSIGN_OR_RETURN(const SvgNode* const svg, templates_.Find(type, options_.language));
-  if (HasAddressSquare(*svg)) return absl::OkStatus();
-  std::exchange(note_, NoNote)(fmt::format(
-      "the template {}.{}.svg has no <rect id=\"check_at_code\">, so its sheets lack the small QR code",
-      type.name, options_.language));
+  std::string lacks;
+  if (has_address_code_ && !HasAddressSquare(*svg))
+    lacks = " has no <rect id=\"check_at_code\">, so its sheets lack the small QR code";
+  if (!letterhead_.emblem.empty() && !HasEmblemSquare(*svg))
+    lacks.append(lacks.empty() ? "" : "; it")
+        .append(" has no <rect data-emblem=\"\">, so its sheets lack the letterhead's emblem");
+  if (!lacks.empty())
+    std::exchange(note_,
+                  NoNote)(fmt::format("the template {}.{}.svg{}", type.name, options_.language, lacks));
   return absl::OkStatus();
 }
 
@@ -90,7 +143,7 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
   ASSIGN_OR_RETURN(const identity::Credential credential, CredentialAt(index));
   ASSIGN_OR_RETURN(const HeldRecord held, vault_->Record(ids_[index]));
   ASSIGN_OR_RETURN(const std::string code, CodeText(credential));
-  if (has_address_code_) RETURN_IF_ERROR(NoteMissingSquare(*credential.record.type));
+  RETURN_IF_ERROR(NoteMissingSquares(*credential.record.type));
   const ledger::SignedStatement& said = credential.statement;
   return print({.record = credential.record,
                 .language = options_.language,
@@ -101,7 +154,9 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
                 .check_at = options_.check_at,
                 .status_date = said.signatures.empty() ? "" : PrintedDay(said.signatures[0].time_ms),
                 .number = held.number,
-                .check_at_code = has_address_code_});
+                .check_at_code = has_address_code_,
+                .letterhead = &letterhead_,
+                .is_specimen = is_specimen_});
 }
 
 absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {

@@ -10,6 +10,7 @@
 #include "base/bytes.h"
 #include "client/profile.h"
 #include "ledger/proofs/statement.h"
+#include "office/certificate/letterhead.h"
 #include "office/certificate/render.h"
 #include "office/certificate/templates.h"
 #include "office/vault/vault.h"
@@ -26,6 +27,10 @@ struct PrinterOptions {
 // InvalidArgument for a language that certificates do not have, or an address that cannot be printed. It needs neither vault
 // nor network, so a caller can ask before it publishes.
 absl::Status CheckPrinterOptions(const PrinterOptions& options);
+
+// A made-up birth with this letterhead, as the bytes of a PNG file. Its code confirms nothing. It needs no network.
+absl::StatusOr<Bytes> PreviewLetterhead(const ClientProfile& profile, const Letterhead& letterhead,
+                                        const PrinterOptions& options);
 
 // Not thread-safe. `index` counts the `ids` of Open(), from 0.
 class CertificatePrinter {
@@ -49,7 +54,7 @@ class CertificatePrinter {
  private:
   CertificatePrinter(Vault& vault, std::vector<uint64_t> ids, PrinterOptions options);
   absl::StatusOr<identity::Credential> CredentialAt(size_t index);
-  absl::Status NoteMissingSquare(const identity::RecordType& type);
+  absl::Status NoteMissingSquares(const identity::RecordType& type);
   absl::Status Print(size_t index, const PrintPage& print);
 
   Vault* vault_;
@@ -58,6 +63,8 @@ class CertificatePrinter {
   Templates templates_;
   Note note_;  // speaks once
   std::string issuer_;
+  Letterhead letterhead_;
+  bool is_specimen_ = false;
   bool has_address_code_ = false;
   std::vector<ledger::SignedStatement> statements_;  // one for each version, or none
   absl::Status signed_status_;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cmath>
 #include <memory>
 
@@ -59,6 +60,44 @@ absl::Status Draw(const Picture& picture, const PageSize& size, cairo_t* drawing
   return absl::OkStatus();
 }
 
+// Draws the emblem into the template's square. All pages of a file share its pixels, so the file has them once.
+class EmblemPainter {
+ public:
+  void Paint(const CertificatePage& page, const Picture& picture, const PageSize& size, cairo_t* drawing) {
+    if (page.letterhead == nullptr || page.letterhead->emblem.empty()) return;
+    const RsvgRectangle whole = {0, 0, size.width, size.height};
+    RsvgRectangle ink{}, square{};
+    const std::string id = fmt::format("#{}", kFilledEmblemSquare);
+    if (!rsvg_handle_get_geometry_for_layer(picture.get(), id.c_str(), &whole, &ink, &square, nullptr))
+      return;
+    if (png_ != page.letterhead->emblem) Read(page.letterhead->emblem);
+    const double side = std::min(square.width, square.height);
+    const int width = cairo_image_surface_get_width(pixels_.get());
+    if (side <= 0 || width == 0) return;
+    cairo_save(drawing);
+    cairo_translate(drawing, square.x + (square.width - side) / 2, square.y + (square.height - side) / 2);
+    cairo_scale(drawing, side / width, side / width);
+    cairo_set_source_surface(drawing, pixels_.get(), 0, 0);
+    cairo_paint(drawing);
+    cairo_restore(drawing);
+  }
+
+ private:
+  void Read(ByteView png) {
+    png_ = png;
+    const auto take = [](void* from, unsigned char* data, unsigned int size) {
+      ByteView& rest = *static_cast<ByteView*>(from);
+      if (rest.size() < size) return CAIRO_STATUS_READ_ERROR;
+      rest.remove_prefix(rest.copy(reinterpret_cast<char*>(data), size));
+      return CAIRO_STATUS_SUCCESS;
+    };
+    pixels_.reset(cairo_image_surface_create_from_png_stream(take, &png));
+  }
+
+  Bytes png_;
+  Drawn<cairo_surface_t> pixels_;
+};
+
 absl::Status CairoError(cairo_status_t status) {
   return absl::InternalError(fmt::format("certificate: {}", cairo_status_to_string(status)));
 }
@@ -75,22 +114,19 @@ struct PdfOutput {
   }
 };
 
-cairo_status_t AppendPng(void* png, const unsigned char* data, unsigned int size) {
-  static_cast<Bytes*>(png)->append(reinterpret_cast<const char*>(data), size);
-  return CAIRO_STATUS_SUCCESS;
-}
-
 absl::Status DrawPdf(Templates& templates, const std::function<absl::Status(const PrintPage& print)>& pages,
                      std::function<absl::Status(ByteView)> append) {
   RETURN_IF_ERROR(LoadDrawingLibraries());
   PdfOutput output{std::move(append), absl::OkStatus()};
   const Drawn<cairo_surface_t> surface(cairo_pdf_surface_create_for_stream(&PdfOutput::Write, &output, 1, 1));
   const Drawn<cairo_t> drawing(cairo_create(surface.get()));
+  EmblemPainter emblem;
   absl::Status printed = pages([&](const CertificatePage& page) -> absl::Status {
     ASSIGN_OR_RETURN(const Picture picture, LoadPage(templates, page, kPointsPerInch));
     ASSIGN_OR_RETURN(const PageSize size, SizeOf(picture));
     cairo_pdf_surface_set_size(surface.get(), size.width, size.height);
     RETURN_IF_ERROR(Draw(picture, size, drawing.get()));
+    emblem.Paint(page, picture, size, drawing.get());
     cairo_show_page(drawing.get());
     return output.status;
   });
@@ -133,10 +169,8 @@ absl::StatusOr<Bytes> RenderPng(Templates& templates, const CertificatePage& pag
   cairo_set_source_rgb(drawing.get(), 1, 1, 1);
   cairo_paint(drawing.get());
   RETURN_IF_ERROR(Draw(picture, size, drawing.get()));
-  Bytes png;
-  const cairo_status_t status = cairo_surface_write_to_png_stream(surface.get(), &AppendPng, &png);
-  if (status != CAIRO_STATUS_SUCCESS) return CairoError(status);
-  return png;
+  EmblemPainter().Paint(page, picture, size, drawing.get());
+  return PngOf(surface.get());
 }
 
 }  // namespace symbolon::office

@@ -42,6 +42,7 @@ enum class Act : uint8_t {
   kRequest,
   kApprove,
   kReject,
+  kSetLetterhead,
 };
 
 std::string_view ActName(Act act);

@@ -201,6 +201,7 @@ class Vault {
 
  private:
   friend class Approvals;
+  friend class KeptLetterhead;
   friend class Staff;
   struct BatchRow;
 

@@ -45,7 +45,8 @@ class VaultKey {
     kReason = 3,
     kStaff = 4,
     kRules = 5,
-    kRequest = 6
+    kRequest = 6,
+    kLetterhead = 7
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
   std::optional<Bytes> Unseal(Sealed what, uint64_t number, ByteView sealed) const;

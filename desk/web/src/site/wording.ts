@@ -45,17 +45,18 @@ export function inWords(tables: Tables, type: string, values: Record<string, str
     if (kind === 'date') return dateIn(tongue, value);
     if (kind !== 'subdivision') return tables.tokens[tongue][`${kind === 'token' ? name : kind}:${value}`] ?? value;
     const [, country, part] = /^([A-Z]{2})-([A-Z0-9]+)$/.exec(value) ?? [];
-    return tables.subdivisions[country]?.[part] ?? value;
+    return part ? (tables.subdivisions[country]?.[part] ?? `${tables.labels.subdivision_code} ${part}`) : value;
   };
   // "{birth_place, birth_country.en}"
   const filled = (text: string) =>
-    text.replace(/\{(.*?)\}/g, (_, inside: string) =>
-      inside.split(', ').reduce((all, item) => {
-        const [name, tongue = language] = item.split('.');
-        const value = said(name, tongue);
-        return all && value ? all + (tongue === 'ar' ? '، ' : ', ') + value : all + value;
-      }, ''),
-    );
+    text.replace(/\{(.*?)\}/g, (_, inside: string) => {
+      const comma = language === 'ar' && !inside.includes('.en') ? '، ' : ', ';
+      const items = inside.split(', ').map((item) => item.split('.'));
+      return items
+        .map(([name, tongue]) => said(name, tongue))
+        .filter(Boolean)
+        .join(comma);
+    });
 
   const sections = layout.sections.map(({ heading, rows }) => ({
     heading: tables.labels[heading],
