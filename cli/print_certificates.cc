@@ -23,7 +23,7 @@ absl::StatusOr<bool> PrintCertificates(const Console& console, const Office& off
     ASSIGN_OR_RETURN(const Bytes picture, printer.Png(0));
     RETURN_IF_ERROR(files::WriteFileAtomically(o.out, picture, 0600));
   } else {
-    RETURN_IF_ERROR(printer.WritePdf(o.out));
+    RETURN_IF_ERROR(printer.WritePdf(o.out, console.Watch("printing")));
   }
   return printer.signed_status().ok();
 }

@@ -177,9 +177,12 @@ absl::StatusOr<Bytes> CertificatePrinter::Png(size_t index) {
   return picture;
 }
 
-absl::Status CertificatePrinter::WritePdf(const std::string& file) {
+absl::Status CertificatePrinter::WritePdf(const std::string& file, const Observer& observer) {
   return RenderPdf(templates_, file, [&](const PrintPage& print) {
-    for (size_t i = 0; i < ids_.size(); ++i) RETURN_IF_ERROR(Print(i, print));
+    for (size_t i = 0; i < ids_.size(); ++i) {
+      RETURN_IF_ERROR(Print(i, print));
+      if (ids_.size() > 1) observer.progress(i + 1, ids_.size());
+    }
     return absl::OkStatus();
   });
 }

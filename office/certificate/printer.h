@@ -48,8 +48,8 @@ class CertificatePrinter {
   // The bytes of a file with one sheet, which has that code.
   absl::StatusOr<Bytes> Pdf(size_t index);
   absl::StatusOr<Bytes> Png(size_t index);
-  // One file with all sheets, which only its owner may read. Memory does not grow with their number.
-  absl::Status WritePdf(const std::string& file);
+  // One file with all sheets, which only its owner may read. Memory does not grow with their number. Progress counts sheets.
+  absl::Status WritePdf(const std::string& file, const Observer& observer = {});
 
  private:
   CertificatePrinter(Vault& vault, std::vector<uint64_t> ids, PrinterOptions options);
