@@ -102,12 +102,30 @@ Json LinkJson(const offline::LinkState& link, uint64_t max_age_seconds) {
           {"offline_since", time(link.offline ? link.contact_ms : std::nullopt)},
           {"snapshot_as_of", time(link.snapshot_ms)},
           {"too_old", link.snapshot_ms && *link.snapshot_ms + max_age_seconds * 1000 < NowMs()},
-          {"problem", std::string(link.problem.message())}};
+          {"segments", link.segments},
+          {"segments_done", link.segments_done},
+          {"problem", std::string(link.problem.message())},
+          {"problem_code", absl::StatusCodeToString(link.problem.code())},
+          {"problem_reason", ReasonOf(link.problem)}};
+}
+
+// Their names by their ids, from the newest of the profile's files. No node is asked.
+absl::StatusOr<Json> Agencies(const ClientProfile& profile, const std::string& trust_file) {
+  absl::StatusOr<ledger::Trust> trust = LoadTrust(profile);
+  absl::StatusOr<ledger::Trust> synced = ReadTrustFile(trust_file);
+  if (synced.ok() && (!trust.ok() || synced->followed().size() > trust->followed().size()))
+    trust = std::move(synced);
+  RETURN_IF_ERROR(trust.status());
+  Json names = Json::object();
+  for (const ledger::Agency& agency : trust->registry().agencies) names[agency.id] = agency.display_name;
+  return names;
 }
 
 http::Response Refuse(const absl::Status& status) {
   return Say(absl::IsPermissionDenied(status) || absl::IsUnauthenticated(status) ? 403 : 400,
-             {{"error", std::string(status.message())}, {"reason", ReasonOf(status)}});
+             {{"error", std::string(status.message())},
+              {"code", absl::StatusCodeToString(status.code())},
+              {"reason", ReasonOf(status)}});
 }
 
 http::Response Say(const absl::StatusOr<Json>& answer) {
@@ -230,6 +248,7 @@ class LocalDesk final : public Desk {
 
   http::Response Answer(const http::Post& post) {
     if (post.path == "/api/about") return Say(About(TokenOf(post)));
+    if (post.path == "/api/agencies") return Say(Agencies(profile_, trust_file_));
     if (post.path == "/api/login") return Say(LogIn(post.body));
     if (post.path == "/api/language") return Remember(ParseJson(post.body).value("language", ""));
     if (post.path == "/api/logout") {
@@ -313,7 +332,7 @@ class LocalDesk final : public Desk {
     const absl::StatusOr<std::string> path = PathOf(folder.path(), asked.value("file", Json()));
     if (!path.ok()) return Refuse(path.status());
     absl::StatusOr<Bytes> contents = files::ReadWholeFile(*path, kMaxFile);
-    if (!contents.ok()) return Say(404, {{"error", "this file is gone: make it again"}});
+    if (!contents.ok()) return Say(404, {{"error", "this file is gone: make it again"}, {"reason", "gone"}});
     return {.type = "application/octet-stream", .body = *std::move(contents)};
   }
 
@@ -326,13 +345,15 @@ class LocalDesk final : public Desk {
     }
     folder.Use(*arguments);
     const uint64_t job = jobs_.Start(user, *std::move(arguments), asked.value("about", Json()));
-    if (job == 0) return Say(503, {{"error", "the desk is busy: try again in a moment"}});
+    if (job == 0)
+      return Say(503, {{"error", "the desk is busy: try again in a moment"}, {"reason", "desk_busy"}});
     return Say(200, jobs_.Wait(user, job, 0));
   }
 
   http::Response WaitFor(const office::DeskUser& user, const Json& asked) {
     const Json job = jobs_.Wait(user, asked.value("job", uint64_t{0}), asked.value("seen", uint64_t{0}));
-    return job.is_null() ? Say(404, {{"error", "this work is no longer known"}}) : Say(200, job);
+    return job.is_null() ? Say(404, {{"error", "this work is no longer known"}, {"reason", "gone"}})
+                         : Say(200, job);
   }
 
   const std::string profile_file_;

@@ -56,10 +56,16 @@ void PostLink::ReadDates() {
 }
 
 void PostLink::Run() {
+  const Observer observer{.progress = [this](uint64_t done, uint64_t total) {
+    const absl::MutexLock lock(&mutex_);
+    state_.segments_done = done;
+    state_.segments = total;
+  }};
   while (true) {
-    const absl::Status synced = SyncFromNodes(post_, {}).status();
+    const absl::Status synced = SyncFromNodes(post_, observer).status();
     ReadDates();
     const absl::MutexLock lock(&mutex_);
+    state_.segments = state_.segments_done = 0;
     state_.offline = IsAway(synced) && ReasonOf(synced) != kOnlyBundle;
     if (!state_.offline) state_.contact_ms = NowMs();
     state_.problem = state_.offline ? absl::OkStatus() : synced;

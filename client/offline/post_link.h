@@ -19,6 +19,8 @@ struct LinkState {
   std::optional<uint64_t> contact_ms = {};  // of the last sync; after a start, of the newest head
   std::optional<uint64_t> snapshot_ms = {};
   absl::Status problem = {};  // why the last sync failed, although a node answered
+  uint64_t segments = 0;      // of the snapshot that is on its way; 0: none is
+  uint64_t segments_done = 0;
 };
 
 // Thread-safe. It syncs every minute, and every five seconds while offline.
