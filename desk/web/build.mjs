@@ -37,14 +37,17 @@ copyFileSync('src/site/index.html', join(folder, 'site.html'));
 writeFileSync(join(folder, 'style.css'), read('style.css') + readdirSync('src/styles').map((file) => read('styles', file)).join(''));
 copyFileSync('node_modules/zxing-wasm/dist/reader/zxing_reader.wasm', join(folder, 'zxing_reader.wasm'));
 
-// The public page loads one language. Its texts "public.KEY" take the place of the desk's KEY.
+// The public page loads one language, and only the families of keys that its script names. Its texts "public.KEY" take the place of
+// the desk's KEY.
+const script = readFileSync(join(folder, 'site.js'), 'utf8');
+const isPublic = (key) => new RegExp(`["'\`]${key.split('.')[0]}["'\`.]`).test(script);
 for (const language of readdirSync('src/languages/common').map((file) => basename(file, '.json'))) {
   const texts = { ...words.en, ...words[language] };
   for (const key of Object.keys(texts).filter((name) => name.startsWith('public.'))) {
     texts[key.slice('public.'.length)] = texts[key];
     delete texts[key];
   }
-  writeFileSync(join(folder, `texts.${language}.json`), JSON.stringify(texts));
+  writeFileSync(join(folder, `texts.${language}.json`), JSON.stringify(texts, Object.keys(texts).filter(isPublic)));
 }
 
 const types = {

@@ -98,6 +98,7 @@ export async function open(address, { args = [], ...settings } = {}) {
 export async function checkAccess(page, { working = false } = {}) {
   // The pages allow no scripts but their own, so the test brings this one as the browser's own.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(`${axe}; undefined`);
+  const size = page.viewportSize();
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 900 });
     if (!working) await rest(page);
@@ -109,4 +110,5 @@ export async function checkAccess(page, { working = false } = {}) {
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     assert.equal(overflow, 0, `the page is wider than ${width} pixels`);
   }
+  await page.setViewportSize(size);
 }

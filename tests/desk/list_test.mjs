@@ -38,7 +38,7 @@ test('pictures, PDF files and a list of codes are checked together', async () =>
 
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the report' }).click()]);
   const report = readFileSync(await download.path(), 'utf8').split('\r\n');
-  assert.match(report[1], /^"Not valid","The office that issued it has revoked it.","[^"]+","THA-DOPA","\d+","codes.txt, code 2"$/);
+  assert.match(report[1], /^"Not valid","The office that issued it has revoked it.","[^"]+","Department of Provincial Administration","\d+","codes.txt, code 2"$/);
   assert.match(report[3] + report[4], /"'=1\+1\.pdf"/, 'a spreadsheet takes no cell for a formula');
 });
 
@@ -89,7 +89,7 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await page.getByText('A match proves only that the issuing state has a valid passport with this number.').waitFor();
   await checkAccess(page);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the report' }).click()]);
-  assert.match(readFileSync(await download.path(), 'utf8').split('\r\n')[2], /^"Not found",".*","'=A1",.*"VNM","X9999999","VNM-XNC","line 13"$/);
+  assert.match(readFileSync(await download.path(), 'utf8').split('\r\n')[2], /^"Not found",".*","'=A1",.*"VNM","X9999999","Immigration Department","line 13"$/);
 
   // One query is left, so nothing before the click has used any.
   await page.getByRole('button', { name: 'Check others' }).click();

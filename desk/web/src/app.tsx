@@ -17,8 +17,9 @@ import { Register } from './pages/register';
 import { agencyName, knowAgencies } from './parts/agencies';
 import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
+import { Menu, MenuButton, titleOf } from './parts/menu';
 import { Trouble } from './parts/trouble';
-import { type Key, t } from './words';
+import { t } from './words';
 
 // Those of profiles, and of log-ins. A clerk has the profile's role, too.
 type Role = About['role'] | 'clerk' | 'office_auditor';
@@ -57,6 +58,7 @@ function Desk() {
   const [me, setMe] = useState<About>();
   const [error, setError] = useState<DeskError>();
   const [shown, setShown] = useState(pageInAddress());
+  const [menuIsOpen, setMenuIsOpen] = useState(false);
 
   useEffect(() => {
     const named = agencies().then(knowAgencies, () => {}); // ids will do
@@ -77,9 +79,7 @@ function Desk() {
   const pages = PAGES.filter((page) => me && rolesOf(me).some((role) => page.roles.includes(role)));
   const page = pages.find(({ name }) => name === shown) ?? pages[0];
   useEffect(() => {
-    if (!page) return;
-    document.title = `${t(`menu.${page.name}` as Key)} · Symbolon`;
-    document.querySelector('[aria-current]')!.scrollIntoView({ block: 'nearest' }); // the menu of a phone is wider than its screen
+    if (page) document.title = `${titleOf(page.name)} · Symbolon`;
   }, [page]);
 
   return (
@@ -87,16 +87,9 @@ function Desk() {
       <a class="skip" href="#main" onClick={(e) => (e.preventDefault(), document.querySelector('main')?.focus())}>
         {t('skip')}
       </a>
-      <header>
+      <header class="desk">
         <strong class="brand">Symbolon</strong>
-        {me && <span class="agency">{agencyName(me.agency)}</span>}
-        <nav aria-label={t('menu')}>
-          {pages.map(({ name }) => (
-            <a key={name} href={'#' + name} aria-current={name === page.name ? 'page' : undefined}>
-              {t(`menu.${name}` as Key)}
-            </a>
-          ))}
-        </nav>
+        <span class="agency">{me && <bdi>{agencyName(me.agency)}</bdi>}</span>
         {me?.user && (
           <span class="user">
             <bdi>{me.user.name}</bdi>
@@ -106,13 +99,17 @@ function Desk() {
           </span>
         )}
         <LanguageChoice before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
+        {page && <MenuButton open={menuIsOpen} onToggle={() => setMenuIsOpen(!menuIsOpen)} />}
       </header>
-      <main id="main" tabIndex={-1}>
-        {error && <Trouble error={error} />}
-        {me?.login_needed && <Login onDone={() => about().then(setMe)} />}
-        {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}
-        {me && page && <page.Content about={me} key={page.name} />}
-      </main>
+      <div class="frame">
+        {page && <Menu names={pages.map(({ name }) => name)} current={page.name} open={menuIsOpen} onChosen={() => setMenuIsOpen(false)} />}
+        <main id="main" tabIndex={-1}>
+          {error && <Trouble error={error} />}
+          {me?.login_needed && <Login onDone={() => about().then(setMe)} />}
+          {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}
+          {me && page && <page.Content about={me} key={page.name} />}
+        </main>
+      </div>
     </>
   );
 }

@@ -1,4 +1,5 @@
 // What the pages ask of `symbolon desk` on this machine (desk/desk.h).
+import { BadFile } from './parts/bad_file';
 import type { WordedSection } from './parts/host';
 import { FIRST_ADDRESS } from './words';
 
@@ -14,6 +15,11 @@ export interface Link {
   too_old: boolean;
   /** Why the snapshot is not renewed although there is a network. */
   problem: string;
+  problem_code: string;
+  problem_reason: string;
+  /** Of a snapshot that is on its way; 0: none is. */
+  segments: number;
+  segments_done: number;
 }
 
 export interface About {
@@ -87,7 +93,7 @@ async function post(path: string, body: BodyInit): Promise<Response> {
   }
   if (response.status === 401) throw new DeskError('desk_locked', 'locked');
   if (response.ok) return response;
-  const { error, code, reason } = await response.json();
+  const { error, code = 'UNKNOWN', reason } = await response.json();
   if (reason === 'login_needed') beginAnew();
   throw new DeskError(error, code, reason);
 }
@@ -159,6 +165,7 @@ export async function run(command: Command, onProgress?: (job: Job) => void) {
 
 /** The name by which commands know the file. `ending` is "csv" or "json". */
 export async function send(file: Blob | string, ending: string): Promise<string> {
+  if (file instanceof File && file.size === 0) throw new BadFile('empty_file');
   return (await (await post('file/' + ending, file)).json()).file;
 }
 

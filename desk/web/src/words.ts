@@ -8,7 +8,15 @@ import type site from './languages/site/en.json';
 export type Key = keyof (typeof certificate & typeof common & typeof office & typeof oversight & typeof site);
 export type Words = Record<Key, string>;
 
-export const LANGUAGES: Record<string, string> = { en: 'English', fr: 'Français', ar: 'العربية', th: 'ไทย', bn: 'বাংলা' };
+export const LANGUAGES: Record<string, string> = {
+  en: 'English',
+  es: 'Español',
+  fr: 'Français',
+  pt: 'Português',
+  ar: 'العربية',
+  bn: 'বাংলা',
+  th: 'ไทย',
+};
 
 let words: Words;
 /** A page calls this before it asks for any word. */
@@ -32,8 +40,12 @@ export const language = chosen in LANGUAGES ? chosen : 'en';
 document.documentElement.lang = language;
 document.documentElement.dir = language === 'ar' ? 'rtl' : 'ltr';
 
-// For dates and numbers.
-export const locale = language === 'en' ? 'en-GB' : language;
+// For dates and numbers. Numbers of documents have the digits 0 to 9 in every language, so all else has them, too.
+export const locale = `${language === 'en' ? 'en-GB' : language}-u-nu-latn`;
+
+/** With 0 to 9 for Arabic, Bengali and Thai digits. */
+export const plainDigits = (text: string) =>
+  text.replace(/[\u0660-\u0669\u0e50-\u0e59]/g, (digit) => String(digit.charCodeAt(0) % 16)).replace(/[\u09e6-\u09ef]/g, (digit) => String(digit.charCodeAt(0) - 0x9e6));
 
 export function choose(code: string): void {
   localStorage.setItem(STORED, code);
@@ -42,7 +54,7 @@ export function choose(code: string): void {
 
 /** The text with {name} filled in. */
 export function t(key: Key, values: Record<string, string | number> = {}): string {
-  return words[key].replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? ''));
+  return plainDigits(words[key]).replace(/\{(\w+)\}/g, (_, name) => String(values[name] ?? ''));
 }
 
 /** The text for this many: "key.one", "key.other", and what other languages have. */

@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type About, type Command, type Job, type Json, run, send } from '../desk';
-import { ADDRESS_ONLY, UNREADABLE } from '../parts/answer';
+import { ADDRESS_ONLY, UNREADABLE, unreadable } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
+import { BadFile } from '../parts/bad_file';
 import { Camera } from '../parts/camera';
 import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait, takeFiles } from '../parts/chip';
 import { codesInFile, isAddress, papersAmong } from '../parts/codes';
@@ -145,7 +146,7 @@ export function Check(_: { about: About }) {
   const checkChip = async (files: File[], code?: string) => {
     setBusy(true);
     const chip = await chipFilesIn(files);
-    if (!chip) throw new Error(t('chip.none'));
+    if (!chip) throw files.some(({ size }) => size === 0) ? new BadFile('empty_file') : new Error(t('chip.none'));
     await checkCode(code, chip);
   };
   const checkFiles = async (files: File[]) => {
@@ -153,11 +154,11 @@ export function Check(_: { about: About }) {
     setChecked(undefined);
     setBusy(true);
     const chip = await chipFilesIn(files);
-    if (!chip && (await isTravellerList(files[0]))) {
-      setChecked({ answer: 'unreadable', offline: false, result: { ...UNREADABLE, traveller_list: true } });
-      return setBusy(false);
-    }
-    await (chip ? checkCode(undefined, chip) : checkCode(papersAmong(await codesInFile(files[0]).catch(() => []))[0]));
+    if (chip) return checkCode(undefined, chip);
+    const found = (await isTravellerList(files[0])) ? { ...UNREADABLE, traveller_list: true } : await codesInFile(files[0]).catch(unreadable);
+    if (Array.isArray(found)) return checkCode(papersAmong(found)[0]);
+    setChecked({ answer: 'unreadable', offline: false, result: found });
+    setBusy(false);
   };
 
   return (
@@ -190,7 +191,7 @@ export function Check(_: { about: About }) {
             </button>
             <label class="button">
               {t('check.file')}
-              <input type="file" accept="image/*,.pdf,.txt,.json" onChange={(e) => checkFiles([...e.currentTarget.files!]).catch(fail)} />
+              <input type="file" accept="image/*,.pdf,.txt,.json" onChange={(e) => checkFiles(takeFiles(e.currentTarget)).catch(fail)} />
             </label>
             <label class="button">
               {t('chip.alone')}

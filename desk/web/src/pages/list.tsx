@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, type Json, saveAs, send } from '../desk';
-import { ADDRESS_ONLY, documentOf, UNREADABLE, why } from '../parts/answer';
-import { latinName } from '../parts/catalogue';
+import { ADDRESS_ONLY, documentOf, UNREADABLE, unreadable, why } from '../parts/answer';
+import { BadFile } from '../parts/bad_file';
+import { whose } from '../parts/catalogue';
 import { codesInFile, countPages, isAddress } from '../parts/codes';
 import { tableFile } from '../parts/table_file';
 import { Heading } from '../parts/heading';
@@ -28,7 +29,8 @@ interface Progress {
 const ORDER: Checked['answer'][] = ['not_verified', 'unreadable', 'not_checked', 'status_unknown', 'verified'];
 
 async function linesIn(file: File, onPage: (done: number) => void): Promise<Line[]> {
-  const codes = await codesInFile(file, onPage).catch(() => []);
+  const codes = await codesInFile(file, onPage).catch(unreadable);
+  if (!Array.isArray(codes)) return [{ from: file.name, answer: 'unreadable', result: codes }];
   const line = (from: string, code?: string): Line =>
     code && isAddress(code) ? { from, answer: 'unreadable', result: ADDRESS_ONLY } : { from, code, answer: 'unreadable', result: UNREADABLE };
   if (codes.length === 0) return [line(file.name)];
@@ -43,22 +45,13 @@ async function checkTogether(lines: Line[], onProgress: (done: number, of: numbe
   lines.forEach((line, i) => Object.assign(line, { answer: objects[i].answer, result: objects[i] }));
 }
 
-function whose({ attributes: of = {} }: Json): string {
-  const of_one = (prefix: string) =>
-    ['given_name', 'family_name']
-      .map((name) => of[prefix + name] ?? latinName(of[`${prefix}${name}_latin`] ?? ''))
-      .filter(Boolean)
-      .join(' ');
-  return [of_one(''), of_one('party_1_'), of_one('party_2_')].filter(Boolean).join(', ');
-}
-
 function report(lines: Line[]): Blob {
   const headings: Key[] = ['list.result', 'list.why', 'list.whose', 'issuer', 'attestation', 'list.where'];
   const rows = lines.map((line) => [
     t(`answer.${line.answer}` as Key),
     why(line.result),
-    whose(line.result),
-    line.result.issuer ?? '',
+    whose(line.result.attributes ?? {}),
+    line.result.issuer_name ?? '',
     String(line.result.attestation_number ?? ''),
     line.from,
   ]);
@@ -83,7 +76,7 @@ function Results({ lines, onNext }: { lines: Line[]; onNext: () => void }) {
           {t('list.next')}
         </button>
       </div>
-      <table class="answers">
+      <table class="answers stacked">
         <thead>
           <tr>
             <th scope="col">{t('list.result')}</th>
@@ -97,8 +90,10 @@ function Results({ lines, onNext }: { lines: Line[]; onNext: () => void }) {
               <td>
                 <strong>{t(`answer.${line.answer}` as Key)}</strong> {why(line.result) || documentOf(line.result)}
               </td>
-              <td dir="auto">{whose(line.result)}</td>
-              <td dir="auto">{line.from}</td>
+              <td dir="auto">{whose(line.result.attributes ?? {})}</td>
+              <td dir="auto" class="hint breakable">
+                {line.from}
+              </td>
             </tr>
           ))}
         </tbody>
@@ -125,6 +120,7 @@ export function List({ about }: { about: About }) {
     setProgress({ doing: 'list.reading', done: 0, of: files.length });
     const areLists: boolean[] = [];
     for (const file of files) areLists.push(await isMeantAsList(file));
+    if (files.length === 1 && files[0].size === 0) throw new BadFile('empty_file');
     if (areLists.every(Boolean)) return setTravellerFiles(files);
     if (areLists.some(Boolean)) throw new Error(t('travellers.mixed'));
     const pages: number[] = [];

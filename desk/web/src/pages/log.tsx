@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, newFile, read, run, saveAs, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
-import { Trouble } from '../parts/trouble';
+import { InEnglish, Trouble } from '../parts/trouble';
 import { SayWhy } from '../parts/why';
-import { number, t, time, word } from '../words';
+import { hasWords, number, t, time, word } from '../words';
 
 /** As `log show` gives it. A damaged one has only its number. */
 interface Line {
@@ -30,6 +30,7 @@ interface Shown {
 }
 
 const ACTS = ['publish', 'correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'print', 'export', 'request', 'approve', 'reject', 'log_in'];
+const ABOUT_A_PERSON = ['remove_clerk', 'set_passphrase', 'lock_out']; // their detail is a name
 const MOST_RANGES = 20;
 
 /** The details that the log has for these acts, in the page's language. */
@@ -39,7 +40,8 @@ function detailOf({ act, detail }: Line): string {
   if (act === 'request' || act === 'submit') return detail.replace(/(\w+) (\d+)/g, (_, one, count) => `${word('act', one)}: ${number(Number(count))}`);
   if (act === 'set_rule') return t(above ? 'log.rule' : 'log.no_rule', { act: word('act', first), count: number(Number(above)) });
   if (act === 'add_clerk') return detail.replace(/\((\w+)\)$/, (_, role) => `(${word('actor', role)})`);
-  return detail;
+  const key = `log.detail.${detail.replace(/ /g, '_')}`;
+  return hasWords(key) && !ABOUT_A_PERSON.includes(act) ? t(key) : detail;
 }
 
 function Ids({ label, text }: { label: string; text: string }) {
@@ -174,14 +176,14 @@ export function Log({ about }: { about: About }) {
         </div>
         <p role="status">{verdict?.ok && t(verdict.compared ? 'log.agrees' : 'log.saved')}</p>
         {verdict?.head && (
-          <code class="command" dir="ltr">
+          <code class="command breakable" dir="ltr">
             {verdict.head}
           </code>
         )}
         {verdict && !verdict.ok && (
-          <p class="trouble" role="alert">
-            {t('log.changed')} <bdi lang="en">{verdict.fault}</bdi>
-          </p>
+          <div class="trouble" role="alert">
+            {t('log.changed')} <InEnglish text={verdict.fault} />
+          </div>
         )}
       </section>
       {error && <Trouble error={error} />}

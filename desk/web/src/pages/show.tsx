@@ -71,7 +71,7 @@ export function Show(_: { about: About }) {
   };
   const openText = (text: Promise<string | undefined>) =>
     work(async () => {
-      const found = await text.catch(() => undefined);
+      const found = await text;
       if (!found) throw new Error(t('next.unreadable'));
       if (isAddress(found)) throw new Error(`${t('reason.address_only')} ${t('next.address_only')}`);
       setHeld(await open(found));

@@ -1,11 +1,18 @@
 // What the program's answer about a paper means to somebody who holds it (docs/verdicts.md has all reasons).
 import type { Json } from '../desk';
-import { hasWords, t, word } from '../words';
+import { hasWords, language, t, word } from '../words';
+import { BadFile } from './bad_file';
 
 /** What the program would say of a picture without a code. */
 export const UNREADABLE = { answer: 'unreadable', reason: 'malformed_presentation' };
 /** The same of the small code of a certificate, which only leads to the public check page. */
 export const ADDRESS_ONLY = { answer: 'unreadable', reason: 'address_only' };
+
+/** The same of a file that is empty, cut or damaged. Other errors are thrown again. */
+export function unreadable(error: unknown) {
+  if (!(error instanceof BadFile)) throw error;
+  return { answer: 'unreadable', reason: error.reason, bad_file: true };
+}
 
 // These mean the same here.
 const SAME: Record<string, string> = {
@@ -15,6 +22,8 @@ const SAME: Record<string, string> = {
   missing_hash: 'altered',
   not_this_record: 'altered',
   attestation_void: 'unknown_attestation',
+  unknown_key: 'unknown_issuer',
+  key_not_valid: 'unknown_issuer',
   trust_outdated: 'trust_too_old',
   voters_unknown: 'trust_too_old',
   rules_unknown: 'program_too_old',
@@ -26,13 +35,15 @@ const reasonOf = ({ reason }: Json): string => SAME[reason] ?? reason;
 export function why(result: Json): string {
   if (result.answer === 'verified') return '';
   if (result.traveller_list) return t('travellers.is_list');
-  const key = `reason.${reasonOf(result)}`;
-  return hasWords(key) ? t(key) : result.sentence;
+  const key = [result.bad_file ? 'trouble' : 'reason', 'passport.means'].map((prefix) => `${prefix}.${reasonOf(result)}`).find(hasWords);
+  // The other reasons are faults of a proof, which only its maker can tell apart.
+  return key ? t(key) : language === 'en' && result.sentence ? result.sentence : t('reason.bad_proof');
 }
 
 /** What to do now. */
 export function next(result: Json): string {
   if (result.traveller_list) return t('travellers.elsewhere', { page: t('menu.list') });
+  if (result.bad_file) return '';
   const died = result.answer === 'verified' && result.record_type === 'death';
   const key = `next.${died ? 'death' : reasonOf(result)}`;
   return hasWords(key) ? t(key) : word('next', result.answer);

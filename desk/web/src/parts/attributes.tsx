@@ -1,7 +1,9 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Json } from '../desk';
-import { hasWords, t, word } from '../words';
+import { hasWords, plainDigits, t, word } from '../words';
 import { host, type WordedSection } from './host';
+
+type Row = WordedSection['rows'][number];
 
 /** The sections of a record's certificate; those without a heading have names of attributes as labels. */
 export function useWords(type: string, of: Record<string, Json>): WordedSection[] {
@@ -9,9 +11,12 @@ export function useWords(type: string, of: Record<string, Json>): WordedSection[
   useEffect(() => {
     let over = false;
     const show = (said: WordedSection[]) => {
+      // Certificates write dates in the digits of their language. Digits that somebody has typed stay.
+      const isTyped = (row: Row) => row.attributes.some((name) => plainDigits(String(of[name])) !== String(of[name]));
+      const plain = (row: Row) => (isTyped(row) ? row : { ...row, value: plainDigits(row.value) });
       const named = ({ heading, rows }: WordedSection) => ({
         heading,
-        rows: heading ? rows : rows.map((row) => ({ ...row, label: word('attribute', row.label), value: saidAs(row.value) })),
+        rows: rows.map(plain).map((row) => (heading ? row : { ...row, label: word('attribute', row.label), value: saidAs(row.value) })),
       });
       if (!over) setSections(said.map(named));
     };
@@ -32,6 +37,9 @@ export function useCountryOf(agency: string): string {
 /** The program's own word for a value, as people say it. */
 const saidAs = (value: string) => (value === 'true' ? t('yes') : value === 'false' ? t('no') : hasWords(`value.${value}`) ? word('value', value) : value);
 
+/** A fingerprint, or the machine-readable lines. */
+export const isCode = (value: string) => /[0-9A-Fa-f]{32}|[0-9A-Z<]{30}/.test(value);
+
 /** What a record says, in the words and the order of its printed certificate. */
 export function Attributes({ type, of }: { type: string; of: Record<string, Json> }) {
   const sections = useWords(type, of);
@@ -44,7 +52,7 @@ export function Attributes({ type, of }: { type: string; of: Record<string, Json
             {rows.map(({ label, value, in_english }) => (
               <div key={label}>
                 <dt>{label}</dt>
-                <dd dir="auto">
+                <dd dir="auto" class={isCode(value) ? 'breakable' : undefined}>
                   {value}
                   {in_english && <span lang="en" dir="ltr">{in_english}</span>}
                 </dd>

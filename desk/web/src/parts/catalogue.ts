@@ -1,6 +1,6 @@
 // Which attributes the records of each type have (docs/records.md).
 import catalogue from '../../../../samples/catalogue.json';
-import { day, hasWords, word } from '../words';
+import { day, hasWords, readableName, word } from '../words';
 
 export interface Slot {
   name: string;
@@ -40,14 +40,14 @@ export function shown(type: string, attribute: string, value: string | undefined
   const slot = types[type].slots.find(({ name }) => name === attribute);
   if (slot?.values) return labelOfValue(slot, value);
   if (slot?.type.endsWith('date')) return day(value);
-  return slot?.type === 'latin_name' ? latinName(value) : value;
+  return slot?.type === 'latin_name' ? readableName(value) : value;
 }
 
-/** As people write it: records have '<' between the names, as passports do. */
-export const latinName = (value: string) => value.replace(/</g, ' ');
+export const latinName = readableName;
 
-/** Whose record it is. */
+/** Whose record it is. A code often has the names in Latin letters only. */
 export function whose(attributes: Record<string, string>): string {
-  const name = (of: string) => [attributes[of + 'given_name'], attributes[of + 'family_name']].filter(Boolean).join(' ');
+  const part = (slot: string) => attributes[slot] ?? readableName(attributes[slot + '_latin'] ?? '');
+  const name = (of: string) => [part(of + 'given_name'), part(of + 'family_name')].filter(Boolean).join(' ');
   return [name(''), name('party_1_'), name('party_2_')].filter(Boolean).join(', ');
 }

@@ -1,6 +1,7 @@
 // Finds codes in pictures, PDF files and what a camera sees. Everything stays in this browser.
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader';
-import { host } from './host';
+import { BadFile } from './bad_file';
+import { host, MissingFile } from './host';
 import { joinZones } from './zone_lines';
 
 const PDF_PIXELS_PER_POINT = 200 / 72;
@@ -80,12 +81,46 @@ async function codesInPdf(file: Blob, onPage?: (done: number) => void): Promise<
   return codes;
 }
 
-/** The codes in a file that somebody dropped: a PDF, a picture, or a text with a code on each line. With `onPage`, a PDF is read to its end. */
-export async function codesInFile(file: File, onPage?: (done: number) => void): Promise<string[]> {
-  if (isPdf(file)) return codesInPdf(file, onPage);
-  if (file.type.startsWith('image/')) return codesInPicture(file);
+const END_BYTES = 4096;
+
+/** Whether it begins as a PDF or PNG file and does not end as one. The PDF reader would take the pages that are left for all. */
+async function isCut(file: File): Promise<boolean> {
+  const [start, end] = await Promise.all([file.slice(0, 8).text(), file.slice(-END_BYTES).text()]);
+  return start.startsWith('%PDF-') ? !end.includes('%%EOF') : start.startsWith('PNG', 1) && !end.includes('IEND');
+}
+
+async function codesInText(file: File): Promise<string[]> {
   const text = await file.text();
+  if (!text.trim()) throw new BadFile('empty_file');
+  if (!text.trimStart().startsWith('{')) return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => line.trim() !== '')));
   // A seal and a holder's file are one text with several lines.
-  if (text.trimStart().startsWith('{')) return [text];
-  return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => line.trim() !== '')));
+  try {
+    JSON.parse(text);
+  } catch {
+    throw new BadFile('damaged_file');
+  }
+  return [text];
+}
+
+/**
+ * The codes in a file that somebody dropped: a PDF, a picture, or a text with a code on each line. With `onPage`, a PDF is read to its
+ * end. Throws BadFile or MissingFile.
+ */
+export async function codesInFile(file: File, onPage?: (done: number) => void): Promise<string[]> {
+  if (file.size === 0) throw new BadFile('empty_file');
+  try {
+    if (isPdf(file)) {
+      if (await isCut(file)) throw new BadFile('cut_file');
+      return await codesInPdf(file, onPage);
+    }
+    if (!file.type.startsWith('image/')) return await codesInText(file);
+    const codes = await codesInPicture(file);
+    if (codes.length > 0) return codes;
+    // The reader does not tell a damaged picture from one without a code.
+    if (await isCut(file)) throw new BadFile('cut_file');
+    (await createImageBitmap(file)).close();
+    return [];
+  } catch (error) {
+    throw error instanceof BadFile || error instanceof MissingFile ? error : new BadFile('damaged_file');
+  }
 }

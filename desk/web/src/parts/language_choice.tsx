@@ -6,6 +6,12 @@ interface Props {
   onError?: (error: Error) => void;
 }
 
+const option = (code: string) => (
+  <option key={code} value={code} lang={code}>
+    {LANGUAGES[code]}
+  </option>
+);
+
 export function LanguageChoice({ before, onError }: Props) {
   const change = async (select: HTMLSelectElement) => {
     const code = select.value;
@@ -19,11 +25,12 @@ export function LanguageChoice({ before, onError }: Props) {
   };
   return (
     <select aria-label={t('language')} value={language} onChange={(event) => change(event.currentTarget)}>
-      {Object.entries(LANGUAGES).map(([code, name]) => (
-        <option key={code} value={code} lang={code}>
-          {name}
-        </option>
-      ))}
+      {option('en')}
+      <optgroup label={t('language.model_written')}>
+        {Object.keys(LANGUAGES)
+          .filter((code) => code !== 'en')
+          .map(option)}
+      </optgroup>
     </select>
   );
 }

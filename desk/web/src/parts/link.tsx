@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { about, type DeskError, importSnapshot, type Link, send } from '../desk';
-import { t, time } from '../words';
-import { Trouble } from './trouble';
+import { about, DeskError, importSnapshot, type Link, send } from '../desk';
+import { number, t, time } from '../words';
+import { explain, InEnglish, Trouble } from './trouble';
 
 const LOOK_AT_LINK_MS = 3_000;
 
@@ -17,7 +17,7 @@ async function importFiles(files: File[]): Promise<void> {
   }
 }
 
-/** Says since when the desk has no network, and how old its knowledge is. Nothing while all is well. */
+/** Says since when the desk has no network, how old its knowledge is, and how far a long sync has come. Nothing while all is well. */
 export function LinkBanner({ first }: { first: Link }) {
   const [link, setLink] = useState(first);
   const [error, setError] = useState<Error>();
@@ -38,19 +38,25 @@ export function LinkBanner({ first }: { first: Link }) {
     await look();
   };
 
+  if (link.segments > 1) {
+    return (
+      <div class="trouble later">
+        <label for="sync">{t('link.syncing', { done: number(link.segments_done), all: number(link.segments) })}</label>
+        <progress id="sync" value={link.segments_done} max={link.segments} />
+      </div>
+    );
+  }
   if (!link.offline && !link.problem) return null;
+  const problem = link.problem && explain(new DeskError(link.problem, link.problem_code)).sentence;
   const since = link.offline_since ? t('link.since', { time: time(link.offline_since) }) : t('link.offline');
   return (
     <div class="link trouble later">
-      <p role="status">
+      <div role="status">
         <strong>{link.offline ? since : t('link.problem')}</strong>{' '}
         {link.snapshot_as_of ? t('link.known', { time: time(link.snapshot_as_of) }) : t('link.unknown')} {link.too_old && t('link.too_old')}
-        {link.problem && (
-          <span class="hint" lang="en" dir="ltr">
-            {link.problem}
-          </span>
-        )}
-      </p>
+        {problem && <span class="hint">{problem}</span>}
+        {problem && <InEnglish text={link.problem} />}
+      </div>
       <label class="button quiet">
         {t('link.import')}
         <input type="file" multiple onChange={(event) => choose(event.currentTarget)} />

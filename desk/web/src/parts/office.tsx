@@ -5,7 +5,7 @@ export function Office({ id, name }: { id: string; name: string }) {
   const country = useCountryOf(id);
   return (
     <>
-      <bdi>{name}</bdi> {country ? `· ${country}` : `(${id})`}
+      <bdi>{name}</bdi> {country && `· ${country}`}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
-import { day, duration, hasWords, type Key, number, t, time, word } from '../words';
+import { day, duration, hasWords, type Key, number, readableName, t, time, word } from '../words';
+import { agencyName } from './agencies';
 import { next, why } from './answer';
 import { useCountryOf } from './attributes';
 import { labelOf } from './catalogue';
@@ -41,7 +42,7 @@ function wordsOf(result: Json, passport: Passport): { heading: string; says: str
   const because = `passport.why.${passport.why}`;
   const says = [
     isRed ? t(passport.zone_matches ? 'passport.by_zone' : 'passport.by_number') : word('passport.means', result.reason),
-    hasWords(because) ? t(because, { office: passport.office }) : '',
+    hasWords(because) ? t(because, { office: agencyName(passport.office) }) : '',
   ];
   const amber = result.reason === 'number_only' ? 'passport.next.number' : 'passport.next.amber';
   const step = isRed ? 'passport.next.red' : result.answer === 'verified' ? 'passport.next.green' : amber;
@@ -63,8 +64,8 @@ function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
     <div class="attributes">
       <p class="whose">{t(source)}</p>
       <dl>
-        <Line label={labelOf('family_name')}>{zone.family_name}</Line>
-        <Line label={labelOf('given_name')}>{zone.given_name}</Line>
+        <Line label={labelOf('family_name')}>{readableName(zone.family_name)}</Line>
+        <Line label={labelOf('given_name')}>{readableName(zone.given_name)}</Line>
         <Line label={labelOf('birth_date')}>{day(zone.birth_date)}</Line>
         <Line label={labelOf('sex')}>{word('value', zone.sex)}</Line>
         <Line label={labelOf('nationality')}>{nationality || zone.nationality}</Line>
@@ -118,7 +119,7 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
       <ZoneLines zone={zone} source={passport.zone_matches ? 'passport.confirmed' : isSigned ? 'passport.as_signed' : 'passport.as_read'} />
       {office && (
         <dl class="origin">
-          <Line label={t('passport.office')}>{result.issuer_name ?? office}</Line>
+          <Line label={t('passport.office')}>{result.issuer_name ?? agencyName(office)}</Line>
           {result.status && !result.revoked_at && (
             <Line label={t('status')}>
               {t('status.known', { status: word('status', result.status.value), age: duration(result.status.age_seconds) })}

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Key, t } from '../words';
-import { Attributes, useWords } from './attributes';
+import { Attributes, isCode, useWords } from './attributes';
 import { Heading } from './heading';
 import { saveAs } from './save';
 
@@ -98,7 +98,9 @@ export function Choose({ held, before, busy, onChosen }: ChooseProps) {
                   onChange={(event) => tick(attributes, event.currentTarget.checked)}
                 />
                 <span>{label}</span>
-                <strong dir="auto">{value || in_english}</strong>
+                <strong dir="auto" class={isCode(value) ? 'breakable' : undefined}>
+                  {value || in_english}
+                </strong>
               </label>
             ))}
           </fieldset>

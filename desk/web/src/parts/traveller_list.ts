@@ -83,7 +83,8 @@ export const checkList = (wish: ListWish, onProgress: (job: Job) => void) => ask
 const START_BYTES = 8192;
 const NO_LIST = ['no_traveller_list', 'list_empty'];
 
-const mayBeList = async (file: File) => !file.type.startsWith('image/') && !/^%PDF-|^\s*\{|^eyJ|SYMBOLON:/m.test(await file.slice(0, START_BYTES).text());
+const mayBeList = async (file: File) =>
+  file.size > 0 && !file.type.startsWith('image/') && !/^%PDF-|^\s*\{|^eyJ|SYMBOLON:/m.test(await file.slice(0, START_BYTES).text());
 
 /** Whether the file is meant to be such a list, whole or not. Pictures, PDF files and texts with codes are none. */
 export async function isTravellerList(file: File): Promise<boolean> {

@@ -1,7 +1,8 @@
 // A passenger or crew list, from what was read and what it costs to the report.
 import { useEffect, useState } from 'preact/hooks';
 import { type DeskError, saveAs } from '../desk';
-import { hasWords, type Key, number, t } from '../words';
+import { hasWords, type Key, number, readableName, t } from '../words';
+import { agencyName } from './agencies';
 import { type Choice, countries } from './choices';
 import { Heading } from './heading';
 import { permissionsOf } from './lookup_rules';
@@ -21,7 +22,7 @@ const answerOf = ({ answer }: { answer: string }) => t(`travellers.answer.${answ
 
 function reasonOf(document: ListedDocument): string {
   const key = `travellers.reason.${SAME_REASON[document.reason] ?? document.reason}`;
-  if (!hasWords(key) && document.answer === 'not_checked') return document.sentence;
+  if (!hasWords(key) && document.answer === 'not_checked') return t('passport.means.office_not_asked');
   return [
     hasWords(key) && t(key),
     document.expired && t('travellers.expired'),
@@ -49,12 +50,12 @@ function reportFile(report: ListReport): Blob {
     one.documents.map((document) => [
       answerOf(document),
       [reasonOf(document), document.answer === 'number_matches' ? t('travellers.proves') : ''].join(' ').trim(),
-      one.name,
+      readableName(one.name),
       one.birth_date,
       one.crew ? t('travellers.crew') : '',
       document.issuing_state,
       document.number,
-      document.office,
+      agencyName(document.office),
       placeOf(one, report),
     ]),
   );
@@ -85,7 +86,7 @@ function Group({ title, people, report }: { title: Key; people: Traveller[]; rep
       <h2>
         {t(title)} ({number(people.length)})
       </h2>
-      <table class="answers travellers">
+      <table class="answers travellers stacked">
         <thead>
           <tr>
             <th scope="col">{t('list.result')}</th>
@@ -101,7 +102,7 @@ function Group({ title, people, report }: { title: Key; people: Traveller[]; rep
                   <span class="hint">{reasonOf(document)}</span>
                 </td>
                 <td>
-                  <bdi>{one.name}</bdi>
+                  <bdi>{readableName(one.name)}</bdi>
                   {document.number && (
                     <span class="hint">
                       <bdi>{`${document.issuing_state} ${document.number}`}</bdi>
@@ -163,7 +164,7 @@ function Budget({ budget }: { budget: NonNullable<Listed['budget']> }) {
   if (budget.length === 0) return <p>{t('travellers.no_office')}</p>;
   return (
     <>
-      <table class="askers">
+      <table class="stacked">
         <thead>
           <tr>
             <th scope="col">{t('travellers.office')}</th>
@@ -173,7 +174,9 @@ function Budget({ budget }: { budget: NonNullable<Listed['budget']> }) {
         <tbody>
           {budget.map(({ office, passports, queries, per_day }) => (
             <tr key={office}>
-              <th scope="row">{office}</th>
+              <th scope="row">
+                <bdi>{agencyName(office)}</bdi>
+              </th>
               <td>
                 {queries === 0 ? t('travellers.not_permitted', { count: number(passports) }) : t('travellers.of_day', { count: number(queries), all: number(per_day) })}
                 {queries > per_day && <strong> {t('travellers.too_many')}</strong>}
@@ -261,12 +264,7 @@ export function Travellers({ files, agency, onNext }: { files: File[]; agency: s
         )}
       </fieldset>
       {listed?.budget && <Budget budget={listed.budget} />}
-      {error && <Trouble error={error} />}
-      {error && error.reason !== 'list_incomplete' && hasWords(`trouble.${error.reason}`) && (
-        <p class="hint" lang="en" dir="ltr">
-          {error.message}
-        </p>
-      )}
+      {error && <Trouble error={error} withDetail={error.reason !== 'list_incomplete'} />}
       {listed && done !== undefined ? (
         <>
           <label for="progress">{t('travellers.checking', { done: number(done), all: number(listed.travellers) })}</label>

@@ -1,14 +1,49 @@
 import type { DeskError } from '../desk';
-import { hasWords, type Key, t } from '../words';
+import { hasWords, type Key, language, t } from '../words';
 
-/** What went wrong, in a sentence. Errors of the pages themselves have their words in all languages. */
-export function Trouble({ error }: { error: Error }) {
-  const known = error.message === 'desk_closed' || error.message === 'desk_locked';
-  const { reason } = error as DeskError;
-  const worded = `trouble.${reason}`;
+// Status codes that mean the same to a user.
+const SAME: Record<string, string> = {
+  ABORTED: 'FAILED_PRECONDITION',
+  DEADLINE_EXCEEDED: 'UNAVAILABLE',
+  OUT_OF_RANGE: 'INVALID_ARGUMENT',
+  UNAUTHENTICATED: 'PERMISSION_DENIED',
+};
+
+/** What the program or the browser has said in English. Other languages fold it away. */
+export function InEnglish({ text, folded = language !== 'en' }: { text: string; folded?: boolean }) {
+  const said = (
+    <span class="hint english breakable" lang="en" dir="ltr">
+      {text}
+    </span>
+  );
+  if (!folded) return said;
   return (
-    <p class={reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
-      {known ? t(error.message as Key) : hasWords(worded) ? t(worded) : error.message}
-    </p>
+    <details>
+      <summary>{t('failure.details')}</summary>
+      {said}
+    </details>
+  );
+}
+
+/** An error in the page's language: by its reason, or else by its status code, and then `detail` has the cause in English. */
+export function explain(error: Error): { sentence: string; detail?: string } {
+  const { code, reason, message } = error as DeskError;
+  if (message === 'desk_closed' || message === 'desk_locked') return { sentence: t(message as Key) };
+  const worded = `trouble.${reason}`;
+  if (hasWords(worded)) return { sentence: t(worded) };
+  if (reason?.startsWith('rejected.')) return { sentence: t('failure.rejected'), detail: message };
+  if (!code && error.name === 'Error') return { sentence: message }; // a page has worded it
+  if (error instanceof DOMException && ['NotReadableError', 'NotFoundError'].includes(error.name)) return { sentence: t('trouble.damaged_file') };
+  const general = `failure.${SAME[code] ?? code}`;
+  return { sentence: t(hasWords(general) ? general : 'failure.other'), detail: message };
+}
+
+/** What went wrong, in a sentence. `withDetail`: the program's own sentence says more than its reason, such as the line of a file. */
+export function Trouble({ error, withDetail }: { error: Error; withDetail?: boolean }) {
+  const { sentence, detail = withDetail && (error as DeskError).reason ? error.message : undefined } = explain(error);
+  return (
+    <div class={(error as DeskError).reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
+      {sentence} {detail && <InEnglish text={detail} />}
+    </div>
   );
 }

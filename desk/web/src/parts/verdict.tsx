@@ -9,9 +9,9 @@ import { Heading } from './heading';
 function Issuer({ id, name }: { id: string; name: string }) {
   const country = useCountryOf(id);
   return (
-    <p class="document">
+    <p class="document issuer">
       {t('issuer')}: <bdi>{name}</bdi>
-      {country && <span class="dot"> ·</span>} {country || `(${id})`}
+      {country && <span class="dot"> ·</span>} {country}
     </p>
   );
 }
@@ -25,7 +25,7 @@ export function Verdict({ result, of, children }: { result: Json; of: unknown; c
       {result.issuer && <Issuer id={result.issuer} name={result.issuer_name} />}
       {result.answer !== 'verified' && <p>{why(result)}</p>}
       {children}
-      <p class="next">{next(result)}</p>
+      {next(result) && <p class="next">{next(result)}</p>}
     </div>
   );
 }

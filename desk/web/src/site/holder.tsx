@@ -43,12 +43,6 @@ async function makeCode(text: string, names: string[]): Promise<Code> {
   return { names, picture, toSave, status: made.status };
 }
 
-/** A code often has the names in Latin letters only. */
-function nameIn({ attributes }: Held): string {
-  const latin = Object.entries(attributes).filter(([name]) => name.endsWith('_latin'));
-  return whose({ ...Object.fromEntries(latin.map(([name, value]) => [name.replace('_latin', ''), value.replace(/</g, ' ')])), ...attributes });
-}
-
 function Part({ text, code, lists, keeping }: { text: string; code?: Code; lists?: Lists; keeping: preact.JSX.Element }) {
   const held = useMemo(() => readHolding(text), [text]);
   const verdict = useMemo(() => judge(text, lists), [text, lists]);
@@ -66,7 +60,7 @@ function Part({ text, code, lists, keeping }: { text: string; code?: Code; lists
           <h1 class="on-paper">{t('site.part_of', { document: documentOf(held) })}</h1>
           <Ready held={held} code={{ ...code, status }} onOther={() => history.back()} onNext={() => history.go(-2)}>
             <p class="check-at">
-              {t(status ? 'site.check_at' : 'site.check_at_office')} {status && <strong dir="ltr">{home}</strong>}
+              {t(status ? 'site.check_at' : 'site.check_at_office')} {status && <strong class="breakable" dir="ltr">{home}</strong>}
             </p>
           </Ready>
         </>
@@ -86,7 +80,7 @@ function Part({ text, code, lists, keeping }: { text: string; code?: Code; lists
 function Named({ held }: { held: Held }) {
   return (
     <p class="named">
-      <strong dir="auto">{nameIn(held)}</strong> {documentOf(held)}
+      <strong dir="auto">{whose(held.attributes)}</strong> {documentOf(held)}
     </p>
   );
 }

@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks';
 import { useAttempt } from '../parts/attempt';
 import { Camera } from '../parts/camera';
 import { codesInFile } from '../parts/codes';
-import { MissingFile } from '../parts/host';
 import { Trouble } from '../parts/trouble';
 import { number, t } from '../words';
 
@@ -11,15 +10,7 @@ const MOST_MEGABYTES = 50;
 
 async function codesOf(file: File): Promise<string[]> {
   if (file.size > MOST_MEGABYTES * 1e6) throw new Error(t('site.too_large', { most: number(MOST_MEGABYTES) }));
-  if (file.size === 0) throw new Error(t('site.empty_file'));
-  try {
-    const codes = await codesInFile(file);
-    // The reader does not tell a damaged picture from one without a code.
-    if (codes.length === 0 && file.type.startsWith('image/')) (await createImageBitmap(file)).close();
-    return codes;
-  } catch (error) {
-    throw error instanceof MissingFile ? error : new Error(t('site.bad_file'));
-  }
+  return codesInFile(file);
 }
 
 /** Takes a paper from the camera or a file. `onCodes` gets none if the file has none, and may throw what is to be shown. */

@@ -1,7 +1,7 @@
 // A record in the words of its printed certificate, as InWords in office/certificate/in_words.h gives it. The tables come
 // from there (desk/site_words.h).
 import type { WordedSection } from '../parts/host';
-import { language } from '../words';
+import { language, readableName } from '../words';
 
 interface Layout {
   attributes: Record<string, 'latin' | 'date' | 'country' | 'subdivision' | 'sex' | 'token' | 'text'>;
@@ -41,7 +41,7 @@ export function inWords(tables: Tables, type: string, values: Record<string, str
     if (!value) return '';
     const kind = layout.attributes[name];
     if (kind === 'text') return value;
-    if (kind === 'latin') return value.replace(/</g, ' ');
+    if (kind === 'latin') return readableName(value);
     if (kind === 'date') return dateIn(tongue, value);
     if (kind !== 'subdivision') return tables.tokens[tongue][`${kind === 'token' ? name : kind}:${value}`] ?? value;
     const [, country, part] = /^([A-Z]{2})-([A-Z0-9]+)$/.exec(value) ?? [];
