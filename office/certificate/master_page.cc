@@ -105,7 +105,7 @@ class MasterPageWriter {
         "stroke-width=\"0.2\"/>\n",
         language_.right_to_left ? kRight - kEmblemSide : kLeft, kEmblemSide);
     out_ += "<g data-rows=\"\" data-bottom=\"35.5\">\n";
-    Centred(kMiddle, 23.5, kBetween, "{state}", Coloured(5.4) + " font-weight=\"bold\"");
+    Centred(kMiddle, 23.5, kBetween, "{state}", Coloured(4.7) + " font-weight=\"bold\"");
     Centred(kMiddle, 28.8, kBetween, "{state_english}", Coloured(3.6));
     Centred(kMiddle, 33.8, kBetween, "{issuer}", " font-size=\"3.6\"");
     out_ += "</g>\n";

@@ -5,6 +5,7 @@
 #include <regex>
 
 #include "office/certificate/fill.h"
+#include "office/certificate/in_words.h"
 #include "office/certificate/subdivision.h"
 #include "office/certificate/words.h"
 #include "tests/office/certificates.h"
@@ -136,6 +137,7 @@ TEST(CertificateText, NothingOverlapsOrLeavesThePage) {
     }
     pages.emplace_back(record, "es");
   }
+  const Letterhead letterhead{endless, endless, endless, endless};
 
   const TemporaryFolder folder;
   Templates templates;
@@ -144,6 +146,7 @@ TEST(CertificateText, NothingOverlapsOrLeavesThePage) {
       CertificatePage page = PageOf(record, language);
       page.code = "A";  // a large one takes half of the time
       if (language == "es" || language == "ar") page.check_at.resize(256, 'w');
+      if (record.type->name == "marriage") page.letterhead = &letterhead;
       EXPECT_EQ(print(page), absl::OkStatus());
     }
     return absl::OkStatus();
@@ -165,6 +168,19 @@ TEST(CertificateText, AProvinceHasItsName) {
   EXPECT_EQ(SubdivisionInWords("TH-85", "th"), "ระนอง");
   EXPECT_EQ(SubdivisionInWords("TH-85", "vi"), "Ranong");
   EXPECT_EQ(SubdivisionInWords("TH-00", "th"), "");
+}
+
+TEST(CertificateText, AProvinceWithoutAKnownNameIsExplained) {
+  const auto record =
+      identity::RecordWith("birth", {{"birth_subdivision", "TH-00"}, {"birth_country", "THA"}});
+  EXPECT_EQ(InWords(record, "en")[0].rows[0].value, "Province code 00, Thailand");
+}
+
+TEST(CertificateText, EachColumnHasTheCommaOfItsLanguage) {
+  const auto record = identity::RecordWith("birth", {{"birth_type", "twin"}, {"birth_order", "1"}});
+  const WordedRow row = InWords(record, "ar")[0].rows[0];
+  EXPECT_EQ(row.value, "توأم، 1");
+  EXPECT_EQ(row.in_english, "Twin, 1");
 }
 
 }  // namespace

@@ -156,6 +156,7 @@ class Founding(unittest.TestCase):
         for state in states:
             wait_until(lambda s=state: s.symbolon('node', 'status', *s.profile('operator')).json.get('head_size'), 'a final head')
         self.publish_and_verify(bgd, phl)
+        self.assertFalse(bgd.must('records', 'letterhead', *bgd.profile('registrar'))['specimen'])
         if AS_USERS:  # the same relative path names another user's node
             (bgd.net / tha.id).mkdir()
             (bgd.net / tha.id / 'node').mkdir()

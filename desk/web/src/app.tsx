@@ -6,6 +6,7 @@ import { Approvals } from './pages/approvals';
 import { Check } from './pages/check';
 import { Journal } from './pages/journal';
 import { Ledger } from './pages/ledger';
+import { Letterhead } from './pages/letterhead';
 import { List } from './pages/list';
 import { Log } from './pages/log';
 import { Login } from './pages/login';
@@ -50,6 +51,7 @@ const PAGES: Page[] = [
   { name: 'lookup', roles: ['verifier', 'registrar'], Content: Lookup },
   { name: 'list', roles: ['verifier', 'registrar', 'auditor'], Content: List },
   { name: 'show', roles: ['registrar', 'verifier', 'auditor', 'operator'], Content: Show },
+  { name: 'letterhead', roles: ['registrar'], Content: Letterhead },
 ];
 
 const pageInAddress = () => location.hash.slice(1);

@@ -1,14 +1,27 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { newFile, read, saveAs } from '../desk';
-import { counted, language, t } from '../words';
+import { type Job, newFile, read, saveAs } from '../desk';
+import { counted, language, number, t } from '../words';
 import { Trouble } from './trouble';
 import { runWithVault } from './vault';
 
 // Those that certificates can have, each in its own name.
-const LANGUAGES = { en: 'English', ar: 'العربية', bn: 'বাংলা', es: 'Español', fil: 'Filipino', fr: 'Français', th: 'ไทย', vi: 'Tiếng Việt' };
+const LANGUAGES = { en: 'English', ar: 'العربية', bn: 'বাংলা', es: 'Español', fil: 'Filipino', fr: 'Français', pt: 'Português', th: 'ไทย', vi: 'Tiếng Việt' };
 
 let last = ''; // what the person has chosen
-const usual = () => [last, language === 'en' ? '' : language, ...navigator.languages.map((code) => code.slice(0, 2))].find((code) => code in LANGUAGES) ?? 'en';
+export const usualLanguage = () => [last, language === 'en' ? '' : language, ...navigator.languages.map((code) => code.split('-')[0])].find((code) => code in LANGUAGES) ?? 'en';
+
+/** The choice holds for all pages. */
+export function CertificateLanguage({ value, onChoose }: { value: string; onChoose: (code: string) => void }) {
+  return (
+    <select aria-label={t('print.language')} value={value} onChange={(e) => onChoose((last = e.currentTarget.value))}>
+      {Object.entries(LANGUAGES).map(([code, own]) => (
+        <option key={code} value={code} lang={code}>
+          {own}
+        </option>
+      ))}
+    </select>
+  );
+}
 
 /** Opens the browser's window for printing. False if this browser cannot do it for a PDF file. */
 function openPrintWindow(frame: HTMLIFrameElement, pdf: Blob): Promise<boolean> {
@@ -39,8 +52,9 @@ interface Props {
 
 /** Prints certificates, or saves them as a PDF file, in the language that the person chooses. */
 export function Print({ label, attestations, published, name }: Props) {
-  const [chosen, setChosen] = useState(usual);
+  const [chosen, setChosen] = useState(usualLanguage);
   const [busy, setBusy] = useState(false);
+  const [job, setJob] = useState<Job>();
   const [said, setSaid] = useState('');
   const [error, setError] = useState<Error>();
   const frame = useRef<HTMLIFrameElement>(null);
@@ -49,12 +63,11 @@ export function Print({ label, attestations, published, name }: Props) {
     setBusy(true);
     setError(undefined);
     setSaid('');
+    setJob(undefined);
     try {
       const out = newFile('pdf');
-      const { objects } = await runWithVault({
-        command: 'records certificate',
-        options: { out, language: chosen, ...(attestations && { attestation: attestations }), ...(published && { published }) },
-      });
+      const options = { out, language: chosen, ...(attestations && { attestation: attestations }), ...(published && { published }) };
+      const { objects } = await runWithVault({ command: 'records certificate', options }, setJob);
       const pdf = await read(out, 'application/pdf');
       const printed = print && (await openPrintWindow(frame.current!, pdf));
       if (!printed) saveAs(pdf, `${name}.pdf`);
@@ -73,15 +86,15 @@ export function Print({ label, attestations, published, name }: Props) {
         <button type="button" class="quiet" disabled={busy} onClick={() => make(false)}>
           {t('print.save')}
         </button>
-        <select aria-label={t('print.language')} value={chosen} onChange={(e) => setChosen((last = e.currentTarget.value))}>
-          {Object.entries(LANGUAGES).map(([code, own]) => (
-            <option key={code} value={code} lang={code}>
-              {own}
-            </option>
-          ))}
-        </select>
+        <CertificateLanguage value={chosen} onChoose={setChosen} />
       </div>
       <p role="status">{busy ? t('print.busy') : said}</p>
+      {busy && job && job.total > 0 && (
+        <label>
+          {t('print.progress', { done: number(job.progress), total: number(job.total) })}
+          <progress value={job.progress} max={job.total} />
+        </label>
+      )}
       {error && <Trouble error={error} />}
       <iframe class="printed" ref={frame} title={label} tabIndex={-1} aria-hidden="true" />
     </div>
