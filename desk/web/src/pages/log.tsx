@@ -39,6 +39,7 @@ function detailOf({ act, detail }: Line): string {
   if (act === 'approve' || act === 'reject') return t('approvals.request', { number: detail.split(' ')[1] });
   if (act === 'request' || act === 'submit') return detail.replace(/(\w+) (\d+)/g, (_, one, count) => `${word('act', one)}: ${number(Number(count))}`);
   if (act === 'set_rule') return t(above ? 'log.rule' : 'log.no_rule', { act: word('act', first), count: number(Number(above)) });
+  if (act === 'set_letterhead') return detail.split(' ').map((part) => word('letterhead', part)).join(' · ');
   if (act === 'add_clerk') return detail.replace(/\((\w+)\)$/, (_, role) => `(${word('actor', role)})`);
   const key = `log.detail.${detail.replace(/ /g, '_')}`;
   return hasWords(key) && !ABOUT_A_PERSON.includes(act) ? t(key) : detail;

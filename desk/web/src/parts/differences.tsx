@@ -1,4 +1,6 @@
+import { useMemo } from 'preact/hooks';
 import { t } from '../words';
+import { useWords } from './attributes';
 import { labelOf, shown, slotsOf } from './catalogue';
 
 interface Props {
@@ -6,6 +8,14 @@ interface Props {
   before: Record<string, string>;
   after: Record<string, string>;
 }
+
+function Place({ type, name, code }: { type: string; name: string; code: string }) {
+  const alone = useMemo(() => ({ [name]: code }), [name, code]);
+  return <>{useWords(type, alone)[0]?.rows[0].value ?? code}</>;
+}
+
+const valueOf = (type: string, name: string, value?: string) =>
+  value && /_(subdivision|country)$/.test(name) ? <Place type={type} name={name} code={value} /> : shown(type, name, value);
 
 /** What is different in the new version of a record. */
 export function Differences({ type, before, after }: Props) {
@@ -24,9 +34,9 @@ export function Differences({ type, before, after }: Props) {
           {changed.map(({ name }) => (
             <tr key={name}>
               <td>{labelOf(name)}</td>
-              <td dir="auto">{shown(type, name, before[name])}</td>
+              <td dir="auto">{valueOf(type, name, before[name])}</td>
               <td dir="auto">
-                <strong>{shown(type, name, after[name])}</strong>
+                <strong>{valueOf(type, name, after[name])}</strong>
               </td>
             </tr>
           ))}
