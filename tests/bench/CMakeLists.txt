@@ -23,3 +23,4 @@ add_executable(symbolon-bench ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issu
 set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD OFF)  # the clusters that are compared have functions of one name
 target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
 target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}")
+set_source_files_properties(desk.cc PROPERTIES COMPILE_DEFINITIONS SYMBOLON_DESK_TESTS="${CMAKE_SOURCE_DIR}/tests/desk")

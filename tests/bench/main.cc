@@ -11,6 +11,7 @@
 #include "files/atomic_file.h"
 #include "tests/bench/audit_export.h"
 #include "tests/bench/bulk.h"
+#include "tests/bench/desk.h"
 #include "tests/bench/echo.h"
 #include "tests/bench/failover.h"
 #include "tests/bench/growth.h"
@@ -63,11 +64,13 @@ absl::Status Run(const Options& options) {
   DescribeSetup(options, folder.path(), report);
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
   const std::pair<const char*, Measure> groups[] = {
-      {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},           {"sustained", &MeasureSustained},
-      {"snapshot", &MeasureSnapshot}, {"failover", &MeasureFailover},   {"learner", &MeasureLearner},
-      {"office", &MeasureOffice},     {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
-      {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
-      {"growth", &MeasureGrowth}};
+      {"writes", &MeasureWrites},         {"bulk", &MeasureBulk},
+      {"sustained", &MeasureSustained},   {"snapshot", &MeasureSnapshot},
+      {"failover", &MeasureFailover},     {"learner", &MeasureLearner},
+      {"office", &MeasureOffice},         {"lookup", &MeasureLookup},
+      {"travellers", &MeasureTravellers}, {"service", &MeasureService},
+      {"audit", &MeasureAuditOfExport},   {"mirrors", &MeasureMirrors},
+      {"growth", &MeasureGrowth},         {"desk", &MeasureDesk}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

@@ -78,15 +78,19 @@ absl::StatusOr<double> Publish(const SymbolonNetwork& network, const std::string
 
 }  // namespace
 
+absl::StatusOr<double> PublishTable(const SymbolonNetwork& network, uint64_t births) {
+  office::PublishOptions publish;
+  publish.file = network.folder() / "births.csv";
+  publish.mapping_file = network.folder() / "births.toml";
+  RETURN_IF_ERROR(files::WriteFileAtomically(publish.file, Table(births)));
+  RETURN_IF_ERROR(files::WriteFileAtomically(publish.mapping_file, kMapping));
+  return Publish(network, network.agencies().front(), publish);
+}
+
 absl::Status MeasureOffice(const Options& options, const std::string& folder, Report& report) {
   const uint64_t births = options.attestations / 20;
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
-  office::PublishOptions publish;
-  publish.file = folder + "/births.csv";
-  publish.mapping_file = folder + "/births.toml";
-  RETURN_IF_ERROR(files::WriteFileAtomically(publish.file, Table(births)));
-  RETURN_IF_ERROR(files::WriteFileAtomically(publish.mapping_file, kMapping));
-  ASSIGN_OR_RETURN(const double seconds, Publish(*network, network->agencies().front(), publish));
+  ASSIGN_OR_RETURN(const double seconds, PublishTable(*network, births));
   const auto count = static_cast<double>(births);
   report.Add({.what = "records of a table that an office publishes",
               .against = "the hashes that commit to them",

@@ -35,10 +35,10 @@ const char kUsage[] =
     "                      [--sustained-seconds N] [--grow-to N]\n"
     "  Measures three nodes of this project, three of etcd and a gRPC echo, one after the other.\n"
     "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
-    "  service, audit (all by default), mirrors and growth.\n";
+    "  service, audit (all by default), mirrors, growth and desk.\n";
 
 bool Options::Wants(const std::string& group) const {
-  if (only.empty()) return group != "growth" && group != "mirrors";
+  if (only.empty()) return group != "growth" && group != "mirrors" && group != "desk";
   return ("," + only + ",").find("," + group + ",") != std::string::npos;
 }
 
