@@ -120,7 +120,8 @@ class Letterhead(unittest.TestCase):
         self.assertFalse(has_colour(73, 101, 64))
         output('pdftoppm', '-r', '150', '-png', '-singlefile', self.pdf, self.net.folder / 'sheet')
         code = self.net.folder / 'code'
-        code.write_bytes(output('zbarimg', '--quiet', '--nodbus', '--raw', '-Sdisable', '-Sqrcode.enable', self.net.folder / 'sheet.png'))
+        scanner = ('zbarimg', '--quiet', '--nodbus', '--raw', '-Sdisable', '-Sqrcode.enable')
+        code.write_bytes(output(*scanner, self.net.folder / 'sheet.png'))
         self.assertTrue(self.net.must('verify', code, '--profile', self.net.profile('THA-DOPA', 'verifier'))['verified'])
 
     def test_only_a_training_network_prints_specimens(self) -> None:
