@@ -10,6 +10,7 @@
 #include "api/internal/conversion.h"
 #include "api/internal/stall_guard.h"
 #include "api/internal/verify_many.h"
+#include "api/node_history.h"
 #include "base/status_macros.h"
 #include "proto/clients.grpc.pb.h"
 #include "proto/governance.grpc.pb.h"
@@ -37,7 +38,7 @@ constexpr auto kClientReconnectTime = std::chrono::seconds(2);
 constexpr int kClientKeepaliveTimeMs = 10'000;
 constexpr int kClientKeepaliveTimeoutMs = 10'000;
 
-class GrpcClient final : public Client {
+class GrpcClient final : public Client, public NodeHistory {
  public:
   GrpcClient(ClientOptions options, const std::shared_ptr<grpc::Channel>& channel)
       : options_(std::move(options)),
@@ -233,6 +234,17 @@ class GrpcClient final : public Client {
     v1::GetNodeStatusReply reply;
     RETURN_IF_ERROR(Call(*node_, &v1::NodeAdmin::Stub::GetNodeStatus, v1::GetNodeStatusRequest(), &reply));
     return Read(reply);
+  }
+
+  absl::StatusOr<std::vector<NodeSpan>> NodeSpans() override {
+    v1::GetNodeStatusRequest request;
+    request.set_with_history(true);
+    v1::GetNodeStatusReply reply;
+    RETURN_IF_ERROR(Call(*node_, &v1::NodeAdmin::Stub::GetNodeStatus, request, &reply));
+    std::vector<NodeSpan> spans;
+    for (const v1::NodeSpan& s : reply.history())
+      spans.push_back({s.node(), s.condition(), s.from_ms(), s.until_ms()});
+    return spans;
   }
 
   absl::StatusOr<Submitted> SubmitDecision(const Bytes& decision) override {

@@ -24,6 +24,7 @@ struct AuditOptions {
   std::string report;
   std::string resume;
   std::vector<uint64_t> numbers;
+  uint64_t before = 0;
 };
 
 void Print(const Console& console, const Audited& audit) {
@@ -68,7 +69,24 @@ absl::Status WriteReport(const Audited& audit, const std::string& file) {
   return files::WriteFileAtomically(TextFileOf(file), AuditText(audit));
 }
 
+absl::StatusOr<ExitCode> ListEarlierEntries(const Console& console, const AuditOptions& o) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
+  ASSIGN_OR_RETURN(const Json entries, EntriesBefore(profile, o.before, o.since));
+  for (const Json& entry : entries) {
+    const std::string what = entry.contains("decision")
+                                 ? entry.value("decision", "")
+                                 : fmt::format("{} of {}, for {} attestations", entry.value("kind", ""),
+                                               entry.value("agency", ""), entry.value("count", uint64_t{0}));
+    console.Line(fmt::format("  {:>8}  {}  {}: {}", entry.value("entry", uint64_t{0}),
+                             entry.value("time", ""), entry.value("verdict", ""), what));
+  }
+  if (entries.empty()) console.Line(fmt::format("  there is no entry before entry {}", o.before));
+  console.Object({{"ok", true}, {"newest_entries", entries}});
+  return kOk;
+}
+
 absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {
+  if (o.before != 0) return ListEarlierEntries(console, o);
   if (!o.report.empty() && TextFileOf(o.report) == o.report) {
     return absl::InvalidArgumentError(
         "--report names the file for JSON, e.g. report.json; the text is written beside it, as report.txt");
@@ -112,6 +130,14 @@ void AddAudit(CLI::App& app, Context& context) {
   audit->add_option("--number", o->numbers, "Also print the history of this attestation; may be repeated");
   audit->add_option("--report", o->report, "JSON report to write; a printable .txt is written beside it");
   audit->add_option("--resume", o->resume, "Progress file: the same command resumes an interrupted audit");
+  audit
+      ->add_option("--before", o->before,
+                   "Do not audit: list the 50 entries before this one, each proved to be in the ledger")
+      ->check(CLI::PositiveNumber)
+      ->excludes(bundle)
+      ->excludes("--number")
+      ->excludes("--report")
+      ->excludes("--resume");
   OnRun(audit, context, [=](const Console& console) { return Audit(console, *o); });
 }
 

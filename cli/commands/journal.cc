@@ -7,7 +7,6 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "files/atomic_file.h"
-#include "identity/canonical/lookup_profile.h"
 
 namespace symbolon::cli {
 namespace {
@@ -64,12 +63,10 @@ void PrintFacts(const Console& console, const JournalFacts& facts) {
   }
 }
 
-// "birth:strict"
-std::string KindText(uint16_t record_type, uint16_t profile) {
-  const identity::LookupProfile* const by = identity::FindLookupProfile(profile);
-  const identity::RecordType* const type = identity::FindRecordType(record_type, 1);
-  return fmt::format("{}:{}", type == nullptr ? std::to_string(record_type) : std::string(type->name),
-                     by == nullptr ? std::to_string(profile) : std::string(by->name));
+Json CountsByDayName(const std::map<uint32_t, uint64_t>& by_day) {
+  Json days = Json::object();
+  for (const auto& [day, count] : by_day) days[ledger::JournalDayName(day)] = count;
+  return days;
 }
 
 absl::StatusOr<ExitCode> ShowJournal(const Console& console, const JournalArguments& o) {
@@ -95,16 +92,17 @@ absl::StatusOr<ExitCode> ShowJournal(const Console& console, const JournalArgume
                                  : fmt::format("{} on {}", most->second, ledger::JournalDayName(most->first));
     const std::string shown = purpose.empty() ? "(unknown)" : purpose;
     console.Line(fmt::format("  {:<12} {:<17} {:<16} {:<26} {:>8} {:>8}  {}", asker, client, shown,
-                             KindText(record_type, profile), sum.asked, sum.refused, busiest));
-    Json days = Json::object();
-    for (const auto& [day, asked] : sum.by_day) days[ledger::JournalDayName(day)] = asked;
+                             LookupKindText(record_type, profile), sum.asked, sum.refused, busiest));
     rows.push_back({{"agency", asker},
                     {"client", client},
                     {"purpose", purpose},
-                    {"look_up", KindText(record_type, profile)},
+                    {"look_up", LookupKindText(record_type, profile)},
                     {"asked", sum.asked},
                     {"refused", sum.refused},
-                    {"days", days}});
+                    {"days", CountsByDayName(sum.by_day)},
+                    {"refused_days", CountsByDayName(sum.refused_by_day)},
+                    {"over_limit_days", CountsByDayName(sum.over_limit_by_day)},
+                    {"per_day", ledger::BudgetOf(facts->rules, asker, record_type, profile, purpose)}});
   }
   console.Line("  Nobody can say for whom: the node does not learn it.");
   Json json = FactsJson(*facts);
@@ -214,6 +212,7 @@ void AddJournal(CLI::App& app, Context& context) {
     OnRun(command, context, [=](const Console& console) -> absl::StatusOr<ExitCode> {
       JournalArguments all = *o;
       ASSIGN_OR_RETURN(all.source.first_day, DayNamed(all.first, 0));
+      all.source.progress = console.Watch("reading").progress;
       return run(console, all);
     });
     return command;

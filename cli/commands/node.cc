@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/node_history.h"
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
@@ -14,10 +15,47 @@
 namespace symbolon::cli {
 namespace {
 
+// Nodes send only sentences (node/answering/warnings.cc), released ones too.
+std::string_view ReasonOfWarning(std::string_view what) {
+  static constexpr std::pair<std::string_view, std::string_view> kReasons[] = {
+      {"Last error: ", "last_error"},
+      {"None of the sources", "no_source"},
+      {"voters can be reached", "no_quorum"},
+      {" cannot be reached. ", "voters_away"},
+      {"No node leads", "no_leader"},
+      {"can prove nothing yet", "no_head"},
+      {"no newer head", "old_head"},
+      {"entries behind", "behind"},
+      {"The disk is almost full", "disk_low"},
+      {"The disk does not return", "disk_unreadable"},
+      {"The disk has lost", "recovering"},
+      {"A new certificate cannot be used", "certificate_refused"},
+      {"Other nodes refuse the certificate", "unknown_authority"},
+      {"has expired.", "certificate_expired"},
+      {" expires in ", "certificate_expires"},
+      {"have removed this node", "removed"},
+      {"signs nothing any more", "signing_stopped"},
+      {"has another time", "clock_differs"}};
+  for (const auto& [words, reason] : kReasons) {
+    if (what.find(words) != std::string_view::npos) return reason;
+  }
+  return "";
+}
+
+std::string_view ReasonOfWarning(const api::Warning& warning) {
+  if (warning.remedy.find("docs/disputes.md") != std::string::npos) return "evidence";
+  if (warning.remedy.find("#when-it-fails") != std::string::npos) return "link_refused";
+  const std::string_view reason = ReasonOfWarning(warning.what);
+  return reason.empty() && warning.remedy.find("#a-new-certificate-authority") != std::string::npos
+             ? "former_authority"
+             : reason;
+}
+
 Json ToJson(const api::NodeState& s) {
   Json warnings = Json::array();
   for (const api::Warning& w : s.warnings) {
-    warnings.push_back({{"urgent", w.urgent}, {"what", w.what}, {"remedy", w.remedy}});
+    warnings.push_back(
+        {{"urgent", w.urgent}, {"what", w.what}, {"remedy", w.remedy}, {"reason", ReasonOfWarning(w)}});
   }
   Json peers = Json::array();
   for (const api::PeerState& p : s.peers) {
@@ -91,11 +129,50 @@ bool IsForeignNode(const ClientProfile& profile, const std::string& name) {
   return trust.ok() && !DoubtedAgency(profile, trust->registry(), name).empty();
 }
 
-absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& profile_file,
-                                    const std::string& node) {
+struct NodeStatusOptions {
+  std::string profile = "client.toml";
+  std::string node;
+  bool history = false;
+  int timeout_s = 30;
+};
+
+absl::StatusOr<std::vector<api::NodeSpan>> SpansAt(api::Client& node) {
+  auto* const history = dynamic_cast<api::NodeHistory*>(&node);
+  if (history == nullptr) return std::vector<api::NodeSpan>();
+  return history->NodeSpans();
+}
+
+Json SpansJson(const std::vector<api::NodeSpan>& spans) {
+  Json all = Json::array();
+  for (const api::NodeSpan& s : spans) {
+    all.push_back({{"node", s.node},
+                   {"condition", s.condition},
+                   {"from", TimeText(s.from_ms)},
+                   {"until", TimeText(s.until_ms)}});
+  }
+  return all;
+}
+
+absl::StatusOr<ExitCode> ListKnownNodes(const Console& console, const std::string& profile_file) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  Json nodes = Json::array();
+  for (const auto& member : trust.registry().members()) {
+    const ledger::Node& node = *member.node;
+    const std::string_view kind = ledger::NodeKindName(node.kind);
+    console.Line(fmt::format("  {:<16} {:<12} {:<8} {}", node.name, member.agency->id, kind, node.address));
+    nodes.push_back(
+        {{"name", node.name}, {"agency", member.agency->id}, {"kind", kind}, {"address", node.address}});
+  }
+  console.Object({{"ok", true}, {"nodes", nodes}});
+  return kOk;
+}
+
+absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOptions& o) {
+  const std::string &profile_file = o.profile, &node = o.node;
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file, Remark));
   RETURN_IF_ERROR(LearnOfNode(profile_file, profile, node));
-  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node));
+  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node, o.timeout_s * 1000));
   auto state = client->State();
   if (absl::IsPermissionDenied(state.status()) && files::FileExists(node)) {
     return absl::UnavailableError(fmt::format(
@@ -107,7 +184,13 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& p
   ASSIGN_OR_RETURN(const Bytes own, files::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
   ASSIGN_OR_RETURN(const int64_t own_end, api::CertificateExpiry(own));
   s.certificates.push_back({"client", static_cast<uint64_t>(own_end) * 1000});
-  console.Object(ToJson(s));
+  Json json = ToJson(s);
+  std::vector<api::NodeSpan> spans;
+  if (o.history) {
+    ASSIGN_OR_RETURN(spans, SpansAt(*client));
+    json["history"] = SpansJson(spans);
+  }
+  console.Object(json);
   if (node.empty() && IsForeignNode(profile, s.node_name)) {
     console.Doubtful(fmt::format("{} has no node in the network: this is another agency's", profile.agency));
   }
@@ -150,6 +233,12 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& p
     console.Line(fmt::format("  under way     {}{}{}", s.change_under_way,
                              s.waits_for.empty() ? "" : "; waits for ", s.waits_for));
   }
+  for (const api::NodeSpan& span : spans) {
+    console.Line(fmt::format("  {:<13} {:<9} from {} until {}", span.node, span.condition,
+                             TimeText(span.from_ms), TimeText(span.until_ms)));
+  }
+  if (o.history && spans.empty())
+    console.Line("  this node keeps no history: it is a mirror, or of an earlier version");
   if (s.kind == "joining") console.Line("  no member yet, as far as this node has read the ledger");
   for (const api::Warning& warning : s.warnings) {
     const std::string text = warning.what + " " + warning.remedy;
@@ -164,15 +253,22 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const std::string& p
 void AddNode(CLI::App& app, Context& context) {
   CLI::App* node = app.add_subcommand("node", "Check a node, and back up its keys");
   node->require_subcommand(1);
-  auto profile = std::make_shared<std::string>("client.toml");
-  auto which = std::make_shared<std::string>();
+  auto o = std::make_shared<NodeStatusOptions>();
   CLI::App* status =
       node->add_subcommand("status", "Health check: role, leader, progress and failure tolerance");
   status->add_option(
-      "NODE", *which,
+      "NODE", o->node,
       "Node name or number, or the request.json of a node not yet admitted (default: the agency's own)");
-  status->add_option("--profile", *profile, "Operator's client profile")->capture_default_str();
-  OnRun(status, context, [=](const Console& console) { return NodeStatus(console, *profile, *which); });
+  status->add_option("--profile", o->profile, "Operator's client profile")->capture_default_str();
+  status->add_flag("--history", o->history,
+                   "Also show what the node has seen of all nodes in the last 24 hours");
+  status->add_option("--timeout", o->timeout_s, "Seconds to wait for the node")
+      ->check(CLI::Range(1, 3600))
+      ->capture_default_str();
+  OnRun(status, context, [=](const Console& console) { return NodeStatus(console, *o); });
+  CLI::App* list = node->add_subcommand("list", "List the nodes that this profile knows, without asking any");
+  list->add_option("--profile", o->profile, "Client profile")->capture_default_str();
+  OnRun(list, context, [=](const Console& console) { return ListKnownNodes(console, o->profile); });
   AddBackup(*node, context);
 }
 

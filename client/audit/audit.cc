@@ -13,11 +13,14 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
+#include "ledger/index.h"
+#include "ledger/merkle/proof.h"
 
 namespace symbolon {
 namespace {
 
 constexpr size_t kMaxHeadFile = 8 << 20;
+constexpr uint64_t kEntriesOfPage = 50;
 
 // A head's bytes, as they are or in the field `head` of a JSON text.
 absl::StatusOr<Bytes> HeadIn(const std::string& file) {
@@ -111,7 +114,65 @@ absl::Status Locate(ExportReader& reader, const ledger::Head& head, ledger::Audi
   return absl::OkStatus();
 }
 
+// The registry in front of each entry that has changed the members, by its index, and the newest one behind them all.
+absl::StatusOr<std::map<uint64_t, std::shared_ptr<const ledger::Registry>>> RegistriesOf(
+    const ledger::Trust& trust) {
+  std::map<uint64_t, std::shared_ptr<const ledger::Registry>> registries;
+  ASSIGN_OR_RETURN(const Bytes genesis, ledger::EncodeGenesis(trust.genesis()));
+  ledger::Membership members = ledger::MembershipAtGenesis(trust.genesis(), genesis);
+  for (const Bytes& bytes : trust.followed()) {
+    ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(bytes));
+    registries[header.index] = members.registry;
+    ASSIGN_OR_RETURN(members, ledger::Follow(members, bytes));
+  }
+  registries[UINT64_MAX] = members.registry;
+  return registries;
+}
+
+// The node gave it as the entry with this index.
+absl::StatusOr<ledger::EntryHeader> ProveEntry(api::Client& client, const Bytes& header, uint64_t index,
+                                               const ledger::Head& head) {
+  ASSIGN_OR_RETURN(const std::vector<Digest> proof, client.InclusionProof(index, head.size));
+  if (!ledger::VerifyInclusion(ledger::EntryLeafHash(header), ledger::LeafOfEntry(index), head.size, proof,
+                               head.ledger_root)
+           .ok())
+    return absl::DataLossError(fmt::format("entry {} is not the one that the nodes have signed", index));
+  return ledger::DecodeEntryHeader(header);
+}
+
 }  // namespace
+
+absl::StatusOr<Json> EntriesBefore(const ClientProfile& profile, uint64_t before,
+                                   const std::string& since_file) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
+  ASSIGN_OR_RETURN(api::NewestHead newest, client->Head());
+  if (!since_file.empty()) {
+    ASSIGN_OR_RETURN(newest.head, HeadIn(since_file));
+  }
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile, *client));
+  ASSIGN_OR_RETURN(const ledger::SignedHead end,
+                   ReadHead(newest.head, trust, since_file.empty() ? "the node's newest head" : since_file));
+  ASSIGN_OR_RETURN(const auto registries, RegistriesOf(trust));
+  Json entries = Json::array();
+  uint64_t last = std::min(before == 0 ? 0 : before - 1, end.head.size);
+  while (last > 0 && entries.size() < kEntriesOfPage) {
+    const uint64_t count = std::min(last, kEntriesOfPage - entries.size());
+    std::vector<std::pair<Bytes, ledger::Verdict>> read;
+    RETURN_IF_ERROR(client->ReadEntries(last - count + 1, last, [&](api::LedgerEntry entry) {
+      if (read.size() == count) return absl::DataLossError("the node gave more entries than were asked for");
+      read.emplace_back(std::move(entry.header), static_cast<ledger::Verdict>(entry.verdict));
+      return absl::OkStatus();
+    }));
+    if (read.size() < count) return absl::DataLossError("the node gave fewer entries than were asked for");
+    for (; !read.empty(); read.pop_back(), --last) {
+      ASSIGN_OR_RETURN(const ledger::EntryHeader header,
+                       ProveEntry(*client, read.back().first, last, end.head));
+      Json entry = EntryJson(header, read.back().second, *registries.lower_bound(last)->second);
+      if (!entry.is_null()) entries.push_back(std::move(entry));
+    }
+  }
+  return entries;
+}
 
 absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
                                   const std::string& since_file, Chronicle* chronicle,

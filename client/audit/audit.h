@@ -43,6 +43,11 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
                                   const std::string& since_file, Chronicle* chronicle = nullptr,
                                   const std::string& progress_file = "");
 
+// The 50 entries in front of entry `before`, or all if there are fewer, newest first and as EntryJson has them. Nothing is replayed:
+// each is proved to be under the head in `since_file`, or else the newest one, and its verdict is the node's word.
+absl::StatusOr<Json> EntriesBefore(const ClientProfile& profile, uint64_t before,
+                                   const std::string& since_file);
+
 // Reads every file of an export. `trust_file` says which network it must be of. When it is empty, the
 // export's own genesis is taken: that proves that the export is sound in itself, and not which network it is
 // of. A note says so.

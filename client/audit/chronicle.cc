@@ -6,14 +6,18 @@
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/audit/journal.h"
 #include "client/files.h"
+#include "client/governance/action_parts.h"
 #include "identity/catalogue/catalogue.h"
+#include "ledger/journal/journal_line.h"
 
 namespace symbolon {
 namespace {
 
 constexpr size_t kNewest = 200;
 constexpr size_t kShownChanges = 10;
+constexpr uint64_t kChronicleDays = 120;
 
 std::string TypeName(const ledger::BatchHeader& batch) {
   const identity::RecordType* const type = identity::FindRecordType(batch.record_type, batch.version);
@@ -25,7 +29,34 @@ std::string WhatHappened(const ledger::StatusChange& change) {
   return std::string(ledger::StatusName(change.status));
 }
 
-Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict) {
+// The others are Raft's own, and of no interest to anybody.
+bool IsListed(const ledger::DecodedPayload& payload) {
+  return SignedPartOf(payload).has_value() || payload.decision() != nullptr;
+}
+
+Json ActionIn(const ledger::DecodedPayload& payload, const ledger::Registry& before) {
+  return payload.decision() == nullptr ? Json() : PartsOfAction(payload.decision()->proposal.action, before);
+}
+
+Json BudgetsJson(const ledger::LookupRules& rules) {
+  Json budgets = Json::array();
+  for (const ledger::LookupBudget& row : rules.budgets) {
+    budgets.push_back({{"asker", row.asker.empty() ? "all" : row.asker},
+                       {"look_up", LookupKindText(row.record_type, row.profile)},
+                       {"purpose", row.purpose},
+                       {"per_day", row.per_day}});
+  }
+  return budgets;
+}
+
+Json TotalsOf(const std::vector<ledger::StatusChange>& changes) {
+  std::map<std::string, uint64_t> totals = {{"revoked", 0}, {"replaced", 0}, {"suspended", 0}, {"valid", 0}};
+  for (const ledger::StatusChange& change : changes)
+    ++totals[change.successor ? "replaced" : WhatHappened(change)];
+  return totals;
+}
+
+Json ListedJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const Json& action) {
   const ledger::DecodedPayload payload = ledger::DecodePayload(header, {});
   Json entry = {{"entry", header.index},
                 {"time", TimeText(header.time_ms)},
@@ -40,6 +71,7 @@ Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict) {
     const std::vector<ledger::StatusChange>& changes = status->transaction.changes;
     entry["agency"] = status->transaction.issuer;
     entry["count"] = changes.size();
+    entry["totals"] = TotalsOf(changes);
     entry["changes"] = Json::array();
     for (size_t i = 0; i < std::min(changes.size(), kShownChanges); ++i) {
       entry["changes"].push_back(
@@ -51,36 +83,56 @@ Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict) {
     entry["count"] = tags->transaction.count;
   } else if (const ledger::Decision* const decision = payload.decision()) {
     entry["decision"] = ledger::DescribeAction(decision->proposal.action);
+    if (!action.is_null()) entry["action"] = action;
+    entry["stewards"] = Json::array();
+    for (const ledger::StewardSignature& signature : decision->signatures)
+      entry["stewards"].push_back(signature.agency);
+    if (const auto* const lookup = std::get_if<ledger::ChangeLookup>(&decision->proposal.action))
+      entry["budgets"] = BudgetsJson(lookup->rules);
   }
   return entry;
 }
 
 }  // namespace
 
-void Chronicle::Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict) {
+Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const ledger::Registry& before) {
+  const ledger::DecodedPayload payload = ledger::DecodePayload(header, {});
+  return IsListed(payload) ? ListedJson(header, verdict, ActionIn(payload, before)) : Json();
+}
+
+void Chronicle::Count(uint64_t time_ms, const std::string& agency, Counts more) {
+  const uint64_t day = time_ms / ledger::kMsOfDay;
+  for (Counts* const counts : {&months_[{TimeText(time_ms).substr(0, 7), agency}], &days_[{day, agency}]}) {
+    counts->attested += more.attested;
+    counts->revoked += more.revoked;
+  }
+  while (days_.begin()->first.first + kChronicleDays <= day) days_.erase(days_.begin());
+}
+
+void Chronicle::Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict,
+                    const ledger::Registry& before) {
   const ledger::EntryHeader& header = entry.header;
   const ledger::SignedBatch* const batch = entry.payload.batch();
   const ledger::SignedStatusTransaction* const status = entry.payload.status();
-  // The others are Raft's own, and of no interest to anybody.
-  const bool is_signed = SignedPartOf(entry.payload).has_value() || entry.payload.decision() != nullptr;
-  if (!is_signed) return;
-  newest_.emplace_front(header, verdict);
+  if (!IsListed(entry.payload)) return;
+  newest_.push_front({header, verdict, ActionIn(entry.payload, before)});
   if (newest_.size() > kNewest) newest_.pop_back();
   if (verdict != ledger::Verdict::kAccepted) return;
-  const std::string month = TimeText(header.time_ms).substr(0, 7);
   const auto happened = [&](uint64_t number, const std::string& agency, std::string what) {
     events_.push_back({number, header.index, header.time_ms, agency, std::move(what)});
   };
   if (batch != nullptr) {
-    months_[{month, batch->header.issuer}].attested += header.attestation_count;
+    Count(header.time_ms, batch->header.issuer, {.attested = header.attestation_count});
     for (const uint64_t number : numbers_) {
       if (number - header.first_attestation_number < header.attestation_count)
         happened(number, batch->header.issuer, "attested");
     }
   } else if (status != nullptr) {
     const ledger::StatusTransaction& transaction = status->transaction;
+    const auto revoked =
+        std::ranges::count(transaction.changes, ledger::Status::kRevoked, &ledger::StatusChange::status);
+    if (revoked > 0) Count(header.time_ms, transaction.issuer, {.revoked = static_cast<uint64_t>(revoked)});
     for (const ledger::StatusChange& change : transaction.changes) {
-      if (change.status == ledger::Status::kRevoked) ++months_[{month, transaction.issuer}].revoked;
       if (std::ranges::find(numbers_, change.attestation_number) != numbers_.end())
         happened(change.attestation_number, transaction.issuer, WhatHappened(change));
     }
@@ -95,7 +147,14 @@ Json Chronicle::ToJson() const {
                       {"attested", counts.attested},
                       {"revoked", counts.revoked}});
   }
-  for (const auto& [header, verdict] : newest_) newest.push_back(EntryJson(header, verdict));
+  Json days = Json::array();
+  for (const auto& [key, counts] : days_) {
+    days.push_back({{"day", ledger::JournalDayName(static_cast<uint32_t>(key.first))},
+                    {"agency", key.second},
+                    {"attested", counts.attested},
+                    {"revoked", counts.revoked}});
+  }
+  for (const auto& [header, verdict, action] : newest_) newest.push_back(ListedJson(header, verdict, action));
   for (const Event& event : events_) {
     history.push_back({{"attestation", event.attestation},
                        {"entry", event.entry},
@@ -103,17 +162,20 @@ Json Chronicle::ToJson() const {
                        {"agency", event.agency},
                        {"what", event.what}});
   }
-  return {{"months", months}, {"newest_entries", newest}, {"history", history}};
+  return {{"months", months}, {"days", days}, {"newest_entries", newest}, {"history", history}};
 }
 
 Json Chronicle::Save() const {
   Json months = Json::array(), newest = Json::array(), events = Json::array();
   for (const auto& [key, counts] : months_)
     months.push_back({key.first, key.second, counts.attested, counts.revoked});
-  for (const auto& [header, verdict] : newest_)
-    newest.push_back({ToBase64(ledger::EncodeEntryHeader(header)), static_cast<uint16_t>(verdict)});
+  Json days = Json::array();
+  for (const auto& [key, counts] : days_)
+    days.push_back({key.first, key.second, counts.attested, counts.revoked});
+  for (const auto& [header, verdict, action] : newest_)
+    newest.push_back({ToBase64(ledger::EncodeEntryHeader(header)), static_cast<uint16_t>(verdict), action});
   for (const Event& e : events_) events.push_back({e.attestation, e.entry, e.time_ms, e.agency, e.what});
-  return {{"numbers", numbers_}, {"months", months}, {"newest", newest}, {"events", events}};
+  return {{"numbers", numbers_}, {"months", months}, {"days", days}, {"newest", newest}, {"events", events}};
 }
 
 absl::Status Chronicle::Restore(const Json& saved) {
@@ -123,10 +185,15 @@ absl::Status Chronicle::Restore(const Json& saved) {
     }
     for (const Json& row : saved.at("months"))
       months_[{row.at(0), row.at(1)}] = {.attested = row.at(2), .revoked = row.at(3)};
+    // Earlier versions saved neither days nor actions.
+    for (const Json& row : saved.value("days", Json::array()))
+      days_[{row.at(0).get<uint64_t>(), row.at(1).get<std::string>()}] = {.attested = row.at(2),
+                                                                          .revoked = row.at(3)};
     for (const Json& row : saved.at("newest")) {
       ASSIGN_OR_RETURN(const Bytes bytes, FromBase64(row.at(0).get_ref<const std::string&>()));
       ASSIGN_OR_RETURN(ledger::EntryHeader header, ledger::DecodeEntryHeader(bytes));
-      newest_.emplace_back(std::move(header), static_cast<ledger::Verdict>(row.at(1).get<uint16_t>()));
+      newest_.push_back({std::move(header), static_cast<ledger::Verdict>(row.at(1).get<uint16_t>()),
+                         row.size() > 2 ? row.at(2) : Json()});
     }
     for (const Json& row : saved.at("events"))
       events_.push_back({row.at(0), row.at(1), row.at(2), row.at(3), row.at(4)});

@@ -26,16 +26,20 @@ struct Event {
   std::string what;  // "attested", "revoked", "suspended", "valid", "replaced by 31"
 };
 
+// What an entry says, with its first changes only. Null for one of Raft's own. `before`: the registry in front of it.
+Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const ledger::Registry& before);
+
 class Chronicle {
  public:
   // `numbers`: attestations whose whole history is kept.
   explicit Chronicle(std::vector<uint64_t> numbers) : numbers_(std::move(numbers)) {}
 
-  // In order. A replay has found the entry to be sound, with this verdict.
-  void Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict);
+  // In order. A replay has found the entry to be sound, with this verdict, under this registry.
+  void Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict, const ledger::Registry& before);
 
   const std::vector<Event>& events() const { return events_; }
-  // {"months": [{month, agency, attested, revoked}], "newest_entries": [...], "history": [...]}
+  // {"months": [{month, agency, attested, revoked}], "days": [...], "newest_entries": [...], "history": [...]}
+  // Days are only the last 120 up to the newest entry that counts, and entries only the newest 200.
   Json ToJson() const;
 
   // For an audit that goes on later.
@@ -49,9 +53,18 @@ class Chronicle {
     uint64_t revoked = 0;
   };
 
+  struct Listed {
+    ledger::EntryHeader header;
+    ledger::Verdict verdict = ledger::Verdict::kAccepted;
+    Json action;  // of a decision
+  };
+
+  void Count(uint64_t time_ms, const std::string& agency, Counts more);
+
   const std::vector<uint64_t> numbers_;
   std::map<std::pair<std::string, std::string>, Counts> months_;  // by month and agency
-  std::deque<std::pair<ledger::EntryHeader, ledger::Verdict>> newest_;
+  std::map<std::pair<uint64_t, std::string>, Counts> days_;       // by day since 1970, and agency
+  std::deque<Listed> newest_;
   std::vector<Event> events_;
 };
 

@@ -8,6 +8,7 @@
 #include "base/text_encoding.h"
 #include "client/connect.h"
 #include "files/atomic_file.h"
+#include "identity/canonical/lookup_profile.h"
 
 namespace symbolon {
 namespace {
@@ -40,6 +41,11 @@ class Checker {
                     const std::function<void(const ledger::JournalLine&)>& on_line) {
     if (!begun_) RETURN_IF_ERROR(Begin(page.head));
     return reader_.Read(page.lines, on_line);
+  }
+
+  uint64_t lines_read() const { return reader_.place().tree.size() + 1 - reader_.first_number(); }
+  uint64_t lines_to_read() const {
+    return std::max(signed_lines_, reader_.place().tree.size()) + 1 - reader_.first_number();
   }
 
   absl::StatusOr<JournalFacts> Finish() {
@@ -83,6 +89,8 @@ class Checker {
                            : absl::NotFoundError("is of a node that is not known here");
     if (!head.ok()) return Annotate(head.status(), name);
     reader_.Expect(*head);
+    signed_lines_ = std::max(signed_lines_, head->size);
+    facts_.rules = node->agency->lookup;
     facts_.head_time_ms = std::max(facts_.head_time_ms, head->time_s * 1000);
     return absl::OkStatus();
   }
@@ -90,6 +98,7 @@ class Checker {
   const ledger::Trust& trust_;
   const std::vector<std::string> heads_;
   bool begun_ = false;
+  uint64_t signed_lines_ = 0;
   ledger::JournalReader reader_;
   JournalFacts facts_;
 };
@@ -161,6 +170,7 @@ absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source, const OnPa
   Checker checker(*trust, source.heads);
   const auto take = [&](const api::JournalPage& page) -> absl::Status {
     RETURN_IF_ERROR(checker.Take(page, on_line));
+    source.progress(checker.lines_read(), checker.lines_to_read());
     return on_page(page);
   };
   RETURN_IF_ERROR(profile ? ReadNode(source, *profile, trust->registry(), take) : ReadExport(source, take));
@@ -169,15 +179,25 @@ absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source, const OnPa
   return facts;
 }
 
+std::string LookupKindText(uint16_t record_type, uint16_t profile) {
+  const identity::LookupProfile* const by = identity::FindLookupProfile(profile);
+  const identity::RecordType* const type = identity::FindRecordType(record_type, 1);
+  return fmt::format("{}:{}", type == nullptr ? std::to_string(record_type) : std::string(type->name),
+                     by == nullptr ? std::to_string(profile) : std::string(by->name));
+}
+
 void JournalSums::Add(const ledger::JournalLine& line) {
   JournalSum& sum = sums_[{line.asker, ToHex(line.client).substr(0, kDigitsOfClient), line.record_type,
                            line.profile, line.purpose}];
+  const auto day = static_cast<uint32_t>(line.time_ms / ledger::kMsOfDay);
   if (line.outcome != ledger::LookupOutcome::kEvaluated) {
+    sum.refused_by_day[day] += line.questions;
+    if (line.outcome == ledger::LookupOutcome::kBudgetUsedUp) sum.over_limit_by_day[day] += line.questions;
     sum.refused += line.questions;
     return;
   }
   sum.asked += line.questions;
-  sum.by_day[static_cast<uint32_t>(line.time_ms / ledger::kMsOfDay)] += line.questions;
+  sum.by_day[day] += line.questions;
 }
 
 std::vector<std::pair<JournalSums::Who, JournalSum>> JournalSums::Sorted() const {

@@ -26,6 +26,7 @@ struct JournalSource {
   Note note = NoNote;              // else: as in LoadProfile
   uint32_t first_day = 0;          // since 1970; what is before it is not read
   std::vector<std::string> heads;  // that others have kept: files, folders with them, or exports in one file
+  std::function<void(uint64_t lines, uint64_t total)> progress = Observer().progress;
 };
 
 struct JournalFacts {
@@ -35,6 +36,7 @@ struct JournalFacts {
   uint64_t head_time_ms = 0;  // of the newest head
   uint64_t heads = 0;         // of others, with which it agrees
   bool are_missing = false;   // the first lines, though all were asked for
+  ledger::LookupRules rules;  // of the node's agency, as they are now
 };
 
 // Reads all from the first day on, and checks it. `on_page` gets the pieces as they are, `on_line` each question. DataLoss names the line
@@ -43,11 +45,17 @@ absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source,
                                          const std::function<absl::Status(const api::JournalPage&)>& on_page,
                                          const std::function<void(const ledger::JournalLine&)>& on_line);
 
+// "birth:strict"
+std::string LookupKindText(uint16_t record_type, uint16_t profile);
+
 // Who asks for what: one row for each desk and kind of question.
 struct JournalSum {
   uint64_t asked = 0;
   uint64_t refused = 0;
   std::map<uint32_t, uint64_t> by_day = {};  // asked
+  std::map<uint32_t, uint64_t> refused_by_day = {};
+  std::map<uint32_t, uint64_t> over_limit_by_day =
+      {};  // those of the refused that the daily limit has stopped
 };
 class JournalSums {
  public:

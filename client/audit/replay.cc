@@ -73,8 +73,9 @@ absl::Status Replay::JudgeNext() {
 absl::Status Replay::Judge(Ready next) {
   RETURN_IF_ERROR(next.entry.status());
   const Entry& entry = *next.entry;
+  const auto before = auditor_.state().registry_pointer();
   if (!auditor_.Add(entry.entry, entry.claim, &next.memo)) return absl::CancelledError("something was found");
-  if (plan_.chronicle != nullptr) plan_.chronicle->Add(entry.entry, auditor_.verdict());
+  if (plan_.chronicle != nullptr) plan_.chronicle->Add(entry.entry, auditor_.verdict(), *before);
   observer_.progress(auditor_.report().entries, size_);
   return plan_.progress_file.empty() ? absl::OkStatus() : SaveWhenDue();
 }

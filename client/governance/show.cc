@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/status_macros.h"
+#include "client/governance/action_parts.h"
 #include "client/governance/consequences.h"
 #include "ledger/entries/action_words.h"
 
@@ -69,6 +70,10 @@ ledger::Verdict Judge(const ledger::Proposal& proposal, const ledger::Membership
 
 }  // namespace
 
+Json PartsOfAction(const ledger::Action& action, const ledger::Registry& before) {
+  return std::visit(ActionParts{before}, action);
+}
+
 absl::StatusOr<Json> DescribeProposal(const ProposalFile& file, const ledger::Membership& now,
                                       const ledger::Genesis& genesis) {
   ASSIGN_OR_RETURN(const ledger::Proposal proposal, file.Decode());
@@ -83,7 +88,7 @@ absl::StatusOr<Json> DescribeProposal(const ProposalFile& file, const ledger::Me
   return Json{
       {"ok", true},
       {"says", ledger::DescribeChange(proposal.action, *members.registry)},
-      {"action", std::visit(ActionParts{*members.registry}, proposal.action)},
+      {"action", PartsOfAction(proposal.action, *members.registry)},
       {"registry_version", proposal.registry_version},
       {"signed_by", signed_by},
       {"signatures", count.good.size()},

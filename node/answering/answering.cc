@@ -141,6 +141,40 @@ void Answering::OnTick(consensus::Raft* raft) {
   submissions_.EndLate(now);
   if (submissions_.HasParked()) answers_.Post([this] { submissions_.RouteParked(); });
   UpdateServing();
+  if (raft != nullptr && now >= next_look_) NoteConditions(now);
+}
+
+// A node lags when it lacks what was committed ten looks ago. So long a node that has just started waits for its links, too.
+void Answering::NoteConditions(MonotonicTime now) {
+  constexpr size_t kLooks = 10;
+  next_look_ = now + std::chrono::seconds(1);
+  const ConsensusView raft = others_->view();
+  looks_.push_back({raft.term, raft.commit_index});
+  const bool is_settled = looks_.size() > kLooks;
+  const Look before = is_settled ? looks_.front() : Look{};
+  if (is_settled) looks_.pop_front();
+  // A new leader has yet to learn what the others have.
+  const bool sees_all = raft.role == consensus::Role::kLeader && before.term == raft.term;
+  const std::optional<consensus::NodeId> leader = others_->leader();
+  const MembershipViewPtr members = applying_->membership();
+  std::map<std::string, std::string> conditions;
+  for (const auto& ref : members->registry().members()) {
+    const consensus::NodeId number(ref.node->number);
+    bool answers = !context_->failed();
+    bool lags = applying_->view()->applied_index < before.commit_index;
+    if (number != context_->self) {
+      const auto peer = others_->FindPeer(number);
+      const auto progress = raft.peers.find(number.value());
+      answers = peer && peer->Reachable() && !context_->troubled_peers.Get()->contains(number.value());
+      if (!is_settled && (!peer || peer->LastContactMs() == 0)) continue;
+      lags = sees_all && progress != raft.peers.end() && progress->second.match.value() < before.commit_index;
+    }
+    conditions[ref.node->name] = !answers           ? "away"
+                                 : lags             ? "lagging"
+                                 : leader == number ? "leading"
+                                                    : "answering";
+  }
+  spans_.Note(conditions, context_->runtime->WallMilliseconds());
 }
 
 // Serving once a leader was known: reads go on without one, and writes wait for the next. A mirror serves what is proved.

@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 
 #include <atomic>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,6 +17,7 @@
 #include "node/answering/ledger_files.h"
 #include "node/answering/linearizable_reads.h"
 #include "node/answering/lookups.h"
+#include "node/answering/node_spans.h"
 #include "node/answering/outside_witnesses.h"
 #include "node/answering/queries.h"
 #include "node/answering/snapshots.h"
@@ -30,7 +32,7 @@
 namespace symbolon::node {
 
 // Thread-safe but for Listen and Stop.
-class Answering final : public api::Backend {
+class Answering final : public api::Backend, public api::NodeHistory {
  public:
   // All must outlive it.
   Answering(Context* context, Applying* applying, Proposing* proposing, Others* others,
@@ -102,6 +104,9 @@ class Answering final : public api::Backend {
     return others_->Introduce(spki_digest, headers);
   }
 
+  // ---- api::NodeHistory
+  absl::StatusOr<std::vector<api::NodeSpan>> NodeSpans() override { return spans_.All(); }
+
  private:
   Submissions::Callbacks MakeCallbacks();
   void SubmitOwned(const std::string& agency, const TransactionOwner& owner, api::Transaction transaction,
@@ -122,6 +127,7 @@ class Answering final : public api::Backend {
   absl::StatusOr<std::optional<AppliedEntry>> FindApplied(uint64_t index) const;
   void FillMembers(const ConsensusView& consensus, api::NodeState* out) const;
   void UpdateServing();
+  void NoteConditions(MonotonicTime now);
 
   Context* const context_;
   Applying* const applying_;
@@ -141,6 +147,14 @@ class Answering final : public api::Backend {
   std::unique_ptr<api::Server> server_;
   std::unique_ptr<Web> web_;
   std::atomic<bool> serving_{false};
+  SpanKeeper spans_;
+  // Only ticks use these.
+  struct Look {
+    uint64_t term = 0;
+    uint64_t commit_index = 0;
+  };
+  std::deque<Look> looks_;  // the last ones of NoteConditions, the oldest first
+  MonotonicTime next_look_ = kAtOnce;
 };
 
 }  // namespace symbolon::node

@@ -1,0 +1,29 @@
+#pragma once
+// What a node has seen of all nodes lately (proto/node.proto).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace symbolon::api {
+
+// A time in which a node was in one condition. Nothing is known of a time that no span covers.
+struct NodeSpan {
+  std::string node;
+  std::string condition;  // "answering", "leading", "lagging", "away"
+  uint64_t from_ms = 0;
+  uint64_t until_ms = 0;
+  bool operator==(const NodeSpan&) const = default;
+};
+
+// A Backend that keeps a history is also this, and so is a Client of one node.
+class NodeHistory {
+ public:
+  virtual ~NodeHistory() = default;
+  // Node by node, the oldest first. Empty: the node's version keeps none.
+  virtual absl::StatusOr<std::vector<NodeSpan>> NodeSpans() = 0;
+};
+
+}  // namespace symbolon::api
