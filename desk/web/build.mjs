@@ -15,6 +15,7 @@ for (const area of readdirSync('src/languages')) {
 await build({
   entryPoints: {
     app: 'src/app.tsx',
+    chart: 'uplot',
     'jpeg2000.worker': 'src/jpeg2000.worker.ts',
     pdf: 'pdfjs-dist/legacy/build/pdf.mjs',
     site: 'src/site/main.tsx',

@@ -36,9 +36,9 @@ function commandOf(pid) {
 }
 
 /** Ends at once the nodes whose configuration is in this folder. */
-function killIn(folder) {
+function killIn(folder, signal = 'SIGKILL') {
   const isNode = (pid) => commandOf(pid).some((word) => word.startsWith(folder + '/') && word.endsWith('/node.toml'));
-  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) process.kill(Number(pid), 'SIGKILL');
+  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) process.kill(Number(pid), signal);
 }
 
 /** Runs until the tests of the file are over. */
@@ -55,8 +55,8 @@ export function startNetwork() {
     folder,
     net,
     profile: (agency, role) => join(net, agency, role, 'client.toml'),
-    /** Ends the agency's node at once. */
-    kill: (agency) => killIn(join(net, agency)),
+    /** Ends the agency's node at once, or sends it another signal. */
+    kill: (agency, signal) => killIn(join(net, agency), signal),
     publish(agency, sample) {
       const table = join(samples, sample);
       symbolon('publish', table + '.csv', '--mapping', table + '.mapping.toml', '--profile', this.profile(agency, 'registrar'));

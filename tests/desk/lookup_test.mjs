@@ -176,8 +176,11 @@ test('the desk that asked most stands out, and nobody can remove that', async ()
   await page.getByRole('link', { name: 'Who has asked' }).click();
   await page.getByRole('heading', { name: 'The lines of the journal fit together' }).waitFor();
   const first = page.getByRole('row').nth(1);
-  assert.match(await first.textContent(), /VNM-XNC.*270.*Visa.*name and date of birth/);
-  await page.getByText('Day by day').click();
+  assert.match(await first.textContent(), /Immigration Department.*270.*Visa.*name and date of birth/);
+  await page.getByRole('img', { name: 'Immigration Department: Limit: 1,000 a day · Most on one day: 270' }).locator('canvas').waitFor();
+  await page.locator('.unusual').getByText('Immigration Department asked unusually much (Visa): 270 answered, 0 refused.').waitFor();
+  await page.getByText('Day by day').first().click();
+  await page.getByRole('row', { name: /270 unusual 0$/ }).waitFor();
   await checkAccess(page);
 
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save a copy' }).click()]);

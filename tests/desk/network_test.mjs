@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkLayout } from './layout.mjs';
 
 const network = startNetwork();
 const operator = network.profile('THA-DOPA', 'operator');
@@ -23,7 +24,9 @@ test('a node that is away is shown, also when it is the own one, and comes back'
   network.kill('VNM-XNC');
   await away.waitFor();
   await page.getByText('1 of 5').waitFor();
+  await page.locator('.banner.attention').getByText(/No answer from VNM-XNC-1\. Tell the operators at \w+ /).waitFor();
   await checkAccess(page);
+  await checkLayout(page);
   // The page has renewed itself, and has left the focus where it was.
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Test the connection');
 
@@ -34,10 +37,33 @@ test('a node that is away is shown, also when it is the own one, and comes back'
   await heading(page, 'The network works');
 });
 
+test('a desk that starts after the trouble shows it, and nothing of the time before the nodes ran', async () => {
+  const page = await open((await startDesk(operator)).address);
+  // The own node has restarted since, so it is the others who remember.
+  for (const node of ['VNM-XNC-1', 'THA-DOPA-1']) await page.getByRole('img', { name: new RegExp(`^${node}: .*Away: \\d+ `) }).waitFor();
+  await page.getByRole('img', { name: /Leading: / }).first().waitFor();
+  await page.getByLabel('Length of the history').selectOption('24 hours');
+  assert.match(await page.getByRole('img', { name: /^BGD-ORG-1: / }).getAttribute('aria-label'), /Not known: 23 hours$/);
+});
+
+test('another node tells the state while the own one hangs', async () => {
+  network.kill('THA-DOPA', 'SIGSTOP');
+  try {
+    const page = await open(desk.address);
+    await heading(page, "Your agency's node has not answered yet");
+    await page.getByRole('row', { name: /BGD-ORG-1.*Answering/ }).waitFor();
+    await page.locator('.banner.not_verified').waitFor();
+    await page.getByRole('row', { name: /THA-DOPA-1.*Does not answer/ }).waitFor();
+  } finally {
+    network.kill('THA-DOPA', 'SIGCONT');
+  }
+});
+
 test('a proposal is shown in words, and is handed in when enough stewards have signed', async () => {
   const proposal = join(network.folder, 'move.proposal');
-  const { nodes } = JSON.parse(symbolon('--json', 'member', 'list', '--profile', operator));
+  const { nodes, agencies } = JSON.parse(symbolon('--json', 'member', 'list', '--profile', operator));
   const { name, address } = nodes.find(({ agency }) => agency === 'BGD-ORG');
+  const nameOf = (agency) => agencies.find(({ id }) => id === agency).name;
   const moved = address.replace(/.*:/, 'localhost:');
   symbolon('member', 'propose', 'address', name, moved, '--out', proposal, '--profile', operator);
   const sign = (agency) => symbolon('member', 'sign', proposal, '--yes', '--steward', join(network.net, agency, 'steward', 'steward.toml'));
@@ -46,8 +72,8 @@ test('a proposal is shown in words, and is handed in when enough stewards have s
   const page = await open(desk.address);
   const drop = () => page.getByLabel('Open a proposal').setInputFiles(proposal);
   await drop();
-  await heading(page, `The node ${name} of BGD-ORG moves to ${moved}.`);
-  await page.getByText('Signed by the stewards of THA-DOPA. 2 more must sign.').waitFor();
+  await heading(page, `The node ${name} of ${nameOf('BGD-ORG')} moves to ${moved}.`);
+  await page.getByText(`Signed by the stewards of ${nameOf('THA-DOPA')}. 2 more must sign.`).waitFor();
   await page.getByText('symbolon member sign move.proposal').waitFor();
   assert.equal(await page.getByRole('button', { name: 'Hand it in' }).count(), 0);
   await checkAccess(page);

@@ -1,25 +1,17 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type About, type DeskError, type Json, newFile, read, run, saveAs, send } from '../desk';
+import { type About, type DeskError, type Job, type Json, newFile, read, run, saveAs, send } from '../desk';
+import { AskerCharts, askersOf, AskersTable, type JournalRow, unusualOf } from '../parts/askers';
+import { CheckedSoFar } from '../parts/checked_so_far';
 import type { Choice } from '../parts/choices';
+import { UnusualDays } from '../parts/day_figures';
 import { Heading } from '../parts/heading';
+import { isolated } from '../parts/ledger_words';
 import { SelectField } from '../parts/select_field';
-import { Trouble } from '../parts/trouble';
-import { purposeName } from '../parts/whom';
-import { counted, day, number, t, time, word } from '../words';
+import { InEnglish, Trouble } from '../parts/trouble';
+import { dateOf, dayAfter, DAYS_BEFORE, daysFrom } from '../parts/unusual_days';
+import { day, number, t, time } from '../words';
 
-/** One desk, and one kind of question. */
-interface Row {
-  agency: string;
-  client: string;
-  purpose: string;
-  look_up: string; // "birth:strict"
-  asked: number;
-  refused: number;
-  days: Record<string, number>;
-}
-
-const DAY_MS = 86_400_000;
-const dateOf = (ms: number) => new Date(ms).toISOString().slice(0, 10);
+const RECENT_DAYS = 30;
 const RECENT = 'recent';
 const ALL = 'all';
 const MONTHS = 24;
@@ -30,14 +22,23 @@ function months(): Choice[] {
   const month = (i: number) => dateOf(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - i)).slice(0, 7);
   return Array.from({ length: MONTHS }, (_, i) => [month(i), day(month(i) + '-XX')]);
 }
-const PERIODS: Choice[] = [[RECENT, t('journal.recent')], ...months(), [ALL, t('journal.all')]];
+const PERIODS: Choice[] = [[RECENT, t('ledger.last_days', { count: number(RECENT_DAYS) })], ...months(), [ALL, t('journal.all')]];
 
-/** As the command wants it. */
+function datesOf(period: string, rows: JournalRow[]): string[] {
+  const [year, month] = period.split('-').map(Number);
+  if (month) return daysFrom(period + '-01', dateOf(Date.UTC(year, month, 0)));
+  // The node's clock may be ahead of this one.
+  const known = [dateOf(Date.now()), ...rows.flatMap((row) => Object.keys({ ...row.days, ...row.refused_days }))].sort();
+  const last = known[known.length - 1];
+  const recent = dayAfter(last, 1 - RECENT_DAYS);
+  return daysFrom(period === ALL && known[0] < recent ? known[0] : recent, last);
+}
+
+/** As the command wants it, with the days before, by which a day is judged. */
 function optionsOf(period: string): Record<string, string> {
   if (period === ALL) return {};
-  if (period === RECENT) return { first: dateOf(Date.now() - 30 * DAY_MS) };
-  const [year, month] = period.split('-').map(Number);
-  return { first: period + '-01', last: dateOf(Date.UTC(year, month, 0)) };
+  const dates = datesOf(period, []);
+  return { first: dayAfter(dates[0], -DAYS_BEFORE), ...(period !== RECENT && { last: dates[dates.length - 1] }) };
 }
 
 function Verdict({ journal, compared }: { journal: Json; compared: boolean }) {
@@ -46,93 +47,12 @@ function Verdict({ journal, compared }: { journal: Json; compared: boolean }) {
     <section class={`result ${journal.ok ? 'verified' : 'not_verified'}`}>
       <div class="verdict">
         <Heading of={`${journal.ok} ${compared}`}>{t(isEmpty ? 'journal.empty' : journal.ok ? 'journal.complete' : 'journal.changed')}</Heading>
-        {journal.ok && !isEmpty && <p>{t('journal.signed', { node: journal.node, time: time(journal.head_time) })}</p>}
+        {journal.ok && !isEmpty && <p>{t('journal.signed', { node: isolated(journal.node), time: time(journal.head_time) })}</p>}
         {journal.ok && compared && <p>{t('journal.agrees')}</p>}
-        {!journal.ok && <p>{journal.finding}</p>}
         {!journal.ok && <p class="next">{t('journal.changed_next')}</p>}
       </div>
+      {!journal.ok && <InEnglish text={journal.finding} />}
     </section>
-  );
-}
-
-/** The same as the number beside it, to compare at a glance. */
-const Bar = ({ value, most }: { value: number; most: number }) => <meter aria-hidden="true" max={most} value={value} />;
-
-/** Whoever has asked most comes first. */
-function Askers({ rows }: { rows: Row[] }) {
-  const most = Math.max(...rows.map(({ asked }) => asked), 1);
-  const busiest = ({ days }: Row) => Object.entries(days).sort(([, a], [, b]) => b - a)[0];
-  return (
-    <table class="askers">
-      <thead>
-        <tr>
-          <th scope="col">{t('ledger.agency')}</th>
-          <th scope="col" class="number">{t('journal.asked')}</th>
-          <th scope="col">{t('journal.why')}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row) => {
-          const [type, by] = row.look_up.split(':');
-          const [date, count] = busiest(row) ?? [];
-          return (
-            <tr key={[row.agency, row.client, row.purpose, row.look_up].join()}>
-              <td>
-                <strong>{row.agency}</strong> <span class="hint">{t('journal.desk', { key: row.client.slice(0, 8) })}</span>
-              </td>
-              <td class="number">
-                <strong>{number(row.asked)}</strong>
-                <Bar value={row.asked} most={most} />
-                {row.refused > 0 && <span class="hint">{counted('journal.refused', row.refused)}</span>}
-              </td>
-              <td>
-                {row.purpose ? purposeName(row.purpose) : t('journal.no_purpose')}
-                <span class="hint">{t('journal.how', { type: word('type', type), by: word('by', by) })}</span>
-                {date && <span class="hint">{t('journal.busiest', { count: number(count), day: day(date) })}</span>}
-              </td>
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
-  );
-}
-
-function Days({ rows }: { rows: Row[] }) {
-  const days = new Map<string, Record<string, number>>();
-  for (const { agency, days: asked } of rows) {
-    for (const [date, count] of Object.entries(asked)) {
-      const of = days.get(date) ?? {};
-      days.set(date, { ...of, [agency]: (of[agency] ?? 0) + count });
-    }
-  }
-  const sum = (of: Record<string, number>) => Object.values(of).reduce((a, b) => a + b, 0);
-  const most = Math.max(...[...days.values()].map(sum), 1);
-  return (
-    <details>
-      <summary>{t('journal.days')}</summary>
-      <table class="askers">
-        <thead>
-          <tr>
-            <th scope="col">{t('lookup.day')}</th>
-            <th scope="col" class="number">{t('journal.asked')}</th>
-            <th scope="col">{t('journal.most')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {[...days].sort(([a], [b]) => b.localeCompare(a)).map(([date, of]) => (
-            <tr key={date}>
-              <td>{day(date)}</td>
-              <td class="number">
-                {number(sum(of))}
-                <Bar value={sum(of)} most={most} />
-              </td>
-              <td>{Object.entries(of).sort(([, a], [, b]) => b - a)[0][0]}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </details>
   );
 }
 
@@ -144,6 +64,7 @@ export function Journal(_: { about: About }) {
   const [period, setPeriod] = useState(RECENT);
   const [compared, setCompared] = useState(false);
   const [busy, setBusy] = useState(false);
+  const [job, setJob] = useState<Job>();
   const [error, setError] = useState<Error>();
 
   const work = async (what: () => Promise<void>) => {
@@ -151,11 +72,12 @@ export function Journal(_: { about: About }) {
     setError(undefined);
     await what().catch((e) => setError(inWords(e)));
     setBusy(false);
+    setJob(undefined);
   };
   const show = (of: string, earlier?: File) =>
     work(async () => {
       const head = earlier && { head: await send(earlier, 'txt') };
-      const { objects } = await run({ command: 'journal show', options: { ...optionsOf(of), ...head } });
+      const { objects } = await run({ command: 'journal show', options: { ...optionsOf(of), ...head } }, setJob);
       setJournal(objects[0]);
       setPeriod(of);
       setCompared(earlier !== undefined);
@@ -163,13 +85,15 @@ export function Journal(_: { about: About }) {
   const save = () =>
     work(async () => {
       const out = newFile('txt');
-      const { objects } = await run({ command: 'journal export', options: { out, 'one-file': true } });
+      const { objects } = await run({ command: 'journal export', options: { out, 'one-file': true } }, setJob);
       if (objects[0].ok) saveAs(await read(out, 'text/plain'), `journal-${dateOf(Date.now())}.txt`);
       else setJournal(objects[0]);
     });
   useEffect(() => void show(period), []);
 
-  const rows: Row[] = journal?.rows ?? [];
+  const rows: JournalRow[] = journal?.rows ?? [];
+  const dates = datesOf(period, rows);
+  const askers = askersOf(rows, dates);
   return (
     <div aria-busy={busy}>
       {journal ? (
@@ -178,6 +102,7 @@ export function Journal(_: { about: About }) {
         <section>
           <h1>{t('journal.title')}</h1>
           {!error && <p role="status">{t('journal.busy')}</p>}
+          {!error && <CheckedSoFar job={job} label={t('journal.busy')} />}
         </section>
       )}
       {error && <Trouble error={error} />}
@@ -195,16 +120,20 @@ export function Journal(_: { about: About }) {
           </button>
         </div>
       )}
+      {journal && job && <CheckedSoFar job={job} label={t('journal.busy')} />}
+      {askers.length > 0 && <UnusualDays days={unusualOf(askers, dates)} period={dates} more={t('unusual.limit_rule')} />}
       {journal?.ok && (
         <section>
           <h2>{t('journal.title')}</h2>
-          <p>{t('journal.for_whom')}</p>
+          <p>
+            {t('journal.for_whom')} {t('journal.several')}
+          </p>
           <SelectField id="period" label={t('journal.period')} value={period} choices={PERIODS} onChoose={show} />
-          <p role="status">{busy ? t('journal.busy') : rows.length === 0 && t('journal.nobody')}</p>
-          {rows.length > 0 && <Askers rows={rows} />}
-          {rows.length > 0 && <Days rows={rows} />}
+          <p role="status">{busy ? t('journal.busy') : askers.length === 0 && t('journal.nobody')}</p>
+          {askers.length > 0 && <AskersTable askers={askers} />}
         </section>
       )}
+      {askers.length > 0 && <AskerCharts askers={askers} dates={dates} />}
     </div>
   );
 }

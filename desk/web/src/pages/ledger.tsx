@@ -1,109 +1,25 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type About, type Json, type Job, newFile, read, run, saveAs, send } from '../desk';
-import { Trouble } from '../parts/trouble';
-import { type Key, number, t, time, word } from '../words';
+import { type About, finish, type Json, type Job, jobs, newFile, read, run, saveAs, send } from '../desk';
+import { CheckedSoFar } from '../parts/checked_so_far';
+import { LedgerCharts, UnusualInLedger } from '../parts/ledger_charts';
+import { Entries } from '../parts/ledger_entries';
+import { agencyInSentence, happened } from '../parts/ledger_words';
+import { InEnglish, Trouble } from '../parts/trouble';
+import { number, plainDigits, t, time } from '../words';
 
-const REPORT = 'audit-report';
-
-/** "attested", "revoked", "replaced by 31". */
-function happened(what: string): string {
-  const successor = /^replaced by (\d+)$/.exec(what);
-  return successor ? t('ledger.replaced_by', { number: number(Number(successor[1])) }) : t(`ledger.was.${what}` as Key);
-}
+// The audit of so many entries takes too long to be repeated whenever the page opens.
+const MANY_ENTRIES = 10_000;
 
 function Verdict({ audit, since }: { audit: Json; since: boolean }) {
   return (
     <section class={`result ${audit.ok ? 'verified' : 'not_verified'}`}>
       <div class="verdict">
         <h1>{t(audit.ok ? 'ledger.sound' : 'ledger.unsound')}</h1>
-        <p>{audit.ok ? t('ledger.signed', { time: time(audit.head_time) }) : audit.finding?.detail}</p>
+        {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
         {audit.ok && since && <p>{t('ledger.since_agrees')}</p>}
-        {audit.finding && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: audit.finding.agency || '—' })}</p>}
+        {audit.finding && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}
       </div>
-    </section>
-  );
-}
-
-/** A line for each agency and month. The bars compare the months at a glance; the numbers say the same. */
-function Months({ months }: { months: Json[] }) {
-  const most = Math.max(...months.map((m) => m.attested), 1);
-  return (
-    <section>
-      <h2>{t('ledger.months')}</h2>
-      <div class="scroll" tabIndex={0} role="region" aria-label={t('ledger.months')}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">{t('ledger.month')}</th>
-              <th scope="col">{t('ledger.agency')}</th>
-              <th scope="col" class="number">{t('ledger.attested')}</th>
-              <th scope="col" aria-hidden="true" />
-              <th scope="col" class="number">{t('ledger.ended')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {[...months].reverse().map((m) => (
-              <tr key={m.month + m.agency}>
-                <td>{m.month}</td>
-                <td>{m.agency}</td>
-                <td class="number">{number(m.attested)}</td>
-                <td aria-hidden="true">
-                  <meter max={most} value={m.attested} />
-                </td>
-                <td class="number">{number(m.revoked)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
-    </section>
-  );
-}
-
-function entryText(entry: Json): string {
-  if (entry.decision) return entry.decision;
-  if (entry.kind === 'batch') {
-    return t('ledger.batch', {
-      count: number(entry.count),
-      type: word('type', entry.record_type),
-      first: number(entry.first_attestation),
-      last: number(entry.first_attestation + entry.count - 1),
-    });
-  }
-  const changes = entry.changes.map((c: Json) => `${number(c.attestation)}: ${happened(c.what)}`).join(', ');
-  return entry.count > entry.changes.length ? `${changes}, …` : changes;
-}
-
-function Entries({ entries }: { entries: Json[] }) {
-  return (
-    <section>
-      <h2>{t('ledger.newest')}</h2>
-      <p class="hint">{t('ledger.newest_hint')}</p>
-      <div class="scroll" tabIndex={0} role="region" aria-label={t('ledger.newest')}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col" class="number">{t('ledger.entry')}</th>
-              <th scope="col">{t('ledger.time')}</th>
-              <th scope="col">{t('ledger.agency')}</th>
-              <th scope="col">{t('ledger.what')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {entries.map((entry) => (
-              <tr key={entry.entry}>
-                <td class="number">{number(entry.entry)}</td>
-                <td>{time(entry.time)}</td>
-                <td>{entry.agency ?? t('ledger.stewards')}</td>
-                <td>
-                  {entryText(entry)}
-                  {entry.verdict !== 'accepted' && <strong> {t('ledger.rejected', { why: entry.verdict.replace(/_/g, ' ') })}</strong>}
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      </div>
+      {audit.finding && <InEnglish text={audit.finding.detail} />}
     </section>
   );
 }
@@ -113,15 +29,17 @@ function History() {
   const [events, setEvents] = useState<Json[]>();
   const [asked, setAsked] = useState(0);
   const [busy, setBusy] = useState(false);
+  const [job, setJob] = useState<Job>();
   const [error, setError] = useState<Error>();
   const search = async (event: Event) => {
     event.preventDefault();
-    const value = String(new FormData(event.currentTarget as HTMLFormElement).get('number')).replace(/[^0-9]/g, '');
+    const value = plainDigits(String(new FormData(event.currentTarget as HTMLFormElement).get('number'))).replace(/[^0-9]/g, '');
     if (!value) return;
     setBusy(true);
+    setJob(undefined);
     setError(undefined);
     try {
-      const { objects } = await run({ command: 'audit', options: { number: value } });
+      const { objects } = await run({ command: 'audit', options: { number: value } }, setJob);
       setAsked(Number(value));
       setEvents(objects[0].history);
     } catch (e) {
@@ -139,6 +57,7 @@ function History() {
           <button disabled={busy}>{t('ledger.search')}</button>
         </div>
       </form>
+      {busy && <CheckedSoFar job={job} label={t('ledger.title')} />}
       {error && <Trouble error={error} />}
       <div role="status">
         {events?.length === 0 && <p>{t('ledger.no_such', { number: number(asked) })}</p>}
@@ -146,7 +65,7 @@ function History() {
           <ol class="events">
             {events.map((e) => (
               <li key={e.entry + e.what}>
-                <strong>{happened(e.what)}</strong> {t('ledger.by', { agency: e.agency, time: time(e.time), entry: number(e.entry) })}
+                <strong>{happened(e.what)}</strong> {t('ledger.by', { agency: agencyInSentence(e.agency), time: time(e.time), entry: number(e.entry) })}
               </li>
             ))}
           </ol>
@@ -163,22 +82,30 @@ export function Ledger(_: { about: About }) {
   const [error, setError] = useState<Error>();
   const [report, setReport] = useState('');
 
-  const replay = async (earlier?: File) => {
+  const show = async (work: () => Promise<Job & { objects: Json[] }>) => {
     setError(undefined);
     setAudit(undefined);
     try {
-      const file = newFile('json');
-      const options = { report: file, ...(earlier && { since: await send(earlier, 'json') }) };
-      const { objects } = await run({ command: 'audit', options, about: REPORT }, setJob);
+      const { objects, about } = await work();
       setAudit(objects[0]);
-      setSince(earlier !== undefined);
-      setReport(file);
+      setSince(about.compared);
+      setReport(about.audit_report);
     } catch (e) {
       setError(e as Error);
     }
     setJob(undefined);
   };
-  useEffect(() => void replay(), []);
+  const start = async (earlier?: File) => {
+    const file = newFile('json');
+    const options = { report: file, ...(earlier && { since: await send(earlier, 'json') }) };
+    return run({ command: 'audit', options, about: { audit_report: file, compared: earlier !== undefined } }, setJob);
+  };
+  const replay = (earlier?: File) => show(() => start(earlier));
+  const goOn = async () => {
+    const last = (await jobs()).filter((one) => one.about?.audit_report).pop();
+    return last && (!last.done || (last.exit <= 1 && last.total >= MANY_ENTRIES)) ? finish(last, setJob) : start();
+  };
+  useEffect(() => void show(goOn), []);
 
   return (
     <>
@@ -186,13 +113,16 @@ export function Ledger(_: { about: About }) {
         <section>
           <h1>{t('ledger.title')}</h1>
           <p role="status">{t('ledger.busy')}</p>
-          <progress aria-label={t('ledger.title')} value={job?.progress ?? 0} max={job?.total || 1} />
+          <CheckedSoFar job={job} label={t('ledger.title')} />
         </section>
       )}
       {error && (
         <section>
           <h1>{t('ledger.title')}</h1>
           <Trouble error={error} />
+          <button type="button" onClick={() => replay()}>
+            {t('ledger.again')}
+          </button>
         </section>
       )}
       {audit && (
@@ -210,9 +140,10 @@ export function Ledger(_: { about: About }) {
               {t('ledger.again')}
             </button>
           </div>
+          <UnusualInLedger audit={audit} />
+          <LedgerCharts audit={audit} />
           <History />
-          <Months months={audit.months} />
-          <Entries entries={audit.newest_entries} />
+          <Entries newest={audit.newest_entries} head={audit.head} />
         </>
       )}
     </>

@@ -1,112 +1,105 @@
-import { useEffect, useState } from 'preact/hooks';
-import { type About, isAway, type Json, run } from '../desk';
+import { useState } from 'preact/hooks';
+import type { About } from '../desk';
+import { agencyName } from '../parts/agencies';
 import { Decision } from '../parts/decision';
-import { Trouble } from '../parts/trouble';
-import { day, type Key, number, t, time } from '../words';
+import { isolated } from '../parts/ledger_words';
+import { Banner } from '../parts/network_banner';
+import { type Peer, type Seen, type Span, type Status, statusOf, useNetwork, useWitnesses } from '../parts/network_watch';
+import { History, HistoryKey, msOf, stretchesOf, timeAt } from '../parts/node_history';
+import { SelectField } from '../parts/select_field';
+import { InEnglish, Trouble } from '../parts/trouble';
+import { day, duration, type Key, number, t, time } from '../words';
 
-const REFRESH_MS = 3000;
+const PERIODS_S = [600, 7200, 86_400];
+// Other nodes are asked for their histories once a minute.
+const STILL_LAGS_MS = 70_000;
 
-/** What one node says of all: that of one's own agency, or another one while that is away. */
-interface Seen {
-  by: { name: string; agency: string };
-  own: boolean;
-  status: Json;
-}
-
-const statusOf = async (node?: string): Promise<Json> =>
-  (await run({ command: 'node status', words: node ? [node] : [] })).objects[0];
-
-async function look(agency: string): Promise<Seen> {
-  try {
-    const status = await statusOf();
-    return { by: { name: status.node, agency }, own: true, status };
-  } catch (error) {
-    if (!isAway(error as Error)) throw error;
-    const { nodes } = (await run({ command: 'member list' })).objects[0];
-    for (const node of nodes.filter((n: Json) => n.in_force === 'voter' && n.agency !== agency)) {
-      const status = await statusOf(node.name).catch(() => undefined);
-      if (status) return { by: node, own: false, status };
-    }
-    throw error;
-  }
-}
-
-function headline({ own, status }: Seen): Key {
-  if (status.failures_tolerable < 0) return 'network.stands_still';
-  if (!own) return 'network.own_away';
-  if (status.warnings.length === 0) return 'network.well';
-  return status.warnings[0].urgent ? 'network.urgent' : 'network.needs_you';
-}
-
-function Summary({ seen }: { seen: Seen }) {
-  const { status } = seen;
-  const [next] = [...status.certificates].sort((a, b) => a.expires.localeCompare(b.expires));
+function Facts({ own, status }: Seen) {
+  const mine = status.certificates.filter(({ name }) => own === 'answers' || name === 'client');
+  const [next] = mine.sort((a, b) => a.expires.localeCompare(b.expires));
   const more = status.failures_tolerable;
   return (
-    <section>
-      <div role="status">
-        <h1>{t(headline(seen))}</h1>
-      </div>
-      {!seen.own && <p>{t('network.asked_another', { node: seen.by.name })}</p>}
-      {status.warnings.map(({ urgent, what, remedy }: Json) => (
-        <div class={urgent ? 'trouble' : 'trouble later'} key={what}>
-          <strong>{what}</strong> {remedy}
-        </div>
-      ))}
-      <dl>
+    <dl>
+      {status.kind !== 'mirror' && (
         <div>
           <dt>{t('network.may_fail')}</dt>
           <dd>{more < 0 ? t('network.must_return', { count: number(-more) }) : t('network.of', { some: number(more), all: number(status.voters) })}</dd>
         </div>
-        {next && (
-          <div>
-            <dt>{t('network.expires')}</dt>
-            <dd>{t(`network.certificate.${next.name}` as Key, { node: status.node, day: day(next.expires.slice(0, 10)) })}</dd>
-          </div>
-        )}
-      </dl>
-    </section>
+      )}
+      {next && (
+        <div>
+          <dt>{t('network.expires')}</dt>
+          <dd>{t(`network.certificate.${next.name}` as Key, { node: isolated(status.node), day: day(next.expires.slice(0, 10)) })}</dd>
+        </div>
+      )}
+    </dl>
   );
 }
 
-interface Row {
-  name: string;
-  agency: string;
-  kind: string;
-  reachable: boolean;
-  last_contact?: string;
-  problem?: string;
-  outdated?: boolean;
+/** By the clock of the node that was asked. */
+const nowAt = ({ history }: Status) => Math.max(...history.map(({ until }) => msOf(until)), 0) || Date.now();
+
+/** The peers of which the newest word of some node is that they lag. */
+function laggingIn(status: Status, histories: Span[][]): Peer[] {
+  const since = nowAt(status) - STILL_LAGS_MS;
+  const newest = (name: string) => histories.map((spans) => spans.filter(({ node }) => node === name).pop());
+  return status.peers.filter(({ name, reachable }) => reachable && newest(name).some((span) => span?.condition === 'lagging' && msOf(span.until) > since));
 }
 
 // The sentence without what only programmers read.
 const inShort = (problem: string) => problem.replace(/ \([^]*\)$/, '');
 
-function Nodes({ by, status }: Seen) {
-  const rows: Row[] = [{ ...by, kind: status.kind, reachable: true }, ...status.peers];
+function Now({ node: { reachable, last_contact, problem, outdated }, lags }: { node: Peer; lags: boolean }) {
+  return (
+    <>
+      {reachable ? t(lags ? 'history.lagging' : 'history.answering') : last_contact ? t('network.away_since', { time: time(last_contact) }) : t('network.away')}
+      {outdated && <p class="hint">{t('network.outdated')}</p>}
+      {!reachable && problem && <InEnglish text={inShort(problem)} folded />}
+    </>
+  );
+}
+
+function Nodes({ seen, agency: ours, histories, lagging }: { seen: Seen; agency: string; histories: Span[][]; lagging: Peer[] }) {
+  const { status } = seen;
+  const [chosen, setChosen] = useState(0);
+  // Others take a node that hangs for reachable until their links to it end.
+  const hangs = (peer: Peer) => seen.own === 'away' && peer.agency === ours && peer.kind === 'voter' && peer.reachable;
+  const peers = status.peers.map((peer) => (hangs(peer) ? { ...peer, reachable: false, last_contact: null } : peer));
+  const rows: Peer[] = [{ name: status.node, agency: seen.agency, kind: status.kind, reachable: true }, ...peers];
   rows.sort((a, b) => a.name.localeCompare(b.name));
+  const until = nowAt(status);
+  const known = until - Math.min(...histories.flat().map(({ from }) => msOf(from)), until);
+  const seconds = chosen || (PERIODS_S.find((one) => one * 1000 >= known) ?? PERIODS_S[PERIODS_S.length - 1]);
+  const period = { from: until - seconds * 1000, until };
   return (
     <section>
       <h2>{t('network.nodes')}</h2>
-      <table class="nodes">
+      <Facts {...seen} />
+      <SelectField id="period" label={t('history.period')} value={String(seconds)} choices={PERIODS_S.map((one) => [String(one), duration(one)])} onChoose={(one) => setChosen(Number(one))} />
+      <p class="hint">{t('history.covers', { from: timeAt(period.from), until: timeAt(until) })}</p>
+      <HistoryKey />
+      <table class="nodes stacked">
         <thead>
           <tr>
             <th scope="col">{t('network.node_and_agency')}</th>
-            <th scope="col">{t('network.role')}</th>
-            <th scope="col">{t('network.contact')}</th>
+            <th scope="col">{t('network.now')}</th>
+            <th scope="col">{t('history.title')}</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, agency, kind, reachable, last_contact, problem, outdated }) => (
-            <tr key={name} class={reachable ? undefined : 'away'}>
+          {rows.map((node) => (
+            <tr key={node.name} class={node.reachable ? undefined : 'away'}>
               <th scope="row">
-                {name} <span>{agency}</span>
+                <span dir="auto">{agencyName(node.agency)}</span>{' '}
+                <span class="hint">
+                  <bdi>{node.name}</bdi> · {t(node.name === status.leader && node.reachable ? 'network.role.leader' : (`network.role.${node.kind.replace(' ', '_')}` as Key))}
+                </span>
               </th>
-              <td>{t(name === status.leader ? 'network.role.leader' : (`network.role.${kind.replace(' ', '_')}` as Key))}</td>
+              <td class="now">
+                <Now node={node} lags={lagging.includes(node)} />
+              </td>
               <td>
-                {reachable ? t('network.answers') : last_contact ? t('network.away_since', { time: time(last_contact) }) : t('network.away')}
-                {!reachable && problem && <p class="hint">{inShort(problem)}</p>}
-                {outdated && <p class="hint">{t('network.outdated')}</p>}
+                <History node={node.name} stretches={stretchesOf(node.name, histories, period)} />
               </td>
             </tr>
           ))}
@@ -126,7 +119,7 @@ function Connection() {
     const start = performance.now();
     try {
       const { node } = await statusOf();
-      setAnswer(t('network.has_answered', { node, time: number(Math.ceil(performance.now() - start)) }));
+      setAnswer(t('network.has_answered', { node: isolated(node), time: number(Math.ceil(performance.now() - start)) }));
     } catch (e) {
       setAnswer('');
       setError(e as Error);
@@ -141,51 +134,20 @@ function Connection() {
         </button>
         <p role="status">{answer}</p>
       </div>
-      {error && <Trouble error={new Error(inShort(error.message))} />}
+      {error && <Trouble error={error} />}
     </section>
   );
 }
 
-export function Network({ about }: { about: About }) {
-  const [seen, setSeen] = useState<Seen>();
-  const [error, setError] = useState<Error>();
-
-  useEffect(() => {
-    let timer = 0;
-    let over = false;
-    const turn = async () => {
-      const found = await look(about.agency).catch((e: Error) => e);
-      if (over) return;
-      const failed = found instanceof Error;
-      setError(failed ? found : undefined);
-      if (!failed) setSeen(found);
-      timer = window.setTimeout(turn, REFRESH_MS);
-    };
-    void turn();
-    return () => {
-      over = true;
-      clearTimeout(timer);
-    };
-  }, []);
-
+export function Network({ about: { agency } }: { about: About }) {
+  const found = useNetwork(agency);
+  const seen = found instanceof Error ? undefined : found;
+  const histories = [seen?.status.history ?? [], ...useWitnesses(seen?.status)];
+  const lagging = seen ? laggingIn(seen.status, histories) : [];
   return (
     <>
-      {/* What was seen before would look as if it were true now. */}
-      {error ? (
-        <section>
-          <h1>{t('network.nobody')}</h1>
-          <Trouble error={new Error(inShort(error.message))} />
-        </section>
-      ) : seen ? (
-        <>
-          <Summary seen={seen} />
-          <Nodes {...seen} />
-        </>
-      ) : (
-        <section>
-          <h1>{t('network.asking')}</h1>
-        </section>
-      )}
+      <Banner found={found} agency={agency} lagging={lagging} />
+      {seen && <Nodes seen={seen} agency={agency} histories={histories} lagging={lagging} />}
       <Connection />
       <Decision />
     </>

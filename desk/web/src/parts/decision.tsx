@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { follow, type Job, jobs, type Json, run, send } from '../desk';
-import { type Key, number, t } from '../words';
-import { Trouble } from './trouble';
+import { number, t } from '../words';
+import { agencyInSentence, changeInWords, listOf } from './ledger_words';
+import { InEnglish, Trouble } from './trouble';
 
 interface Proposal {
   name: string; // of the file, for the command that signs it
@@ -9,13 +10,11 @@ interface Proposal {
   says: Json;
 }
 
-const changeInWords = (action: Json) => t(`decision.${action.kind}` as Key, action);
-
 function Signatures({ proposal: { name, says } }: { proposal: Proposal }) {
   return (
     <>
       <p>
-        {says.signed_by.length > 0 ? t('decision.signed_by', { agencies: says.signed_by.join(', ') }) : t('decision.signed_by_nobody')}{' '}
+        {says.signed_by.length > 0 ? t('decision.signed_by', { agencies: listOf(says.signed_by.map(agencyInSentence)) }) : t('decision.signed_by_nobody')}{' '}
         {says.missing > 0 && t('decision.missing', { count: number(says.missing) })}
       </p>
       {says.missing > 0 && !says.problem && (
@@ -95,24 +94,22 @@ export function Decision() {
         {busy && <p>{t('decision.busy')}</p>}
         {done && (
           <p>
-            <strong>{done.change}</strong> {done.carried_out ? t('decision.carried_out') : t('decision.waits')} {done.waits_for}
+            <strong>{done.change}</strong> {done.carried_out ? t('decision.carried_out') : t('decision.waits')}
           </p>
         )}
+        {done?.waits_for && <InEnglish text={done.waits_for} />}
         {proposal && says && (
           <>
             <h3>{changeInWords(says.action)}</h3>
-            {says.action.details && (
-              <p dir="ltr" lang="en">
-                {says.action.details}
-              </p>
-            )}
+            {says.action.details && <InEnglish text={says.action.details} />}
             <Signatures proposal={proposal} />
             {says.agencies_losing_their_vote.map((agency: string) => (
               <p class="trouble" key={agency}>
-                {t('decision.loses_vote', { agency })}
+                {t('decision.loses_vote', { agency: agencyInSentence(agency) })}
               </p>
             ))}
-            {says.problem && <p class="trouble">{t('decision.impossible')} {says.problem}</p>}
+            {says.problem && <p class="trouble">{t('decision.impossible')}</p>}
+            {says.problem && <InEnglish text={says.problem} />}
           </>
         )}
       </div>

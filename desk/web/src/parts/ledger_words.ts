@@ -1,0 +1,68 @@
+// Entries of the ledger and decisions of the stewards, each as one sentence.
+import { counted, type Key, locale, number, t, word } from '../words';
+import { agencyName } from './agencies';
+
+export interface Action {
+  kind: string;
+  agency?: string;
+  name?: string;
+  node?: string;
+  address?: string;
+}
+
+/** As `symbolon audit` gives it. */
+export interface Entry {
+  entry: number;
+  time: string;
+  kind: string;
+  verdict: string;
+  agency?: string;
+  record_type?: string;
+  first_attestation?: number;
+  count?: number;
+  changes?: { attestation: number; what: string }[];
+  totals?: Record<string, number>;
+  action?: Action;
+  decision?: string;
+  stewards?: string[];
+  budgets?: { asker: string; look_up: string; purpose: string; per_day: number }[];
+}
+
+/** A name or an address keeps its own direction in a sentence from right to left. */
+export const isolated = (text: string) => (document.documentElement.dir === 'rtl' ? `\u2068${text}\u2069` : text);
+export const agencyInSentence = (id: string) => isolated(agencyName(id));
+export const listOf = (items: string[]) => new Intl.ListFormat(locale).format(items);
+
+/** "birth:strict" */
+export function lookupInWords(kind: string): string {
+  const [type, by] = kind.split(':');
+  return t('journal.how', { type: word('type', type), by: word('by', by) });
+}
+
+export const purposeInWords = (purpose: string) =>
+  !purpose ? t('journal.no_purpose') : purpose === 'tagging' ? t('journal.tagging') : word('purpose', purpose);
+
+/** "attested", "revoked", "replaced by 31". */
+export function happened(what: string): string {
+  const successor = /^replaced by (\d+)$/.exec(what);
+  return successor ? t('ledger.replaced_by', { number: number(Number(successor[1])) }) : t(`ledger.was.${what}` as Key);
+}
+
+export function changeInWords({ kind, agency = '', name = '', node = '', address = '' }: Action): string {
+  return t(`decision.${kind}` as Key, {
+    agency: kind === 'admit_agency' ? isolated(agency) : agencyInSentence(agency),
+    name: isolated(name),
+    node: isolated(node),
+    address: isolated(address),
+  });
+}
+
+export function entryInWords({ kind, agency = '', count = 0, record_type = '', totals = {}, changes = [], action }: Entry): string {
+  if (action) return t('ledger.decided', { change: changeInWords(action) });
+  const who = { agency: agencyInSentence(agency) };
+  if (kind === 'batch') return counted('entry.attested', count, { ...who, type: word('type', record_type) });
+  if (kind === 'tags') return counted('entry.tagged', count, who);
+  const what = Object.keys(totals).find((one) => count > 0 && totals[one] === count);
+  if (!what) return t('entry.changed', { ...who, count: number(count) });
+  return count === 1 ? t(`entry.${what}.one` as Key, { ...who, number: number(changes[0].attestation) }) : t(`entry.${what}.other` as Key, { ...who, count: number(count) });
+}
