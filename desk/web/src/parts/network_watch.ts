@@ -121,6 +121,8 @@ export function useWitnesses(status: Status | undefined): Span[][] {
   const [histories, setHistories] = useState<Record<string, Span[]>>({});
   const peers = status?.peers.filter(({ reachable }) => reachable).map(({ name }) => name) ?? [];
   const names = peers.sort((a, b) => Number(b === status?.leader) - Number(a === status?.leader)).slice(0, WITNESSES);
+  // A node that has caught up must not look late for another minute.
+  const someLag = names.some((name) => (histories[name] ?? []).some((span, i, all) => span.condition === 'lagging' && all[i + 1]?.node !== span.node));
   useEffect(() => {
     const ask = (name: string) =>
       statusOf(name).then(
@@ -129,8 +131,8 @@ export function useWitnesses(status: Status | undefined): Span[][] {
       );
     const askAll = () => names.forEach((name) => void ask(name));
     askAll();
-    const timer = setInterval(askAll, WITNESSES_AGAIN_MS);
+    const timer = setInterval(askAll, someLag ? REFRESH_MS : WITNESSES_AGAIN_MS);
     return () => clearInterval(timer);
-  }, [names.join()]);
+  }, [names.join(), someLag]);
   return Object.values(histories);
 }
