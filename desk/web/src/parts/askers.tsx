@@ -82,8 +82,8 @@ export function AskersTable({ askers }: { askers: Asker[] }) {
       <tbody>
         {askers.map((asker) => (
           <tr key={keyOf(asker)}>
-            <th scope="row" dir="auto">
-              {agencyName(asker.agency)}
+            <th scope="row">
+              <bdi>{agencyName(asker.agency)}</bdi>
             </th>
             <td data-label={t('journal.asked')}>
               <strong>{number(sum(asker.asked))}</strong>

@@ -76,6 +76,7 @@ async function look(agency: string, last: Seen | undefined, meanwhile: (seen: Se
   const listed = run({ command: 'node list' }).then(({ objects }) => (objects as { nodes: Known[] }[])[0].nodes);
   const asked = statusOf();
   asked.catch(() => {}); // it is awaited below
+  const isSlow = pause(NEXT_NODE_AFTER_MS);
   const nodes = await listed;
   const seen = (own: Seen['own'], status: Status) => ({ own, status, agency: nodes.find(({ name }) => name === status.node)?.agency ?? agency });
   const others = nodes.filter((node) => node.kind === 'voter' && node.agency !== agency);
@@ -85,7 +86,7 @@ async function look(agency: string, last: Seen | undefined, meanwhile: (seen: Se
   let isWaiting = true;
   const askAnother = () => (another ??= firstAnswer(others));
   if (last?.own !== 'answers') {
-    void pause(NEXT_NODE_AFTER_MS).then(async () => {
+    void isSlow.then(async () => {
       const status = isWaiting && (await askAnother());
       if (status && isWaiting) meanwhile(seen(last?.own ?? 'silent', status));
     });
