@@ -9,7 +9,8 @@ const network = startNetwork();
 const operator = network.profile('THA-DOPA', 'operator');
 const desk = await startDesk(operator);
 
-const heading = (page, name) => page.getByRole('heading', { name, exact: true }).waitFor();
+// By its text: the name of the banner's heading begins with a mark.
+const heading = (page, name) => page.getByRole('heading').and(page.getByText(name, { exact: true })).waitFor();
 
 test('a node that is away is shown, also when it is the own one, and comes back', async () => {
   const page = await open(desk.address);
