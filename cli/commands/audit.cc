@@ -133,7 +133,7 @@ void AddAudit(CLI::App& app, Context& context) {
   audit
       ->add_option("--before", o->before,
                    "Do not audit: list the 50 entries before this one, each proved to be in the ledger")
-      ->check(CLI::PositiveNumber)
+      ->check(CLI::Range(uint64_t{1}, uint64_t{INT64_MAX}))
       ->excludes(bundle)
       ->excludes("--number")
       ->excludes("--report")
