@@ -145,6 +145,7 @@ class LocalDesk final : public Desk {
       : profile_file_(options.profile),
         trust_file_(offline::PostOf(options.profile).bundle),
         language_file_(options.profile + ".language"),
+        steward_file_(options.steward_file),
         link_(options.link),
         max_age_seconds_(options.max_age_seconds),
         verify_arguments_(options.verify_arguments),
@@ -284,6 +285,7 @@ class LocalDesk final : public Desk {
     Json about = {{"agency", profile_.agency},
                   {"role", profile_.role},
                   {"issues_documents", !profile_.status_lists_url.empty()},
+                  {"has_steward", !steward_file_.empty()},
                   {"trust", files::FileExists(trust_file_)},
                   {"link", LinkJson(link_->state(), max_age_seconds_)},
                   {"login_needed", !user.ok()}};
@@ -338,7 +340,8 @@ class LocalDesk final : public Desk {
 
   http::Response Run(const office::DeskUser& user, const FileFolder& folder, const Json& asked) {
     const std::string_view login = user.actor.name.empty() ? "" : KindName(user.actor.kind);
-    auto arguments = ArgumentsOf(asked, {profile_.role, profile_file_, trust_file_, folder.path(), login});
+    auto arguments =
+        ArgumentsOf(asked, {profile_.role, profile_file_, trust_file_, folder.path(), login, steward_file_});
     if (!arguments.ok()) return Refuse(arguments.status());
     if (arguments->front() == "verify") {
       arguments->insert(arguments->begin() + 1, verify_arguments_.begin(), verify_arguments_.end());
@@ -359,6 +362,7 @@ class LocalDesk final : public Desk {
   const std::string profile_file_;
   const std::string trust_file_;
   const std::string language_file_;
+  const std::string steward_file_;
   offline::PostLink* const link_;
   const uint64_t max_age_seconds_;
   const std::vector<std::string> verify_arguments_;

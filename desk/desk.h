@@ -25,6 +25,7 @@ struct DeskOptions {
   // PEM files, for other machines of the office.
   std::string certificate_file;
   std::string private_key_file;
+  std::string steward_file;  // if pages may permit look-ups
   // Of the vault. Asked at the start if it has clerks, or with `unlock`.
   std::function<absl::StatusOr<std::string>()> ask_passphrase;
   bool unlock = false;

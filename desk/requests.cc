@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 
 namespace symbolon::desk {
@@ -61,6 +62,7 @@ const std::vector<Command>& Commands() {
         {"value"},
         {"answer"},
         {"keep-years"},
+        {"name"},
         kType,
         {"check", kFlag},
         {"skip-bad", kFlag},
@@ -68,6 +70,14 @@ const std::vector<Command>& Commands() {
         {"again", kFlag},
         kYes,
         kPassphrase}},
+      {"records add", "registrar", kFile, {kType, {"keep-years"}, {"check", kFlag}, kYes, kPassphrase}},
+      {"records waiting",
+       "registrar",
+       kFlag,
+       {{"dismiss"}, {"refused"}, kOut, {"mapping-out", kFile}, kPassphrase}},
+      {"records mend", "registrar", kFile, {{"mapping", kFile}, {"cells", kFile}, kOut, {"changes", kFile}}},
+      {"records tag", "registrar", kFlag, {kPassphrase}},
+      {"member lookup-keys", "registrar", kFlag, {{"budget"}, {"add"}}},
       {"records find", "registrar", kText, {kAttestation, kType, kPassphrase}},
       {"records show", "registrar", kText, {kAttestation, kType, kPassphrase}},
       {"records export",
@@ -181,8 +191,15 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
   const Json options = asked.value("options", Json::object());
   const bool offline_check = name == "verify" && options.contains("offline");
   if (offline_check) arguments.push_back(fmt::format("--trust={}", request.trust));
-  if (!offline_check && name != "log check")
+  if (!offline_check && name != "log check" && name != "records mend")
     arguments.push_back(fmt::format("--profile={}", request.profile));
+  if (name == "member lookup-keys") {
+    if (request.steward.empty()) {
+      return WithReason(absl::PermissionDeniedError("this needs a desk that was started with --steward"),
+                        "steward_needed");
+    }
+    arguments.push_back(fmt::format("--steward={}", request.steward));
+  }
   if (name == "verify" && (options.contains("sod") || options.contains("dtc"))) {
     const std::filesystem::path csca = std::filesystem::path(request.profile).parent_path() / "csca";
     std::error_code error;

@@ -12,6 +12,7 @@
 #include "cli/kept_checker.h"
 #include "cli/passphrase.h"
 #include "cli/post_policy.h"
+#include "client/governance/proposal_file.h"
 #include "client/offline/post_link.h"
 #include "client/profile.h"
 
@@ -41,6 +42,7 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   RETURN_IF_ERROR(LoadProfile(o.desk.profile).status());  // before files are made beside it
+  if (!o.desk.steward_file.empty()) RETURN_IF_ERROR(ReadStewardFile(o.desk.steward_file).status());
   offline::PostLink link(offline::PostOf(o.desk.profile));
   KeptChecker kept(&link);
   const auto run = [&kept](std::vector<std::string> arguments, const office::DeskUser& user,
@@ -82,6 +84,8 @@ void AddDesk(CLI::App& app, Context& context) {
   key->needs(certificate);
   desk->add_option("--passphrase-file", o->passphrase_file,
                    "File whose first line is the vault's passphrase, so that no page asks for it");
+  desk->add_option("--steward", o->desk.steward_file,
+                   "steward.toml of the agency, so that a registrar's desk can permit look-ups");
   AddPostPolicy(*desk, o->policy);
   desk->add_flag("--no-browser", o->stay_closed, "Only print the URL");
   OnRun(desk, context, [=](const Console& console) { return Serve(console, *o); });

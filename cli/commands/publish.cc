@@ -10,6 +10,7 @@
 #include "files/atomic_file.h"
 #include "office/publish/publisher.h"
 #include "office/publish/remembered.h"
+#include "office/waiting/waiting.h"
 
 namespace symbolon::cli {
 namespace {
@@ -18,6 +19,7 @@ struct PublishArguments {
   office::PublishOptions publish;
   OfficeOptions office;
   std::string propose;  // the mapping file to be written
+  std::string name;
   std::vector<std::string> columns;
   std::vector<std::string> values;
   std::vector<std::string> answers;
@@ -238,7 +240,17 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
       return o.yes ? absl::OkStatus() : Confirm(console, question, "add --yes");
     };
   }
-  return office::Publish(*office.registrar, *office.vault, o.publish);
+  ASSIGN_OR_RETURN(office::PublishSummary summary,
+                   office::Publish(*office.registrar, *office.vault, o.publish));
+  // Without --skip-bad, the person has the whole table still before them.
+  if (summary.refused > 0 && !o.publish.skip_bad) return summary;
+  absl::StatusOr<office::Waiting> waiting = office::Waiting::Open(*office.vault, NowMs());
+  const std::string name = o.name.empty() ? Path(o.publish.file).filename().string() : o.name;
+  const absl::Status kept =
+      waiting.ok() ? waiting->NoteTable(name, o.publish.mapping_file, summary) : waiting.status();
+  if (!kept.ok())
+    console.Note("`records waiting` will not list the bad rows: " + std::string(kept.message()));
+  return summary;
 }
 
 // As far as this machine knows them. A check needs neither a network nor a profile.
@@ -334,6 +346,7 @@ void AddPublish(CLI::App& app, Context& context) {
       ->check(CLI::Range(1, 4096));
   publish->add_flag("--skip-bad", o->publish.skip_bad,
                     "Publish the valid rows; write the rejected ones to a file, with reasons");
+  publish->add_option("--name", o->name, "What `records waiting` calls the table (default: the file's name)");
   publish->add_flag("--correct", o->publish.correct,
                     "Rows that have changed since they were published replace the old version");
   publish->add_flag("--again", o->publish.again, "Attest also what was revoked or erased before");

@@ -5,10 +5,12 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "cli/confirm.h"
 #include "cli/find_records.h"
 #include "cli/office.h"
 #include "cli/record_changes.h"
 #include "cli/reissue_all.h"
+#include "cli/waiting.h"
 #include "client/connect.h"
 #include "client/documents/claims.h"
 #include "client/documents/sd_jwt_vc.h"
@@ -21,6 +23,7 @@
 #include "office/certificate/code_path.h"
 #include "office/publish/correct.h"
 #include "office/publish/publish_lists.h"
+#include "office/registry/given_records.h"
 #include "office/vault/approvals.h"
 
 namespace symbolon::cli {
@@ -166,6 +169,97 @@ absl::StatusOr<ExitCode> ChangeChosen(const Console& console, const RecordsOptio
   return kOk;
 }
 
+struct AddOptions {
+  OfficeOptions office;
+  std::string file;
+  std::string type;
+  uint64_t keep_years = 0;
+  bool check_only = false;
+  bool yes = false;
+};
+
+absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddOptions& o) {
+  constexpr size_t kMaxGivenBytes = 1 << 20;
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(o.file, kMaxGivenBytes));
+  const Json attributes = ParseJson(text);
+  if (!attributes.is_object() ||
+      !std::all_of(attributes.begin(), attributes.end(), [](const Json& one) { return one.is_string(); })) {
+    return absl::InvalidArgumentError(o.file + R"(: write a JSON object of texts, such as {"sex": "F"})");
+  }
+  return office::GivenRecord{o.type, attributes.get<office::GivenAttributes>()};
+}
+
+ExitCode SayAdded(const Console& console, const office::CheckedRecord& checked, uint64_t keep_years) {
+  const office::RecordOutcome& outcome = checked.outcome;
+  Json json = {{"ok", outcome.refusals.empty()},
+               {"attestation_number", outcome.attestation ? Json(*outcome.attestation) : Json()},
+               {"is_new", outcome.is_new},
+               {"keep_years", keep_years},
+               {"same_person", checked.same_person ? Json(*checked.same_person) : Json()},
+               {"attributes", checked.record ? AttributesJson(*checked.record) : Json()}};
+  for (const auto& [name, problems] :
+       {std::pair("refusals", &outcome.refusals), {"warnings", &outcome.warnings}}) {
+    json[name] = Json::array();
+    for (const auto& [attribute, reason, sentence] : *problems) {
+      json[name].push_back({{"attribute", attribute}, {"reason", reason}, {"sentence", sentence}});
+      console.Doubtful(attribute.empty() ? sentence : fmt::format("{}: {}", attribute, sentence));
+    }
+  }
+  if (checked.same_person) console.Doubtful("compare it with the record " + *checked.same_person);
+  if (!outcome.refusals.empty()) {
+    console.Bad("the record is refused");
+  } else if (outcome.attestation) {
+    console.Good(fmt::format("attestation {}{}", *outcome.attestation, outcome.is_new ? "" : ", as before"));
+  } else {
+    console.Good("the record is good");
+  }
+  console.Object(json);
+  return outcome.refusals.empty() ? kOk : kBadInput;
+}
+
+absl::StatusOr<ExitCode> AddOneRecord(const Console& console, const AddOptions& o) {
+  ASSIGN_OR_RETURN(const office::GivenRecord given, ReadGivenFile(o));
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
+  const uint64_t years = o.keep_years > 0 ? o.keep_years : office::RememberedYears(o.office.profile, o.type);
+  Office office;
+  if (files::FileExists(profile.vault_file)) {
+    ASSIGN_OR_RETURN(office, OpenOffice(console, o.office, OfficeNeeds::kVault));
+  }
+  ASSIGN_OR_RETURN(office::CheckedRecord checked, office::CheckGiven(office.vault.get(), given));
+  if (o.check_only || !checked.outcome.refusals.empty()) return SayAdded(console, checked, years);
+  if (years == 0) {
+    return absl::InvalidArgumentError(
+        "add --keep-years: for how many years does your law allow you to keep such records? It is "
+        "remembered");
+  }
+  if (!o.yes) {
+    const std::string twice = checked.same_person ? " Another record seems to be this person's." : "";
+    RETURN_IF_ERROR(Confirm(console, "This record will be published." + twice, "add --yes"));
+  }
+  if (office.vault == nullptr) {
+    ASSIGN_OR_RETURN(office, OpenOffice(console, o.office, OfficeNeeds::kAnyVault));
+  }
+  RETURN_IF_ERROR(AddRegistrar(console, office));
+  if (o.keep_years > 0) RETURN_IF_ERROR(office::RememberYears(o.office.profile, o.type, years));
+  ASSIGN_OR_RETURN(auto outcomes, office::PublishGiven(*office.registrar, *office.vault, {given}, years));
+  checked.outcome = std::move(outcomes.front());
+  return SayAdded(console, checked, years);
+}
+
+void AddAddRecord(CLI::App& records, Context& context) {
+  auto o = std::make_shared<AddOptions>();
+  CLI::App* command = records.add_subcommand("add", "Publish one new record");
+  command->add_option("FILE", o->file, "Its attributes as a JSON object")->required();
+  command->add_option("--type", o->type, "Record type, such as birth")->required();
+  command->add_option("--keep-years", o->keep_years, "Retention period; it is remembered for the type")
+      ->check(CLI::Range(1, 200));
+  command->add_flag("--check", o->check_only, "Dry run: validate the record and send nothing");
+  command->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
+  AddOfficeOptions(*command, o->office);
+  AddReasonOptions(*command, o->office);
+  OnRun(command, context, [=](const Console& console) { return AddOneRecord(console, *o); });
+}
+
 }  // namespace
 
 void AddRecords(CLI::App& app, Context& context) {
@@ -216,6 +310,9 @@ void AddRecords(CLI::App& app, Context& context) {
   change("reinstate", "Make a suspended certificate valid again", Act::kReinstate);
   change("revoke", "Revoke the certificates of one or several records permanently", Act::kRevoke);
   change("erase", "Revoke certificates and destroy their records", Act::kErase);
+  AddAddRecord(*records, context);
+  AddWaiting(*records, context);
+  AddMend(*records, context);
   AddCertificate(*records, context);
   AddVault(*records, context);
   AddTag(*records, context);

@@ -35,11 +35,13 @@ absl::StatusOr<ChangeOutcome> EndVersions(Registrar& registrar, Vault& vault, co
     ASSIGN_OR_RETURN(const Version version, vault.Get(id));
     const bool has_ended = version.standing == Standing::kEnded;
     if (has_ended && (!erase || version.erased)) {
-      return absl::FailedPreconditionError(
-          change.ids.size() == 1 ? "this record is revoked already"
-                                 : fmt::format("the record with attestation {} is revoked already; nothing "
-                                               "was changed. Reject any request for it",
-                                               version.attestation.value_or(0)));
+      return WithReason(absl::FailedPreconditionError(
+                            change.ids.size() == 1
+                                ? "this record is revoked already"
+                                : fmt::format("the record with attestation {} is revoked already; nothing "
+                                              "was changed. Reject any request for it",
+                                              version.attestation.value_or(0))),
+                        "revoked");
     }
     (has_ended ? ended : valid).push_back(id);
     outcome.attestations.push_back(version.attestation.value_or(0));
@@ -63,12 +65,14 @@ absl::StatusOr<ChangeOutcome> SuspendVersion(Registrar& registrar, Vault& vault,
   const uint64_t id = change.ids[0];
   ASSIGN_OR_RETURN(const Version version, vault.Get(id));
   if (!version.attestation || version.standing != Standing::kValid)
-    return absl::FailedPreconditionError("this record is revoked");
+    return WithReason(absl::FailedPreconditionError("this record is revoked"), "revoked");
   ASSIGN_OR_RETURN(const HeldRecord held, vault.Record(id));
   const bool suspend = change.act == Act::kSuspend;
   ASSIGN_OR_RETURN(const InRegister noted, vault.StandingInRegister(*held.record.type, held.number));
   if (!suspend && noted == InRegister::kRevoked)
-    return absl::FailedPreconditionError("OpenCRVS has revoked this registration: reinstate it there");
+    return WithReason(
+        absl::FailedPreconditionError("OpenCRVS has revoked this registration: reinstate it there"),
+        "revoked_in_register");
   const bool revoked_there = noted != InRegister::kValid;
   const uint64_t attestation = *version.attestation;
   ChangeOutcome outcome{{attestation}, {}, suspend || revoked_there, revoked_there};
@@ -109,17 +113,22 @@ absl::StatusOr<ChangeOutcome> ReplaceVersion(Registrar& registrar, Vault& vault,
   const uint64_t id = change.ids[0];
   ASSIGN_OR_RETURN(const Version version, vault.Get(id));
   if (version.standing != Standing::kValid)
-    return absl::FailedPreconditionError(
-        "this record was revoked: publish it from the register with --again");
+    return WithReason(
+        absl::FailedPreconditionError("this record was revoked: publish it from the register with --again"),
+        "revoked");
   ASSIGN_OR_RETURN(const HeldRecord held, vault.Record(id));
   ASSIGN_OR_RETURN(const InRegister in_register, vault.StandingInRegister(*held.record.type, held.number));
   if (in_register != InRegister::kValid)
-    return absl::FailedPreconditionError("OpenCRVS has revoked this registration: reinstate it there first");
+    return WithReason(
+        absl::FailedPreconditionError("OpenCRVS has revoked this registration: reinstate it there first"),
+        "revoked_in_register");
   HeldRecord next{held.number, held.record, {}, id, Standing::kValid, held.by_hand};
   if (change.act == Act::kCorrect) {
     RETURN_IF_ERROR(SetAttributes(change.settings, next));
     if (next.record.values == held.record.values)
-      return absl::FailedPreconditionError("nothing was changed: the record has these values already");
+      return WithReason(
+          absl::FailedPreconditionError("nothing was changed: the record has these values already"),
+          "same_values");
     if (next.number != held.number) RETURN_IF_ERROR(CheckNumberIsFree(vault, next, id));
     NoteByHand(held, NowMs(), next);
   }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/number.h"
@@ -15,8 +16,8 @@ namespace {
 using identity::Slot;
 using identity::ValueType;
 
-absl::Status WrongAttribute(std::string_view name, std::string_view why) {
-  return absl::InvalidArgumentError(fmt::format("{}: {}", name, why));
+absl::Status WrongAttribute(std::string_view name, std::string_view why, std::string_view reason) {
+  return WithReason(absl::InvalidArgumentError(fmt::format("{}: {}", name, why)), reason);
 }
 
 // The Latin form stands two slots behind the name. Null if this is no name, or has none.
@@ -45,13 +46,15 @@ absl::Status SetAttribute(const std::string& setting, HeldRecord& held) {
         fmt::format("a {} has no such attribute: `symbolon records show` has the names", record.type->name));
   }
   if (slot->presence == identity::Presence::kDerived) {
-    return WrongAttribute(slot->name, "follows from other attributes: set those");
+    return WrongAttribute(slot->name, "follows from other attributes: set those", "derived_attribute");
   }
   const auto value = identity::CanonicalValue(*slot, setting.substr(equals + 1));
   const bool is_date = slot->type == ValueType::kDate || slot->type == ValueType::kPartialDate ||
                        slot->type == ValueType::kBirthDate;
-  if (!value.ok() && is_date) return WrongAttribute(slot->name, "write the date as 2024-12-31");
-  if (!value.ok()) return WrongAttribute(slot->name, identity::ReasonSentence(value.reject()));
+  if (!value.ok() && is_date) return WrongAttribute(slot->name, "write the date as 2024-12-31", "bad_date");
+  if (!value.ok())
+    return WrongAttribute(slot->name, identity::ReasonSentence(value.reject()),
+                          identity::ReasonName(value.reject()));
   std::optional<Bytes>& at = record.values[slot->number];
   const Slot* const latin = LatinSlotOf(record, *slot);
   if (latin != nullptr && Follows(record, *slot, *latin)) {
@@ -80,7 +83,8 @@ absl::Status SetAttributes(const std::vector<std::string>& settings, HeldRecord&
   identity::Derive(held.record);
   const identity::Findings findings = identity::Validate(held.record);
   if (findings.ok()) return absl::OkStatus();
-  return WrongAttribute(findings.errors[0].slot->name, identity::ReasonSentence(findings.errors[0].reason));
+  return WrongAttribute(findings.errors[0].slot->name, identity::ReasonSentence(findings.errors[0].reason),
+                        identity::ReasonName(findings.errors[0].reason));
 }
 
 }  // namespace symbolon::office

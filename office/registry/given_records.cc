@@ -8,18 +8,26 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "client/files.h"
+#include "client/json.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/number.h"
 #include "office/publish/change_records.h"
 #include "office/publish/correct.h"
 #include "office/publish/known.h"
 #include "office/publish/survey.h"
+#include "office/publish/table_intent.h"
 #include "office/registry/json_records.h"
+#include "office/vault/office_log.h"
+#include "office/waiting/waiting.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr char kSecurityObject[] = "ef_sod";
 constexpr size_t kLongestQuotedName = 40;
+constexpr char kYearsEnding[] = ".keep-years";
+constexpr uint64_t kMostKeepYears = 200;
 
 RecordProblem ProblemOf(const Refusal& refusal) {
   return {refusal.column, std::string(refusal.reason_code()),
@@ -136,7 +144,70 @@ absl::StatusOr<bool> HasSettings(Vault& vault, uint64_t id, const GivenAttribute
   return held.record.values == before.values;
 }
 
+// Only attributes of its type, and no chip's files.
+absl::Status KeepGiven(Waiting& waiting, const GivenRecord& given, const std::string& reason) {
+  constexpr size_t kLongestKeptValue = 1000;
+  const identity::RecordType* const type = identity::FindRecordType(given.type);
+  if (type == nullptr) return absl::OkStatus();
+  GivenAttributes kept = given.attributes;
+  std::erase_if(kept, [&](const auto& one) {
+    return WhyNotGiven(*type, one.first).has_value() || one.second.size() > kLongestKeptValue;
+  });
+  if (kept.empty()) return absl::OkStatus();
+  const auto key = kept.find(std::string(type->slots[type->key_slot].name));
+  const auto number = identity::NumberInParts(key == kept.end() ? "" : key->second);
+  return waiting.NoteRecord(*type, number.ok() ? *number : Bytes(), kept, reason);
+}
+
+absl::Status PermitGiven(Vault& vault, const Intent& intent, const std::vector<GivenRecord>& records,
+                         const std::vector<RecordOutcome>& outcomes) {
+  const bool is_connector = vault.log().actor().kind == Actor::Kind::kConnector;
+  absl::Status permitted = Approvals(vault, NowMs()).Permit(intent);
+  const bool is_asked = ReasonOf(permitted) == "approval_needed";
+  std::optional<Waiting> waiting;
+  for (size_t i = 0; i < records.size(); ++i) {
+    const std::vector<RecordProblem>& refusals = outcomes[i].refusals;
+    if (refusals.empty() ? !is_asked || outcomes[i].attestation : !is_connector) continue;
+    if (!waiting) {
+      ASSIGN_OR_RETURN(waiting, Waiting::Open(vault, NowMs()));
+    }
+    RETURN_IF_ERROR(
+        KeepGiven(*waiting, records[i], refusals.empty() ? "approval_needed" : refusals[0].reason));
+  }
+  return permitted;
+}
+
+Json AllRememberedYears(const std::string& profile_file) {
+  const Json all =
+      ParseJson(files::ReadWholeFile(profile_file + kYearsEnding, kMaxMappingBytes).value_or(""));
+  return all.is_object() ? all : Json::object();
+}
+
 }  // namespace
+
+uint64_t RememberedYears(const std::string& profile_file, const std::string& type) {
+  const Json years = AllRememberedYears(profile_file).value(type, Json());
+  return years.is_number_unsigned() && years.get<uint64_t>() <= kMostKeepYears ? years.get<uint64_t>() : 0;
+}
+
+absl::Status RememberYears(const std::string& profile_file, const std::string& type, uint64_t years) {
+  Json all = AllRememberedYears(profile_file);
+  all[type] = years;
+  return files::WriteFileAtomically(profile_file + kYearsEnding, all.dump() + "\n");
+}
+
+absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given) {
+  CheckedRecord checked;
+  ImportedRow row = ReadGiven(given, checked.outcome);
+  if (!row.record || !row.ok()) return checked;
+  checked.record = *row.record;
+  if (vault == nullptr) return checked;
+  ASSIGN_OR_RETURN(const bool is_new, CompareGiven(*vault, row, *checked.record, checked.outcome));
+  if (is_new) {
+    ASSIGN_OR_RETURN(checked.same_person, vault->SamePerson(*checked.record, row.key));
+  }
+  return checked;
+}
 
 absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Vault& vault,
                                                         const std::vector<GivenRecord>& records,
@@ -150,6 +221,7 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
     std::set<Bytes> numbers;
   };
   std::map<uint16_t, Batch> batches;  // one has records of one type
+  TableIntent intent;
   for (size_t i = 0; i < records.size(); ++i) {
     ImportedRow row = ReadGiven(records[i], outcomes[i]);
     if (!row.record || !row.ok()) continue;
@@ -167,9 +239,11 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
           {"", "duplicate_key", "An earlier record of this request has the same number."});
       continue;
     }
+    intent.AddNew(record);
     batch.places.push_back(i);
     batch.records.push_back({std::move(row.key), std::move(record), {}, {}, Standing::kValid});
   }
+  RETURN_IF_ERROR(PermitGiven(vault, intent.Finish(Digest{}, 0), records, outcomes));
   for (auto& [type, batch] : batches) {
     std::vector<HeldRecord> copies;
     for (const HeldRecord& held : batch.records)

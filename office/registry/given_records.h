@@ -37,8 +37,22 @@ struct RecordOutcome {
   std::vector<RecordProblem> warnings = {};
 };
 
+// What PublishGiven would make of a record.
+struct CheckedRecord {
+  RecordOutcome outcome = {};
+  std::optional<identity::Record> record = {};  // none if its values are refused
+  std::optional<Bytes> same_person = {};        // the number of a valid record that seems to be this person's
+};
+// Changes nothing. `vault` is null if the office has none yet.
+absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given);
+
+// For how many years the office keeps single records of a type, as a file beside its profile says. 0: nobody has said it.
+uint64_t RememberedYears(const std::string& profile_file, const std::string& type);
+absl::Status RememberYears(const std::string& profile_file, const std::string& type, uint64_t years);
+
 // One outcome for each of at most 4,096 records, in order. A record is refused if it differs from what was published under its
-// number, or if that has ended.
+// number, or if that has ended. The office's rules of approval hold. What is refused to a connector, or needs an approval, is
+// kept for the people of the office (office/waiting).
 absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Vault& vault,
                                                         const std::vector<GivenRecord>& records,
                                                         uint64_t keep_years);

@@ -10,6 +10,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/publish/survey.h"
+#include "office/waiting/waiting.h"
 
 namespace symbolon::office {
 namespace {
@@ -152,6 +153,8 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(const std::string& file, R
     return absl::UnavailableError(
         fmt::format("{} grew while it was published: the rest follows", Path(file).filename().string()));
   }
+  ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
+  RETURN_IF_ERROR(waiting.NoteTable(Path(file).filename().string(), settings_.mapping_file, summary));
   if (summary.refused > 0 && summary.refused_file.empty()) {  // the whole file is refused
     std::string why;
     for (const Refused& refused : summary.refusals)

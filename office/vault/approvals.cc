@@ -64,6 +64,21 @@ absl::StatusOr<ApprovalRequest> DecodeRequest(uint64_t number, ByteView bytes) {
   return request;
 }
 
+// Whether one of its records has ended since, so that it can no longer be done as it was asked.
+absl::StatusOr<bool> IsStale(Vault& vault, const Intent& intent) {
+  constexpr size_t kMostLookedAt = 100;
+  const bool needs_valid = intent.is_whole || intent.act == Act::kPublish || intent.act == Act::kPrint ||
+                           intent.act == Act::kExport;
+  if (!needs_valid) return false;
+  for (const uint64_t id : intent.records.First(kMostLookedAt)) {
+    const absl::StatusOr<Version> version = vault.Get(id);
+    if (absl::IsNotFound(version.status())) return true;
+    RETURN_IF_ERROR(version.status());
+    if (version->erased || (version->standing == Standing::kEnded && intent.act != Act::kErase)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 std::string Intent::CountsText() const {
@@ -243,8 +258,17 @@ absl::Status Approvals::Permit(const Intent& intent) {
 absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*vault_.database_));
   ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, Load());
+  std::vector<ApprovalRequest> waiting;
+  for (ApprovalRequest& request : all) {
+    ASSIGN_OR_RETURN(const bool is_stale, IsStale(vault_, request.intent));
+    if (is_stale) {
+      RETURN_IF_ERROR(Delete(request.number));
+    } else {
+      waiting.push_back(std::move(request));
+    }
+  }
   RETURN_IF_ERROR(transaction.Commit());
-  return all;
+  return waiting;
 }
 
 absl::StatusOr<ApprovalRequest> Approvals::Find(uint64_t number) {

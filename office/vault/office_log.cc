@@ -139,6 +139,11 @@ absl::StatusOr<uint64_t> OfficeLog::Append(const Deed& deed) {
     RETURN_IF_ERROR(Write(line, head));
     if (has_reason) RETURN_IF_ERROR(KeepReason(line, deed.records));
   }
+  if (deed.act == Act::kPrint || deed.act == Act::kExport) {
+    ASSIGN_OR_RETURN(Statement printed, database_.Use("DELETE FROM unprinted WHERE id BETWEEN ? AND ?"));
+    for (const auto& [from, to] : deed.records.ranges())
+      RETURN_IF_ERROR(printed.Restart().Bind(0, from).Bind(1, to).Run());
+  }
   return first;
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "identity/canonical/number.h"
 #include "identity/same_person.h"
 #include "ledger/entries/batch.h"
@@ -202,8 +203,20 @@ absl::Status Vault::AddRecord(uint64_t id, const HeldRecord& held) {
   Bytes plain = EncodeHeldRecord(held);
   const WipeOnExit wipe(plain);
   const Bytes sealed = key_.Seal(id, plain);
+  const uint64_t number = ExactHash(*held.record.type, held.number);
+  // What waits (office/waiting) is noted here, where the records of all programs pass.
+  ASSIGN_OR_RETURN(const std::optional<Bytes> twin,
+                   held.replaces ? std::optional<Bytes>() : SamePerson(held.record, held.number));
+  if (twin) {
+    ASSIGN_OR_RETURN(Statement pair, database_->Use("INSERT OR IGNORE INTO twins VALUES (NULL, ?, ?, ?)"));
+    RETURN_IF_ERROR(pair.Bind(0, number).Bind(1, ExactHash(*held.record.type, *twin)).Bind(2, NowMs()).Run());
+  }
+  ASSIGN_OR_RETURN(Statement settle, database_->Use("DELETE FROM refused WHERE number = ?"));
+  RETURN_IF_ERROR(settle.Bind(0, number).Run());
+  ASSIGN_OR_RETURN(Statement to_print, database_->Use("INSERT OR IGNORE INTO unprinted VALUES (?)"));
+  RETURN_IF_ERROR(to_print.Bind(0, id).Run());
   ASSIGN_OR_RETURN(Statement add, database_->Use("INSERT INTO records VALUES (?, ?, 0, ?, ?)"));
-  add.Bind(0, id).Bind(1, ExactHash(*held.record.type, held.number));
+  add.Bind(0, id).Bind(1, number);
   RETURN_IF_ERROR(add.Bind(2, held.replaces).Bind(3, ByteView(sealed)).Run());
   ASSIGN_OR_RETURN(Statement add_word, database_->Use("INSERT INTO words VALUES (?, ?)"));
   for (const Bytes& word : SearchWords(held.record, held.number)) {

@@ -5,6 +5,7 @@
 #include "base/status_macros.h"
 #include "office/vault/office_log.h"
 #include "office/vault/vault.h"
+#include "office/vault/vault_format.h"
 
 namespace symbolon::office {
 
@@ -129,6 +130,10 @@ absl::Status Vault::DestroyOldRequests(uint64_t now_ms) {
 
 absl::StatusOr<uint64_t> Vault::EraseExpired(uint64_t now_ms) {
   RETURN_IF_ERROR(DestroyOldRequests(now_ms));
+  for (const char* const sql : kForgetOldWaiting) {
+    ASSIGN_OR_RETURN(Statement forget, database_->Use(sql));
+    RETURN_IF_ERROR(forget.Bind(0, now_ms).Run());
+  }
   std::vector<uint64_t> expired;
   {
     ASSIGN_OR_RETURN(

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/vault/office_log.h"
 #include "office/vault/vault.h"
@@ -36,6 +37,33 @@ CREATE TABLE IF NOT EXISTS requests (line INTEGER PRIMARY KEY, until INTEGER NOT
 CREATE TABLE IF NOT EXISTS ties (line INTEGER, first INTEGER, last INTEGER NOT NULL, PRIMARY KEY (line, first)) WITHOUT ROWID;
 CREATE TABLE IF NOT EXISTS tally (act BLOB NOT NULL, until INTEGER NOT NULL, count INTEGER NOT NULL);
 )";
+// For office/waiting. `number`, `one` and `other` are as `number` in `records`. Triggers also run in releases that know nothing
+// of these tables, so their erasures reach them, too.
+constexpr char kWaitingSchema[] = R"(
+CREATE TABLE IF NOT EXISTS refusals (id INTEGER PRIMARY KEY AUTOINCREMENT, time INTEGER NOT NULL, sealed BLOB NOT NULL);
+CREATE TABLE IF NOT EXISTS refused (mark INTEGER PRIMARY KEY, refusal INTEGER NOT NULL, place INTEGER NOT NULL,
+                                    number INTEGER, sealed BLOB NOT NULL);
+CREATE INDEX IF NOT EXISTS refused_places ON refused (refusal, place);
+CREATE INDEX IF NOT EXISTS refused_numbers ON refused (number);
+CREATE TABLE IF NOT EXISTS twins (id INTEGER PRIMARY KEY AUTOINCREMENT, one INTEGER NOT NULL, other INTEGER NOT NULL,
+                                  time INTEGER NOT NULL, UNIQUE (one, other));
+CREATE INDEX IF NOT EXISTS twins_others ON twins (other);
+CREATE INDEX IF NOT EXISTS twins_times ON twins (time);
+CREATE TABLE IF NOT EXISTS unprinted (id INTEGER PRIMARY KEY);
+CREATE TRIGGER IF NOT EXISTS last_refused AFTER DELETE ON refused
+  WHEN NOT EXISTS (SELECT 1 FROM refused WHERE refusal = old.refusal)
+  BEGIN DELETE FROM refusals WHERE id = old.refusal; END;
+CREATE TRIGGER IF NOT EXISTS ended AFTER UPDATE ON records WHEN new.standing = 4 OR new.sealed IS NULL
+  BEGIN DELETE FROM unprinted WHERE id = new.id; END;
+CREATE TRIGGER IF NOT EXISTS erased AFTER UPDATE OF sealed ON records
+  WHEN new.sealed IS NULL AND NOT EXISTS (SELECT 1 FROM records WHERE replaces = new.id AND number = new.number)
+  BEGIN DELETE FROM refused WHERE number = new.number; DELETE FROM twins WHERE one = new.number OR other = new.number; END;
+)";
+
+absl::Status NoteBackUp(Sqlite& database, uint64_t time_ms) {
+  ASSIGN_OR_RETURN(Statement set, database.Use("INSERT OR REPLACE INTO settings VALUES ('backup', ?)"));
+  return set.Bind(0, time_ms).Run();
+}
 
 absl::StatusOr<bool> IsNew(Sqlite& database) {
   ASSIGN_OR_RETURN(Statement version, database.Use("PRAGMA user_version"));
@@ -96,6 +124,7 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& file, cons
 absl::Status Vault::BeginLog() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   RETURN_IF_ERROR(database_->Execute(kLogSchema));
+  RETURN_IF_ERROR(database_->Execute(kWaitingSchema));
   // With a damaged head the records can still be read.
   if (const absl::StatusOr<LogHead> head = log_->Head(); head.ok() && head->lines == 0) {
     ASSIGN_OR_RETURN(const uint64_t next, NextId());
@@ -145,17 +174,20 @@ absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
   const std::string unfinished = file + ".unfinished";
   RETURN_IF_ERROR(files::WriteFileAtomically(unfinished, "", 0600));  // nobody else may read what comes
   RETURN_IF_ERROR(log_->Note({Act::kBackUp}));
+  const uint64_t time_ms = NowMs();
   std::string quoted = unfinished;
   for (size_t i = 0; (i = quoted.find('\'', i)) != std::string::npos; i += 2) quoted.insert(i, 1, '\'');
   RETURN_IF_ERROR(database_->Execute(fmt::format("VACUUM INTO '{}'", quoted)));
   {
     ASSIGN_OR_RETURN(const std::unique_ptr<Sqlite> copy, Sqlite::Open(unfinished, false));
     RETURN_IF_ERROR(SetLock(*copy, locked));
+    RETURN_IF_ERROR(NoteBackUp(*copy, time_ms));
     RETURN_IF_ERROR(copy->Execute("PRAGMA journal_mode = DELETE"));  // one file, with all in it
   }
   if (std::rename(unfinished.c_str(), file.c_str()) != 0)
     return files::ErrnoStatus(errno, "renaming", unfinished);
-  return files::SyncDirectory(std::filesystem::absolute(file).parent_path().string());
+  RETURN_IF_ERROR(files::SyncDirectory(std::filesystem::absolute(file).parent_path().string()));
+  return NoteBackUp(*database_, time_ms);  // the log also has those that failed
 }
 
 absl::Status Vault::ChangeLock(ByteView passphrase, const std::string& key_file) {

@@ -1,5 +1,5 @@
 #pragma once
-// SQLite's user_version of a vault.
+// SQLite's user_version of a vault, and for how long it keeps what waits.
 
 #include <cstdint>
 
@@ -9,5 +9,10 @@ inline constexpr uint64_t kVaultFormat = 1;
 // From its first clerk or reason on. A release that keeps no log refuses it: that would pass over approvals, and erase records
 // without their reasons.
 inline constexpr uint64_t kFormatWithClerks = 2;
+
+// Refused rows stay for 30 days, and possible duplicates for 90. The parameter is the time.
+inline constexpr const char* kForgetOldWaiting[] = {
+    "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 30 * 86400000)",
+    "DELETE FROM twins WHERE time <= ? - 90 * 86400000"};
 
 }  // namespace symbolon::office

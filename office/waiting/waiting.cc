@@ -1,0 +1,267 @@
+#include "office/waiting/waiting.h"
+
+#include <absl/strings/numbers.h>
+#include <fmt/format.h>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "client/json.h"
+#include "files/atomic_file.h"
+#include "identity/canonical/number.h"
+#include "identity/same_person.h"
+#include "office/import/proposal/proposal.h"
+#include "office/import/table/spreadsheet_text.h"
+#include "office/publish/file_source.h"
+#include "office/publish/survey.h"
+#include "office/vault/office_log.h"
+#include "office/vault/vault_format.h"
+
+namespace symbolon::office {
+namespace {
+
+// They continue VaultKey::Sealed.
+constexpr VaultKey::Sealed kSealedRefusal{8}, kSealedRefusedRow{9};
+constexpr size_t kMostSettledAtOnce = 500;
+constexpr char kDeleteRefusal[] = "DELETE FROM refused WHERE refusal = ?";
+constexpr char kDeletePair[] = "DELETE FROM twins WHERE id = ?";
+
+// The comment of an open question quotes cells, perhaps of rows that were published.
+std::string WithoutQuotedCells(std::string mapping) {
+  const std::string_view mark = kOpenQuestion;
+  for (size_t at = 0; (at = mapping.find(mark, at)) != std::string::npos;) {
+    at += mark.size();
+    mapping.erase(at, mapping.find('\n', at) - at);
+  }
+  return mapping;
+}
+
+}  // namespace
+
+struct Waiting::Row {
+  std::string mark;  // what is the same when it is refused again
+  Bytes number;
+  std::string text;
+};
+
+absl::StatusOr<Waiting> Waiting::Open(Vault& vault, uint64_t now_ms) {
+  ASSIGN_OR_RETURN(std::unique_ptr<Sqlite> database, Sqlite::Open(vault.file(), /*create=*/false));
+  Waiting waiting(vault, std::move(database), now_ms);
+  for (const char* const sql : kForgetOldWaiting) RETURN_IF_ERROR(waiting.Delete(sql, now_ms));
+  return waiting;
+}
+
+absl::Status Waiting::Delete(const char* sql, uint64_t key) {
+  ASSIGN_OR_RETURN(Statement remove, database_->Use(sql));
+  return remove.Bind(0, key).Run();
+}
+
+absl::StatusOr<std::vector<uint64_t>> Waiting::Numbers(const char* sql, uint64_t key) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use(sql));
+  get.Bind(0, key);
+  for (std::vector<uint64_t> all;; all.push_back(get.Integer(0))) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+  }
+}
+
+absl::Status Waiting::Keep(const Unpublished& head, const identity::RecordType* type,
+                           const std::vector<Row>& rows) {
+  const VaultKey& key = vault_->key();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  ASSIGN_OR_RETURN(const auto made,
+                   Numbers("INSERT INTO refusals VALUES (NULL, ?, x'') RETURNING id", now_ms_));
+  const uint64_t id = made.at(0);
+  uint64_t place = 0;
+  for (const Row& row : rows) {
+    std::optional<uint64_t> number;
+    if (!row.number.empty()) {
+      // As in the table `records`, whose triggers compare it.
+      number = key.NumberHash(fmt::format("{}:{}", type->name, identity::WithoutZerosInFront(row.number)));
+      ASSIGN_OR_RETURN(
+          const auto erased,
+          Numbers("SELECT sealed IS NULL FROM records WHERE number = ? ORDER BY id DESC LIMIT 1", *number));
+      if (!erased.empty() && erased[0] != 0) continue;
+    }
+    const uint64_t mark = key.NumberHash("refused:" + row.mark);
+    const Bytes sealed = key.Seal(kSealedRefusedRow, mark, row.text);
+    ASSIGN_OR_RETURN(Statement older,
+                     database_->Use("DELETE FROM refused WHERE (mark = ? OR number = ?) AND refusal < ?"));
+    RETURN_IF_ERROR(older.Bind(0, mark).Bind(1, number).Bind(2, id).Run());
+    ASSIGN_OR_RETURN(Statement add, database_->Use("INSERT OR IGNORE INTO refused VALUES (?, ?, ?, ?, ?)"));
+    RETURN_IF_ERROR(
+        add.Bind(0, mark).Bind(1, id).Bind(2, ++place).Bind(3, number).Bind(4, ByteView(sealed)).Run());
+  }
+  if (place == 0) return absl::OkStatus();
+  Writer out;
+  out.Vec32(head.kind).Vec32(vault_->log().actor().name).Vec32(head.name).Vec32(head.reason);
+  out.Vec32(head.mapping).Vec32(head.text).U64(head.not_kept);
+  const Bytes sealed = key.Seal(kSealedRefusal, id, out.bytes());
+  {
+    ASSIGN_OR_RETURN(Statement set, database_->Use("UPDATE refusals SET sealed = ? WHERE id = ?"));
+    RETURN_IF_ERROR(set.Bind(0, ByteView(sealed)).Bind(1, id).Run());
+  }
+  RETURN_IF_ERROR(Delete(
+      "DELETE FROM refused WHERE refusal <= (SELECT id FROM refusals ORDER BY id DESC LIMIT 1 OFFSET ?)",
+      kMostRefusalsKept));
+  return transaction.Commit();
+}
+
+absl::Status Waiting::NoteTable(const std::string& name, const std::string& mapping_file,
+                                const PublishSummary& summary) {
+  const std::string whole = "file:" + name;
+  if (summary.refused > 0 && summary.refused_file.empty()) {
+    const std::string reason = summary.sums.empty() ? "" : summary.sums.front().reason;
+    return Keep({.kind = Unpublished::kFile, .name = name, .reason = reason}, nullptr, {{whole, "", ""}});
+  }
+  RETURN_IF_ERROR(Delete("DELETE FROM refused WHERE mark = ?", vault_->key().NumberHash("refused:" + whole)));
+  if (summary.refused == 0) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(mapping_file, kMaxMappingBytes));
+  ASSIGN_OR_RETURN(const Mapping mapping, ParseMapping(text, mapping_file));
+  // One reading for the cells, and one for the numbers in them.
+  ASSIGN_OR_RETURN(const auto source, FileSource::Open(summary.refused_file));
+  ASSIGN_OR_RETURN(const auto again, FileSource::Open(summary.refused_file));
+  ASSIGN_OR_RETURN(const auto table, OpenTableFor(mapping, source->AsTable()));
+  ASSIGN_OR_RETURN(const auto records, OpenRecords(*again, mapping));
+  std::vector<Row> rows;
+  TableRow cells;
+  ImportedRow read;
+  while (rows.size() < kMostRefusedRowsKept) {
+    ASSIGN_OR_RETURN(const bool more, table->Next(cells));
+    if (!more) break;
+    RETURN_IF_ERROR(records->Next(read).status());
+    std::string line = SpreadsheetLine(cells.fields, table->delimiter());
+    if (!cells.fields.empty()) cells.fields.front().clear();  // the reasons name lines, which change
+    rows.push_back({SpreadsheetLine(cells.fields, ','), read.key, std::move(line)});
+  }
+  return Keep({.kind = Unpublished::kRows,
+               .name = name,
+               .not_kept = summary.refused - std::min(summary.refused, kMostRefusedRowsKept),
+               .mapping = WithoutQuotedCells(text),
+               .text = "\xEF\xBB\xBF" + SpreadsheetLine(table->header().fields, table->delimiter())},
+              mapping.type, rows);
+}
+
+absl::Status Waiting::NoteRecord(const identity::RecordType& type, ByteView number,
+                                 const std::map<std::string, std::string>& attributes,
+                                 const std::string& reason) {
+  const std::string text = Json(attributes).dump(-1, ' ', false, Json::error_handler_t::replace);
+  return Keep({.kind = Unpublished::kRecord, .name = std::string(type.name), .reason = reason}, &type,
+              {{text, Bytes(number), text}});
+}
+
+absl::StatusOr<Unpublished> Waiting::Head(uint64_t id) {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT time, sealed, (SELECT count(*) FROM refused WHERE refusal = id) "
+                                  "FROM refusals WHERE id = ?"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, id).Step());
+  const std::optional<Bytes> plain =
+      found ? vault_->key().Unseal(kSealedRefusal, id, get.Blob(1)) : std::nullopt;
+  if (!plain) {
+    return WithReason(absl::NotFoundError("this waits no more: it was published, dismissed or too old"),
+                      "waits_no_more");
+  }
+  Unpublished head{.id = id, .time_ms = get.Integer(0), .rows = get.Integer(2)};
+  Reader in(*plain, "refused rows");
+  for (std::string* text : {&head.kind, &head.by, &head.name, &head.reason, &head.mapping, &head.text})
+    *text = in.Vec32("text", 0, plain->size());
+  head.not_kept = in.U64("rows");
+  RETURN_IF_ERROR(in.ExpectEnd());
+  return head;
+}
+
+absl::StatusOr<std::vector<Unpublished>> Waiting::Refused(size_t most) {
+  ASSIGN_OR_RETURN(const auto ids, Numbers("SELECT id FROM refusals ORDER BY id DESC LIMIT ?", most));
+  std::vector<Unpublished> all;
+  for (const uint64_t id : ids) {
+    absl::StatusOr<Unpublished> head = Head(id);
+    if (absl::IsNotFound(head.status())) continue;
+    RETURN_IF_ERROR(head.status());
+    head->mapping = head->text = "";
+    all.push_back(*std::move(head));
+  }
+  return all;
+}
+
+absl::StatusOr<Unpublished> Waiting::RefusedInFull(uint64_t id) {
+  ASSIGN_OR_RETURN(Unpublished all, Head(id));
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT mark, sealed FROM refused WHERE refusal = ? ORDER BY place"));
+  get.Bind(0, id);
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    const std::optional<Bytes> row = vault_->key().Unseal(kSealedRefusedRow, get.Integer(0), get.Blob(1));
+    if (!row) return absl::DataLossError(vault_->file() + ": a refused row was damaged: dismiss these rows");
+    all.text += *row;
+  }
+}
+
+// With fewer than two records if it is settled.
+absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
+  ASSIGN_OR_RETURN(const auto times, Numbers("SELECT time FROM twins WHERE id = ?", id));
+  ASSIGN_OR_RETURN(const auto ids,
+                   Numbers("SELECT records.id FROM twins JOIN records ON number IN (one, other) WHERE "
+                           "twins.id = ? AND +standing = 0 AND sealed IS NOT NULL ORDER BY records.id",
+                           id));
+  PossibleDuplicate pair{id, times.empty() ? 0 : times[0]};
+  for (const uint64_t one : ids) {
+    ASSIGN_OR_RETURN(const Version version, vault_->Get(one));
+    ASSIGN_OR_RETURN(const bool is_suspended, vault_->IsSuspended(version.attestation.value_or(UINT64_MAX)));
+    ASSIGN_OR_RETURN(HeldRecord held, vault_->Record(one));
+    const bool is_alike = pair.records.empty() || identity::PersonMark(pair.records[0].second.record) ==
+                                                      identity::PersonMark(held.record);
+    if (is_alike && !is_suspended) pair.records.emplace_back(version, std::move(held));
+  }
+  return pair;
+}
+
+absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) {
+  ASSIGN_OR_RETURN(const auto ids,
+                   Numbers("SELECT id FROM twins ORDER BY id DESC LIMIT ?", most + kMostSettledAtOnce));
+  std::vector<PossibleDuplicate> all;
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
+    ASSIGN_OR_RETURN(PossibleDuplicate pair, Pair(ids[i]));
+    if (pair.records.size() < 2) {
+      RETURN_IF_ERROR(Delete(kDeletePair, ids[i]));
+    } else {
+      all.push_back(std::move(pair));
+    }
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  return all;
+}
+
+absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
+  ASSIGN_OR_RETURN(const auto ids,
+                   Numbers("SELECT id FROM unprinted ORDER BY id DESC LIMIT ?", most + kMostSettledAtOnce));
+  std::vector<Version> all;
+  for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
+    ASSIGN_OR_RETURN(const Version version, vault_->Get(ids[i]));
+    if (!version.attestation || version.standing != Standing::kValid) continue;
+    ASSIGN_OR_RETURN(const bool is_suspended, vault_->IsSuspended(*version.attestation));
+    if (!is_suspended) all.push_back(version);
+  }
+  return all;
+}
+
+absl::StatusOr<std::optional<uint64_t>> Waiting::LastBackUpMs() {
+  ASSIGN_OR_RETURN(const auto times, Numbers("SELECT value FROM settings WHERE name = 'backup' LIMIT ?", 1));
+  return times.empty() ? std::nullopt : std::optional(times[0]);
+}
+
+absl::Status Waiting::Dismiss(const std::string& item) {
+  const std::map<std::string, const char*> ways = {{"refused", kDeleteRefusal},
+                                                   {"duplicate", kDeletePair},
+                                                   {"print", "DELETE FROM unprinted WHERE id <= ?"}};
+  const size_t dash = item.find('-');
+  const auto way = ways.find(item.substr(0, dash));
+  uint64_t id = 0;
+  if (way == ways.end() || !absl::SimpleAtoi(item.substr(dash + 1), &id))
+    return absl::InvalidArgumentError("name what is dismissed as the list does, such as refused-3");
+  RETURN_IF_ERROR(Delete(way->second, id));
+  return database_->Execute("PRAGMA wal_checkpoint(TRUNCATE)");  // which would still have the rows
+}
+
+}  // namespace symbolon::office
