@@ -20,9 +20,10 @@ async function changeTo(page, name) {
   await logIn(page, name);
 }
 
+const network = startNetwork();
+const profile = network.profile('THA-DOPA', 'registrar');
+
 test('a revocation waits for a second clerk, and the auditor sees both', async () => {
-  const network = startNetwork();
-  const profile = network.profile('THA-DOPA', 'registrar');
   network.publish('THA-DOPA', 'births_tha');
   for (const [name, role] of Object.entries({ ana: 'clerk', ben: 'clerk', eva: 'auditor' })) {
     writeFileSync(join(network.folder, name), `the words of ${name}`);
@@ -64,4 +65,39 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await page.setInputFiles('input[type=file]', copy);
   await page.getByText('The log continues your earlier copy').waitFor();
   await checkAccess(page);
+});
+
+test('a new record waits for a second clerk, and a request that is overtaken leaves the list', async () => {
+  const as = (name) => ['--clerk', name, '--clerk-passphrase-file', join(network.folder, name), '--profile', profile];
+  symbolon('clerk', 'rule', 'publish', '--profile', profile);
+  const requests = () => JSON.parse(symbolon('--json', 'clerk', 'requests', '--profile', profile)).requests;
+  assert.throws(() => symbolon('records', 'revoke', '910-2567-00003', '--yes', ...as('ana')));
+  assert.equal(requests().length, 1);
+  symbolon('records', 'reissue', '910-2567-00003', '--yes', '--profile', profile);
+  assert.deepEqual(requests(), []);
+
+  const page = await open((await startDesk(profile)).address);
+  await logIn(page, 'ana');
+  await page.getByRole('link', { name: 'New record' }).click();
+  await page.getByLabel('Family name', { exact: true }).fill('Peña de la Cruz');
+  await page.getByLabel('Sex').selectOption('Female');
+  await page.getByLabel('Number in the register').fill('N-1');
+  await button(page, 'Go on').click();
+  await page.getByLabel('Years that your law').fill('100');
+  await button(page, 'Register and print the certificate').click();
+  await page.getByText('A second clerk must approve this record').waitFor();
+  assert.throws(() => symbolon('records', 'show', 'N-1', '--profile', profile));
+
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await changeTo(page, 'ben');
+  await page.getByRole('link', { name: 'Requests for you to decide: 1' }).click();
+  await page.getByText('PENA DE LA CRUZ').waitFor();
+  await button(page, 'Approve').click();
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await changeTo(page, 'ana');
+  await button(page, 'Open the record').click();
+  await button(page, 'Register and print the certificate').click();
+  await page.getByText('The record is registered').waitFor();
+  const { refused, requests: left } = JSON.parse(symbolon('--json', 'records', 'waiting', '--profile', profile));
+  assert.deepEqual([refused, left], [[], []]);
 });

@@ -64,8 +64,8 @@ export function startNetwork() {
   };
 }
 
-export async function startDesk(profile, env = {}) {
-  const desk = spawn(join(programs, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', profile], {
+export async function startDesk(profile, env = {}, ...more) {
+  const desk = spawn(join(programs, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', profile, ...more], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ...env },
   });

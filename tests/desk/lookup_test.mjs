@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkLayout } from './layout.mjs';
 
 const network = startNetwork();
 const permit = (agency, budgets, ...more) =>
@@ -43,7 +44,7 @@ test('a child without papers is found as the officer hears the name', async () =
   network.publish('BGD-ORG', 'births_bgd');
   await page.reload();
   await type(page, MOHAMMED);
-  await page.getByText('This asks BGD-ORG').click();
+  await page.getByText(/^This asks Office of the Registrar General/).click();
   await checkAccess(page);
   await page.getByRole('checkbox', { name: /Thailand/ }).check();
   await search(page);
@@ -90,6 +91,44 @@ test('a registrar hears which searches a table without provinces makes impossibl
   await page.getByRole('link', { name: 'Publish records' }).click();
   await page.setInputFiles('input[type=file]', table);
   assert.match(await page.locator('main').innerText(), /will not find these people[^]*similar spellings.*Province of birth/);
+});
+
+test('a steward permits look-ups on a page, and older records are found', async () => {
+  const registrar = network.profile('PHL-PSA', 'registrar');
+  const record = join(network.folder, 'older.json');
+  const person = { family_name: 'Santos', given_name: 'Luz', sex: 'F', birth_date: '2019-03-04' };
+  writeFileSync(record, JSON.stringify({ ...person, registration_number: 'L-1', registration_date: '2019-03-05' }));
+  symbolon('records', 'add', record, '--type', 'birth', '--keep-years', '100', '--yes', '--profile', registrar);
+  const openPage = async (...more) => {
+    const page = await open((await startDesk(registrar, {}, ...more)).address);
+    await page.getByRole('link', { name: 'Permit searches' }).click();
+    return page;
+  };
+  await (await openPage()).getByText('Only your agency’s steward can change this.').waitFor();
+
+  const page = await openPage('--steward', join(network.net, 'PHL-PSA', 'steward', 'steward.toml'));
+  const press = (name) => page.getByRole('button', { name }).click();
+  await press('Go on');
+  assert.match(await page.getByRole('alert').innerText(), /Who may ask: This must be filled in[^]*Questions a day: Enter a whole number/);
+  await page.getByLabel('Who may ask').selectOption('BGD-ORG');
+  await page.getByLabel('Questions a day').fill('20');
+  await press('Go on');
+  await press('Sign with the steward’s key');
+  await page.getByText('The decision is in force.').waitFor();
+  await press('Make older records searchable');
+  await page.getByText('Records that were made searchable: 1').waitFor();
+  const words = Object.entries(person).map((pair) => pair.join('='));
+  const ask = ['lookup', ...words, '--issuer', 'PHL-PSA', '--type', 'birth', '--by', 'no_place', '--purpose', 'registration'];
+  symbolon('member', 'list', '--profile', registrar); // until all nodes have the tags
+  const find = () => JSON.parse(symbolon('--json', ...ask, '--profile', network.profile('BGD-ORG', 'verifier')));
+  assert.equal(find().found, 'one');
+  await checkLayout(page);
+  await checkAccess(page);
+  await press('End this permission');
+  await press('Sign with the steward’s key');
+  await page.getByText('None: refused').waitFor();
+  symbolon('member', 'list', '--profile', registrar);
+  assert.throws(find);
 });
 
 test('somebody whose birthday nobody knows is found where that is permitted', async () => {

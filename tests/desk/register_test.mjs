@@ -1,9 +1,11 @@
 // A clerk's work in the browser: from an export that nobody has described to printed certificates, and what comes later.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkLayout } from './layout.mjs';
 
 const network = startNetwork();
 const profile = network.profile('THA-DOPA', 'registrar');
@@ -25,8 +27,9 @@ const choose = (page, file) => page.setInputFiles('input[type=file]', file);
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, exact: true });
 /** The page as it is without the result of the last publication. */
-async function start() {
-  const page = await open(desk.address);
+async function start(address = desk.address) {
+  const page = await open(address);
+  await page.getByRole('link', { name: 'Publish records' }).click();
   await page.getByText(/^Choose (the|another) file$/).waitFor();
   if (await button(page, 'Choose another file').isVisible()) await button(page, 'Choose another file').click();
   return page;
@@ -223,7 +226,7 @@ test('a record is found, corrected, suspended and revoked', async () => {
 
 test('two desks work at once', async () => {
   const second = await startDesk(profile);
-  const pages = await Promise.all([start(), open(second.address)]);
+  const pages = await Promise.all([start(), start(second.address)]);
   await Promise.all(
     pages.map(async (page, desk_number) => {
       await choose(page, table([31, 32].map((n) => `${n}-${desk_number}/24;03.02.2024;Lara;Ana;Mujer;14.01.2024;Ibarra`)));
@@ -234,6 +237,124 @@ test('two desks work at once', async () => {
   for (const number of ['31-0/24', '32-1/24']) {
     assert.equal(JSON.parse(symbolon('--json', 'records', 'show', number, '--profile', profile)).status, 'valid');
   }
+});
+
+// An office of its own, so that nothing else waits there.
+const manila = network.profile('PHL-PSA', 'registrar');
+const inManila = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', manila));
+const task = (page, name) => page.getByRole('region', { name });
+const wellMade = async (page) => (await checkLayout(page), await checkAccess(page), await page.setViewportSize({ width: 1280, height: 900 }));
+
+test('one form and one confirmation register a birth and print its certificate', async () => {
+  const page = await open((await startDesk(manila)).address);
+  const typeBirth = async (number, day) => {
+    await page.getByLabel('Family name', { exact: true }).fill('Dela Cruz');
+    await page.getByLabel('Given names', { exact: true }).fill('Luz');
+    await page.getByLabel('Mother: given names', { exact: true }).fill('Rosa');
+    await page.getByLabel('Sex').selectOption('Female');
+    await page.getByLabel('Number in the register').fill(number);
+    for (const [part, text] of Object.entries({ Day: day, Month: '2', Year: '2024' }))
+      await page.getByRole('group', { name: 'Date of birth' }).getByLabel(part).fill(text);
+    await button(page, 'Go on').click();
+  };
+  await page.getByRole('link', { name: 'Register one record' }).click();
+  await typeBirth('', '30');
+  assert.match(await page.getByRole('alert').innerText(), /Date of birth: There is no such day[^]*Number in the register: This must be filled in/);
+  await page.getByRole('group', { name: 'Date of birth' }).getByText('There is no such day.').waitFor();
+  await wellMade(page);
+  await typeBirth('2024-1', '9');
+  await page.getByText('9 February 2024').waitFor();
+  await page.getByLabel('Years that your law').fill('100');
+  await wellMade(page);
+  const pdf = await download(page, () => button(page, 'Register and print the certificate').click());
+  assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
+  const { status, attributes } = inManila('show', '2024-1');
+  assert.deepEqual([status, attributes.birth_date], ['valid', '2024-02-09']);
+  assert.equal(inManila('waiting').to_print, null);
+
+  await button(page, 'Register another record').click();
+  await typeBirth('2024-2', '9');
+  await page.getByText(/The record .2024-1. seems to be about the same person/).waitFor();
+  await page.getByText('Years until this office erases it: 100').waitFor();
+  await download(page, () => button(page, 'Register and print the certificate').click());
+});
+
+test('a new desk shows what the command line has left, and leads to it', async () => {
+  const [csv, mapping, words] = ['left.csv', 'left.toml', 'words'].map((name) => join(network.folder, name));
+  const wrong = ['0005/24;08.02.2024;Quispe;Luis;Varón;31.02.2024;Otavalo', '0006/24;08.02.2024;Yupanqui;Inti;Varón;32.01.2024;Otavalo'];
+  writeFileSync(csv, [HEADER, ...ROWS, ...wrong, ''].join('\n'));
+  symbolon('publish', csv, '--propose', mapping, '--profile', manila);
+  for (let day = 0; day < 2; day++) symbolon('publish', csv, '--mapping', mapping, '--skip-bad', '--yes', '--profile', manila);
+  assert(!readFileSync(join(manila, '../records.vault')).includes('Quispe'));
+  const page = await open((await startDesk(manila)).address);
+  const goToStart = () => page.getByRole('link', { name: 'Start' }).click();
+  assert.match(await task(page, 'Not published').innerText(), /1 waiting[^]*left\.csv · 2 rows were left out/);
+  assert.match(await task(page, 'Certificates to print').innerText(), /3 waiting/);
+  assert.match(await task(page, 'Last backup').innerText(), /None is known/);
+  await wellMade(page);
+
+  await button(page, 'Correct these rows').click();
+  await page.getByLabel('Fecha de nacimiento Line 2').fill('01.02.2024');
+  await page.keyboard.press('Enter');
+  await button(page, 'Publish the 1 good row').click();
+  await heading(page, '1 record is attested').waitFor();
+  assert.equal(inManila('show', '0005/24').attributes.birth_date, '2024-02-01');
+  await goToStart();
+  assert.match(await task(page, 'Not published').innerText(), /1 waiting[^]*left\.csv · 1 row was left out/);
+  await button(page, 'Dismiss').click();
+  await button(page, 'Yes, take it off this list').click();
+  await download(page, () => button(page, 'Print these 4 certificates').click());
+  await task(page, 'Possible duplicates').getByRole('button', { name: /2024-2/ }).click();
+  await button(page, 'Revoke').click();
+  await button(page, 'Revoke this certificate').click();
+  await page.getByText('Revoked ·').waitFor();
+  writeFileSync(words, 'correct horse battery\n');
+  inManila('backup', '--out', join(network.folder, 'backup'), '--backup-passphrase-file', words);
+  await goToStart();
+  await page.getByText('Less than a day ago').waitFor();
+  assert.equal(await page.getByText('Nothing is waiting').count(), 3);
+
+  // A refused row goes with the record of its number.
+  writeFileSync(csv, [HEADER, wrong[0], ''].join('\n'));
+  symbolon('publish', csv, '--mapping', mapping, '--skip-bad', '--yes', '--profile', manila);
+  assert.equal(inManila('waiting').refused.length, 1);
+  inManila('erase', '0005/24', '--yes');
+  assert.deepEqual(inManila('waiting').refused, []);
+});
+
+/** A number in a row is a cell with a date. */
+function workbook(rows) {
+  const cell = (value) => (typeof value === 'number' ? `<c s="1"><v>${value}</v></c>` : `<c t="inlineStr"><is><t>${value}</t></is></c>`);
+  const [main, relations] = ['spreadsheetml/2006/main', 'officeDocument/2006/relationships'].map((name) => `http://schemas.openxmlformats.org/${name}`);
+  const links = (all) => `<Relationships>${Object.entries(all).map(([id, to]) => `<Relationship Id="${id}" Type="${relations}/${id}" Target="${to}"/>`).join('')}</Relationships>`;
+  const parts = {
+    '_rels/.rels': links({ officeDocument: 'xl/workbook.xml' }),
+    'xl/_rels/workbook.xml.rels': links({ worksheet: 'sheet.xml', styles: 'styles.xml' }),
+    'xl/workbook.xml': `<workbook xmlns="${main}" xmlns:r="${relations}"><sheets><sheet name="Actas" r:id="worksheet"/></sheets></workbook>`,
+    'xl/styles.xml': `<styleSheet xmlns="${main}"><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>`,
+    'xl/sheet.xml': `<worksheet xmlns="${main}"><sheetData>${rows.map((row, i) => `<row r="${i + 3}">${row.map(cell).join('')}</row>`).join('')}</sheetData></worksheet>`,
+  };
+  const file = join(network.folder, 'actas.xlsx');
+  const zip = 'import json, sys, zipfile\nwith zipfile.ZipFile(sys.argv[1], "w") as z:\n for part in json.load(sys.stdin).items(): z.writestr(*part)';
+  execFileSync('python3', ['-c', zip, file], { input: JSON.stringify(parts) });
+  return file;
+}
+
+test('a wrong cell of a workbook is corrected on the page', async () => {
+  const page = await start();
+  const row = (number, name, born) => [number, '23.02.2024', 'Salas', name, 'Mujer', born, 'Ibarra'];
+  await choose(page, workbook([HEADER.split(';'), row('X1/24', 'Eva', 45324), row('X2/24', 'Ada', '31.02.2024'), row('X3/24', 'Ida', '14.01.2024')]));
+  const correct = async (text) => (await page.getByLabel('Fecha de nacimiento Line 5').fill(text), page.keyboard.press('Enter'));
+  await correct('30.02.2024');
+  await page.getByText('Ada Salas: 30.02.2024').waitFor();
+  await wellMade(page);
+  await correct('13.02.2024');
+  await button(page, 'Publish 3 records').click();
+  await heading(page, '3 records are attested').waitFor();
+  const born = (number) => JSON.parse(symbolon('--json', 'records', 'show', number, '--profile', profile)).attributes.birth_date;
+  assert.deepEqual([born('X1/24'), born('X2/24')], ['2024-02-02', '2024-02-13']);
+  const list = await download(page, () => button(page, 'Save the list of corrections').click());
+  assert.match(list.toString(), /"Line","Column","Old","New"\r\n"5",Fecha de nacimiento,31\.02\.2024,13\.02\.2024\r\n$/);
 });
 
 test('a vault with a passphrase is opened once', async () => {

@@ -12,9 +12,12 @@ import { Log } from './pages/log';
 import { Login } from './pages/login';
 import { Lookup } from './pages/lookup';
 import { Network } from './pages/network';
+import { New } from './pages/new';
+import { Permissions } from './pages/permissions';
 import { Show } from './pages/show';
 import { Records } from './pages/records';
 import { Register } from './pages/register';
+import { Start } from './pages/start';
 import { agencyName, knowAgencies } from './parts/agencies';
 import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
@@ -43,9 +46,12 @@ const PAGES: Page[] = [
   { name: 'ledger', roles: ['auditor'], Content: Ledger },
   { name: 'journal', roles: ['auditor'], Content: Journal },
   { name: 'network', roles: ['operator'], Content: Network },
+  { name: 'start', roles: ['registrar'], Content: Start },
+  { name: 'new', roles: ['registrar'], Content: New },
   { name: 'register', roles: ['registrar'], Content: Register },
   { name: 'records', roles: ['registrar'], Content: Records },
   { name: 'approvals', roles: ['clerk'], Content: Approvals },
+  { name: 'permissions', roles: ['registrar'], Content: Permissions },
   { name: 'log', roles: ['office_auditor'], Content: Log },
   { name: 'check', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Check },
   { name: 'lookup', roles: ['verifier', 'registrar'], Content: Lookup },

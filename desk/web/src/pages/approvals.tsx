@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, run } from '../desk';
 import { useAttempt } from '../parts/attempt';
-import { whose } from '../parts/catalogue';
+import { labelOf, whose } from '../parts/catalogue';
 import { Differences } from '../parts/differences';
 import { Trouble } from '../parts/trouble';
 import { SayWhy } from '../parts/why';
-import { type Key, number, t, time, word } from '../words';
+import { type Key, number, readableName, t, time, word } from '../words';
 
 /** As `clerk requests` gives it. */
 interface Request {
@@ -26,6 +26,10 @@ interface Request {
 /** Of a correction: "birth_place=Quito". */
 const settingsIn = (shown: string[]) => Object.fromEntries(shown.map((one) => [one.slice(0, one.indexOf('=')), one.slice(one.indexOf('=') + 1)]));
 
+/** A row of a table, as the request has it: "PENA<CRUZ, ANA, 2024-01-12; birth_place: Quito → Ibarra". */
+const readable = (line: string) =>
+  line.replace(/[A-Z]+(<+[A-Z]+)+/g, (name) => readableName(name)).replace(/; ([a-z][a-z0-9_]+)(?=: |;|$)/g, (_, name) => `; ${labelOf(name)}`);
+
 function What({ asked: { act, carries_out, records, more_records, shown } }: { asked: Request }) {
   const corrected = act === 'correct' && carries_out && records[0];
   return (
@@ -43,7 +47,7 @@ function What({ asked: { act, carries_out, records, more_records, shown } }: { a
         {!corrected &&
           shown.map((line, i) => (
             <li key={`shown ${i}`}>
-              <bdi>{line}</bdi>
+              <bdi>{readable(line)}</bdi>
             </li>
           ))}
       </ul>
@@ -91,7 +95,13 @@ export function Approvals({ about }: { about: About }) {
   const [said, setSaid] = useState('');
   const { busy, error, attempt } = useAttempt();
   const load = async () => setRequests((await run({ command: 'clerk requests' })).objects[0].requests);
-  useEffect(() => void attempt(load), []);
+  // Others decide meanwhile. A timer would keep the session of a clerk who has left.
+  useEffect(() => {
+    const look = () => void load().catch(() => {}); // the next decision says what is wrong
+    void attempt(load);
+    addEventListener('focus', look);
+    return () => removeEventListener('focus', look);
+  }, []);
   const decide = (asked: Request, decision: 'approve' | 'reject') =>
     attempt(async () => {
       setSaid('');

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { About } from '../desk';
+import { agencyName } from '../parts/agencies';
 import { Heading } from '../parts/heading';
 import { type Permission, permissionsOf, type Said } from '../parts/lookup_rules';
 import { OfficeAnswer } from '../parts/office_answer';
@@ -81,7 +82,7 @@ export function Lookup({ about }: { about: About }) {
         <form onSubmit={search}>
           <PersonFields typed={typed} onType={(part) => setTyped((before) => ({ ...before, ...part }))} />
           <details open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
-            <summary>{offices.length > 0 ? t('lookup.asks', { offices: offices.join(', '), purpose: purposeName(purpose) }) : t('lookup.whom')}</summary>
+            <summary>{offices.length > 0 ? t('lookup.asks', { offices: offices.map(agencyName).join(t('register.comma')), purpose: purposeName(purpose) }) : t('lookup.whom')}</summary>
             <Whom all={all} wish={wish} onChoose={setChosen} />
           </details>
           {error && <Trouble error={error} />}

@@ -1,10 +1,12 @@
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type About, DeskError, type Json, newFile, read, saveAs } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
-import { numberOf, shown, typedIn, whose } from '../parts/catalogue';
+import { labelOf, numberOf, shown, typedIn, whose } from '../parts/catalogue';
 import { CorrectForm } from '../parts/correct_form';
 import { Differences } from '../parts/differences';
+import { takeErrand } from '../parts/errand';
+import { whyOfField } from '../parts/form';
 import { Print } from '../parts/print';
 import { Heading } from '../parts/heading';
 import { Trouble } from '../parts/trouble';
@@ -213,6 +215,10 @@ export function Records({ about }: { about: About }) {
     // The network knows whether it is valid now.
     if (chosen.attestation_number !== null) setRecord(readable(last(await runWithVault({ command: 'records show', options: one(chosen) }))));
   };
+  useEffect(() => {
+    const errand = takeErrand('records');
+    if (errand) void attempt(async () => setRecord(readable(last(await runWithVault({ command: 'records show', options: { attestation: String(errand.attestation) } })))));
+  }, []);
   const search = (words: string) =>
     attempt(async () => {
       setFound(undefined);
@@ -234,7 +240,8 @@ export function Records({ about }: { about: About }) {
         await runWithVault({ command: `records ${change}`, options: { ...one(record!), yes: true, ...optionsOf(why), ...(change === 'correct' && { set }) } }).catch(
           (e: DeskError) => {
             if (e.reason === 'approval_needed') back(); // the request is made
-            throw e;
+            const attribute = change === 'correct' && e.code === 'INVALID_ARGUMENT' && e.reason && /^(\w+): /.exec(e.message)?.[1];
+            throw attribute ? new DeskError(`${labelOf(attribute)}: ${whyOfField(e.reason)}`) : e;
           },
         ),
       );

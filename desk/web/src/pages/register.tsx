@@ -1,24 +1,16 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type About, type Command, DeskError, finish, type Job, jobs, type Json, newFile, read, run, saveAs, send } from '../desk';
-import { changed, Columns, countOpen, type Proposal, type Said } from '../parts/columns';
-import { type Checked, Corrections, Examples, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, type Sum, totals, Twice } from '../parts/findings';
+import { type About, type Command, DeskError, finish, type Job, jobs, type Json, read, saveAs, send } from '../desk';
+import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
+import { changed, Columns, countOpen, type Said } from '../parts/columns';
+import { takeErrand } from '../parts/errand';
+import { Corrections, Examples, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, type Sum, totals, Twice } from '../parts/findings';
 import { Print } from '../parts/print';
 import { Questions } from '../parts/questions';
 import { Heading } from '../parts/heading';
+import { keptRows, look, NOTHING_SAID, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
 import { Passphrase, runWithVault } from '../parts/vault';
 import { counted, number, t, whyOf } from '../words';
-
-interface Table {
-  name: string; // as the person calls it
-  file: string; // as the desk calls it
-  mapping: string;
-  proposal: Proposal;
-  wrong: Said['wrong'];
-  checked?: Checked;
-}
-
-const NOTHING_SAID: Said = { column: {}, value: {}, answer: {}, wrong: {} };
 
 // What the page shows when somebody comes back from another page.
 interface Shown {
@@ -29,22 +21,6 @@ let last: Shown = {};
 let lastSaid = NOTHING_SAID;
 // The publication that a person has looked at and left. A page that is loaded anew does not show it again.
 const LEFT = 'left';
-
-/** Finds out what the columns mean, and then whether all rows are good. */
-async function look(name: string, file: string, said: Said): Promise<Table> {
-  const { column, value, answer, wrong, ...others } = said;
-  const pairs = (all: Record<string, string>) => Object.entries(all).map(([what, is]) => `${what}=${is}`);
-  const mapping = newFile('toml');
-  const proposed = await run({
-    command: 'publish',
-    words: [file],
-    options: { propose: mapping, ...others, column: pairs(column), value: pairs(value), answer: pairs(answer) },
-  });
-  const table: Table = { name, file, mapping, proposal: proposed.objects[0], wrong };
-  if (table.proposal.missing.length > 0) return table;
-  const { objects } = await runWithVault({ command: 'publish', words: [file], options: { mapping, check: true, correct: true } });
-  return { ...table, checked: objects[0] };
-}
 
 type OnFile = (file: File | undefined) => void;
 
@@ -71,35 +47,38 @@ interface ReviewProps {
   table: Table;
   busy: boolean;
   onSay: (say: (said: Said) => Said) => void;
+  onEdit: Mending['onEdit'];
   onPublish: (options: Record<string, boolean>) => void;
   onFile: OnFile;
 }
-function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
+function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) {
   const { checked, proposal, wrong } = table;
-  const open = countOpen(proposal, wrong);
-  const isAsking = proposal.questions.length > 0 || proposal.columns.some(({ attribute, values }) => attribute && Object.values(values).includes(null));
+  const open = proposal ? countOpen(proposal, wrong) : 0;
+  const mending = table.cells && { cells: table.cells, edits: table.edits, onEdit };
+  const isAsking = proposal?.questions.length || proposal?.columns.some(({ attribute, values }) => attribute && Object.values(values).includes(null));
   const waits = busy || open > 0;
   const fresh = checked ? freshIn(checked) : 0;
   const canCorrect = checked && checked.corrected > 0 && !haveLostZeros(checked);
   const leftOut = { 'skip-bad': true };
   return (
-    <>
+    <MendingContext.Provider value={mending}>
       <section>
         <Heading>
           {t('register.look')}
         </Heading>
-        <p dir="auto">{table.name}</p>
+        <p class="breakable" dir="auto">{table.name}</p>
         {checked && (
-          <p>
+          <p role="status">
             <strong>{open > 0 ? counted('question.open', open) : totals(checked)}</strong>
           </p>
         )}
       </section>
       {/* What a text means is asked before its rows are called wrong. */}
       {checked && !isAsking && <Problems checked={checked} />}
-      <Questions questions={proposal.questions} onAnswer={(id, to) => onSay((said) => ({ ...said, answer: changed(said.answer, id, to) }))} />
-      <Columns proposal={proposal} wrong={wrong} onSay={onSay} />
-      {checked && isAsking && <Problems checked={checked} />}
+      {proposal && <Questions questions={proposal.questions} onAnswer={(id, to) => onSay((said) => ({ ...said, answer: changed(said.answer, id, to) }))} />}
+      {proposal && <Columns proposal={proposal} wrong={wrong} onSay={onSay} />}
+      {checked && !!isAsking && <Problems checked={checked} />}
+      {mending && table.mended && <Edited mending={mending} files={table.mended} name={table.name} />}
       {checked && checked.kept.length > 0 && <Kept checked={checked} />}
       {checked && checked.twice.length > 0 && <Twice checked={checked} />}
       {checked && checked.corrected > 0 && <Corrections checked={checked} />}
@@ -134,7 +113,7 @@ function Review({ table, busy, onSay, onPublish, onFile }: ReviewProps) {
           <FileButton label={t('register.other')} quiet={!(canCorrect && mayBeOlder(checked) && fresh === 0)} onFile={onFile} />
         </div>
       </section>
-    </>
+    </MendingContext.Provider>
   );
 }
 
@@ -144,7 +123,7 @@ function Publishing({ job }: { job: Job }) {
       <Heading>
         {t('register.publishing')}
       </Heading>
-      <p dir="auto">{job.about.name}</p>
+      <p class="breakable" dir="auto">{job.about.name}</p>
       <progress aria-label={t('register.publishing')} max={job.total || 1} value={job.total ? job.progress : undefined} />
       <p>{t('register.goes_on')}</p>
     </section>
@@ -168,13 +147,14 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
       <Heading>
         {counted('register.attested', result.attested)}
       </Heading>
-      <p dir="auto">{result.name}</p>
+      <p class="breakable" dir="auto">{result.name}</p>
       {result.corrected > 0 && <p>{counted('register.corrected', result.corrected)}</p>}
       {result.still_suspended > 0 && <p>{t('register.still_suspended', { count: number(result.still_suspended) })}</p>}
       {result.unchanged > 0 && <p>{counted('register.unchanged', result.unchanged)}</p>}
       {result.attested > 0 && (
         <Print label={counted('register.print', result.attested)} attestations={certificates} name={`${t('register.certificates_name')}-${result.batches[0].first_attestation}`} />
       )}
+      {result.mended && <SaveCorrections files={result.mended} name={result.name} />}
       {result.refused > 0 && (
         <>
           <h2>{counted('register.refused', result.refused)}</h2>
@@ -201,6 +181,7 @@ export function Register(_: { about: About }) {
   const [error, setError] = useState<Error>();
   const latest = useRef(0);
   const said = useRef(lastSaid); // also what is still being looked at
+  const edits = useRef<Edits>(last.table?.edits ?? {});
   const keep = (shown: Shown) => {
     last = shown;
     lastSaid = said.current;
@@ -222,11 +203,16 @@ export function Register(_: { about: About }) {
   const show = ({ job: number, objects, about }: { job: number; objects: Json[]; about: Json }) => {
     const published = objects[objects.length - 1];
     if (!published.ok) throw new DeskError(t('register.meanwhile'));
-    keep({ result: { ...published, name: about.name, job: number } });
+    keep({ result: { ...published, name: about.name, mended: about.mended, job: number } });
   };
 
   // Publishing goes on when the page is closed.
   useEffect(() => {
+    const errand = takeErrand('register');
+    if (errand) {
+      void begin(() => keptRows(errand.refused, errand.name)).then(() => setReady(true));
+      return;
+    }
     void jobs().then((all) => {
       const mine = all.filter((one) => one.about?.page === 'register').pop();
       const isNews = mine && (!mine.done || (!last.table && !last.result && sessionStorage.getItem(LEFT) !== String(mine.job)));
@@ -249,27 +235,39 @@ export function Register(_: { about: About }) {
     if (last.result) sessionStorage.setItem(LEFT, String(last.result.job));
     keep({});
   };
-  const open = (file: File | undefined) =>
-    file &&
+  const begin = (sourceOf: () => Promise<Source>) =>
     attempt(async () => {
       leave();
       said.current = NOTHING_SAID;
-      keep({ table: await look(file.name, await send(file, 'csv'), said.current) });
+      edits.current = {};
+      keep({ table: await look(await sourceOf(), said.current, edits.current) });
     });
-  const say = (change: (said: Said) => Said) => {
-    said.current = change(said.current);
+  const open = (file: File | undefined) => file && begin(async () => ({ name: file.name, file: await send(file, 'csv') }));
+  const lookAgain = () =>
     void attempt(async () => {
       const mine = latest.current;
-      const next = await look(table!.name, table!.file, said.current);
+      const next = await look(table!, said.current, edits.current);
       if (mine === latest.current) keep({ table: next });
     });
+  const say = (change: (said: Said) => Said) => {
+    const { sheet } = said.current.answer;
+    said.current = change(said.current);
+    if (said.current.answer.sheet !== sheet) edits.current = {}; // they were for the lines of the other sheet
+    lookAgain();
+  };
+  const edit = (line: string, column: number, text: string) => {
+    edits.current = withEdit(edits.current, table!.cells!, line, column, text);
+    lookAgain();
   };
   const publish = (options: Record<string, boolean>) =>
     attempt(async () => {
-      const command: Command = { command: 'publish', words: [table!.file], options: { mapping: table!.mapping, yes: true, ...options } };
-      const about = { page: 'register', name: table!.name };
+      const { name, file, mapping, mended, kept } = table!;
+      const command: Command = { command: 'publish', words: [mended?.out ?? file], options: { mapping, name, yes: true, ...options } };
+      const about = { page: 'register', name, mended };
       setJob({ job: 0, about, done: false, exit: 0, progress: 0, total: 0 });
       show(await runWithVault({ ...command, about }, setJob));
+      // What is still wrong has become a new item.
+      if (kept) await runWithVault({ command: 'records waiting', options: { dismiss: kept.item } });
     });
 
   return (
@@ -287,7 +285,7 @@ export function Register(_: { about: About }) {
       ) : result ? (
         <Published result={result} onFile={open} />
       ) : table ? (
-        <Review table={table} busy={busy} onSay={say} onPublish={publish} onFile={open} />
+        <Review table={table} busy={busy} onSay={say} onEdit={edit} onPublish={publish} onFile={open} />
       ) : (
         ready && <Choose onFile={open} />
       )}

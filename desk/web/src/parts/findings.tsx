@@ -2,6 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { counted, day, number, t, whyOf, word } from '../words';
 import { Attributes } from './attributes';
 import { labelOf, numberOf, slotsOf, typedIn, whose } from './catalogue';
+import { CellFields } from './cells';
 import { Differences } from './differences';
 
 const MOST_BAD_ROWS = 10;
@@ -84,13 +85,13 @@ export function Examples({ checked }: { checked: Checked }) {
 function Rows({ rows }: { rows: Row[] }) {
   return (
     <ul class="rows">
-      {rows.map(({ line, whose: who, value, earlier_line: earlier }) => (
+      {rows.map(({ line, column, whose: who, value, earlier_line: earlier }) => (
         <li key={line}>
           {t('register.line', { line })}
           {who && (
             <>
               {t('register.comma')}
-              <bdi>{who}</bdi>
+              <bdi class="breakable">{who}</bdi>
             </>
           )}
           {earlier > 0 ? (
@@ -98,10 +99,11 @@ function Rows({ rows }: { rows: Row[] }) {
           ) : (
             value && (
               <>
-                : <strong dir="auto">{value}</strong>
+                : <strong class="breakable" dir="auto">{value}</strong>
               </>
             )
           )}
+          <CellFields line={line} column={column} />
         </li>
       ))}
     </ul>

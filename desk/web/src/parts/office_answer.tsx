@@ -4,6 +4,7 @@ import { counted, type Key, number, t, time, word } from '../words';
 import { why } from './answer';
 import { lacks, missing, type Permission, type Said, waysToAsk } from './lookup_rules';
 import { Office } from './office';
+import { InEnglish } from './trouble';
 
 type Found = 'asking' | 'one' | 'several' | 'not_valid' | 'nobody' | 'nobody_similar' | 'too_little' | 'used_up' | 'away' | 'doubtful';
 const LOOKS: Partial<Record<Found, string>> = { one: 'verified', not_valid: 'not_verified', nobody: 'nobody', nobody_similar: 'nobody', asking: 'nobody' };
@@ -130,8 +131,8 @@ export function OfficeAnswer({ said, permitted, onWrong }: Props) {
         {found === 'not_valid' && <p>{why(records![0])}</p>}
         {found === 'too_little' && missing(said, permitted).map((need) => <p key={need}>{t(`lookup.needs_${need}` as Key)}</p>)}
         {found !== 'too_little' && found !== 'asking' && <p>{t(`lookup.${found}_next` as Key, { time: tomorrow() })}</p>}
-        {reason && <p>{reason}</p>}
       </div>
+      {reason && <InEnglish text={reason} />}
       {records && <Records records={records} />}
       {found === 'nobody' && heard && needs === '' && <Similar heard={heard} onSearch={() => searchAgain(SIMILAR)} />}
       {found === 'nobody' && heard && needs === 'birth_subdivision' && <p class="hint">{t('lookup.similar_needs')}</p>}

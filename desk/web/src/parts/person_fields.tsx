@@ -3,6 +3,7 @@ import { provincesOf } from '../desk';
 import { day, language, t, word } from '../words';
 import { labelOf } from './catalogue';
 import { type Choice, countries } from './choices';
+import { typedDigits } from './form';
 import type { Said } from './lookup_rules';
 import { SelectField } from './select_field';
 
@@ -29,15 +30,6 @@ export const NOTHING: Typed = {
   birth_country: '',
   birth_subdivision: '',
 };
-
-// Digits as keyboards of the pages' languages have them.
-const ZEROS = ['٠', '۰', '০', '๐'].map((zero) => zero.charCodeAt(0));
-function plainDigits(text: string): string {
-  return text.trim().replace(/\p{Nd}/gu, (digit) => {
-    const zero = ZEROS.find((code) => digit.charCodeAt(0) >= code && digit.charCodeAt(0) < code + 10);
-    return zero === undefined ? digit : String(digit.charCodeAt(0) - zero);
-  });
-}
 
 const two = (part: string) => part.padStart(2, '0');
 
@@ -84,7 +76,7 @@ function BirthDate({ typed, onType }: Props) {
         maxLength={digits}
         size={digits}
         autocomplete="off"
-        onInput={(e) => onType({ [name]: plainDigits(e.currentTarget.value) })}
+        onInput={(e) => onType({ [name]: typedDigits(e.currentTarget.value) })}
       />
     </label>
   );

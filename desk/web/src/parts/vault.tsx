@@ -6,16 +6,20 @@ type Ask = (wrong: boolean) => Promise<string>;
 let ask: Ask | undefined;
 let file = ''; // with the passphrase; the desk has it until it ends
 
+/** Runs a command that needs the office's records, and does not ask for their passphrase. */
+export const runIfUnlocked = (command: Command, onProgress?: (job: Job) => void) =>
+  run({ ...command, options: { ...command.options, ...(file && { 'passphrase-file': file }) } }, onProgress);
+
 /** Runs a command that needs the office's records. If they have a passphrase, the page asks for it once. */
 export async function runWithVault(command: Command, onProgress?: (job: Job) => void) {
   for (;;) {
     try {
-      const options = { ...command.options, ...(file && { 'passphrase-file': file }) };
-      return await run({ ...command, options }, onProgress);
+      return await runIfUnlocked(command, onProgress);
     } catch (error) {
       const { reason } = error as DeskError;
       const wrong = reason === 'wrong_passphrase';
       const needed = wrong || reason === 'passphrase_needed';
+      if (wrong) file = '';
       if (!needed || !ask) throw error;
       file = await send(await ask(wrong), 'txt');
     }

@@ -1,0 +1,230 @@
+// One new record: a form, a confirmation, and the certificate.
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { type About, type DeskError, type Json, newFile, read, run, send } from '../desk';
+import { useAttempt } from '../parts/attempt';
+import { Attributes } from '../parts/attributes';
+import { labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
+import { takeErrand } from '../parts/errand';
+import { ChoiceEntry, ErrorSummary, type Mistake, TextEntry, whyOfField } from '../parts/form';
+import { Heading } from '../parts/heading';
+import { Print } from '../parts/print';
+import { attributesOf, type Draft, fieldsOf, RecordFields } from '../parts/record_fields';
+import { Trouble } from '../parts/trouble';
+import { Passphrase, runWithVault } from '../parts/vault';
+import { number, t, word } from '../words';
+
+interface Problem {
+  attribute: string;
+  reason: string;
+}
+/** As `records add` gives it. */
+interface Added {
+  attestation_number: number | null;
+  keep_years: number;
+  same_person: string | null;
+  attributes: Draft;
+  refusals: Problem[];
+  warnings: Problem[];
+}
+
+const MOST_YEARS = 200;
+// What an office's next record will have, too.
+const STAYS = /^(registration_office|issuing_\w+|granting_\w+)$/;
+// What the form has when somebody comes back from another page.
+let last = { type: '', draft: {} as Draft };
+
+function today(): string {
+  const now = new Date();
+  return `${now.getFullYear()}-${now.getMonth() + 1}-${now.getDate()}`;
+}
+
+async function add(type: string, draft: Draft, options: Record<string, string | boolean>): Promise<Added> {
+  const file = await send(JSON.stringify(attributesOf(type, draft)), 'json');
+  return (await runWithVault({ command: 'records add', words: [file], options: { type, ...options } })).objects[0];
+}
+
+/** In the order of the form. What is wrong with the whole record is about its number. */
+function mistakesOf(type: string, problems: Problem[]): Mistake[] {
+  const names = fieldsOf(type).map(({ name }) => name);
+  const all = problems.map(({ attribute, reason }) => {
+    const id = names.includes(attribute) ? attribute : numberOf(type);
+    return { id, label: labelOf(attribute || id), sentence: whyOfField(reason) };
+  });
+  return all.sort((a, b) => names.indexOf(a.id) - names.indexOf(b.id));
+}
+
+interface ConfirmProps {
+  type: string;
+  typedNumber: string;
+  checked: Added;
+  busy: boolean;
+  onYes: (years: string) => void;
+  onBack: () => void;
+}
+function Confirm({ type, typedNumber, checked, busy, onYes, onBack }: ConfirmProps) {
+  const [years, setYears] = useState(String(checked.keep_years || ''));
+  const [mistakes, setMistakes] = useState<Mistake[]>([]);
+  const record = useMemo(() => ({ ...typedIn(type, checked.attributes), [numberOf(type)]: typedNumber }), [checked]);
+  const warnings = mistakesOf(type, checked.warnings);
+  const submit = (event: Event) => {
+    event.preventDefault();
+    if (/^[1-9]\d*$/.test(years) && Number(years) <= MOST_YEARS) onYes(years);
+    else setMistakes([{ id: 'years', label: t('register.years'), sentence: t('field.range', { least: number(1), most: number(MOST_YEARS) }) }]);
+  };
+  const askYears = <TextEntry id="years" kind="digits" label={t('register.years')} hint={t('new.years_hint')} error={mistakes[0]?.sentence} value={years} onValue={setYears} />;
+  return (
+    <form noValidate onSubmit={submit}>
+      <Heading>{t('new.check')}</Heading>
+      <ErrorSummary mistakes={mistakes} />
+      {checked.attestation_number !== null && <p class="notice">{t('new.known')}</p>}
+      {checked.same_person && (
+        <div class="notice">
+          <h2>{t('register.twice')}</h2>
+          <p>{t('new.twice', { number: `\u2066${checked.same_person}\u2069` })}</p>
+        </div>
+      )}
+      {warnings.length > 0 && (
+        <div class="notice">
+          <h2>{t('register.warnings')}</h2>
+          {warnings.map(({ label, sentence }) => (
+            <p key={label + sentence}>
+              <strong>{label}</strong>: {sentence}
+            </p>
+          ))}
+        </div>
+      )}
+      <p>{word('type', type)}</p>
+      <Attributes type={type} of={record} />
+      {checked.keep_years === 0 ? (
+        askYears
+      ) : (
+        <details>
+          <summary>{t('new.years', { years: number(checked.keep_years) })}</summary>
+          {askYears}
+        </details>
+      )}
+      <div class="choices ends">
+        <button disabled={busy}>{t('new.yes')}</button>
+        <button type="button" class="quiet" disabled={busy} onClick={onBack}>
+          {t('lookup.change')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function Done({ type, added, onNext }: { type: string; added: Added; onNext: () => void }) {
+  const printer = useRef<HTMLDivElement>(null);
+  useEffect(() => printer.current?.querySelector('button')?.click(), []); // the confirmation has asked for the print, too
+  const attestation = String(added.attestation_number);
+  return (
+    <>
+      <div class="done">
+        <Heading>{t('new.done')}</Heading>
+        <p>
+          <bdi>{whose(added.attributes)}</bdi> · {word('type', type)}
+        </p>
+      </div>
+      <div ref={printer}>
+        <Print label={t('records.print')} attestations={[attestation]} name={`${added.attributes[numberOf(type)]}-${attestation}`} />
+      </div>
+      <button type="button" class="quiet" onClick={onNext}>
+        {t('new.next')}
+      </button>
+    </>
+  );
+}
+
+export function New({ about }: { about: About }) {
+  const [types, setTypes] = useState<string[]>();
+  const [{ type, draft }, setForm] = useState(last);
+  const [mistakes, setMistakes] = useState<Mistake[]>([]);
+  const [checked, setChecked] = useState<Added>();
+  const [added, setAdded] = useState<Added>();
+  const { busy, error, setError, attempt } = useAttempt();
+  const settles = useRef<string>(); // the item of the start page that the form was filled from
+  const fill = (form: typeof last) => setForm((last = form));
+
+  const refuses = (of: string, { refusals }: Added) => (setMistakes(mistakesOf(of, refusals)), refusals.length > 0);
+  const check = async () => {
+    const found = await add(last.type, last.draft, { check: true });
+    if (!refuses(last.type, found)) setChecked(found);
+  };
+  const begin = async () => {
+    const errand = takeErrand('new');
+    const { agencies } = (await run({ command: 'member list' })).objects[0];
+    const issues: string[] = agencies.find(({ id }: Json) => id === about.agency)?.issues ?? [];
+    if (errand) {
+      const out = newFile('json');
+      await runWithVault({ command: 'records waiting', options: { refused: String(errand.refused), out } });
+      fill({ type: errand.type, draft: JSON.parse(await (await read(out)).text()) });
+      settles.current = `refused-${errand.refused}`;
+    } else if (!last.type) {
+      fill({ type: issues[0] ?? '', draft: { registration_date: today() } });
+    }
+    setTypes(issues);
+    if (errand) await check();
+  };
+  useEffect(() => void attempt(begin), []);
+
+  const publish = (years: string) =>
+    attempt(async () => {
+      const done = await add(type, draft, { yes: true, 'keep-years': years }).catch((e: DeskError) => {
+        if (e.reason === 'approval_needed') next(); // the start page keeps the record
+        throw e;
+      });
+      setChecked(undefined);
+      if (refuses(type, done)) return;
+      if (settles.current) await runWithVault({ command: 'records waiting', options: { dismiss: settles.current } });
+      next();
+      setAdded(done);
+    });
+  const next = () => {
+    settles.current = undefined;
+    setChecked(undefined);
+    fill({ type, draft: { ...Object.fromEntries(Object.entries(draft).filter(([name]) => STAYS.test(name))), registration_date: today() } });
+  };
+  const isAsked = (error as DeskError | undefined)?.reason === 'approval_needed';
+
+  return (
+    <div aria-busy={busy}>
+      <Passphrase />
+      <section>
+        {isAsked ? (
+          <>
+            <Heading>{t('new.asked')}</Heading>
+            <p>{t('new.asked_next')}</p>
+            <button type="button" class="quiet" onClick={() => setError(undefined)}>
+              {t('new.next')}
+            </button>
+          </>
+        ) : added ? (
+          <Done type={type} added={added} onNext={() => setAdded(undefined)} />
+        ) : checked ? (
+          <Confirm type={type} typedNumber={draft[numberOf(type)]} checked={checked} busy={busy} onYes={publish} onBack={() => setChecked(undefined)} />
+        ) : (
+          <form noValidate onSubmit={(event) => (event.preventDefault(), void attempt(check))}>
+            <Heading>{t('menu.new')}</Heading>
+            <ErrorSummary mistakes={mistakes} />
+            {types?.length === 0 && <p>{t('field.record_type_not_allowed')}</p>}
+            {types && type && (
+              <>
+                <ChoiceEntry
+                  id="record-type"
+                  label={t('register.type')}
+                  value={type}
+                  choices={types.map((one) => [one, word('type', one)])}
+                  onValue={(one) => (setMistakes([]), fill({ type: one, draft }))}
+                />
+                <RecordFields type={type} draft={draft} mistakes={mistakes} onType={(change) => fill({ type, draft: { ...last.draft, ...change } })} />
+                <button disabled={busy}>{t('records.go_on')}</button>
+              </>
+            )}
+          </form>
+        )}
+      </section>
+      <p role="status">{busy && t('records.busy')}</p>
+      {error && !isAsked && <Trouble error={error} />}
+    </div>
+  );
+}

@@ -1,0 +1,241 @@
+// What waits in the office, each with the way to where it is dealt with.
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { About, DeskError } from '../desk';
+import { useAttempt } from '../parts/attempt';
+import { shown, whose } from '../parts/catalogue';
+import { sendTo } from '../parts/errand';
+import { whyOfField } from '../parts/form';
+import { Print } from '../parts/print';
+import { Trouble } from '../parts/trouble';
+import { Passphrase, runIfUnlocked, runWithVault } from '../parts/vault';
+import { counted, locale, number, t, time, whyOf, word } from '../words';
+
+interface Refused {
+  item: string;
+  id: number;
+  time: string;
+  kind: 'rows' | 'file' | 'record';
+  by: string;
+  name: string;
+  reason: string;
+  rows: number;
+  not_kept: number;
+}
+interface Duplicate {
+  item: string;
+  records: { record_type: string; number: string; attestation_number: number | null; attributes: Record<string, string> }[];
+}
+/** As `records waiting` gives it. */
+interface Waiting {
+  has_vault: boolean;
+  refused: Refused[];
+  more_refused?: boolean;
+  duplicates: Duplicate[];
+  more_duplicates?: boolean;
+  requests: { request: number; clerk: string; approver: string }[];
+  to_print: { item: string; count: number; more: boolean; since: string; attestations: string } | null;
+  last_backup: string | null;
+}
+
+const DAY_MS = 86_400_000;
+const BACKUP_IS_OLD_DAYS = 7;
+
+/** `tag` says how much waits; without it, nothing does. */
+function Task({ title, tag, calm = t('start.nothing'), children }: { title: string; tag?: string | false; calm?: string; children?: ComponentChildren }) {
+  return (
+    <section class="task" aria-label={title}>
+      <div class="head">
+        <h2>{title}</h2>
+        <span class={tag ? 'tag waits' : 'tag'}>{tag || calm}</span>
+      </div>
+      {children}
+    </section>
+  );
+}
+
+const amount = (count: number, more?: boolean) => count > 0 && t(more ? 'start.more_than' : 'start.waiting', { count: number(count) });
+
+/** Asks once more, because nothing brings it back. */
+function Dismiss({ label, onYes }: { label: string; onYes: () => void }) {
+  const [asked, setAsked] = useState(false);
+  return (
+    <>
+      <button type="button" class="quiet" aria-expanded={asked} onClick={() => setAsked(!asked)}>
+        {asked ? t('start.keep') : label}
+      </button>
+      {asked && (
+        <button type="button" class="danger" onClick={onYes}>
+          {t('start.dismiss_yes')}
+        </button>
+      )}
+    </>
+  );
+}
+
+type OnDismiss = { onDismiss: (item: string) => void };
+
+function RefusedItem({ one, onDismiss }: { one: Refused } & OnDismiss) {
+  const { id: refused, kind, name, reason } = one;
+  const isAsked = reason === 'approval_needed';
+  return (
+    <li>
+      <p>
+        <strong class="breakable">
+          <bdi>{kind === 'record' ? word('type', name) : name}</bdi>
+        </strong>
+        {kind === 'rows' && <> · {counted('register.refused', one.rows)}</>}
+        <span class="hint">
+          {time(one.time)} · <bdi>{one.by}</bdi>
+        </span>
+      </p>
+      {kind === 'file' && <p>{`${t('start.whole_file')} ${whyOf(reason, 1, '')}`}</p>}
+      {kind === 'record' && <p>{isAsked ? t('start.asked') : whyOfField(reason)}</p>}
+      {one.not_kept > 0 && <p>{t('start.not_kept', { count: number(one.not_kept) })}</p>}
+      <div class="choices">
+        {kind === 'file' ? (
+          <a class="button" href="#register">
+            {t('register.other')}
+          </a>
+        ) : (
+          <button type="button" onClick={() => (kind === 'rows' ? sendTo('register', { refused, name }) : sendTo('new', { refused, type: name }))}>
+            {t(kind === 'rows' ? 'start.correct' : 'start.open')}
+          </button>
+        )}
+        <Dismiss label={t('start.dismiss')} onYes={() => onDismiss(one.item)} />
+      </div>
+    </li>
+  );
+}
+
+function DuplicateItem({ one: { item, records }, onDismiss }: { one: Duplicate } & OnDismiss) {
+  const { record_type: type, attributes } = records[0];
+  return (
+    <li>
+      <p>
+        <strong>
+          <bdi>{whose(attributes)}</bdi>
+        </strong>
+        <span class="hint">
+          {word('type', type)}
+          {attributes.birth_date && ` · ${t('records.born', { day: shown(type, 'birth_date', attributes.birth_date) })}`}
+        </span>
+      </p>
+      <div class="choices">
+        {records.map(({ number: own, attestation_number: attestation }) => (
+          <button type="button" key={own} disabled={attestation === null} onClick={() => sendTo('records', { attestation: attestation! })}>
+            {t('start.open_record', { number: `\u2066${own}\u2069` })}
+          </button>
+        ))}
+        <Dismiss label={t('start.two_people')} onYes={() => onDismiss(item)} />
+      </div>
+    </li>
+  );
+}
+
+function Requests({ requests, me }: { requests: Waiting['requests']; me: string }) {
+  const counts = {
+    for_you: requests.filter(({ clerk, approver }) => clerk !== me && !approver).length,
+    yours: requests.filter(({ clerk, approver }) => clerk === me && !approver).length,
+    approved: requests.filter(({ clerk, approver }) => clerk === me && approver).length,
+  };
+  const kinds = (['for_you', 'approved', 'yours'] as const).filter((kind) => counts[kind] > 0);
+  return (
+    <Task title={t('menu.approvals')} tag={amount(counts.for_you + counts.yours + counts.approved)}>
+      {kinds.map((kind) => (
+        <p key={kind}>
+          <a href="#approvals">{t(`start.requests_${kind}`, { count: number(counts[kind]) })}</a>
+        </p>
+      ))}
+    </Task>
+  );
+}
+
+function ToPrint({ due, onDismiss }: { due: Waiting['to_print'] } & OnDismiss) {
+  return (
+    <Task title={t('start.to_print')} tag={!!due && amount(due.count, due.more)}>
+      {due && (
+        <>
+          <p>{t(due.more ? 'start.print_newest' : 'start.print_since', { time: time(due.since) })}</p>
+          <Print label={counted('register.print', due.count)} attestations={due.attestations.split(' ')} name={t('register.certificates_name')} />
+          <div class="choices">
+            <Dismiss key={due.item} label={t('start.no_print')} onYes={() => onDismiss(due.item)} />
+          </div>
+        </>
+      )}
+    </Task>
+  );
+}
+
+function Backup({ made }: { made: string | null }) {
+  const days = made ? Math.max(0, Math.floor((Date.now() - Date.parse(made.replace(' UTC', 'Z').replace(' ', 'T'))) / DAY_MS)) : Infinity;
+  const isDue = days >= BACKUP_IS_OLD_DAYS;
+  const age = !made ? t('start.no_backup') : days === 0 ? t('start.backup_fresh') : new Intl.RelativeTimeFormat(locale).format(-days, 'day');
+  return (
+    <Task title={t('start.backup')} tag={isDue && age} calm={age}>
+      {made && <p>{time(made)}</p>}
+      {isDue && (
+        <>
+          <p>{t('start.backup_how')}</p>
+          <code class="command" dir="ltr">
+            symbolon records backup --out FILE
+          </code>
+        </>
+      )}
+    </Task>
+  );
+}
+
+export function Start({ about }: { about: About }) {
+  const [waiting, setWaiting] = useState<Waiting>();
+  const { busy, error, attempt } = useAttempt();
+  const load = (how = runWithVault, options = {}) => attempt(async () => setWaiting((await how({ command: 'records waiting', options })).objects[0]));
+  // Who only checks papers today is not asked for the passphrase.
+  useEffect(() => void load(runIfUnlocked), []);
+  const dismiss = (item: string) => load(runWithVault, { dismiss: item });
+  const isLocked = (error as DeskError | undefined)?.reason === 'passphrase_needed';
+  return (
+    <div aria-busy={busy}>
+      <Passphrase />
+      <section>
+        <h1>{t('start.title')}</h1>
+        {isLocked && <p>{t('vault.title')}</p>}
+        <div class="choices ends">
+          <a class="button" href="#new">
+            {t('start.new')}
+          </a>
+          <a class="button quiet" href="#register">
+            {t('start.table')}
+          </a>
+          <button type="button" class="quiet" disabled={busy} onClick={() => load()}>
+            {t(isLocked ? 'start.unlock' : 'approvals.refresh')}
+          </button>
+        </div>
+      </section>
+      {error && !isLocked && <Trouble error={error} />}
+      {waiting && (
+        <>
+          <Task title={t('start.refused')} tag={amount(waiting.refused.length, waiting.more_refused)}>
+            {waiting.refused.length > 0 && <p class="hint">{t('start.refused_kept')}</p>}
+            <ul>
+              {waiting.refused.map((one) => (
+                <RefusedItem key={one.item} one={one} onDismiss={dismiss} />
+              ))}
+            </ul>
+          </Task>
+          <Task title={t('start.duplicates')} tag={amount(waiting.duplicates.length, waiting.more_duplicates)}>
+            {waiting.duplicates.length > 0 && <p class="hint">{t('start.duplicates_next')}</p>}
+            <ul>
+              {waiting.duplicates.map((one) => (
+                <DuplicateItem key={one.item} one={one} onDismiss={dismiss} />
+              ))}
+            </ul>
+          </Task>
+          {about.user && <Requests requests={waiting.requests} me={about.user.name} />}
+          <ToPrint due={waiting.to_print} onDismiss={dismiss} />
+          {waiting.has_vault && <Backup made={waiting.last_backup} />}
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+// The fields of a new record of any type, from the catalogue.
+import { useEffect, useState } from 'preact/hooks';
+import { provincesOf } from '../desk';
+import { language, t } from '../words';
+import { labelOf, labelOfValue, type Slot, slotsOf } from './catalogue';
+import { type Choice, countries } from './choices';
+import { ChoiceEntry, DateEntry, type EntryProps, type Mistake, TextEntry } from './form';
+
+/** What was typed, by attribute. */
+export type Draft = Record<string, string>;
+
+const NONE: Choice = ['', '—'];
+const COUNTRIES = [NONE, ...countries()];
+// Optional attributes that most records have. The others are folded away.
+const USUAL = /^(party_\d_|mother_|father_)?(family|given)_name$|(birth|expiry|issue)_date$|^(birth|death|marriage)_(country|subdivision|place)$|^(nationality|registration_office)$/;
+const OTHER_SCRIPT = /(?!\p{sc=Latin})\p{L}/u;
+
+/** Those that a person can type. A chip's hashes come only from a table. */
+export const fieldsOf = (type: string) => slotsOf(type).filter((slot) => slot.type !== 'bytes' && slot.name !== 'hash_algorithm');
+
+/** As the program takes them: without what is empty, and with XX for the unknown parts of a date. */
+export function attributesOf(type: string, draft: Draft): Draft {
+  const asDate = (text: string) => text.split('-').map((part, i) => (i === 0 ? part : part ? part.padStart(2, '0') : 'XX')).join('-');
+  const filled = fieldsOf(type).filter(({ name }) => draft[name]?.trim());
+  return Object.fromEntries(filled.map(({ name, type: of }) => [name, of.endsWith('date') ? asDate(draft[name]) : draft[name].trim()]));
+}
+
+/** By its name, once the country is chosen. */
+function Province({ country, ...props }: EntryProps & { country: string }) {
+  const [names, setNames] = useState<Choice[]>([]);
+  useEffect(() => {
+    let over = false;
+    setNames([]);
+    const show = ({ provinces }: { provinces: Draft }) => over || setNames(Object.entries(provinces).sort(([, a], [, b]) => a.localeCompare(b, language)));
+    if (country.length === 2) provincesOf(country, language).then(show, () => {}); // then no province can be chosen
+    return () => void (over = true);
+  }, [country]);
+  return <ChoiceEntry {...props} hint={country ? undefined : t('new.country_first')} choices={[NONE, ...names]} />;
+}
+
+interface Props {
+  type: string;
+  draft: Draft;
+  mistakes: Mistake[];
+  onType: (change: Draft) => void;
+}
+
+function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot }) {
+  const { name } = slot;
+  const label = slot.presence === 'required' ? t('new.required', { label: labelOf(name) }) : labelOf(name);
+  const error = mistakes.filter(({ id }) => id === name).map(({ sentence }) => sentence).join(' ');
+  const props: EntryProps = { id: name, label, error, value: draft[name] ?? '', onValue: (value) => onType({ [name]: value }) };
+  const country = name.replace(/subdivision$/, 'country');
+  if (slot.values) return <ChoiceEntry {...props} choices={[NONE, ...slot.values.map((one): Choice => [one, labelOfValue(slot, one)])]} />;
+  if (slot.type === 'country')
+    return <ChoiceEntry {...props} choices={COUNTRIES} onValue={(value) => onType({ [name.replace(/country$/, 'subdivision')]: '', [name]: value })} />;
+  if (country !== name && fieldsOf(type).some((other) => other.name === country))
+    return <Province {...props} country={draft[country]?.length === 2 ? draft[country] : props.value.slice(0, 2)} />;
+  if (slot.type.endsWith('date')) return <DateEntry {...props} hint={slot.type === 'date' ? undefined : t('lookup.unknown')} />;
+  return <TextEntry {...props} kind={slot.type === 'mrz' ? 'lines' : slot.type === 'integer' ? 'digits' : undefined} />;
+}
+
+export function RecordFields(props: Props) {
+  const { type, draft, mistakes } = props;
+  const slots = fieldsOf(type);
+  // The Latin form of a name is asked for where it cannot follow by itself.
+  const isUsual = ({ name, presence }: Slot) =>
+    name.endsWith('_latin') ? OTHER_SCRIPT.test(draft[name.replace('_latin', '')] ?? '') : presence === 'required' || USUAL.test(name);
+  const lastOfPerson = slots.map(({ name }) => /^(party_2_)?personal_number$/.test(name)).lastIndexOf(true);
+  const groupOf = (slot: Slot) => (/^(mother|father)_/.test(slot.name) ? 'parents' : slots.indexOf(slot) > lastOfPerson ? 'record' : type === 'marriage' ? 'spouses' : 'person');
+  const show = (slot: Slot) => <SlotEntry key={slot.name} slot={slot} {...props} />;
+  const others = slots.filter((slot) => !isUsual(slot));
+  const hasOthers = others.some(({ name }) => draft[name] || mistakes.some(({ id }) => id === name));
+  return (
+    <>
+      {(['person', 'spouses', 'parents', 'record'] as const).map((group) => {
+        const mine = slots.filter((slot) => isUsual(slot) && groupOf(slot) === group);
+        return (
+          mine.length > 0 && (
+            <div key={group}>
+              <h2>{t(`new.${group}`)}</h2>
+              {mine.map(show)}
+            </div>
+          )
+        );
+      })}
+      <details ref={(box) => void (hasOthers && box?.setAttribute('open', ''))}>
+        <summary>{t('new.more')}</summary>
+        {others.map(show)}
+      </details>
+    </>
+  );
+}

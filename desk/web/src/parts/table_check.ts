@@ -1,0 +1,64 @@
+// What the program makes of a table, with all that a person has said about it and corrected in it.
+import { newFile, run, send } from '../desk';
+import type { Cells, Edits, MendedFiles } from './cells';
+import type { Proposal, Said } from './columns';
+import type { Checked } from './findings';
+import { runWithVault } from './vault';
+
+export interface Source {
+  name: string; // as the person calls it
+  file: string; // as the desk calls it
+  /** Of rows that were refused earlier: their item of the start page, and the mapping that they had. */
+  kept?: { item: string; mapping: string };
+}
+
+export interface Table extends Source {
+  mapping: string;
+  proposal?: Proposal;
+  wrong: Said['wrong'];
+  checked?: Checked;
+  edits: Edits;
+  /** Of the lines with a finding or a correction. */
+  cells?: Cells;
+  mended?: MendedFiles;
+}
+
+export const NOTHING_SAID: Said = { column: {}, value: {}, answer: {}, wrong: {} };
+
+/** The rows that the start page lists under this number. */
+export async function keptRows(refused: number, name: string): Promise<Source> {
+  const [file, mapping] = [newFile('csv'), newFile('toml')];
+  await runWithVault({ command: 'records waiting', options: { refused: String(refused), out: file, 'mapping-out': mapping } });
+  return { name, file, kept: { item: `refused-${refused}`, mapping } };
+}
+
+async function propose(file: string, mapping: string, { column, value, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
+  const pairs = (all: Record<string, string>) => Object.entries(all).map(([what, is]) => `${what}=${is}`);
+  const options = { propose: mapping, ...(type && { type }), ...(years && { 'keep-years': years }), column: pairs(column), value: pairs(value), answer: pairs(answer) };
+  return (await run({ command: 'publish', words: [file], options })).objects[0];
+}
+
+async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles): Promise<Cells> {
+  const cells = await send(JSON.stringify(edits), 'json');
+  return (await run({ command: 'records mend', words: [file], options: { mapping, cells, ...files } })).objects[0];
+}
+
+/** Finds out what the columns mean, and then whether all rows are good. */
+export async function look({ name, file, kept }: Source, said: Said, edits: Edits): Promise<Table> {
+  const mapping = kept?.mapping ?? newFile('toml');
+  const table: Table = { name, file, kept, mapping, wrong: said.wrong, edits };
+  if (!kept) table.proposal = await propose(file, mapping, said);
+  if (table.proposal?.missing.length) return table;
+  if (Object.keys(edits).length > 0) {
+    table.mended = { out: newFile('csv'), changes: newFile('csv') };
+    table.cells = await mend(table, edits, table.mended);
+  }
+  const { objects } = await runWithVault({ command: 'publish', words: [table.mended?.out ?? file], options: { mapping, check: true, correct: true } });
+  const checked: Checked = objects[0];
+  const lines = [...checked.refusals, ...checked.odd].map(({ line }) => String(line));
+  if (lines.length > 0) {
+    const wanted = Object.fromEntries([...lines, ...Object.keys(edits)].map((line) => [line, {}]));
+    table.cells = await mend(table, wanted).catch(() => table.cells); // a file that cannot be read has no cells, and the check says why
+  }
+  return { ...table, checked };
+}
