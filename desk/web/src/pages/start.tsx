@@ -9,7 +9,7 @@ import { whyOfField } from '../parts/form';
 import { Print } from '../parts/print';
 import { Trouble } from '../parts/trouble';
 import { Passphrase, runIfUnlocked, runWithVault } from '../parts/vault';
-import { counted, locale, number, t, time, whyOf, word } from '../words';
+import { counted, type Key, locale, number, t, time, whyOf, word } from '../words';
 
 interface Refused {
   item: string;
@@ -38,6 +38,7 @@ interface Waiting {
   last_backup: string | null;
 }
 
+const CONNECTORS: Record<string, Key> = { serve: 'start.by.serve', 'watched folder': 'start.by.watched_folder' };
 const DAY_MS = 86_400_000;
 const BACKUP_IS_OLD_DAYS = 7;
 
@@ -86,7 +87,7 @@ function RefusedItem({ one, onDismiss }: { one: Refused } & OnDismiss) {
         </strong>
         {kind === 'rows' && <> · {counted('register.refused', one.rows)}</>}
         <span class="hint">
-          {time(one.time)} · <bdi>{one.by}</bdi>
+          {time(one.time)} · <bdi>{Object.keys(CONNECTORS).includes(one.by) ? t(CONNECTORS[one.by]) : one.by}</bdi>
         </span>
       </p>
       {kind === 'file' && <p>{`${t('start.whole_file')} ${whyOf(reason, 1, '')}`}</p>}
