@@ -12,13 +12,19 @@ function findFaults() {
   const WORD = /[\p{L}\p{M}\p{N}]+(?:[.,:'’][\p{L}\p{M}\p{N}]+)*/gu;
   const WITHOUT_SPACES = /[\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]/u;
   const faults = new Set();
-  const around = (element) => (element && element !== document.body ? [element, ...around(element.parentElement)] : []);
+  const once = (find, known = new Map()) => (element) => known.get(element) ?? known.set(element, find(element)).get(element);
+  const around = once((element) => (element && element !== document.body ? [element, ...around(element.parentElement)] : []));
+  const boxOf = once((element) => element.getBoundingClientRect());
+  const styleOf = once((element) => {
+    const { display, overflowX, overflowY, position, fontSize } = getComputedStyle(element);
+    return { display, overflowX, overflowY, position, fontSize };
+  });
   const selector = (element) => [element.localName, ...element.classList].join('.');
   const nameOf = (element) => around(element).slice(0, 4).reverse().map(selector).join(' > ') || 'body';
   const quote = (node) => `"${node.data.trim().slice(0, 40)}" in ${nameOf(node.parentElement)}`;
 
+  const range = new Range();
   function rectsOf(node, from = 0, to = node.length) {
-    const range = new Range();
     range.setStart(node, from);
     range.setEnd(node, to);
     return [...range.getClientRects()].filter(({ width }) => width > 0);
@@ -26,13 +32,13 @@ function findFaults() {
 
   // Fonts have much room above and below their letters, which the next line may use.
   function inkOf({ left, right, top, bottom }, element) {
-    const half = Math.min(0.35 * parseFloat(getComputedStyle(element).fontSize), (bottom - top) / 2);
+    const half = Math.min(0.35 * parseFloat(styleOf(element).fontSize), (bottom - top) / 2);
     return { left, right, top: (top + bottom) / 2 - half, bottom: (top + bottom) / 2 + half };
   }
 
   function isShown(element) {
-    const boxes = around(element).filter((one) => getComputedStyle(one).display !== 'contents');
-    const isForScreenReaders = (one) => getComputedStyle(one).position === 'absolute' && one.offsetWidth <= 1 && one.offsetHeight <= 1;
+    const boxes = around(element).filter((one) => styleOf(one).display !== 'contents');
+    const isForScreenReaders = (one) => styleOf(one).position === 'absolute' && one.offsetWidth <= 1 && one.offsetHeight <= 1;
     const isVisible = (boxes[0] ?? document.body).checkVisibility({ opacityProperty: true, visibilityProperty: true });
     return isVisible && !element.closest('select, textarea, .skip') && !boxes.some(isForScreenReaders);
   }
@@ -48,10 +54,10 @@ function findFaults() {
   /** False if the ink is scrolled out of sight, as it may be. */
   function findClipping(node, ink) {
     for (const element of around(node.parentElement)) {
-      const { display, overflowX, overflowY, position } = getComputedStyle(element);
+      const { display, overflowX, overflowY, position } = styleOf(element);
       if (['inline', 'contents'].includes(display) && element.localName !== 'svg') continue;
       if (element.ownerSVGElement) continue;
-      const box = element.getBoundingClientRect();
+      const box = boxOf(element);
       const isBeside = ink.left < box.left - SLACK || ink.right > box.right + SLACK;
       const isBeyond = ink.top < box.top - SLACK || ink.bottom > box.bottom + SLACK;
       if ((isBeside && element.matches('.scroll')) || (isBeyond && ['auto', 'scroll'].includes(overflowY))) return false;
@@ -90,7 +96,7 @@ function findFaults() {
 
   const { scrollWidth, clientWidth } = document.documentElement;
   if (scrollWidth > clientWidth) {
-    const isWide = (element) => ((box) => box.right > clientWidth + SLACK || box.left < -SLACK)(element.getBoundingClientRect());
+    const isWide = (element) => boxOf(element).right > clientWidth + SLACK || boxOf(element).left < -SLACK;
     const wide = [...document.body.querySelectorAll(':not(.skip, .scroll *)')].find(isWide);
     faults.add(`the page scrolls sideways by ${scrollWidth - clientWidth} pixels${wide ? ': ' + nameOf(wide) : ''}`);
   }
@@ -99,9 +105,11 @@ function findFaults() {
 
 /** The faults of the page as it is now, at this width, which it keeps. */
 export async function faultsOf(page, width) {
-  await page.setViewportSize({ width, height: 900 });
-  // Charts draw themselves anew for the new width.
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done)))));
+  if (page.viewportSize().width !== width) {
+    await page.setViewportSize({ width, height: 900 });
+    // Charts draw themselves anew for the new width.
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done)))));
+  }
   return (await page.evaluate(findFaults)).map((fault) => `${width} px: ${fault}`);
 }
 
