@@ -220,6 +220,33 @@ test('a Digital Travel Credential is checked with the state and the ledger, and 
   assert.equal((await colourAt(2))[3], 255); // drawn
 });
 
+test('a file that is empty or cut is not taken for a bad picture', async () => {
+  const page = await open(officer.address);
+  const whole = readFileSync(pdf);
+  for (const [name, mimeType, buffer, why] of [
+    ['empty.jpg', 'image/jpeg', Buffer.alloc(0), /This file is empty/],
+    ['cut.pdf', 'application/pdf', whole.subarray(0, whole.length - 100), /its end is missing/],
+    ['cut.json', 'application/json', Buffer.from('{"attributes": {"sex"'), /may be incomplete/],
+  ]) {
+    await page.setInputFiles('input[type=file]', { name, mimeType, buffer });
+    assert.match(await page.locator('.verdict').innerText(), why);
+    await page.getByRole('button', { name: 'Next person' }).click();
+  }
+});
+
+test('a long sync shows how far it has come', async () => {
+  const page = await open(officer.address);
+  // This network's snapshot has one segment.
+  await page.route('**/api/about', async (route) => {
+    const about = await (await route.fetch()).json();
+    assert.deepEqual([typeof about.link.segments, typeof about.link.segments_done], ['number', 'number']);
+    await route.fulfill({ json: { ...about, link: { ...about.link, segments: 40, segments_done: 12 } } });
+  });
+  await page.locator('#code').waitFor();
+  await page.reload();
+  assert.equal(await page.getByLabel('Getting the list of revocations: part 12 of 40').evaluate(({ position }) => position), 0.3);
+});
+
 test('pages of others, and other users of the machine, get nothing', async () => {
   const { origin, hash } = new URL(officer.address);
   const ask = (path, headers) => fetch(origin + path, { method: 'POST', headers, body: '{}' });
@@ -304,6 +331,7 @@ test('an offline post says since when, knows revocations, and takes newer ones f
     await page.getByRole('button', { name: 'Next person' }).click();
     return said;
   };
+  await page.locator('header').getByText('Philippine Statistics Authority').waitFor();
   assert.equal(await check(good), 'Valid');
   assert.equal(await check(revoked), 'Not valid');
   await page.getByText(/Offline since .*Revocations are known until/).waitFor();

@@ -9,7 +9,8 @@ import { faultsOf, WIDTHS } from './layout.mjs';
 import { CLERK, LONG_AGENCY, LONG_RECORD, passphraseOf, startUsedNetwork } from './layout_network.mjs';
 
 const [DESK, PHONE] = WIDTHS;
-const MOST_OF_BANNER = 844 / 4; // pixels: a quarter of a phone's screen
+const MOST_OF_BANNER = 0.3 * 844; // pixels of a phone, with a name of 100 letters in it
+const AGENCY_ID = /(THA-DOPA|BGD-ORG|PHL-PSA|VNM-XNC|UNHCR-REG)(?!-\d)/; // not the name of a node
 const pictures = process.env.SYMBOLON_PICTURES;
 
 const { file, profile } = startUsedNetwork();
@@ -34,7 +35,7 @@ function shownText() {
 
 function faultsOfText(text, { withIds }) {
   const lineWith = (pattern) => text.split('\n').find((line) => pattern.test(line));
-  const [filler, digit, id] = [/\p{Lu}<|<\p{Lu}/u, /(?![0-9])\p{Nd}/u, /THA-DOPA|BGD-ORG|PHL-PSA|VNM-XNC|UNHCR-REG/].map(lineWith);
+  const [filler, digit, id] = [/\p{Lu}<|<\p{Lu}/u, /(?![0-9])\p{Nd}/u, AGENCY_ID].map(lineWith);
   return [
     filler && `filler signs: "${filler}"`,
     digit && /[0-9]/.test(text) && `two kinds of digits: "${digit}"`,

@@ -45,12 +45,14 @@ async function checkTogether(lines: Line[], onProgress: (done: number, of: numbe
   lines.forEach((line, i) => Object.assign(line, { answer: objects[i].answer, result: objects[i] }));
 }
 
+const holderOf = ({ result }: Line) => whose(result.attributes ?? result.passport?.zone ?? {});
+
 function report(lines: Line[]): Blob {
   const headings: Key[] = ['list.result', 'list.why', 'list.whose', 'issuer', 'attestation', 'list.where'];
   const rows = lines.map((line) => [
     t(`answer.${line.answer}` as Key),
     why(line.result),
-    whose(line.result.attributes ?? {}),
+    holderOf(line),
     line.result.issuer_name ?? '',
     String(line.result.attestation_number ?? ''),
     line.from,
@@ -90,7 +92,7 @@ function Results({ lines, onNext }: { lines: Line[]; onNext: () => void }) {
               <td>
                 <strong>{t(`answer.${line.answer}` as Key)}</strong> {why(line.result) || documentOf(line.result)}
               </td>
-              <td dir="auto">{whose(line.result.attributes ?? {})}</td>
+              <td dir="auto">{holderOf(line)}</td>
               <td dir="auto" class="hint breakable">
                 {line.from}
               </td>
