@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
 import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkLayout } from './layout.mjs';
 import { serve } from './web_server.mjs';
 
 const network = startNetwork();
@@ -307,6 +308,8 @@ test('the page says a record in the words of the desk, and loads one language', 
       await page.setInputFiles('input[type=file]', file('all.txt'));
       await page.locator('.attributes').first().waitFor();
       said.push(await page.locator('.attributes').allInnerTexts());
+      assert.doesNotMatch(await page.locator('main').innerText(), /(?![0-9])\p{Nd}|[A-Z]<[A-Z]/u, 'one kind of digits, and no filler signs');
+      await checkLayout(page);
     }
     assert.deepEqual(said[0], said[1]);
     assert.deepEqual(server.asked.flatMap(({ name }) => /-(\w+)\.json$/.exec(name)?.[1] ?? []), [locale]);
