@@ -78,7 +78,7 @@ test('what is no certificate is refused with a sentence', async () => {
 
 test("an error of the program is in the page's language, with the English folded away", async () => {
   const page = await open(desk.address);
-  const languages = page.getByRole('group', { name: 'Written by an AI model' }).getByRole('option');
+  const languages = page.locator('optgroup[label="Written by an AI model"] option');
   assert.deepEqual(await languages.allTextContents(), ['Español', 'Français', 'Português', 'العربية', 'বাংলা', 'ไทย']);
   await Promise.all([page.waitForEvent('load'), page.getByLabel('Language').selectOption('es')]);
   await page.getByRole('link', { name: 'Mostrar una parte' }).click();
