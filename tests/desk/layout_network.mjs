@@ -32,8 +32,9 @@ export function startUsedNetwork() {
   symbolon('member', 'lookup-keys', ...as('VNM-XNC', 'registrar'), ...steward('VNM-XNC'), '--budget', 'all:travel_document:all:border:50');
 
   const births = withLongNames(readFileSync(join(samples, 'births_tha.csv'), 'utf8'));
-  writeFileSync(file('births.csv'), births);
-  symbolon('publish', file('births.csv'), '--mapping', join(samples, 'births_tha.mapping.toml'), ...registrar);
+  const wrongRow = births.split(/\r?\n/)[1].replace('-00001', '-09999').replace('14/03/2564', '31/02/2564');
+  writeFileSync(file('births.csv'), `${births}${wrongRow}\n`);
+  symbolon('publish', file('births.csv'), '--mapping', join(samples, 'births_tha.mapping.toml'), '--skip-bad', '--yes', ...registrar);
   network.publish('VNM-XNC', 'travel_documents_vnm');
   symbolon('records', 'certificate', LONG_RECORD, '--out', file('valid.png'), ...registrar);
   symbolon('records', 'certificate', '910-2567-00003', '--out', file('revoked.png'), ...registrar);

@@ -13,10 +13,10 @@ const MOST_OF_BANNER = 0.3 * 844; // pixels of a phone, with a name of 100 lette
 const AGENCY_ID = /(THA-DOPA|BGD-ORG|PHL-PSA|VNM-XNC|UNHCR-REG)(?!-\d)/; // not the name of a node
 const pictures = process.env.SYMBOLON_PICTURES;
 
-const { file, profile } = startUsedNetwork();
+const { file, net, profile } = startUsedNetwork();
 const desks = {
   verifier: await startDesk(profile('VNM-XNC', 'verifier')),
-  registrar: await startDesk(profile('THA-DOPA', 'registrar')),
+  registrar: await startDesk(profile('THA-DOPA', 'registrar'), {}, '--steward', join(net, 'THA-DOPA', 'steward', 'steward.toml')),
   auditor: await startDesk(profile('THA-DOPA', 'auditor')),
   operator: await startDesk(profile('THA-DOPA', 'operator')),
 };
@@ -123,6 +123,32 @@ const WORK = {
     await see('.code img');
     await look('show');
   },
+  async new({ page, look, see, press }) {
+    await page.fill('#family_name', 'Peña de la Cruz Wolfeschlegelstein');
+    await page.fill('#given_name', 'María de los Ángeles Guadalupe');
+    await press('records.go_on');
+    await see('[aria-invalid=true]');
+    await look('new-mistakes');
+    await page.locator('#sex').selectOption('F');
+    await page.fill('#registration_number', '2026-000100');
+    await press('records.go_on');
+    await see('.attributes');
+    await look('new');
+  },
+  async permissions({ page, look, see, press }) {
+    await page.locator('#asker').selectOption('BGD-ORG');
+    await page.fill('#perDay', '20');
+    await look('permissions');
+    await press('records.go_on');
+    await see('.notice');
+    await look('permissions-confirmation');
+  },
+  async letterhead({ page, look }) {
+    await page.fill('#state', 'ราชอาณาจักรไทย');
+    await page.fill('#state_english', 'Kingdom of Thailand');
+    await page.fill('#officer', 'Nandhanapornchai Charoenrungruangsakul');
+    await look('letterhead');
+  },
   async register({ look, choose, see }) {
     await choose('new_births_of_the_district_office_december.csv');
     await see('main select');
@@ -143,7 +169,10 @@ const WORK = {
     await press('records.revoke_yes');
     await see('.trouble.later'); // it waits under "Approvals"
   },
-  approvals: ({ see }) => see('.request'),
+  async approvals({ look, see }) {
+    await see('.request');
+    await look('approvals');
+  },
   async ledger({ page, look, see, press }) {
     await page.fill('#number', '2');
     await press('ledger.search');
