@@ -142,6 +142,7 @@ test('the desk and the page pass over the code with the address, and ask for the
   }
 
   const page = await open(desk.address, PHONE);
+  await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('link', { name: 'Check a list' }).click();
   await page.setInputFiles('input[type=file]', [pdf, file('small.jpg')]);
   await page.locator('.answers').waitFor();
