@@ -20,7 +20,7 @@ for (const area of areas) {
     for (const language of LANGUAGES) {
       const words = wordsOf(area, language);
       for (const key of Object.keys({ ...english, ...words })) {
-        const model = english[isPluralForm(key) ? generalOf(key) : key];
+        const model = english[key] ?? english[generalOf(key)];
         const named = (text) => placeholdersIn(text).filter((name) => !(isPluralForm(key) && name === '{count}')).join();
         if (model === undefined) faults.push(`${language} has ${key}, and English has not`);
         else if (words[key] && named(words[key]) !== named(model)) faults.push(`${language} has other placeholders in ${key}`);

@@ -43,8 +43,6 @@ export function shown(type: string, attribute: string, value: string | undefined
   return slot?.type === 'latin_name' ? readableName(value) : value;
 }
 
-export const latinName = readableName;
-
 /** Whose record it is. A code often has the names in Latin letters only. */
 export function whose(attributes: Record<string, string>): string {
   const part = (slot: string) => attributes[slot] ?? readableName(attributes[slot + '_latin'] ?? '');

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Heading } from './heading';
 import { inWords } from '../desk';
-import { day, language, t } from '../words';
-import { labelOf, labelOfValue, latinName, type Slot, slotsOf } from './catalogue';
+import { day, language, readableName, t } from '../words';
+import { labelOf, labelOfValue, type Slot, slotsOf } from './catalogue';
 import { type Choice, countries } from './choices';
 
 interface FieldProps {
@@ -76,7 +76,7 @@ export function CorrectForm({ type, attributes, follows, onChange, onBack }: Pro
   const [same, setSame] = useState(false);
   // Nobody types these.
   const slots = slotsOf(type).filter((slot) => slot.type !== 'bytes' && slot.type !== 'mrz' && !follows.includes(slot.name));
-  const before = ({ name, type: of }: Slot) => (of === 'latin_name' ? latinName(attributes[name] ?? '') : (attributes[name] ?? ''));
+  const before = ({ name, type: of }: Slot) => (of === 'latin_name' ? readableName(attributes[name] ?? '') : (attributes[name] ?? ''));
   const show = (slot: Slot) => (
     <div class="field" key={slot.name}>
       <label for={slot.name}>{labelOf(slot.name)}</label>
