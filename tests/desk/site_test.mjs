@@ -156,6 +156,7 @@ test('pictures, PDF files and credential files are checked, and what cannot be i
   await page.setInputFiles('input[type=file]', valid);
   await checkAccess(page);
   assert.match(await verdictOn(page), /^Valid/);
+  assert.match(await check(page, pdf), /^Valid/);
   assert.match(await check(page, credential), /^Valid[^]*Registration office/);
   symbolon('present', credential, '--disclose', 'sex', '--out', file('short.txt'));
   assert.match(await check(page, file('short.txt')), /^Cannot be checked here[^]*no sign of forgery/);
