@@ -58,6 +58,7 @@ async function visit(desk, language) {
     faults.push(...found.map((fault) => `${view}: ${fault}`));
   };
   const unfold = () => page.locator('details:not([open])').evaluateAll((all) => all.map((one) => (one.open = true)).length);
+  const fold = () => page.locator('details[open]').evaluateAll((all) => all.forEach((one) => (one.open = false)));
   return {
     page,
     faults,
@@ -68,6 +69,7 @@ async function visit(desk, language) {
       if ((await unfold()) === 0) return;
       await unfold(); // those that have come with them
       await measure(view, { unfolded: true });
+      await fold();
     },
     press: (key) => page.getByRole('button', { name: words[key], exact: true }).first().click(),
     field: (key) => page.getByLabel(words[key]).first(),
