@@ -46,7 +46,7 @@ class VaultKey {
     kStaff = 4,
     kRules = 5,
     kRequest = 6,
-    kLetterhead = 7
+    kLetterhead = 7  // 8 and 9 are those of office/waiting
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
   std::optional<Bytes> Unseal(Sealed what, uint64_t number, ByteView sealed) const;

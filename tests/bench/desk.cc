@@ -34,9 +34,10 @@ absl::Status AddStaff(const SymbolonNetwork& network) {
   const Path file = network.folder() / "passphrase";
   RETURN_IF_ERROR(files::WriteFileAtomically(file, kPassphrase));
   for (const char* role : {"clerk", "auditor"}) {
-    RETURN_IF_ERROR(RunToItsEnd({program, "clerk", "add", role, "--role", role, "--new-passphrase-file", file, "--profile",
-                                 cli::Profile(network.folder(), network.agencies()[0], "registrar")},
-                                network.folder()));
+    RETURN_IF_ERROR(
+        RunToItsEnd({program, "clerk", "add", role, "--role", role, "--new-passphrase-file", file,
+                     "--profile", cli::Profile(network.folder(), network.agencies()[0], "registrar")},
+                    network.folder()));
   }
   return absl::OkStatus();
 }
@@ -60,11 +61,12 @@ absl::Status AddEntries(SymbolonNetwork& network, uint64_t entries) {
 absl::StatusOr<Json> TimePages(const SymbolonNetwork& network) {
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   const Path times = network.folder() / "times.json";
-  RETURN_IF_ERROR(RunToItsEnd(
-      {"/usr/bin/env", "SYMBOLON_BIN=" + program.parent_path().string(),
-       "SYMBOLON_AGENCY=" + (network.folder() / network.agencies()[0]).string(), "SYMBOLON_TIMES=" + times.string(),
-       fmt::format("SYMBOLON_PASSPHRASE={}", kPassphrase), Path(SYMBOLON_DESK_TESTS) / "run", "--script", "time_pages.mjs"},
-      network.folder()));
+  RETURN_IF_ERROR(
+      RunToItsEnd({"/usr/bin/env", "SYMBOLON_BIN=" + program.parent_path().string(),
+                   "SYMBOLON_AGENCY=" + (network.folder() / network.agencies()[0]).string(),
+                   "SYMBOLON_TIMES=" + times.string(), fmt::format("SYMBOLON_PASSPHRASE={}", kPassphrase),
+                   Path(SYMBOLON_DESK_TESTS) / "run", "--script", "time_pages.mjs"},
+                  network.folder()));
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(times, 1 << 20));
   return Json::parse(text);
 }
@@ -84,15 +86,17 @@ absl::Status MeasureDesk(const Options& options, const std::string& folder, Repo
   ASSIGN_OR_RETURN(const Json large, TimePages(*network));
   for (const auto& [page, ms] : large.items()) {
     const double reference = small.at(page).get<double>();
-    report.Add({.what = fmt::format("the page {} opens", page),
-                .against = "the same with 40 records",
-                .unit = "ms",
-                .value = ms.get<double>(),
-                .reference = reference,
-                .lower_is_better = true,
-                .at_least = 1000 / reference,
-                .aim = 2,
-                .note = "loaded anew in Chromium, until it has all answers or shows progress; at least: one second"});
+    report.Add(
+        {.what = fmt::format("the page {} opens", page),
+         .against = "the same with 40 records",
+         .unit = "ms",
+         .value = ms.get<double>(),
+         .reference = reference,
+         .lower_is_better = true,
+         .at_least = 1000 / reference,
+         .aim = 2,
+         .note =
+             "loaded anew in Chromium, until it has all answers or shows progress; at least: one second"});
   }
   return absl::OkStatus();
 }

@@ -51,7 +51,7 @@ for (const [role, user] of [['verifier'], ['operator'], ['registrar', 'clerk'], 
     await context.addInitScript(defineOpened);
     const page = await context.newPage();
     await page.goto(JSON.parse(line).address);
-    const menu = page.locator('header nav a');
+    const menu = page.locator('nav a');
     await note(page, user ? 'login' : (await menu.first().getAttribute('href')).slice(1));
     if (user) {
       await page.getByLabel('Your name').fill(user);
