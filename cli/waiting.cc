@@ -19,11 +19,13 @@ namespace {
 
 constexpr size_t kMostListedAsWaiting = 20;
 constexpr size_t kMostListedToPrint = 200;
+constexpr size_t kMostCountedChanges = 1000;
 constexpr size_t kMaxCellsBytes = 16 << 20;
 
 struct WaitingOptions {
   OfficeOptions office;
   std::vector<std::string> dismiss;
+  bool send = false;
   uint64_t refused = 0;
   std::string out;
   std::string mapping_out;
@@ -47,6 +49,32 @@ Json UnpublishedJson(const office::Unpublished& one) {
           {"reason", one.reason},
           {"rows", one.rows},
           {"not_kept", one.not_kept}};
+}
+
+// What an outage has left between the vault and the ledger.
+absl::Status ListUnsent(const Console& console, office::Vault& vault, Json& json) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> pending, vault.Pending());
+  size_t count = 0;
+  Json records = Json::array();
+  for (const uint64_t first : pending) {
+    const absl::StatusOr<office::VaultBatch> batch = vault.PendingBatch(first);
+    if (absl::IsNotFound(batch.status())) continue;  // another program has made it anew meanwhile
+    RETURN_IF_ERROR(batch.status());
+    count += batch->records.size();
+    for (const office::HeldRecord& held : batch->records) {
+      if (records.size() == kMostListedAsWaiting) break;
+      records.push_back({{"record_type", held.record.type->name},
+                         {"number", held.number},
+                         {"attributes", AttributesJson(held.record)}});
+    }
+  }
+  ASSIGN_OR_RETURN(std::vector<office::DueChange> due, vault.Due(kMostCountedChanges + 1));
+  if (count == 0 && due.empty()) return absl::OkStatus();
+  const bool has_more = CutWaiting(due, kMostCountedChanges);
+  json["unsent"] = {{"count", count}, {"records", records}, {"changes", due.size()}, {"more", has_more}};
+  console.Line(fmt::format("not confirmed by the ledger: records: {}, changes: {}{}; --send sends them again",
+                           count, due.size(), has_more ? " and more" : ""));
+  return absl::OkStatus();
 }
 
 absl::Status ListRefused(const Console& console, office::Waiting& waiting, Json& json) {
@@ -117,6 +145,7 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
                {"refused", Json::array()},
                {"duplicates", Json::array()},
                {"requests", Json::array()},
+               {"unsent", nullptr},
                {"to_print", nullptr},
                {"last_backup", nullptr}};
   if (!files::FileExists(profile.vault_file) && o.refused == 0) {
@@ -124,10 +153,13 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
     console.Object(json);
     return kOk;
   }
-  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
+  const OfficeNeeds needs = o.send ? OfficeNeeds::kRegistrar : OfficeNeeds::kVault;
+  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, needs));
+  if (o.send) RETURN_IF_ERROR(office.registrar->Finish().status());
   ASSIGN_OR_RETURN(office::Waiting waiting, office::Waiting::Open(*office.vault, NowMs()));
   for (const std::string& item : o.dismiss) RETURN_IF_ERROR(waiting.Dismiss(item));
   if (o.refused != 0) return WriteRefused(console, waiting, o);
+  RETURN_IF_ERROR(ListUnsent(console, *office.vault, json));
   for (const auto list : {ListRefused, ListDuplicates, ListToPrint})
     RETURN_IF_ERROR(list(console, waiting, json));
   ASSIGN_OR_RETURN(const auto requests, office::Approvals(*office.vault, NowMs()).Requests());
@@ -193,6 +225,7 @@ void AddWaiting(CLI::App& records, Context& context) {
   CLI::App* command = records.add_subcommand(
       "waiting", "List refused rows, possible duplicates, unprinted certificates and the last backup");
   command->add_option("--dismiss", o->dismiss, "Take an item off the list, such as refused-3");
+  command->add_flag("--send", o->send, "First send again what the ledger has not confirmed");
   auto* out = command->add_option("--out", o->out, "File for the refused rows (CSV) or record (JSON)");
   auto* refused = command->add_option("--refused", o->refused, "Write what was refused, such as 3");
   refused->check(CLI::PositiveNumber)->needs(out);

@@ -74,7 +74,7 @@ const std::vector<Command>& Commands() {
       {"records waiting",
        "registrar",
        kFlag,
-       {{"dismiss"}, {"refused"}, kOut, {"mapping-out", kFile}, kPassphrase}},
+       {{"dismiss"}, {"send", kFlag}, {"refused"}, kOut, {"mapping-out", kFile}, kPassphrase}},
       {"records mend", "registrar", kFile, {{"mapping", kFile}, {"cells", kFile}, kOut, {"changes", kFile}}},
       {"records tag", "registrar", kFlag, {kPassphrase}},
       {"member lookup-keys", "registrar", kFlag, {{"budget"}, {"add"}}},

@@ -1,6 +1,7 @@
 // A clerk's work in the browser: from an export that nobody has described to printed certificates, and what comes later.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -116,6 +117,25 @@ test('nothing is published before each question is answered', async () => {
   const { attributes } = JSON.parse(symbolon('--json', 'records', 'show', 'Q1', '--profile', profile));
   assert.deepEqual([attributes.family_name, attributes.sex, attributes.birth_date], ['Dvořák', 'F', '2024-03-04']);
   await button(page, 'Choose another file').click();
+});
+
+test('a question goes when its cells are corrected, and another language does not discard that unasked', async () => {
+  const page = await start();
+  const rows = [['F', 'TH-10'], ['zz', 'TH-10'], ['M', 'XX-57'], ['M', 'TH-10']].map(([sex, province], i) => `C${i},2024-04-25,Roa,Kim,${sex},2024-04-1${i},${province}`);
+  const text = ['registration_number,registration_date,family_name,given_name,sex,birth_date,birth_subdivision', ...rows, ''].join('\n');
+  await choose(page, { name: 'cells.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+  for (const [wrong, cell, right] of [['zz', 'sex Line 3', 'F'], ['XX-57', 'birth_subdivision Line 4', 'TH-10']]) {
+    await page.getByLabel(`“${wrong}” means`).waitFor();
+    await page.getByLabel(cell).fill(right);
+    await page.keyboard.press('Enter');
+    assert.equal(await page.getByLabel(`“${wrong}” means`).count(), 0);
+  }
+  const asked = [];
+  page.once('dialog', (dialog) => (asked.push(dialog.message()), dialog.dismiss()));
+  await page.getByLabel('Language', { exact: true }).selectOption('fr');
+  assert.match(asked[0], /discards what you have entered/);
+  await button(page, 'Publish 4 records').click();
+  await heading(page, '4 records are attested').waitFor();
 });
 
 test('records that were corrected in the register are compared first', async () => {
@@ -262,7 +282,10 @@ test('one form and one confirmation register a birth and print its certificate',
   assert.match(await page.getByRole('alert').innerText(), /Date of birth: There is no such day[^]*Number in the register: This must be filled in/);
   await page.getByRole('group', { name: 'Date of birth' }).getByText('There is no such day.').waitFor();
   await wellMade(page);
-  await typeBirth('2024-1', '9');
+  const offersStateless = async (label) => /Stateless/.test(await page.getByLabel(label, { exact: true }).textContent());
+  assert.deepEqual([await offersStateless('Country of birth'), await offersStateless('Nationality')], [false, true]);
+  await typeBirth('2024/1', '9');
+  await page.getByText('2024-1', { exact: true }).waitFor();
   await page.getByText('9 February 2024').waitFor();
   await page.getByLabel('Years that your law').fill('100');
   await wellMade(page);
@@ -373,4 +396,33 @@ test('a vault with a passphrase is opened once', async () => {
   await heading(page, 'Lucía Peña').waitFor();
   await find(page, '0001/24');
   await heading(page, 'Belén Muñoz').waitFor();
+});
+
+test('a birth that an outage has left half registered waits on the start page, and is sent again', async () => {
+  const dhaka = network.profile('BGD-ORG', 'registrar');
+  const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', dhaka));
+  const waiting = () => JSON.parse(execFileSync(program, ['--json', 'records', 'waiting', '--profile', dhaka])); // needs no leader
+  const [program, file] = [join(process.env.SYMBOLON_BIN, 'symbolon'), join(network.folder, 'birth.json')];
+  const add = (number) => {
+    const birth = { registration_number: number, registration_date: '2024-02-03', family_name: 'Akter', given_name: 'Mim', sex: 'F', birth_date: `2024-01-1${number}` };
+    writeFileSync(file, JSON.stringify(birth));
+    return ['add', file, '--type', 'birth', '--keep-years', '100', '--yes'];
+  };
+  records(...add('1'));
+  const others = ['THA-DOPA', 'PHL-PSA', 'VNM-XNC'];
+  for (const agency of others) network.kill(agency, 'SIGSTOP');
+  const adding = spawn(program, ['records', ...add('2'), '--profile', dhaka], { stdio: 'ignore' });
+  const ended = once(adding, 'exit');
+  while (!waiting().unsent && adding.exitCode === null) await new Promise((resolve) => setTimeout(resolve, 100));
+  adding.kill('SIGKILL');
+  await ended;
+  for (const agency of others) network.kill(agency, 'SIGCONT');
+
+  const page = await open((await startDesk(dhaka)).address);
+  const unsent = task(page, 'Not yet confirmed by the network');
+  assert.match(await unsent.innerText(), /1 waiting[^]*Mim Akter · Birth · 2/);
+  await button(page, 'Send again').click();
+  await button(page, 'Print these 2 certificates').waitFor();
+  assert.equal(await unsent.count(), 0);
+  assert.equal(records('show', '2').status, 'valid');
 });

@@ -23,6 +23,7 @@ import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
 import { Menu, MenuButton, titleOf } from './parts/menu';
 import { Trouble } from './parts/trouble';
+import { mayDiscard } from './parts/unsaved';
 import { t } from './words';
 
 // Those of profiles, and of log-ins. A clerk has the profile's role, too.
@@ -106,7 +107,7 @@ function Desk() {
             </button>
           </span>
         )}
-        <LanguageChoice before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
+        <LanguageChoice may={mayDiscard} before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
         {page && <MenuButton open={menuIsOpen} onToggle={() => setMenuIsOpen(!menuIsOpen)} />}
       </header>
       <div class="frame">

@@ -131,6 +131,7 @@ export function Journal(_: { about: About }) {
           <SelectField id="period" label={t('journal.period')} value={period} choices={PERIODS} onChoose={show} />
           <p role="status">{busy ? t('journal.busy') : askers.length === 0 && t('journal.nobody')}</p>
           {askers.length > 0 && <AskersTable askers={askers} />}
+          {askers.length > 0 && <p class="hint">{t('journal.retries')}</p>}
         </section>
       )}
       {askers.length > 0 && <AskerCharts askers={askers} dates={dates} />}

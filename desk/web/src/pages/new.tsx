@@ -1,15 +1,17 @@
 // One new record: a form, a confirmation, and the certificate.
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { type About, type DeskError, type Json, newFile, read, run, send } from '../desk';
+import { type About, DeskError, isAway, type Json, newFile, read, run, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
+import { Busy } from '../parts/busy';
 import { labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
 import { takeErrand } from '../parts/errand';
-import { ChoiceEntry, ErrorSummary, type Mistake, TextEntry, whyOfField } from '../parts/form';
+import { ChoiceEntry, ErrorSummary, type Mistake, TextEntry, typedDigits, whyOfField } from '../parts/form';
 import { Heading } from '../parts/heading';
 import { Print } from '../parts/print';
 import { attributesOf, type Draft, fieldsOf, RecordFields } from '../parts/record_fields';
 import { Trouble } from '../parts/trouble';
+import { watchUnsaved } from '../parts/unsaved';
 import { Passphrase, runWithVault } from '../parts/vault';
 import { number, t, word } from '../words';
 
@@ -32,6 +34,7 @@ const MOST_YEARS = 200;
 const STAYS = /^(registration_office|issuing_\w+|granting_\w+)$/;
 // What the form has when somebody comes back from another page.
 let last = { type: '', draft: {} as Draft };
+watchUnsaved(() => Object.entries(last.draft).some(([name, value]) => value && name !== 'registration_date' && !STAYS.test(name)));
 
 function today(): string {
   const now = new Date();
@@ -42,6 +45,15 @@ async function add(type: string, draft: Draft, options: Record<string, string | 
   const file = await send(JSON.stringify(attributesOf(type, draft)), 'json');
   return (await runWithVault({ command: 'records add', words: [file], options: { type, ...options } })).objects[0];
 }
+
+/** Whether the vault has the record. An outage may also begin before that. */
+async function isUnsent(type: string, { attributes }: Added): Promise<boolean> {
+  const { unsent } = (await runWithVault({ command: 'records waiting' })).objects[0];
+  return !!unsent?.records.some((one: Json) => one.record_type === type && one.attributes[numberOf(type)] === attributes[numberOf(type)]);
+}
+
+/** As the vault keeps it, and the certificate has it: "2026-12-7" for "2026/12-7". */
+const printedNumber = (typed: string) => (typedDigits(typed.normalize('NFKC')).toUpperCase().match(/[A-Z0-9]+/g) ?? []).join('-');
 
 /** In the order of the form. What is wrong with the whole record is about its number. */
 function mistakesOf(type: string, problems: Problem[]): Mistake[] {
@@ -64,7 +76,7 @@ interface ConfirmProps {
 function Confirm({ type, typedNumber, checked, busy, onYes, onBack }: ConfirmProps) {
   const [years, setYears] = useState(String(checked.keep_years || ''));
   const [mistakes, setMistakes] = useState<Mistake[]>([]);
-  const record = useMemo(() => ({ ...typedIn(type, checked.attributes), [numberOf(type)]: typedNumber }), [checked]);
+  const record = useMemo(() => ({ ...typedIn(type, checked.attributes), [numberOf(type)]: printedNumber(typedNumber) }), [checked]);
   const warnings = mistakesOf(type, checked.warnings);
   const submit = (event: Event) => {
     event.preventDefault();
@@ -169,9 +181,10 @@ export function New({ about }: { about: About }) {
 
   const publish = (years: string) =>
     attempt(async () => {
-      const done = await add(type, draft, { yes: true, 'keep-years': years }).catch((e: DeskError) => {
-        if (e.reason === 'approval_needed') next(); // the start page keeps the record
-        throw e;
+      const done = await add(type, draft, { yes: true, 'keep-years': years }).catch(async (e: DeskError) => {
+        const failure = isAway(e) ? new DeskError(e.message, e.code, (await isUnsent(type, checked!)) ? 'unsent' : 'not_sent') : e;
+        if (['approval_needed', 'unsent'].includes(failure.reason)) next(); // the start page keeps the record
+        throw failure;
       });
       setChecked(undefined);
       if (refuses(type, done)) return;
@@ -185,15 +198,16 @@ export function New({ about }: { about: About }) {
     fill({ type, draft: { ...Object.fromEntries(Object.entries(draft).filter(([name]) => STAYS.test(name))), registration_date: today() } });
   };
   const isAsked = (error as DeskError | undefined)?.reason === 'approval_needed';
+  const isKept = (error as DeskError | undefined)?.reason === 'unsent';
 
   return (
     <div aria-busy={busy}>
       <Passphrase />
       <section>
-        {isAsked ? (
+        {isAsked || isKept ? (
           <>
-            <Heading>{t('new.asked')}</Heading>
-            <p>{t('new.asked_next')}</p>
+            <Heading>{t(isKept ? 'new.kept' : 'new.asked')}</Heading>
+            <p>{t(isKept ? 'new.kept_next' : 'new.asked_next')}</p>
             <button type="button" class="quiet" onClick={() => setError(undefined)}>
               {t('new.next')}
             </button>
@@ -223,8 +237,8 @@ export function New({ about }: { about: About }) {
           </form>
         )}
       </section>
-      <p role="status">{busy && t('records.busy')}</p>
-      {error && !isAsked && <Trouble error={error} />}
+      <Busy busy={busy} />
+      {error && !isAsked && !isKept && <Trouble error={error} />}
     </div>
   );
 }

@@ -185,6 +185,7 @@ export function Permissions({ about }: { about: About }) {
           <Heading>{t('permit.title')}</Heading>
           <div role="status">
             {done && <p class="done">{t('permit.done')}</p>}
+            {done && rules.some(({ perDay }) => perDay !== '0') && <p>{t('permit.done_older', { button: t('permit.tag') })}</p>}
             {done?.new_seed && <p class="notice">{t('permit.seed')}</p>}
           </div>
           {agencies && rules.length === 0 && <p>{t('permit.nobody')}</p>}

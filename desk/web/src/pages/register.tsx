@@ -9,6 +9,7 @@ import { Questions } from '../parts/questions';
 import { Heading } from '../parts/heading';
 import { keptRows, look, NOTHING_SAID, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
+import { watchUnsaved } from '../parts/unsaved';
 import { Passphrase, runWithVault } from '../parts/vault';
 import { counted, number, t, whyOf } from '../words';
 
@@ -19,6 +20,7 @@ interface Shown {
 }
 let last: Shown = {};
 let lastSaid = NOTHING_SAID;
+watchUnsaved(() => !!last.table && (lastSaid !== NOTHING_SAID || Object.keys(last.table.edits).length > 0));
 // The publication that a person has looked at and left. A page that is loaded anew does not show it again.
 const LEFT = 'left';
 

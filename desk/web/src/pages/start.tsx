@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { About, DeskError } from '../desk';
 import { useAttempt } from '../parts/attempt';
+import { Busy } from '../parts/busy';
 import { shown, whose } from '../parts/catalogue';
 import { sendTo } from '../parts/errand';
 import { whyOfField } from '../parts/form';
@@ -34,6 +35,7 @@ interface Waiting {
   duplicates: Duplicate[];
   more_duplicates?: boolean;
   requests: { request: number; clerk: string; approver: string }[];
+  unsent: { count: number; records: Omit<Duplicate['records'][number], 'attestation_number'>[]; changes: number; more: boolean } | null;
   to_print: { item: string; count: number; more: boolean; since: string; attestations: string } | null;
   last_backup: string | null;
 }
@@ -134,6 +136,26 @@ function DuplicateItem({ one: { item, records }, onDismiss }: { one: Duplicate }
   );
 }
 
+function Unsent({ unsent, busy, onSend }: { unsent: NonNullable<Waiting['unsent']>; busy: boolean; onSend: () => void }) {
+  return (
+    <Task title={t('start.unsent')} tag={amount(unsent.count + unsent.changes, unsent.more)}>
+      <p class="hint">{t('start.unsent_why')}</p>
+      <ul>
+        {unsent.records.map(({ record_type: type, number: own, attributes }) => (
+          <li key={type + own}>
+            <bdi>{whose(attributes)}</bdi> · {word('type', type)} · <bdi class="breakable">{own}</bdi>
+          </li>
+        ))}
+        {unsent.changes > 0 && <li>{t('start.unsent_changes', { count: number(unsent.changes) })}</li>}
+      </ul>
+      <button type="button" disabled={busy} onClick={onSend}>
+        {t('start.send')}
+      </button>
+      <Busy busy={busy} />
+    </Task>
+  );
+}
+
 function Requests({ requests, me }: { requests: Waiting['requests']; me: string }) {
   const counts = {
     for_you: requests.filter(({ clerk, approver }) => clerk !== me && !approver).length,
@@ -216,6 +238,7 @@ export function Start({ about }: { about: About }) {
       {error && !isLocked && <Trouble error={error} />}
       {waiting && (
         <>
+          {waiting.unsent && <Unsent unsent={waiting.unsent} busy={busy} onSend={() => load(runWithVault, { send: true })} />}
           <Task title={t('start.refused')} tag={amount(waiting.refused.length, waiting.more_refused)}>
             {waiting.refused.length > 0 && <p class="hint">{t('start.refused_kept')}</p>}
             <ul>

@@ -19,3 +19,6 @@ export function countries(): Choice[] {
   found.sort(([, a], [, b]) => a.localeCompare(b, language));
   return [...found, ...WITHOUT_COUNTRY.map((code): Choice => [code, word('value', code)])];
 }
+
+/** Stateless and refugee are no places. */
+export const countriesFor = (attribute: string) => countries().filter(([code]) => attribute.endsWith('nationality') || !WITHOUT_COUNTRY.includes(code));

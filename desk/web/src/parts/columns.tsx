@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks';
 import { t, word } from '../words';
 import { labelOf, labelOfValue, RECORD_TYPES, type Slot, shown, slotsOf } from './catalogue';
-import { type Choice, countries } from './choices';
+import { type Choice, countriesFor } from './choices';
 import type { Question } from './questions';
 import { SelectField } from './select_field';
 
@@ -36,7 +36,7 @@ export interface Said {
 
 function choicesFor(slot: Slot, column: Column): Choice[] {
   if (slot.values) return slot.values.map((value) => [value, labelOfValue(slot, value)]);
-  if (slot.type === 'country') return countries();
+  if (slot.type === 'country') return countriesFor(slot.name);
   // Some countries have names in several languages, and the program knows one of them.
   return Object.entries(column.provinces ?? {})
     .map(([code, name]): Choice => [code, `${name} (${code})`])

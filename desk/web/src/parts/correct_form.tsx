@@ -3,7 +3,8 @@ import { Heading } from './heading';
 import { inWords } from '../desk';
 import { day, language, readableName, t } from '../words';
 import { labelOf, labelOfValue, type Slot, slotsOf } from './catalogue';
-import { type Choice, countries } from './choices';
+import { type Choice, countriesFor } from './choices';
+import { watchUnsaved } from './unsaved';
 
 interface FieldProps {
   type: string;
@@ -21,7 +22,7 @@ function Country({ type, slot, value }: FieldProps) {
     <select id={slot.name} name={slot.name}>
       <option value={now[0]}>{now[1] || '—'}</option>
       {value && <option value="">—</option>}
-      {countries()
+      {countriesFor(slot.name)
         .filter(([, name]) => name !== now[1])
         .map(([code, name]) => (
           <option key={code} value={code}>
@@ -74,6 +75,7 @@ interface Props {
 /** A record to be corrected. Attributes that it does not have come last. */
 export function CorrectForm({ type, attributes, follows, onChange, onBack }: Props) {
   const [same, setSame] = useState(false);
+  useEffect(() => watchUnsaved(() => true), []);
   // Nobody types these.
   const slots = slotsOf(type).filter((slot) => slot.type !== 'bytes' && slot.type !== 'mrz' && !follows.includes(slot.name));
   const before = ({ name, type: of }: Slot) => (of === 'latin_name' ? readableName(attributes[name] ?? '') : (attributes[name] ?? ''));

@@ -1,6 +1,8 @@
 import { choose, language, LANGUAGES, t } from '../words';
 
 interface Props {
+  /** Asked first. False: the language stays. */
+  may?: () => boolean;
   /** Runs before the page is loaded anew. If it fails, the language stays. */
   before: (code: string) => Promise<unknown>;
   onError?: (error: Error) => void;
@@ -12,9 +14,10 @@ const option = (code: string) => (
   </option>
 );
 
-export function LanguageChoice({ before, onError }: Props) {
+export function LanguageChoice({ may = () => true, before, onError }: Props) {
   const change = async (select: HTMLSelectElement) => {
     const code = select.value;
+    if (!may()) return void (select.value = language);
     try {
       await before(code);
       choose(code);

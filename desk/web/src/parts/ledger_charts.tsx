@@ -39,22 +39,28 @@ function allMonths(audit: Chronicle): string[] {
   return [...new Set(daysFrom(first, year[year.length - 1]).map((date) => date.slice(0, 7)))];
 }
 
+/** An agency's first day with any records has no average to be compared with. */
+function isUnusualFor({ days, months }: Chronicle, agency: string, counts: ByDay, date: string): boolean {
+  const isEarlier = ({ day, month }: Counts) => (day ? day < date : month! < date.slice(0, 7));
+  return isUnusual(counts, date) && [...days, ...months].some((row) => row.agency === agency && row.attested > 0 && isEarlier(row));
+}
+
 export function UnusualInLedger({ audit }: { audit: Chronicle }) {
   const period = lastDays(audit, MOST_DAYS);
   const days = agenciesIn(audit.days).flatMap((agency) =>
     KINDS.flatMap((kind) => {
       const counts = countsOf(audit.days, agency, kind);
       const what = (date: string) => t(`unusual.${kind}`, { agency: agencyInSentence(agency), count: number(counts[date] ?? 0) });
-      return period.filter((date) => isUnusual(counts, date)).map((date) => ({ date, what: what(date) }));
+      return period.filter((date) => isUnusualFor(audit, agency, counts, date)).map((date) => ({ date, what: what(date) }));
     }),
   );
-  return <UnusualDays days={days} period={period} />;
+  return <UnusualDays days={days} period={period} more={t('unusual.first_day')} />;
 }
 
-function OfAgency({ agency, rows, dates, marks }: { agency: string; rows: Counts[]; dates: string[]; marks: boolean }) {
+function OfAgency({ audit, agency, rows, dates, marks }: { audit: Chronicle; agency: string; rows: Counts[]; dates: string[]; marks: boolean }) {
   const columns = KINDS.map((kind) => {
     const counts = countsOf(rows, agency, kind);
-    return { name: t(`ledger.${kind}`), values: dates.map((date) => counts[date] ?? 0), marked: dates.map((date) => marks && isUnusual(counts, date)) };
+    return { name: t(`ledger.${kind}`), values: dates.map((date) => counts[date] ?? 0), marked: dates.map((date) => marks && isUnusualFor(audit, agency, counts, date)) };
   });
   const labels = dates.map(shortDate);
   return (
@@ -87,7 +93,7 @@ export function LedgerCharts({ audit }: { audit: Chronicle }) {
       <SelectField id="period" label={t('journal.period')} value={period} choices={[ofDays(FEW_DAYS), ofDays(MOST_DAYS), [MONTHS, t('ledger.months')]]} onChoose={setPeriod} />
       {byDay && <p class="hint">{t('unusual.key')}</p>}
       {agenciesIn(audit.months).map((agency) => (
-        <OfAgency key={agency} agency={agency} rows={byDay ? audit.days : audit.months} dates={dates} marks={byDay} />
+        <OfAgency audit={audit} key={agency} agency={agency} rows={byDay ? audit.days : audit.months} dates={dates} marks={byDay} />
       ))}
     </section>
   );

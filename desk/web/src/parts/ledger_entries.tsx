@@ -81,7 +81,7 @@ export function Entries({ newest, head }: { newest: Entry[]; head: string }) {
       <h2 tabIndex={-1} ref={heading}>
         {t('ledger.newest')}
       </h2>
-      <p class="hint">{t(shown.length > 0 ? 'ledger.newest_hint' : 'ledger.no_entries')}</p>
+      <p class="hint">{shown.length > 0 ? `${t('ledger.newest_hint')} ${t('ledger.skipped')}` : t('ledger.no_entries')}</p>
       <ol class="entries">
         {shown.map((entry) => (
           <li key={entry.entry}>

@@ -3,14 +3,15 @@ import { useEffect, useState } from 'preact/hooks';
 import { provincesOf } from '../desk';
 import { language, t } from '../words';
 import { labelOf, labelOfValue, type Slot, slotsOf } from './catalogue';
-import { type Choice, countries } from './choices';
+import { type Choice, countriesFor } from './choices';
 import { ChoiceEntry, DateEntry, type EntryProps, type Mistake, TextEntry } from './form';
 
 /** What was typed, by attribute. */
 export type Draft = Record<string, string>;
 
 const NONE: Choice = ['', '—'];
-const COUNTRIES = [NONE, ...countries()];
+const PLACES = [NONE, ...countriesFor('country')];
+const NATIONALITIES = [NONE, ...countriesFor('nationality')];
 // Optional attributes that most records have. The others are folded away.
 const USUAL = /^(party_\d_|mother_|father_)?(family|given)_name$|(birth|expiry|issue)_date$|^(birth|death|marriage)_(country|subdivision|place)$|^(nationality|registration_office)$/;
 const OTHER_SCRIPT = /(?!\p{sc=Latin})\p{L}/u;
@@ -53,10 +54,10 @@ function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot
   const country = name.replace(/subdivision$/, 'country');
   if (slot.values) return <ChoiceEntry {...props} choices={[NONE, ...slot.values.map((one): Choice => [one, labelOfValue(slot, one)])]} />;
   if (slot.type === 'country')
-    return <ChoiceEntry {...props} choices={COUNTRIES} onValue={(value) => onType({ [name.replace(/country$/, 'subdivision')]: '', [name]: value })} />;
+    return <ChoiceEntry {...props} choices={name.endsWith('nationality') ? NATIONALITIES : PLACES} onValue={(value) => onType({ [name.replace(/country$/, 'subdivision')]: '', [name]: value })} />;
   if (country !== name && fieldsOf(type).some((other) => other.name === country))
     return <Province {...props} country={draft[country]?.length === 2 ? draft[country] : props.value.slice(0, 2)} />;
-  if (slot.type.endsWith('date')) return <DateEntry {...props} hint={slot.type === 'date' ? undefined : t('lookup.unknown')} />;
+  if (slot.type.endsWith('date')) return <DateEntry {...props} hint={slot.type === 'date' ? undefined : t(slot.presence === 'required' ? 'new.unknown_part' : 'lookup.unknown')} />;
   return <TextEntry {...props} kind={slot.type === 'mrz' ? 'lines' : slot.type === 'integer' ? 'digits' : undefined} />;
 }
 

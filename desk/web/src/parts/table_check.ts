@@ -1,8 +1,9 @@
 // What the program makes of a table, with all that a person has said about it and corrected in it.
 import { newFile, run, send } from '../desk';
 import type { Cells, Edits, MendedFiles } from './cells';
-import type { Proposal, Said } from './columns';
+import { changed, type Proposal, type Said } from './columns';
 import type { Checked } from './findings';
+import type { Question } from './questions';
 import { runWithVault } from './vault';
 
 export interface Source {
@@ -43,6 +44,20 @@ async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles)
   return (await run({ command: 'records mend', words: [file], options: { mapping, cells, ...files } })).objects[0];
 }
 
+/** Without the questions about texts that no cell of the corrected copy has. The mapping stays that of the person's file. */
+async function stillAsked(proposal: Proposal, copy: string, said: Said): Promise<Proposal> {
+  const meant = proposal.columns.flatMap(({ name, attribute }) => (name && attribute ? [[name, attribute]] : []));
+  const answer = changed(said.answer, 'sheet', ''); // the copy has no sheets
+  const now = await propose(copy, newFile('toml'), { ...said, type: proposal.record_type, column: { ...Object.fromEntries(meant), ...said.column }, answer });
+  const has = (column: string, text: string) => Object.keys(now.columns.find(({ name }) => name === column)?.values ?? { [text]: null }).includes(text);
+  const stays = ({ id, kind, column, text }: Question) => (kind === 'sex' ? has(column, text) : kind !== 'none' || now.questions.some((one) => one.id === id));
+  return {
+    ...proposal,
+    questions: proposal.questions.filter(stays),
+    columns: proposal.columns.map((one) => ({ ...one, values: Object.fromEntries(Object.entries(one.values).filter(([text]) => has(one.name, text))) })),
+  };
+}
+
 /** Finds out what the columns mean, and then whether all rows are good. */
 export async function look({ name, file, kept }: Source, said: Said, edits: Edits): Promise<Table> {
   const mapping = kept?.mapping ?? newFile('toml');
@@ -52,6 +67,7 @@ export async function look({ name, file, kept }: Source, said: Said, edits: Edit
   if (Object.keys(edits).length > 0) {
     table.mended = { out: newFile('csv'), changes: newFile('csv') };
     table.cells = await mend(table, edits, table.mended);
+    if (table.proposal) table.proposal = await stillAsked(table.proposal, table.mended.out, said);
   }
   const { objects } = await runWithVault({ command: 'publish', words: [table.mended?.out ?? file], options: { mapping, check: true, correct: true } });
   const checked: Checked = objects[0];
