@@ -1,8 +1,7 @@
 // `symbolon serve`: verifying and publishing for other software.
 
-#include <signal.h>
-
 #include <chrono>
+#include <csignal>
 #include <cstdlib>
 #include <iostream>
 #include <memory>

@@ -1,5 +1,5 @@
 # symbolon-bench: measures this project beside etcd and plain gRPC on one machine (scripts/bench). Not a test:
-# it asserts nothing and ctest does not run it.
+# it asserts nothing, ctest does not run it, and only scripts/bench builds it.
 get_target_property(PROTOC_BINARY protobuf::protoc IMPORTED_LOCATION)
 set(bench_generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 set(bench_sources)
@@ -19,7 +19,7 @@ target_include_directories(symbolon_bench_proto SYSTEM PUBLIC ${bench_generated}
 target_link_libraries(symbolon_bench_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
-add_executable(symbolon-bench ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
+add_executable(symbolon-bench EXCLUDE_FROM_ALL ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD OFF)  # the clusters that are compared have functions of one name
 target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
 target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}")

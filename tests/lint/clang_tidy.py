@@ -16,6 +16,8 @@ import subprocess
 CONFIG = pathlib.Path(__file__).resolve().parents[2] / '.clang-tidy'
 # The analyzer gives up on a function after this many steps. Its default is 225,000, which most tests exhaust.
 ANALYZER_NODES = 10000
+# Boost 1.74 does not know that clang has them.
+ASIO_COROUTINES = ['-DBOOST_ASIO_HAS_CO_AWAIT', '-DBOOST_ASIO_HAS_STD_COROUTINE']
 FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
 COMPILE_ERROR = '[clang-diagnostic-error]'
 ENTRY_POINT = re.compile(rb'\b(main|LLVMFuzzerTestOneInput)\(')
@@ -34,7 +36,7 @@ def flags_of_build(build):
             elif word.startswith('-D') and word != '-DNDEBUG':
                 # A string such as the commit's name would spoil the cache.
                 macros.setdefault(word.partition('=')[0], re.sub(r'=".*"$', '="text"', word))
-    return sorted(includes) + sorted(macros.values())
+    return sorted(includes) + sorted(macros.values()) + ASIO_COROUTINES
 
 
 def units(root, files):
