@@ -113,6 +113,7 @@ absl::Status ListToPrint(const Console& console, office::Waiting& waiting, Json&
   if (all.empty()) return absl::OkStatus();
   const bool has_more = CutWaiting(all, kMostListedToPrint);
   std::vector<uint64_t> numbers;
+  numbers.reserve(all.size());
   for (const office::Version& version : all) numbers.push_back(version.attestation.value_or(0));
   const std::string item = fmt::format("print-{}", all.front().id);
   const std::string ranges = office::IdRanges::Of(numbers).Text();

@@ -20,7 +20,7 @@ google::protobuf::FileDescriptorProto ProtoOf(const google::protobuf::FileDescri
 // The file, and then all that it imports.
 void Describe(const google::protobuf::FileDescriptor& file, reflection::Files& files) {
   std::string described = ProtoOf(file).SerializeAsString();
-  if (std::ranges::count(files.descriptors(), described) != 0) return;
+  if (std::count(files.descriptors().begin(), files.descriptors().end(), described) != 0) return;
   files.add_descriptors(std::move(described));
   for (int i = 0; i < file.dependency_count(); ++i) Describe(*file.dependency(i), files);
 }

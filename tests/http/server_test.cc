@@ -121,7 +121,8 @@ TEST_F(HttpServerTest, TakesWhatProgramsSendIfItIsNotTooLong) {
     return error ? "closed" : response.body();
   };
   EXPECT_EQ(send(Connect(), "text"), "/in Bearer x text");
-  EXPECT_EQ(send(Connect(), std::string((1 << 20) + 1, 'l')), "closed");
+  EXPECT_EQ(send(Connect(), std::string((1 << 20) + 1, 'l')),
+            "the request's body is longer than 1048576 bytes\n");
   tcp::socket socket = Connect();
   EXPECT_EQ(Ask(socket, wire::verb::get, "/page").body(), "page");
 }

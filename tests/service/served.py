@@ -42,7 +42,8 @@ class Served:
             if token:
                 headers['Authorization'] = f'Bearer {token}'
             data = json.dumps(body).encode() if isinstance(body, dict) else body
-            connection.request('GET' if body is None else 'POST', path, data, {k.replace('_', '-'): v for k, v in headers.items()})
+            headers = {name.replace('_', '-'): value for name, value in headers.items()}
+            connection.request('GET' if body is None else 'POST', path, data, headers)
             answer = connection.getresponse()
             return answer.status, answer.read().decode()
         finally:
@@ -74,7 +75,8 @@ class Served:
                    'content-type': 'application/grpc', 'te': 'trailers', 'authorization': f'Bearer {TOKEN}'}
         block = ''.join(f'\0{chr(len(name))}{name}{chr(len(value))}{value}' for name, value in headers.items()).encode()
         connection = socket.create_connection(('127.0.0.1', int(self.grpc.rpartition(':')[2])), WAIT)
-        connection.sendall(b'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' + frame(4, 0, 0, b'') + frame(1, 4, 1, block) + frame(0, 0, 1, data))
+        connection.sendall(b'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n' + frame(4, 0, 0, b''))
+        connection.sendall(frame(1, 4, 1, block) + frame(0, 0, 1, data))
         return connection
 
 

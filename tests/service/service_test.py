@@ -26,8 +26,8 @@ CODE_ONLY = {'withoutPdf': True}
 
 def birth(number, **changes):
     return {'type': 'birth', 'attributes': {
-        'registration_number': f'77-{number}', 'registration_date': '2024-05-06', 'family_name': 'Wongsawat', 'given_name': 'Dara',
-        'sex': 'F', 'birth_date': f'2023-01-{1 + number % 28:02}', 'birth_subdivision': 'TH-10', **changes}}
+        'registration_number': f'77-{number}', 'registration_date': '2024-05-06', 'family_name': 'Wongsawat',
+        'given_name': 'Dara', 'sex': 'F', 'birth_date': f'2023-01-{1 + number % 28:02}', 'birth_subdivision': 'TH-10', **changes}}
 
 
 def passport(number):
@@ -73,7 +73,8 @@ class Service(unittest.TestCase):
         done = subprocess.run(['bash', '-euo', 'pipefail', '-c', f"trap 'kill $(jobs -p)' EXIT\n{lines}"], cwd=folder, text=True,
                               env={**os.environ, 'PATH': path_with_grpcurl(BIN)}, capture_output=True, timeout=WAIT, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
-        self.assertEqual([line for line in done.stdout.splitlines() if ' at ' not in line], blocks('docs/service.md', 'text')[0].splitlines())
+        self.assertEqual([line for line in done.stdout.splitlines() if ' at ' not in line],
+                         blocks('docs/service.md', 'text')[0].splitlines())
         for name in ('born.pdf', 'born2.pdf', 'born3.pdf'):
             self.assertIn('JAIDEE', subprocess.check_output(['pdftotext', folder / name, '-'], text=True).upper())
         self.assertEqual(subprocess.check_output(['node', HERE / 'lint_openapi.mjs', folder / 'openapi.json'], text=True), '')
@@ -84,7 +85,8 @@ class Service(unittest.TestCase):
                          (True, 'THA-DOPA', 'STATUS_VALID', '2023-01-02'))
         self.assertLess(good['statusAgeSeconds'], WAIT)
         altered = self.code[:60] + ('A' if self.code[60] != 'A' else 'B') + self.code[61:]
-        papers = [{'code': code, 'id': str(i)} for i, code in enumerate([f'https://check.example/\n{self.code}\n', altered, 'hello', ''] * 100)]
+        both_codes = f'https://check.example/\n{self.code}\n'
+        papers = [{'code': code, 'id': str(i)} for i, code in enumerate([both_codes, altered, 'hello', ''] * 100)]
         expected = list(enumerate(['ANSWER_VERIFIED', 'ANSWER_NOT_VERIFIED', 'ANSWER_UNREADABLE', 'ANSWER_UNREADABLE'] * 100))
         many = self.border.call('verify-many', {'papers': papers})['verdicts']
         streamed, wrong = self.border.grpcurl(VERIFY + 'Stream', *papers)
@@ -127,9 +129,11 @@ class Service(unittest.TestCase):
 
     def test_many_records_beside_the_command(self):
         self.assertEqual(self.net.publish('THA-DOPA', *write_births(self.net.folder, 1)).code, 0)
-        row = {'registration_number': '980000000001', 'registration_date': '2024-05-06', 'family_name': 'Family', 'given_name': 'Given',
-               'sex': 'F', 'birth_date': '2023-01-02', 'birth_place': 'Somewhere', 'personal_number': '7000000000001'}
-        records = [birth(3), {'type': 'birth', 'attributes': row}, birth(3), birth(4, birth_date='31/02/2023'), birth(5, colour='red'),
+        row = {'registration_number': '980000000001', 'registration_date': '2024-05-06', 'family_name': 'Family',
+               'given_name': 'Given', 'sex': 'F', 'birth_date': '2023-01-02', 'birth_place': 'Somewhere',
+               'personal_number': '7000000000001'}
+        records = [birth(3), {'type': 'birth', 'attributes': row}, birth(3), birth(4, birth_date='31/02/2023'),
+                   birth(5, colour='red'),
                    birth(6, registration_date=f'{time.gmtime().tm_year + 2}-01-01'), {'type': 'dog'}, passport('A1')]
         said = self.office.call('publish-many', {'records': records})['records']
         self.assertEqual([one['refusals'][0]['reason'] if one['refusals'] else one['outcome'] for one in said],
@@ -167,7 +171,8 @@ class Service(unittest.TestCase):
         self.publish(passport('B1'))
         self.net.settle()
         table = 'surname,given names,passport number,issuing state\nDoe,Jane,B1,THA\nRoe,John,B7,THA\n'
-        person = {'family_name_latin': 'Wongsawat', 'given_name_latin': 'Dara', 'birth_date': '2023-01-02', 'sex': 'F', 'birth_subdivision': 'TH-10'}
+        person = {'family_name_latin': 'Wongsawat', 'given_name_latin': 'Dara', 'birth_date': '2023-01-02', 'sex': 'F',
+                  'birth_subdivision': 'TH-10'}
         requests = {'verify': {'code': zone('B1', state='THA')},
                     'check-list': {'files': [{'name': 'crew.csv', 'content': base64.b64encode(table.encode()).decode()}]},
                     'look-up': {'issuers': ['THA-DOPA'] * 2, 'recordType': 'birth', 'purpose': 'border', 'attributes': person}}
@@ -176,10 +181,12 @@ class Service(unittest.TestCase):
             return [self.border.call(route, request, Idempotency_Key=route) for route, request in requests.items()]
 
         def asked():
-            return sum(row['asked'] for row in symbolon('journal', 'show', '--profile', self.net.profile('THA-DOPA', 'auditor')).json['rows'])
+            journal = symbolon('journal', 'show', '--profile', self.net.profile('THA-DOPA', 'auditor'))
+            return sum(row['asked'] for row in journal.json['rows'])
         first = ask_all()
         self.assertEqual((first[0]['verified'], first[0]['passport']['outcome']), (True, 'valid'))
-        self.assertEqual([(one['name'], one['answer']) for one in first[1]['people']], [('Roe John', 'not_found'), ('Doe Jane', 'number_matches')])
+        self.assertEqual([(one['name'], one['answer']) for one in first[1]['people']],
+                         [('Roe John', 'not_found'), ('Doe Jane', 'number_matches')])
         self.assertEqual(first[2]['found'], 'one')
         many = {'papers': [requests['verify']], 'idempotencyKey': 'many'}
         self.border.call('verify-many', many)
@@ -198,7 +205,8 @@ class Service(unittest.TestCase):
     def test_find_does_not_take_a_wish_for_a_fact(self):
         record = self.publish(birth(9))
         with contextlib.closing(sqlite3.connect(self.office.profile.with_name('records.vault'))) as vault, vault:
-            vault.execute('UPDATE records SET standing = 1 WHERE id = (SELECT max(id) FROM records)')  # a revocation that was cut off
+            # A revocation that was cut off.
+            vault.execute('UPDATE records SET standing = 1 WHERE id = (SELECT max(id) FROM records)')
         self.assertEqual(self.office.error('certificate', {'attestationNumber': record['attestationNumber']})[0], 503)
         self.assertEqual(self.office.call('find', {'recordType': 'birth', 'number': '77-9'})['status'], 'STATUS_REVOKED')
         self.assertEqual(self.reason(record['code']), 'revoked')
@@ -259,8 +267,9 @@ class Service(unittest.TestCase):
     def test_tls_client_certificates_and_the_rate(self):
         folder, profile = self.net.folder, self.net.profile('UNHCR-REG', 'verifier')
         for name in ('server', 'caller', 'stranger'):
-            subprocess.run(['openssl', 'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', f'/CN={name}',
-                            '-addext', 'subjectAltName=IP:127.0.0.1', '-keyout', folder / f'{name}.key', '-out', folder / f'{name}.crt'],
+            subprocess.run(['openssl', 'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes',
+                            '-subj', f'/CN={name}', '-addext', 'subjectAltName=IP:127.0.0.1',
+                            '-keyout', folder / f'{name}.key', '-out', folder / f'{name}.crt'],
                            check=True, capture_output=True)
         for refused in (['--http', '127.0.0.1:0'], ['--http', '0.0.0.0:0', '--token-file', folder / 'new'],
                         ['--grpc', '0.0.0.0:0', '--token-file', folder / 'new']):
@@ -271,10 +280,12 @@ class Service(unittest.TestCase):
 
         def statuses(*more, times=1):
             return subprocess.run(['curl', '-s', '--cacert', folder / 'server.crt', '-w', '%{stderr}%{http_code} ', *more,
-                                   *[served.url + '/v1/state'] * times], capture_output=True, text=True, check=False).stderr.split()
+                                   *[served.url + '/v1/state'] * times],
+                                  capture_output=True, text=True, check=False).stderr.split()
 
         def state(*more):
-            return served.grpcurl('symbolon.service.v1.Verifier/GetState', {}, options=['-cacert', folder / 'server.crt', *more])[0]
+            return served.grpcurl('symbolon.service.v1.Verifier/GetState', {},
+                                  options=['-cacert', folder / 'server.crt', *more])[0]
         for name, status, replies in (('caller', '200', 1), ('stranger', '000', 0)):
             certificate, key = folder / f'{name}.crt', folder / f'{name}.key'
             self.assertEqual(statuses('--cert', certificate, '--key', key), [status])

@@ -43,7 +43,8 @@ marital_status: marital status, civil status, état civil, état matrimonial, si
   الحالة الاجتماعية, สถานภาพการสมรส, বৈবাহিক অবস্থা, tình trạng hôn nhân, katayuang sibil, hali ya ndoa,
   status perkawinan
 personal_number: personal number, id number, id no, id card, identity card, national id, identity number, nid, nin,
-  psn, numéro personnel, nni, cni, carte d identité, número personal, dni, curp, cui, nuip, rut, run, cédula,
+  psn, numéro personnel, nni, cni, carte d identité, número personal, número pessoal,
+  dni, curp, cui, nuip, rut, run, cédula,
   cedula de identidad, cédula de ciudadanía, c c, c i, ci, carné de identidad, documento de identidad, doc identidad,
   documento de identificación, documento de identificação, cpf, b i, bi, bilhete de identidade, cartão de cidadão,
   الرقم الشخصي, الرقم القومي, الرقم الوطني, رقم الهوية, เลขประจำตัวประชาชน, เลขประจำตัว, ব্যক্তিগত নম্বর,
