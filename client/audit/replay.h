@@ -10,8 +10,8 @@
 #include <optional>
 #include <string>
 
+#include "base/in_order.h"
 #include "client/audit/chronicle.h"
-#include "client/audit/in_order.h"
 #include "client/audit/saved_audit.h"
 #include "client/observer.h"
 #include "ledger/auditor.h"

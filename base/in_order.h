@@ -17,9 +17,9 @@ namespace symbolon {
 template <typename T>
 class InOrder {
  public:
-  InOrder() {
+  explicit InOrder(size_t under_way_per_thread = 16) {
     const unsigned threads = std::max(1u, std::thread::hardware_concurrency());
-    most_ = 16 * size_t{threads};
+    most_ = under_way_per_thread * threads;
     for (unsigned i = 0; i < threads; ++i) threads_.emplace_back([this] { Run(); });
   }
   // Drops what nobody has taken.
