@@ -25,14 +25,32 @@ void MakeQuick(Options& options) {
   options.read_seconds = 2;
   options.failovers = 2;
   options.sustained_seconds = 10;
+  options.grow_to = 3'000'000;
+  options.rows = 100'000;
+  options.borders_seconds = 30;
+}
+
+void MakeTiny(Options& options) {
+  options.tiny = true;
+  options.clients = 3;
+  options.single_requests = 120;
+  options.attestations = 4096;
+  options.read_seconds = 1;
+  options.failovers = 1;
+  options.sustained_seconds = 1;
+  options.grow_to = 100'000;
+  options.rows = 1000;
+  options.borders_seconds = 2;
 }
 
 }  // namespace
 
 const char kUsage[] =
-    "usage: symbolon-bench [--quick] [--json FILE] [--dir DIR] [--only GROUP[,GROUP]] [--clients N]\n"
+    "usage: symbolon-bench [--quick | --tiny] [--json FILE] [--dir DIR] [--only GROUP[,GROUP]] [--clients "
+    "N]\n"
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
-    "                      [--sustained-seconds N] [--grow-to N]\n"
+    "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N] "
+    "[--released DIR]\n"
     "  Measures three nodes of this project, three of etcd and a gRPC echo, one after the other.\n"
     "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
     "  service, audit (all by default), mirrors, growth and desk.\n";
@@ -46,10 +64,11 @@ absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
   Options options;
   for (int i = 1; i < argc; ++i) {
     if (std::string_view(argv[i]) == "--quick") MakeQuick(options);
+    if (std::string_view(argv[i]) == "--tiny") MakeTiny(options);
   }
   for (int i = 1; i < argc; ++i) {
     const std::string name = argv[i];
-    if (name == "--quick") continue;
+    if (name == "--quick" || name == "--tiny") continue;
     if (i + 1 == argc)
       return absl::InvalidArgumentError(fmt::format("{} is unknown or lacks its value", name));
     const std::string value = argv[++i];
@@ -77,6 +96,13 @@ absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
       options.sustained_seconds = static_cast<int>(n);
     } else if (name == "--grow-to") {
       ASSIGN_OR_RETURN(options.grow_to, Number(name, value, 100'000, 10'000'000'000));
+    } else if (name == "--rows") {
+      ASSIGN_OR_RETURN(options.rows, Number(name, value, 100, 100'000'000));
+    } else if (name == "--borders-seconds") {
+      ASSIGN_OR_RETURN(const uint64_t n, Number(name, value, 1, 86400));
+      options.borders_seconds = static_cast<int>(n);
+    } else if (name == "--released") {
+      options.released = value;
     } else {
       return absl::InvalidArgumentError(fmt::format("{} is unknown", name));
     }

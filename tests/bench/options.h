@@ -19,13 +19,17 @@ struct Options {
   int failovers = 7;
   int sustained_seconds = 60;
   uint64_t grow_to = 50'000'000;  // attestations
+  uint64_t rows = 1'000'000;      // of the table that the office publishes
+  int borders_seconds = 600;      // of batches over slow links
+  std::string released;           // a folder with the programs of the release d1e6dca; empty: none
+  bool tiny = false;              // only show that each stage works: a stage shrinks its own constants too
 
   // Whether a group of rows is wanted: writes, bulk, sustained, failover, learner, office, lookup, audit, mirrors,
   // growth. The last two must be asked for.
   bool Wants(const std::string& group) const;
 };
 
-// InvalidArgument names the argument. `--quick` comes first in effect, whatever its place.
+// InvalidArgument names the argument. `--quick` and `--tiny` come first in effect, whatever their place.
 absl::StatusOr<Options> ParseOptions(int argc, char** argv);
 
 extern const char kUsage[];
