@@ -2,6 +2,9 @@ find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 include(GoogleTest)
 
+# In a unity build each target of the tests is one translation unit: most of a compiler's time goes into the same headers and templates.
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+
 # symbolon_tests(name [OPTIMISED] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
 # current folder; each test of it is a test of ctest. Optimising the tests' own code takes longer than it saves, unless they simulate.
 function(symbolon_tests name)
@@ -48,8 +51,11 @@ add_test(NAME mutants.leave_no_trace COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRE
   ${CMAKE_BINARY_DIR}/build.ninja bin/symbolond bin/symbolon)
 add_test(NAME alerts.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/alerts/rules_test.py)
 
+# A first run knows no durations. Long tests begin before the short ones, so that no core is idle at the end.
+set_tests_properties(architecture.locks PROPERTIES COST 60)
+
 # The second opinion: a model of Raft that shares no code with the core replays its traces.
 add_test(NAME model.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/model_test.py)
 add_test(NAME model.replay_traces COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)
-set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit TIMEOUT 300
+set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit COST 20 TIMEOUT 300
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

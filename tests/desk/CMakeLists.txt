@@ -6,3 +6,4 @@ foreach(test ${desk_tests})
   set_tests_properties(desk.${name} PROPERTIES LABELS system COST 30 TIMEOUT 900
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
+set_tests_properties(desk.layout_test desk.site_test PROPERTIES COST 100)

@@ -2,5 +2,5 @@ set(lint ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint.py --build ${CMA
 add_test(NAME lint.clang-tidy COMMAND ${lint} clang-tidy)
 add_test(NAME lint.others COMMAND ${lint} --except clang-tidy)
 add_test(NAME lint.gate COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/gate_test.py)
-set_tests_properties(lint.clang-tidy lint.others lint.gate PROPERTIES LABELS lint TIMEOUT 1800)
+set_tests_properties(lint.clang-tidy lint.others lint.gate PROPERTIES LABELS lint COST 60 TIMEOUT 1800)
 set_tests_properties(lint.clang-tidy PROPERTIES PROCESSORS 2 COST 1000)

@@ -9,4 +9,4 @@ target_link_libraries(document_samples PRIVATE symbolon_office)
 find_program(NODE node REQUIRED)
 add_test(NAME office.documents_test COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/documents_test.mjs
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-set_tests_properties(office.documents_test PROPERTIES LABELS system TIMEOUT 300)
+set_tests_properties(office.documents_test PROPERTIES LABELS system COST 20 TIMEOUT 300)

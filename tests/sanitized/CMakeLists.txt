@@ -40,7 +40,7 @@ function(sanitized_tests name)
   list(JOIN T_EXCEPT : except)
   add_test(NAME sanitized.${name} COMMAND sanitized_${name}_test --gtest_brief=1 --gtest_filter=-${except})
   # LeakSanitizer needs ptrace, which many containers forbid.
-  set_tests_properties(sanitized.${name} PROPERTIES LABELS sanitized TIMEOUT 600
+  set_tests_properties(sanitized.${name} PROPERTIES LABELS sanitized COST 20 TIMEOUT 600
     FAIL_REGULAR_EXPRESSION "\\] 0 tests from" ENVIRONMENT "ASAN_OPTIONS=detect_leaks=0;UBSAN_OPTIONS=print_stacktrace=1")
 endfunction()
 

@@ -19,7 +19,7 @@ gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 6
 
 # 500 seeds must meet every kind of fault (must_see.cc).
 add_test(NAME simulation.seeds_0..500 COMMAND symbolon-sim --seeds 0..500)
-set_tests_properties(simulation.seeds_0..500 PROPERTIES LABELS simulation COST 30 TIMEOUT 1200)
+set_tests_properties(simulation.seeds_0..500 PROPERTIES LABELS simulation COST 100 TIMEOUT 1200)
 # scripts/long-tests: two halves, one for each core of a small machine.
 foreach(seeds 0..1000 1000..2000)
   add_test(NAME long.seeds_${seeds} CONFIGURATIONS long COMMAND symbolon-sim --seeds ${seeds})
@@ -28,4 +28,4 @@ endforeach()
 # Two processes: addresses, and with them hash orders, differ between them.
 add_test(NAME simulation.one_seed_is_one_history
   COMMAND bash -c "diff <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour) <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour)")
-set_tests_properties(simulation.one_seed_is_one_history PROPERTIES LABELS simulation TIMEOUT 300)
+set_tests_properties(simulation.one_seed_is_one_history PROPERTIES LABELS simulation COST 20 TIMEOUT 300)

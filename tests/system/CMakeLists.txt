@@ -27,6 +27,7 @@ foreach(script ${scripts})
   # COST: they begin before the short tests, so that no core is idle at the end.
   set_tests_properties(system.${name} PROPERTIES ENVIRONMENT "${environment}" LABELS system COST 30 TIMEOUT 900)
 endforeach()
+set_tests_properties(system.governance_attack_test system.opencrvs_test PROPERTIES COST 100)
 # It judges how long commits stall, under a load that takes all cores.
 set_property(TEST system.nemesis_test PROPERTY RUN_SERIAL ON)
 

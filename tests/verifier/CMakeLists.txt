@@ -8,5 +8,5 @@ set(run ${CMAKE_CURRENT_SOURCE_DIR}/run)
 add_test(NAME verifier.agreement COMMAND ${run} node --test agreement_test.mjs)
 add_test(NAME verifier.api COMMAND ${run} node --test api_test.mjs vectors_test.mjs)
 add_test(NAME verifier.package COMMAND ${run} ../system/own_ports ${Python3_EXECUTABLE} package_test.py)
-set_tests_properties(verifier.agreement verifier.api verifier.package PROPERTIES LABELS system TIMEOUT 600
+set_tests_properties(verifier.agreement verifier.api verifier.package PROPERTIES LABELS system COST 30 TIMEOUT 600
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system")
