@@ -5,7 +5,10 @@
 #include <sodium.h>
 
 #include <cstdlib>
+#include <cstring>
 
+#include "base/encoding.h"
+#include "base/hash_lanes.h"
 #include "base/labels.h"
 #include "ledger/merkle/hash.h"
 
@@ -45,45 +48,79 @@ uint32_t BitsOf(std::span<const uint8_t> slots) {
   return bits;
 }
 
+size_t LeafSize(ByteView name, const std::optional<ByteView>& value) {
+  if (name.empty() || name.size() > kMaxName || (value && value->size() > kMaxValueBytes)) std::abort();
+  return kTagSize + 4 + sizeof(Digest) + 1 + name.size() + 3 + (value ? value->size() : 0);
+}
+
+// `out` has LeafSize() zeros.
+void WriteLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView name,
+               const std::optional<ByteView>& value, char* out) {
+  static_assert(labels::kRecordLeaf.size() <= kTagSize);
+  std::memcpy(out, labels::kRecordLeaf.data(), labels::kRecordLeaf.size());
+  out += kTagSize;
+  *out++ = static_cast<char>(type.type >> 8);
+  *out++ = static_cast<char>(type.type);
+  *out++ = static_cast<char>(type.version);
+  *out++ = static_cast<char>(slot);
+  std::memcpy(out, salt.data(), salt.size());
+  out += salt.size();
+  *out++ = static_cast<char>(name.size());
+  out += name.copy(out, name.size());
+  if (!value) return;
+  *out++ = 1;
+  *out++ = static_cast<char>(value->size() >> 8);
+  *out++ = static_cast<char>(value->size());
+  value->copy(out, value->size());
+}
+
+// What SaltDeriver gives for each slot, all at once.
+void DeriveSalts(const RecordSecret& secret, TypeId type, std::span<Digest, kSlotCount> salts) {
+  Writer prefix;
+  prefix.Label(labels::kSalt).U16(type.type).U8(type.version);
+  HmacSha512Series(secret.view(), prefix.bytes(), salts);
+}
+
 }  // namespace
 
 void AppendAttributeLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView name,
                          const std::optional<ByteView>& value, Bytes& out) {
-  if (name.empty() || name.size() > kMaxName || (value && value->size() > kMaxValueBytes)) std::abort();
-  static_assert(labels::kRecordLeaf.size() <= kTagSize);
-  out.append(labels::kRecordLeaf);
-  out.append(kTagSize - labels::kRecordLeaf.size(), '\0');
-  const size_t length = value ? value->size() : 0;
-  const char bound[] = {static_cast<char>(type.type >> 8), static_cast<char>(type.type),
-                        static_cast<char>(type.version), static_cast<char>(slot)};
-  const char presence[] = {static_cast<char>(value ? 1 : 0), static_cast<char>(length >> 8),
-                           static_cast<char>(length)};
-  out.append(bound, sizeof bound).append(View(salt));
-  out.push_back(static_cast<char>(name.size()));
-  out.append(name).append(presence, sizeof presence);
-  if (value) out.append(*value);
+  const size_t start = out.size();
+  out.resize(start + LeafSize(name, value));
+  WriteLeaf(type, slot, salt, name, value, out.data() + start);
 }
 
+// The inputs of a level are those of ledger::LeafHash() or ledger::NodeHash(). They are hashed side by side.
 absl::StatusOr<RecordTree> RecordTree::Build(const Record& record, const RecordSecret& secret) {
-  const TypeId type = TypeIdOf(*record.type);
-  const SaltDeriver salts(secret, type);
-  RecordTree tree;
-  Bytes leaf;
-  leaf.reserve(512);  // enough for any canonical value: a buffer that grows leaves its old bytes behind
-  const WipeOnExit wipe(leaf);
+  std::array<size_t, kSlotCount + 1> starts{};
   for (const Slot& slot : record.type->slots) {
     const std::optional<Bytes>& value = record.values[slot.number];
     if (absl::Status status = CheckValue(slot, value); !status.ok()) return status;
-    Digest salt = salts.Salt(slot.number);
-    sodium_memzero(leaf.data(), leaf.size());  // the next leaf may be shorter
-    leaf.clear();
-    AppendAttributeLeaf(type, slot.number, salt, slot.name,
-                        value ? std::optional<ByteView>(*value) : std::nullopt, leaf);
-    sodium_memzero(salt.data(), salt.size());
-    tree.nodes_[kSlotCount + slot.number] = ledger::LeafHash(leaf);
+    starts[slot.number + 1] = starts[slot.number] + 1 + LeafSize(slot.name, value);
   }
-  for (size_t i = kSlotCount - 1; i >= 1; --i) {
-    tree.nodes_[i] = ledger::NodeHash(tree.nodes_[2 * i], tree.nodes_[2 * i + 1]);
+  const TypeId type = TypeIdOf(*record.type);
+  Bytes leaves(starts.back(), '\0');
+  const WipeOnExit wipe(leaves);
+  std::array<ByteView, kSlotCount> inputs;
+  std::array<Digest, kSlotCount> salts;
+  DeriveSalts(secret, type, salts);
+  for (const Slot& slot : record.type->slots) {
+    const uint8_t i = slot.number;
+    WriteLeaf(type, i, salts[i], slot.name, record.values[i], &leaves[starts[i] + 1]);
+    inputs[i] = {&leaves[starts[i]], starts[i + 1] - starts[i]};
+  }
+  sodium_memzero(salts.data(), sizeof salts);
+  RecordTree tree;
+  const std::span<Digest> nodes(tree.nodes_);
+  Sha256Each(inputs, nodes.subspan(kSlotCount));
+  std::array<std::array<uint8_t, 1 + 2 * sizeof(Digest)>, kSlotCount / 2> children;
+  for (size_t width = kSlotCount / 2; width > 0; width /= 2) {
+    for (size_t i = 0; i < width; ++i) {
+      children[i][0] = 1;
+      std::memcpy(&children[i][1], &nodes[2 * (width + i)], 2 * sizeof(Digest));
+      inputs[i] = View(children[i]);
+    }
+    Sha256Each(std::span(inputs).first(width), nodes.subspan(width, width));
   }
   return tree;
 }
