@@ -26,6 +26,7 @@ constexpr std::string_view kDoc9303[] = {"GBD", "GBN", "GBO", "GBP", "GBS", "RKS
 }  // namespace
 
 Canonical<Bytes> CanonicalCountry(ByteView value, bool former_allowed) {
+  if (IsAlpha3(value)) return Bytes(value);
   const Canonical<std::u32string> text = CanonicalTextPoints(value);
   if (!text.ok()) return text.reject();
   Bytes code = EncodeUtf8(ToUpper(*text));

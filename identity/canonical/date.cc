@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "identity/canonical/other_calendars.h"
+#include "identity/canonical/plain.h"
 
 namespace symbolon::identity {
 namespace {
@@ -89,6 +90,19 @@ Canonical<DateParts> ReadParts(const std::vector<std::string>& parts, std::strin
     const Canonical<std::optional<int>> value = ReadPart(parts[i], order[i] == 'Y' ? 4 : 2);
     if (!value.ok()) return value.reject();
     (order[i] == 'Y' ? date.year : order[i] == 'M' ? date.month : date.day) = *value;
+  }
+  return date;
+}
+
+// The same as SplitParts() and ReadParts() give, for the usual way to write a whole date.
+std::optional<DateParts> ReadThreeNumbers(ByteView text, const std::string& order) {
+  const auto numbers = ThreeNumbers(text);
+  if (!numbers || order.size() != numbers->size()) return std::nullopt;
+  DateParts date;
+  for (size_t i = 0; i < order.size(); ++i) {
+    const auto [value, digits] = (*numbers)[i];
+    if (value == 0 || (order[i] != 'Y' && digits > 2)) return std::nullopt;
+    (order[i] == 'Y' ? date.year : order[i] == 'M' ? date.month : date.day) = value;
   }
   return date;
 }
@@ -179,6 +193,8 @@ std::optional<DateFormat> DateFormat::Parse(std::string_view format) {
 }
 
 Canonical<Bytes> CanonicalDate(ByteView value, const DateFormat& format, Calendar calendar) {
+  if (const std::optional<DateParts> date = ReadThreeNumbers(value, format.order()))
+    return Finish(*date, calendar);
   const Canonical<std::u32string> text = CanonicalTextPoints(value);
   if (!text.ok()) return text.reject();
   std::u32string s = ToUpper(AsciiDigits(*text));
@@ -239,6 +255,20 @@ std::optional<DateParts> DayOfNumber(double number, DayCount days) {
 }
 
 Bytes FormatDate(const DateParts& parts) {
+  const int year = parts.year.value_or(-1), month = parts.month.value_or(-1), day = parts.day.value_or(-1);
+  if (year >= 0 && year < 10000 && month >= 0 && month < 100 && day >= 0 && day < 100) {
+    const auto digit = [](int number) { return static_cast<char>('0' + number % 10); };
+    return {digit(year / 1000),
+            digit(year / 100),
+            digit(year / 10),
+            digit(year),
+            '-',
+            digit(month / 10),
+            digit(month),
+            '-',
+            digit(day / 10),
+            digit(day)};
+  }
   return fmt::format("{}-{}-{}", parts.year ? fmt::format("{:04}", *parts.year) : "XXXX",
                      parts.month ? fmt::format("{:02}", *parts.month) : "XX",
                      parts.day ? fmt::format("{:02}", *parts.day) : "XX");

@@ -3,6 +3,9 @@
 #include "identity/canonical/iso3166.h"
 
 #include <algorithm>
+#include <array>
+
+#include "base/bytes.h"
 
 namespace symbolon::identity {
 namespace {
@@ -67,8 +70,16 @@ std::optional<std::string_view> Alpha3Of(std::string_view alpha2) {
 }
 
 bool IsAlpha3(std::string_view code) {
-  return std::any_of(std::begin(kCountries), std::end(kCountries),
-                     [&](const Country& c) { return c.alpha3 == code; });
+  constexpr auto number_of = [](std::string_view c) {
+    return Data(c)[0] << 16 | Data(c)[1] << 8 | Data(c)[2];
+  };
+  static const auto sorted = [&] {
+    std::array<int, std::size(kCountries)> numbers{};
+    for (size_t i = 0; i < numbers.size(); ++i) numbers[i] = number_of(kCountries[i].alpha3);
+    std::sort(numbers.begin(), numbers.end());
+    return numbers;
+  }();
+  return code.size() == 3 && std::binary_search(sorted.begin(), sorted.end(), number_of(code));
 }
 
 bool IsFormerAlpha3(std::string_view code) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "identity/canonical/latin_tables.h"
+#include "identity/canonical/plain.h"
 
 namespace symbolon::identity {
 namespace {
@@ -105,17 +106,82 @@ class Transliterator {
   bool component_start_ = true;
 };
 
-}  // namespace
-
-Canonical<Bytes> CanonicalLatinName(ByteView value, std::string_view lang) {
-  const Canonical<std::u32string> text = CanonicalTextPoints(value);
-  if (!text.ok()) return text.reject();
+Canonical<Bytes> Transliterate(const std::u32string& text, std::string_view lang) {
   std::u32string kept;
   // This must come before NFKC, which would turn U+00B4 into a space and a mark.
-  for (const char32_t c : *text) {
+  for (const char32_t c : text) {
     if (!IsApostrophe(c) && !IsJoiner(c)) kept.push_back(c);
   }
   return Transliterator(Nfc(ToUpper(Nfkc(kept))), lang).Run();
+}
+
+// What Transliterate() makes of one character.
+struct Spelling {
+  enum Kind : uint8_t { kByNeighbours, kAlways, kByLanguage, kAtEndOfWord, kUntransliterable };
+  Kind kind;
+  uint8_t size;
+  char letters[5];
+};
+
+Spelling SpellingOf(char32_t c) {
+  const auto stands_alone = [](char32_t one) {
+    const QuickCheck check = QuickCheckOf(one);
+    return check.is_nfkc && check.combining_class == 0 && !IsMark(one);
+  };
+  const std::u32string upper = ToUpper({c});
+  if (!IsApostrophe(c) && !(stands_alone(c) && std::all_of(upper.begin(), upper.end(), stands_alone)))
+    return {};
+  // Between letters, a separator shows.
+  const Canonical<Bytes> written =
+      c == kTehMarbuta ? Transliterate({c}, {}) : Transliterate({U'A', c, U'A'}, {});
+  if (!written.ok()) {
+    // A mark could make it a letter that the tables have.
+    const bool is_final =
+        written.reject() == RejectCode::kUntransliterable && QuickCheckOf(c).is_inert && upper[0] == c;
+    return {is_final ? Spelling::kUntransliterable : Spelling::kByNeighbours, 0, {}};
+  }
+  const ByteView letters =
+      c == kTehMarbuta ? ByteView(*written) : ByteView(*written).substr(1, written->size() - 2);
+  const bool is_cyrillic = upper[0] >= 0x400 && upper[0] < 0x530;
+  Spelling spelling{c == kTehMarbuta ? Spelling::kAtEndOfWord
+                    : is_cyrillic    ? Spelling::kByLanguage
+                                     : Spelling::kAlways,
+                    0,
+                    {}};
+  spelling.size = static_cast<uint8_t>(letters.copy(spelling.letters, sizeof spelling.letters));
+  return spelling.size == letters.size() ? spelling : Spelling{};
+}
+
+// The same as Transliterate() for plain text. Nothing if one of its characters depends on more than itself.
+std::optional<Canonical<Bytes>> Spell(ByteView text, std::string_view lang) {
+  char out[kMaxTextBytes * sizeof(Spelling::letters)];
+  size_t size = 0;
+  while (!text.empty()) {
+    const Spelling spelling = Remembered<SpellingOf>(TakeCharacter(text));
+    if (spelling.kind != Spelling::kAlways) {
+      if (spelling.kind == Spelling::kUntransliterable) return RejectCode::kUntransliterable;
+      const bool holds = (spelling.kind == Spelling::kByLanguage && lang.empty()) ||
+                         (spelling.kind == Spelling::kAtEndOfWord && (text.empty() || text[0] == ' '));
+      if (!holds) return std::nullopt;
+    }
+    if (spelling.letters[0] == '<' && (size == 0 || out[size - 1] == '<')) continue;
+    std::memcpy(out + size, spelling.letters, sizeof spelling.letters);
+    size += spelling.size;
+  }
+  if (size > 0 && out[size - 1] == '<') --size;
+  if (size > kMaxLatinNameBytes) return RejectCode::kTooLong;
+  return Bytes(out, size);
+}
+
+}  // namespace
+
+Canonical<Bytes> CanonicalLatinName(ByteView value, std::string_view lang) {
+  if (IsPlainText(value)) {
+    if (std::optional<Canonical<Bytes>> name = Spell(value, lang)) return *std::move(name);
+  }
+  const Canonical<std::u32string> text = CanonicalTextPoints(value);
+  if (!text.ok()) return text.reject();
+  return Transliterate(*text, lang);
 }
 
 Canonical<PersonName> CanonicalPersonName(ByteView family, ByteView given, std::string_view lang) {

@@ -1,5 +1,7 @@
 #include "identity/canonical/number.h"
 
+#include <absl/strings/ascii.h>
+
 #include <algorithm>
 #include <string_view>
 
@@ -30,7 +32,18 @@ bool IsAmong(std::string_view words, const Bytes& word) {
   return words.find(" " + word + " ") != std::string_view::npos;
 }
 
+// "2024-A17"
+bool IsInParts(ByteView value) {
+  char before = '-';
+  for (const char c : value) {
+    if (!absl::ascii_isdigit(c) && !absl::ascii_isupper(c) && (c != '-' || before == '-')) return false;
+    before = c;
+  }
+  return before != '-' && value.size() <= kMaxTextBytes;
+}
+
 Canonical<Bytes> Parts(ByteView value) {
+  if (IsInParts(value)) return Bytes(value);
   const Canonical<std::u32string> text = CanonicalTextPoints(value);
   if (!text.ok()) return text.reject();
   Bytes out;
@@ -65,7 +78,7 @@ Canonical<Bytes> NumberInParts(ByteView value) {
 }
 
 bool IsPlaceholderNumber(ByteView value) {
-  if (value.find_first_of("0123456789") != ByteView::npos) return false;
+  if (std::any_of(value.begin(), value.end(), absl::ascii_isdigit)) return false;
   const Canonical<Bytes> number = CanonicalNumber(value);
   if (!number.ok() || number->find_first_of("0123456789") != Bytes::npos) return false;  // in another script
   if (IsAmong(kWordsForNoNumber, *number) || number->find_first_not_of('X') == Bytes::npos) return true;
@@ -77,7 +90,7 @@ Bytes WithoutZerosInFront(ByteView number_in_parts) {
   Bytes out;
   while (true) {
     const ByteView part = number_in_parts.substr(0, number_in_parts.find('-'));
-    const bool has_letters = part.find_first_not_of("0123456789") != ByteView::npos;
+    const bool has_letters = !std::all_of(part.begin(), part.end(), absl::ascii_isdigit);
     const size_t first = has_letters ? 0 : std::min(part.find_first_not_of('0'), part.size() - 1);
     out += part.empty() ? part : part.substr(first);
     if (part.size() == number_in_parts.size()) return out;
@@ -87,6 +100,9 @@ Bytes WithoutZerosInFront(ByteView number_in_parts) {
 }
 
 Canonical<Bytes> CanonicalInteger(ByteView value) {
+  if (!value.empty() && value.size() <= 18 && value[0] != '0' &&
+      std::all_of(value.begin(), value.end(), absl::ascii_isdigit))
+    return Bytes(value);
   const Canonical<std::u32string> text = CanonicalTextPoints(value);
   if (!text.ok()) return text.reject();
   const std::u32string digits = AsciiDigits(*text);

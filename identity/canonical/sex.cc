@@ -1,5 +1,7 @@
 #include "identity/canonical/sex.h"
 
+#include <map>
+
 namespace symbolon::identity {
 namespace {
 
@@ -18,13 +20,17 @@ constexpr Word kWords[] = {
 }  // namespace
 
 Canonical<Bytes> CanonicalSex(ByteView value) {
+  if (value == "M" || value == "F") return Bytes(value);
   const Canonical<std::u32string> text = CanonicalTextPoints(value);
   if (!text.ok()) return text.reject();
-  const std::u32string given = Nfc(ToUpper(AsciiDigits(*text)));
-  for (const Word& w : kWords) {
-    if (Nfc(std::u32string(w.word)) == given) return Bytes(1, w.code);
-  }
-  return RejectCode::kBadSex;
+  static const auto codes = [] {
+    std::map<std::u32string, char> by_word;
+    for (const Word& w : kWords) by_word.emplace(Nfc(std::u32string(w.word)), w.code);
+    return by_word;
+  }();
+  const auto found = codes.find(Nfc(ToUpper(AsciiDigits(*text))));
+  if (found == codes.end()) return RejectCode::kBadSex;
+  return Bytes(1, found->second);
 }
 
 }  // namespace symbolon::identity

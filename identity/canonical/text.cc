@@ -1,5 +1,7 @@
 #include "identity/canonical/text.h"
 
+#include "identity/canonical/plain.h"
+
 namespace symbolon::identity {
 
 bool IsInvisible(char32_t c) {
@@ -19,8 +21,8 @@ bool IsWhiteSpace(char32_t c) {
 }
 
 Canonical<std::u32string> CanonicalTextPoints(ByteView value) {
-  const Canonical<std::u32string> decoded = DecodeUtf8(value);
-  if (!decoded.ok()) return decoded.reject();
+  Canonical<std::u32string> decoded = DecodeUtf8(value);
+  if (!decoded.ok() || IsPlainText(value)) return decoded;
   std::u32string out;
   bool pending_space = false;
   for (const char32_t c : Nfc(*decoded)) {
@@ -41,6 +43,7 @@ Canonical<std::u32string> CanonicalTextPoints(ByteView value) {
 }
 
 Canonical<Bytes> CanonicalText(ByteView value) {
+  if (IsPlainText(value)) return Bytes(value);
   const Canonical<std::u32string> points = CanonicalTextPoints(value);
   if (!points.ok()) return points.reject();
   return EncodeUtf8(*points);

@@ -11,6 +11,8 @@
 #include <cstdint>
 #include <cstdlib>
 
+#include "identity/canonical/plain.h"
+
 namespace symbolon::identity {
 namespace {
 
@@ -44,11 +46,36 @@ std::u32string Normalize(const icu::Normalizer2* normalizer, const std::u32strin
   return FromIcu(out);
 }
 
-uint32_t CategoryMask(char32_t c) {
+// UAX #15 section 9.
+bool PassesQuickCheck(const std::u32string& text, bool QuickCheck::*form) {
+  uint8_t class_before = 0;
+  for (const char32_t c : text) {
+    const QuickCheck check = QuickCheckOf(c);
+    if (!(check.*form) || (check.combining_class != 0 && check.combining_class < class_before)) return false;
+    class_before = check.combining_class;
+  }
+  return true;
+}
+
+std::u32string UpperByIcu(const std::u32string& text) {
+  return FromIcu(ToIcu(text).toUpper(icu::Locale::getRoot()));
+}
+
+// 0 if there are several, as SS for ß. Without the rules of a language, the neighbours do not matter.
+char32_t OneCapital(char32_t c) {
+  const std::u32string upper = UpperByIcu({c});
+  return upper.size() == 1 ? upper[0] : 0;
+}
+
+uint32_t CategoryByIcu(char32_t c) {
   UVersionInfo age{};
   u_charAge(static_cast<UChar32>(c), age);
   if (std::make_pair(age[0], age[1]) > std::make_pair(kUnicodeMajor, kUnicodeMinor)) return U_GC_CN_MASK;
   return U_GET_GC_MASK(static_cast<UChar32>(c));
+}
+
+uint32_t CategoryMask(char32_t c) {
+  return Remembered<CategoryByIcu>(c);
 }
 
 }  // namespace
@@ -73,35 +100,40 @@ Bytes EncodeUtf8(const std::u32string& text) {
     uint8_t buffer[U8_MAX_LENGTH];
     size_t n = 0;
     U8_APPEND_UNSAFE(buffer, n, c);
-    out.append(reinterpret_cast<const char*>(buffer), n);
+    for (size_t i = 0; i < n; ++i) out.push_back(static_cast<char>(buffer[i]));
   }
   return out;
 }
 
 // Nothing below U+0300 changes under NFC, and nothing below U+0080 under any form.
 std::u32string Nfc(const std::u32string& text) {
-  if (AllBelow(text, 0x300)) return text;
+  if (AllBelow(text, 0x300) || PassesQuickCheck(text, &QuickCheck::is_nfc)) return text;
   UErrorCode status = U_ZERO_ERROR;
   const icu::Normalizer2* normalizer = icu::Normalizer2::getNFCInstance(status);
   return Normalize(normalizer, text, status);
 }
 
 std::u32string Nfkc(const std::u32string& text) {
-  if (AllBelow(text, 0x80)) return text;
+  if (AllBelow(text, 0x80) || PassesQuickCheck(text, &QuickCheck::is_nfkc)) return text;
   UErrorCode status = U_ZERO_ERROR;
   const icu::Normalizer2* normalizer = icu::Normalizer2::getNFKCInstance(status);
   return Normalize(normalizer, text, status);
 }
 
 std::u32string Nfd(const std::u32string& text) {
-  if (AllBelow(text, 0x80)) return text;
+  if (AllBelow(text, 0x80) || PassesQuickCheck(text, &QuickCheck::is_nfd)) return text;
   UErrorCode status = U_ZERO_ERROR;
   const icu::Normalizer2* normalizer = icu::Normalizer2::getNFDInstance(status);
   return Normalize(normalizer, text, status);
 }
 
 std::u32string ToUpper(const std::u32string& text) {
-  return FromIcu(ToIcu(text).toUpper(icu::Locale::getRoot()));
+  std::u32string upper = text;
+  for (char32_t& c : upper) {
+    c = Remembered<OneCapital>(c);
+    if (c == 0) return UpperByIcu(text);
+  }
+  return upper;
 }
 
 bool IsForbidden(char32_t c) {

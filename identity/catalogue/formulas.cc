@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 
 #include "identity/canonical/date.h"
@@ -59,7 +60,7 @@ Bytes Boolean(bool value) {
 std::optional<Bytes> YearOf(const Record& record, std::string_view name) {
   const std::optional<DateParts> date = DateOf(record, name);
   if (!date || !date->year) return std::nullopt;
-  return fmt::format("{}", *date->year);
+  return std::to_string(*date->year);
 }
 
 }  // namespace
@@ -95,14 +96,14 @@ std::optional<Bytes> LateRegistration(const Record& birth) {
 }
 
 std::optional<Bytes> ParentsKnown(const Record& birth) {
-  const auto known = [&](std::string_view parent) {
-    for (const char* name : {"family_name", "given_name", "family_name_latin", "given_name_latin"}) {
-      if (!birth.Get(fmt::format("{}_{}", parent, name)).empty()) return true;
-    }
-    return false;
+  // schema.h: the four names of a person stand together.
+  const auto known = [&](std::string_view family_name) {
+    const auto* const first = &birth.values[FindSlot(*birth.type, family_name)->number];
+    return std::any_of(first, first + 4,
+                       [](const std::optional<Bytes>& name) { return name && !name->empty(); });
   };
-  const bool mother = known("mother");
-  const bool father = known("father");
+  const bool mother = known("mother_family_name");
+  const bool father = known("father_family_name");
   return mother && father ? "both" : mother ? "mother" : father ? "father" : "none";
 }
 

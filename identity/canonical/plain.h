@@ -1,0 +1,64 @@
+#pragma once
+// Most values of a register need few of the rules for canonical forms. These functions recognise such values, so that
+// a short path can give the same result as the general one. Thread-safe.
+
+#include <array>
+#include <atomic>
+#include <cstdint>
+#include <cstring>
+#include <optional>
+#include <string>
+
+#include "base/bytes.h"
+
+namespace symbolon::identity {
+
+// kCompute(c) for a pure function with a result of at most seven bytes. Results for the Basic Multilingual Plane are
+// kept in a table, which fills as characters occur. Threads that race store the same.
+template <auto kCompute>
+inline auto Remembered(char32_t c) {
+  using Result = decltype(kCompute(c));
+  static_assert(sizeof(Result) < sizeof(uint64_t));
+  static constinit std::array<std::atomic<uint64_t>, 0x10000> table{};
+  if (c >= table.size()) return kCompute(c);
+  uint64_t entry = table[c].load(std::memory_order_relaxed);
+  if (entry == 0) [[unlikely]] {
+    const Result computed = kCompute(c);
+    uint64_t bytes = ~uint64_t{0};  // the last byte stays, so no entry is 0
+    std::memcpy(&bytes, &computed, sizeof computed);
+    table[c].store(entry = bytes, std::memory_order_relaxed);
+  }
+  Result result;
+  std::memcpy(&result, &entry, sizeof result);
+  return result;
+}
+
+// What the quick check of UAX #15 (section 9) needs to know of a character.
+struct QuickCheck {
+  uint8_t combining_class;
+  bool is_nfc, is_nfkc, is_nfd;  // the answer is "yes", not "maybe"
+  bool is_inert;                 // under NFKC, no neighbour changes it
+};
+QuickCheck QuickCheckOf(char32_t c);
+
+// True only if CanonicalText() gives `value` itself. False also for the rare texts that fail the quick check.
+bool IsPlainText(ByteView value);
+
+// Removes the first character from well-formed UTF-8 that is not empty.
+inline char32_t TakeCharacter(ByteView& text) {
+  const uint8_t first = Data(text)[0];
+  const size_t length = first < 0x80 ? 1 : first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
+  char32_t c = length == 1 ? first : first & (0x7F >> length);
+  for (size_t i = 1; i < length; ++i) c = c << 6 | (Data(text)[i] & 0x3F);
+  text.remove_prefix(length);
+  return c;
+}
+
+struct WrittenNumber {
+  int value = 0;
+  int digits = 0;
+};
+// Of "2024-02-03" or "3.2.2024": three numbers of one to four ASCII digits, with one of "-/." between them.
+std::optional<std::array<WrittenNumber, 3>> ThreeNumbers(ByteView text);
+
+}  // namespace symbolon::identity
