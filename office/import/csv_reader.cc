@@ -2,6 +2,8 @@
 
 #include <sodium.h>
 
+#include <algorithm>
+
 #include "base/status_macros.h"
 
 namespace symbolon::office {
@@ -11,6 +13,15 @@ constexpr size_t kChunkBytes = size_t{64} * 1024;
 
 void Wipe(std::string& s) {
   sodium_memzero(s.data(), s.size());
+}
+
+// How many characters at the start mean nothing but themselves, with or without quotes around them.
+size_t OrdinaryRun(ByteView text, char delimiter) {
+  const auto is_special = [delimiter](char c) {
+    return c == delimiter ||
+           (static_cast<uint8_t>(c) <= '"' && (c == '"' || c == '\n' || c == '\r' || c == '\0'));
+  };
+  return std::ranges::find_if(text, is_special) - text.begin();
 }
 
 }  // namespace
@@ -51,6 +62,16 @@ absl::StatusOr<bool> CsvReader::Next(TableRow& row) {
     if (position_ == text_.size()) {
       if (!at_end_) RETURN_IF_ERROR(Refill());
       if (position_ == text_.size()) return Finish(row);
+    }
+    // Inside a field, most characters are only added. The last one of a chunk is left for the steps below.
+    if (state_ != State::kRowStart && state_ != State::kQuoteInQuoted && !after_cr_) {
+      const size_t room =
+          std::min({text_.size() - position_ - 1, kMaxFieldBytes - field_.size(), kMaxRowBytes - row_bytes_});
+      const size_t run = OrdinaryRun({text_.data() + position_, room}, delimiter_);
+      field_.append(text_.data() + position_, run);
+      position_ += run;
+      row_bytes_ += run;
+      if (run > 0 && state_ == State::kFieldStart) state_ = State::kPlain;
     }
     const char c = text_[position_++];
     if (state_ == State::kRowStart) row.line = line_ + (after_cr_ && c != '\n' ? 1 : 0);

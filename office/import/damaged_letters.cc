@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <map>
 
+#include "identity/canonical/plain.h"
 #include "identity/canonical/text.h"
 
 namespace symbolon::office {
@@ -30,12 +31,17 @@ bool IsSmall(char32_t c) {
   return u_islower(static_cast<UChar32>(c)) != 0 && c != U'º' && c != U'ª' && c != U'ß';
 }
 
-bool IsUsualSign(char32_t c) {
+bool IsAmongUsualSigns(char32_t c) {
   return kUsualSigns.find(c) != std::u32string_view::npos;
 }
 
+bool IsUsualSign(char32_t c) {
+  return identity::Remembered<IsAmongUsualSigns>(c);
+}
+
 // Japanese and Korean mix their scripts.
-UScriptCode ScriptOf(char32_t c) {
+UScriptCode ScriptOfLetter(char32_t c) {
+  if (!identity::IsLetter(c) || IsUsualSign(c)) return USCRIPT_COMMON;
   UErrorCode status = U_ZERO_ERROR;
   const UScriptCode script = uscript_getScript(static_cast<UChar32>(c), &status);
   const bool with_han = script == USCRIPT_HIRAGANA || script == USCRIPT_KATAKANA || script == USCRIPT_HANGUL;
@@ -45,7 +51,7 @@ UScriptCode ScriptOf(char32_t c) {
 bool MixesScripts(const std::u32string& word) {
   UScriptCode first = USCRIPT_COMMON;
   for (const char32_t c : word) {
-    const UScriptCode script = identity::IsLetter(c) && !IsUsualSign(c) ? ScriptOf(c) : USCRIPT_COMMON;
+    const UScriptCode script = identity::Remembered<ScriptOfLetter>(c);
     if (script == USCRIPT_COMMON) continue;
     if (first != USCRIPT_COMMON && script != first) return true;
     first = script;
@@ -103,19 +109,30 @@ bool LooksLikeMisreadTurkish(const std::u32string& word) {
          (y != std::u32string::npos && y > 0 && (word[y - 1] == U'Y' || word[y - 1] == U'y'));
 }
 
+// One bit for each language that has the letter.
+uint32_t WesternLanguagesWith(char32_t c) {
+  static_assert(std::size(kLanguagesWithWesternLetters) <= 32);
+  uint32_t languages = 0;
+  for (const char* const language : kLanguagesWithWesternLetters)
+    languages = languages << 1 | (FitsAlphabet({c}, language) ? 1 : 0);
+  return languages;
+}
+
 // "Dvoøák": no language has both ø and á.
 bool HasLettersOfNoLanguage(const std::u32string& word) {
   const auto is_western = [](char32_t c) {
     return c <= 0xFF || kMoreWesternLetters.find(c) != std::u32string_view::npos;
   };
   if (!std::ranges::all_of(word, is_western)) return false;
-  return std::ranges::none_of(kLanguagesWithWesternLetters,
-                              [&](const char* language) { return FitsAlphabet(word, language); });
+  uint32_t languages = ~uint32_t{0};
+  for (const char32_t c : word) languages &= identity::Remembered<WesternLanguagesWith>(c);
+  return languages == 0;
 }
 
 // "MU#OZ", "Jos_"
 bool HasSignForLetter(ByteView text) {
-  for (size_t at = text.find_first_of("#_", 1); at != ByteView::npos; at = text.find_first_of("#_", at + 1)) {
+  for (size_t at = 1; at < text.size(); ++at) {
+    if (text[at] != '#' && text[at] != '_') continue;
     const bool letter_follows = at + 1 < text.size() && absl::ascii_isalpha(text[at + 1]);
     if (absl::ascii_isalpha(text[at - 1]) && (letter_follows || text[at] == '_')) return true;
   }
@@ -135,18 +152,18 @@ bool HasEntity(ByteView text) {
 }  // namespace
 
 std::vector<std::u32string> WordsOf(ByteView text) {
-  std::vector<std::u32string> words(1);
   const identity::Canonical<std::u32string> points = identity::DecodeUtf8(text);
   if (!points.ok()) return {};
-  for (const char32_t c : identity::Nfc(*points)) {
-    const bool parts = c < 0x80 ? !absl::ascii_isalpha(static_cast<char>(c)) : identity::IsWhiteSpace(c);
-    if (!parts) {
-      words.back() += c;
-    } else if (!words.back().empty()) {
-      words.emplace_back();
-    }
+  const std::u32string composed = identity::Nfc(*points);
+  const auto parts = [](char32_t c) {
+    return c < 0x80 ? !absl::ascii_isalpha(static_cast<char>(c)) : identity::IsWhiteSpace(c);
+  };
+  std::vector<std::u32string> words;
+  for (auto end = composed.begin(); end != composed.end();) {
+    const auto start = std::find_if_not(end, composed.end(), parts);
+    end = std::find_if(start, composed.end(), parts);
+    if (start != end) words.emplace_back(start, end);
   }
-  if (words.back().empty()) words.pop_back();
   return words;
 }
 

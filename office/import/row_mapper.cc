@@ -1,10 +1,12 @@
 #include "office/import/row_mapper.h"
 
+#include <absl/container/inlined_vector.h>
 #include <absl/strings/ascii.h>
 
 #include "base/text_encoding.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/number.h"
+#include "identity/canonical/plain.h"
 #include "identity/derive.h"
 #include "identity/validate.h"
 #include "office/import/damaged_letters.h"
@@ -24,9 +26,12 @@ identity::Canonical<Bytes> CellText(const identity::Slot& slot, const std::strin
   return ZoneInLines(cell.substr(first, cell.find_last_not_of(" \t\r\n") - first + 1));
 }
 
+// `name` is canonical.
 bool IsInLatinLetters(ByteView name) {
-  const identity::Canonical<std::u32string> points = identity::DecodeUtf8(name);
-  return points.ok() && std::all_of(points->begin(), points->end(), identity::IsLatinOrCommon);
+  while (!name.empty()) {
+    if (!identity::Remembered<identity::IsLatinOrCommon>(identity::TakeCharacter(name))) return false;
+  }
+  return true;
 }
 
 bool HasOnly(ByteView text, ByteView characters) {
@@ -57,6 +62,7 @@ bool IsPlaceholder(const Mapping& mapping, const FieldMapping& field, const Byte
 }
 
 bool IsSpreadsheetError(ByteView cell) {
+  if (!cell.starts_with('#')) return false;
   constexpr std::string_view kErrors[] = {"#DIV/0!", "#N/A",    "#NAME?",  "#NULL!", "#NUM!",
                                           "#REF!",   "#VALUE!", "#SPILL!", "#CALC!"};
   return HasOnly(cell, "#") || std::find(std::begin(kErrors), std::end(kErrors), cell) != std::end(kErrors);
@@ -70,8 +76,10 @@ struct NameSlots {
   const identity::Slot* given;
 };
 
-std::vector<NameSlots> PeopleOf(const identity::RecordType& type) {
-  std::vector<NameSlots> people;
+using People = absl::InlinedVector<NameSlots, 4>;
+
+People PeopleOf(const identity::RecordType& type) {
+  People people;
   for (size_t i = 0; i < identity::kSlotCount; ++i) {
     const identity::Slot* slot = &type.slots[i];
     if (slot->type != identity::ValueType::kLatinName) continue;
@@ -126,7 +134,7 @@ class RowMapper::Row {
       }
     }
     MapFromZone();
-    for (const NameSlots& person : PeopleOf(*record_.type)) MapName(person);
+    for (const NameSlots& person : people_) MapName(person);
     if (!mapper_.mapping_.ef_sod.empty()) MapChip();
   }
 
@@ -139,7 +147,7 @@ class RowMapper::Row {
       if (!refused_[error.slot->number] && !name_refused)
         Refuse(*error.slot, Reported(*error.slot), error.reason);
     }
-    for (const NameSlots& person : PeopleOf(*record_.type)) {
+    for (const NameSlots& person : people_) {
       const std::optional<Bytes>& family = record_.values[person.family_latin->number];
       // Of parents, many registers have the family names only.
       const bool is_about = person.family_latin->number < record_.type->key_slot;
@@ -149,7 +157,7 @@ class RowMapper::Row {
       for (const identity::Slot* const original : {person.family, person.given}) {
         if (original == nullptr) continue;
         const std::optional<Bytes>& name = record_.values[original->number];
-        if (name && name->find_first_of("0123456789") != Bytes::npos)
+        if (name && std::ranges::any_of(*name, absl::ascii_isdigit))
           Warn(Reported(*original), identity::RejectCode::kDigitInName);
       }
     }
@@ -157,7 +165,7 @@ class RowMapper::Row {
       if (!refused_[warning.slot->number]) Warn(Reported(*warning.slot), warning.reason);
     }
     CheckZone();
-    for (const NameSlots& person : PeopleOf(*record_.type)) MoveSingleName(person);
+    for (const NameSlots& person : people_) MoveSingleName(person);
   }
 
   // Appends the refusals in slot order. Two slots may refuse the same column for the same reason.
@@ -218,6 +226,7 @@ class RowMapper::Row {
 
   const std::string& Cell(const std::string& column) const { return cells_[mapper_.header_.at(column)]; }
   CellKind KindOf(const std::string& column) const {
+    if (kinds_.empty()) return CellKind::kText;
     const size_t at = mapper_.header_.at(column);
     return at < kinds_.size() ? kinds_[at] : CellKind::kText;
   }
@@ -260,14 +269,14 @@ class RowMapper::Row {
       return std::nullopt;
     };
     if (KindOf(column) == CellKind::kNoResult) return refuse(identity::RejectCode::kFormulaWithoutResult);
-    const identity::Canonical<Bytes> text = CellText(*field.slot, Cell(column));
+    identity::Canonical<Bytes> text = CellText(*field.slot, Cell(column));
     if (!text.ok()) return refuse(text.reject());
     // A text may mean "none" elsewhere, and have a meaning in this column: an unknown sex is X.
     const bool is_value = field.values && field.values->contains(*text);
     if (text->empty() || (!is_value && IsPlaceholder(mapper_.mapping_, field, *text))) return Bytes();
     if (const auto spoilt = WhySpoilt(field, column, *text, is_value)) return refuse(*spoilt);
     if (!field.values) WarnOfText(field, column, *text);
-    return *text;
+    return *std::move(text);
   }
 
   // Joins the cells of a field and translates the result. Gives nothing when something is refused.
@@ -278,7 +287,7 @@ class RowMapper::Row {
     for (const std::string& column : field.columns) {
       const std::optional<Bytes> text = TextOf(field, column);
       if (!text) return std::nullopt;
-      in_places += (text->empty() ? "00" : *text) + "/";
+      if (field.columns.size() > 1) in_places += (text->empty() ? "00" : *text) + "/";
       if (text->empty()) continue;
       if (filled++ > 0) joined += field.join;
       joined += *text;
@@ -362,13 +371,18 @@ class RowMapper::Row {
     const Bytes& given = raw_latin_[person.given_latin->number];
     if (!family.empty() || !given.empty()) return MapRegisteredLatin(person, family, given);
     if (person.family == nullptr || person.given == nullptr || IsRefused(person)) return;
-    const Bytes original_family = record_.values[person.family->number].value_or(Bytes());
-    const Bytes original_given = record_.values[person.given->number].value_or(Bytes());
+    const ByteView original_family = ValueOf(*person.family), original_given = ValueOf(*person.given);
+    if (original_family.empty() && original_given.empty()) return;
     const std::string lang = LangOf({person.family_latin, person.given_latin, person.family, person.given});
     if (lang.empty() && !(IsInLatinLetters(original_family) && IsInLatinLetters(original_given))) return;
     const identity::Canonical<identity::PersonName> name =
         identity::CanonicalPersonName(original_family, original_given, lang);
     if (name.ok()) SetName(person, *name);
+  }
+
+  ByteView ValueOf(const identity::Slot& slot) const {
+    const std::optional<Bytes>& value = record_.values[slot.number];
+    return value ? ByteView(*value) : ByteView();
   }
 
   bool IsRefused(const NameSlots& person) const {
@@ -377,17 +391,18 @@ class RowMapper::Row {
 
   void MapRegisteredLatin(const NameSlots& person, const Bytes& family, const Bytes& given) {
     const std::string lang = LangOf({person.family_latin, person.given_latin});
+    const identity::Canonical<identity::PersonName> name = identity::CanonicalPersonName(family, given, lang);
+    if (name.ok()) {
+      if (!IsRefused(person)) SetName(person, *name);
+      return;
+    }
     for (const auto& [slot, raw] : {std::pair(person.family_latin, &family), {person.given_latin, &given}}) {
       const identity::Canonical<Bytes> part = identity::CanonicalLatinName(*raw, lang);
       if (!part.ok()) Refuse(*slot, Reported(*slot), part.reject());
     }
     if (IsRefused(person)) return;
-    const identity::Canonical<identity::PersonName> name = identity::CanonicalPersonName(family, given, lang);
-    if (!name.ok()) {
-      const identity::Slot& slot = family.empty() ? *person.given_latin : *person.family_latin;
-      return Refuse(slot, Reported(slot), name.reject());
-    }
-    SetName(person, *name);
+    const identity::Slot& slot = family.empty() ? *person.given_latin : *person.family_latin;
+    Refuse(slot, Reported(slot), name.reject());
   }
 
   void SetName(const NameSlots& person, const identity::PersonName& name) {
@@ -424,6 +439,7 @@ class RowMapper::Row {
   Bytes& key_;
   std::vector<Refusal>& refusals_;
   std::vector<Refusal>& warnings_;
+  const People people_ = PeopleOf(*record_.type);
   std::array<Bytes, identity::kSlotCount> raw_latin_;
   std::array<bool, identity::kSlotCount + 1> refused_{};
   std::vector<std::pair<uint8_t, Refusal>> found_;

@@ -10,6 +10,7 @@
 #include <charconv>
 #include <vector>
 
+#include "identity/canonical/plain.h"
 #include "office/import/date_words.h"
 #include "office/import/proposal/vocabulary.h"
 
@@ -146,6 +147,20 @@ std::optional<double> AsDayNumber(std::string text, const identity::DateFormat& 
   return digits > 0 && read.ec == std::errc() && read.ptr == end ? std::optional(number) : std::nullopt;
 }
 
+WrittenOrder OrderOfNumbers(const std::array<identity::WrittenNumber, 3>& numbers,
+                            identity::Calendar calendar) {
+  const bool year_first = numbers[0].digits == 4;
+  if (year_first == (numbers[2].digits == 4)) return WrittenOrder::kNothing;
+  const int first = numbers[year_first ? 1 : 0].value, second = numbers[year_first ? 2 : 1].value;
+  const int months = calendar == identity::Calendar::kEthiopian ? 13 : 12;
+  const auto [low, high] = std::minmax(first, second);
+  if (low > months || high > 31) return WrittenOrder::kNothing;
+  if (low == high || low == 0) return year_first ? WrittenOrder::kNothing : WrittenOrder::kAlike;
+  if (year_first) return high > months ? WrittenOrder::kYearFirst : WrittenOrder::kYearFirstEither;
+  if (high <= months) return WrittenOrder::kEither;
+  return first == high ? WrittenOrder::kDayFirst : WrittenOrder::kMonthFirst;
+}
+
 }  // namespace
 
 identity::Canonical<Bytes> ReadDate(ByteView text, const identity::DateFormat& format,
@@ -153,7 +168,7 @@ identity::Canonical<Bytes> ReadDate(ByteView text, const identity::DateFormat& f
   identity::Canonical<Bytes> date = identity::CanonicalDate(text, format, calendar);
   // CanonicalDate() would take the name of a Thai month for a day, if the format has that there.
   const bool may_name_month =
-      !std::ranges::all_of(text, absl::ascii_isascii) && format.order().starts_with("MD");
+      format.order().starts_with("MD") && !std::ranges::all_of(text, absl::ascii_isascii);
   if (date.ok() && !format.days() && !may_name_month) return date;
   std::string day = WithoutTime(WithAsciiDigits(text));
   if (may_name_month) {
@@ -191,6 +206,7 @@ identity::Canonical<Bytes> ReadDate(ByteView text, const identity::DateFormat& f
 }
 
 WrittenOrder OrderOf(ByteView text, identity::Calendar calendar) {
+  if (const auto numbers = identity::ThreeNumbers(text)) return OrderOfNumbers(*numbers, calendar);
   const std::string day = WithoutTime(WithAsciiDigits(text));
   std::vector<std::string> parts = absl::StrSplit(day, absl::ByAnyChar("-/. "), absl::SkipEmpty());
   // No year of any calendar ends like a day of the year.
@@ -198,16 +214,10 @@ WrittenOrder OrderOf(ByteView text, identity::Calendar calendar) {
     parts = {day.substr(0, 2), day.substr(2, 2), day.substr(4)};
   const auto is_part = [](const std::string& part) { return part.size() <= 4 && IsAllDigits(part); };
   if (parts.size() != 3 || !std::ranges::all_of(parts, is_part)) return WrittenOrder::kNothing;
-  const bool year_first = parts[0].size() == 4;
-  if (year_first == (parts[2].size() == 4)) return WrittenOrder::kNothing;
-  const int first = std::stoi(parts[year_first ? 1 : 0]), second = std::stoi(parts[year_first ? 2 : 1]);
-  const int months = calendar == identity::Calendar::kEthiopian ? 13 : 12;
-  const auto [low, high] = std::minmax(first, second);
-  if (low > months || high > 31) return WrittenOrder::kNothing;
-  if (low == high || low == 0) return year_first ? WrittenOrder::kNothing : WrittenOrder::kAlike;
-  if (year_first) return high > months ? WrittenOrder::kYearFirst : WrittenOrder::kYearFirstEither;
-  if (high <= months) return WrittenOrder::kEither;
-  return first == high ? WrittenOrder::kDayFirst : WrittenOrder::kMonthFirst;
+  std::array<identity::WrittenNumber, 3> numbers;
+  for (size_t i = 0; i < numbers.size(); ++i)
+    numbers[i] = {std::stoi(parts[i]), static_cast<int>(parts[i].size())};
+  return OrderOfNumbers(numbers, calendar);
 }
 
 bool IsStandInDate(ByteView date) {

@@ -22,28 +22,50 @@ std::span<const Slot> SlotsAboutThePerson(const identity::RecordType& type) {
   return type.slots.first(type.key_slot + 1u);
 }
 
-void AddWords(ByteView text, char separator, std::set<Bytes>& words) {
+template <typename F>
+void ForEachWord(ByteView text, char separator, const F& take) {
   while (!text.empty()) {
     const size_t end = std::min(text.find(separator), text.size());
-    if (end > 0) words.emplace(text.substr(0, end));
+    if (end > 0) take(text.substr(0, end));
     text.remove_prefix(std::min(end + 1, text.size()));
   }
 }
 
+// A record has few words, and most of them several times.
+void AddWord(ByteView word, std::vector<Bytes>& words) {
+  if (std::ranges::find(words, word) == words.end()) words.emplace_back(word);
+}
+
+void AddWords(ByteView text, char separator, std::vector<Bytes>& words) {
+  ForEachWord(text, separator, [&](ByteView word) { AddWord(word, words); });
+}
+
 // In Latin letters, if the rules for passports have them for this name. Otherwise each word as it is.
-void AddNameWords(ByteView name, std::set<Bytes>& words) {
+void AddNameWords(ByteView name, std::vector<Bytes>& words) {
   const auto text = identity::CanonicalText(name);
   if (!text.ok()) return;
-  std::set<Bytes> typed;
-  AddWords(*text, ' ', typed);
-  for (const Bytes& word : typed) {
+  ForEachWord(*text, ' ', [&](ByteView word) {
     const auto latin = identity::CanonicalLatinName(word);
     if (latin.ok()) {
       AddWords(*latin, '<', words);
     } else {
-      words.insert(word);
+      AddWord(word, words);
     }
+  });
+}
+
+std::vector<Bytes> UnsortedNameWords(const identity::Record& record) {
+  std::vector<Bytes> words;
+  words.reserve(12);
+  for (const Slot& slot : SlotsAboutThePerson(*record.type)) {
+    const std::optional<Bytes>& value = record.values[slot.number];
+    if (!value) continue;
+    if (slot.type == ValueType::kLatinName) AddWords(*value, '<', words);
+    if (slot.type != ValueType::kName) continue;
+    AddNameWords(*value, words);
+    AddWords(Folded(*value), ' ', words);  // passports write GUEITZ for Güitz, and people type Guitz
   }
+  return words;
 }
 
 }  // namespace
@@ -96,34 +118,24 @@ absl::StatusOr<HeldRecord> DecodeHeldRecord(ByteView bytes) {
 }
 
 std::set<Bytes> NameWords(const identity::Record& record) {
-  std::set<Bytes> words;
-  for (const Slot& slot : SlotsAboutThePerson(*record.type)) {
-    const std::optional<Bytes>& value = record.values[slot.number];
-    if (!value) continue;
-    if (slot.type == ValueType::kLatinName) AddWords(*value, '<', words);
-    if (slot.type != ValueType::kName) continue;
-    AddNameWords(*value, words);
-    AddWords(Folded(*value), ' ',
-             words);  // passports write GUEITZ for Güitz, and people type Guitz
-  }
-  return words;
+  const std::vector<Bytes> words = UnsortedNameWords(record);
+  return {words.begin(), words.end()};
 }
 
 std::vector<Bytes> SearchWords(const identity::Record& record, ByteView number) {
-  std::set<Bytes> words = NameWords(record);
+  std::vector<Bytes> words = UnsortedNameWords(record);
   // "265" is enough for 265-2024. Too many records have the year.
-  std::set<Bytes> parts;
-  AddWords(number, '-', parts);
-  for (const Bytes& part : parts) {
+  ForEachWord(number, '-', [&](ByteView part) {
     const bool is_year = part.size() == 4 && (part.starts_with("19") || part.starts_with("20"));
-    if (!is_year) words.emplace(identity::WithoutZerosInFront(part));
-  }
+    if (!is_year) AddWord(identity::WithoutZerosInFront(part), words);
+  });
   for (const Slot& slot : SlotsAboutThePerson(*record.type)) {
     const std::optional<Bytes>& value = record.values[slot.number];
-    if (value && slot.type == ValueType::kNumber) words.emplace(identity::WithoutZerosInFront(*value));
+    if (value && slot.type == ValueType::kNumber) AddWord(identity::WithoutZerosInFront(*value), words);
   }
-  if (Bytes mark = identity::PersonMark(record); !mark.empty()) words.insert(std::move(mark));
-  return {words.begin(), words.end()};
+  if (Bytes mark = identity::PersonMark(record); !mark.empty()) words.push_back(std::move(mark));
+  std::ranges::sort(words);
+  return words;
 }
 
 std::vector<Bytes> SearchWords(std::string_view typed) {
@@ -131,9 +143,10 @@ std::vector<Bytes> SearchWords(std::string_view typed) {
   const auto number = identity::CanonicalNumber(typed);
   if (number.ok() && number->find_first_of("0123456789") != Bytes::npos)
     return {Bytes(identity::WithoutZerosInFront(*number))};
-  std::set<Bytes> words;
+  std::vector<Bytes> words;
   AddNameWords(typed, words);
-  return {words.begin(), words.end()};
+  std::ranges::sort(words);
+  return words;
 }
 
 std::string WhoseIs(const identity::Record& record) {

@@ -1,3 +1,5 @@
+#include <absl/strings/ascii.h>
+
 #include <algorithm>
 #include <sstream>
 
@@ -35,6 +37,21 @@ std::u32string WithSpacesBetweenWords(const std::u32string& text) {
   return out;
 }
 
+// The same as Folded() for a text of ASCII letters and signs, without digits.
+std::string FoldedAscii(std::string_view text) {
+  std::string out;
+  char before = ' ';
+  for (const char c : text) {
+    if (absl::ascii_isalpha(c)) {
+      const bool begins_word = !absl::ascii_isalpha(before) || (IsAsciiLower(before) && IsAsciiUpper(c));
+      if (begins_word && !out.empty()) out.push_back(' ');
+      out.push_back(absl::ascii_toupper(c));
+    }
+    before = c;
+  }
+  return out;
+}
+
 // The Arabic article is written together with its word.
 void DropArticle(std::u32string& word) {
   if (word.size() > 3 && word.starts_with(U"ال")) word.erase(0, 2);
@@ -62,6 +79,8 @@ std::vector<Words> ReadWords(std::string_view table) {
 }  // namespace
 
 std::string Folded(std::string_view text) {
+  if (std::ranges::all_of(text, [](char c) { return absl::ascii_isascii(c) && !absl::ascii_isdigit(c); }))
+    return FoldedAscii(text);
   const identity::Canonical<std::u32string> points = identity::DecodeUtf8(text);
   if (!points.ok()) return "";
   std::u32string out, word;
