@@ -6,7 +6,7 @@
 #include <cassert>
 #include <cstring>
 
-#include "base/encoding.h"
+#include "base/hash_lanes.h"
 #include "base/labels.h"
 #include "ledger/merkle/hash.h"
 
@@ -25,6 +25,40 @@ BitPlace PlaceOf(uint64_t attestation_number) {
           static_cast<int>(2 * (attestation_number % kNumbersPerByte))};
 }
 
+// What LeafHash would hash: its prefix, then label, number and chunk.
+constexpr size_t kLeafNumberAt = 1 + 16;
+constexpr size_t kLeafChunkAt = kLeafNumberAt + sizeof(uint64_t);
+using StatusLeaf = std::array<char, kLeafChunkAt + kStatusChunkSize>;
+
+StatusLeaf MakeStatusLeaf(uint64_t chunk_number, const StatusChunk& chunk) {
+  StatusLeaf leaf{};
+  labels::kStatusLeaf.copy(&leaf[1], labels::kStatusLeaf.size());
+  for (size_t at = kLeafChunkAt; at > kLeafNumberAt; chunk_number >>= 8)
+    leaf[--at] = static_cast<char>(chunk_number);
+  std::memcpy(&leaf[kLeafChunkAt], chunk.data(), chunk.size());
+  return leaf;
+}
+
+// The hashes of input(0), input(1), ..., side by side: a node hashes the whole register before it answers.
+template <typename MakeInput>
+std::vector<Digest> HashAllInputs(size_t count, MakeInput input) {
+  constexpr size_t kAtOnce = 64;
+  std::vector<Digest> hashes;
+  hashes.reserve(count + 1);
+  hashes.resize(count);
+  std::array<decltype(input(0)), kAtOnce> inputs{};
+  std::array<ByteView, kAtOnce> views;
+  for (size_t first = 0; first < count; first += kAtOnce) {
+    const size_t n = std::min(kAtOnce, count - first);
+    for (size_t i = 0; i < n; ++i) {
+      inputs[i] = input(first + i);
+      views[i] = ByteView(inputs[i].data(), inputs[i].size());
+    }
+    Sha256Each(std::span(views).first(n), std::span(hashes).subspan(first, n));
+  }
+  return hashes;
+}
+
 }  // namespace
 
 Status StatusInChunk(const StatusChunk& chunk, uint64_t attestation_number) {
@@ -33,9 +67,8 @@ Status StatusInChunk(const StatusChunk& chunk, uint64_t attestation_number) {
 }
 
 Digest StatusLeafHash(uint64_t chunk_number, const StatusChunk& chunk) {
-  Writer leaf;
-  leaf.Tag(labels::kStatusLeaf).U64(chunk_number).Raw(View(chunk));
-  return LeafHash(leaf.bytes());
+  const StatusLeaf leaf = MakeStatusLeaf(chunk_number, chunk);
+  return Sha256(ByteView(leaf.data(), leaf.size()));
 }
 
 absl::StatusOr<StatusRegister> StatusRegister::Restore(uint64_t count, ByteView chunks) {
@@ -49,7 +82,19 @@ absl::StatusOr<StatusRegister> StatusRegister::Restore(uint64_t count, ByteView 
   result.count_ = count;
   result.chunks_.resize(expected);
   if (expected != 0) std::memcpy(result.chunks_.data(), chunks.data(), chunks.size());
-  for (uint64_t i = 0; i < expected; ++i) result.unhashed_.insert(i);
+  if (expected == 0) return result;
+  result.levels_.push_back(
+      HashAllInputs(expected, [&](size_t i) { return MakeStatusLeaf(i, result.chunks_[i]); }));
+  while (result.levels_.back().size() > 1) {
+    const std::vector<Digest>& below = result.levels_.back();
+    std::vector<Digest> nodes = HashAllInputs(below.size() / 2, [&](size_t i) {
+      std::array<char, 1 + 2 * sizeof(Digest)> pair{1};  // as in NodeHash
+      std::memcpy(&pair[1], below.data() + 2 * i, 2 * sizeof(Digest));
+      return pair;
+    });
+    if (below.size() % 2 != 0) nodes.push_back(below.back());
+    result.levels_.push_back(std::move(nodes));
+  }
   return result;
 }
 
