@@ -1,6 +1,7 @@
 #pragma once
-// How the figures change while the ledger grows: registrars publish without pause, verifiers ask meanwhile, and at each size
-// the load rests for a closer look.
+// Whether size matters: the start of a node and its verifications, with a large ledger against one a fiftieth of its size.
+// Each is a network of one voter, which does the same for both as a voter of a larger one. They are measured by turns, so that
+// whatever else changes on the machine hits both.
 
 #include <absl/status/status.h>
 
