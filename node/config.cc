@@ -112,9 +112,14 @@ absl::Status ReadLogLevel(const TomlTable& top, Config& config) {
 }
 
 absl::Status ReadVerification(const TomlTable& top, Config& config) {
-  ASSIGN_OR_RETURN(const std::string how, top.StringOr("verify_at_start", "full"));
-  if (how != "tiles" && how != "full") return top.Error("verify_at_start", "must be \"tiles\" or \"full\"");
-  config.verify_everything_at_start = how == "full";
+  ASSIGN_OR_RETURN(const std::string how, top.StringOr("verify_at_start", "auto"));
+  if (how == "tiles") {
+    config.verify_at_start = Config::StartCheck::kTiles;
+  } else if (how == "full") {
+    config.verify_at_start = Config::StartCheck::kFull;
+  } else if (how != "auto") {
+    return top.Error("verify_at_start", "must be \"auto\", \"tiles\" or \"full\"");
+  }
   return absl::OkStatus();
 }
 

@@ -36,7 +36,8 @@ struct Config {
   std::string cosigning_key_file;
   std::string listen_address;  // host:port
   std::string log_level = "info";
-  bool verify_everything_at_start = true;
+  enum class StartCheck : uint8_t { kAuto, kTiles, kFull };
+  StartCheck verify_at_start = StartCheck::kAuto;
 
   struct Memory {
     size_t block_cache_bytes = size_t{128} << 20;

@@ -67,6 +67,9 @@ class Context {
   std::atomic<bool> clock_differs{false};             // from that of a majority of the voters
   std::atomic<bool> signing_stopped{false};           // this node vouches for nothing any more
   Live<std::set<uint64_t>> troubled_peers;  // by number: a certificate is refused, or they do not call
+  Live<std::set<uint64_t>> catching_up;     // by number, this node too: see CatchUpWatch
+  std::atomic<uint64_t> final_entries{0};   // under the newest final head that any node has shown
+  std::atomic<double> check_progress{0};    // of the round of storage::BackgroundCheck
   Authorities authorities{&config, &files, runtime};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;

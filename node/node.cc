@@ -5,6 +5,7 @@
 #include <chrono>
 #include <ctime>
 #include <future>
+#include <optional>
 #include <thread>
 #include <utility>
 
@@ -23,22 +24,27 @@ constexpr int kGracesToClose = 4;
 // One for each step, and some time. More are needed only when consensus itself waits for the disk.
 constexpr int kGracesToDrain = 3;
 
-absl::StatusOr<std::unique_ptr<storage::Store>> OpenNodeStore(const Context& context) {
+// `checked` gets the stored state, which takes long to restore.
+absl::StatusOr<std::unique_ptr<storage::Store>> OpenNodeStore(const Context& context,
+                                                              std::optional<ledger::State>* checked) {
   const Config& config = context.config;
   storage::Options store;
   store.dir = config.data_dir;
   store.disk = context.options.disk;
   // A mirror has promised nothing that it could forget.
   store.create_if_missing = context.options.create_store || config.is_mirror();
-  if (config.verify_everything_at_start) store.verify = storage::Verification::kFull;
+  if (config.verify_at_start == Config::StartCheck::kAuto) store.verify = storage::Verification::kAuto;
+  if (config.verify_at_start == Config::StartCheck::kFull) store.verify = storage::Verification::kFull;
   store.block_cache_bytes = config.memory.block_cache_bytes;
   store.write_buffer_bytes = config.memory.write_buffer_bytes;
   store.tile_cache_bytes = config.memory.tile_cache_bytes;
   store.reserve_bytes = static_cast<uint64_t>(config.limits.min_free_disk_bytes);
-  store.check_state = [&](const ledger::StateSnapshot& stored, const Digest& root) -> absl::Status {
-    ASSIGN_OR_RETURN(const ledger::State state, ledger::State::Restore(context.files.genesis, stored));
-    return state.LedgerRoot() == root ? absl::OkStatus()
-                                      : absl::DataLossError("it is of a tree with another root");
+  store.check_state = [&context, checked](const ledger::StateSnapshot& stored,
+                                          const Digest& root) -> absl::Status {
+    ASSIGN_OR_RETURN(ledger::State state, ledger::State::Restore(context.files.genesis, stored));
+    if (state.LedgerRoot() != root) return absl::DataLossError("it is of a tree with another root");
+    checked->emplace(std::move(state));
+    return absl::OkStatus();
   };
   store.warn = [log = context.options.log](const std::string& line) {
     log->Warning("storage", {{"message", line}});
@@ -84,9 +90,10 @@ RunningNode::~RunningNode() {
 }
 
 absl::Status RunningNode::Begin() {
-  RETURN_IF_ERROR(OpenStore());
+  ASSIGN_OR_RETURN(ledger::State state, OpenStore());
   const bool is_whole = store_->report().standing == storage::Standing::kMember;
-  auto applying = Applying::Open(&context_, raft_log_.get(), ledger_.get(), /*may_sign=*/is_whole);
+  auto applying =
+      Applying::Open(&context_, raft_log_.get(), ledger_.get(), std::move(state), /*may_sign=*/is_whole);
   store_->NoteDamage(applying.status());
   ASSIGN_OR_RETURN(applying_, std::move(applying));
   ASSIGN_OR_RETURN(proposing_,
@@ -162,8 +169,9 @@ void RunningNode::OnPublished(const ReadViewPtr& view) {
   proposing_->OnHead(view->head_size());
 }
 
-absl::Status RunningNode::OpenStore() {
-  ASSIGN_OR_RETURN(store_, OpenNodeStore(context_));
+absl::StatusOr<ledger::State> RunningNode::OpenStore() {
+  std::optional<ledger::State> stored;
+  ASSIGN_OR_RETURN(store_, OpenNodeStore(context_, &stored));
   ASSIGN_OR_RETURN(raft_log_, storage::RaftLog::Open(store_.get()));
   // A newer version may have written it.
   if (const consensus::Index last = raft_log_->LastIndex(); last != consensus::Index()) {
@@ -171,7 +179,9 @@ absl::Status RunningNode::OpenStore() {
     RETURN_IF_ERROR(ledger::CheckRules(entries.front().data->header));
   }
   ASSIGN_OR_RETURN(ledger_, storage::LedgerStore::Open(store_.get()));
-  return absl::OkStatus();
+  // The ledger may have been dropped after its state was checked.
+  if (stored && ledger_->applied_index() > 0) return *std::move(stored);
+  return ledger::State::AtGenesis(context_.files.genesis);
 }
 
 void RunningNode::OnFailure(const absl::Status& status) {

@@ -61,7 +61,8 @@ class RunningNode final : public Node {
  private:
   enum class DrainStep : uint8_t { kBegin, kSubmissions, kLeadership, kDone };
 
-  absl::Status OpenStore();
+  // Returns the state that is stored there.
+  absl::StatusOr<ledger::State> OpenStore();
   absl::Status OpenOthers();
   absl::Status Start();
   void OnTick(consensus::Raft* raft);

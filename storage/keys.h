@@ -17,6 +17,8 @@ inline constexpr ByteView kHeadKey = "head";              // ledger::EncodeSigne
 inline constexpr ByteView kMembershipKey = "membership";  // ledger::EncodeMembership; none: the genesis's
 // u64 entry index, [16] key of the marks: the end of the last run of tags
 inline constexpr ByteView kTagIndexKey = "tag index";
+// u64 last entry of the round, u8 family, the key there: where BackgroundCheck goes on
+inline constexpr ByteView kCheckKey = "check";
 // "sequence" || vec8 issuer || u32 key id -> u64 sequence that the key used last
 inline constexpr ByteView kLastSequencePrefix = "sequence";
 Bytes LastSequenceKey(ByteView issuer, uint32_t key_id);

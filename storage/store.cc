@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <future>
+
 #include "base/status_macros.h"
 #include "storage/disk/database.h"
 #include "storage/disk/rocks_database.h"
@@ -113,7 +115,8 @@ absl::StatusOr<std::unique_ptr<Database>> OpenLogDatabase(const Options& options
 }  // namespace
 
 Store::Store(Options options, Identity identity) : options_(std::move(options)), identity_(identity) {
-  if (!options_.cache) options_.cache = MakeCache(options_.block_cache_bytes + options_.write_buffer_bytes);
+  if (!options_.cache)
+    options_.cache = MakeCache(options_.block_cache_bytes / 2 + options_.write_buffer_bytes);
 }
 
 absl::StatusOr<std::unique_ptr<Store>> Store::Open(const Options& options, const Identity& identity) {
@@ -129,6 +132,10 @@ absl::StatusOr<std::unique_ptr<Store>> Store::Open(const Options& options, const
   const auto context = [&](const absl::Status& status) { return Annotate(status, "store " + options.dir); };
   // The ledger first: it has the hashes by which the log is checked.
   RETURN_IF_ERROR(context(store->OpenLedger()));
+  // The one part that grows with the ledger takes another core, while the log is opened.
+  std::future<absl::Status> state;
+  if (store->defers_check_)
+    state = std::async(std::launch::async, CheckState, std::cref(*store->ledger_), std::cref(options));
   // Under the ledger's lock: another process may be in the middle of a salvage.
   RETURN_IF_ERROR(Annotate(FinishSalvage(options), "ending a salvage in " + options.dir));
   absl::Status opened = store->OpenLog(promises);
@@ -141,6 +148,14 @@ absl::StatusOr<std::unique_ptr<Store>> Store::Open(const Options& options, const
     opened = store->OpenLog(promises);
   }
   RETURN_IF_ERROR(context(opened));
+  const absl::Status of_state = state.valid() ? state.get() : absl::OkStatus();
+  if (absl::IsDataLoss(of_state)) {
+    store.reset();
+    Options thorough = options;
+    thorough.verify = Verification::kFull;
+    return Open(thorough, identity);
+  }
+  RETURN_IF_ERROR(context(of_state));
   RETURN_IF_ERROR(context(store->CheckLedgerIsBehindLog()));
   RETURN_IF_ERROR(options.disk->Remove(DamagePath(options)));
   for (Database* const database : {store->log_.get(), store->ledger_.get()}) {
@@ -150,8 +165,9 @@ absl::StatusOr<std::unique_ptr<Store>> Store::Open(const Options& options, const
   return store;
 }
 
-Verification Store::verification() const {
-  return options_.disk->Exists(DamagePath(options_)) ? Verification::kFull : options_.verify;
+bool Store::ChecksEverything() const {
+  if (options_.verify == Verification::kFull || options_.disk->Exists(DamagePath(options_))) return true;
+  return options_.verify == Verification::kAuto && IsSmall(*ledger_);
 }
 
 absl::Status Store::OpenLedger() {
@@ -162,7 +178,10 @@ absl::Status Store::OpenLedger() {
     if (opened.ok()) {
       ledger_ = *std::move(opened);
       status = CheckOwner(ledger_.get(), identity_);
-      if (status.ok()) status = CheckLedger(*ledger_, options_, verification() == Verification::kFull);
+      const bool full = ChecksEverything();
+      defers_check_ = !full && options_.verify == Verification::kAuto;
+      if (status.ok() && !defers_check_) status = CheckState(*ledger_, options_);
+      if (status.ok()) status = CheckLedger(*ledger_, full);
     }
     if (!absl::IsDataLoss(status) || again) return status;
     RETURN_IF_ERROR(DropLedger(std::string(status.message())));
@@ -183,7 +202,15 @@ absl::Status Store::OpenLog(const Promises& promises) {
   ASSIGN_OR_RETURN(mark_, DurableMark::Open(options_.disk, MarkPath(options_)));
   ASSIGN_OR_RETURN(incarnation_, mark_->Renew());
   RETURN_IF_ERROR(KeepPromises(promises));
-  return CheckLog(*log_, *ledger_, verification() == Verification::kFull);
+  ASSIGN_OR_RETURN(const AppliedRow applied, LoadAppliedRow(*ledger_));
+  ASSIGN_OR_RETURN(const consensus::Index last, StoredLastIndex(*log_));
+  // A ledger that is ahead is dropped, and with it the hashes that a later check would need.
+  const bool full =
+      ChecksEverything() || (options_.verify == Verification::kAuto && applied.index > last.value());
+  ASSIGN_OR_RETURN(const consensus::Index committed, StoredCommitted(*log_));
+  unchecked_through_ = full ? 0 : committed.value();
+  if (full) defers_check_ = false;
+  return CheckLog(*log_, *ledger_, full);
 }
 
 // The log has lost entries that were applied.

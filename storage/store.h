@@ -14,6 +14,7 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -44,6 +45,7 @@ enum class Verification : uint8_t {
   kNone,   // for tools that are about to check, or export, by themselves
   kTiles,  // the ledger root from the stored tiles, the newest header: milliseconds
   kFull,   // besides: every header against its leaf hash, every body against its header's roots, every index
+  kAuto,   // kFull while that takes only a moment. Else kTiles, and the rest is left to BackgroundCheck
 };
 
 struct Options {
@@ -53,8 +55,8 @@ struct Options {
   bool create_if_missing = false;
   Verification verify = Verification::kTiles;
 
-  // Together the bound of RocksDB's memory: data, index and filter blocks in the cache, memtables in the
-  // write buffers.
+  // Together the bound of memory. Half of the cache is for RocksDB's blocks, and half for the upper hashes of
+  // batches (BatchCache). Memtables are in the write buffers.
   size_t block_cache_bytes = size_t{64} << 20;
   size_t write_buffer_bytes = size_t{32} << 20;
   size_t tile_cache_bytes = size_t{8} << 20;  // expanded tiles of the ledger tree
@@ -119,6 +121,12 @@ class Store {
   // What the start found. Empty when all is well.
   const StartupReport& report() const { return report_; }
 
+  // The start has left the full check for later (Verification::kAuto).
+  bool defers_check() const { return defers_check_; }
+  // Entries up to this one were not held against their hashes since the start. Whoever hands one out must do that.
+  uint64_t unchecked_through() const { return unchecked_through_; }
+  void OnAllChecked() { unchecked_through_ = 0; }
+
   // Notes that a read found damage, so that the next start reads everything. The process should end. Errors other than
   // DataLoss are none. Damage that RocksDB finds is noted by itself. Thread-safe.
   void NoteDamage(const absl::Status& status);
@@ -159,7 +167,7 @@ class Store {
   absl::Status DropLedger(const std::string& why);
   absl::Status OpenLog(const Promises& promises);
   absl::Status CheckLedgerIsBehindLog();
-  Verification verification() const;
+  bool ChecksEverything() const;
   absl::Status KeepPromises(const Promises& promises);
   void Found(std::string finding);
 
@@ -167,6 +175,8 @@ class Store {
   Identity identity_;
   StartupReport report_;
   uint64_t incarnation_ = 0;
+  bool defers_check_ = false;
+  std::atomic<uint64_t> unchecked_through_{0};
   mutable std::mutex damage_mutex_;
   absl::Status noted_damage_ ABSL_GUARDED_BY(damage_mutex_);
   bool space_is_low_ = false;

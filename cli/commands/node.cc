@@ -22,6 +22,7 @@ std::string_view ReasonOfWarning(std::string_view what) {
       {"None of the sources", "no_source"},
       {"voters can be reached", "no_quorum"},
       {" cannot be reached. ", "voters_away"},
+      {" has yet to catch up. ", "voter_behind"},
       {"No node leads", "no_leader"},
       {"can prove nothing yet", "no_head"},
       {"no newer head", "old_head"},

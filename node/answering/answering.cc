@@ -512,7 +512,7 @@ api::NodeState Answering::State() {
   out.commit_index = consensus.commit_index;
   out.standing = StandingName(consensus.standing);
   FillMembers(consensus, &out);
-  out.warnings = FindWarnings(*context_, out);
+  out.warnings = FindWarnings(*context_, out, applying_->applied());
   for (const CertificateExpiry& certificate : CertificateExpiries(*context_)) {
     out.certificates.push_back({.name = std::string(certificate.name),
                                 .time_ms = static_cast<uint64_t>(certificate.expiry_s) * 1000});
@@ -538,6 +538,8 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
   }
 
   const consensus::Configuration& in_force = consensus.configuration;
+  const auto catching_up = context_->catching_up.Get();
+  int32_t ready = 0;
   for (const auto& ref : registry.members()) {
     const consensus::NodeId number(ref.node->number);
     const bool is_self = number == context_->self;
@@ -547,6 +549,8 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
     if (in_force.IsVoter(number)) {
       ++out->voters;
       if (reachable) ++out->voters_reachable;
+      const bool recovers = is_self && consensus.standing != consensus::Standing::kMember;
+      if (reachable && !recovers && !catching_up->contains(number.value())) ++ready;
     }
     if (is_self) continue;
     std::string problem = peer && !reachable ? std::string(peer->LinkStatus().message()) : "";
@@ -567,8 +571,7 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
                           .last_contact_ms = peer ? peer->LastContactMs() : 0,
                           .problem = std::move(problem)});
   }
-  out->failures_tolerable =
-      static_cast<int32_t>(out->voters_reachable) - static_cast<int32_t>(in_force.Majority());
+  out->failures_tolerable = ready - static_cast<int32_t>(in_force.Majority());
 }
 
 }  // namespace symbolon::node

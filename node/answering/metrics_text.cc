@@ -72,6 +72,12 @@ void AddMachine(const Context& context, Snapshot& out) {
   }
   out.Gauge("symbolon_disk_free_bytes", "Free space for the data folder.", context.free_disk_bytes.load());
   out.Gauge("symbolon_disk_low", "1 while the disk is too full for new entries.", context.disk_low.load());
+  out.Gauge("symbolon_catching_up", "1 while this node lacks entries that have been final for some time.",
+            context.catching_up.Get()->contains(context.self.value()));
+  out.Gauge("symbolon_final_entries", "Entries under the newest final head that any node has shown.",
+            context.final_entries.load());
+  out.Gauge("symbolon_check_progress_ratio",
+            "How far the background check of the data has come in its round.", context.check_progress.load());
   out.Gauge("symbolon_clock_differs", "1 while a majority of the voters has another time.",
             context.clock_differs.load());
   out.Gauge("symbolon_signing_stopped", "1 when this node signs no heads any more.",

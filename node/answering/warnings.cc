@@ -44,13 +44,13 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
           "None of the sources gives what this mirror can believe. Its proofs grow old.",
           "The log says why, at source_left. Look at the network of this machine, or name more sources.");
     }
-  } else if (state.failures_tolerable < 0) {
+  } else if (state.failures_tolerable < 0 && 2 * state.voters_reachable <= state.voters) {
     out.Urgent(fmt::format("Only {} of {} voters can be reached. Nothing new gets into the ledger.",
                            state.voters_reachable, state.voters),
                fmt::format("Bring back {}. If they are well, look at the network of this machine.", names));
   } else if (!away.empty()) {
     out.Later(fmt::format("{} cannot be reached. {}", names,
-                          state.failures_tolerable == 0
+                          state.failures_tolerable <= 0
                               ? "If one more voter fails, nothing new gets into the ledger."
                               : fmt::format("{} more may fail.", state.failures_tolerable)),
               fmt::format("Ask the people who run {}.", names));
@@ -70,9 +70,26 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
             "This node has had no newer head for {} minute{}. It gives no receipts, and its proofs grow old.",
             minutes, minutes == 1 ? "" : "s"),
         "If it was away, wait until it has caught up. Otherwise read docs/runbooks.md#no-new-heads.");
-  } else if (state.commit_index > state.applied_index + kFarBehind) {
-    out.Later(fmt::format("This node is {} entries behind.", state.commit_index - state.applied_index),
-              "Wait. If it grows, this machine is too slow for what the agencies publish.");
+  }
+}
+
+void CheckCatchingUp(const Context& context, const api::NodeState& state, uint64_t applied, Warnings& out) {
+  const auto catching_up = context.catching_up.Get();
+  const bool waits = state.failures_tolerable < 0 && 2 * state.voters_reachable > state.voters;
+  const std::string consequence =
+      waits ? "Until then nothing new gets into the ledger."
+            : fmt::format("Until then {} more may fail.", std::max(state.failures_tolerable, 0));
+  if (catching_up->contains(state.node_number) || state.commit_index > state.applied_index + kFarBehind) {
+    const uint64_t all = std::max({context.final_entries.load(), state.commit_index, applied, uint64_t{1}});
+    out.Add(waits,
+            fmt::format("This node is {} entries behind. It has applied {} of {} ({} %).", all - applied,
+                        applied, all, 100 * applied / all),
+            "Wait. If it grows, this machine is too slow for what the agencies publish.");
+  }
+  for (const api::PeerState& peer : state.peers) {
+    if (peer.kind != "voter" || !peer.reachable || !catching_up->contains(peer.number)) continue;
+    out.Add(waits, fmt::format("{} has yet to catch up. {}", peer.name, consequence),
+            "Stop no other voter meanwhile. The status of that node shows its progress.");
   }
 }
 
@@ -128,7 +145,8 @@ void CheckCertificates(const Context& context, const api::NodeState& state, uint
 
 }  // namespace
 
-std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state) {
+std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state,
+                                       uint64_t applied) {
   Warnings out;
   if (state.kind == "removed") {
     out.Urgent("The members have removed this node. It learns nothing new, and answers no questions.",
@@ -137,6 +155,7 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   }
   const uint64_t now_ms = context.runtime->WallMilliseconds();
   CheckNetwork(state, now_ms, out);
+  CheckCatchingUp(context, state, applied, out);
   CheckDisk(context, state, out);
   CheckCertificates(context, state, now_ms, out);
   if (context.signing_stopped) {

@@ -9,6 +9,7 @@
 namespace symbolon::node {
 
 // `state` is complete but for its warnings. The urgent ones come first.
-std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state);
+// `applied`: entries, shown or not. A node that catches up shows an older state.
+std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state, uint64_t applied);
 
 }  // namespace symbolon::node

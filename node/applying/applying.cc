@@ -18,19 +18,16 @@ constexpr uint64_t kMaxBacklog = 20000;
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<Applying>> Applying::Open(Context* context, storage::RaftLog* log,
-                                                         storage::LedgerStore* ledger, bool may_sign) {
-  const ledger::Genesis& genesis = context->files.genesis;
-  ASSIGN_OR_RETURN(const auto snapshot, ledger->LoadState());
-  auto state = snapshot ? ledger::State::Restore(genesis, *snapshot) : ledger::State::AtGenesis(genesis);
-  if (!state.ok()) return Annotate(state.status(), "restoring the state from " + context->config.data_dir);
-  RETURN_IF_ERROR(CheckSelf(context->config, context->files, state->registry()));
-  ASSIGN_OR_RETURN(MembershipViewPtr membership, ViewMembership(state->membership(), nullptr, *ledger));
-  ReadView view{.applied_index = state->applied_index(),
-                .applied_time_ms = state->place().time_ms,
-                .attestation_count = state->attestation_count(),
+                                                         storage::LedgerStore* ledger, ledger::State state,
+                                                         bool may_sign) {
+  RETURN_IF_ERROR(CheckSelf(context->config, context->files, state.registry()));
+  ASSIGN_OR_RETURN(MembershipViewPtr membership, ViewMembership(state.membership(), nullptr, *ledger));
+  ReadView view{.applied_index = state.applied_index(),
+                .applied_time_ms = state.place().time_ms,
+                .attestation_count = state.attestation_count(),
                 .membership = std::move(membership),
                 .head = nullptr};
-  std::unique_ptr<Applying> applying(new Applying(context, log, ledger, *std::move(state), std::move(view)));
+  std::unique_ptr<Applying> applying(new Applying(context, log, ledger, std::move(state), std::move(view)));
   applying->CheckLastSigned();
   applying->loop_.SetLogEnd(log->LastIndex().value());
   applying->loop_.SetMaySign(may_sign);

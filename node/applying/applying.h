@@ -38,9 +38,10 @@ class Applying {
     std::function<void()> wrong_log;
   };
 
-  // Restores the state from the ledger, and applies what is known to be committed. All must outlive it.
+  // Goes on from `state`, which the ledger has stored, and applies what is known to be committed. All must outlive it.
   static absl::StatusOr<std::unique_ptr<Applying>> Open(Context* context, storage::RaftLog* log,
-                                                        storage::LedgerStore* ledger, bool may_sign);
+                                                        storage::LedgerStore* ledger, ledger::State state,
+                                                        bool may_sign);
   void Start(Events events);
   // Finishes the turn under way.
   void Stop() { loop_.Stop(); }

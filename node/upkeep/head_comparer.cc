@@ -11,6 +11,17 @@
 #include "base/status_macros.h"
 
 namespace symbolon::node {
+namespace {
+
+bool HasMajority(const ledger::Registry& registry, const std::set<uint64_t>& nodes) {
+  const auto voters = registry.voters();
+  const auto among = std::count_if(voters.begin(), voters.end(), [&](const ledger::Registry::NodeRef& ref) {
+    return nodes.contains(ref.node->number);
+  });
+  return static_cast<size_t>(among) > voters.size() / 2;
+}
+
+}  // namespace
 
 struct HeadComparer::Answers {
   std::mutex mutex;
@@ -28,11 +39,7 @@ void HeadComparer::Turn(const ledger::Registry& registry, uint64_t size) {
 }
 
 bool HeadComparer::IsOutvoted(const ledger::Registry& registry) const {
-  const auto voters = registry.voters();
-  const auto others = std::count_if(
-      voters.begin(), voters.end(),
-      [this](const ledger::Registry::NodeRef& ref) { return signed_others_.contains(ref.node->number); });
-  return static_cast<size_t>(others) > voters.size() / 2;
+  return HasMajority(registry, signed_others_);
 }
 
 void HeadComparer::TakeAnswers(const ledger::Registry& registry) {
@@ -44,10 +51,12 @@ void HeadComparer::TakeAnswers(const ledger::Registry& registry) {
   for (auto& [number, newest] : answers) {
     asked_.erase(number);
     const auto from = registry.FindNode(number);
+    if (absl::IsUnavailable(newest.status())) callbacks_.shown(number, 0, false);
     if (!newest.ok() || !from) continue;  // it may have nothing to show yet
     if (!newest->evidence.empty()) callbacks_.evidence(*from->node, newest->evidence);
     auto read = Check(registry, std::move(newest->head));
     if (read.ok()) {
+      callbacks_.shown(number, read->head.head.size, HasMajority(registry, read->signers));
       waiting_.insert_or_assign(number, *std::move(read));
     } else if (!absl::IsUnavailable(read.status())) {
       callbacks_.refused(*from->node, read.status());

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "base/text_encoding.h"
 #include "ledger/index.h"
-#include "storage/recovery/scrubber.h"
 
 namespace symbolon::node {
 namespace {
@@ -17,6 +17,12 @@ constexpr std::chrono::seconds kBetweenComparisons{1};
 constexpr std::chrono::seconds kBetweenScrubs{1};
 // After a failed attempt to read old entries.
 constexpr std::chrono::minutes kScrubAgain{1};
+// While the check is owed that the start has left out. Some 3 % of a core, and 20 minutes for 50 million attestations.
+constexpr uint64_t kOwedCheckBytesPerS = uint64_t{4} << 20;
+constexpr std::chrono::minutes kBetweenWarmings{1};
+// A smaller ledger is in memory after a few proofs.
+constexpr uint64_t kWorthWarming = uint64_t{1} << 16;
+constexpr std::chrono::seconds kBetweenProgressLines{10};
 
 }  // namespace
 
@@ -48,8 +54,11 @@ Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Othe
                     if (!refused_heads_.Allow(context_->runtime->Now())) return;
                     context_->log->Warning("head_refused", {{"from", from.name}, {"reason", why.message()}});
                   },
-              .differs =
-                  [this](const HeadComparer::Difference& difference) { OnOtherHistory(difference); }}) {
+              .differs = [this](const HeadComparer::Difference& difference) { OnOtherHistory(difference); },
+              .shown = [this](uint64_t node, uint64_t size,
+                              bool is_final) { catch_up_.OnShown(node, size, is_final); }}),
+      catch_up_(context->self.value()),
+      check_(store, applying->ledger()) {
   CheckDisk();
   const std::chrono::milliseconds period(std::min<int64_t>(context->config.consensus.tick_ms, 1000));
   worker_ = context->runtime->NewWorker(WorkerKind::kUpkeep, [this, period] {
@@ -72,6 +81,7 @@ void Upkeep::Turn() {
   clients_->FollowMembers();
   if (!context_->config.is_mirror()) client_lists_.Turn(now);
   LookForRot(now);
+  WarmCaches(now);
   CompareHeads(now);
 }
 
@@ -91,15 +101,28 @@ void Upkeep::CheckDisk() {
 // L20: what nobody asks for is read again, a little at a time, while other nodes still have the bytes. Damage is noted, and
 // ends the node: the next start reads everything, and keeps what is whole.
 void Upkeep::LookForRot(MonotonicTime now) {
-  const auto bytes = static_cast<uint64_t>(context_->config.limits.scrub_bytes_per_s);
+  const bool is_owed = store_->defers_check() && check_.rounds() == 0;
+  const uint64_t bytes = std::max(static_cast<uint64_t>(context_->config.limits.scrub_bytes_per_s),
+                                  is_owed ? kOwedCheckBytesPerS : 0);
   if (bytes == 0 || now < next_scrub_) return;
   next_scrub_ = now + kBetweenScrubs;
-  const storage::ScrubResult step = storage::Scrub(store_, *applying_->ledger(), next_scrubbed_, bytes);
-  next_scrubbed_ = step.next;
-  context_->disk_unreadable = !step.unreadable.ok();
-  if (step.unreadable.ok()) return;
+  const absl::Status readable = check_.Step(bytes);
+  context_->check_progress = check_.progress();
+  if (is_owed && check_.rounds() > 0) context_->log->Info("checked");
+  context_->disk_unreadable = !readable.ok();
+  if (readable.ok()) return;
   next_scrub_ = now + kScrubAgain;
-  context_->log->Warning("scrub_failed", {{"reason", step.unreadable.message()}});
+  context_->log->Warning("scrub_failed", {{"reason", readable.message()}});
+}
+
+// A step in each turn, until the end of the ledger. What cannot be read is the check's matter.
+void Upkeep::WarmCaches(MonotonicTime now) {
+  if (now < next_warming_) return;
+  const bool is_large = applying_->view()->attestation_count > kWorthWarming;
+  const uint64_t next =
+      is_large ? applying_->ledger()->Warm(next_warmed_).value_or(next_warmed_) : next_warmed_;
+  if (std::exchange(next_warmed_, next) == next || next >= applying_->view()->attestation_count)
+    next_warming_ = now + kBetweenWarmings;
 }
 
 void Upkeep::CompareHeads(MonotonicTime now) {
@@ -108,6 +131,22 @@ void Upkeep::CompareHeads(MonotonicTime now) {
   comparer_.Turn(applying_->membership()->registry(),
                  ledger::TreeSizeAfter(applying_->ledger()->applied_index()));
   evidence_.Turn();
+  WatchCatchingUp(now);
+}
+
+void Upkeep::WatchCatchingUp(MonotonicTime now) {
+  const ReadViewPtr view = applying_->view();
+  for (const auto& member : view->membership->registry().members()) {
+    const auto peer = others_->FindPeer(consensus::NodeId(member.node->number));
+    if (!peer || !peer->Reachable()) catch_up_.OnAway(member.node->number);
+  }
+  catch_up_.Look(view->head_size());
+  context_->final_entries = catch_up_.final_size();
+  context_->catching_up.Renew(catch_up_.nodes());
+  if (!catch_up_.nodes().contains(context_->self.value()) || now < next_progress_) return;
+  next_progress_ = now + kBetweenProgressLines;
+  context_->log->Info("catching_up",
+                      {{"applied_index", applying_->applied()}, {"of", catch_up_.final_size()}});
 }
 
 // The other one, this one, or a leader between them is wrong or lies; which, people find out. Only where the majority of

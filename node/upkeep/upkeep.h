@@ -12,8 +12,10 @@
 #include "node/context.h"
 #include "node/others.h"
 #include "node/rate_limit.h"
+#include "node/upkeep/catch_up_watch.h"
 #include "node/upkeep/evidence_keeper.h"
 #include "node/upkeep/head_comparer.h"
+#include "storage/recovery/background_check.h"
 #include "storage/store.h"
 
 namespace symbolon::node {
@@ -32,7 +34,9 @@ class Upkeep {
   void Turn();
   void CheckDisk();
   void LookForRot(MonotonicTime now);
+  void WarmCaches(MonotonicTime now);
   void CompareHeads(MonotonicTime now);
+  void WatchCatchingUp(MonotonicTime now);
   void OnOtherHistory(const HeadComparer::Difference& difference);
 
   Context* const context_;
@@ -45,7 +49,11 @@ class Upkeep {
   EvidenceKeeper evidence_;
   HeadComparer comparer_;
   RateLimit refused_heads_;
-  uint64_t next_scrubbed_ = 1;
+  CatchUpWatch catch_up_;
+  storage::BackgroundCheck check_;
+  uint64_t next_warmed_ = 0;  // attestation number
+  MonotonicTime next_warming_ = kAtOnce;
+  MonotonicTime next_progress_ = kAtOnce;
   MonotonicTime next_scrub_ = kAtOnce;
   MonotonicTime next_comparison_ = kAtOnce;
   std::unique_ptr<Worker> worker_;  // last: its turns use all of the above

@@ -26,6 +26,16 @@ absl::StatusCode CodeOf(const rocksdb::Status& status) {
 
 }  // namespace
 
+absl::Status Database::GetJoined(Family family, const std::vector<Bytes>& keys, Bytes* values) const {
+  values->clear();
+  for (const Bytes& key : keys) {
+    Bytes value;
+    RETURN_IF_ERROR(Get(family, key, &value));
+    values->append(value);
+  }
+  return absl::OkStatus();
+}
+
 absl::Status Database::Write(rocksdb::WriteBatch* batch, bool sync, const char* what) {
   RETURN_IF_ERROR(failure());
   if (read_only_)
@@ -50,6 +60,12 @@ absl::Status Database::failure() const {
   if (read_only_) return absl::FailedPreconditionError(fmt::format("{} is open for reading only", dir_));
   std::lock_guard lock(mutex_);
   return failure_;
+}
+
+absl::Status Database::Damaged(const std::string& what) const {
+  const absl::Status damage = absl::DataLossError(what);
+  if (on_damage_) on_damage_(damage);
+  return damage;
 }
 
 absl::Status Database::Convert(const rocksdb::Status& status, const std::string& doing) const {

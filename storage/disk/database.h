@@ -11,6 +11,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "base/bytes.h"
 #include "storage/store.h"
@@ -56,10 +57,13 @@ class Database {
   Database& operator=(const Database&) = delete;
 
   // ---- reading
-  // NotFound has no message: the caller knows what it looked for. As part of a large scan it leaves nothing
-  // in the cache.
+  // NotFound has no message: the caller knows what it looked for.
   virtual absl::Status Get(Family family, ByteView key, Bytes* value,
-                           const rocksdb::Snapshot* snapshot = nullptr, bool large_scan = false) const = 0;
+                           const rocksdb::Snapshot* snapshot = nullptr) const = 0;
+  // The values of neighbouring rows, joined, with one read where they lie in one file. `keys` ascend. NotFound if one is
+  // missing.
+  virtual absl::Status GetJoined(Family family, const std::vector<Bytes>& keys, Bytes* values) const;
+  // As part of a large scan it reads ahead, and leaves nothing in the cache.
   std::unique_ptr<rocksdb::Iterator> Iterate(Family family, const rocksdb::Snapshot* snapshot = nullptr,
                                              bool large_scan = false) const {
     return MakeIterator(family, snapshot, large_scan);
@@ -86,6 +90,9 @@ class Database {
 
   // Gets every error of damage from then on, from any thread. To be set before others use the database.
   void OnDamage(std::function<void(const absl::Status&)> on_damage) { on_damage_ = std::move(on_damage); }
+
+  // DataLoss, for damage that only the caller can see. It is reported like RocksDB's.
+  absl::Status Damaged(const std::string& what) const;
 
   // RocksDB's status as ours, with what was done, the folder, and the last warnings (they name the file).
   absl::Status Convert(const rocksdb::Status& status, const std::string& doing) const;

@@ -9,6 +9,8 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstring>
 #include <string>
 #include <utility>
 
@@ -40,6 +42,27 @@ class File final : public rocksdb::FSRandomAccessFileOwnerWrapper {
     return rocksdb::IOStatus::OK();
   }
 
+  // Blocks that lie side by side are one read.
+  rocksdb::IOStatus MultiRead(rocksdb::FSReadRequest* requests, size_t count,
+                              const rocksdb::IOOptions& options, rocksdb::IODebugContext* debug) override {
+    for (size_t first = 0, end = 0; first < count; first = end) {
+      const uint64_t offset = requests[first].offset;
+      size_t size = 0;
+      for (; end < count && requests[end].offset == offset + size; ++end) size += requests[end].len;
+      std::string joined(size, '\0');
+      rocksdb::Slice read;
+      const rocksdb::IOStatus status = Read(offset, size, options, &read, joined.data(), debug);
+      for (size_t i = first; i < end; ++i) {
+        const size_t has = status.ok() ? std::min(requests[i].len, read.size()) : 0;
+        std::memcpy(requests[i].scratch, read.data(), has);
+        read.remove_prefix(has);
+        requests[i].result = rocksdb::Slice(requests[i].scratch, has);
+        requests[i].status = status;
+      }
+    }
+    return rocksdb::IOStatus::OK();
+  }
+
  private:
   const int descriptor_;
 };
@@ -55,7 +78,9 @@ class Files final : public rocksdb::FileSystemWrapper {
     if (MemoryOnly::active()) return NeedsDisk();
     rocksdb::IOStatus status = FileSystemWrapper::NewRandomAccessFile(name, options, result, debug);
     if (!status.ok()) return status;
-    *result = std::make_unique<File>(std::move(*result), open(name.c_str(), O_RDONLY | O_CLOEXEC));
+    const int descriptor = open(name.c_str(), O_RDONLY | O_CLOEXEC);
+    if (descriptor >= 0) posix_fadvise(descriptor, 0, 0, POSIX_FADV_RANDOM);  // a miss must not read ahead
+    *result = std::make_unique<File>(std::move(*result), descriptor);
     return status;
   }
 };

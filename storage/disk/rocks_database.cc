@@ -188,16 +188,38 @@ std::vector<rocksdb::ColumnFamilyHandle*> RocksDatabase::Handles() const {
   return handles;
 }
 
-absl::Status RocksDatabase::Get(Family family, ByteView key, Bytes* value, const rocksdb::Snapshot* snapshot,
-                                bool large_scan) const {
+absl::Status RocksDatabase::Get(Family family, ByteView key, Bytes* value,
+                                const rocksdb::Snapshot* snapshot) const {
   rocksdb::ReadOptions read;
   read.snapshot = snapshot;
-  read.fill_cache = !large_scan;
   read.verify_checksums = verify_checksums_;
   const rocksdb::Status status = db_->Get(read, handle(family), ToSlice(key), value);
   if (status.ok()) return absl::OkStatus();
   if (status.IsNotFound()) return absl::NotFoundError("");
   return Convert(status, fmt::format("reading {}", kFamilyNames[static_cast<size_t>(family)]));
+}
+
+// An iterator would read a block of each level. MultiGet asks the file for all blocks at once (memory_only.cc).
+absl::Status RocksDatabase::GetJoined(Family family, const std::vector<Bytes>& keys, Bytes* values) const {
+  if (keys.size() == 1) return Get(family, keys.front(), values, nullptr);
+  rocksdb::ReadOptions read;
+  read.verify_checksums = verify_checksums_;
+  const std::vector<rocksdb::Slice> slices(keys.begin(), keys.end());
+  std::vector<rocksdb::PinnableSlice> rows(keys.size());
+  std::vector<rocksdb::Status> statuses(keys.size());
+  db_->MultiGet(read, handle(family), keys.size(), slices.data(), rows.data(), statuses.data(),
+                /*sorted_input=*/true);
+  // A row behind a block that could not be read may be called missing.
+  for (const rocksdb::Status& status : statuses) {
+    if (status.ok() || status.IsNotFound()) continue;
+    return Convert(status, fmt::format("reading {}", kFamilyNames[static_cast<size_t>(family)]));
+  }
+  values->clear();
+  for (size_t i = 0; i < keys.size(); ++i) {
+    if (!statuses[i].ok()) return absl::NotFoundError("");
+    values->append(rows[i].data(), rows[i].size());
+  }
+  return absl::OkStatus();
 }
 
 std::unique_ptr<rocksdb::Iterator> RocksDatabase::MakeIterator(Family family,

@@ -22,8 +22,9 @@ class RocksDatabase final : public Database {
                                                         Content content, WalEnd wal_end, Access access);
   ~RocksDatabase() override;
 
-  absl::Status Get(Family family, ByteView key, Bytes* value, const rocksdb::Snapshot* snapshot,
-                   bool large_scan) const override;
+  absl::Status Get(Family family, ByteView key, Bytes* value,
+                   const rocksdb::Snapshot* snapshot) const override;
+  absl::Status GetJoined(Family family, const std::vector<Bytes>& keys, Bytes* values) const override;
   absl::Status FlushAndClose() override;
   absl::Status PauseCompaction(bool pause) override;
   uint64_t MemoryBytes() const override;

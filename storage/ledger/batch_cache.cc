@@ -3,6 +3,29 @@
 #include <utility>
 
 namespace symbolon::storage {
+namespace {
+
+// Header, top tile, and what holds them together.
+constexpr size_t kBytesBesideGroups = 1200;
+
+size_t BytesOfBatch(size_t groups) {
+  return kBytesBesideGroups + groups * sizeof(Digest);
+}
+
+}  // namespace
+
+uint32_t BatchCache::GroupSizeFor(uint64_t attestations) const {
+  const uint64_t batches = attestations / ledger::kMaxBatchCount + 1;
+  uint32_t size = kBodyTileWidth;
+  while (size < kLargestGroup && batches * BytesOfBatch(ledger::kMaxBatchCount / size) > max_bytes_)
+    size *= 2;
+  return size;
+}
+
+bool BatchCache::is_full() const {
+  const std::lock_guard lock(mutex_);
+  return bytes_ + BytesOfBatch(ledger::kMaxBatchCount / kBodyTileWidth) > max_bytes_;
+}
 
 std::shared_ptr<const ProvedBatch> BatchCache::Find(uint64_t attestation_number) const {
   const std::lock_guard lock(mutex_);
@@ -15,11 +38,12 @@ std::shared_ptr<const ProvedBatch> BatchCache::Find(uint64_t attestation_number)
 void BatchCache::Add(std::shared_ptr<const ProvedBatch> batch) {
   const std::lock_guard lock(mutex_);
   const uint64_t first = batch->batch.first_number;
+  const size_t bytes = BytesOfBatch(batch->upper.groups.size());
   if (!batches_.emplace(first, std::move(batch)).second) return;
   oldest_.push_back(first);
-  if (oldest_.size() <= kMaxBatches) return;
-  batches_.erase(oldest_.front());
-  oldest_.pop_front();
+  for (bytes_ += bytes; bytes_ > max_bytes_; oldest_.pop_front()) {
+    bytes_ -= BytesOfBatch(batches_.extract(oldest_.front()).mapped()->upper.groups.size());
+  }
 }
 
 }  // namespace symbolon::storage

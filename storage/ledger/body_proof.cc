@@ -25,9 +25,8 @@ absl::StatusOr<Bytes> ReadBodyTile(const Store& store, const BodyPosition& at, B
                                    uint32_t tile) {
   Bytes value;
   const Bytes key = EncodeBodyKey({at.entry_index, tree, level, tile});
-  const absl::Status status =
-      level == 0 ? store.log().Get(Family::kBodies, key, &value, nullptr, /*large_scan=*/!at.keep)
-                 : store.ledger().Get(Family::kBodyHashes, key, &value);
+  const absl::Status status = level == 0 ? store.log().Get(Family::kBodies, key, &value)
+                                         : store.ledger().Get(Family::kBodyHashes, key, &value);
   if (absl::IsNotFound(status)) return absl::NotFoundError(TileName(at, tree, level, tile) + " is missing");
   if (!status.ok()) return Annotate(status, TileName(at, tree, level, tile));
   return value;
@@ -56,17 +55,39 @@ absl::StatusOr<std::vector<Digest>> ReadUpperTile(const Store& store, const Body
   return absl::DataLossError(fmt::format("{} has not {} hashes", TileName(at, tree, level, tile), width));
 }
 
+// The hashes of neighbouring tiles of the commitment tree, from item `first` of the level on.
+absl::StatusOr<std::vector<Digest>> ReadRun(const Store& store, uint64_t entry_index, uint8_t level,
+                                            uint32_t first, uint32_t count) {
+  std::vector<Bytes> keys;
+  for (uint32_t item = first; item < first + count; item += kBodyTileWidth)
+    keys.push_back(EncodeBodyKey({entry_index, BodyTree::kCommitments, level, item / kBodyTileWidth}));
+  const Database& database = level == 0 ? store.log() : store.ledger();
+  Bytes bytes;
+  const absl::Status status =
+      database.GetJoined(level == 0 ? Family::kBodies : Family::kBodyHashes, keys, &bytes);
+  if (absl::IsAborted(status)) return status;  // MemoryOnly: too frequent to be put into words
+  if (status.ok() && bytes.size() == count * sizeof(Digest)) return SplitDigests(bytes, count);
+  const std::string name = TileName({entry_index}, BodyTree::kCommitments, level, first / kBodyTileWidth);
+  if (!status.ok() && !absl::IsNotFound(status)) return Annotate(status, name);
+  return database.Damaged(name + ", or one behind it, is missing or has another length");
+}
+
+// One level up. The hash over item `except` is left out.
+void HashPairs(std::vector<Digest>& hashes, size_t except = SIZE_MAX) {
+  const size_t pairs = hashes.size() / 2;
+  for (size_t i = 0; i < pairs; ++i) {
+    if (i != except / 2) hashes[i] = ledger::NodeHash(hashes[2 * i], hashes[2 * i + 1]);
+  }
+  const bool is_odd = hashes.size() % 2 != 0;  // the last one moves up as it is
+  if (is_odd) hashes[pairs] = hashes.back();
+  hashes.resize(pairs + (is_odd ? 1 : 0));
+}
+
 // The path of one hash in the small tree over a tile, nearest sibling first.
 void AppendPath(std::vector<Digest> hashes, uint32_t index, std::vector<Digest>* path) {
   for (; hashes.size() > 1; index /= 2) {
     if ((index ^ 1) < hashes.size()) path->push_back(hashes[index ^ 1]);
-    const size_t pairs = hashes.size() / 2;
-    for (size_t i = 0; i < pairs; ++i) {
-      if (i != index / 2) hashes[i] = ledger::NodeHash(hashes[2 * i], hashes[2 * i + 1]);
-    }
-    const bool is_odd = hashes.size() % 2 != 0;  // the last one moves up as it is
-    if (is_odd) hashes[pairs] = hashes.back();
-    hashes.resize(pairs + (is_odd ? 1 : 0));
+    HashPairs(hashes, index);
   }
 }
 
@@ -82,12 +103,8 @@ absl::StatusOr<std::vector<Digest>> PathFrom(const Store& store, const BodyPosit
     items = (items + kBodyTileWidth - 1) / kBodyTileWidth;
     position /= kBodyTileWidth;
     const uint32_t tile = position / kBodyTileWidth;
-    std::vector<Digest> hashes;
-    if (items <= kBodyTileWidth && at.top_tile != nullptr) {
-      hashes = *at.top_tile;
-    } else {
-      ASSIGN_OR_RETURN(hashes, ReadUpperTile(store, at, tree, level, tile, WidthOf(items, tile)));
-    }
+    ASSIGN_OR_RETURN(std::vector<Digest> hashes,
+                     ReadUpperTile(store, at, tree, level, tile, WidthOf(items, tile)));
     AppendPath(std::move(hashes), position % kBodyTileWidth, &path);
   }
   return path;
@@ -109,30 +126,38 @@ absl::StatusOr<std::vector<LookupTag>> DecodeTagList(ByteView bytes) {
 
 }  // namespace
 
-absl::StatusOr<std::vector<Digest>> ReadTopTile(const Store& store, uint64_t entry_index, uint32_t count,
-                                                BodyTree tree) {
-  uint8_t level = 0;
-  for (; count > kBodyTileWidth; level += kBodyTileBits)
-    count = (count + kBodyTileWidth - 1) / kBodyTileWidth;
-  if (level == 0) return std::vector<Digest>();
-  return ReadUpperTile(store, {.entry_index = entry_index}, tree, level, 0, count);
+absl::StatusOr<UpperHashes> ReadUpperHashes(const Store& store, uint64_t entry_index, uint32_t count,
+                                            uint32_t group_size) {
+  UpperHashes upper{group_size, {}, {}};
+  if (count <= kBodyTileWidth) return upper;
+  ASSIGN_OR_RETURN(std::vector<Digest> hashes, ReadRun(store, entry_index, kBodyTileBits, 0,
+                                                       (count + kBodyTileWidth - 1) / kBodyTileWidth));
+  for (uint32_t size = kBodyTileWidth; size < kLargestGroup; size *= 2) {
+    if (size == group_size) upper.groups = hashes;
+    HashPairs(hashes);
+  }
+  upper.top = hashes;  // a copy has no spare capacity
+  return upper;
 }
 
-absl::StatusOr<Digest> ReadCommitment(const Store& store, const BodyPosition& at, std::vector<Digest>* path) {
-  const uint32_t tile = at.position / kBodyTileWidth;
-  ASSIGN_OR_RETURN(const Bytes bytes, ReadBodyTile(store, at, BodyTree::kCommitments, 0, tile));
-  const std::vector<Digest> commitments = SplitDigests(bytes, WidthOf(at.count, tile));
-  if (commitments.empty()) {
-    return absl::DataLossError(TileName(at, BodyTree::kCommitments, 0, tile) + " has another length");
+absl::StatusOr<Digest> ReadCommitment(const Store& store, const BodyPosition& at, const UpperHashes& upper,
+                                      std::vector<Digest>* path) {
+  const uint32_t size = upper.group_size;
+  const uint32_t group = at.position / size;
+  const uint32_t first = group * size;
+  ASSIGN_OR_RETURN(std::vector<Digest> leaves,
+                   ReadRun(store, at.entry_index, 0, first, std::min(size, at.count - first)));
+  const Digest commitment = leaves[at.position - first];
+  for (uint32_t i = 0; i < leaves.size(); ++i) leaves[i] = ledger::CommitmentLeafHash(first + i, leaves[i]);
+  AppendPath(std::move(leaves), at.position - first, path);
+  if (!upper.groups.empty()) {
+    const uint32_t neighbours = kLargestGroup / size;
+    const auto begin = upper.groups.begin() + (group - group % neighbours);
+    const auto end = begin + std::min<ptrdiff_t>(neighbours, upper.groups.end() - begin);
+    AppendPath({begin, end}, group % neighbours, path);
   }
-  if (path != nullptr) {
-    std::vector<Digest> leaves(commitments.size());
-    for (uint32_t i = 0; i < leaves.size(); ++i) {
-      leaves[i] = ledger::CommitmentLeafHash(tile * kBodyTileWidth + i, commitments[i]);
-    }
-    ASSIGN_OR_RETURN(*path, PathFrom(store, at, BodyTree::kCommitments, std::move(leaves)));
-  }
-  return commitments[at.position % kBodyTileWidth];
+  AppendPath(upper.top, at.position / kLargestGroup, path);
+  return commitment;
 }
 
 absl::StatusOr<std::vector<LookupTag>> ReadTags(const Store& store, const BodyPosition& at,

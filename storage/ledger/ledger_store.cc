@@ -13,6 +13,7 @@
 #include "ledger/index.h"
 #include "ledger/merkle/compact_range.h"
 #include "ledger/merkle/hash.h"
+#include "ledger/merkle/proof.h"
 #include "ledger/merkle/proof_builder.h"
 #include "storage/disk/database.h"
 #include "storage/keys.h"
@@ -25,6 +26,7 @@
 #include "storage/log/durable_mark.h"
 #include "storage/log/entry_reader.h"
 #include "storage/log/raft_state.h"
+#include "storage/recovery/entry_check.h"
 
 namespace symbolon::storage {
 
@@ -37,7 +39,8 @@ struct LedgerStore::Impl {
   Database* log = nullptr;  // has headers and bodies
   Database* database = nullptr;
   std::unique_ptr<LedgerTiles> tiles;
-  std::unique_ptr<TagIndex> tags;
+  std::once_flag tags_once;
+  absl::StatusOr<std::unique_ptr<TagIndex>> tags;
   BatchCache batches;
   std::atomic<uint64_t> attestation_count;
   mutable std::mutex mutex;
@@ -46,10 +49,14 @@ struct LedgerStore::Impl {
 
   absl::Status CheckRange(std::span<const AppliedEntry> entries, const ledger::StateChanges& changes) const;
   absl::Status CheckApplied(uint64_t index) const;
-  // Whether the cache has room for all of them. Else they would only push out the hashes above them, of which there are
-  // sixteen times fewer: then each proof would read twice.
-  bool KeepsCommitments() const {
-    return attestation_count * sizeof(Digest) <= store->options().block_cache_bytes / 2;
+  // The first call reads the newest tags from the log, which takes up to some tenths of a second.
+  absl::StatusOr<TagIndex*> Tags() {
+    std::call_once(tags_once, [this] {
+      tags = TagIndex::Open(*log, database, applied_row().index);
+      store->NoteDamage(tags.status());
+    });
+    RETURN_IF_ERROR(tags.status());
+    return tags->get();
   }
   AppliedRow applied_row() const {
     std::lock_guard lock(mutex);
@@ -58,6 +65,9 @@ struct LedgerStore::Impl {
 };
 
 namespace {
+
+// In one call of Warm: some tens of milliseconds.
+constexpr int kBatchesToWarm = 256;
 
 // The upper tiles that make the proofs of an accepted body short.
 void PutBodyHashes(const Database& database, uint64_t entry_index, const ledger::DecodedPayload& payload,
@@ -145,24 +155,22 @@ absl::StatusOr<std::unique_ptr<LedgerStore>> LedgerStore::Open(Store* store) {
   ASSIGN_OR_RETURN(const AppliedRow applied, LoadAppliedRow(*database));
   ASSIGN_OR_RETURN(auto tiles, LedgerTiles::Open(database, ledger::TreeSizeAfter(applied.index),
                                                  store->options().tile_cache_bytes));
-  std::unique_ptr<TagIndex> tags;
-  if (store->mark() != nullptr) {  // an export looks for no tags, and the log may be damaged
-    auto opened = TagIndex::Open(store->log(), database, applied.index);
-    store->NoteDamage(opened.status());
-    ASSIGN_OR_RETURN(tags, std::move(opened));
-  }
   ASSIGN_OR_RETURN(auto head, LoadFinalHead(*database, store->identity().network));
-  return std::unique_ptr<LedgerStore>(
-      new LedgerStore(std::unique_ptr<Impl>(new Impl{.store = store,
-                                                     .log = &store->log(),
-                                                     .database = database,
-                                                     .tiles = std::move(tiles),
-                                                     .tags = std::move(tags),
-                                                     .batches = {},
-                                                     .attestation_count = CountAttestations(*database),
-                                                     .mutex = {},
-                                                     .applied = applied,
-                                                     .head = std::move(head)})));
+  auto opened = std::unique_ptr<LedgerStore>(new LedgerStore(
+      std::unique_ptr<Impl>(new Impl{.store = store,
+                                     .log = &store->log(),
+                                     .database = database,
+                                     .tiles = std::move(tiles),
+                                     .tags_once = {},
+                                     .tags = nullptr,
+                                     .batches = BatchCache(store->options().block_cache_bytes / 2),
+                                     .attestation_count = CountAttestations(*database),
+                                     .mutex = {},
+                                     .applied = applied,
+                                     .head = std::move(head)})));
+  // An export looks for no tags, and the log may be damaged.
+  if (store->mark() != nullptr && !store->defers_check()) RETURN_IF_ERROR(opened->impl_->Tags().status());
+  return opened;
 }
 
 uint64_t LedgerStore::applied_index() const {
@@ -180,6 +188,7 @@ absl::Status LedgerStore::Apply(std::span<const AppliedEntry> entries, const led
                                 const ledger::SignedHead* head) {
   RETURN_IF_ERROR(impl_->store->failure());
   RETURN_IF_ERROR(impl_->CheckRange(entries, changes));
+  ASSIGN_OR_RETURN(TagIndex* const tags, impl_->Tags());
 
   rocksdb::WriteBatch batch;
   std::vector<Digest> leaf_hashes;
@@ -204,11 +213,11 @@ absl::Status LedgerStore::Apply(std::span<const AppliedEntry> entries, const led
   if (head != nullptr) PutHead(*head, &batch);
   const AppliedRow applied{changes.meta.place.index, root};
   batch.Put(impl_->database->handle(Family::kMeta), ToSlice(kAppliedKey), EncodeApplied(applied));
-  const bool has_run = impl_->tags->PutRun(impl_->applied_row().index, &batch);
+  const bool has_run = tags->PutRun(impl_->applied_row().index, &batch);
   RETURN_IF_ERROR(impl_->database->Write(&batch, /*sync=*/false, "storing applied entries"));
-  if (has_run) impl_->tags->OnRunWritten();
+  if (has_run) tags->OnRunWritten();
   for (const AppliedEntry& entry : entries)
-    impl_->tags->Add(*entry.entry, entry.outcome->verdict == Verdict::kAccepted);
+    tags->Add(*entry.entry, entry.outcome->verdict == Verdict::kAccepted);
   impl_->attestation_count = changes.meta.place.attestation_count;
   // Tiles first: who sees the new applied index must find its hashes.
   impl_->tiles->Show(std::move(grown));
@@ -270,13 +279,17 @@ absl::StatusOr<Bytes> LedgerStore::Header(uint64_t index) const {
   if (!status.ok()) return Annotate(status, fmt::format("entry {}: its header", index));
   const auto decoded = DecodeHeaderValue(value);
   if (!decoded) return absl::DataLossError(fmt::format("entry {}: its stored header cannot be read", index));
-  return Bytes(decoded->header);
+  if (impl_->log->read_only()) return Bytes(decoded->header);  // an audit names the damage
+  ASSIGN_OR_RETURN(const Digest leaf_hash, LeafHash(index));
+  if (ledger::EntryLeafHash(decoded->header) == leaf_hash) return Bytes(decoded->header);
+  return impl_->log->Damaged(fmt::format("entry {}: its header is not the one in the ledger tree", index));
 }
 
 absl::StatusOr<Bytes> LedgerStore::Body(uint64_t index) const {
   RETURN_IF_ERROR(impl_->CheckApplied(index));
   EntryReader reader(*impl_->log, index, nullptr, /*large_scan=*/false);
   ASSIGN_OR_RETURN(StoredEntry entry, reader.Next());
+  RETURN_IF_ERROR(OldEntryCheck(impl_->store)(index, entry));
   return std::move(entry.body);
 }
 
@@ -303,12 +316,14 @@ absl::StatusOr<std::vector<LedgerEntry>> LedgerStore::ReadEntries(uint64_t first
   if (first > last)
     return absl::InvalidArgumentError(fmt::format("entries {} to {} are no range", first, last));
   EntryReader reader(*impl_->log, first, nullptr, /*large_scan=*/true);
+  OldEntryCheck check(impl_->store);
   std::vector<LedgerEntry> entries;
   size_t bytes = 0;
   for (uint64_t index = first; index <= last; ++index) {
     ASSIGN_OR_RETURN(StoredEntry stored, reader.Next());
     bytes += stored.header.size() + stored.body.size();
     if (!entries.empty() && bytes > max_bytes) break;
+    RETURN_IF_ERROR(check(index, stored));
     ASSIGN_OR_RETURN(const Verdict verdict, VerdictOf(index));
     entries.push_back({std::move(stored.header), std::move(stored.body), verdict});
   }
@@ -358,16 +373,20 @@ absl::StatusOr<std::optional<BatchRef>> LedgerStore::BatchOf(uint64_t attestatio
   return batch;
 }
 
-absl::StatusOr<std::shared_ptr<const ProvedBatch>> LedgerStore::ReadBatch(uint64_t attestation_number) const {
-  ASSIGN_OR_RETURN(std::optional<BatchRef> batch, BatchOf(attestation_number));
-  if (!batch || !batch->accepted) {
-    return absl::DataLossError(fmt::format("the index of attestations lacks number {}", attestation_number));
-  }
+absl::StatusOr<std::shared_ptr<const ProvedBatch>> LedgerStore::ReadBatch(BatchRef batch) const {
   auto read = std::make_shared<ProvedBatch>();
-  ASSIGN_OR_RETURN(read->header, Header(batch->entry_index));
-  ASSIGN_OR_RETURN(read->top_tile,
-                   ReadTopTile(*impl_->store, batch->entry_index, batch->count, BodyTree::kCommitments));
-  read->batch = *std::move(batch);
+  ASSIGN_OR_RETURN(read->header, Header(batch.entry_index));
+  ASSIGN_OR_RETURN(const ledger::EntryHeader entry, ledger::DecodeEntryHeader(read->header));
+  const auto payload = ledger::DecodeSignedBatch(entry.payload);
+  if (!payload.ok() || payload->header.count != batch.count ||
+      entry.first_attestation_number != batch.first_number) {
+    return impl_->database->Damaged(
+        fmt::format("entry {} is not the batch that the index of attestations knows", batch.entry_index));
+  }
+  read->commitment_root = payload->header.commitment_root;
+  ASSIGN_OR_RETURN(read->upper, ReadUpperHashes(*impl_->store, batch.entry_index, batch.count,
+                                                impl_->batches.GroupSizeFor(impl_->attestation_count)));
+  read->batch = std::move(batch);
   return read;
 }
 
@@ -375,15 +394,35 @@ absl::StatusOr<CommitmentProof> LedgerStore::ProveCommitment(uint64_t attestatio
   CommitmentProof proof;
   proof.batch = impl_->batches.Find(attestation_number);
   if (proof.batch == nullptr) {
-    ASSIGN_OR_RETURN(proof.batch, ReadBatch(attestation_number));
+    ASSIGN_OR_RETURN(std::optional<BatchRef> found, BatchOf(attestation_number));
+    if (!found || !found->accepted) {
+      return absl::DataLossError(
+          fmt::format("the index of attestations lacks number {}", attestation_number));
+    }
+    ASSIGN_OR_RETURN(proof.batch, ReadBatch(*std::move(found)));
     impl_->batches.Add(proof.batch);
   }
   const BatchRef& batch = proof.batch->batch;
   const BodyPosition at{batch.entry_index, batch.count,
-                        static_cast<uint32_t>(attestation_number - batch.first_number),
-                        &proof.batch->top_tile, impl_->KeepsCommitments()};
-  ASSIGN_OR_RETURN(proof.commitment, ReadCommitment(*impl_->store, at, &proof.path));
-  return proof;
+                        static_cast<uint32_t>(attestation_number - batch.first_number)};
+  ASSIGN_OR_RETURN(proof.commitment, ReadCommitment(*impl_->store, at, proof.batch->upper, &proof.path));
+  const Digest leaf = ledger::CommitmentLeafHash(at.position, proof.commitment);
+  if (ledger::VerifyInclusion(leaf, at.position, at.count, proof.path, proof.batch->commitment_root).ok())
+    return proof;
+  return impl_->log->Damaged(
+      fmt::format("entry {}: its commitments do not lead to their root", at.entry_index));
+}
+
+// A proof also opens the table that holds the batch, and reads its index. Small batches are too many to be worth it.
+absl::StatusOr<uint64_t> LedgerStore::Warm(uint64_t first) const {
+  RETURN_IF_ERROR(impl_->Tags().status());
+  for (int i = 0; i < kBatchesToWarm && first < impl_->attestation_count && !impl_->batches.is_full(); ++i) {
+    ASSIGN_OR_RETURN(const std::optional<BatchRef> batch, BatchOf(first));
+    if (!batch || batch->entry_index > applied_index()) break;
+    if (batch->accepted && batch->count > kBodyTileWidth) RETURN_IF_ERROR(ProveCommitment(first).status());
+    first = batch->first_number + batch->count;
+  }
+  return first;
 }
 
 absl::StatusOr<ProvedTags> LedgerStore::ProveTags(const TagMatch& match) const {
@@ -398,14 +437,17 @@ absl::StatusOr<ProvedTags> LedgerStore::ProveTags(const TagMatch& match) const {
   const auto position = static_cast<uint32_t>(match.attestation_number - run->first_number);
   ASSIGN_OR_RETURN(proved.tags,
                    ReadTags(*impl_->store, {match.entry_index, run->count, position}, &proved.path));
-  return proved;
+  const Digest leaf = ledger::TagLeafHash(position, proved.tags);
+  if (ledger::VerifyInclusion(leaf, position, run->count, proved.path, run->tag_root).ok()) return proved;
+  return impl_->log->Damaged(fmt::format("entry {}: its tags do not lead to their root", match.entry_index));
 }
 
 // The index has hashes: what it finds is held against the tags themselves.
 absl::StatusOr<std::vector<TagMatch>> LedgerStore::FindTag(std::string_view issuer, const LookupTag& tag,
                                                            size_t limit) const {
   std::vector<TagMatch> matches;
-  ASSIGN_OR_RETURN(const std::vector<TagPlace> places, impl_->tags->Find(issuer, tag.tag, limit));
+  ASSIGN_OR_RETURN(const TagIndex* const index, impl_->Tags());
+  ASSIGN_OR_RETURN(const std::vector<TagPlace> places, index->Find(issuer, tag.tag, limit));
   const uint64_t applied = applied_index();  // the index may be ahead
   for (const TagPlace& place : places) {
     if (place.entry_index > applied) break;
@@ -419,9 +461,8 @@ absl::StatusOr<std::vector<TagMatch>> LedgerStore::FindTag(std::string_view issu
     const TagMatch match{run->first_number + place.position, place.entry_index};
     const auto is_same = [&](const TagMatch& m) { return m.attestation_number == match.attestation_number; };
     if (std::any_of(matches.begin(), matches.end(), is_same)) continue;
-    ASSIGN_OR_RETURN(const std::vector<LookupTag> tags,
-                     ReadTags(*impl_->store, {place.entry_index, run->count, place.position}, nullptr));
-    if (std::find(tags.begin(), tags.end(), tag) != tags.end()) matches.push_back(match);
+    ASSIGN_OR_RETURN(const ProvedTags proved, ProveTags(match));
+    if (std::find(proved.tags.begin(), proved.tags.end(), tag) != proved.tags.end()) matches.push_back(match);
   }
   return matches;
 }

@@ -81,6 +81,7 @@ struct LedgerEntry {
 //
 // Reading errors: OutOfRange beyond the applied index (an entry that may still vanish is never shown),
 // DataLoss when what should be there is not or cannot be read (the message names entry and piece).
+// Headers, bodies, tiles and paths are held against their hashes first, unless the store is open for export.
 class LedgerStore : public ledger::AttestationSource {
  public:
   // `store` must outlive it.
@@ -134,8 +135,11 @@ class LedgerStore : public ledger::AttestationSource {
 
   // ---- attestations
   absl::StatusOr<std::optional<ledger::BatchRef>> BatchOf(uint64_t attestation_number) const override;
-  // Of an attestation of an accepted batch, else DataLoss. At most two small reads when the batch was asked for before.
+  // Of an attestation of an accepted batch, else DataLoss. At most one read when its batch was asked for before.
   absl::StatusOr<CommitmentProof> ProveCommitment(uint64_t attestation_number) const;
+  // Reads what first proofs and look-ups would wait for: of some hundred batches from this attestation on, as long as there
+  // is room. Returns where to go on; `first` when nothing is left to do.
+  absl::StatusOr<uint64_t> Warm(uint64_t first) const;
   // The entry that revoked it. Nothing if there is none, or if an earlier version of this program has applied it.
   absl::StatusOr<std::optional<uint64_t>> RevokedBy(uint64_t attestation_number) const;
   // This issuer's attestations that carry the tag, each once, in the order of the entries: the newest `limit`, of which 16 are sure to
@@ -152,7 +156,7 @@ class LedgerStore : public ledger::AttestationSource {
  private:
   struct Impl;
   explicit LedgerStore(std::unique_ptr<Impl> impl);
-  absl::StatusOr<std::shared_ptr<const ProvedBatch>> ReadBatch(uint64_t attestation_number) const;
+  absl::StatusOr<std::shared_ptr<const ProvedBatch>> ReadBatch(ledger::BatchRef batch) const;
   void PutHead(const ledger::SignedHead& head, rocksdb::WriteBatch* batch) const;
   std::unique_ptr<Impl> impl_;
 };

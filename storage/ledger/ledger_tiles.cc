@@ -37,6 +37,23 @@ bool AppendDigests(ByteView bytes, std::vector<Digest>* out) {
   return true;
 }
 
+absl::StatusOr<std::vector<Digest>> ReadAtMost(const Database& database, TileId tile, uint32_t width,
+                                               bool large_scan) {
+  const std::string path = ledger::TilePath(tile, width);
+  std::vector<Digest> items;
+  items.reserve(width);
+  auto it = database.Iterate(Family::kTiles, nullptr, large_scan);
+  const Bytes prefix = TileKey(tile.level, tile.index, 0).substr(0, 9);
+  for (it->Seek(prefix); it->Valid() && it->key().starts_with(prefix); it->Next()) {
+    const size_t offset = static_cast<uint8_t>(it->key()[prefix.size()]);
+    if (offset != items.size() || !AppendDigests(ToView(it->value()), &items) || items.size() > width) {
+      return absl::DataLossError(fmt::format("{}: its stored pieces do not fit together", path));
+    }
+  }
+  RETURN_IF_ERROR(database.Convert(it->status(), "reading " + path));
+  return items;
+}
+
 }  // namespace
 
 struct LedgerTiles::Growth {
@@ -69,22 +86,14 @@ void LedgerTiles::Growth::Push(const Database& database, uint8_t level, const Di
 
 absl::StatusOr<std::vector<Digest>> ReadTile(const Database& database, TileId tile, uint32_t width,
                                              bool large_scan) {
-  const std::string path = ledger::TilePath(tile, width);
-  std::vector<Digest> items;
-  items.reserve(width);
-  auto it = database.Iterate(Family::kTiles, nullptr, large_scan);
-  const Bytes prefix = TileKey(tile.level, tile.index, 0).substr(0, 9);
-  for (it->Seek(prefix); it->Valid() && it->key().starts_with(prefix); it->Next()) {
-    const size_t offset = static_cast<uint8_t>(it->key()[prefix.size()]);
-    if (offset != items.size() || !AppendDigests(ToView(it->value()), &items) || items.size() > width) {
-      return absl::DataLossError(fmt::format("{}: its stored pieces do not fit together", path));
-    }
-  }
-  RETURN_IF_ERROR(database.Convert(it->status(), "reading " + path));
-  if (items.size() != width) {
-    return absl::DataLossError(fmt::format("{}: {} of its {} hashes are stored", path, items.size(), width));
-  }
-  return items;
+  ASSIGN_OR_RETURN(std::vector<Digest> items, ReadAtMost(database, tile, width, large_scan));
+  if (items.size() == width) return items;
+  return absl::DataLossError(
+      fmt::format("{}: {} of its {} hashes are stored", ledger::TilePath(tile, width), items.size(), width));
+}
+
+absl::StatusOr<std::vector<Digest>> ReadGrowingTile(const Database& database, TileId tile) {
+  return ReadAtMost(database, tile, kTileWidth, /*large_scan=*/false);
 }
 
 LedgerTiles::LedgerTiles(const Database* database, size_t cache_bytes, std::shared_ptr<const Growth> growth)
@@ -180,7 +189,7 @@ absl::StatusOr<Digest> LedgerTiles::NodeOf(const Growth& growth, uint8_t level, 
   for (const auto& [tile, tree] : growth.completed) {
     if (tile == place.tile) return tree->Node(within, index_within);
   }
-  ASSIGN_OR_RETURN(const Tree tree, FullTile(place.tile));
+  ASSIGN_OR_RETURN(const Tree tree, FullTile(growth, place.tile));
   return tree->Node(within, index_within);
 }
 
@@ -194,7 +203,7 @@ absl::StatusOr<std::vector<Digest>> LedgerTiles::Tile(TileId tile) const {
   Tree full;
   const MemoryTree* items = &shown->edge[tile.level].items;
   if (width == kTileWidth) {
-    ASSIGN_OR_RETURN(full, FullTile(tile));
+    ASSIGN_OR_RETURN(full, FullTile(*shown, tile));
     items = full.get();
   }
   std::vector<Digest> out;
@@ -202,7 +211,7 @@ absl::StatusOr<std::vector<Digest>> LedgerTiles::Tile(TileId tile) const {
   return out;
 }
 
-absl::StatusOr<LedgerTiles::Tree> LedgerTiles::FullTile(TileId tile) const {
+absl::StatusOr<LedgerTiles::Tree> LedgerTiles::FullTile(const Growth& growth, TileId tile) const {
   {
     std::lock_guard lock(cache_mutex_);
     const auto found = cached_.find({tile.level, tile.index});
@@ -213,6 +222,12 @@ absl::StatusOr<LedgerTiles::Tree> LedgerTiles::FullTile(TileId tile) const {
   }
   ASSIGN_OR_RETURN(const std::vector<Digest> items, ReadTile(*database_, tile, kTileWidth));
   Tree tree = std::make_shared<const MemoryTree>(items);
+  ASSIGN_OR_RETURN(const Digest above,
+                   NodeOf(growth, static_cast<uint8_t>((tile.level + 1) * kTileHeight), tile.index));
+  if (tree->Root() != above) {
+    return database_->Damaged(
+        fmt::format("{} does not hash to its item one level up", ledger::TilePath(tile, kTileWidth)));
+  }
   Remember(tile, tree);
   return tree;
 }

@@ -29,6 +29,11 @@ namespace symbolon::storage {
 absl::StatusOr<std::vector<Digest>> ReadTile(const Database& database, ledger::TileId tile, uint32_t width,
                                              bool large_scan = false);
 
+// As many items as are stored now.
+absl::StatusOr<std::vector<Digest>> ReadGrowingTile(const Database& database, ledger::TileId tile);
+
+// A full tile that is read is held against the one above it: DataLoss if it does not fit.
+//
 // Reading is thread-safe, beside one thread that appends.
 class LedgerTiles : public ledger::NodeSource {
  public:
@@ -64,7 +69,7 @@ class LedgerTiles : public ledger::NodeSource {
   LedgerTiles(const Database* database, size_t cache_bytes, std::shared_ptr<const Growth> growth);
   std::shared_ptr<const Growth> growth() const;
   absl::StatusOr<Digest> NodeOf(const Growth& growth, uint8_t level, uint64_t index) const;
-  absl::StatusOr<Tree> FullTile(ledger::TileId tile) const;
+  absl::StatusOr<Tree> FullTile(const Growth& growth, ledger::TileId tile) const;
   void Remember(ledger::TileId tile, Tree tree) const;
 
   const Database* const database_;

@@ -27,6 +27,8 @@ absl::Status LoadSequences(const Database& database, const rocksdb::Snapshot* sn
 absl::Status LoadStatus(const Database& database, const rocksdb::Snapshot* snapshot,
                         ledger::StateSnapshot* out) {
   const uint64_t count = ledger::StatusChunkCount(out->meta.place.attestation_count);
+  // A false count must not take all memory.
+  out->status_chunks.reserve(std::min<uint64_t>(count, uint64_t{1} << 22) * ledger::kStatusChunkSize);
   uint64_t next = 0;
   auto it = database.Iterate(Family::kStatus, snapshot, /*large_scan=*/true);
   for (it->SeekToFirst(); it->Valid(); it->Next()) {

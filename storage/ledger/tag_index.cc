@@ -1,5 +1,6 @@
 #include "storage/ledger/tag_index.h"
 
+#include <fmt/format.h>
 #include <sodium.h>
 
 #include <algorithm>
@@ -94,7 +95,11 @@ absl::StatusOr<std::unique_ptr<TagIndex>> TagIndex::Open(const Database& log, co
     const absl::Status rejected = ledger->Get(Family::kVerdicts, U64Key(entries.next_index()), &verdict);
     if (!rejected.ok() && !absl::IsNotFound(rejected)) return rejected;
     ASSIGN_OR_RETURN(const StoredEntry stored, entries.Next());
-    index->Add(ledger::DecodeEntry(stored.header, stored.body), /*accepted=*/!rejected.ok());
+    const ledger::DecodedEntry entry = ledger::DecodeEntry(stored.header, stored.body);
+    // Its tags would be missing for ever.
+    if (!rejected.ok() && (!entry.header_ok || entry.body_fault() != ledger::Verdict::kAccepted))
+      return absl::DataLossError(fmt::format("entry {}: its tags cannot be read", entries.next_index() - 1));
+    index->Add(entry, /*accepted=*/!rejected.ok());
   }
   return index;
 }

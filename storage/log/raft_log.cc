@@ -12,6 +12,7 @@
 #include "storage/log/entry_reader.h"
 #include "storage/log/entry_rows.h"
 #include "storage/log/raft_state.h"
+#include "storage/recovery/entry_check.h"
 
 namespace symbolon::storage {
 namespace {
@@ -173,6 +174,7 @@ absl::StatusOr<std::vector<Entry>> RaftLog::Read(Index first, Index last, size_t
   // Headers and bodies of one moment, also while a cut is being written.
   const ScopedSnapshot snapshot(store_->log());
   EntryReader reader(store_->log(), first.value(), snapshot.get(), /*large_scan=*/false);
+  OldEntryCheck check(store_);
   std::vector<Entry> entries;
   size_t bytes = 0;
   for (Index index = first; index <= last; index = Next(index)) {
@@ -181,6 +183,7 @@ absl::StatusOr<std::vector<Entry>> RaftLog::Read(Index first, Index last, size_t
       return absl::DataLossError(fmt::format("entry {} is missing at the end of the log", index));
     }
     RETURN_IF_ERROR(stored.status());
+    RETURN_IF_ERROR(check(index.value(), *stored));
     Entry entry{index, stored->term, stored->kind,
                 std::make_shared<const consensus::EntryData>(
                     consensus::EntryData{std::move(stored->header), std::move(stored->body)})};

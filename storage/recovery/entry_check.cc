@@ -6,6 +6,7 @@
 #include "ledger/entries/decoded_entry.h"
 #include "ledger/index.h"
 #include "ledger/merkle/tile.h"
+#include "storage/keys.h"
 #include "storage/ledger/ledger_tiles.h"
 #include "storage/ledger/stored_state.h"
 
@@ -22,6 +23,31 @@ absl::Status CheckEntry(uint64_t index, const StoredEntry& entry, const Digest* 
                     std::string(ledger::VerdictName(decoded.body_fault()))));
   }
   return absl::OkStatus();
+}
+
+absl::Status CheckNoted(const Database& log, uint64_t index, const StoredEntry& entry) {
+  if (entry.kind != consensus::EntryKind::kConfiguration) return absl::OkStatus();
+  Bytes note;
+  const absl::Status noted = log.Get(Family::kRaft, ConfigurationKey(index), &note);
+  if (!absl::IsNotFound(noted)) return noted;
+  return absl::DataLossError(fmt::format("entry {} is not noted as a configuration entry", index));
+}
+
+absl::Status OldEntryCheck::operator()(uint64_t index, const StoredEntry& entry) {
+  if (index > store_->unchecked_through()) return absl::OkStatus();
+  const absl::Status status = Check(index, entry);
+  store_->NoteDamage(status);
+  return status;
+}
+
+absl::Status OldEntryCheck::Check(uint64_t index, const StoredEntry& entry) {
+  const uint64_t leaf = ledger::LeafOfEntry(index);
+  if (const uint64_t tile = leaf / ledger::kTileWidth; loaded_ != tile) {
+    ASSIGN_OR_RETURN(tile_, ReadGrowingTile(store_->ledger(), {0, tile}));
+    loaded_ = tile;
+  }
+  const uint64_t at = leaf % ledger::kTileWidth;
+  return CheckEntry(index, entry, at < tile_.size() ? &tile_[at] : nullptr);
 }
 
 LogChecker::LogChecker(const Database& log, const Database* ledger, uint64_t first)

@@ -16,6 +16,24 @@ namespace symbolon::storage {
 // Its header against the leaf of the ledger tree (null: not known), its body against its header.
 absl::Status CheckEntry(uint64_t index, const StoredEntry& entry, const Digest* leaf_hash);
 
+// That a configuration entry has the row by which it is found.
+absl::Status CheckNoted(const Database& log, uint64_t index, const StoredEntry& entry);
+
+// Checks entries that are about to be handed out, if nobody has since the start (Store::unchecked_through). Damage is noted in
+// the store, which must outlive it. Not thread-safe.
+class OldEntryCheck {
+ public:
+  explicit OldEntryCheck(Store* store) : store_(store) {}
+  absl::Status operator()(uint64_t index, const StoredEntry& entry);
+
+ private:
+  absl::Status Check(uint64_t index, const StoredEntry& entry);
+
+  Store* const store_;
+  std::optional<uint64_t> loaded_;  // the tile of leaf hashes in tile_
+  std::vector<Digest> tile_;
+};
+
 // Reads the log from entry `first` on, and checks each entry: there is no gap, terms do not fall, the header is the one that
 // was applied, and the body is the one that the header commits to. Not thread-safe. Both databases must outlive it.
 class LogChecker {

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "ledger/index.h"
@@ -43,6 +45,7 @@ ScrubResult Scrub(Store* store, const LedgerStore& ledger, uint64_t first, uint6
   const uint64_t last = ledger.applied_index();
   if (first == ledger::kGenesisIndex || first > last) first = 1;
   std::unique_ptr<EntryReader> reader;
+  consensus::Term term;
   for (uint64_t index = first; index <= last; ++index) {
     if (index == first || ledger::LeafOfEntry(index) % kTileWidth == 0) {
       note(CheckTileOf(store->ledger(), ledger, index));
@@ -56,6 +59,9 @@ ScrubResult Scrub(Store* store, const LedgerStore& ledger, uint64_t first, uint6
     } else {
       const absl::StatusOr<Digest> leaf_hash = ledger.LeafHash(index);
       note(leaf_hash.ok() ? CheckEntry(index, *entry, &*leaf_hash) : leaf_hash.status());
+      note(CheckNoted(store->log(), index, *entry));
+      if (std::exchange(term, entry->term) > entry->term)
+        note(absl::DataLossError(fmt::format("entry {}: its term is below that of the entry before", index)));
       result.bytes += entry->header.size() + entry->body.size();
     }
     result.next = index < last ? index + 1 : 1;

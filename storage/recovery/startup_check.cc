@@ -25,6 +25,10 @@ namespace {
 using ledger::kTileWidth;
 using ledger::TileId;
 
+// Each takes some tens of milliseconds to check.
+constexpr uint64_t kFewAttestations = uint64_t{1} << 16;
+constexpr uint64_t kFewEntries = uint64_t{1} << 12;
+
 // Each full tile of a level must hash to the item that stands for it one level up.
 absl::Status CheckLevel(const Database& database, uint64_t size, uint8_t level) {
   const uint64_t full = ledger::ItemsAtLevel(size, level) / kTileWidth;
@@ -47,9 +51,10 @@ absl::Status CheckLevel(const Database& database, uint64_t size, uint8_t level) 
   return absl::OkStatus();
 }
 
-absl::Status CheckTree(const Database& database, const AppliedRow& applied, bool with_leaves) {
+absl::Status CheckTree(const Database& database, const AppliedRow& applied, bool full) {
   const uint64_t size = ledger::TreeSizeAfter(applied.index);
-  for (uint8_t level = with_leaves ? 0 : 1; ledger::ItemsAtLevel(size, level) > 0; ++level) {
+  // Otherwise LedgerTiles checks each full tile when it reads it.
+  for (uint8_t level = 0; full && ledger::ItemsAtLevel(size, level) > 0; ++level) {
     RETURN_IF_ERROR(CheckLevel(database, size, level));
   }
   ASSIGN_OR_RETURN(const auto tiles, LedgerTiles::Open(&database, size, /*cache_bytes=*/0));
@@ -91,7 +96,15 @@ absl::Status ReadEverything(const Database& database, Content content) {
 
 }  // namespace
 
-absl::Status CheckLedger(const Database& ledger, const Options& options, bool full) {
+bool IsSmall(const Database& ledger) {
+  Bytes value;
+  if (!ledger.Get(Family::kMeta, kStateKey, &value).ok()) return true;
+  const auto meta = ledger::DecodeStateMeta(value);
+  return !meta.ok() ||
+         (meta->place.index <= kFewEntries && meta->place.attestation_count <= kFewAttestations);
+}
+
+absl::Status CheckState(const Database& ledger, const Options& options) {
   ASSIGN_OR_RETURN(const AppliedRow applied, LoadAppliedRow(ledger));
   ASSIGN_OR_RETURN(const auto state, LoadStoredState(ledger));
   if ((state ? state->meta.place.index : 0) != applied.index) {
@@ -102,6 +115,11 @@ absl::Status CheckLedger(const Database& ledger, const Options& options, bool fu
       return absl::DataLossError(fmt::format("the stored state: {}", std::string(status.message())));
     }
   }
+  return absl::OkStatus();
+}
+
+absl::Status CheckLedger(const Database& ledger, bool full) {
+  ASSIGN_OR_RETURN(const AppliedRow applied, LoadAppliedRow(ledger));
   RETURN_IF_ERROR(CheckTree(ledger, applied, full));
   return full ? ReadEverything(ledger, Content::kLedger) : absl::OkStatus();
 }
@@ -115,13 +133,7 @@ absl::Status CheckLog(const Database& log, const Database& ledger, bool full) {
     const absl::StatusOr<StoredEntry> entry = entries.Next();
     if (absl::IsOutOfRange(entry.status())) return absl::OkStatus();
     RETURN_IF_ERROR(entry.status());
-    if (entry->kind != consensus::EntryKind::kConfiguration) continue;
-    Bytes note;
-    const absl::Status noted = log.Get(Family::kRaft, ConfigurationKey(index), &note);
-    if (absl::IsNotFound(noted)) {
-      return absl::DataLossError(fmt::format("entry {} is not noted as a configuration entry", index));
-    }
-    RETURN_IF_ERROR(noted);
+    RETURN_IF_ERROR(CheckNoted(log, index, *entry));
   }
 }
 

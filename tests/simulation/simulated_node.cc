@@ -58,7 +58,8 @@ node::Config SimulatedNode::MakeConfig() const {
   config.file = "simulated";
   config.node_number = number();
   config.data_dir = Folder();
-  config.verify_everything_at_start = plan_->verify_everything || read_everything_;
+  config.verify_at_start = plan_->verify_everything || read_everything_ ? node::Config::StartCheck::kFull
+                                                                        : node::Config::StartCheck::kTiles;
   config.memory.tile_cache_bytes = 64 << 10;
   config.memory.entry_cache_bytes = plan_->entry_cache_bytes;
   config.memory.decoded_cache_bytes = plan_->decoded_cache_bytes;

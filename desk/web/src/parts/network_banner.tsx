@@ -26,7 +26,7 @@ const ADVICE: Record<string, string> = {
   signing_stopped: 'evidence',
 };
 // Another agency's node warns of its own disk and certificates, too. That is not for this operator.
-const OF_ALL = ['no_quorum', 'voters_away', 'no_leader', 'evidence'];
+const OF_ALL = ['no_quorum', 'voters_away', 'voter_behind', 'no_leader', 'evidence'];
 
 const named = (peers: Peer[]) => ({
   nodes: listOf(peers.map(({ name }) => isolated(name))),
@@ -37,7 +37,7 @@ function stateOf({ own, status }: Seen, agency: string, lagging: Peer[]): State 
   const warnings = status.warnings.filter(({ reason }) => own === 'answers' || OF_ALL.includes(reason));
   const away = status.peers.filter((peer) => !peer.reachable && peer.kind !== 'to come' && (own === 'answers' || peer.agency !== agency));
   const advice = warnings
-    .filter(({ reason }) => reason !== 'voters_away')
+    .filter(({ reason }) => reason !== 'voters_away' && (reason !== 'voter_behind' || lagging.length === 0))
     .map(({ reason }) => `advice.${ADVICE[reason] ?? reason}`)
     .map((key) => t(hasWords(key) ? key : 'advice.other'));
   if (own !== 'answers') advice.unshift(t('network.asked_another', { node: isolated(status.node) }));
@@ -54,7 +54,7 @@ function stateOf({ own, status }: Seen, agency: string, lagging: Peer[]): State 
   if (own === 'away') return state('urgent', 'network.own_away');
   if (own === 'silent') return state('attention', 'network.own_silent');
   if (warnings.some(({ urgent }) => urgent)) return state('urgent', 'network.urgent');
-  if (status.failures_tolerable === 0 && warns('voters_away')) return state('attention', 'network.no_reserve');
+  if (status.failures_tolerable === 0 && (warns('voters_away') || warns('voter_behind'))) return state('attention', 'network.no_reserve');
   if (advice.length > 0) return state('attention', 'network.needs_you');
   return { level: 'good', headline: 'network.well', advice: [t('advice.none')] };
 }

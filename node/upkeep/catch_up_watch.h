@@ -1,0 +1,61 @@
+#pragma once
+// Who catches up. Such a voter answers, but signs no new heads: it cannot take the place of one that fails.
+//
+// A node catches up while its newest final head lacks entries that were final ten looks ago. Every node can see that of every
+// other, because they compare their heads (HeadComparer).
+
+#include <algorithm>
+#include <cstdint>
+#include <deque>
+#include <set>
+
+namespace symbolon::node {
+
+// Not thread-safe.
+class CatchUpWatch {
+ public:
+  explicit CatchUpWatch(uint64_t self) : self_(self) {}
+
+  // Another node has shown its newest head; size 0: it has none. `is_final`: a majority of the voters has signed it.
+  void OnShown(uint64_t node, uint64_t size, bool is_final) {
+    Note(node, looks_.size() == kLooks && Lacks(size));
+    if (!is_final) return;
+    final_size_ = std::max(final_size_, size);
+    // What this node has missed while it was away counts at once.
+    if (!has_heard_) std::fill(looks_.begin(), looks_.end(), final_size_);
+    has_heard_ = true;
+  }
+  void OnAway(uint64_t node) { nodes_.erase(node); }
+
+  // Once a second, with the size of this node's newest head.
+  void Look(uint64_t own_size) {
+    final_size_ = std::max(final_size_, own_size);
+    if (looks_.size() == kLooks) looks_.pop_front();
+    looks_.push_back(final_size_);
+    Note(self_, Lacks(own_size));
+  }
+
+  // By number.
+  const std::set<uint64_t>& nodes() const { return nodes_; }
+  // Of the largest final head that is known.
+  uint64_t final_size() const { return final_size_; }
+
+ private:
+  static constexpr size_t kLooks = 10;
+  // So few entries are caught up with sooner than anybody could be told.
+  static constexpr uint64_t kFew = 16;
+
+  bool Lacks(uint64_t size) const { return size < looks_.front() && looks_.front() - size > kFew; }
+  void Note(uint64_t node, bool catches_up) {
+    nodes_.erase(node);
+    if (catches_up) nodes_.insert(node);
+  }
+
+  const uint64_t self_;
+  std::deque<uint64_t> looks_;  // final_size_, the oldest first
+  uint64_t final_size_ = 0;
+  bool has_heard_ = false;
+  std::set<uint64_t> nodes_;
+};
+
+}  // namespace symbolon::node
