@@ -83,7 +83,7 @@ constexpr size_t kLanes = 4;
 [[gnu::target("avx2")]] void Compress512(const SHA512_CTX& start, Lanes (&w)[16]) {
   Lanes v[8];
 #pragma GCC unroll 8
-  for (size_t i = 0; i < 8; ++i) v[i] = Lanes{} + start.h[i];
+  for (size_t i = 0; i < 8; ++i) v[i] = Lanes{} + uint64_t{start.h[i]};
   for (size_t round = 0; round < 80; round += 16) {
 #pragma GCC unroll 16
     for (size_t t = 0; t < 16; ++t) {
@@ -101,7 +101,7 @@ constexpr size_t kLanes = 4;
     }
   }
 #pragma GCC unroll 8
-  for (size_t i = 0; i < 8; ++i) w[i] = v[i] + start.h[i];
+  for (size_t i = 0; i < 8; ++i) w[i] = v[i] + uint64_t{start.h[i]};
 }
 
 // Returns how many MACs it has made: all but the last three at most.
@@ -141,17 +141,18 @@ bool HasShaExtensions() {
          (b & bit_SHA) != 0;
 }
 
+constexpr size_t kBlock256 = 64;
 constexpr size_t kMostBlocks = 4;
-using Padded = uint8_t[kMostBlocks * SHA256_CBLOCK];
+using Padded = uint8_t[kMostBlocks * kBlock256];
 
 size_t BlocksOf(ByteView input) {
-  return (input.size() + 8) / SHA256_CBLOCK + 1;
+  return (input.size() + 8) / kBlock256 + 1;
 }
 
 // FIPS 180-4 section 5.1.1.
 void Pad256(ByteView input, Padded& out) {
-  uint8_t* const end = out + BlocksOf(input) * SHA256_CBLOCK;
-  std::memset(end - SHA256_CBLOCK, 0, SHA256_CBLOCK);
+  uint8_t* const end = out + BlocksOf(input) * kBlock256;
+  std::memset(end - kBlock256, 0, kBlock256);
   std::memset(out + input.size(), 0, 8);  // these may be in the block before
   input.copy(reinterpret_cast<char*>(out), input.size());
   out[input.size()] = 0x80;
@@ -174,7 +175,7 @@ void Pad256(ByteView input, Padded& out) {
       for (size_t k = 0; k < 2; ++k) {
         __m128i& words = w[k][t % 4];
         if (t < 4) {
-          std::memcpy(&words, inputs[k] + SHA256_CBLOCK * block + 16 * t, sizeof words);
+          std::memcpy(&words, inputs[k] + kBlock256 * block + 16 * t, sizeof words);
           words = _mm_shuffle_epi8(words, big_endian);
         } else {
           const __m128i last = w[k][(t + 3) % 4], middle = _mm_alignr_epi8(last, w[k][(t + 2) % 4], 4);
