@@ -117,28 +117,28 @@ Canonical<Bytes> Transliterate(const std::u32string& text, std::string_view lang
 
 // What Transliterate() makes of one character.
 struct Spelling {
-  enum Kind : uint8_t { kByNeighbours, kAlways, kByLanguage, kAtEndOfWord, kUntransliterable };
+  enum Kind : uint16_t { kByNeighbours = 1, kAlways, kByLanguage, kAtEndOfWord, kUntransliterable };
   Kind kind;
-  uint8_t size;
-  char letters[5];
+  uint16_t size;
+  char letters[4];
 };
 
 Spelling SpellingOf(char32_t c) {
+  constexpr Spelling kNone{Spelling::kByNeighbours, 0, {}};
   const auto stands_alone = [](char32_t one) {
     const QuickCheck check = QuickCheckOf(one);
     return check.is_nfkc && check.combining_class == 0 && !IsMark(one);
   };
   const std::u32string upper = ToUpper({c});
   if (!IsApostrophe(c) && !(stands_alone(c) && std::all_of(upper.begin(), upper.end(), stands_alone)))
-    return {};
+    return kNone;
   // Between letters, a separator shows.
   const Canonical<Bytes> written =
       c == kTehMarbuta ? Transliterate({c}, {}) : Transliterate({U'A', c, U'A'}, {});
   if (!written.ok()) {
     // A mark could make it a letter that the tables have.
-    const bool is_final =
-        written.reject() == RejectCode::kUntransliterable && QuickCheckOf(c).is_inert && upper[0] == c;
-    return {is_final ? Spelling::kUntransliterable : Spelling::kByNeighbours, 0, {}};
+    const bool is_final = written.reject() == RejectCode::kUntransliterable && IsInert(c) && upper[0] == c;
+    return is_final ? Spelling{Spelling::kUntransliterable, 0, {}} : kNone;
   }
   const ByteView letters =
       c == kTehMarbuta ? ByteView(*written) : ByteView(*written).substr(1, written->size() - 2);
@@ -148,8 +148,8 @@ Spelling SpellingOf(char32_t c) {
                                      : Spelling::kAlways,
                     0,
                     {}};
-  spelling.size = static_cast<uint8_t>(letters.copy(spelling.letters, sizeof spelling.letters));
-  return spelling.size == letters.size() ? spelling : Spelling{};
+  spelling.size = static_cast<uint16_t>(letters.copy(spelling.letters, sizeof spelling.letters));
+  return spelling.size == letters.size() ? spelling : kNone;
 }
 
 // The same as Transliterate() for plain text. Nothing if one of its characters depends on more than itself.

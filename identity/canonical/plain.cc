@@ -1,10 +1,8 @@
 #include "identity/canonical/plain.h"
 
-#include <unicode/normalizer2.h>
 #include <unicode/uchar.h>
+#include <unicode/unorm2.h>
 #include <unicode/utf8.h>
-
-#include <cstdlib>
 
 #include "identity/canonical/text.h"
 
@@ -13,12 +11,9 @@ namespace {
 
 QuickCheck QuickCheckByIcu(char32_t character) {
   const auto c = static_cast<UChar32>(character);
-  UErrorCode status = U_ZERO_ERROR;
-  const icu::Normalizer2* const nfkc = icu::Normalizer2::getNFKCInstance(status);
-  if (U_FAILURE(status)) std::abort();
   const auto is_yes = [c](UProperty form) { return u_getIntPropertyValue(c, form) == UNORM_YES; };
   return {u_getCombiningClass(c), is_yes(UCHAR_NFC_QUICK_CHECK), is_yes(UCHAR_NFKC_QUICK_CHECK),
-          is_yes(UCHAR_NFD_QUICK_CHECK), nfkc->isInert(c) != 0};
+          is_yes(UCHAR_NFD_QUICK_CHECK)};
 }
 
 // The combining class of a character that CanonicalText() keeps as it is; otherwise -1.
@@ -31,6 +26,10 @@ int ClassInText(char32_t c) {
 
 QuickCheck QuickCheckOf(char32_t c) {
   return Remembered<QuickCheckByIcu>(c);
+}
+
+bool IsInert(char32_t c) {
+  return u_hasBinaryProperty(static_cast<UChar32>(c), UCHAR_NFKC_INERT) != 0;
 }
 
 bool IsPlainText(ByteView value) {

@@ -13,20 +13,20 @@
 
 namespace symbolon::identity {
 
-// kCompute(c) for a pure function with a result of at most seven bytes. Results for the Basic Multilingual Plane are
-// kept in a table, which fills as characters occur. Threads that race store the same.
+// kCompute(c) for a pure function. Results for the Basic Multilingual Plane are kept in a table, which fills as
+// characters occur. Threads that race store the same. A result has 1, 2, 4 or 8 bytes: another size would not stay in a
+// register.
 template <auto kCompute>
 inline auto Remembered(char32_t c) {
   using Result = decltype(kCompute(c));
-  static_assert(sizeof(Result) < sizeof(uint64_t));
+  static_assert(sizeof(uint64_t) % sizeof(Result) == 0);
   static constinit std::array<std::atomic<uint64_t>, 0x10000> table{};
-  if (c >= table.size()) return kCompute(c);
-  uint64_t entry = table[c].load(std::memory_order_relaxed);
+  uint64_t entry = c < table.size() ? table[c].load(std::memory_order_relaxed) : 0;
   if (entry == 0) [[unlikely]] {
     const Result computed = kCompute(c);
-    uint64_t bytes = ~uint64_t{0};  // the last byte stays, so no entry is 0
-    std::memcpy(&bytes, &computed, sizeof computed);
-    table[c].store(entry = bytes, std::memory_order_relaxed);
+    entry = ~uint64_t{0};  // so that a small result of 0 is remembered, too
+    std::memcpy(&entry, &computed, sizeof computed);
+    if (c < table.size()) table[c].store(entry, std::memory_order_relaxed);
   }
   Result result;
   std::memcpy(&result, &entry, sizeof result);
@@ -37,9 +37,10 @@ inline auto Remembered(char32_t c) {
 struct QuickCheck {
   uint8_t combining_class;
   bool is_nfc, is_nfkc, is_nfd;  // the answer is "yes", not "maybe"
-  bool is_inert;                 // under NFKC, no neighbour changes it
 };
 QuickCheck QuickCheckOf(char32_t c);
+// Whether NFKC keeps the character, whatever stands beside it.
+bool IsInert(char32_t c);
 
 // True only if CanonicalText() gives `value` itself. False also for the rare texts that fail the quick check.
 bool IsPlainText(ByteView value);

@@ -7,6 +7,7 @@
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/mrz.h"
 #include "identity/canonical/number.h"
+#include "identity/canonical/plain.h"
 #include "identity/canonical/sex.h"
 #include "identity/canonical/subdivision.h"
 
@@ -81,6 +82,7 @@ bool IsCanonical(const Slot& slot, ByteView value) {
     return plain && value.size() <= kMaxLatinNameBytes && value.front() != '<' && value.back() != '<' &&
            value.find("<<") == ByteView::npos;
   }
+  if ((slot.type == ValueType::kName || slot.type == ValueType::kText) && IsPlainText(value)) return true;
   const Canonical<Bytes> again = CanonicalValue(slot, value);
   return again.ok() && *again == value;
 }

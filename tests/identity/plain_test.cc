@@ -12,20 +12,22 @@
 #include "identity/canonical/lookup_profile.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/sex.h"
+#include "identity/canonical/value.h"
 #include "identity/same_person.h"
 
 namespace symbolon::identity {
 namespace {
 
 template <typename F>
-testing::AssertionResult BothPathsAgree(const Bytes& value, const F& canonical) {
+::testing::AssertionResult BothPathsAgree(const Bytes& value, const F& canonical) {
   const auto shown = [&](const Bytes& text) {
     const Canonical<Bytes> result = canonical(text);
     return result.ok() ? *result : "!" + Bytes(ReasonName(result.reject()));
   };
   const Bytes direct = shown(value), general = shown(value + "\u200b");
-  if (direct == general) return testing::AssertionSuccess();
-  return testing::AssertionFailure() << "'" << value << "' gives '" << direct << "', not '" << general << "'";
+  if (direct == general) return ::testing::AssertionSuccess();
+  return ::testing::AssertionFailure()
+         << "'" << value << "' gives '" << direct << "', not '" << general << "'";
 }
 
 // All texts of up to `most` pieces.
@@ -57,6 +59,9 @@ std::vector<Bytes> TextsOfManyScripts() {
 TEST(ShortPaths, GiveTheSameTextsAndLatinNames) {
   for (const Bytes& text : TextsOfManyScripts()) {
     ASSERT_TRUE(BothPathsAgree(text, CanonicalText));
+    const Canonical<Bytes> general = CanonicalText(text + "\u200b");
+    ASSERT_EQ(IsCanonical(*FindSlot(*FindRecordType("birth"), "given_name"), text),
+              !text.empty() && general.ok() && *general == text);
     for (const char* const lang : {"", "uk"})
       ASSERT_TRUE(BothPathsAgree(text, [&](ByteView name) { return CanonicalLatinName(name, lang); }));
   }
