@@ -17,7 +17,7 @@ constexpr std::chrono::seconds kBetweenComparisons{1};
 constexpr std::chrono::seconds kBetweenScrubs{1};
 // After a failed attempt to read old entries.
 constexpr std::chrono::minutes kScrubAgain{1};
-// While the check is owed that the start has left out. Some 3 % of a core, and 20 minutes for 50 million attestations.
+// While the check is owed that the start has left out. Some 5 % of a core, and 20 minutes for 50 million attestations.
 constexpr uint64_t kOwedCheckBytesPerS = uint64_t{4} << 20;
 constexpr std::chrono::minutes kBetweenWarmings{1};
 // A smaller ledger is in memory after a few proofs.

@@ -65,7 +65,7 @@ rocksdb::DBOptions MakeDbOptions(const Options& options, WalEnd wal_end, Access 
   db.max_bgerror_resume_count = 0;
   db.max_open_files = MaxOpenTables();
   db.avoid_unnecessary_blocking_io = true;
-  db.max_file_opening_threads = 2;
+  db.max_file_opening_threads = 8;  // they wait for the disk
   db.skip_stats_update_on_db_open = true;
   db.max_background_jobs = 2;
   db.max_total_wal_size = std::max<uint64_t>(WriteBufferBytes(options) * 4, uint64_t{16} << 20);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <future>
 
 #include "base/status_macros.h"
 #include "ledger/merkle/hash.h"
@@ -24,23 +25,40 @@ absl::Status LoadSequences(const Database& database, const rocksdb::Snapshot* sn
   return database.Convert(it->status(), "reading the last sequences");
 }
 
+// Appends the chunks from `next` on, until `end` or the last row. Returns the number of the chunk behind them.
+absl::StatusOr<uint64_t> LoadChunks(const Database& database, const rocksdb::Snapshot* snapshot,
+                                    uint64_t next, uint64_t end, Bytes* chunks) {
+  auto it = database.Iterate(Family::kStatus, snapshot, /*large_scan=*/true);
+  for (it->Seek(next == 0 ? Bytes() : U64Key(next)); next < end && it->Valid(); it->Next(), ++next) {
+    const rocksdb::Slice value = it->value();
+    const auto chunk = ParseU64Key(ToView(it->key()));
+    if (!chunk || value.size() != ledger::kStatusChunkSize) {
+      return absl::DataLossError(fmt::format("status chunk {} or the row after it cannot be read", next));
+    }
+    if (*chunk != next) return absl::DataLossError(fmt::format("status chunk {} is missing", next));
+    chunks->append(value.data(), value.size());
+  }
+  RETURN_IF_ERROR(
+      database.Convert(it->status(), fmt::format("reading the status register at chunk {}", next)));
+  return next;
+}
+
 absl::Status LoadStatus(const Database& database, const rocksdb::Snapshot* snapshot,
                         ledger::StateSnapshot* out) {
   const uint64_t count = ledger::StatusChunkCount(out->meta.place.attestation_count);
   // A false count must not take all memory.
   out->status_chunks.reserve(std::min<uint64_t>(count, uint64_t{1} << 22) * ledger::kStatusChunkSize);
-  uint64_t next = 0;
-  auto it = database.Iterate(Family::kStatus, snapshot, /*large_scan=*/true);
-  for (it->SeekToFirst(); it->Valid(); it->Next()) {
-    const auto chunk = ParseU64Key(ToView(it->key()));
-    if (!chunk || it->value().size() != ledger::kStatusChunkSize) {
-      return absl::DataLossError(fmt::format("status chunk {} or the row after it cannot be read", next));
-    }
-    if (*chunk != next++) return absl::DataLossError(fmt::format("status chunk {} is missing", next - 1));
-    out->status_chunks.append(it->value().data(), it->value().size());
+  // A start waits for this, so a second thread reads half of a large register.
+  constexpr uint64_t kWorthAThread = 256;
+  const uint64_t half = count / 2;
+  Bytes upper;
+  auto second = std::async(count < kWorthAThread ? std::launch::deferred : std::launch::async,
+                           [&] { return LoadChunks(database, snapshot, half, UINT64_MAX, &upper); });
+  ASSIGN_OR_RETURN(uint64_t next, LoadChunks(database, snapshot, 0, half, &out->status_chunks));
+  if (next == half) {
+    ASSIGN_OR_RETURN(next, second.get());
+    out->status_chunks += upper;
   }
-  RETURN_IF_ERROR(
-      database.Convert(it->status(), fmt::format("reading the status register at chunk {}", next)));
   if (next < count) return absl::DataLossError(fmt::format("status chunk {} is missing", next));
   if (next > count) {
     return absl::DataLossError(
