@@ -45,8 +45,8 @@ void AddBatches(const BulkSymbolon& ours, const BulkEtcd& etcd, Report& report) 
               .unit = "/s",
               .value = static_cast<double>(ours.attestations) / ours.fill.seconds,
               .reference = static_cast<double>(etcd.keys) / etcd.fill.seconds,
-              .at_least = 12,
-              .aim = 20,
+              .at_least = 18,
+              .aim = 25,
               .note = fmt::format("batches of 4096; {} bytes an item", ours.bytes_per_attestation)});
   report.Add("batches: median time of one batch of 4096", ours.fill.p50_ms, "ms");
   report.Add("batches: processor time of the three nodes per attestation", ours.fill_cpu_us, "us");

@@ -39,8 +39,9 @@ struct EtcdClient::Stubs {
   std::unique_ptr<pb::Maintenance::Stub> maintenance;
 };
 
-EtcdClient::EtcdClient(int port, const TlsFiles& tls) : stubs_(std::make_unique<Stubs>()) {
-  const std::shared_ptr<grpc::Channel> channel = Dial(port, tls);
+EtcdClient::EtcdClient(int port, const TlsFiles& tls, const std::string& host)
+    : stubs_(std::make_unique<Stubs>()) {
+  const std::shared_ptr<grpc::Channel> channel = Dial(port, tls, host);
   stubs_->kv = pb::KV::NewStub(channel);
   stubs_->maintenance = pb::Maintenance::NewStub(channel);
 }

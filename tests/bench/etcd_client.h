@@ -17,7 +17,7 @@ namespace symbolon::bench {
 
 class EtcdClient {
  public:
-  EtcdClient(int port, const TlsFiles& tls);
+  EtcdClient(int port, const TlsFiles& tls, const std::string& host = "127.0.0.1");
   ~EtcdClient();
   EtcdClient(const EtcdClient&) = delete;
   EtcdClient& operator=(const EtcdClient&) = delete;

@@ -12,10 +12,14 @@
 
 namespace symbolon::bench {
 
+class Sites;
+
 class EtcdCluster {
  public:
   // In a (new) folder; waits until every member knows the leader. NotFound when etcd is not installed.
-  static absl::StatusOr<std::unique_ptr<EtcdCluster>> Start(const std::string& folder);
+  // With `sites`, which must outlive the cluster, there is one member at each.
+  static absl::StatusOr<std::unique_ptr<EtcdCluster>> Start(const std::string& folder,
+                                                            const Sites* sites = nullptr);
   // Ends the processes and removes the folder.
   ~EtcdCluster();
 
@@ -34,16 +38,17 @@ class EtcdCluster {
 
  private:
   struct Member {
-    std::string name, data, log;
+    std::string name, data, log, host, peer_url;
     int client_port = 0, peer_port = 0;
     pid_t pid = 0;
   };
-  explicit EtcdCluster(std::string folder) : folder_(std::move(folder)) {}
+  EtcdCluster(std::string folder, const Sites* sites) : folder_(std::move(folder)), sites_(sites) {}
   absl::Status ChooseNamesAndPorts();
-  absl::Status Spawn(Member& member);
+  absl::Status Spawn(size_t index);
   absl::Status AwaitLeader();
 
   const std::string folder_;
+  const Sites* const sites_;
   TlsFiles tls_;
   std::vector<Member> members_;
   std::string initial_cluster_;

@@ -11,7 +11,7 @@ constexpr auto kTimeout = std::chrono::seconds(60);
 
 }  // namespace
 
-std::shared_ptr<grpc::Channel> Dial(int port, const TlsFiles& tls) {
+std::shared_ptr<grpc::Channel> Dial(int port, const TlsFiles& tls, const std::string& host) {
   grpc::SslCredentialsOptions options;
   options.pem_root_certs = tls.authority;
   options.pem_private_key = tls.identity.private_key;
@@ -19,10 +19,11 @@ std::shared_ptr<grpc::Channel> Dial(int port, const TlsFiles& tls) {
   grpc::ChannelArguments arguments;
   arguments.SetSslTargetNameOverride(kServerName);
   arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
+  arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kKeepaliveMs);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kKeepaliveMs);
   arguments.SetMaxReceiveMessageSize(kMaxMessageBytes);
-  return grpc::CreateCustomChannel(fmt::format("127.0.0.1:{}", port), grpc::SslCredentials(options),
+  return grpc::CreateCustomChannel(fmt::format("{}:{}", host, port), grpc::SslCredentials(options),
                                    arguments);
 }
 

@@ -13,7 +13,7 @@
 namespace symbolon::bench {
 
 // Every channel is a TCP connection of its own.
-std::shared_ptr<grpc::Channel> Dial(int port, const TlsFiles& tls);
+std::shared_ptr<grpc::Channel> Dial(int port, const TlsFiles& tls, const std::string& host = "127.0.0.1");
 
 // Sets the deadline that every call gets.
 void SetDeadline(grpc::ClientContext& context);

@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "tests/bench/audit_export.h"
+#include "tests/bench/borders.h"
 #include "tests/bench/bulk.h"
 #include "tests/bench/desk.h"
 #include "tests/bench/echo.h"
@@ -24,6 +25,7 @@
 #include "tests/bench/process_stats.h"
 #include "tests/bench/service.h"
 #include "tests/bench/setup.h"
+#include "tests/bench/sites.h"
 #include "tests/bench/snapshot.h"
 #include "tests/bench/sustained.h"
 #include "tests/bench/table.h"
@@ -64,13 +66,11 @@ absl::Status Run(const Options& options) {
   DescribeSetup(options, folder.path(), report);
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
   const std::pair<const char*, Measure> groups[] = {
-      {"writes", &MeasureWrites},         {"bulk", &MeasureBulk},
-      {"sustained", &MeasureSustained},   {"snapshot", &MeasureSnapshot},
-      {"failover", &MeasureFailover},     {"learner", &MeasureLearner},
-      {"office", &MeasureOffice},         {"lookup", &MeasureLookup},
-      {"travellers", &MeasureTravellers}, {"service", &MeasureService},
-      {"audit", &MeasureAuditOfExport},   {"mirrors", &MeasureMirrors},
-      {"growth", &MeasureGrowth},         {"desk", &MeasureDesk}};
+      {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},           {"sustained", &MeasureSustained},
+      {"snapshot", &MeasureSnapshot}, {"failover", &MeasureFailover},   {"learner", &MeasureLearner},
+      {"office", &MeasureOffice},     {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
+      {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
+      {"growth", &MeasureGrowth},     {"desk", &MeasureDesk},           {"borders", &MeasureBorders}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;
@@ -101,6 +101,7 @@ int Main(int argc, char** argv) {
     fmt::print(stderr, "{}\n{}", std::string(options.status().message()), kUsage);
     return kUsageError;
   }
+  if (options->Wants("borders")) LeaveNetworkOfMachine();
   CatchInterrupts();
   const absl::Status status = Run(*options);
   if (status.ok()) return 0;

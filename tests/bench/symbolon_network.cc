@@ -17,6 +17,7 @@
 #include "ledger/members/genesis.h"
 #include "storage/store.h"
 #include "tests/bench/ports.h"
+#include "tests/bench/sites.h"
 
 namespace symbolon::bench {
 namespace {
@@ -24,13 +25,14 @@ namespace {
 constexpr int kTimeoutMs = 60000;
 constexpr size_t kMaxGenesisBytes = 4 << 20;
 
-std::string Plan(const std::vector<std::string>& agencies, const std::string& type) {
+std::string Plan(const std::vector<std::string>& agencies, const std::string& type, const Sites* sites) {
   std::string plan = "origin = \"bench.symbolon.example\"\n";
-  for (const std::string& id : agencies) {
+  for (size_t i = 0; i < agencies.size(); ++i) {
     plan += fmt::format(
         "[[agency]]\nid = \"{0}\"\nname = \"{0}\"\nissues = [\"{1}\"]\n"
         "clients = [\"registrar\", \"verifier\", \"auditor\", \"operator\"]\n",
-        id, type);
+        agencies[i], type);
+    if (sites != nullptr) plan += fmt::format("address = \"{}:4100\"\n", Sites::Host(i));
   }
   return plan;
 }
@@ -43,9 +45,13 @@ uint64_t NowMs() {
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::Start(
-    const Path& folder, int issuers, const std::vector<std::string>& agencies, const std::string& type) {
+    const Path& folder, int issuers, const std::vector<std::string>& agencies, const std::string& type,
+    const Sites* sites) {
   std::unique_ptr<SymbolonNetwork> network(new SymbolonNetwork(folder));
-  RETURN_IF_ERROR(network->Create(issuers, Plan(agencies, type)));
+  RETURN_IF_ERROR(network->Create(issuers, Plan(agencies, type, sites)));
+  for (size_t i = 0; sites != nullptr && i < agencies.size(); ++i) {
+    RETURN_IF_ERROR(sites->At(i, [&] { return cli::StartNode(folder, agencies[i]); }));
+  }
   RETURN_IF_ERROR(cli::NetworkUp(folder).status());
   return network;
 }

@@ -26,14 +26,17 @@ struct Issuer {
   uint64_t next_sequence = 1;
 };
 
+class Sites;
+
 class SymbolonNetwork {
  public:
   // Makes the network in the (new) folder, with `issuers` keys spread evenly over the agencies, and waits for
-  // a leader. All agencies issue records of `type`.
+  // a leader. All agencies issue records of `type`. With `sites`, which must outlive the network, the node of
+  // agencies()[i] is at site i. The agencies must then be in order.
   static absl::StatusOr<std::unique_ptr<SymbolonNetwork>> Start(
       const Path& folder, int issuers,
       const std::vector<std::string>& agencies = {"THA-DOPA", "PHL-PSA", "VNM-XNC"},
-      const std::string& type = "birth");
+      const std::string& type = "birth", const Sites* sites = nullptr);
   // Ends the nodes and removes the folder.
   ~SymbolonNetwork();
 

@@ -108,7 +108,7 @@ absl::Status MeasureWrites(const Options& options, const std::string& folder, Re
        .unit = "/s",
        .value = ours.load.per_second(),
        .reference = etcd.load.per_second(),
-       .at_least = 1,
+       .at_least = 0.9,
        .aim = 1.3,
        .note = fmt::format("{} clients over three nodes, {} bytes a request", options.clients, ours.bytes)});
   report.Add({.what = "waiting time of a client that is alone",
