@@ -10,6 +10,7 @@
 #include <condition_variable>
 #include <deque>
 #include <mutex>
+#include <optional>
 #include <random>
 #include <unordered_set>
 #include <variant>
@@ -18,6 +19,8 @@
 #include "api/internal/consensus_conversion.h"
 #include "api/internal/conversion.h"
 #include "api/internal/deliver_call.h"
+#include "api/internal/status_conversion.h"
+#include "api/internal/stream_forwards.h"
 #include "base/status_macros.h"
 #include "proto/clients.grpc.pb.h"
 #include "proto/governance.grpc.pb.h"
@@ -32,6 +35,10 @@ constexpr int kConnectTimeoutMs = 3000;
 // A half-dead link (cable pulled, machine frozen) is noticed within these two times.
 constexpr int kPeerKeepaliveTimeMs = 1000;
 constexpr int kPeerKeepaliveTimeoutMs = 2000;
+// On the link for entries a ping waits behind megabytes. That link is given up when the other one is.
+constexpr int kBulkKeepaliveTimeoutMs = 60'000;
+// The longest that a forwarded transaction waits for a message to travel with.
+constexpr std::chrono::milliseconds kForwardPause(20);
 
 size_t Weight(const consensus::Message& message) {
   size_t bytes = 64;
@@ -58,14 +65,15 @@ struct Stubs {
   std::unique_ptr<v1::ClientLists::Stub> client_lists;
 };
 
-absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection) {
+absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection,
+                                                       int keepalive_timeout_ms) {
   grpc::ChannelArguments arguments;
   arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, kPeerMinBackoffMs);
   arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, kPeerMaxBackoffMs);
   arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS,
                    kConnectTimeoutMs);  // gRPC's name for the connect timeout
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPeerKeepaliveTimeMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPeerKeepaliveTimeoutMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, keepalive_timeout_ms);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   auto identity = connection.identity.Get();
   ASSIGN_OR_RETURN(const auto channel, internal::Connect(connection, arguments));
@@ -79,10 +87,19 @@ uint64_t WallMs() {
   return static_cast<uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
 }
 
+Forwarded ReadForwarded(const v1::ForwardReply& reply) {
+  return {reply.index(), reply.term(), reply.existing()};
+}
+
+struct LinkOptions {
+  int keepalive_timeout_ms = 0;
+  std::function<void()> on_lost = [] {};  // the connection of an open stream broke
+};
+
 class GrpcPeer final : public Peer {
  public:
-  GrpcPeer(PeerOptions options, std::shared_ptr<const Stubs> stubs)
-      : options_(std::move(options)), stubs_(std::move(stubs)) {
+  GrpcPeer(PeerOptions options, LinkOptions link, std::shared_ptr<const Stubs> stubs)
+      : options_(std::move(options)), link_(std::move(link)), stubs_(std::move(stubs)) {
     const std::lock_guard lock(mutex_);
     StartCall();
   }
@@ -92,9 +109,22 @@ class GrpcPeer final : public Peer {
     stopping_ = true;
     if (call_) call_->Cancel();
     if (alarm_) alarm_->Cancel();
+    if (forward_alarm_) forward_alarm_->Cancel();
     for (grpc::ClientContext* context : running_) context->TryCancel();
-    while (call_ || alarm_set_ || !running_.empty()) idle_.wait(mutex_);
+    while (call_ || alarm_set_ || forward_alarm_set_ || !running_.empty()) idle_.wait(mutex_);
   }
+
+  // Ends all calls, and goes on with a new connection.
+  void GiveUpConnection() {
+    const std::lock_guard lock(mutex_);
+    if (!open_) return;
+    given_up_ = true;
+    call_->Cancel();
+    for (grpc::ClientContext* context : running_) context->TryCancel();
+  }
+
+  // False, and `done` is untouched, if the stream does not take the transaction.
+  bool ForwardOnStream(const Transaction& transaction, Done<Forwarded>& done);
 
   void Send(const consensus::Message& message) override {
     const size_t weight = Weight(message);
@@ -132,20 +162,19 @@ class GrpcPeer final : public Peer {
     return !queue_.empty() && IsSameAppend(queue_.back(), message);
   }
   void StartCall() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
-    if (options_.connection.identity.Get() != stubs_->identity) {
-      if (auto renewed = MakeStubs(options_.connection); renewed.ok()) stubs_ = *std::move(renewed);
+    if (std::exchange(given_up_, false) || options_.connection.identity.Get() != stubs_->identity) {
+      auto renewed = MakeStubs(options_.connection, link_.keepalive_timeout_ms);
+      if (renewed.ok()) stubs_ = *std::move(renewed);
     }
     call_ = std::make_unique<internal::DeliverCall>(internal::DeliverCall::Events{
-        [this] { Opened(); }, [this] { Written(); }, [this](const grpc::Status& status) { Ended(status); }});
+        [this](const v1::DeliverReply& reply) { Replied(reply); }, [this] { Written(); },
+        [this](const grpc::Status& status) { Ended(status); }});
     call_->Start(stubs_->transport.get());
   }
 
-  void Opened() {
-    const std::lock_guard lock(mutex_);
-    open_ = true;
-    backoff_ms_ = kPeerMinBackoffMs;
-    link_status_ = absl::OkStatus();
-  }
+  void Replied(const v1::DeliverReply& reply);
+  void WatchForwards() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void EndForwards(std::chrono::steady_clock::time_point due, std::string_view why);
 
   void Written() {
     {
@@ -157,18 +186,25 @@ class GrpcPeer final : public Peer {
 
   void WriteNext() {
     internal::DeliverCall* call = nullptr;
-    consensus::Message message;
+    std::optional<consensus::Message> message;
+    std::vector<v1::ForwardRequest> forwards;
     {
       const std::lock_guard lock(mutex_);
-      if (!open_ || writing_ || queue_.empty()) return;
-      message = std::move(queue_.front());
-      queue_.pop_front();
-      queued_bytes_ -= Weight(message);
+      if (!open_ || writing_ || (queue_.empty() && !forwards_.IsDue())) return;
+      if (!queue_.empty()) {
+        message = std::move(queue_.front());
+        queue_.pop_front();
+        queued_bytes_ -= Weight(*message);
+      }
+      forwards = forwards_.TakeUnsent();
       writing_ = true;
       ++writers_;
       call = call_.get();
     }
-    call->Write(internal::ToProto(message, options_.network));
+    v1::ConsensusMessage written =
+        message ? internal::ToProto(*message, options_.network) : v1::ConsensusMessage();
+    for (v1::ForwardRequest& forward : forwards) *written.add_forwards() = std::move(forward);
+    call->Write(std::move(written));
     const std::lock_guard lock(mutex_);
     --writers_;
     idle_.notify_all();
@@ -193,6 +229,7 @@ class GrpcPeer final : public Peer {
   }
 
   const PeerOptions options_;
+  const LinkOptions link_;
   using Transport = v1::ConsensusTransport::StubInterface::async_interface;
   using Ledger = v1::LedgerReading::StubInterface::async_interface;
 
@@ -201,6 +238,7 @@ class GrpcPeer final : public Peer {
   std::condition_variable_any idle_;
   bool stopping_ ABSL_GUARDED_BY(mutex_) = false;
   bool open_ ABSL_GUARDED_BY(mutex_) = false;
+  bool given_up_ ABSL_GUARDED_BY(mutex_) = false;
   uint64_t last_contact_ms_ ABSL_GUARDED_BY(mutex_) = 0;  // before the link broke
   bool writing_ ABSL_GUARDED_BY(mutex_) = false;
   int writers_ ABSL_GUARDED_BY(mutex_) = 0;  // threads inside call_->Write
@@ -212,20 +250,96 @@ class GrpcPeer final : public Peer {
   std::unique_ptr<internal::DeliverCall> call_ ABSL_GUARDED_BY(mutex_);
   std::unique_ptr<grpc::Alarm> alarm_ ABSL_GUARDED_BY(mutex_);
   bool alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
+  bool takes_forwards_ ABSL_GUARDED_BY(mutex_) = false;  // on the stream: the first release does not
+  internal::StreamForwards forwards_ ABSL_GUARDED_BY(mutex_);
+  std::unique_ptr<grpc::Alarm> forward_alarm_ ABSL_GUARDED_BY(mutex_);
+  bool forward_alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
   std::unordered_set<grpc::ClientContext*> running_
       ABSL_GUARDED_BY(mutex_);  // forwards, introductions and reads
 };
 
+void GrpcPeer::Replied(const v1::DeliverReply& reply) {
+  std::vector<std::pair<Done<Forwarded>, const v1::ForwardReply*>> answered;
+  {
+    const std::lock_guard lock(mutex_);
+    if (!std::exchange(open_, true)) takes_forwards_ = reply.takes_forwards();
+    backoff_ms_ = kPeerMinBackoffMs;
+    link_status_ = absl::OkStatus();
+    for (const v1::ForwardReply& answer : reply.answers()) {
+      if (auto done = forwards_.TakeAnswered(answer.id())) answered.emplace_back(*std::move(done), &answer);
+    }
+  }
+  WriteNext();
+  for (const auto& [done, answer] : answered) {
+    if (answer->code() == 0) {
+      done(ReadForwarded(*answer));
+    } else {
+      const absl::Status refusal = internal::FromCode(answer->code(), answer->refusal());
+      done(internal::Explain({static_cast<grpc::StatusCode>(refusal.code()), std::string(refusal.message())},
+                             options_.connection));
+    }
+  }
+}
+
+bool GrpcPeer::ForwardOnStream(const Transaction& transaction, Done<Forwarded>& done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (!open_ || !takes_forwards_ || !forwards_.HasRoomFor(transaction)) return false;
+    const std::chrono::milliseconds timeout(options_.forward_timeout_ms);
+    forwards_.Add(transaction, std::chrono::steady_clock::now() + timeout, std::move(done));
+    if (!forward_alarm_set_) WatchForwards();
+  }
+  WriteNext();
+  return true;
+}
+
+void GrpcPeer::WatchForwards() {
+  forward_alarm_set_ = !stopping_ && !forwards_.empty();
+  if (!forward_alarm_set_) return idle_.notify_all();
+  forward_alarm_ = std::make_unique<grpc::Alarm>();
+  const gpr_timespec due =
+      gpr_time_add(gpr_now(GPR_CLOCK_MONOTONIC), gpr_time_from_millis(kForwardPause.count(), GPR_TIMESPAN));
+  forward_alarm_->Set(due, [this](bool) {
+    EndForwards(std::chrono::steady_clock::now(), "did not answer in time");
+    {
+      const std::lock_guard lock(mutex_);
+      forwards_.Hurry();
+    }
+    WriteNext();
+    const std::lock_guard lock(mutex_);
+    WatchForwards();
+  });
+}
+
+void GrpcPeer::EndForwards(std::chrono::steady_clock::time_point due, std::string_view why) {
+  std::vector<Done<Forwarded>> late;
+  {
+    const std::lock_guard lock(mutex_);
+    late = forwards_.TakeLate(due);
+  }
+  for (const Done<Forwarded>& done : late) {
+    done(absl::UnavailableError(fmt::format(
+        "the node at {} {}; whether it did what was asked is not known: ask again with the same bytes",
+        options_.connection.address, why)));
+  }
+}
+
 void GrpcPeer::Ended(const grpc::Status& status) {
+  bool was_open = false;
+  {
+    const std::lock_guard lock(mutex_);
+    was_open = std::exchange(open_, false);
+    if (was_open) last_contact_ms_ = WallMs();
+    link_status_ = internal::Explain(status, options_.connection);
+    if (link_status_.ok()) link_status_ = absl::UnavailableError("the other node ended the stream");
+  }
+  if (was_open && status.error_code() == grpc::StatusCode::UNAVAILABLE) link_.on_lost();
+  EndForwards(std::chrono::steady_clock::time_point::max(), "is no longer connected");
   const std::lock_guard lock(mutex_);
-  if (open_) last_contact_ms_ = WallMs();
-  open_ = false;
   queue_.clear();
   queued_bytes_ = 0;
   while (writers_ > 0) idle_.wait(mutex_);  // no longer than it takes to start a write
   writing_ = false;
-  link_status_ = internal::Explain(status, options_.connection);
-  if (link_status_.ok()) link_status_ = absl::UnavailableError("the other node ended the stream");
   call_.reset();
   if (absl::IsPermissionDenied(link_status_) && options_.introduction && !stopping_) {
     Introduce();
@@ -313,10 +427,7 @@ void GrpcPeer::Forward(const Transaction& transaction, Done<Forwarded> done) {
   internal::Write(transaction, &request);
   Ask<Transport, v1::ForwardRequest, v1::ForwardReply, Forwarded>(
       stubs()->transport->async(), &Transport::Forward, options_.forward_timeout_ms, std::move(request),
-      [](v1::ForwardReply&& reply) {
-        return Forwarded{reply.index(), reply.term(), reply.existing()};
-      },
-      std::move(done));
+      [](v1::ForwardReply&& reply) { return ReadForwarded(reply); }, std::move(done));
 }
 
 void GrpcPeer::FetchHead(Done<NewestHead> done) {
@@ -345,17 +456,17 @@ void GrpcPeer::ReadClientList(const Bytes& digest, const Done<Bytes>& done) {
       [](v1::ReadClientListReply&& reply) { return std::move(*reply.mutable_data()); }, done);
 }
 
-absl::StatusOr<std::unique_ptr<Peer>> CreateLink(PeerOptions options) {
-  ASSIGN_OR_RETURN(auto stubs, MakeStubs(options.connection));
-  return std::make_unique<GrpcPeer>(std::move(options), std::move(stubs));
+absl::StatusOr<std::unique_ptr<GrpcPeer>> CreateLink(PeerOptions options, LinkOptions link) {
+  ASSIGN_OR_RETURN(auto stubs, MakeStubs(options.connection, link.keepalive_timeout_ms));
+  return std::make_unique<GrpcPeer>(std::move(options), std::move(link), std::move(stubs));
 }
 
 // Heartbeats, votes and all answers have a connection of their own. Behind megabytes of entries, on a slow line, they would
 // come too late, and the leader would lose its office.
 class TwoLinks final : public Peer {
  public:
-  TwoLinks(std::unique_ptr<Peer> urgent, std::unique_ptr<Peer> bulk)
-      : urgent_(std::move(urgent)), bulk_(std::move(bulk)) {}
+  TwoLinks(std::unique_ptr<GrpcPeer> urgent, std::unique_ptr<GrpcPeer> bulk)
+      : bulk_(std::move(bulk)), urgent_(std::move(urgent)) {}
 
   void Send(const consensus::Message& message) override {
     // Appends without entries, too: they must not overtake the others.
@@ -371,7 +482,7 @@ class TwoLinks final : public Peer {
     return status.ok() ? bulk_->LinkStatus() : status;
   }
   void Forward(const Transaction& transaction, Done<Forwarded> done) override {
-    bulk_->Forward(transaction, std::move(done));
+    if (!urgent_->ForwardOnStream(transaction, done)) bulk_->Forward(transaction, std::move(done));
   }
   void FetchHead(Done<NewestHead> done) override { bulk_->FetchHead(std::move(done)); }
   void FetchMembers(uint64_t after_index, const Done<MembershipState>& done) override {
@@ -382,14 +493,15 @@ class TwoLinks final : public Peer {
   }
 
  private:
-  const std::unique_ptr<Peer> urgent_, bulk_;
+  const std::unique_ptr<GrpcPeer> bulk_, urgent_;  // the urgent one refers to the other
 };
 
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<Peer>> Peer::Create(PeerOptions options) {
-  ASSIGN_OR_RETURN(auto urgent, CreateLink(options));
-  ASSIGN_OR_RETURN(auto bulk, CreateLink(std::move(options)));
+  ASSIGN_OR_RETURN(auto bulk, CreateLink(options, {kBulkKeepaliveTimeoutMs}));
+  const LinkOptions watchful{kPeerKeepaliveTimeoutMs, [link = bulk.get()] { link->GiveUpConnection(); }};
+  ASSIGN_OR_RETURN(auto urgent, CreateLink(std::move(options), watchful));
   return std::make_unique<TwoLinks>(std::move(urgent), std::move(bulk));
 }
 

@@ -21,7 +21,7 @@ void DeliverCall::Write(v1::ConsensusMessage message) {
 
 void DeliverCall::OnReadDone(bool ok) {
   if (!ok) return Broken(false);
-  events_.on_open();
+  events_.on_reply(reply_);
   StartRead(&reply_);
 }
 

@@ -16,7 +16,7 @@ namespace symbolon::api::internal {
 class DeliverCall final : public grpc::ClientBidiReactor<v1::ConsensusMessage, v1::DeliverReply> {
  public:
   struct Events {
-    std::function<void()> on_open;                    // the other node has let this one in
+    std::function<void(const v1::DeliverReply&)> on_reply;  // the first: the other node has let this one in
     std::function<void()> on_ready;                   // a write has ended well: there is room for the next
     std::function<void(const grpc::Status&)> on_end;  // last
   };
@@ -24,7 +24,7 @@ class DeliverCall final : public grpc::ClientBidiReactor<v1::ConsensusMessage, v
   explicit DeliverCall(Events events) : events_(std::move(events)) {}
 
   void Start(v1::ConsensusTransport::Stub* stub);
-  // One at a time, between on_open or on_ready and the end. A message on a broken stream is lost.
+  // One at a time, between the first on_reply or on_ready and the end. A message on a broken stream is lost.
   void Write(v1::ConsensusMessage message);
   void Cancel() { context_.TryCancel(); }
 

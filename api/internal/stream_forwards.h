@@ -1,0 +1,90 @@
+#pragma once
+// Small transactions that a follower forwards on its stream to the leader, until each has its answer.
+//
+// A message costs more than a transaction in it. So a transaction goes at once only if no other waits for its answer. Otherwise the
+// leader is in a round and would hold it back (node/proposing/proposal_gate.h), and it travels with the next message.
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "api/backend.h"
+#include "api/internal/conversion.h"
+
+namespace symbolon::api::internal {
+
+// Of one stream, without an answer.
+inline constexpr int kMaxStreamForwards = 256;
+
+// Not thread-safe.
+class StreamForwards {
+ public:
+  using Clock = std::chrono::steady_clock;
+
+  // Heartbeats and votes share the stream. They must not wait long behind transactions, even on a slow line.
+  bool HasRoomFor(const Transaction& transaction) const {
+    constexpr size_t kMaxBytesOfOne = 4 << 10, kMaxBytesOfAll = 64 << 10;
+    const size_t bytes = BytesOf(transaction);
+    return bytes <= kMaxBytesOfOne && bytes_ + bytes <= kMaxBytesOfAll &&
+           waiting_.size() < kMaxStreamForwards;
+  }
+
+  // Deadlines must not decrease.
+  void Add(const Transaction& transaction, Clock::time_point deadline, Done<Forwarded> done) {
+    Write(transaction, &unsent_.emplace_back());
+    unsent_.back().set_id(++last_id_);
+    waiting_.emplace(last_id_, Waiting{BytesOf(transaction), deadline, std::move(done)});
+    bytes_ += BytesOf(transaction);
+  }
+
+  bool empty() const { return waiting_.empty(); }
+  // Whether those that are not sent yet should have a message of their own.
+  bool IsDue() const { return !unsent_.empty() && (hurried_ || waiting_.size() <= unsent_.size()); }
+  // They have waited long enough for another message.
+  void Hurry() { hurried_ = !unsent_.empty(); }
+  std::vector<v1::ForwardRequest> TakeUnsent() {
+    hurried_ = false;
+    return std::exchange(unsent_, {});
+  }
+
+  // Whom to give the answer with this id; nullopt if nobody waits for it.
+  std::optional<Done<Forwarded>> TakeAnswered(uint64_t id) {
+    auto found = waiting_.extract(id);
+    if (found.empty()) return std::nullopt;
+    bytes_ -= found.mapped().bytes;
+    return std::move(found.mapped().done);
+  }
+
+  // Those whose deadline is not after `now`. They are not sent any more.
+  std::vector<Done<Forwarded>> TakeLate(Clock::time_point now) {
+    std::vector<Done<Forwarded>> late;
+    while (!waiting_.empty() && waiting_.begin()->second.deadline <= now) {
+      late.push_back(*TakeAnswered(waiting_.begin()->first));
+    }
+    std::erase_if(unsent_,
+                  [this](const v1::ForwardRequest& request) { return !waiting_.contains(request.id()); });
+    return late;
+  }
+
+ private:
+  struct Waiting {
+    size_t bytes;
+    Clock::time_point deadline;
+    Done<Forwarded> done;
+  };
+
+  static size_t BytesOf(const Transaction& transaction) {
+    return transaction.signed_bytes.size() + transaction.body.size();
+  }
+
+  std::map<uint64_t, Waiting> waiting_;  // by id, sent or not
+  std::vector<v1::ForwardRequest> unsent_;
+  size_t bytes_ = 0;  // of waiting_
+  uint64_t last_id_ = 0;
+  bool hurried_ = false;
+};
+
+}  // namespace symbolon::api::internal
