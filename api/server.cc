@@ -6,10 +6,8 @@
 #include <grpcpp/health_check_service_interface.h>
 #include <grpcpp/resource_quota.h>
 
-#include <array>
 #include <chrono>
 #include <mutex>
-#include <thread>
 #include <vector>
 
 #include "api/internal/bounded.h"
@@ -17,6 +15,7 @@
 #include "api/internal/openssl.h"
 #include "api/internal/runtime.h"
 #include "api/internal/server_credentials.h"
+#include "api/internal/spare_threads.h"
 #include "base/status_macros.h"
 
 namespace symbolon::api {
@@ -59,32 +58,6 @@ void SetLimits(const ServerOptions& options, grpc::ServerBuilder* builder) {
   builder->AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
   builder->AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kMinPingIntervalMs);
 }
-
-// gRPC 1.51 reads a connection for as long as it finds more there, and has two threads for all of them on a machine with few
-// processors. So two clients that send without a pause would keep it from everybody else. Whoever waits for a queue of gRPC,
-// even an empty one, serves all connections of the process.
-class MoreThreadsForGrpc {
- public:
-  MoreThreadsForGrpc() {
-    for (std::thread& thread : threads_) {
-      thread = std::thread([this] {
-        void* tag = nullptr;
-        bool ok = false;
-        queue_.Next(&tag, &ok);  // until the queue is shut down
-      });
-    }
-  }
-  ~MoreThreadsForGrpc() {
-    queue_.Shutdown();
-    for (std::thread& thread : threads_) thread.join();
-  }
-  MoreThreadsForGrpc(const MoreThreadsForGrpc&) = delete;
-  MoreThreadsForGrpc& operator=(const MoreThreadsForGrpc&) = delete;
-
- private:
-  grpc::CompletionQueue queue_;
-  std::array<std::thread, 16> threads_;
-};
 
 class GrpcServer final : public Server {
  public:
@@ -156,7 +129,7 @@ class GrpcServer final : public Server {
   std::vector<std::unique_ptr<grpc::Service>> services_;
   std::unique_ptr<internal::Listener> listener_;
   std::unique_ptr<grpc::Server> server_;
-  const MoreThreadsForGrpc more_threads_;
+  internal::SpareThreads spare_threads_;
   std::mutex shutdown_mutex_;
   bool stopped_ ABSL_GUARDED_BY(shutdown_mutex_) = false;
 };

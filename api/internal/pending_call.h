@@ -44,6 +44,9 @@ class PendingCall final : public grpc::ServerUnaryReactor {
   // Until the client has taken the answer. Before the call can end.
   void Keep(std::shared_ptr<Slot> slot) { slot_ = std::move(slot); }
 
+  // Neither reaction waits for anything. Otherwise gRPC would wake another thread for each call that ends.
+  bool InternalInlineable() override { return true; }
+
   void OnCancel() override {
     abandoned_->store(true);
     End([] {
