@@ -1,6 +1,7 @@
 #include "tests/bench/writes.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include "base/status_macros.h"
 #include "tests/bench/etcd_cluster.h"
@@ -17,7 +18,8 @@ struct Writes {
   Load load;          // all clients
   Load alone;         // one client, so that nothing is shared
   double cpu_us = 0;  // processor time of the three nodes per request
-  size_t bytes = 0;   // of one request
+  double client_cpu_us = 0;
+  size_t bytes = 0;  // of one request
 };
 
 void Describe(const std::string& who, const Writes& writes, Report& report) {
@@ -25,11 +27,22 @@ void Describe(const std::string& who, const Writes& writes, Report& report) {
   report.Add(who + ", all clients: 99th percentile", writes.load.p99_ms, "ms");
   report.Add(who + ", one client: median", writes.alone.p50_ms, "ms");
   report.Add(who + ", processor time of the three nodes per request", writes.cpu_us, "us");
+  report.Add(who + ", processor time of the clients per request", writes.client_cpu_us, "us");
 }
 
 // The first requests of every client are sent before the clock starts.
 uint64_t WarmUp(uint64_t each) {
   return each / 10 + 1;
+}
+
+absl::Status RunAll(const std::vector<Client>& clients, uint64_t each, const std::vector<pid_t>& nodes,
+                    Writes& writes) {
+  const double cpu = CpuSeconds(nodes), client_cpu = CpuSeconds(getpid());
+  ASSIGN_OR_RETURN(writes.load, RunCount(clients, each));
+  writes.cpu_us = (CpuSeconds(nodes) - cpu) / static_cast<double>(writes.load.requests) * 1e6;
+  writes.client_cpu_us =
+      (CpuSeconds(getpid()) - client_cpu) / static_cast<double>(writes.load.requests) * 1e6;
+  return absl::OkStatus();
 }
 
 absl::StatusOr<Writes> MeasureOurs(const Options& options, const std::string& folder) {
@@ -58,9 +71,7 @@ absl::StatusOr<Writes> MeasureOurs(const Options& options, const std::string& fo
   writes.bytes = batches[0][0].size();
   RETURN_IF_ERROR(RunCount(clients(0), warm_up).status());
   ASSIGN_OR_RETURN(const std::vector<pid_t> pids, network->Pids());
-  const double cpu = CpuSeconds(pids);
-  ASSIGN_OR_RETURN(writes.load, RunCount(clients(warm_up), each));
-  writes.cpu_us = (CpuSeconds(pids) - cpu) / static_cast<double>(writes.load.requests) * 1e6;
+  RETURN_IF_ERROR(RunAll(clients(warm_up), each, pids, writes));
   ASSIGN_OR_RETURN(writes.alone, RunCount({clients(warm_up + each)[0]}, warm_up));
   return writes;
 }
@@ -88,9 +99,7 @@ absl::StatusOr<Writes> MeasureEtcd(const Options& options, const std::string& fo
   Writes writes;
   writes.bytes = bytes;
   RETURN_IF_ERROR(RunCount(clients(0), warm_up).status());
-  const double cpu = CpuSeconds(cluster->pids());
-  ASSIGN_OR_RETURN(writes.load, RunCount(clients(warm_up), each));
-  writes.cpu_us = (CpuSeconds(cluster->pids()) - cpu) / static_cast<double>(writes.load.requests) * 1e6;
+  RETURN_IF_ERROR(RunAll(clients(warm_up), each, cluster->pids(), writes));
   ASSIGN_OR_RETURN(writes.alone, RunCount({clients(warm_up + each)[0]}, warm_up));
   return writes;
 }
