@@ -190,6 +190,87 @@ TEST(PeerTest, APeerThatIsDestroyedAnswersItsForwardsFirst) {
   network.backend().ReleaseSubmissions();
 }
 
+std::future<absl::StatusOr<Forwarded>> StartForward(Peer& peer, const Bytes& body = "body") {
+  const auto promise = std::make_shared<std::promise<absl::StatusOr<Forwarded>>>();
+  peer.Forward({Transaction::Kind::kBatch, "signed", body},
+               [promise](const absl::StatusOr<Forwarded>& forwarded) { promise->set_value(forwarded); });
+  return promise->get_future();
+}
+
+TEST(PeerTest, SmallTransactionsShareTheOpenStreamAndEachGetsItsOwnAnswer) {
+  TestNetwork network;
+  network.backend().HoldSubmissions();
+  const auto peer = network.PeerAsKenya();
+  ASSERT_TRUE(Eventually([&] { return peer->Reachable(); }));
+  const int streams = network.server().in_flight().calls;
+  std::vector<std::future<absl::StatusOr<Forwarded>>> held(20);
+  for (auto& answer : held) answer = StartForward(*peer);
+  peer->Send(Vote(9));
+  network.backend().WaitUntilHeld(held.size(), 0);
+  EXPECT_EQ(network.backend().WaitForMessages(1)[0].term, Term(9));
+  EXPECT_EQ(network.server().in_flight().calls, streams);
+
+  // Neither waits for those before it.
+  EXPECT_TRUE(absl::IsInvalidArgument(Forward(*peer, {Transaction::Kind::kBatch, "", ""}).status()));
+  network.backend().FailWith(absl::OutOfRangeError("leaves a gap"));
+  auto large = StartForward(*peer, Bytes(100'000, 'b'));
+  network.backend().WaitUntilHeld(held.size() + 1, 0);
+  EXPECT_EQ(network.server().in_flight().calls, streams + 1) << "heartbeats would wait behind it";
+
+  network.backend().ReleaseSubmissions();
+  for (auto& answer : held) EXPECT_EQ(answer.get().value().index, 55u);
+  const absl::Status refusal = large.get().status();
+  EXPECT_TRUE(absl::IsOutOfRange(refusal));
+  EXPECT_EQ(StartForward(*peer).get().status(), refusal);
+}
+
+TEST(PeerTest, AForwardOnTheStreamEndsAsUnknownWhenItIsLateOrTheStreamEnds) {
+  for (const bool late : {true, false}) {
+    TestNetwork network;
+    network.backend().HoldSubmissions();
+    PeerOptions options;
+    options.connection = network.Options(TestCertificates::Get().peer);
+    options.network = kNetwork;
+    options.forward_timeout_ms = late ? 50 : 3'600'000;
+    const auto peer = Peer::Create(options).value();
+    ASSERT_TRUE(Eventually([&] { return peer->Reachable(); }));
+    auto answer = StartForward(*peer);
+    network.backend().WaitUntilHeld(1, 0);
+    if (!late) network.server().Shutdown(0);
+    EXPECT_TRUE(absl::IsUnavailable(answer.get().status()));
+    network.backend().ReleaseSubmissions();
+  }
+}
+
+TEST(PeerTest, ALeaderOfTheFirstReleaseGetsACallForEachTransaction) {
+  struct Released : v1::ConsensusTransport::Service {
+    grpc::Status Deliver(grpc::ServerContext*,
+                         grpc::ServerReaderWriter<v1::DeliverReply, v1::ConsensusMessage>* stream) override {
+      stream->Write({});
+      v1::ConsensusMessage message;
+      stream->Read(&message);
+      return {grpc::StatusCode::INVALID_ARGUMENT, "a message without a body"};
+    }
+    grpc::Status Forward(grpc::ServerContext*, const v1::ForwardRequest*, v1::ForwardReply* reply) override {
+      reply->set_index(7);
+      return grpc::Status::OK;
+    }
+  } released;
+  const TlsIdentity& identity = TestCertificates::Get().server.identity;
+  grpc::SslServerCredentialsOptions tls;
+  tls.pem_key_cert_pairs = {{identity.private_key, identity.certificate_chain}};
+  int port = 0;
+  grpc::ServerBuilder builder;
+  builder.AddListeningPort("127.0.0.1:0", grpc::SslServerCredentials(tls), &port).RegisterService(&released);
+  const auto server = builder.BuildAndStart();
+  PeerOptions options;
+  options.connection = TestNetwork().Options(TestCertificates::Get().peer);
+  options.connection.address = "127.0.0.1:" + std::to_string(port);
+  const auto peer = Peer::Create(options).value();
+  ASSERT_TRUE(Eventually([&] { return peer->Reachable(); }));
+  EXPECT_EQ(StartForward(*peer).get().value().index, 7u);
+}
+
 // What a server says to a first message.
 grpc::Status Deliver(const TestNetwork& network, v1::ConsensusMessage message) {
   const auto stub = v1::ConsensusTransport::NewStub(network.Channel(TestCertificates::Get().peer));
