@@ -88,15 +88,20 @@ class Countries {
         out.network_,
         SymbolonNetwork::Start(folder, kSites, {"BGD-ORG", "PHL-PSA", "THA-DOPA", "UNHCR-REG", "VNM-XNC"},
                                "birth", &sites));
-    const std::vector<std::string>& agencies = out.network_->agencies();
-    for (const std::string& agency : agencies) {
+    for (const std::string& agency : out.network_->agencies()) {
       ASSIGN_OR_RETURN(auto client, out.network_->Connect(agency, "registrar"));
       out.clients_.push_back(std::move(client));
     }
-    ASSIGN_OR_RETURN(const std::string leader, out.network_->Leader());
-    out.leader_ = static_cast<size_t>(std::find(agencies.begin(), agencies.end(), leader) - agencies.begin());
-    sites.SetSlow(SlowSite(out.leader_));
+    RETURN_IF_ERROR(out.SlowDownAFollower(sites));
     return out;
+  }
+
+  absl::Status SlowDownAFollower(Sites& sites) {
+    ASSIGN_OR_RETURN(const std::string leader, network_->Leader());
+    const std::vector<std::string>& agencies = network_->agencies();
+    leader_ = static_cast<size_t>(std::find(agencies.begin(), agencies.end(), leader) - agencies.begin());
+    sites.SetSlow(SlowSite(leader_));
+    return absl::OkStatus();
   }
 
   size_t leader() const { return leader_; }
@@ -185,15 +190,15 @@ absl::StatusOr<Ours> MeasureOurs(const Options& options, const std::string& fold
   ours.request_bytes = countries.request_bytes();
   if (!options.tiny) {
     Progress("across borders: batches, with the leader behind the slow link");
-    const std::string name = "borders, slow leader, batches";
+    const std::string name = "borders, slow leader at first";
     sites->SetSlow(countries.leader());
     ASSIGN_OR_RETURN(const uint64_t elections, countries.Batches(name, std::min(options.borders_seconds, 60),
                                                                  countries.leader(), report));
     report.Add(name + ": elections", static_cast<double>(elections), "");
+    RETURN_IF_ERROR(countries.SlowDownAFollower(*sites));  // another node may lead now
   }
   Progress("across borders: batches");
   const size_t slow = SlowSite(countries.leader());
-  sites->SetSlow(slow);
   ASSIGN_OR_RETURN(ours.elections,
                    countries.Batches("borders, batches", options.borders_seconds, slow, report));
   return ours;
