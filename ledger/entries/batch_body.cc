@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "base/encoding.h"
+#include "base/hash_lanes.h"
 #include "base/labels.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
@@ -21,7 +22,7 @@ constexpr size_t kEncodedTagSize = 2 + 32;
 template <size_t kContent>
 class LeafBuffer {
  public:
-  LeafBuffer(std::string_view tag, uint32_t position) {
+  void Begin(std::string_view tag, uint32_t position) {
     std::memset(bytes_, 0, 1 + kTagSize);
     std::memcpy(bytes_ + 1, tag.data(), tag.size());
     size_ = 1 + kTagSize;
@@ -54,32 +55,73 @@ const char* FaultOfTags(std::span<const LookupTag> tags) {
 
 // Pairs neighbours, in place, until one hash is left. The last one of an odd number moves up as it is.
 Digest RootOf(std::span<Digest> hashes) {
+  constexpr size_t kAtOnce = kBatchGroupSize / 2;
+  std::array<std::array<char, 1 + 2 * sizeof(Digest)>, kAtOnce> nodes;  // as NodeHash hashes them
+  std::array<ByteView, kAtOnce> inputs;
   size_t size = hashes.size();
   for (; size > 1; size = (size + 1) / 2) {
-    for (size_t i = 0; i < size / 2; ++i) hashes[i] = NodeHash(hashes[2 * i], hashes[2 * i + 1]);
+    for (size_t first = 0; first < size / 2; first += kAtOnce) {
+      const size_t count = std::min(kAtOnce, size / 2 - first);
+      for (size_t i = 0; i < count; ++i) {
+        nodes[i][0] = 1;
+        std::memcpy(&nodes[i][1], &hashes[2 * (first + i)], 2 * sizeof(Digest));
+        inputs[i] = {nodes[i].data(), nodes[i].size()};
+      }
+      Sha256Each(std::span(inputs).first(count), hashes.subspan(first, count));
+    }
     if (size % 2 != 0) hashes[size / 2] = hashes[size - 1];
   }
   return size == 0 ? EmptyRoot() : hashes[0];
 }
 
 // Hashes the leaves group by group, so that a batch's thousands of leaf hashes never leave the processor's cache.
-template <typename LeafAt>
-std::vector<Digest> GroupRootsOf(size_t leaves, LeafAt leaf_at) {
+template <typename Leaf, typename Fill>
+std::vector<Digest> GroupRootsOf(size_t leaves, Fill fill) {
   std::vector<Digest> roots;
   roots.reserve((leaves + kBatchGroupSize - 1) / kBatchGroupSize);
+  std::array<Leaf, kBatchGroupSize> buffers;
+  std::array<ByteView, kBatchGroupSize> inputs;
   std::array<Digest, kBatchGroupSize> group;
   for (size_t first = 0; first < leaves; first += kBatchGroupSize) {
     const size_t size = std::min<size_t>(kBatchGroupSize, leaves - first);
-    for (size_t i = 0; i < size; ++i) group[i] = leaf_at(static_cast<uint32_t>(first + i));
+    for (size_t i = 0; i < size; ++i) inputs[i] = fill(static_cast<uint32_t>(first + i), buffers[i]);
+    Sha256Each(std::span(inputs).first(size), std::span(group).first(size));
     roots.push_back(RootOf(std::span(group).first(size)));
   }
   return roots;
 }
 
+using CommitmentLeaf = LeafBuffer<sizeof(Digest)>;
+using TagLeaf = LeafBuffer<1 + kMaxTagsPerPosition * kEncodedTagSize>;
+
+ByteView WriteCommitmentLeaf(uint32_t position, const Digest& commitment, CommitmentLeaf& leaf) {
+  leaf.Begin(labels::kCommitmentLeaf, position);
+  leaf.Add(View(commitment));
+  return leaf.view();
+}
+
+// At most kMaxTagsPerPosition.
+ByteView WriteTagLeaf(uint32_t position, std::span<const LookupTag> sorted_tags, TagLeaf& leaf) {
+  leaf.Begin(labels::kTagLeaf, position);
+  leaf.Add(static_cast<char>(sorted_tags.size()));
+  for (const LookupTag& tag : sorted_tags) {
+    leaf.Add(static_cast<char>(tag.profile >> 8));
+    leaf.Add(static_cast<char>(tag.profile));
+    leaf.Add(View(tag.tag));
+  }
+  return leaf.view();
+}
+
 }  // namespace
 
 std::vector<Digest> GroupRoots(std::span<const Digest> hashes) {
-  return GroupRootsOf(hashes.size(), [&](uint32_t i) { return hashes[i]; });
+  std::vector<Digest> roots(hashes.begin(), hashes.end());
+  size_t count = 0;
+  for (size_t first = 0; first < roots.size(); first += kBatchGroupSize) {
+    roots[count++] =
+        RootOf(std::span(roots).subspan(first, std::min<size_t>(kBatchGroupSize, roots.size() - first)));
+  }
+  return {roots.begin(), roots.begin() + static_cast<ptrdiff_t>(count)};
 }
 
 void WriteTags(std::span<const LookupTag> tags, Writer& out) {
@@ -139,12 +181,14 @@ std::span<const LookupTag> TagLists::at(uint32_t position) const {
 }
 
 void TagLists::Hash() {
-  groups_ = GroupRootsOf(ends_.size(), [&](uint32_t i) { return TagLeafHash(i, at(i)); });
+  groups_ = GroupRootsOf<TagLeaf>(ends_.size(),
+                                  [&](uint32_t i, TagLeaf& leaf) { return WriteTagLeaf(i, at(i), leaf); });
 }
 
 BatchBody::BatchBody(std::vector<Digest> commitments) : commitments_(std::move(commitments)) {
-  commitment_groups_ =
-      GroupRootsOf(commitments_.size(), [&](uint32_t i) { return CommitmentLeafHash(i, commitments_[i]); });
+  commitment_groups_ = GroupRootsOf<CommitmentLeaf>(
+      commitments_.size(),
+      [&](uint32_t i, CommitmentLeaf& leaf) { return WriteCommitmentLeaf(i, commitments_[i], leaf); });
 }
 
 absl::StatusOr<BatchBody> BatchBody::WithTags(std::vector<Digest> commitments,
@@ -183,21 +227,14 @@ absl::StatusOr<BatchBody> DecodeBatchBody(ByteView bytes, uint32_t count, bool h
 }
 
 Digest CommitmentLeafHash(uint32_t position, const Digest& commitment) {
-  LeafBuffer<sizeof(Digest)> leaf(labels::kCommitmentLeaf, position);
-  leaf.Add(View(commitment));
-  return Sha256(leaf.view());
+  CommitmentLeaf leaf;
+  return Sha256(WriteCommitmentLeaf(position, commitment, leaf));
 }
 
 Digest TagLeafHash(uint32_t position, std::span<const LookupTag> sorted_tags) {
   if (sorted_tags.size() > kMaxTagsPerPosition) return {};
-  LeafBuffer<1 + kMaxTagsPerPosition * kEncodedTagSize> leaf(labels::kTagLeaf, position);
-  leaf.Add(static_cast<char>(sorted_tags.size()));
-  for (const LookupTag& tag : sorted_tags) {
-    leaf.Add(static_cast<char>(tag.profile >> 8));
-    leaf.Add(static_cast<char>(tag.profile));
-    leaf.Add(View(tag.tag));
-  }
-  return Sha256(leaf.view());
+  TagLeaf leaf;
+  return Sha256(WriteTagLeaf(position, sorted_tags, leaf));
 }
 
 std::vector<Digest> CommitmentLeafHashes(const BatchBody& body) {

@@ -61,6 +61,26 @@ void AddItem(const Bytes& mark, const Bytes& place, Bytes& row) {
   row.append(mark).append(place);
 }
 
+struct TagItem {
+  Bytes mark;
+  uint64_t place = 0;
+};
+
+// The rows are not in the processor's cache. So each is asked for some items ahead: first where it is, then its bytes.
+void AddItems(const std::vector<TagItem>& items, std::vector<Bytes>& rows) {
+  constexpr size_t kAhead = 4, kCacheLine = 64, kMostBytes = 1024;
+  for (size_t i = 0; i < items.size(); ++i) {
+    if (i + 2 * kAhead < items.size()) __builtin_prefetch(&rows[RangeOf(items[i + 2 * kAhead].mark)]);
+    if (i + kAhead < items.size()) {
+      const Bytes& row = rows[RangeOf(items[i + kAhead].mark)];
+      for (size_t at = 0; at < std::min(row.size(), kMostBytes); at += kCacheLine)
+        __builtin_prefetch(&row[at]);
+      __builtin_prefetch(row.data() + row.size());
+    }
+    AddItem(items[i].mark, U64Key(items[i].place), rows[RangeOf(items[i].mark)]);
+  }
+}
+
 absl::Status AppendMatches(ByteView row, const Bytes& mark, std::vector<uint64_t>* places) {
   if (row.size() % kItemBytes != 0) return absl::DataLossError("a row of the tag index cannot be read");
   for (; !row.empty(); row.remove_prefix(kItemBytes)) {
@@ -128,14 +148,15 @@ void TagIndex::Add(const ledger::DecodedEntry& entry, bool accepted) {
   const std::lock_guard lock(mutex_);
   if (accepted && tags != nullptr) {
     const Marker mark_of(key_, ledger::SignedPartOf(entry.payload)->issuer);
+    std::vector<TagItem> items;
+    items.reserve(tags->size());
     for (uint32_t position = 0; position < tags->size(); ++position) {
-      const Bytes place = U64Key(entry.header.index << kPositionBits | position);
       for (const ledger::LookupTag& tag : tags->at(position)) {
-        const Bytes mark = mark_of(tag.tag);
-        AddItem(mark, place, ranges_[RangeOf(mark)]);
-        ++count;
+        items.push_back({mark_of(tag.tag), entry.header.index << kPositionBits | position});
       }
     }
+    AddItems(items, ranges_);
+    count = items.size();
   }
   ++entries_;
   tags_ += std::max<size_t>({count, entry.header.attestation_count, tags == nullptr ? 0 : tags->size()});
