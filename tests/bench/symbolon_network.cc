@@ -106,6 +106,7 @@ absl::Status SymbolonNetwork::AddIssuers(int issuers) {
   ASSIGN_OR_RETURN(ledger::Trust trust, ledger::Trust::FromGenesis(bytes));
   trust_ = std::make_unique<ledger::Trust>(std::move(trust));
   for (const ledger::Agency& agency : agencies) {
+    RETURN_IF_ERROR(files::WriteFileAtomically(cli::GenesisFile(cli::StewardDir(folder_, agency.id)), bytes));
     storage::Options options;
     options.dir = DataFolder(agency.id);
     options.create_if_missing = true;
