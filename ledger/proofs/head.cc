@@ -5,6 +5,7 @@
 
 #include "base/labels.h"
 #include "base/status_macros.h"
+#include "ledger/proofs/verified_signatures.h"
 
 namespace symbolon::ledger {
 namespace {
@@ -57,7 +58,9 @@ HeadSignature SignHead(ByteView head, uint64_t node, uint64_t time_ms, const Sig
 }
 
 bool VerifyHeadSignature(ByteView head, const HeadSignature& signature, const PublicKey& log_key) {
-  return VerifySignature(log_key, SignedBytes(head, signature.time_ms), signature.signature);
+  // Statements are signed in the same way. But each is about one person, and comes once.
+  SignatureMemo* const memo = head.starts_with(labels::kHead) ? &VerifiedSignatures() : nullptr;
+  return VerifySignatureOnce(memo, log_key, SignedBytes(head, signature.time_ms), signature.signature);
 }
 
 Bytes EncodeSignedHead(const Digest& network, const SignedHead& signed_head) {

@@ -5,6 +5,7 @@
 #include "ledger/entries/decoded_entry.h"
 #include "ledger/index.h"
 #include "ledger/proofs/path.h"
+#include "ledger/proofs/verified_signatures.h"
 #include "ledger/state/rules.h"
 
 namespace symbolon::ledger {
@@ -18,7 +19,7 @@ Checked<std::optional<SignedBatch>> JudgeProvedEntry(const EntryHeader& entry, c
   if (payload.fault != Verdict::kAccepted) return Refusal{Verdict::kMalformedEntry, "payload of the entry"};
   const std::optional<SignedPart> part = SignedPartOf(payload);
   if (!part) return std::optional<SignedBatch>();
-  Verdict verdict = JudgeSigned(trust.registry(), trust.network(), *part, entry.index);
+  Verdict verdict = JudgeSigned(trust.registry(), trust.network(), *part, entry.index, &VerifiedSignatures());
   const SignedBatch* batch = payload.batch();
   if (verdict == Verdict::kAccepted && batch != nullptr) {
     verdict = JudgeBatch(trust.RightsAt(entry.index), batch->header, entry.attestation_count, entry.time_ms);
