@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 
+#include "cli/held_output.h"
 #include "client/visible.h"
 
 namespace symbolon::cli {
@@ -24,14 +25,31 @@ bool WantsColour(int fd) {
   return isatty(fd) == 1 && std::getenv("NO_COLOR") == nullptr;
 }
 
+thread_local std::vector<std::function<void()>>* held_steps = nullptr;
+
 // The one place where text is printed; only `mark` is our own.
 void Print(std::FILE* to, std::string_view mark, std::string_view text) {
-  const std::string line = fmt::format("{}{}\n", mark, Visible(text));
-  std::fwrite(line.data(), 1, line.size(), to);
+  auto write = [to, line = fmt::format("{}{}\n", mark, Visible(text))] {
+    if (to != stdout) std::fflush(stdout);
+    std::fwrite(line.data(), 1, line.size(), to);
+  };
+  if (held_steps != nullptr) return held_steps->push_back(std::move(write));
+  write();
   std::fflush(to);
 }
 
 }  // namespace
+
+HeldOutput::HeldOutput(const std::function<void()>& say) {
+  held_steps = &steps_;
+  say();
+  held_steps = nullptr;
+}
+
+void HeldOutput::Release() const {
+  for (const auto& step : steps_) step();
+  std::fflush(stdout);
+}
 
 Console::Console(bool json)
     : json_(json),
@@ -58,6 +76,7 @@ void Console::Bad(const std::string& text) const {
 }
 
 void Console::Object(const Json& object) const {
+  if (take_ && held_steps != nullptr) return held_steps->push_back([this, object] { take_(object); });
   if (take_) return take_(object);
   if (json_) Print(stdout, "", object.dump(-1, ' ', false, Json::error_handler_t::replace));
 }

@@ -3,9 +3,7 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <chrono>
-#include <sstream>
 #include <utility>
 
 #include "base/status_macros.h"
@@ -13,6 +11,7 @@
 #include "cli/kept_checker.h"
 #include "cli/post_policy.h"
 #include "cli/scanner.h"
+#include "cli/verify_lines.h"
 #include "cli/verify_passport.h"
 #include "client/check_address.h"
 #include "client/files.h"
@@ -26,7 +25,6 @@ namespace {
 
 constexpr uint64_t kMsPerSecond = 1000;
 constexpr uint64_t kMsPerDay = 86400 * kMsPerSecond;
-constexpr size_t kMaxListBytes = size_t{256} << 20;
 constexpr std::chrono::seconds kScansShareTrust{10};
 constexpr uint64_t kMaxAgeDays = uint64_t{100} * 365;
 
@@ -74,21 +72,20 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
                  : "ask again with --linearizable";
 }
 
-absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments& o, PaperChecker& checker,
-                                  const absl::StatusOr<std::string>& text) {
-  if (!text.ok() && !absl::IsInvalidArgument(text.status())) return text.status();
-  const CheckOptions options{
+CheckOptions CheckOptionsOf(const VerifyArguments& o) {
+  return {
       .limits = {0, o.policy.max_age_seconds * kMsPerSecond, o.max_trust_age_days * kMsPerDay, o.signatures},
       .linearizable = o.linearizable,
       .chip = o.chip,
       .distrusted = o.policy.distrusted,
       .purpose = o.purpose};
-  ASSIGN_OR_RETURN(const CheckedPaper paper,
-                   text.ok() ? checker.Check(*text, options) : UnreadablePaper(text.status()));
+}
+
+ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper) {
   const identity::PresentationResult& result = paper.result;
   if (paper.zone && paper.passport) {
     PrintPassport(console, result, *paper.zone, *paper.passport, paper.chip && paper.chip->accepted);
-  } else {
+  } else if (!console.json()) {
     Print(console, result, /*is_paper=*/true);
   }
   if (paper.chip) {
@@ -98,7 +95,7 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
   if (paper.fell_back) console.Line("  No node has answered: this was checked offline.");
   if (paper.by_snapshot) console.Line("  The status is that of the snapshot.");
-  console.Object(PaperJson(paper));
+  if (console.json()) console.Object(PaperJson(paper));
   if (const std::string next = NextStep(result, o.offline || o.policy.by_snapshot || paper.fell_back);
       !next.empty())
     console.Line("  next: " + next);
@@ -106,27 +103,12 @@ absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments&
   return o.require_status && code != kOk ? kNotVerified : code;
 }
 
-// A file with a code on each line. When the node cannot be asked any more, the whole file can be checked again.
-absl::StatusOr<ExitCode> CheckLines(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
-  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(o.presentation, kMaxListBytes));
-  std::istringstream in(text);
-  std::vector<std::string> codes;
-  passports::ZoneJoiner joiner;
-  for (std::string line; std::getline(in, line);) {
-    if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
-    for (std::string& code : joiner.Add(std::move(line))) codes.push_back(std::move(code));
-  }
-  for (std::string& code : joiner.Finish()) codes.push_back(std::move(code));
-  if (!std::ranges::all_of(codes, IsWebAddress)) std::erase_if(codes, IsWebAddress);
-  if (codes.empty()) return absl::InvalidArgumentError(o.presentation + ": has no codes");
-  Progress progress(console, "checking", codes.size());
-  ExitCode worst = kOk;
-  for (size_t i = 0; i < codes.size(); ++i) {
-    ASSIGN_OR_RETURN(const ExitCode code, CheckOne(console, o, checker, codes[i]));
-    if (code != kOk) worst = code;
-    progress.Set(i + 1);
-  }
-  return worst;
+absl::StatusOr<ExitCode> CheckOne(const Console& console, const VerifyArguments& o, PaperChecker& checker,
+                                  const absl::StatusOr<std::string>& text) {
+  if (!text.ok() && !absl::IsInvalidArgument(text.status())) return text.status();
+  ASSIGN_OR_RETURN(const CheckedPaper paper,
+                   text.ok() ? checker.Check(*text, CheckOptionsOf(o)) : UnreadablePaper(text.status()));
+  return SayPaper(console, o, paper);
 }
 
 // What a scanner types is long and personal: it does not appear on the screen.
@@ -184,7 +166,10 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
         "this trust bundle has no date, so its age cannot be checked: it may name nodes that were "
         "removed long ago. `symbolon member trust` makes one with a date");
   }
-  if (o.lines) return CheckLines(console, o, checker);
+  if (o.lines) {
+    return VerifyLines(console, o.presentation, checker, CheckOptionsOf(o),
+                       [&](const CheckedPaper& paper) { return SayPaper(console, o, paper); });
+  }
   // Without a text, a chip would be checked by itself.
   if (is_one && !is_passport && shown.ok() && shown->empty())
     shown = absl::InvalidArgumentError(o.presentation + ": is empty");

@@ -10,6 +10,12 @@ namespace {
 using identity::PresentationResult;
 using ledger::Verdict;
 
+// What the presentation shows by itself. How many have signed that does not matter here.
+PresentationResult VerifyAlone(const identity::Presentation& shown, const ledger::Trust& trust,
+                               const identity::VerifyOptions& options) {
+  return identity::VerifyPresentation(shown, trust, {.now_ms = options.now_ms});
+}
+
 // When it was revoked, and whether another certificate took its place.
 void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const PresentationResult& alone,
                    PresentationResult& result) {
@@ -22,6 +28,18 @@ void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const Prese
   if (!alone.facts || alone.facts->status != ledger::Status::kValid) return;
   if (alone.facts->head.time_ms <= revocation->time_ms + ledger::kClocksDifferMs) return;
   for (const ledger::Signer& signer : alone.facts->head.signers) result.liars.push_back(signer.node);
+}
+
+// By the node's proof, in place of the one that is shown.
+PresentationResult VerifyByProof(const identity::Presentation& shown, ledger::AttestationProof proof,
+                                 const Bytes& revocation, const ledger::Trust& trust,
+                                 const identity::VerifyOptions& options) {
+  identity::Presentation proved = shown;
+  proved.proof = std::move(proof);
+  PresentationResult result = identity::VerifyPresentation(proved, trust, options);
+  if (result.reason == Verdict::kRevoked)
+    AddRevocation(revocation, trust, VerifyAlone(shown, trust, options), result);
+  return result;
 }
 
 }  // namespace
@@ -37,14 +55,9 @@ std::optional<PresentationResult> VerifyByAnswer(const identity::Presentation& p
                                                  const identity::VerifyOptions& options) {
   absl::StatusOr<ledger::AttestationProof> proof = ledger::DecodeAttestationProof(answer.proof);
   if (!proof.ok() || proof->attestation_number != AttestationOf(presentation)) return std::nullopt;
-  identity::Presentation proved = presentation;
-  proved.proof = *std::move(proof);
-  PresentationResult result = identity::VerifyPresentation(proved, trust, options);
+  PresentationResult result =
+      VerifyByProof(presentation, *std::move(proof), answer.revocation, trust, options);
   if (!result.facts || result.facts->head.newer_registry) return std::nullopt;
-  if (result.reason == Verdict::kRevoked) {
-    AddRevocation(answer.revocation, trust,
-                  identity::VerifyPresentation(presentation, trust, {.now_ms = options.now_ms}), result);
-  }
   return result;
 }
 
@@ -58,9 +71,8 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
   if (answer.status == api::AttestationStatus::kUnknown && answer.proof.empty() && !linearizable) {
     answer = client.Verify(number, kNewest).value_or(answer);
   }
-  // What the presentation shows by itself. How many have signed that does not matter here.
-  PresentationResult alone = identity::VerifyPresentation(presentation, trust, {.now_ms = options.now_ms});
   if (answer.proof.empty()) {
+    PresentationResult alone = VerifyAlone(presentation, trust, options);
     if (alone.facts) alone.facts->status.reset();
     const bool is_void = answer.status == api::AttestationStatus::kVoid;
     alone.reason = is_void       ? Verdict::kAttestationVoid
@@ -71,10 +83,7 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
   ASSIGN_OR_RETURN(ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));
   if (proof.attestation_number != number) return PresentationResult{Verdict::kOtherAttestation, "", {}};
   RETURN_IF_ERROR(FollowMembers(client, trust).status());  // to those who have signed the proof
-  presentation.proof = std::move(proof);
-  PresentationResult result = identity::VerifyPresentation(presentation, trust, options);
-  if (result.reason == Verdict::kRevoked) AddRevocation(answer.revocation, trust, alone, result);
-  return result;
+  return VerifyByProof(presentation, std::move(proof), answer.revocation, trust, options);
 }
 
 }  // namespace symbolon

@@ -1,6 +1,9 @@
 #include "client/verify/paper_checker.h"
 
+#include <algorithm>
+#include <atomic>
 #include <chrono>
+#include <thread>
 #include <utility>
 
 #include "base/status_macros.h"
@@ -44,6 +47,19 @@ std::vector<std::optional<api::Verified>> AskAboutAll(const std::shared_ptr<api:
     client->VerifyMany(numbers, freshness, take).IgnoreError();
   }
   return answers;
+}
+
+// Calls `work` once for each number below `count`.
+void OnAllCores(size_t count, const std::function<void(size_t)>& work) {
+  constexpr size_t kWorthAThread = 64;
+  static const size_t cores = std::thread::hardware_concurrency();
+  std::atomic<size_t> next = 0;
+  const auto run = [&] {
+    for (size_t i = next++; i < count; i = next++) work(i);
+  };
+  std::vector<std::jthread> others;
+  for (size_t i = 1; i < std::min(cores, count / kWorthAThread); ++i) others.emplace_back(run);
+  run();
 }
 
 }  // namespace
@@ -143,6 +159,14 @@ absl::Status PaperChecker::ReadBundle() {
   return absl::OkStatus();
 }
 
+// Nothing, if a node must still be asked.
+std::optional<identity::PresentationResult> PaperChecker::Settle(
+    const Prepared& prepared, const identity::VerifyOptions& limits) const {
+  if (!asks()) return identity::VerifyPresentation(*prepared.presentation, *trust_, limits);
+  if (!prepared.answer) return std::nullopt;
+  return VerifyByAnswer(*prepared.presentation, *prepared.answer, *trust_, limits);
+}
+
 absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options,
                                                  const Prepared& prepared) {
   identity::VerifyOptions limits = options.limits;
@@ -157,22 +181,19 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
     paper.result = UnreadablePaper(presentation.status()).result;
     return paper;
   }
-  const bool asks = client_ && !sources_.by_snapshot;
-  std::optional<identity::PresentationResult> settled;
-  if (asks && prepared.answer) settled = VerifyByAnswer(*presentation, *prepared.answer, *trust_, limits);
+  std::optional<identity::PresentationResult> settled =
+      prepared.result && prepared.basis == basis() ? prepared.result : Settle(prepared, limits);
   if (settled) {
     paper.result = *std::move(settled);
-  } else if (asks) {
+  } else {
     ASSIGN_OR_RETURN(paper.result,
                      VerifyOnline(*presentation, *trust_, *client_, options.linearizable, limits));
-  } else {
-    paper.result = identity::VerifyPresentation(*presentation, *trust_, limits);
   }
   if (!statuses_) return paper;
   ASSIGN_OR_RETURN(paper.by_snapshot, statuses_->Amend(paper.result, *trust_, limits));
   // Also online, so that a wrong name shows before the outage.
   ASSIGN_OR_RETURN(const auto distrusted, offline::FindDistrusted(options.distrusted, *trust_));
-  if (!asks) {
+  if (!asks()) {
     offline::Distrust(distrusted, *presentation, *trust_, limits, paper.result);
   } else if (const absl::Status kept = statuses_->Remember(paper.result); !kept.ok()) {
     note_("this refusal will not be known offline: " + std::string(kept.message()));
@@ -185,7 +206,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const Ch
 }
 
 // What stays without an answer is asked for singly, which also finds another node.
-void PaperChecker::AskInTime(std::vector<Prepared>& all, bool linearizable) {
+void PaperChecker::AskInTime(std::vector<Prepared>& all, const CheckOptions& options) {
+  const bool linearizable = options.linearizable;
   std::vector<uint64_t> numbers;
   for (const Prepared& one : all) {
     if (one.presentation.ok()) numbers.push_back(AttestationOf(*one.presentation));
@@ -196,9 +218,9 @@ void PaperChecker::AskInTime(std::vector<Prepared>& all, bool linearizable) {
       linearizable ? api::Freshness{.mode = api::Freshness::Mode::kLinearizable} : api::Freshness();
   const bool is_stuck =
       asking_.valid() && asking_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
-  if (!is_stuck)
+  if (!is_stuck || options.waits_for_nodes)
     asking_ = std::async(std::launch::async, &AskAboutAll, client_, std::move(numbers), freshness);
-  if (sources_.link != nullptr &&
+  if (sources_.link != nullptr && !options.waits_for_nodes &&
       (is_stuck || asking_.wait_for(kWaitForNodes) != std::future_status::ready)) {
     sources_.link->Wake(/*is_away=*/false);
     ReadBundle().IgnoreError();  // without one, Check waits for the nodes
@@ -213,11 +235,17 @@ void PaperChecker::AskInTime(std::vector<Prepared>& all, bool linearizable) {
 
 std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vector<std::string_view>& texts,
                                                                  const CheckOptions& options) {
-  std::vector<Prepared> prepared;
-  prepared.reserve(texts.size());
-  for (const std::string_view text : texts) prepared.push_back({DecodeShown(text)});
+  std::vector<Prepared> prepared(texts.size());
+  OnAllCores(texts.size(), [&](size_t i) { prepared[i].presentation = DecodeShown(texts[i]); });
   absl::Status ready = trust_ ? absl::OkStatus() : Refresh();
-  if (client_ && !sources_.by_snapshot) AskInTime(prepared, options.linearizable);
+  if (asks()) AskInTime(prepared, options);
+  identity::VerifyOptions limits = options.limits;
+  limits.now_ms = NowMs();
+  OnAllCores(trust_ ? texts.size() : 0, [&](size_t i) {
+    if (!prepared[i].presentation.ok()) return;
+    prepared[i].result = Settle(prepared[i], limits);
+    prepared[i].basis = basis();
+  });
   std::vector<absl::StatusOr<CheckedPaper>> papers;
   papers.reserve(texts.size());
   for (size_t i = 0; i < texts.size(); ++i) {

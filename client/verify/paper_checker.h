@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "api/client.h"
@@ -44,6 +45,7 @@ struct CheckOptions {
   ChipFiles chip = {};
   std::vector<std::string> distrusted = {};          // nodes whose signatures in a code do not count
   std::string purpose = passports::kDefaultPurpose;  // for which a passport's office is asked
+  bool waits_for_nodes = false;  // CheckAll gives a slow node its time, also with a PostLink
 };
 
 struct CheckedPaper {
@@ -84,7 +86,7 @@ class PaperChecker {
   // nothing is known about the paper.
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
 
-  // The same for each text, in order. The node is asked about all at once.
+  // The same for each text, in order. The node is asked about all at once, and presentations are verified on all cores.
   std::vector<absl::StatusOr<CheckedPaper>> CheckAll(const std::vector<std::string_view>& texts,
                                                      const CheckOptions& options);
 
@@ -101,10 +103,16 @@ class PaperChecker {
     ledger::Trust trust;
   };
 
+  // Whether a node is asked, and how many changes of the members are known.
+  using Basis = std::pair<bool, size_t>;
+
   // What is known of a text before it is judged.
   struct Prepared {
     absl::StatusOr<identity::Presentation> presentation;
     std::optional<api::Verified> answer = {};
+    // It counts only as long as the checker has this basis.
+    std::optional<identity::PresentationResult> result = {};
+    Basis basis = {};
   };
   using NodeAnswers = std::vector<std::optional<api::Verified>>;
 
@@ -114,11 +122,15 @@ class PaperChecker {
   absl::Status RefreshInTime();
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
   absl::Status ReadBundle();
+  bool asks() const { return client_ && !sources_.by_snapshot; }
+  Basis basis() const { return {asks(), trust_->followed().size()}; }
+  std::optional<identity::PresentationResult> Settle(const Prepared& prepared,
+                                                     const identity::VerifyOptions& limits) const;
   absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options,
                                      const Prepared& prepared);
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options,
                                      const Prepared& prepared);
-  void AskInTime(std::vector<Prepared>& all, bool linearizable);
+  void AskInTime(std::vector<Prepared>& all, const CheckOptions& options);
 
   TrustSources sources_;
   Note note_;

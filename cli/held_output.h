@@ -1,0 +1,20 @@
+#pragma once
+// Lets other threads put results into words, while one thread prints them in order.
+
+#include <functional>
+#include <vector>
+
+namespace symbolon::cli {
+
+class HeldOutput {
+ public:
+  // Runs `say`. Whatever it gives to a Console on this thread is kept here. The Console must live until Release.
+  explicit HeldOutput(const std::function<void()>& say);
+
+  void Release() const;
+
+ private:
+  std::vector<std::function<void()>> steps_;
+};
+
+}  // namespace symbolon::cli

@@ -1,0 +1,210 @@
+#include "cli/verify_lines.h"
+
+#include <fcntl.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <memory>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "base/in_order.h"
+#include "base/status_macros.h"
+#include "cli/held_output.h"
+#include "client/check_address.h"
+#include "files/atomic_file.h"
+#include "files/file_descriptor.h"
+
+namespace symbolon::cli {
+namespace {
+
+// One question to the node. It must be long beside a round trip.
+constexpr size_t kCodesAtOnce = 2048;
+constexpr size_t kCodeBytesAtOnce = size_t{4} << 20;
+constexpr size_t kVerdictsAtOnce = 128;
+constexpr int kPipeRefillMs = 2;  // a writer that has more needs no longer
+
+class CodeFile {
+ public:
+  explicit CodeFile(std::string path) : path_(std::move(path)) {}
+
+  bool has_ended() const { return has_ended_ && addresses_ == 0; }
+
+  // Some more codes. Unless it `waits`, none may be there yet.
+  absl::StatusOr<std::vector<std::string>> Next(bool waits) {
+    if (!fd_.valid()) fd_ = files::FileDescriptor(open(path_.c_str(), O_RDONLY | O_CLOEXEC));
+    if (!fd_.valid()) return files::ErrnoStatus(errno, "opening", path_);
+    for (bytes_ = 0; !has_ended_ && codes_.size() < kCodesAtOnce && bytes_ < kCodeBytesAtOnce;) {
+      pollfd input{fd_.get(), POLLIN, 0};
+      if ((!waits || !codes_.empty()) && poll(&input, 1, kPipeRefillMs) <= 0) break;
+      RETURN_IF_ERROR(Read());
+    }
+    for (; has_ended_ && addresses_ > 0 && codes_.size() < kCodesAtOnce; --addresses_)
+      codes_.push_back(address_);
+    return std::exchange(codes_, {});
+  }
+
+ private:
+  absl::Status Read() {
+    char buffer[1 << 16];
+    const ssize_t count = read(fd_.get(), buffer, sizeof buffer);
+    if (count < 0) return errno == EINTR ? absl::OkStatus() : files::ErrnoStatus(errno, "reading", path_);
+    for (std::string_view rest(buffer, static_cast<size_t>(count)); !rest.empty();) {
+      const size_t end = rest.find('\n');
+      // One byte too many is enough to refuse it.
+      line_ += rest.substr(0, std::min(end, identity::kMaxPresentationText + 1 - line_.size()));
+      if (end == std::string_view::npos) break;
+      EndLine();
+      rest.remove_prefix(end + 1);
+    }
+    if (count > 0) return absl::OkStatus();
+    EndLine();
+    Take(joiner_.Finish());
+    has_ended_ = true;
+    return absl::OkStatus();
+  }
+
+  void EndLine() {
+    std::string line = std::exchange(line_, {});
+    if (line.find_first_not_of(" \t\r") != std::string::npos) Take(joiner_.Add(std::move(line)));
+  }
+
+  void Take(std::vector<std::string> codes) {
+    for (std::string& code : codes) {
+      if (!IsWebAddress(code)) {
+        has_paper_ = true;
+        addresses_ = 0;
+        bytes_ += code.size();
+        codes_.push_back(std::move(code));
+      } else if (!has_paper_) {
+        if (addresses_++ == 0 || code.size() < address_.size()) address_ = std::move(code);
+      }
+    }
+  }
+
+  const std::string path_;
+  files::FileDescriptor fd_;
+  bool has_ended_ = false;
+  std::string line_;
+  passports::ZoneJoiner joiner_;
+  std::vector<std::string> codes_;
+  size_t bytes_ = 0;  // of these
+  // Web addresses count only in a file that has nothing else. All get the same verdict, so one stands for them.
+  bool has_paper_ = false;
+  size_t addresses_ = 0;
+  std::string address_;
+};
+
+// 0: unknown, because a pipe can be read only once.
+uint64_t CountCodes(const std::string& path) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(path, ignored)) return 0;
+  uint64_t count = 0;
+  for (CodeFile file(path); !file.has_ended();) {
+    const auto codes = file.Next(/*waits=*/true);
+    if (!codes.ok()) return 0;
+    count += codes->size();
+  }
+  return count;
+}
+
+// Puts verdicts into words on all cores, while the caller checks the next codes.
+class VerdictPrinter {
+ public:
+  VerdictPrinter(const Console& console, uint64_t total, const SayVerdict& say)
+      : say_(say), progress_(console, "checking", total) {}
+
+  // Up to the first error, which it returns.
+  absl::Status Add(std::vector<absl::StatusOr<CheckedPaper>> papers) {
+    Flush();
+    papers_ = std::move(papers);
+    const auto failed = std::ranges::find_if(papers_, [](const auto& paper) { return !paper.ok(); });
+    for (std::span rest(papers_.begin(), failed); !rest.empty();) {
+      const auto some = rest.first(std::min(rest.size(), kVerdictsAtOnce));
+      rest = rest.subspan(some.size());
+      wording_.Add([this, some] { return Word(some); });
+    }
+    return failed == papers_.end() ? absl::OkStatus() : failed->status();
+  }
+
+  void Flush() {
+    while (!wording_.empty()) {
+      const Worded worded = wording_.Take();
+      worded.output.Release();
+      if (worded.code != kOk) worst_ = worded.code;
+      progress_.Set(printed_ += worded.count);
+    }
+  }
+
+  uint64_t printed() const { return printed_; }
+  ExitCode worst() const { return worst_; }
+
+ private:
+  struct Worded {
+    HeldOutput output;
+    size_t count = 0;
+    ExitCode code = kOk;
+  };
+
+  Worded Word(std::span<const absl::StatusOr<CheckedPaper>> papers) const {
+    ExitCode worst = kOk;
+    HeldOutput output([&] {
+      for (const auto& paper : papers) {
+        if (const ExitCode code = say_(*paper); code != kOk) worst = code;
+      }
+    });
+    return {std::move(output), papers.size(), worst};
+  }
+
+  const SayVerdict& say_;
+  Progress progress_;
+  uint64_t printed_ = 0;
+  ExitCode worst_ = kOk;
+  std::vector<absl::StatusOr<CheckedPaper>> papers_;  // wording_ reads them
+  InOrder<Worded> wording_;
+};
+
+absl::Status CheckCodes(std::span<const std::string> codes, PaperChecker& checker,
+                        const CheckOptions& options, VerdictPrinter& printer) {
+  // A passport costs a query, which must not be spent after an error. A linearizable read is a round trip of its own.
+  const auto is_alone = [&](const std::string& code) {
+    return options.linearizable || passports::LooksLikeZone(code);
+  };
+  while (!codes.empty()) {
+    const std::vector<std::string_view> together(codes.begin(), std::ranges::find_if(codes, is_alone));
+    if (together.empty()) printer.Flush();
+    RETURN_IF_ERROR(printer.Add(together.empty() ? std::vector{checker.Check(codes[0], options)}
+                                                 : checker.CheckAll(together, options)));
+    codes = codes.subspan(std::max<size_t>(together.size(), 1));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status CheckCodeFile(CodeFile file, PaperChecker& checker, const CheckOptions& options,
+                           VerdictPrinter& printer) {
+  for (bool waits = true; !file.has_ended();) {
+    ASSIGN_OR_RETURN(const std::vector<std::string> codes, file.Next(waits));
+    RETURN_IF_ERROR(CheckCodes(codes, checker, options, printer));
+    waits = codes.empty();
+    if (waits) printer.Flush();
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::StatusOr<ExitCode> VerifyLines(const Console& console, const std::string& file, PaperChecker& checker,
+                                     CheckOptions options, const SayVerdict& say) {
+  options.waits_for_nodes = true;
+  VerdictPrinter printer(console, CountCodes(file), say);
+  const absl::Status checked = CheckCodeFile(CodeFile(file), checker, options, printer);
+  printer.Flush();
+  RETURN_IF_ERROR(checked);
+  if (printer.printed() == 0) return absl::InvalidArgumentError(file + ": has no codes");
+  return printer.worst();
+}
+
+}  // namespace symbolon::cli
