@@ -37,14 +37,19 @@ void* FindDrawingFunction(const char* name);
 #define cairo_image_surface_get_data SYMBOLON_LOADED(cairo_image_surface_get_data)
 #define cairo_image_surface_get_width SYMBOLON_LOADED(cairo_image_surface_get_width)
 #define cairo_paint SYMBOLON_LOADED(cairo_paint)
+#define cairo_pattern_destroy SYMBOLON_LOADED(cairo_pattern_destroy)
 #define cairo_pdf_surface_create_for_stream SYMBOLON_LOADED(cairo_pdf_surface_create_for_stream)
 #define cairo_pdf_surface_set_size SYMBOLON_LOADED(cairo_pdf_surface_set_size)
+#define cairo_pop_group SYMBOLON_LOADED(cairo_pop_group)
+#define cairo_push_group SYMBOLON_LOADED(cairo_push_group)
 #define cairo_restore SYMBOLON_LOADED(cairo_restore)
 #define cairo_save SYMBOLON_LOADED(cairo_save)
 #define cairo_scale SYMBOLON_LOADED(cairo_scale)
+#define cairo_set_source SYMBOLON_LOADED(cairo_set_source)
 #define cairo_set_source_rgb SYMBOLON_LOADED(cairo_set_source_rgb)
 #define cairo_set_source_surface SYMBOLON_LOADED(cairo_set_source_surface)
 #define cairo_show_page SYMBOLON_LOADED(cairo_show_page)
+#define cairo_status SYMBOLON_LOADED(cairo_status)
 #define cairo_status_to_string SYMBOLON_LOADED(cairo_status_to_string)
 #define cairo_surface_destroy SYMBOLON_LOADED(cairo_surface_destroy)
 #define cairo_surface_finish SYMBOLON_LOADED(cairo_surface_finish)
@@ -86,6 +91,7 @@ namespace symbolon::office {
 struct ReleaseDrawing {
   void operator()(cairo_surface_t* surface) const { cairo_surface_destroy(surface); }
   void operator()(cairo_t* drawing) const { cairo_destroy(drawing); }
+  void operator()(cairo_pattern_t* pattern) const { cairo_pattern_destroy(pattern); }
   void operator()(PangoFontDescription* font) const { pango_font_description_free(font); }
   void operator()(GMarkupParseContext* context) const { g_markup_parse_context_free(context); }
   void operator()(GError* error) const { g_error_free(error); }

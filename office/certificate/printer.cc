@@ -164,8 +164,11 @@ absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {
   return CodeText(credential);
 }
 
-absl::StatusOr<Bytes> CertificatePrinter::Pdf(size_t index) {
-  return RenderPdfBytes(templates_, [&](const PrintPage& print) { return Print(index, print); });
+absl::StatusOr<std::vector<Bytes>> CertificatePrinter::Pdfs() {
+  return RenderEachPdf(templates_, [&](const PrintPage& print) {
+    for (size_t i = 0; i < ids_.size(); ++i) RETURN_IF_ERROR(Print(i, print));
+    return absl::OkStatus();
+  });
 }
 
 absl::StatusOr<Bytes> CertificatePrinter::Png(size_t index) {

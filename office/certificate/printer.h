@@ -46,8 +46,9 @@ class CertificatePrinter {
   // The text of the QR code, for `symbolon verify`. It draws nothing.
   absl::StatusOr<std::string> Code(size_t index);
   // The bytes of a file with one sheet, which has that code.
-  absl::StatusOr<Bytes> Pdf(size_t index);
   absl::StatusOr<Bytes> Png(size_t index);
+  // Likewise, for each index.
+  absl::StatusOr<std::vector<Bytes>> Pdfs();
   // One file with all sheets, which only its owner may read. Memory does not grow with their number. Progress counts sheets.
   absl::Status WritePdf(const std::string& file, const Observer& observer = {});
 

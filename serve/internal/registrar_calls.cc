@@ -114,9 +114,10 @@ absl::Status RegistrarCalls::Describe(const std::vector<pb::RecordReply*>& recor
   for (size_t i = 0; i < standing.size(); ++i) {
     standing[i]->set_code_needs_network(!printer.signed_status().ok());
     ASSIGN_OR_RETURN(*standing[i]->mutable_code(), printer.Code(i));
-    if (wanted->without_pdf()) continue;
-    ASSIGN_OR_RETURN(*standing[i]->mutable_pdf(), printer.Pdf(i));
   }
+  if (wanted->without_pdf()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(std::vector<Bytes> pdfs, printer.Pdfs());
+  for (size_t i = 0; i < standing.size(); ++i) standing[i]->set_pdf(std::move(pdfs[i]));
   return absl::OkStatus();
 }
 

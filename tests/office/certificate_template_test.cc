@@ -154,5 +154,34 @@ TEST_F(CertificateTemplate, APdfFileHasAllPagesOrIsNotThere) {
   EXPECT_LT(std::ranges::count(fonts, '\n'), 15);
 }
 
+// The last pages are drawn by other threads.
+TEST_F(CertificateTemplate, ManyPagesKeepTheirOrderAndLookAsOneAloneDoes) {
+  constexpr int kPages = 10;
+  Templates templates;
+  const auto page = [&](int number) {
+    CertificatePage numbered = PageOf(birth_, "th");
+    numbered.attestation_number = "NUMBER" + std::to_string(number % kPages);
+    return numbered;
+  };
+  const auto print_all = [&](const PrintPage& print) {
+    for (int i = 1; i <= kPages; ++i) EXPECT_EQ(print(page(i)), absl::OkStatus());
+    return absl::OkStatus();
+  };
+  const auto numbers_in = [](const std::string& files) {
+    return OutputOf("for f in " + files +
+                    "; do pdftotext $f -; done | sed -n 's/.*NUMBER\\(.\\).*/\\1/p' | uniq | tr -d '\\n'");
+  };
+  ASSERT_EQ(RenderPdf(templates, folder_ / "all.pdf", print_all), absl::OkStatus());
+  EXPECT_EQ(numbers_in(folder_ / "all.pdf"), "1234567890");
+  const std::vector<Bytes> each = RenderEachPdf(templates, print_all).value();
+  for (size_t i = 0; i < each.size(); ++i) WriteFile(folder_ / ("each" + std::to_string(i)), each[i]);
+  EXPECT_EQ(numbers_in(folder_ / "each?"), "1234567890");
+
+  ASSERT_EQ(PrintOne(templates, page(kPages), folder_ / "alone.pdf"), absl::OkStatus());
+  const std::string last = "-f 10 " + folder_ / "all.pdf", alone = folder_ / "alone.pdf";
+  EXPECT_EQ(OutputOf("pdftotext -layout " + last + " -"), OutputOf("pdftotext -layout " + alone + " -"));
+  EXPECT_TRUE(OutputOf("pdftoppm -gray -r 100 " + last) == OutputOf("pdftoppm -gray -r 100 " + alone));
+}
+
 }  // namespace
 }  // namespace symbolon::office

@@ -56,7 +56,7 @@ TEST(CertificateText, APdfFileIsAlsoMadeInMemory) {
   const TemporaryFolder folder;
   Templates templates;
   const auto print_one = [&](const PrintPage& print) { return print(PageOf(record, "en")); };
-  WriteFile(folder / "page.pdf", RenderPdfBytes(templates, print_one).value());
+  WriteFile(folder / "page.pdf", RenderEachPdf(templates, print_one).value().at(0));
   EXPECT_THAT(OutputOf("pdftotext " + folder / "page.pdf" + " -"), HasSubstr("Whitfield"));
 }
 
