@@ -1,5 +1,5 @@
-# symbolon-bench: measures this project beside etcd and plain gRPC on one machine (scripts/bench). Not a test:
-# it asserts nothing, ctest does not run it, and only scripts/bench builds it.
+# symbolon-bench: measures this project beside etcd and plain gRPC on one machine (scripts/bench). The suite runs each stage
+# in a tiny size, and judges no time.
 get_target_property(PROTOC_BINARY protobuf::protoc IMPORTED_LOCATION)
 set(bench_generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 set(bench_sources)
@@ -11,16 +11,31 @@ foreach(stem etcd_kv echo)
     COMMAND protobuf::protoc -I ${CMAKE_CURRENT_SOURCE_DIR} --cpp_out=${bench_generated} --grpc_out=${bench_generated}
             --plugin=protoc-gen-grpc=$<TARGET_FILE:gRPC::grpc_cpp_plugin> ${CMAKE_CURRENT_SOURCE_DIR}/${stem}.proto
     DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${stem}.proto)
+  set_source_files_properties(${out}.pb.cc ${out}.grpc.pb.cc PROPERTIES UNITY_GROUP ${stem})
   list(APPEND bench_sources ${out}.pb.cc ${out}.grpc.pb.cc)
 endforeach()
 add_library(symbolon_bench_proto STATIC ${bench_sources})
-set_target_properties(symbolon_bench_proto PROPERTIES UNITY_BUILD OFF)
+set_target_properties(symbolon_bench_proto PROPERTIES UNITY_BUILD_MODE GROUP)
 target_include_directories(symbolon_bench_proto SYSTEM PUBLIC ${bench_generated})
 target_link_libraries(symbolon_bench_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
-add_executable(symbolon-bench EXCLUDE_FROM_ALL ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
-set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD OFF)  # the clusters that are compared have functions of one name
+add_executable(symbolon-bench ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
+# In a unity build these share a translation unit.
+set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD_MODE GROUP)
+list(FILTER sources INCLUDE REGEX "/(audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|program|proof_size|service|setup|snapshot|sustained|table|travellers)\\.cc$")
+set_source_files_properties(${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc PROPERTIES UNITY_GROUP stages)
 target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
-target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}")
-set_source_files_properties(desk.cc PROPERTIES COMPILE_DEFINITIONS SYMBOLON_DESK_TESTS="${CMAKE_SOURCE_DIR}/tests/desk")
+target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}"
+  SYMBOLON_DESK_TESTS="${CMAKE_SOURCE_DIR}/tests/desk")
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS main.cc)
+file(READ main.cc main)
+string(REGEX MATCHALL "\"[a-z]+\", &Measure" stages "${main}")
+list(TRANSFORM stages REPLACE "\"([a-z]+)\".*" "\\1")
+foreach(stage IN LISTS stages)
+  # These programs stand in for the released ones, which the suite does not build.
+  add_test(NAME bench.${stage} COMMAND ${CMAKE_SOURCE_DIR}/tests/system/own_ports $<TARGET_FILE:symbolon-bench>
+    --tiny --only ${stage} --released ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set_tests_properties(bench.${stage} PROPERTIES LABELS system COST 10 TIMEOUT 300 SKIP_REGULAR_EXPRESSION "\nskipped +${stage}")
+endforeach()

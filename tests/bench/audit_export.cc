@@ -133,7 +133,7 @@ absl::Status Measure(const std::string& folder, uint64_t attestations, uint32_t 
 absl::Status MeasureAuditOfExport(const Options& options, const std::string& folder, Report& report) {
   RETURN_IF_ERROR(
       Measure(folder + "/batches", options.attestations, ledger::kMaxBatchCount, "batches of 4096", report));
-  return Measure(folder + "/single", kSingles, 1, "single attestations", report);
+  return Measure(folder + "/single", options.tiny ? 64 : kSingles, 1, "single attestations", report);
 }
 
 }  // namespace symbolon::bench

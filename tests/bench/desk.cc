@@ -1,7 +1,6 @@
 #include "tests/bench/desk.h"
 
 #include <fmt/format.h>
-#include <sys/wait.h>
 
 #include <atomic>
 #include <vector>
@@ -11,6 +10,7 @@
 #include "files/atomic_file.h"
 #include "tests/bench/load.h"
 #include "tests/bench/office.h"
+#include "tests/bench/program.h"
 #include "tests/bench/symbolon_network.h"
 #include "tests/bench/test_batches.h"
 
@@ -20,15 +20,6 @@ namespace {
 constexpr char kPassphrase[] = "that of the benchmark";
 constexpr int kIssuers = 48;
 
-absl::Status RunToItsEnd(const std::vector<std::string>& arguments, const Path& folder) {
-  const Path log = folder / "desk.log";
-  ASSIGN_OR_RETURN(const pid_t pid, cli::SpawnDetached(arguments, log));
-  int status = 0;
-  waitpid(pid, &status, 0);
-  if (status == 0) return absl::OkStatus();
-  return absl::InternalError(files::ReadWholeFile(log, 1 << 20).value_or(arguments.back() + " has failed"));
-}
-
 absl::Status AddStaff(const SymbolonNetwork& network) {
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   const Path file = network.folder() / "passphrase";
@@ -37,7 +28,7 @@ absl::Status AddStaff(const SymbolonNetwork& network) {
     RETURN_IF_ERROR(
         RunToItsEnd({program, "clerk", "add", role, "--role", role, "--new-passphrase-file", file,
                      "--profile", cli::Profile(network.folder(), network.agencies()[0], "registrar")},
-                    network.folder()));
+                    network.folder() / "desk.log"));
   }
   return absl::OkStatus();
 }
@@ -66,7 +57,7 @@ absl::StatusOr<Json> TimePages(const SymbolonNetwork& network) {
                    "SYMBOLON_AGENCY=" + (network.folder() / network.agencies()[0]).string(),
                    "SYMBOLON_TIMES=" + times.string(), fmt::format("SYMBOLON_PASSPHRASE={}", kPassphrase),
                    Path(SYMBOLON_DESK_TESTS) / "run", "--script", "time_pages.mjs"},
-                  network.folder()));
+                  network.folder() / "desk.log"));
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(times, 1 << 20));
   return Json::parse(text);
 }
@@ -78,14 +69,15 @@ absl::Status MeasureDesk(const Options& options, const std::string& folder, Repo
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, kIssuers));
   RETURN_IF_ERROR(PublishTable(*network, kFewRecords).status());
   RETURN_IF_ERROR(AddStaff(*network));
-  ASSIGN_OR_RETURN(const Json small, TimePages(*network));
+  // A browser is slow, so the tiny size opens the pages only once.
+  ASSIGN_OR_RETURN(const Json small, options.tiny ? Json() : TimePages(*network));
   Progress(fmt::format("{} records, and a tenth as many entries", options.attestations));
   RETURN_IF_ERROR(PublishTable(*network, options.attestations).status());
   RETURN_IF_ERROR(AddEntries(*network, options.attestations / 10));
   Progress("the pages");
   ASSIGN_OR_RETURN(const Json large, TimePages(*network));
   for (const auto& [page, ms] : large.items()) {
-    const double reference = small.at(page).get<double>();
+    const double reference = (options.tiny ? ms : small.at(page)).get<double>();
     report.Add(
         {.what = fmt::format("the page {} opens", page),
          .against = "the same with 40 records",

@@ -17,9 +17,14 @@
 namespace symbolon::bench {
 namespace {
 
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+constexpr char kNodeAllocator[] = "LD_PRELOAD=";
+#else
+constexpr char kNodeAllocator[] = "LD_PRELOAD=libjemalloc.so.2";
+#endif
 constexpr auto kReadyTimeout = std::chrono::seconds(20);
-constexpr auto kPoll = std::chrono::milliseconds(20);
-constexpr int kStopGraceMs = 5000;
+constexpr auto kEchoPoll = std::chrono::milliseconds(20);
+constexpr int kEchoStopMs = 5000;
 
 // A payload that makes the whole message as long as asked for.
 template <typename Message>
@@ -75,21 +80,22 @@ absl::StatusOr<std::unique_ptr<EchoProcess>> EchoProcess::Start(const std::strin
   if (ports.empty()) return absl::ResourceExhaustedError("no free ports");
   process->port_ = ports[0];
   ASSIGN_OR_RETURN(const Path self, cli::Sibling("symbolon-bench"));
-  ASSIGN_OR_RETURN(process->pid_,
-                   cli::SpawnDetached({self.string(), "--echo-server", fmt::format("{}", process->port_),
-                                       folder, fmt::format("{}", reply_bytes)},
-                                      folder + "/echo.log"));
+  // With the allocator that a node has.
+  ASSIGN_OR_RETURN(process->pid_, cli::SpawnDetached({"/usr/bin/env", kNodeAllocator, self.string(),
+                                                      "--echo-server", fmt::format("{}", process->port_),
+                                                      folder, fmt::format("{}", reply_bytes)},
+                                                     folder + "/echo.log"));
   EchoClient client(process->port_, process->tls_, 1);
   const auto deadline = std::chrono::steady_clock::now() + kReadyTimeout;
   for (absl::Status status = client.Call(); !status.ok(); status = client.Call()) {
     if (Interrupted() || std::chrono::steady_clock::now() > deadline) return status;
-    std::this_thread::sleep_for(kPoll);
+    std::this_thread::sleep_for(kEchoPoll);
   }
   return process;
 }
 
 EchoProcess::~EchoProcess() {
-  if (pid_ != 0) cli::EndProcess(pid_, kStopGraceMs).IgnoreError();
+  if (pid_ != 0) cli::EndProcess(pid_, kEchoStopMs).IgnoreError();
 }
 
 int ServeEcho(int port, const std::string& folder, size_t reply_bytes) {

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 #include <sched.h>
 #include <signal.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -19,6 +18,7 @@
 #include "cli/network/up.h"
 #include "ledger/entries/batch_limits.h"
 #include "tests/bench/process_stats.h"
+#include "tests/bench/program.h"
 #include "tests/bench/steady_load.h"
 #include "tests/bench/symbolon_network.h"
 #include "tests/bench/test_batches.h"
@@ -31,19 +31,14 @@ using Clock = std::chrono::steady_clock;
 // Enough to saturate, small enough to be answered several times in a slice.
 constexpr size_t kBatchClients = 8;
 constexpr uint32_t kSmallerBatch = 1024;
-constexpr uint32_t kBatch = ledger::kMaxBatchCount;
+constexpr uint32_t kFillingBatch = ledger::kMaxBatchCount;
 constexpr auto kWarmUp = std::chrono::seconds(2);
 // While it catches up the learner is stopped (SIGSTOP) and goes on by turns, so that whatever else happens on
 // the machine happens to both: shorter than the time after which a connection is given up.
 constexpr auto kSlice = std::chrono::milliseconds(1500);
 constexpr auto kSettle = std::chrono::milliseconds(200);  // of a slice, not counted
-constexpr auto kGiveUp = std::chrono::minutes(5);
-constexpr int kStopGraceMs = 20000;
-constexpr double kMiB = 1 << 20;
-
-double Seconds(Clock::duration d) {
-  return std::chrono::duration<double>(d).count();
-}
+constexpr auto kLongestCatchUp = std::chrono::minutes(5);
+constexpr int kLearnerStopMs = 20000;
 
 // Where this thread, and what it starts from now on, may run. With one processor: there.
 enum class Place { kQuorum, kLearner };
@@ -112,7 +107,10 @@ class OwnDisk {
 class LearnerBench {
  public:
   LearnerBench(const Options& options, SymbolonNetwork* network)
-      : window_(options.read_seconds), turns_(options.read_seconds), network_(network) {}
+      : window_(options.read_seconds),
+        turns_(options.read_seconds),
+        warms_up_(!options.tiny),
+        network_(network) {}
 
   // Of the ledger now.
   absl::StatusOr<uint64_t> Attestations() {
@@ -140,6 +138,7 @@ class LearnerBench {
 
   const std::chrono::seconds window_;
   const int turns_;
+  const bool warms_up_;
   SymbolonNetwork* const network_;
   SteadyLoad* load_ = nullptr;
   std::string leader_;                            // agency
@@ -150,14 +149,7 @@ absl::Status LearnerBench::Command(const std::vector<std::string>& arguments) {
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   std::vector<std::string> all = {program.string()};
   all.insert(all.end(), arguments.begin(), arguments.end());
-  const Path log = network_->folder() / "commands.log";
-  ASSIGN_OR_RETURN(const pid_t pid, cli::SpawnDetached(all, log));
-  int status = 0;
-  if (waitpid(pid, &status, 0) != pid || !WIFEXITED(status) || WEXITSTATUS(status) != 0) {
-    return absl::InternalError(
-        fmt::format("symbolon {} {} failed; see {}", arguments[0], arguments[1], log.string()));
-  }
-  return absl::OkStatus();
+  return RunToItsEnd(all, network_->folder() / "commands.log");
 }
 
 // And signs, as all stewards.
@@ -228,7 +220,7 @@ absl::StatusOr<bool> LearnerBench::IsCaughtUp(const std::string& name) {
 }
 
 absl::Status LearnerBench::AwaitCaughtUp(const std::string& name, Stretch& stretch) {
-  const auto deadline = Clock::now() + kGiveUp;
+  const auto deadline = Clock::now() + kLongestCatchUp;
   while (true) {
     RETURN_IF_ERROR(Look(kSlice, stretch));
     ASSIGN_OR_RETURN(const bool caught_up, IsCaughtUp(name));
@@ -242,13 +234,13 @@ absl::Status LearnerBench::Measure(const LoadKind& kind, Phases& phases) {
   const OwnDisk disk(learner.folder / "data");
   ASSIGN_OR_RETURN(const pid_t learner_pid, Start(learner.folder));
   ASSIGN_OR_RETURN(const auto load, SteadyLoad::Start(*network_, kind.clients, kind.count));
-  std::this_thread::sleep_for(kWarmUp);
+  if (warms_up_) std::this_thread::sleep_for(kWarmUp);
   ASSIGN_OR_RETURN(const api::NodeState state, LeaderState());
 
   load_ = load.get();
   // A ledger that grows is published into more slowly, with a learner or without.
   RETURN_IF_ERROR(Look(window_, phases.alone));
-  std::this_thread::sleep_for(window_ * 2);
+  if (warms_up_) std::this_thread::sleep_for(window_ * 2);
   RETURN_IF_ERROR(Look(window_, phases.before));
   const auto join = Clock::now();
   RETURN_IF_ERROR(Submit());
@@ -262,7 +254,7 @@ absl::Status LearnerBench::Measure(const LoadKind& kind, Phases& phases) {
     RETURN_IF_ERROR(status);
   }
   if (!caught_up) RETURN_IF_ERROR(AwaitCaughtUp(learner.name, phases.undisturbed));
-  phases.caught_up_s = Seconds(Clock::now() - join) - phases.paused.seconds;
+  phases.caught_up_s = std::chrono::duration<double>(Clock::now() - join).count() - phases.paused.seconds;
   phases.learner_cpu_s = CpuSeconds(learner_pid);
   phases.disk_bytes = static_cast<double>(DiskBytes((learner.folder / "data").string()));
   RETURN_IF_ERROR(Look(window_, phases.after));
@@ -272,19 +264,19 @@ absl::Status LearnerBench::Measure(const LoadKind& kind, Phases& phases) {
   RETURN_IF_ERROR(load->Stop());
   RETURN_IF_ERROR(Propose({"remove", learner.name}));
   RETURN_IF_ERROR(Submit());
-  return cli::EndProcess(learner_pid, kStopGraceMs);
+  return cli::EndProcess(learner_pid, kLearnerStopMs);
 }
 
 absl::Status Fill(SymbolonNetwork& network, uint64_t attestations) {
   const size_t clients = network.issuers().size();
-  const uint64_t each = (attestations + clients * kBatch - 1) / (clients * kBatch);
+  const uint64_t each = (attestations + clients * kFillingBatch - 1) / (clients * kFillingBatch);
   std::vector<std::unique_ptr<api::Client>> connections;
   std::vector<Client> load;
   std::atomic<uint64_t> again{0};  // what is measured begins later
   for (Issuer& issuer : network.issuers()) {
     ASSIGN_OR_RETURN(connections.emplace_back(), network.Connect(issuer.agency, "registrar"));
     load.push_back([&, &issuer = issuer, client = connections.back().get()](uint64_t) -> absl::Status {
-      ASSIGN_OR_RETURN(const ReadyBatch batch, MakeBatch(issuer, network.trust().network(), kBatch));
+      ASSIGN_OR_RETURN(const ReadyBatch batch, MakeBatch(issuer, network.trust().network(), kFillingBatch));
       return Send(*client, batch, again);
     });
   }
@@ -330,7 +322,7 @@ void Describe(const LoadKind& kind, uint64_t attestations, const Phases& p, Repo
   if (p.caught_up_s > 0) {
     report.Add(name + "time that it ran until it had caught up", p.caught_up_s, "s");
     report.Add(name + "its processor time until then", p.learner_cpu_s, "s");
-    report.Add(name + "its data on disk then", p.disk_bytes / kMiB, "MiB");
+    report.Add(name + "its data on disk then", p.disk_bytes / (1 << 20), "MiB");
   }
   report.Add(name + "changes of leader", p.same_term ? 0 : 1, "");
 }
@@ -357,6 +349,7 @@ absl::Status MeasureLearner(const Options& options, const std::string& folder, R
     const absl::Status status = bench.Measure(kind, phases);
     if (phases.paused.requests > 0) Describe(kind, attestations, phases, report);
     RETURN_IF_ERROR(status);
+    if (options.tiny) break;  // the other kind takes the same steps
   }
   return absl::OkStatus();
 }

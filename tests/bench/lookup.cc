@@ -10,7 +10,8 @@
 namespace symbolon::bench {
 namespace {
 
-// Seconds for what no implementation can do without: a hash to the group, and its multiplication by the key.
+// Seconds for a hash to the group, and its multiplication by the key. Between the two libsodium encodes and decodes the element, which
+// an implementation with its own arithmetic could spare.
 double GroupOperationsAlone(uint64_t tags, const lookup::Scalar& key) {
   const double start = ThreadCpuSeconds();
   unsigned char uniform[crypto_core_ristretto255_HASHBYTES] = {1};
@@ -41,7 +42,7 @@ absl::Status MeasureLookup(const Options& options, const std::string& /*folder*/
               .reference = count / GroupOperationsAlone(tags, key.secret_key),
               .at_least = 0.8,
               .aim = 0.95,
-              .note = "libsodium on both sides"});
+              .note = "libsodium on both sides; it encodes the element between the two"});
   return absl::OkStatus();
 }
 

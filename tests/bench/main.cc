@@ -17,6 +17,7 @@
 #include "tests/bench/failover.h"
 #include "tests/bench/growth.h"
 #include "tests/bench/learner.h"
+#include "tests/bench/lines.h"
 #include "tests/bench/load.h"
 #include "tests/bench/lookup.h"
 #include "tests/bench/mirrors.h"
@@ -65,22 +66,29 @@ absl::Status Run(const Options& options) {
   Report report;
   DescribeSetup(options, folder.path(), report);
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
+  // CMakeLists.txt reads these names, and makes a test of each.
   const std::pair<const char*, Measure> groups[] = {
       {"writes", &MeasureWrites},     {"bulk", &MeasureBulk},           {"sustained", &MeasureSustained},
       {"snapshot", &MeasureSnapshot}, {"failover", &MeasureFailover},   {"learner", &MeasureLearner},
       {"office", &MeasureOffice},     {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
       {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
-      {"growth", &MeasureGrowth},     {"desk", &MeasureDesk},           {"borders", &MeasureBorders}};
+      {"lines", &MeasureLines},       {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
+      {"borders", &MeasureBorders}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;
     const OthersWatch others;
-    const absl::Status status = Annotate(measure(options, folder.path() + "/" + name, report), name);
+    const auto said = [&] { return report.rows.size() + report.details.size() + report.setup.size(); };
+    const size_t before = said();
+    absl::Status status = measure(options, folder.path() + "/" + name, report);
+    if (status.ok() && said() == before) status = absl::InternalError("it has given no figures");
+    status = Annotate(status, name);
     report.Add(fmt::format("{}: share of the processors that other programs took", name),
                100 * others.Share(), "%");
     if (!status.ok()) report.setup.emplace_back("not measured", std::string(status.message()));
     if (first.ok()) first = status;
   }
+  if (first.ok() && report.details.empty()) return absl::InvalidArgumentError("--only names no group");
   fmt::print("{}", report.Text());
   if (!options.json_file.empty()) {
     RETURN_IF_ERROR(files::WriteFileAtomically(options.json_file, report.ToJson().dump(2) + "\n"));

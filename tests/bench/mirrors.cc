@@ -32,12 +32,9 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr int kReaders = 200;
-constexpr int kMirrors = 10;
 constexpr auto kBetweenHeads = std::chrono::seconds(1);  // as a mirror looks
-constexpr auto kSettle = std::chrono::seconds(5);
 // A hundred agencies that publish every 50 seconds each, and a desk that asks fifty times a second.
-constexpr uint32_t kBatch = 256;
+constexpr uint32_t kMirroredBatch = 256;
 constexpr auto kBetweenBatches = std::chrono::milliseconds(500);
 constexpr auto kBetweenQuestions = std::chrono::milliseconds(20);
 constexpr int kStopGraceMs = 20000;
@@ -154,7 +151,12 @@ class Reader {
 class MirrorBench {
  public:
   MirrorBench(const Options& options, SymbolonNetwork* network, Report* report)
-      : window_(options.read_seconds), network_(network), report_(report) {}
+      : window_(options.read_seconds),
+        settle_(options.tiny ? 100 : 5000),
+        reader_count_(options.tiny ? 5 : 200),
+        mirror_count_(options.tiny ? 1 : 10),
+        network_(network),
+        report_(report) {}
 
   // So many attestations, for mirrors to catch up with.
   absl::Status Fill(uint64_t attestations) {
@@ -164,11 +166,12 @@ class MirrorBench {
     for (Issuer& issuer : network_->issuers()) {
       ASSIGN_OR_RETURN(connections.emplace_back(), network_->Connect(issuer.agency, "registrar"));
       load.push_back([this, &issuer, client = connections.back().get()](uint64_t) -> absl::Status {
-        ASSIGN_OR_RETURN(const ReadyBatch batch, MakeBatch(issuer, network_->trust().network(), kBatch));
+        ASSIGN_OR_RETURN(const ReadyBatch batch,
+                         MakeBatch(issuer, network_->trust().network(), kMirroredBatch));
         return Send(*client, batch, again_);
       });
     }
-    return RunCount(load, attestations / kBatch / load.size()).status();
+    return RunCount(load, attestations / kMirroredBatch / load.size()).status();
   }
 
   absl::Status Run() {
@@ -181,14 +184,14 @@ class MirrorBench {
     }
     Crowd work;
     work.Add({}, kBetweenBatches, [this, issuer, &registrar] {
-      const auto batch = MakeBatch(*issuer, network_->trust().network(), kBatch);
+      const auto batch = MakeBatch(*issuer, network_->trust().network(), kMirroredBatch);
       const auto begin = Clock::now();
       if (batch.ok() && Send(*registrar, *batch, again_).ok()) published_.Add(Milliseconds(begin));
     });
-    work.Add(kSettle / 2, kBetweenQuestions, [this, &desk] {
+    work.Add(settle_ / 2, kBetweenQuestions, [this, &desk] {
       static thread_local std::mt19937_64 random{1};
       const auto begin = Clock::now();
-      if (desk->Verify(random() % kBatch, {}).ok()) verified_.Add(Milliseconds(begin));
+      if (desk->Verify(random() % kMirroredBatch, {}).ok()) verified_.Add(Milliseconds(begin));
     });
     RETURN_IF_ERROR(Look("nobody reads"));
     RETURN_IF_ERROR(WithReaders());
@@ -204,7 +207,7 @@ class MirrorBench {
 
   absl::Status Look(const std::string& when) {
     Progress("mirrors: " + when);
-    std::this_thread::sleep_for(kSettle);
+    std::this_thread::sleep_for(settle_);
     ASSIGN_OR_RETURN(const pid_t pid, network_->Pid(leader_));
     published_.Take();
     verified_.Take();
@@ -222,16 +225,16 @@ class MirrorBench {
     Samples ages;
     std::vector<std::unique_ptr<Reader>> readers;
     Crowd crowd;
-    for (int i = 0; i < kReaders; ++i) {
+    for (int i = 0; i < reader_count_; ++i) {
       readers.push_back(std::make_unique<Reader>(Url(), network_->trust().network(), bytes, ages));
-      crowd.Add(kBetweenHeads * i / kReaders, kBetweenHeads,
+      crowd.Add(kBetweenHeads * i / reader_count_, kBetweenHeads,
                 [reader = readers.back().get()] { reader->Look(); });
     }
-    std::this_thread::sleep_for(kSettle);
+    std::this_thread::sleep_for(settle_);
     const auto begin = Clock::now();
     const uint64_t before = bytes;
     ages.Take();
-    const std::string when = fmt::format("{} readers", kReaders);
+    const std::string when = fmt::format("{} readers", reader_count_);
     RETURN_IF_ERROR(Look(when));
     const double seconds = Milliseconds(begin) / 1000;
     report_->Add(when + ": sent to them", static_cast<double>(bytes - before) / seconds / (1 << 20), "MiB/s");
@@ -263,7 +266,7 @@ class MirrorBench {
     };
     std::vector<std::unique_ptr<api::Client>> mirrors;
     ASSIGN_OR_RETURN(const uint64_t attestations, network_->Attestations(leader_));
-    for (int i = 0; i < kMirrors; ++i) {
+    for (int i = 0; i < mirror_count_; ++i) {
       const auto started = Clock::now();
       ASSIGN_OR_RETURN(mirrors.emplace_back(), StartMirror(fmt::format("MIRROR-{}", i), pids));
       while (!Interrupted()) {
@@ -286,14 +289,14 @@ class MirrorBench {
         }
       }
     });
-    std::this_thread::sleep_for(kSettle);
+    std::this_thread::sleep_for(settle_);
     ages.Take();
     const double cpu = CpuSeconds(pids);
     const auto begin = Clock::now();
-    const std::string when = fmt::format("{} mirrors", kMirrors);
+    const std::string when = fmt::format("{} mirrors", mirror_count_);
     RETURN_IF_ERROR(Look(when));
     report_->Add(when + ": processor of each",
-                 100 * (CpuSeconds(pids) - cpu) / (Milliseconds(begin) / 1000) / kMirrors, "%");
+                 100 * (CpuSeconds(pids) - cpu) / (Milliseconds(begin) / 1000) / mirror_count_, "%");
     report_->Add(when + ": memory of the largest",
                  static_cast<double>(LargestMemory(pids).resident) / (1 << 20), "MiB");
     AddTimes(when + ": age of what they show", ages, "s", *report_);
@@ -301,6 +304,8 @@ class MirrorBench {
   }
 
   const std::chrono::seconds window_;
+  const std::chrono::milliseconds settle_;
+  const int reader_count_, mirror_count_;
   SymbolonNetwork* const network_;
   Report* const report_;
   std::string leader_;  // agency

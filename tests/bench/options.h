@@ -24,8 +24,7 @@ struct Options {
   std::string released;           // a folder with the programs of the release d1e6dca; empty: none
   bool tiny = false;              // only show that each stage works: a stage shrinks its own constants too
 
-  // Whether a group of rows is wanted: writes, bulk, sustained, failover, learner, office, lookup, audit, growth,
-  // mirrors, desk. The last two must be asked for.
+  // Whether a group of rows is wanted. kUsage lists them.
   bool Wants(const std::string& group) const;
 };
 

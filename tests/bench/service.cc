@@ -10,8 +10,10 @@
 #include <algorithm>
 #include <chrono>
 #include <csignal>
+#include <ctime>
 #include <functional>
 #include <thread>
+#include <utility>
 
 #include "base/status_macros.h"
 #include "cli/network/process.h"
@@ -31,7 +33,6 @@ namespace {
 namespace pb = service::v1;
 using grpc::internal::RpcMethod;
 
-constexpr int kCodes = 1000;
 constexpr int kRounds = 30;  // of all codes, in a stream
 constexpr char kToken[] = "that-of-the-benchmark";
 
@@ -113,12 +114,12 @@ class Served {
   std::shared_ptr<grpc::Channel> channel_;
 };
 
-absl::StatusOr<std::vector<pb::VerifyRequest>> PublishBirths(const Path& profile) {
+absl::StatusOr<std::vector<pb::VerifyRequest>> PublishBirths(const Path& profile, int count) {
   Served office;
   RETURN_IF_ERROR(office.Start(profile, "--keep-years=100"));
   pb::PublishManyRequest request;
   request.mutable_certificate()->set_without_pdf(true);
-  for (int i = 0; i < kCodes; ++i) {
+  for (int i = 0; i < count; ++i) {
     pb::Record& record = *request.add_records();
     record.set_type("birth");
     record.mutable_attributes()->insert(
@@ -137,29 +138,37 @@ absl::StatusOr<std::vector<pb::VerifyRequest>> PublishBirths(const Path& profile
   return papers;
 }
 
-// Signatures and hashes of presentations that are decoded already. With `node`, those of its proofs.
+// Signatures and hashes of presentations that are decoded already. With `node`, also the stream that brings its proofs. Their heads
+// and batches are verified once, as in the service.
 absl::StatusOr<double> CryptographyRate(const std::vector<pb::VerifyRequest>& papers,
                                         const ledger::Trust& trust, api::Client* node) {
   std::vector<identity::Presentation> all;
+  std::vector<uint64_t> numbers;
   for (const pb::VerifyRequest& paper : papers) {
     ASSIGN_OR_RETURN(all.emplace_back(), identity::DecodePresentationText(paper.code()));
-    if (node == nullptr) continue;
-    ASSIGN_OR_RETURN(const api::Verified answer, node->Verify(AttestationOf(all.back()), {}));
-    ASSIGN_OR_RETURN(all.back().proof, ledger::DecodeAttestationProof(answer.proof));
+    numbers.push_back(AttestationOf(all.back()));
   }
   const identity::VerifyOptions options{.now_ms = NowMs()};
-  const double before = ThreadCpuSeconds();
-  for (size_t i = 0; i < kRounds * all.size(); ++i) {
-    const ledger::Verdict verdict = identity::VerifyPresentation(all[i % all.size()], trust, options).reason;
-    if (verdict != ledger::Verdict::kAccepted)
-      return absl::InternalError(std::string(ledger::VerdictName(verdict)));
+  const auto take = [&all](size_t i, const absl::StatusOr<api::Verified>& answer) {
+    all[i].proof = ledger::DecodeAttestationProof(answer.ok() ? ByteView(answer->proof) : "")
+                       .value_or(ledger::AttestationProof());
+  };
+  const std::clock_t before = std::clock();  // of all threads, because gRPC has its own
+  for (int round = 0; round < kRounds; ++round) {
+    if (node != nullptr) RETURN_IF_ERROR(node->VerifyMany(numbers, {}, take));
+    for (const identity::Presentation& one : all) {
+      const ledger::Verdict verdict = identity::VerifyPresentation(one, trust, options).reason;
+      if (verdict != ledger::Verdict::kAccepted)
+        return absl::InternalError(std::string(ledger::VerdictName(verdict)));
+    }
   }
-  return static_cast<double>(kRounds * all.size()) / (ThreadCpuSeconds() - before);
+  return static_cast<double>(kRounds * all.size()) * CLOCKS_PER_SEC /
+         static_cast<double>(std::clock() - before);
 }
 
-absl::StatusOr<double> MedianMs(const std::function<absl::Status(int)>& call) {
+absl::StatusOr<double> MedianMs(size_t calls, const std::function<absl::Status(int)>& call) {
   std::vector<double> times;
-  for (int i = 0; i < kCodes; ++i) {
+  for (int i = 0; std::cmp_less(i, calls); ++i) {
     const auto start = std::chrono::steady_clock::now();
     RETURN_IF_ERROR(call(i));
     times.push_back(
@@ -171,7 +180,8 @@ absl::StatusOr<double> MedianMs(const std::function<absl::Status(int)>& call) {
 
 absl::Status MeasureSingle(Served& border, api::Client& node, const std::vector<pb::VerifyRequest>& papers,
                            Report& report) {
-  ASSIGN_OR_RETURN(const double alone, MedianMs([&](int i) { return node.Verify(i, {}).status(); }));
+  ASSIGN_OR_RETURN(const double alone,
+                   MedianMs(papers.size(), [&](int i) { return node.Verify(i, {}).status(); }));
   const std::pair<const char*, std::function<absl::Status(int)>> ways[] = {
       {"gRPC",
        [&](int i) {
@@ -181,7 +191,7 @@ absl::Status MeasureSingle(Served& border, api::Client& node, const std::vector<
        }},
       {"HTTP", [&](int i) { return border.VerifyByHttp(papers[i].code()); }}};
   for (const auto& [name, call] : ways) {
-    ASSIGN_OR_RETURN(const double ms, MedianMs(call));
+    ASSIGN_OR_RETURN(const double ms, MedianMs(papers.size(), call));
     report.Add({.what = fmt::format("one verification through the service, {}", name),
                 .against = "the node's answer",
                 .unit = "ms",
@@ -191,17 +201,18 @@ absl::Status MeasureSingle(Served& border, api::Client& node, const std::vector<
                 .at_least = 2,
                 .aim = 1,
                 .as_excess = true,
-                .note = "medians of 1,000"});
+                .note = fmt::format("medians of {}", papers.size())});
   }
   return absl::OkStatus();
 }
 
 }  // namespace
 
-absl::Status MeasureService(const Options& /*options*/, const std::string& folder, Report& report) {
+absl::Status MeasureService(const Options& options, const std::string& folder, Report& report) {
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 0));
   const std::string &issuer = network->agencies()[0], &verifier = network->agencies()[1];
-  ASSIGN_OR_RETURN(const auto papers, PublishBirths(cli::Profile(folder, issuer, "registrar")));
+  ASSIGN_OR_RETURN(const auto papers,
+                   PublishBirths(cli::Profile(folder, issuer, "registrar"), options.tiny ? 30 : 1000));
   RETURN_IF_ERROR(network->AwaitCaughtUp());
   ASSIGN_OR_RETURN(const auto node, network->Connect(verifier, "verifier"));
   for (const bool is_online : {true, false}) {
@@ -213,7 +224,8 @@ absl::Status MeasureService(const Options& /*options*/, const std::string& folde
                      CryptographyRate(papers, network->trust(), is_online ? node.get() : nullptr));
     report.Add({.what = fmt::format("streamed verifications per core of the service, {}",
                                     is_online ? "online" : "by snapshot"),
-                .against = "their signatures and hashes alone",
+                .against = is_online ? "taking their proofs from the node, and their hashes"
+                                     : "their signatures and hashes alone",
                 .unit = "/s",
                 .value = rate,
                 .reference = alone,

@@ -22,10 +22,8 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr uint64_t kAttestations = 100'000'000;
 constexpr double kRevokedShare = 0.01;
 constexpr uint64_t kChanges = 1000;
-constexpr int kAnswers = 40;
 constexpr uint64_t kPaperAgeMs = uint64_t{3} * 365 * 86400 * 1000;
 
 double MsSince(Clock::time_point start) {
@@ -33,8 +31,8 @@ double MsSince(Clock::time_point start) {
 }
 
 // The entropy of choosing this share of all numbers.
-double InformationBytes(double share) {
-  return -(share * std::log2(share) + (1 - share) * std::log2(1 - share)) * kAttestations / 8;
+double InformationBytes(double share, uint64_t numbers) {
+  return -(share * std::log2(share) + (1 - share) * std::log2(1 - share)) * static_cast<double>(numbers) / 8;
 }
 
 struct Ran {
@@ -60,14 +58,15 @@ absl::StatusOr<Ran> RunSymbolon(std::vector<std::string> arguments, int expected
 }
 
 // Each answer is a process of its own. Every second paper is revoked.
-absl::Status MeasureAnswers(offline::StatusWorld& world, const std::string& folder, std::mt19937_64& random,
-                            Report& report) {
+absl::Status MeasureAnswers(offline::StatusWorld& world, const std::string& folder, int answers,
+                            std::mt19937_64& random, Report& report) {
   const std::string paper = folder + "/paper", bare = world.NewPost(folder + "/bare").bundle;
+  const uint64_t attestations = world.statuses.count();
   std::vector<double> with, without;
-  for (int i = 0; i < kAnswers; ++i) {
+  for (int i = 0; i < answers; ++i) {
     const ledger::Status status = i % 2 == 0 ? ledger::Status::kValid : ledger::Status::kRevoked;
-    uint64_t number = random() % kAttestations;
-    while (world.statuses.Get(number) != status) number = random() % kAttestations;
+    uint64_t number = random() % attestations;
+    while (world.statuses.Get(number) != status) number = random() % attestations;
     RETURN_IF_ERROR(files::WriteFileAtomically(paper, world.Paper(number, NowMs() - kPaperAgeMs)));
     ASSIGN_OR_RETURN(
         const Ran known,
@@ -82,22 +81,22 @@ absl::Status MeasureAnswers(offline::StatusWorld& world, const std::string& fold
   report.Add({.what = "symbolon verify --offline with the snapshot, median",
               .against = "the same without a snapshot",
               .unit = "ms",
-              .value = with[kAnswers / 2],
-              .reference = without[kAnswers / 2],
+              .value = with[answers / 2],
+              .reference = without[answers / 2],
               .lower_is_better = true,
               .at_least = 2,
               .aim = 1.5,
-              .note = fmt::format("{} whole processes each", kAnswers)});
+              .note = fmt::format("{} whole processes each", answers)});
   report.Add("snapshot: slowest answer", with.back(), "ms");
   return absl::OkStatus();
 }
 
-void AddSize(const std::string& what, uint64_t bytes, double share, double at_least, Report& report) {
+void AddSize(const std::string& what, uint64_t bytes, double information, double at_least, Report& report) {
   report.Add({.what = what,
               .against = "the information in it",
               .unit = "bytes",
               .value = static_cast<double>(bytes),
-              .reference = InformationBytes(share),
+              .reference = information,
               .lower_is_better = true,
               .at_least = at_least,
               .aim = 1.2,
@@ -106,12 +105,13 @@ void AddSize(const std::string& what, uint64_t bytes, double share, double at_le
 
 }  // namespace
 
-absl::Status MeasureSnapshot(const Options& /*options*/, const std::string& folder, Report& report) {
-  Progress("snapshot: revoking 1 % of 100 million attestations");
-  offline::StatusWorld world(kAttestations, 5);
+absl::Status MeasureSnapshot(const Options& options, const std::string& folder, Report& report) {
+  const uint64_t millions = options.tiny ? 1 : 100, attestations = millions * 1'000'000;
+  Progress(fmt::format("snapshot: revoking 1 % of {} million attestations", millions));
+  offline::StatusWorld world(attestations, 5);
   std::mt19937_64 random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp): repeatable
   std::geometric_distribution<uint64_t> gap(kRevokedShare);
-  for (uint64_t n = gap(random); n < kAttestations; n += 1 + gap(random))
+  for (uint64_t n = gap(random); n < attestations; n += 1 + gap(random))
     world.statuses.Set(n, ledger::Status::kRevoked);
   const Clock::time_point start = Clock::now();
   world.statuses.Root();
@@ -119,16 +119,18 @@ absl::Status MeasureSnapshot(const Options& /*options*/, const std::string& fold
 
   const offline::Post stick = world.NewPost(folder + "/stick");
   RETURN_IF_ERROR(SyncFrom(world.Source(), stick, {}).status());
-  AddSize("status snapshot, 1 % of 100 million revoked",
-          std::filesystem::file_size(offline::SnapshotBeside(stick.bundle)), kRevokedShare, 1.28, report);
+  AddSize(fmt::format("status snapshot, 1 % of {} million revoked", millions),
+          std::filesystem::file_size(offline::SnapshotBeside(stick.bundle)),
+          InformationBytes(kRevokedShare, attestations), 1.28, report);
   for (uint64_t changed = 0; changed < kChanges;) {
-    const uint64_t number = random() % kAttestations;
+    const uint64_t number = random() % attestations;
     if (world.statuses.Get(number) != ledger::Status::kValid) continue;
     world.Set(number, ledger::Status::kRevoked);
     ++changed;
   }
   ASSIGN_OR_RETURN(const offline::Synced update, SyncFrom(world.Source(), stick, {}));
-  AddSize("update of 1,000 changes", update.received_bytes, double{kChanges} / kAttestations, 4.4, report);
+  AddSize("update of 1,000 changes", update.received_bytes,
+          InformationBytes(kChanges / static_cast<double>(attestations), attestations), 4.4, report);
 
   ASSIGN_OR_RETURN(const Ran import,
                    RunSymbolon({"sync", "--from", folder + "/stick", "--out", folder + "/post"}, 0, folder));
@@ -142,7 +144,7 @@ absl::Status MeasureSnapshot(const Options& /*options*/, const std::string& fold
               .aim = 1.5,
               .note = "one whole process"});
   report.Add("snapshot: most memory while checking", static_cast<double>(import.peak_bytes) / 1e6, "MB");
-  return MeasureAnswers(world, folder, random, report);
+  return MeasureAnswers(world, folder, options.tiny ? 2 : 40, random, report);
 }
 
 }  // namespace symbolon::bench

@@ -14,7 +14,6 @@ namespace symbolon::bench {
 namespace {
 
 constexpr const char* kStates[] = {"THA", "PHL", "VNM", "BGD", "KEN"};
-constexpr int kPerState = 100;  // travellers; the first passport is revoked, and the last is not registered
 constexpr int kRegistered = 1000;
 
 constexpr char kPassportMapping[] = R"(version = 1
@@ -63,11 +62,12 @@ std::string PassportTable(const std::string& state) {
   return table;
 }
 
-std::vector<passports::Passport> PassportsAboard() {
+// The first passport of each state is revoked, and the last is not registered.
+std::vector<passports::Passport> PassportsAboard(int per_state) {
   std::vector<passports::Passport> all;
-  for (int i = 0; i < kPerState; ++i) {
+  for (int i = 0; i < per_state; ++i) {
     for (const char* state : kStates)
-      all.push_back({state, PassportNumber(i + 1 == kPerState ? kRegistered : i)});
+      all.push_back({state, PassportNumber(i + 1 == per_state ? kRegistered : i)});
   }
   return all;
 }
@@ -110,8 +110,11 @@ double SecondsSince(std::chrono::steady_clock::time_point start) {
 }
 
 absl::StatusOr<double> OneByOne(const std::string& profile, const std::vector<passports::Passport>& aboard) {
-  const auto start = std::chrono::steady_clock::now();
   PaperChecker checker({.profile = profile}, NoNote);
+  // One passport of each state opens the connections.
+  RETURN_IF_ERROR(
+      checker.CheckPassports({aboard.begin(), aboard.begin() + std::ssize(kStates)}, {}).status());
+  const auto start = std::chrono::steady_clock::now();
   for (const passports::Passport& one : aboard) {
     ASSIGN_OR_RETURN(const std::vector<passports::Finding> findings, checker.CheckPassports({one}, {}));
     if (findings[0].outcome == passports::Outcome::kNotAsked) return absl::InternalError(findings[0].detail);
@@ -121,7 +124,7 @@ absl::StatusOr<double> OneByOne(const std::string& profile, const std::vector<pa
 
 }  // namespace
 
-absl::Status MeasureTravellers(const Options& /*options*/, const std::string& folder, Report& report) {
+absl::Status MeasureTravellers(const Options& options, const std::string& folder, Report& report) {
   std::vector<std::string> offices;
   for (const char* state : kStates) offices.push_back(OfficeOf(state));
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 0, offices, "travel_document"));
@@ -130,7 +133,7 @@ absl::Status MeasureTravellers(const Options& /*options*/, const std::string& fo
                     list = folder + "/list.edi";
   // The post's node has all of it after this.
   RETURN_IF_ERROR(RunSymbolon({"status", "1", "--linearizable", "--profile=" + profile}).status());
-  const std::vector<passports::Passport> aboard = PassportsAboard();
+  const std::vector<passports::Passport> aboard = PassportsAboard(options.tiny ? 3 : 100);
   RETURN_IF_ERROR(files::WriteFileAtomically(list, PassengerList(aboard)));
 
   const auto start = std::chrono::steady_clock::now();
@@ -146,7 +149,7 @@ absl::Status MeasureTravellers(const Options& /*options*/, const std::string& fo
   if (said.at("answers") != expected)
     return absl::InternalError("wrong answers: " + said.at("answers").dump());
   ASSIGN_OR_RETURN(const double one_by_one, OneByOne(profile, aboard));
-  report.Add({.what = "a list of 500 travellers from five states",
+  report.Add({.what = fmt::format("a list of {} travellers from five states", aboard.size()),
               .against = "the same passports one by one, on open connections",
               .unit = "s",
               .value = seconds,
