@@ -103,7 +103,7 @@ absl::Status RunStreams(const Connections& connections, double seconds, pid_t pi
       const auto on_reply = [&](size_t, const absl::StatusOr<api::Verified>& reply) {
         if (first.ok()) first = reply.status();
       };
-      RETURN_IF_ERROR(connections[i]->VerifyMany(numbers, {}, on_reply));
+      RETURN_IF_ERROR(connections[i % connections.size()]->VerifyMany(numbers, {}, on_reply));
       return first;
     });
   }
