@@ -60,7 +60,7 @@ absl::StatusOr<Waits> MeasureWaits(const Options& options, const std::vector<Cli
     timed.emplace_back([&, site](uint64_t n) {
       std::this_thread::sleep_for(kConditions.round_trip * (std::random_device()() % 100) / 100);
       const auto begin = Clock::now();
-      const absl::Status status = clients[site](n);
+      absl::Status status = clients[site](n);
       if (n > 0)
         waits[site].push_back(std::chrono::duration<double, std::milli>(Clock::now() - begin).count());
       return status;
@@ -133,7 +133,7 @@ class Countries {
         if (!batch) {
           ASSIGN_OR_RETURN(batch, NextBatch(site, kBatch));
         }
-        const absl::Status status = clients_[site]->SubmitBatch(batch->signed_batch, batch->body).status();
+        absl::Status status = clients_[site]->SubmitBatch(batch->signed_batch, batch->body).status();
         if (!status.ok() && !MayPass(status)) return status;
         ++(status.ok() ? receipts : again);
         if (status.ok()) batch.reset();
