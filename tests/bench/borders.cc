@@ -121,8 +121,9 @@ class Countries {
     return MeasureWaits(options, clients, leader_);
   }
 
-  // Every site publishes full batches as fast as it gets receipts. Returns the number of elections meanwhile.
-  absl::StatusOr<uint64_t> Batches(const std::string& name, double seconds, size_t slow, Report& report) {
+  // Every site publishes batches as fast as it gets receipts. Returns the number of elections meanwhile.
+  absl::StatusOr<uint64_t> Batches(const std::string& name, uint32_t count, double seconds, size_t slow,
+                                   Report& report) {
     std::atomic<uint64_t> receipts{0}, again{0};
     std::vector<Client> clients;
     clients.reserve(kSites);
@@ -131,7 +132,7 @@ class Countries {
       clients.emplace_back([&, site](uint64_t) -> absl::Status {
         std::optional<ReadyBatch>& batch = unanswered_[site];
         if (!batch) {
-          ASSIGN_OR_RETURN(batch, NextBatch(site, kBatch));
+          ASSIGN_OR_RETURN(batch, NextBatch(site, count));
         }
         absl::Status status = clients_[site]->SubmitBatch(batch->signed_batch, batch->body).status();
         if (!status.ok() && !MayPass(status)) return status;
@@ -156,7 +157,7 @@ class Countries {
     RETURN_IF_ERROR(load.status());
     RETURN_IF_ERROR(after.status());
     ASSIGN_OR_RETURN(const uint64_t term_after, network_->Term());
-    report.Add(name + ": attestations", static_cast<double>(in_time * kBatch) / seconds, "/s");
+    report.Add(name + ": attestations", static_cast<double>(in_time * count) / seconds, "/s");
     report.Add(name + ": applied behind the slow link", static_cast<double>(*after - before) / seconds, "/s");
     report.Add(name + ": median time of one", load->p50_ms, "ms");
     report.Add(name + ": sent again", static_cast<double>(again), "");
@@ -192,15 +193,16 @@ absl::StatusOr<Ours> MeasureOurs(const Options& options, const std::string& fold
     Progress("across borders: batches, with the leader behind the slow link");
     const std::string name = "borders, slow leader at first";
     sites->SetSlow(countries.leader());
-    ASSIGN_OR_RETURN(const uint64_t elections, countries.Batches(name, std::min(options.borders_seconds, 60),
-                                                                 countries.leader(), report));
+    ASSIGN_OR_RETURN(
+        const uint64_t elections,
+        countries.Batches(name, kBatch, std::min(options.borders_seconds, 60), countries.leader(), report));
     report.Add(name + ": elections", static_cast<double>(elections), "");
     RETURN_IF_ERROR(countries.SlowDownAFollower(*sites));  // another node may lead now
   }
   Progress("across borders: batches");
   const size_t slow = SlowSite(countries.leader());
-  ASSIGN_OR_RETURN(ours.elections,
-                   countries.Batches("borders, batches", options.borders_seconds, slow, report));
+  ASSIGN_OR_RETURN(ours.elections, countries.Batches("borders, batches", options.tiny ? 16 : kBatch,
+                                                     options.borders_seconds, slow, report));
   return ours;
 }
 

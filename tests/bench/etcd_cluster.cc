@@ -49,7 +49,8 @@ absl::Status EtcdCluster::Stop() {
   absl::Status first;
   for (Member& member : members_) {
     if (member.pid == 0) continue;
-    const absl::Status status = cli::EndProcess(member.pid, kStopGraceMs);
+    // Over slow links each leader would take seconds to hand over.
+    const absl::Status status = cli::EndProcess(member.pid, sites_ == nullptr ? kStopGraceMs : 0);
     member.pid = 0;
     if (first.ok()) first = status;
   }
