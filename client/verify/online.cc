@@ -1,5 +1,7 @@
 #include "client/verify/online.h"
 
+#include <utility>
+
 #include "base/status_macros.h"
 #include "client/profile.h"
 #include "client/revocation.h"
@@ -31,14 +33,14 @@ void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const Prese
 }
 
 // By the node's proof, in place of the one that is shown.
-PresentationResult VerifyByProof(const identity::Presentation& shown, ledger::AttestationProof proof,
+PresentationResult VerifyByProof(identity::Presentation shown, ledger::AttestationProof proof,
                                  const Bytes& revocation, const ledger::Trust& trust,
                                  const identity::VerifyOptions& options) {
-  identity::Presentation proved = shown;
-  proved.proof = std::move(proof);
-  PresentationResult result = identity::VerifyPresentation(proved, trust, options);
-  if (result.reason == Verdict::kRevoked)
-    AddRevocation(revocation, trust, VerifyAlone(shown, trust, options), result);
+  auto own_proof = std::exchange(shown.proof, std::move(proof));
+  PresentationResult result = identity::VerifyPresentation(shown, trust, options);
+  if (result.reason != Verdict::kRevoked) return result;
+  shown.proof = std::move(own_proof);
+  AddRevocation(revocation, trust, VerifyAlone(shown, trust, options), result);
   return result;
 }
 
@@ -83,7 +85,7 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
   ASSIGN_OR_RETURN(ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));
   if (proof.attestation_number != number) return PresentationResult{Verdict::kOtherAttestation, "", {}};
   RETURN_IF_ERROR(FollowMembers(client, trust).status());  // to those who have signed the proof
-  return VerifyByProof(presentation, std::move(proof), answer.revocation, trust, options);
+  return VerifyByProof(std::move(presentation), std::move(proof), answer.revocation, trust, options);
 }
 
 }  // namespace symbolon

@@ -39,3 +39,7 @@ foreach(stage IN LISTS stages)
     --tiny --only ${stage} --released ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   set_tests_properties(bench.${stage} PROPERTIES LABELS system COST 10 TIMEOUT 300 SKIP_REGULAR_EXPRESSION "\nskipped +${stage}")
 endforeach()
+# npm reaches no registry from a test's own loopback interface, so the browser's driver is installed before.
+add_test(NAME bench.desk_packages COMMAND ${CMAKE_SOURCE_DIR}/tests/desk/run --script /dev/null)
+set_tests_properties(bench.desk_packages PROPERTIES LABELS system COST 10 FIXTURES_SETUP desk_packages)
+set_tests_properties(bench.desk PROPERTIES FIXTURES_REQUIRED desk_packages)
