@@ -128,6 +128,11 @@ void Progress::Set(uint64_t done) {
   Draw(done);
 }
 
+void Progress::Set(uint64_t done, uint64_t total) {
+  total_ = total == 0 ? 0 : std::max(done, total);
+  Set(done);
+}
+
 void Progress::Draw(uint64_t done) {
   const double seconds = std::chrono::duration<double>(drawn_ - start_).count();
   const double rate = seconds > 0 ? static_cast<double>(done) / seconds : 0;
@@ -136,8 +141,10 @@ void Progress::Draw(uint64_t done) {
     const int filled = static_cast<int>(kBarWidth * done / total_);
     for (int i = 0; i < kBarWidth; ++i) line += i < filled ? "█" : "░";
     line += fmt::format(" {:3}%  {} of {}", 100 * done / total_, done, total_);
-    if (rate > 0 && done < total_)
-      line += fmt::format(", {:.0f} s left", static_cast<double>(total_ - done) / rate);
+    if (rate > 0 && done < total_) {
+      const double left = static_cast<double>(total_ - done) / rate;
+      line += left < 120 ? fmt::format(", {:.0f} s left", left) : fmt::format(", {:.0f} min left", left / 60);
+    }
   } else {
     line += fmt::format("{}", done);
   }

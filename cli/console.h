@@ -65,6 +65,8 @@ class Progress {
   Progress(const Console& console, std::string label, uint64_t total);
   ~Progress();  // clears the line
   void Set(uint64_t done);
+  // With a better estimate of the total.
+  void Set(uint64_t done, uint64_t total);
 
  private:
   void Draw(uint64_t done);

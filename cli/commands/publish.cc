@@ -222,9 +222,29 @@ void PrintResult(const Console& console, const office::PublishSummary& s) {
                           Rows(s.refused, "bad row was", "bad rows were"), s.refused_file));
 }
 
+constexpr uint64_t kSlowToRebuild = 100'000;
+
+// The desk has one bar for a command: that of publishing.
+void ShowChecking(const Console& console, std::optional<Progress>& bar, office::PublishOptions& options) {
+  if (console.json()) return;
+  options.on_checking = [&](uint64_t rows, uint64_t total) {
+    if (!bar) bar.emplace(console, "checking", total);
+    bar->Set(rows, total);
+  };
+}
+
 absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishArguments& o) {
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kNewVault));
-  std::optional<Progress> progress;
+  std::optional<Progress> checking, progress;
+  ShowChecking(console, checking, o.publish);
+  o.publish.on_checked = [&](const office::PublishSummary&) {
+    checking.reset();
+    return absl::OkStatus();
+  };
+  o.publish.on_rebuilding = [&](uint64_t versions) {
+    if (versions > kSlowToRebuild)
+      console.Note("The vault gets faster indexes, once. Meanwhile other commands cannot change it.");
+  };
   o.publish.on_progress = [&](uint64_t done, uint64_t total) {
     if (!progress) progress.emplace(console, "publishing", total);
     progress->Set(done);
@@ -242,6 +262,8 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
   }
   ASSIGN_OR_RETURN(office::PublishSummary summary,
                    office::Publish(*office.registrar, *office.vault, o.publish));
+  checking.reset();
+  progress.reset();
   // Without --skip-bad, the person has the whole table still before them.
   if (summary.refused > 0 && !o.publish.skip_bad) return summary;
   absl::StatusOr<office::Waiting> waiting = office::Waiting::Open(*office.vault, NowMs());
@@ -261,7 +283,9 @@ ledger::LookupRules KnownLookupRules(const std::string& profile_file) {
 }
 
 // With --correct, also compares with what was published before, if anything was.
-absl::StatusOr<office::PublishSummary> Check(const Console& console, const PublishArguments& o) {
+absl::StatusOr<office::PublishSummary> Check(const Console& console, PublishArguments& o) {
+  std::optional<Progress> checking;
+  ShowChecking(console, checking, o.publish);
   const ledger::LookupRules lookups = KnownLookupRules(o.office.profile);
   if (!o.publish.correct) return office::CheckFile(o.publish, nullptr, lookups);
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile, Remark));

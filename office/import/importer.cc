@@ -47,41 +47,70 @@ absl::StatusOr<std::unique_ptr<RecordReader>> RecordReader::Create(Mapping mappi
 
 RecordReader::RecordReader(Mapping mapping, ImportOptions options, TableFile file)
     : mapping_(std::move(mapping)),
-      today_(std::move(options.today)),
+      options_(std::move(options)),
       file_(std::move(file)),
-      mapper_(mapping_, positions_, options.current_year, options.read_chip),
-      keys_(options.fingerprint_key),
-      people_(options.fingerprint_key) {
+      keys_(options_.overflow) {
   for (const FieldMapping& field : mapping_.fields) {
     if (ColumnCheck::IsFor(field)) checks_.emplace_back(field);
   }
 }
 
-RecordReader::~RecordReader() {
-  for (std::string& cell : cells_.fields) sodium_memzero(cell.data(), cell.size());
+RowInWork::~RowInWork() {
+  for (std::string& cell : cells.fields) sodium_memzero(cell.data(), cell.size());
 }
 
 absl::StatusOr<bool> RecordReader::Next(ImportedRow& row) {
   row = ImportedRow();
+  ASSIGN_OR_RETURN(const bool more, Cut(next_));
+  if (!more) return false;
+  Convert(next_);
+  RETURN_IF_ERROR(FindRepeated(next_));
+  row = std::move(static_cast<ImportedRow&>(next_));
+  return true;
+}
+
+absl::StatusOr<bool> RecordReader::Cut(RowInWork& row) {
   if (ended_) return false;
+  row.place = rows_++;
   if (table_ == nullptr) {
     RETURN_IF_ERROR(ReadHeader(row));
     ended_ = !row.ok();
     if (ended_) return true;
+    for (const ColumnCheck& check : checks_)
+      checked_positions_.push_back(positions_.at(check.field().columns.front()));
+    BeginConversion();
   }
-  ASSIGN_OR_RETURN(const bool more, table_->Next(cells_));
+  ASSIGN_OR_RETURN(const bool more, table_->Next(row.cells));
   ended_ = !more;
   if (ended_) return false;
-  if (!cells_.problem) {
-    for (ColumnCheck& check : checks_)
-      check.Count(cells_.fields[positions_.at(check.field().columns.front())], cells_.line);
+  if (!row.cells.problem) {
+    for (size_t i = 0; i < checks_.size(); ++i)
+      checks_[i].Count(row.cells.fields[checked_positions_[i]], row.cells.line);
     RETURN_IF_ERROR(FollowDateOrder());
   }
+  row.mapper_ = &mappers_.back();
+  return true;
+}
+
+void RecordReader::BeginConversion() {
+  mappers_.emplace_back(mappings_.emplace_back(mapping_), positions_, options_.current_year,
+                        options_.read_chip);
+}
+
+void RecordReader::Convert(RowInWork& row) const {
+  if (row.mapper_ == nullptr) return;
+  row.record.reset();
+  row.key.clear();
+  row.refusals.clear();
+  row.warnings.clear();
   ReadRow(row);
-  const bool is_sum = !row.ok() && IsSumRow(cells_.fields, table_->header().fields.size());
+  NoticeSum(row);
+}
+
+void RecordReader::NoticeSum(RowInWork& row) const {
+  const bool is_sum = !row.ok() && IsSumRow(row.cells.fields, table_->header().fields.size());
   if (is_sum && !identity::IsOfWholeFile(row.refusals.front().reason))
     row.refusals = {{row.line, "", identity::RejectCode::kSumRow}};
-  return true;
 }
 
 absl::Status RecordReader::ReadHeader(ImportedRow& row) {
@@ -118,7 +147,7 @@ absl::Status RecordReader::FollowDateOrder() {
   const auto year_last = [](const ColumnCheck& check) {
     const uint64_t dates = check.dates(WrittenOrder::kDayFirst) + check.dates(WrittenOrder::kMonthFirst) +
                            check.dates(WrittenOrder::kEither) + check.dates(WrittenOrder::kAlike);
-    return ExpectsYearFirst(check.field()) && dates > 0;
+    return dates > 0 && ExpectsYearFirst(check.field());
   };
   if (order_was_sought_ || file_.size == 0 || std::ranges::none_of(checks_, year_last))
     return absl::OkStatus();
@@ -150,6 +179,7 @@ absl::Status RecordReader::FollowDateOrder() {
         identity::DateFormat::Parse(any(WrittenOrder::kDayFirst) ? "DD/MM/YYYY" : "MM/DD/YYYY")
             .value_or(identity::DateFormat());
   }
+  BeginConversion();
   return absl::OkStatus();
 }
 
@@ -162,28 +192,30 @@ std::vector<Refusal> RecordReader::Doubts() const {
   return doubts;
 }
 
-void RecordReader::ReadRow(ImportedRow& row) {
-  row.line = cells_.line;
-  if (cells_.problem) {
-    const identity::RejectCode problem = *cells_.problem;
+void RecordReader::ReadRow(RowInWork& row) const {
+  const TableRow& cells = row.cells;
+  row.line = cells.line;
+  if (cells.problem) {
+    const identity::RejectCode problem = *cells.problem;
     const bool of_cell =
         problem == identity::RejectCode::kBadQuoting || problem == identity::RejectCode::kBadCharacter ||
         problem == identity::RejectCode::kFieldTooLong || problem == identity::RejectCode::kRowTooLong;
-    row.refusals.push_back({row.line, of_cell ? ColumnName(cells_.problem_field) : "", problem});
+    row.refusals.push_back({row.line, of_cell ? ColumnName(cells.problem_field) : "", problem});
     return;
   }
-  identity::Record record(*mapping_.type);
-  mapper_.Map(cells_.fields, record, row.key, row.refusals, row.warnings, cells_.kinds);
-  CheckKey(record, row);
-  RefuseFutureDates(mapping_, today_, record, row);
-  if (row.ok()) CheckPerson(record, row);
+  identity::Record& record = row.record.emplace(*mapping_.type);
+  row.mapper_->Map(cells.fields, record, row.key, row.refusals, row.warnings, cells.kinds);
+  row.refusals_of_cells_ = row.refusals.size();
+  RefuseFutureDates(mapping_, options_.today, record, row);
+  TakeFingerprints(record, row);
   for (Refusal& refusal : row.refusals) refusal.line = row.line;
   for (Refusal& warning : row.warnings) warning.line = row.line;
-  if (row.ok()) row.record = std::move(record);
+  if (!row.ok()) row.record.reset();
 }
 
 // 0012 and 12 are one number that a spreadsheet has changed, unless they belong to two people.
-void RecordReader::CheckKey(const identity::Record& record, ImportedRow& row) {
+void RecordReader::TakeFingerprints(const identity::Record& record, RowInWork& row) const {
+  row.of_person_.reset();
   if (row.key.empty()) return;  // refused already
   Bytes person = identity::WithoutZerosInFront(row.key);
   const WipeOnExit wipe(person);
@@ -191,13 +223,36 @@ void RecordReader::CheckKey(const identity::Record& record, ImportedRow& row) {
     const bool tells = slot.type == identity::ValueType::kLatinName ||
                        slot.type == identity::ValueType::kName ||
                        slot.type == identity::ValueType::kBirthDate;
-    if (tells) person += '\n' + record.values[slot.number].value_or(Bytes());
+    const std::optional<Bytes>& value = record.values[slot.number];
+    if (tells) (person += '\n') += value ? ByteView(*value) : ByteView();
   }
-  const uint64_t earlier = std::min(keys_.Insert(row.key, row.line), keys_.Insert(person, row.line));
-  if (earlier == row.line) return;
-  const identity::Slot& slot = mapping_.type->slots[mapping_.type->key_slot];
-  row.refusals.push_back(
-      {row.line, mapping_.Find(slot)->ReportedColumn(), identity::RejectCode::kDuplicateKey, earlier});
+  row.of_key_ = FingerprintOf(options_.fingerprint_key, row.key);
+  row.of_key_and_names_ = FingerprintOf(options_.fingerprint_key, person);
+  if (!row.ok()) return;
+  Bytes mark = identity::PersonMark(record);
+  const WipeOnExit wipe_mark(mark);
+  if (mark.empty()) return;
+  row.of_person_ = FingerprintOf(options_.fingerprint_key, mark);
+  row.of_person_->first ^= 1;  // no key is the same
+}
+
+absl::Status RecordReader::FindRepeated(RowInWork& row) {
+  if (row.key.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const uint64_t same_key, keys_.Insert(row.of_key_, row.line));
+  ASSIGN_OR_RETURN(const uint64_t same_names, keys_.Insert(row.of_key_and_names_, row.line));
+  if (const uint64_t earlier = std::min(same_key, same_names); earlier != row.line) {
+    const FieldMapping* const field = mapping_.Find(mapping_.type->slots[mapping_.type->key_slot]);
+    const size_t at = std::min(row.refusals_of_cells_, row.refusals.size());
+    row.refusals.insert(row.refusals.begin() + static_cast<ptrdiff_t>(at),
+                        {row.line, field->ReportedColumn(), identity::RejectCode::kDuplicateKey, earlier});
+    row.record.reset();
+    NoticeSum(row);
+  } else if (row.of_person_) {
+    ASSIGN_OR_RETURN(const uint64_t same_person, keys_.Insert(*row.of_person_, row.line));
+    if (same_person != row.line)
+      row.warnings.push_back({row.line, "", identity::RejectCode::kSamePerson, same_person});
+  }
+  return absl::OkStatus();
 }
 
 void RefuseFutureDates(const Mapping& mapping, const std::string& today, const identity::Record& record,
@@ -205,7 +260,7 @@ void RefuseFutureDates(const Mapping& mapping, const std::string& today, const i
   if (today.empty()) return;
   for (const identity::Slot& slot : mapping.type->slots) {
     const bool has_happened =
-        slot.name != "expiry_date" && slot.presence != identity::Presence::kDerived && HoldsDate(slot);
+        HoldsDate(slot) && slot.presence != identity::Presence::kDerived && slot.name != "expiry_date";
     const std::optional<Bytes>& date = record.values[slot.number];
     if (!has_happened || !date) continue;
     const ByteView known = ByteView(*date).substr(0, date->find('X'));
@@ -216,21 +271,13 @@ void RefuseFutureDates(const Mapping& mapping, const std::string& today, const i
   }
 }
 
-void RecordReader::CheckPerson(const identity::Record& record, ImportedRow& row) {
-  Bytes person = identity::PersonMark(record);
-  if (person.empty()) return;
-  const WipeOnExit wipe(person);
-  const uint64_t earlier = people_.Insert(person, row.line);
-  if (earlier != row.line) row.warnings.push_back({row.line, "", identity::RejectCode::kSamePerson, earlier});
-}
-
-std::string RecordReader::TextOf(const FieldMapping* field) const {
+std::string RecordReader::TextOf(const TableRow& cells, const FieldMapping* field) const {
   constexpr size_t kMostShown = 200;
   std::string text;
   for (const std::string& column : field != nullptr ? field->columns : std::vector<std::string>()) {
     const auto at = positions_.find(column);
-    if (at == positions_.end() || at->second >= cells_.fields.size()) continue;
-    const std::string& cell = cells_.fields[at->second];
+    if (at == positions_.end() || at->second >= cells.fields.size()) continue;
+    const std::string& cell = cells.fields[at->second];
     if (!text.empty() && !cell.empty()) text += field->join;
     text += cell;
   }
@@ -240,9 +287,9 @@ std::string RecordReader::TextOf(const FieldMapping* field) const {
   return text.substr(0, end) + "…";
 }
 
-RowAsItStands RecordReader::AsItStands(std::string_view column) const {
+RowAsItStands RecordReader::AsItStands(const RowInWork& read, std::string_view column) const {
   const auto& slots = mapping_.type->slots;
-  const auto text_of = [&](size_t slot) { return TextOf(mapping_.Find(slots[slot])); };
+  const auto text_of = [&](size_t slot) { return TextOf(read.cells, mapping_.Find(slots[slot])); };
   RowAsItStands row{text_of(mapping_.type->key_slot), {}};
   for (const identity::Slot& family : slots) {
     if (family.presence != identity::Presence::kRequiredOneName) continue;
@@ -256,7 +303,7 @@ RowAsItStands RecordReader::AsItStands(std::string_view column) const {
     }
   }
   for (const FieldMapping& field : mapping_.fields) {
-    if (field.ReportedColumn() == column) row.value = TextOf(&field);
+    if (field.ReportedColumn() == column) row.value = TextOf(read.cells, &field);
   }
   return row;
 }

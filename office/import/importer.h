@@ -1,10 +1,10 @@
 #pragma once
 // Reads a registry's export. Each row gives a record, or the reasons why it gives none. Memory does not grow
-// with the file, except for 48-96 bytes a row that serve to find repeated keys, and half as many to find people who
-// are there twice.
+// with the file, except for three fingerprints a row that serve to find repeated keys and people (key_index.h).
 
 #include <absl/status/statusor.h>
 
+#include <deque>
 #include <memory>
 #include <optional>
 
@@ -19,6 +19,7 @@ struct ImportOptions {
   int current_year = 0;              // decides the century of birth dates in the format MRZ
   std::string today = {};            // YYYY-MM-DD: nothing has happened later; empty: whatever the file says
   ChipReader read_chip = {};         // needed if the mapping names a column for EF.SOD
+  std::shared_ptr<KeyOverflow> overflow = {};
 };
 
 // The result of one row: either a complete and valid record, or at least one refusal.
@@ -31,6 +32,23 @@ struct ImportedRow {
   std::vector<Refusal> warnings;  // it is allowed, but often a mistake
 
   bool ok() const { return refusals.empty(); }
+};
+
+// A row between the steps of RecordReader.
+struct RowInWork : ImportedRow {
+  RowInWork() = default;
+  RowInWork(RowInWork&&) = default;
+  ~RowInWork();  // wipes the cells
+
+  uint64_t place = 0;  // counts the rows from 0
+  TableRow cells;
+
+ private:
+  friend class RecordReader;
+  const RowMapper* mapper_ = nullptr;  // null: the row tells of a problem with the header
+  Fingerprint of_key_, of_key_and_names_;
+  std::optional<Fingerprint> of_person_;
+  size_t refusals_of_cells_ = 0;
 };
 
 // What stands in the file, for the person who has it. Personal data.
@@ -53,22 +71,28 @@ class RecordReader {
   // Only Next() reads `file`, which must live as long as the reader.
   static absl::StatusOr<std::unique_ptr<RecordReader>> Create(Mapping mapping, ImportOptions options,
                                                               TableFile file);
-  ~RecordReader();
   RecordReader(const RecordReader&) = delete;
   RecordReader& operator=(const RecordReader&) = delete;
 
   // Reads the next data row into `row`. False at the end of the file. A problem of the whole file (IsOfWholeFile) is
   // reported as the refusal of a row, after which the file ends. An error status comes from the file's `read`.
   absl::StatusOr<bool> Next(ImportedRow& row);
+  // The same in three steps. Rows pass the first and the last in order, on one thread. Meanwhile other threads may convert
+  // rows. Who knows that no key is repeated may leave out the last step.
+  absl::StatusOr<bool> Cut(RowInWork& row);
+  void Convert(RowInWork& row) const;
+  absl::Status FindRepeated(RowInWork& row);
   // After the last row: columns that are evidently written in another way than the mapping says. If there is one, the rows
   // that seemed good must not be published either.
   std::vector<Refusal> Doubts() const;
   // After the first call of Next().
   const Table& table() const { return *table_; }
-  // Whether the last row, which was good, has anything but a placeholder for the field.
-  bool IsFilled(const FieldMapping& field) const { return mapper_.IsFilled(cells_.fields, field); }
-  // The last row, and in it the column that a refusal names.
-  RowAsItStands AsItStands(std::string_view column) const;
+  // Whether a good row has anything but a placeholder for the field. Thread-safe.
+  static bool IsFilled(const RowInWork& row, const FieldMapping& field) {
+    return row.mapper_->IsFilled(row.cells.fields, field);
+  }
+  // The row, and in it the column that a refusal names.
+  RowAsItStands AsItStands(const RowInWork& row, std::string_view column) const;
 
  private:
   RecordReader(Mapping mapping, ImportOptions options, TableFile file);
@@ -76,23 +100,27 @@ class RecordReader {
   absl::Status ReadHeader(ImportedRow& row);
   void FindColumns(ImportedRow& row);
   absl::Status FollowDateOrder();
-  void ReadRow(ImportedRow& row);
-  void CheckKey(const identity::Record& record, ImportedRow& row);
-  void CheckPerson(const identity::Record& record, ImportedRow& row);
+  void BeginConversion();
+  void ReadRow(RowInWork& row) const;
+  void TakeFingerprints(const identity::Record& record, RowInWork& row) const;
+  void NoticeSum(RowInWork& row) const;
   std::string ColumnName(size_t position) const;
-  std::string TextOf(const FieldMapping* field) const;
+  std::string TextOf(const TableRow& cells, const FieldMapping* field) const;
 
   Mapping mapping_;
-  const std::string today_;
+  const ImportOptions options_;
   const TableFile file_;
   std::unique_ptr<Table> table_;  // null: not opened yet
-  TableRow cells_;
+  RowInWork next_;                // of Next()
+  uint64_t rows_ = 0;
   std::unordered_map<std::string, size_t> positions_;  // of the mapping's columns
   std::vector<ColumnCheck> checks_;
+  std::vector<size_t> checked_positions_;
   bool order_was_sought_ = false;
-  RowMapper mapper_;
+  // When the order of dates changes, rows that are under way keep their mapper.
+  std::deque<Mapping> mappings_;
+  std::deque<RowMapper> mappers_;
   KeyIndex keys_;
-  KeyIndex people_;
   bool ended_ = false;
 };
 

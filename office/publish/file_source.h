@@ -6,11 +6,14 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "base/bytes.h"
 #include "office/import/table/table_row.h"
 
 namespace symbolon::office {
+
+absl::Status FileChanged(const std::string& file);
 
 class FileSource {
  public:
@@ -25,6 +28,14 @@ class FileSource {
   absl::Status ReadAll();
   // Of everything read so far, in the order of reading; ends the hash.
   Digest Finish();
+  // A checksum of each piece that was read.
+  std::vector<uint64_t> TakeTrail() { return std::move(trail_); }
+  // This is a second reading. It fails with FailedPrecondition before it gives a piece that differs from the first.
+  void Follow(const std::vector<uint64_t>& trail) { expected_ = &trail; }
+  // The part of the file that lies before the position; 0 for a pipe.
+  double share_read() const {
+    return size_ == 0 ? 0 : static_cast<double>(position_) / static_cast<double>(size_);
+  }
 
  private:
   FileSource(std::string file, int fd);
@@ -33,6 +44,9 @@ class FileSource {
   std::string file_;
   int fd_;
   uint64_t position_ = 0;
+  uint64_t size_ = 0;
+  std::vector<uint64_t> trail_;
+  const std::vector<uint64_t>* expected_ = nullptr;
   crypto_generichash_state hash_;
 };
 

@@ -43,6 +43,8 @@ bool HasSameValues(identity::Record held, const identity::Record& record) {
 
 // None if the record that is held is about somebody else.
 std::optional<Comparison> CompareWith(HeldRecord held, uint64_t id, identity::Record& record) {
+  if (held.standing == Standing::kValid && held.record.values == record.values)
+    return Comparison{Known::kUnchanged, id, std::move(held)};
   identity::Record kept = record;
   const bool kept_by_hand = KeepByHand(held, kept);
   if (!IsSamePerson(held.record, kept)) return std::nullopt;

@@ -59,6 +59,7 @@ struct Comparison {
   std::optional<uint64_t> newest;    // the vault's newest version
   std::optional<HeldRecord> before;  // the same, if it is valid
   bool kept_by_hand = false;         // the register still has what was corrected here
+  bool is_stranger = false;          // nor has the vault the same person under another number
 };
 
 // A name or a date of birth may be corrected, but who has neither in common is somebody else.

@@ -15,6 +15,8 @@
 #include "office/publish/credential_folder.h"
 #include "office/publish/file_source.h"
 #include "office/publish/known.h"
+#include "office/publish/row_comparer.h"
+#include "office/publish/row_pipeline.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/vault/approvals.h"
@@ -45,7 +47,7 @@ void NoteKept(const ImportedRow& row, const Comparison& found, PublishSummary& s
 // Each pair is told once: with both numbers if the other record is published, and by the lines if both are new.
 absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, PublishSummary& summary) {
   std::optional<Bytes> other;
-  if (found.known == Known::kNew) {
+  if (found.known == Known::kNew && !found.is_stranger) {
     ASSIGN_OR_RETURN(other, vault.SamePerson(*row.record, row.key));
   }
   if (found.known != Known::kNew || other) {
@@ -57,10 +59,19 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
   return absl::OkStatus();
 }
 
+void PrepareComparison(const Vault& vault, SurveyedRow& row) {
+  row.keys = vault.KeysOf(*row.record, row.key, /*with_words=*/false);
+  row.stored = AsStored(*row.record, row.key);
+}
+
+struct RowToPublish : RowInWork {
+  absl::StatusOr<ReadyRecord> ready;  // has the record and its number
+};
+
 class Publisher {
  public:
   Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options)
-      : registrar_(registrar), vault_(vault), options_(options) {}
+      : registrar_(registrar), vault_(vault), options_(options), comparer_(vault) {}
 
   PublishSummary& summary() { return summary_; }
 
@@ -75,10 +86,28 @@ class Publisher {
     return absl::OkStatus();
   }
 
+  absl::StatusOr<Survey> SurveyRows(const Mapping& mapping) {
+    SurveyHooks hooks;
+    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(vault_, row); };
+    uint64_t at_last_turn = 0;
+    hooks.between = [&](uint64_t rows, uint64_t total) {
+      comparer_.Pause();
+      options_.on_checking(rows, total);
+      if (rows - at_last_turn < options_.batch_size) return absl::OkStatus();
+      at_last_turn = rows;
+      return LetOthersWork();
+    };
+    const auto check = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
+      ASSIGN_OR_RETURN(Comparison found, comparer_.Compare(*row.record, row.key, row.keys, row.stored));
+      ASSIGN_OR_RETURN(std::string reason, Check(row, found));
+      if (reason.empty()) RETURN_IF_ERROR(Plan(row.place, found));
+      return reason;
+    };
+    return SurveyFile(options_.file, mapping, check, hooks);
+  }
+
   // The survey's question about each good row: a reason to refuse it, or "".
-  absl::StatusOr<std::string> Check(ImportedRow& row) {
-    if (++checked_ % options_.batch_size == 0) RETURN_IF_ERROR(LetOthersWork());
-    ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, *row.record, row.key));
+  absl::StatusOr<std::string> Check(ImportedRow& row, Comparison& found) {
     if (found.known == Known::kEnded && options_.again) brought_back_.push_back(row.line);
     if (found.known == Known::kOtherPerson) return kReasonOtherPerson;
     NoteKept(row, found, summary_);
@@ -120,24 +149,56 @@ class Publisher {
 
   absl::Status PublishRows(const Mapping& mapping, const Survey& survey) {
     keep_until_ms_ = KeepUntilMs(mapping.keep_years);
-    ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
-    ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
-    ImportedRow row;
-    for (uint64_t done = 0;; ++done) {
-      ASSIGN_OR_RETURN(const bool more, records->Next(row));
-      if (!more) break;
-      RETURN_IF_ERROR(Take(row));
-      if (gathered_.size() == options_.batch_size) RETURN_IF_ERROR(PublishGathered());
-      options_.on_progress(done, survey.good);
-    }
-    if (source->Finish() != survey.digest) return FileChanged();
-    if (!gathered_.empty()) RETURN_IF_ERROR(PublishGathered());
+    summary_.unchanged = unchanged_;
+    if (planned_ > 0) RETURN_IF_ERROR(PublishPlanned(mapping, survey));
     RETURN_IF_ERROR(registrar_.TellDecisions());
     if (options_.out.empty()) return absl::OkStatus();
     return WriteCredentialFolder(registrar_.profile(), vault_, ids_, options_.out);
   }
 
  private:
+  // An unchanged row is not read again, unless its credential is wanted.
+  absl::Status Plan(uint64_t place, const Comparison& found) {
+    if (found.known == Known::kUnchanged && options_.out.empty()) {
+      ASSIGN_OR_RETURN(const bool counted, WasFinishedNow(*found.newest));
+      if (!counted) ++unchanged_;
+      return absl::OkStatus();
+    }
+    is_planned_.resize(place);
+    is_planned_.push_back(true);
+    ++planned_;
+    if (found.known == Known::kNew || found.known == Known::kChanged) ++expected_;
+    return absl::OkStatus();
+  }
+
+  // Records are made ready ahead of their turn. But only then are they compared with the vault, which others may have changed.
+  absl::Status PublishPlanned(const Mapping& mapping, const Survey& survey) {
+    RETURN_IF_ERROR(vault_.ExpectRecords(expected_, options_.on_rebuilding));
+    ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
+    source->Follow(survey.trail);
+    ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
+    RowPipeline<RowToPublish> pipeline;
+    pipeline.wants = [&](uint64_t place) { return place < is_planned_.size() && is_planned_[place]; };
+    pipeline.prepare = [&](RowToPublish& row) {
+      row.ready = row.ok() ? MakeReady(vault_, {row.key, *std::move(row.record), {}, {}, Standing::kValid})
+                           : FileChanged(options_.file);
+    };
+    uint64_t done = 0;
+    pipeline.take = [&](std::span<RowToPublish> rows) -> absl::Status {
+      for (RowToPublish& row : rows) {
+        RETURN_IF_ERROR(row.ready.status());
+        RETURN_IF_ERROR(Take(*row.ready));
+        if (gathered_.size() == options_.batch_size) RETURN_IF_ERROR(PublishGathered());
+        options_.on_progress(done++, planned_);
+      }
+      comparer_.Pause();
+      return absl::OkStatus();
+    };
+    RETURN_IF_ERROR(pipeline.Run(*records));
+    if (source->Finish() != survey.digest) return FileChanged(options_.file);
+    return gathered_.empty() ? absl::OkStatus() : PublishGathered();
+  }
+
   // A table can take hours. But what others decide meanwhile must not be undone by rows that are older: with `correct` and
   // `again` they wait until the end.
   absl::Status LetOthersWork() {
@@ -153,14 +214,9 @@ class Publisher {
     });
   }
 
-  absl::Status FileChanged() const {
-    return absl::FailedPreconditionError(
-        fmt::format("{} changed while it was being published; run again when it is at rest", options_.file));
-  }
-
-  absl::Status Take(ImportedRow& row) {
-    if (!row.ok()) return options_.skip_bad ? absl::OkStatus() : FileChanged();
-    ASSIGN_OR_RETURN(const Comparison found, CompareWithVault(vault_, *row.record, row.key));
+  absl::Status Take(ReadyRecord& ready) {
+    ASSIGN_OR_RETURN(const Comparison found,
+                     comparer_.Compare(ready.held.record, ready.held.number, ready.keys));
     const Known known = found.known;
     const bool ended = known == Known::kRevokedInRegister || (known == Known::kEnded && !options_.again);
     const bool left_out =
@@ -172,18 +228,20 @@ class Publisher {
     }
     if (ended) ++summary_.ended;
     if (known == Known::kUnchanged || left_out) return absl::OkStatus();
-    HeldRecord held{std::move(row.key), *std::move(row.record), {}, {}, Standing::kValid};
-    if (known == Known::kChanged) {
-      held.replaces = found.newest;
-      if (found.kept_by_hand) held.by_hand = found.before->by_hand;
+    if (known == Known::kChanged) ready.held.replaces = found.newest;
+    if (found.kept_by_hand) {  // so it has other values now
+      ready.held.by_hand = found.before->by_hand;
+      ASSIGN_OR_RETURN(ready, MakeReady(vault_, std::move(ready.held)));
     }
-    gathered_.push_back(std::move(held));
+    gathered_.reserve(options_.batch_size);
+    gathered_.push_back(std::move(ready));
     return absl::OkStatus();
   }
 
   absl::Status PublishGathered() {
+    comparer_.Pause();
     ASSIGN_OR_RETURN(const PublishedBatch batch,
-                     registrar_.Attest(std::exchange(gathered_, {}), keep_until_ms_));
+                     registrar_.AttestReady(std::exchange(gathered_, {}), keep_until_ms_));
     if (summary_.still_suspended > 0) RETURN_IF_ERROR(registrar_.TellDecisions());  // not hours later
     summary_.attested += batch.count;
     summary_.batches.push_back(batch);
@@ -197,13 +255,17 @@ class Publisher {
   Registrar& registrar_;
   Vault& vault_;
   const PublishOptions& options_;
+  RowComparer comparer_;
+  std::vector<bool> is_planned_;  // by the place of a row: whether it is read again
+  uint64_t planned_ = 0;
+  uint64_t expected_ = 0;                 // records for the vault
+  uint64_t unchanged_ = 0;                // and not planned
   std::vector<uint64_t> brought_back_;    // lines of records that had ended
   std::vector<PublishedBatch> finished_;  // that earlier runs had begun
   std::vector<uint64_t> ids_;             // of the rows, if their credentials are wanted
   std::optional<TableIntent> intent_;     // if the office has rules
-  uint64_t checked_ = 0;
   uint64_t keep_until_ms_ = 0;
-  std::vector<HeldRecord> gathered_;  // for the next batch
+  std::vector<ReadyRecord> gathered_;  // for the next batch
   PublishSummary summary_;
 };
 
@@ -238,9 +300,20 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
                                          const ledger::LookupRules& lookups) {
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
   PublishSummary summary;
-  const auto compare = [&](ImportedRow& row) -> absl::StatusOr<std::string> {
-    if (vault == nullptr) return "";
-    ASSIGN_OR_RETURN(Comparison found, CompareWithVault(*vault, *row.record, row.key));
+  std::optional<RowComparer> comparer;
+  SurveyHooks hooks;
+  if (vault != nullptr) {
+    comparer.emplace(*vault);
+    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(*vault, row); };
+  }
+  hooks.between = [&](uint64_t rows, uint64_t total) {
+    if (comparer) comparer->Pause();
+    options.on_checking(rows, total);
+    return absl::OkStatus();
+  };
+  const auto compare = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
+    if (!comparer) return "";
+    ASSIGN_OR_RETURN(Comparison found, comparer->Compare(*row.record, row.key, row.keys, row.stored));
     if (found.known == Known::kOtherPerson) return kReasonOtherPerson;
     NoteKept(row, found, summary);
     RETURN_IF_ERROR(NoteTwice(*vault, row, found, summary));
@@ -249,7 +322,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     if (found.known == Known::kChanged) RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
     return "";
   };
-  ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare));
+  ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare, hooks));
   Report(survey, mapping, lookups, summary);
   return summary;
 }
@@ -259,8 +332,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
   Publisher publisher(registrar, vault, options);
   RETURN_IF_ERROR(publisher.Begin());
-  ASSIGN_OR_RETURN(Survey survey,
-                   SurveyFile(options.file, mapping, [&](ImportedRow& row) { return publisher.Check(row); }));
+  ASSIGN_OR_RETURN(Survey survey, publisher.SurveyRows(mapping));
   PublishSummary& summary = publisher.summary();
   Report(survey, mapping, LookupRulesOf(registrar.trust(), registrar.profile().agency), summary);
   if (survey.bad > 0) {

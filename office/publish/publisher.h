@@ -4,9 +4,9 @@
 //   1. finish what earlier programs had begun, and erase the records whose time is over
 //   2. read the whole file and refuse it if any row is bad (or note the bad rows, with skip_bad); ask before records are
 //      corrected; nothing is sent yet
-//   3. read it again; what is not in the vault yet, or is different there, goes into batches
+//   3. read the rows again that are not in the vault yet, or are different there; they go into batches
 //
-// Memory: one batch, and about 80 bytes for each row.
+// Both readings use all cores. Memory: three batches, about 5 bytes for each row, and 3 for each record of the vault.
 
 #include <absl/status/statusor.h>
 
@@ -123,6 +123,11 @@ struct PublishOptions {
   std::function<absl::Status(const PublishSummary&)> on_checked = [](const PublishSummary&) {
     return absl::OkStatus();
   };
+  // Of step 2. The total is an estimate, or 0.
+  std::function<void(uint64_t rows, uint64_t total)> on_checking = [](uint64_t, uint64_t) {};
+  // Before the indexes of a vault with so many versions are rebuilt (Vault::ExpectRecords).
+  std::function<void(uint64_t versions)> on_rebuilding = [](uint64_t) {};
+  // Of step 3.
   std::function<void(uint64_t rows, uint64_t total)> on_progress = [](uint64_t, uint64_t) {};
 };
 

@@ -5,6 +5,7 @@
 #include <sys/file.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <utility>
 
@@ -19,6 +20,7 @@
 #include "files/atomic_file.h"
 #include "files/lock.h"
 #include "identity/commit.h"
+#include "identity/record_tree.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
@@ -39,7 +41,34 @@ absl::Status WithNextStep(const absl::Status& rejected) {
       "was made (symbolon member renew-key). Or the agency has stopped this office");
 }
 
+absl::StatusOr<std::vector<ReadyRecord>> MakeAllReady(const Vault& vault, std::vector<HeldRecord> records) {
+  std::vector<ReadyRecord> all;
+  all.reserve(records.size());
+  for (HeldRecord& held : records) {
+    ASSIGN_OR_RETURN(ReadyRecord ready, MakeReady(vault, std::move(held)));
+    all.push_back(std::move(ready));
+  }
+  return all;
+}
+
+// Positions in a batch say nothing about the order in the register.
+std::vector<uint32_t> Shuffled(size_t count) {
+  std::array<uint32_t, 64> words{};  // a system call for each would be slow
+  size_t left = 0;
+  return identity::RandomPermutation(static_cast<uint32_t>(count), [&] {
+    if (left == 0) randombytes_buf(words.data(), (left = words.size()) * sizeof(uint32_t));
+    return words[--left];
+  });
+}
+
 }  // namespace
+
+absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, HeldRecord held) {
+  held.secret = identity::RecordSecret::Random();
+  ASSIGN_OR_RETURN(const identity::RecordTree tree, identity::RecordTree::Build(held.record, held.secret));
+  RecordKeys keys = vault.KeysOf(held.record, held.number, /*with_words=*/true);
+  return ReadyRecord{std::move(held), tree.commitment(), std::move(keys)};
+}
 
 absl::StatusOr<std::unique_ptr<Registrar>> Registrar::Open(const ClientProfile& profile, Vault& vault,
                                                            std::unique_ptr<api::Client> client,
@@ -113,48 +142,50 @@ absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commit
   return ledger::BatchBody::WithTags(std::move(commitments), std::move(made.lists));
 }
 
-absl::StatusOr<VaultBatch> Registrar::Make(std::vector<HeldRecord> records, uint64_t sequence) {
-  std::vector<identity::Record> contents;
-  std::vector<identity::RecordSecret> secrets;
-  for (HeldRecord& held : records) {
-    contents.push_back(std::move(held.record));
-    secrets.push_back(identity::RecordSecret::Random());
-  }
-  ASSIGN_OR_RETURN(identity::CommittedBatch committed,
-                   identity::CommitRecords(contents, secrets, &randombytes_random));
-  std::vector<size_t> at(records.size());
-  for (size_t i = 0; i < records.size(); ++i) at[committed.records[i].position] = i;
-  std::vector<const identity::Record*> in_order;
-  for (const size_t i : at) in_order.push_back(&contents[i]);
-  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(committed.commitments), in_order));
-
+absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uint64_t sequence) {
+  if (records.empty() || records.size() > ledger::kMaxBatchCount)
+    return absl::InvalidArgumentError(fmt::format("a batch has 1 to {} records", ledger::kMaxBatchCount));
+  const identity::RecordType* const type = records[0].held.record.type;
   VaultBatch batch;
+  batch.records.reserve(records.size());
+  std::vector<Digest> commitments;
+  std::vector<const identity::Record*> in_order;
+  for (const uint32_t i : Shuffled(records.size())) {
+    if (records[i].held.record.type != type)
+      return absl::InvalidArgumentError("a batch has records of one type");
+    commitments.push_back(records[i].commitment);
+    batch.keys.push_back(std::move(records[i].keys));
+    in_order.push_back(&batch.records.emplace_back(std::move(records[i].held)).record);
+  }
+  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), in_order));
+
   batch.time_ms = NowMs();
   ledger::BatchHeader header;
   header.network = trust_->network();
   header.issuer = profile_.agency;
   header.key_id = profile_.batch_key_id;
   header.sequence = sequence;
-  header.record_type = contents[0].type->type;
-  header.version = contents[0].type->version;
+  header.record_type = type->type;
+  header.version = type->version;
   header.count = static_cast<uint32_t>(records.size());
-  header.commitment_root = committed.commitment_root;
+  header.commitment_root = CommitmentRoot(body);
   header.tag_root = TagRoot(body);
   const uint64_t granularity = trust_->registry().issue_time_granularity_s;
   header.issue_time_s = batch.time_ms / 1000 / granularity * granularity;
   batch.signed_batch = ledger::SignBatch(header, *key_);
   RETURN_IF_ERROR(key_->Failure());
   batch.body = ledger::EncodeBatchBody(body);
-  for (const size_t i : at) {
-    records[i].record = std::move(contents[i]);
-    records[i].secret = std::move(secrets[i]);
-    batch.records.push_back(std::move(records[i]));
-  }
   return batch;
 }
 
 absl::StatusOr<PublishedBatch> Registrar::Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms,
                                                  bool to_suspend) {
+  ASSIGN_OR_RETURN(std::vector<ReadyRecord> ready, MakeAllReady(vault_, std::move(records)));
+  return AttestReady(std::move(ready), keep_until_ms, to_suspend);
+}
+
+absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> records,
+                                                      uint64_t keep_until_ms, bool to_suspend) {
   // The agency may have new keys for look-ups.
   const auto sequence = AskPatiently(options_.retry_for_ms, [&]() -> absl::StatusOr<uint64_t> {
     RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
@@ -174,7 +205,8 @@ absl::Status Registrar::MakeAnew(VaultBatch& batch, uint64_t sequence) {
   const uint64_t old = batch.first;
   const uint64_t keep_until_ms = batch.keep_until_ms;
   const bool to_suspend = batch.to_suspend;
-  ASSIGN_OR_RETURN(batch, Make(std::move(batch.records), sequence));
+  ASSIGN_OR_RETURN(std::vector<ReadyRecord> ready, MakeAllReady(vault_, std::move(batch.records)));
+  ASSIGN_OR_RETURN(batch, Make(std::move(ready), sequence));
   batch.keep_until_ms = keep_until_ms;
   batch.to_suspend = to_suspend;
   return vault_.Add(batch, old);

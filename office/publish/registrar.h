@@ -62,6 +62,15 @@ struct Lost {
 // Asked before the attestations in it are revoked.
 using AskAboutLost = std::function<absl::Status(const Lost& lost, const std::string& question)>;
 
+// A record with a new secret, and with the hashes that take most of the time of publishing it.
+struct ReadyRecord {
+  HeldRecord held;
+  Digest commitment{};
+  RecordKeys keys;
+};
+// Thread-safe.
+absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, HeldRecord held);
+
 class Registrar {
  public:
   // Waits until no other program works with the batch key. `vault` must outlive the registrar.
@@ -79,6 +88,8 @@ class Registrar {
   // With `to_suspend` there are at most ledger::kMaxStatusChanges, and the next TellDecisions of any program suspends them.
   absl::StatusOr<PublishedBatch> Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms,
                                         bool to_suspend = false);
+  absl::StatusOr<PublishedBatch> AttestReady(std::vector<ReadyRecord> records, uint64_t keep_until_ms,
+                                             bool to_suspend = false);
 
   // Tells the ledger what the office has decided (Vault::Decide).
   absl::Status TellDecisions();
@@ -119,7 +130,7 @@ class Registrar {
   // `records` in the order of the commitments.
   absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments,
                                              const std::vector<const identity::Record*>& records);
-  absl::StatusOr<VaultBatch> Make(std::vector<HeldRecord> records, uint64_t sequence);
+  absl::StatusOr<VaultBatch> Make(std::vector<ReadyRecord> records, uint64_t sequence);
   absl::StatusOr<api::Submitted> Send(VaultBatch& batch);
   absl::Status MakeAnew(VaultBatch& batch, uint64_t sequence);
   absl::StatusOr<PublishedBatch> SendAndConfirm(VaultBatch& batch);

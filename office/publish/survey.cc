@@ -13,6 +13,8 @@
 #include "office/import/damaged_letters.h"
 #include "office/import/table/spreadsheet_text.h"
 #include "office/publish/file_source.h"
+#include "office/publish/keys_on_disk.h"
+#include "office/publish/row_pipeline.h"
 #include "office/publish/unsearchable.h"
 
 namespace symbolon::office {
@@ -47,7 +49,7 @@ Refused AsRefused(const Refusal& r) {
 }
 
 // Counts it, and keeps it to be shown unless there are many of the kind.
-void Note(const RecordReader& records, Refused refused, std::vector<ReasonSum>& sums,
+void Note(const RecordReader& records, const RowInWork& row, Refused refused, std::vector<ReasonSum>& sums,
           std::vector<Refused>& shown) {
   auto sum = std::ranges::find_if(
       sums, [&](const ReasonSum& s) { return s.column == refused.column && s.reason == refused.reason; });
@@ -59,17 +61,16 @@ void Note(const RecordReader& records, Refused refused, std::vector<ReasonSum>& 
     sum->lines += ", ...";
   }
   if (sum->rows > kMaxShown) return;
-  refused.row = records.AsItStands(refused.column);
+  refused.row = records.AsItStands(row, refused.column);
   shown.push_back(std::move(refused));
 }
 
-void NoteBadRow(const RecordReader& records, const ImportedRow& row, const std::string& other,
-                Survey& survey) {
+void NoteBadRow(const RecordReader& records, const RowInWork& row, const std::string& other, Survey& survey) {
   ++survey.bad;
   BadRow bad{.line = row.line};
   const auto add = [&](Refused refused) {
     bad.reasons += (bad.reasons.empty() ? "" : " ") + refused.Text();
-    Note(records, std::move(refused), survey.sums, survey.refusals);
+    Note(records, row, std::move(refused), survey.sums, survey.refusals);
   };
   for (const Refusal& r : row.refusals) {
     add(AsRefused(r));
@@ -79,18 +80,26 @@ void NoteBadRow(const RecordReader& records, const ImportedRow& row, const std::
   survey.bad_rows.push_back(std::move(bad));
 }
 
-void NoteGoodRow(const RecordReader& records, const Mapping& mapping, ImportedRow& row, Survey& survey) {
-  for (const Refusal& w : row.warnings) Note(records, AsRefused(w), survey.warnings, survey.odd);
+void FindWhatItLacks(const Mapping& mapping, SurveyedRow& row) {
+  row.lacks.clear();
   for (const FieldMapping& field : mapping.fields) {
     const bool is_birth = field.slot->type == identity::ValueType::kBirthDate;
     const bool is_family = field.slot->presence == identity::Presence::kRequiredOneName;
     if (!is_birth && !is_family) continue;
     // A single name is the family name, whatever its column.
     const bool has_it =
-        is_family ? records.IsFilled(field) : row.record->values[field.slot->number].has_value();
-    if (has_it) continue;
+        is_family ? RecordReader::IsFilled(row, field) : row.record->values[field.slot->number].has_value();
+    if (!has_it) row.lacks.push_back(&field);
+  }
+}
+
+void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRow& row, Survey& survey) {
+  for (const Refusal& w : row.warnings) Note(records, row, AsRefused(w), survey.warnings, survey.odd);
+  for (const FieldMapping* const field : row.lacks) {
+    const bool is_birth = field->slot->type == identity::ValueType::kBirthDate;
+    if (is_birth && row.record->values[field->slot->number]) continue;  // it was corrected by hand
     const char* const reason = is_birth ? kNoBirthDate : kNoFamilyName;
-    Note(records, {row.line, field.ReportedColumn(), reason, Why(reason)}, survey.warnings, survey.odd);
+    Note(records, row, {row.line, field->ReportedColumn(), reason, Why(reason)}, survey.warnings, survey.odd);
   }
   if (!survey.seen) survey.seen.emplace(*mapping.type);
   NoteAttributes(*row.record, *survey.seen);
@@ -163,31 +172,50 @@ absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(FileSource& source, co
   options.current_year = fmt::gmtime(now).tm_year + 1900;
   options.today = LatestToday();
   options.read_chip = documents::SetChipSlots;
+  options.overflow = std::make_shared<KeysOnDisk>();
   return RecordReader::Create(mapping, options, source.AsTable());
 }
 
-absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check) {
+absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check,
+                                  const SurveyHooks& hooks) {
   ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(file));
   ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
   Survey survey;
-  ImportedRow row;
-  while (true) {
-    ASSIGN_OR_RETURN(const bool more, records->Next(row));
-    if (!more) break;
-    std::string other;
-    if (row.ok()) {
-      ASSIGN_OR_RETURN(other, check(row));
+  RowPipeline<SurveyedRow> pipeline;
+  uint64_t cut = 0;
+  pipeline.wants = [&](uint64_t place) {
+    cut = place + 1;
+    return true;
+  };
+  pipeline.prepare = [&](SurveyedRow& row) {
+    if (!row.ok()) return;
+    FindWhatItLacks(mapping, row);
+    hooks.prepare(row);
+  };
+  pipeline.take = [&](std::span<SurveyedRow> rows) -> absl::Status {
+    for (SurveyedRow& row : rows) {
+      const WipeOnExit wipe(row.stored);
+      RETURN_IF_ERROR(records->FindRepeated(row));
+      std::string other;
+      if (row.ok()) {
+        ASSIGN_OR_RETURN(other, check(row));
+      }
+      if (row.ok() && other.empty()) {
+        NoteGoodRow(*records, mapping, row, survey);
+      } else {
+        NoteBadRow(*records, row, other, survey);
+      }
     }
-    if (row.ok() && other.empty()) {
-      NoteGoodRow(*records, mapping, row, survey);
-    } else {
-      NoteBadRow(*records, row, other, survey);
-    }
-  }
+    const double share = std::min(source->share_read(), 1.0);
+    return hooks.between(survey.good + survey.bad,
+                         share > 0 ? static_cast<uint64_t>(static_cast<double>(cut) / share) : 0);
+  };
+  RETURN_IF_ERROR(pipeline.Run(*records));
   ForgetWhatIsUsual(survey);
   NoteDoubts(*records, survey);
   NameWhatIsThere(records->table(), survey);
   survey.digest = source->Finish();
+  survey.trail = source->TakeTrail();
   return survey;
 }
 

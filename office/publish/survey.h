@@ -48,13 +48,31 @@ struct Survey {
   // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.
   bool unreadable = false;
   Digest digest{};
+  std::vector<uint64_t> trail;  // for FileSource::Follow
 };
 
 absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options);
 
-// Reads the file through the mapping; `check` gets every good row and may refuse it with a reason.
-using RowCheck = std::function<absl::StatusOr<std::string>(ImportedRow&)>;  // "" is good
-absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check);
+struct SurveyedRow : RowInWork {
+  std::vector<const FieldMapping*> lacks;  // date of birth, family name
+  // For SurveyHooks::prepare to fill.
+  RecordKeys keys;
+  Bytes stored;
+};
+
+struct SurveyHooks {
+  // Gets every good row before `check`, on any thread.
+  std::function<void(SurveyedRow&)> prepare = [](SurveyedRow&) {};
+  // After every few hundred rows. `total` is an estimate, or 0.
+  std::function<absl::Status(uint64_t rows, uint64_t total)> between = [](uint64_t, uint64_t) {
+    return absl::OkStatus();
+  };
+};
+
+// Reads the file through the mapping, on all cores; `check` gets every good row in order, and may refuse it with a reason.
+using RowCheck = std::function<absl::StatusOr<std::string>(SurveyedRow&)>;  // "" is good
+absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mapping, const RowCheck& check,
+                                  const SurveyHooks& hooks = {});
 
 // Writes the header and the survey's bad rows as CSV in UTF-8, with the reasons in a new first column. No cell is a formula
 // (spreadsheet_text.h). The same mapping reads the result, because of its byte order mark.

@@ -110,7 +110,7 @@ absl::Status OfficeLog::KeepReason(const LogLine& line, const IdRanges& records)
   const Bytes sealed = key_.Seal(Sealed::kReason, line.number, line.salt + line.reason);
   ASSIGN_OR_RETURN(Statement add, database_.Use("INSERT INTO reasons VALUES (?, ?)"));
   RETURN_IF_ERROR(add.Bind(0, line.number).Bind(1, ByteView(sealed)).Run());
-  RETURN_IF_ERROR(database_.Execute(fmt::format("PRAGMA user_version = {}", kFormatWithClerks)));
+  RETURN_IF_ERROR(RaiseFormat(database_, kFormatWithClerks));
   return Tie(line.number, records);
 }
 

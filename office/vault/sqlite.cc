@@ -14,10 +14,12 @@ namespace symbolon::office {
 namespace {
 
 constexpr int kWaitForOthersMs = 60'000;
+constexpr char kTemporaryFile[] = "a temporary file in $TMPDIR or /var/tmp";
 
 absl::Status ErrorOf(sqlite3* connection) {
-  const std::string what =
-      fmt::format("{}: {}", sqlite3_db_filename(connection, "main"), sqlite3_errmsg(connection));
+  const char* const file = sqlite3_db_filename(connection, "main");
+  const std::string what = fmt::format("{}: {}", file != nullptr && *file != '\0' ? file : kTemporaryFile,
+                                       sqlite3_errmsg(connection));
   switch (sqlite3_errcode(connection) & 0xff) {
     case SQLITE_BUSY:
       return absl::UnavailableError(what + ": another command works with it; try again");
@@ -88,7 +90,7 @@ absl::StatusOr<std::unique_ptr<Sqlite>> Sqlite::Open(const std::string& file, bo
     if (made < 0 && errno != EEXIST) return files::ErrnoStatus(errno, "creating", file);
     if (made >= 0) close(made);
   }
-  const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXRESCODE;
+  const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXRESCODE | SQLITE_OPEN_NOMUTEX;
   if (sqlite3_open_v2(file.c_str(), &database->connection_, flags, nullptr) != SQLITE_OK) {
     return ErrorOf(database->connection_);
   }
@@ -96,6 +98,15 @@ absl::StatusOr<std::unique_ptr<Sqlite>> Sqlite::Open(const std::string& file, bo
   RETURN_IF_ERROR(
       database->Execute("PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA secure_delete = ON;"
                         "PRAGMA temp_store = MEMORY; PRAGMA cache_size = -32768"));
+  return database;
+}
+
+absl::StatusOr<std::unique_ptr<Sqlite>> Sqlite::OpenTemporary() {
+  auto database = std::unique_ptr<Sqlite>(new Sqlite(kTemporaryFile));
+  const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_EXRESCODE | SQLITE_OPEN_NOMUTEX;
+  if (sqlite3_open_v2("", &database->connection_, flags, nullptr) != SQLITE_OK)
+    return ErrorOf(database->connection_);
+  RETURN_IF_ERROR(database->Execute("PRAGMA journal_mode = OFF; PRAGMA secure_delete = OFF; BEGIN"));
   return database;
 }
 
@@ -122,7 +133,13 @@ absl::Status Sqlite::Execute(const std::string& sql) {
 
 absl::StatusOr<Transaction> Transaction::Begin(Sqlite& database) {
   RETURN_IF_ERROR(database.Execute("BEGIN IMMEDIATE"));
-  return Transaction(database);
+  return Transaction(&database);
+}
+
+absl::StatusOr<Transaction> Transaction::BeginReading(Sqlite& database) {
+  if (sqlite3_get_autocommit(database.connection_) == 0) return Transaction(nullptr);
+  RETURN_IF_ERROR(database.Execute("BEGIN"));
+  return Transaction(&database);
 }
 
 Transaction::~Transaction() {

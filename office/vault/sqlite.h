@@ -50,6 +50,8 @@ class Sqlite {
  public:
   // What was committed is on the disk. What is deleted is overwritten. With `create` the file is made if there is none.
   static absl::StatusOr<std::unique_ptr<Sqlite>> Open(const std::string& file, bool create);
+  // For this connection alone, in a temporary file without a name. Nothing of it is synced.
+  static absl::StatusOr<std::unique_ptr<Sqlite>> OpenTemporary();
   ~Sqlite();
 
   // Prepares the statement at its first use. One use must end before the next one of the same text begins.
@@ -59,6 +61,7 @@ class Sqlite {
   const std::string& file() const { return file_; }
 
  private:
+  friend class Transaction;
   explicit Sqlite(std::string file) : file_(std::move(file)) {}
 
   std::string file_;
@@ -70,13 +73,15 @@ class Sqlite {
 class Transaction {
  public:
   static absl::StatusOr<Transaction> Begin(Sqlite& database);
+  // Sees one state of the file, and keeps no writer waiting. Within another transaction it does nothing.
+  static absl::StatusOr<Transaction> BeginReading(Sqlite& database);
   Transaction(Transaction&& other) noexcept : database_(std::exchange(other.database_, nullptr)) {}
   Transaction& operator=(Transaction&&) = delete;
   ~Transaction();
   absl::Status Commit();
 
  private:
-  explicit Transaction(Sqlite& database) : database_(&database) {}
+  explicit Transaction(Sqlite* database) : database_(database) {}
   Sqlite* database_;
 };
 

@@ -1,5 +1,6 @@
 #include "office/vault/vault.h"
 
+#include <absl/container/flat_hash_map.h>
 #include <fmt/format.h>
 
 #include <utility>
@@ -7,8 +8,6 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "identity/canonical/number.h"
-#include "identity/same_person.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/receipt.h"
 #include "office/vault/office_log.h"
@@ -21,89 +20,6 @@ struct Vault::BatchRow {
   std::optional<uint64_t> first_attestation;
   uint64_t keep_until_ms = 0;
 };
-
-uint64_t Vault::ExactHash(const identity::RecordType& type, ByteView number) const {
-  return key_.NumberHash(fmt::format("{}:{}", type.name, identity::WithoutZerosInFront(number)));
-}
-
-absl::StatusOr<std::vector<uint64_t>> Vault::Find(std::string_view words, size_t most) {
-  const std::vector<Bytes> wanted = SearchWords(words);
-  std::vector<uint64_t> found;
-  if (wanted.empty()) return found;
-  ASSIGN_OR_RETURN(Statement first,
-                   database_->Use("SELECT record FROM words WHERE word = ? ORDER BY record DESC"));
-  ASSIGN_OR_RETURN(Statement other,
-                   database_->Use("SELECT EXISTS (SELECT 1 FROM words WHERE word = ? AND record = ?)"));
-  first.Bind(0, key_.WordHash(wanted[0]));
-  while (found.size() < most) {
-    ASSIGN_OR_RETURN(const bool more, first.Step());
-    if (!more) break;
-    const uint64_t id = first.Integer(0);
-    bool has_all = true;
-    for (size_t i = 1; i < wanted.size() && has_all; ++i) {
-      other.Restart().Bind(0, key_.WordHash(wanted[i])).Bind(1, id);
-      RETURN_IF_ERROR(other.Step().status());
-      has_all = other.Integer(0) != 0;
-    }
-    if (has_all) found.push_back(id);
-  }
-  return found;
-}
-
-absl::StatusOr<std::optional<uint64_t>> Vault::FindValid(std::string_view words) {
-  constexpr size_t kMostVersions = 100;
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> found, Find(words, kMostVersions));
-  const auto number = identity::NumberInParts(words);
-  std::vector<uint64_t> valid, exact;  // 0012 and 12 may be two people
-  for (const uint64_t id : found) {
-    ASSIGN_OR_RETURN(const Version version, Get(id));
-    if (version.standing != Standing::kValid) continue;
-    valid.push_back(id);
-    ASSIGN_OR_RETURN(const HeldRecord held, Record(id));
-    if (number.ok() && held.number == *number) exact.push_back(id);
-  }
-  const std::vector<uint64_t>& meant = exact.empty() ? valid : exact;
-  return meant.size() == 1 ? std::optional(meant[0]) : std::nullopt;
-}
-
-absl::StatusOr<std::vector<uint64_t>> Vault::WithNumber(const identity::RecordType& type, ByteView number) {
-  ASSIGN_OR_RETURN(Statement get,
-                   database_->Use("SELECT id FROM records WHERE number = ? AND NOT EXISTS (SELECT 1 FROM "
-                                  "records AS next WHERE next.replaces = records.id) ORDER BY id DESC"));
-  get.Bind(0, ExactHash(type, number));
-  std::vector<uint64_t> found;
-  while (true) {
-    ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) return found;
-    found.push_back(get.Integer(0));
-  }
-}
-
-absl::StatusOr<std::optional<uint64_t>> Vault::Newest(const identity::RecordType& type, ByteView number) {
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> found, WithNumber(type, number));
-  if (found.empty()) return std::nullopt;
-  for (const uint64_t id : found) {
-    if (found.size() == 1) break;
-    const absl::StatusOr<HeldRecord> held = Record(id);
-    if (held.ok() && held->number == number) return id;
-  }
-  return found[0];
-}
-
-absl::StatusOr<std::optional<Bytes>> Vault::SamePerson(const identity::Record& record, ByteView number) {
-  Bytes mark = identity::PersonMark(record);
-  if (mark.empty()) return std::nullopt;
-  const WipeOnExit wipe(mark);
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT record FROM words JOIN records ON id = record "
-                                                 "WHERE word = ? AND standing = 0"));
-  get.Bind(0, key_.WordHash(mark));
-  while (true) {
-    ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) return std::nullopt;
-    ASSIGN_OR_RETURN(HeldRecord other, Record(get.Integer(0)));
-    if (other.number != number && identity::PersonMark(other.record) == mark) return std::move(other.number);
-  }
-}
 
 absl::StatusOr<std::optional<uint64_t>> Vault::ByAttestation(uint64_t attestation) {
   ASSIGN_OR_RETURN(Statement get,
@@ -134,14 +50,18 @@ absl::StatusOr<Version> Vault::Get(uint64_t id) {
   return version;
 }
 
+absl::StatusOr<HeldRecord> Vault::Unsealed(uint64_t id, ByteView sealed) const {
+  if (sealed.empty()) return absl::NotFoundError("this record was erased");
+  ASSIGN_OR_RETURN(Bytes plain, key_.Unseal(id, sealed));
+  const WipeOnExit wipe(plain);
+  return DecodeHeldRecord(plain);
+}
+
 absl::StatusOr<HeldRecord> Vault::Record(uint64_t id) {
   ASSIGN_OR_RETURN(Statement get,
                    database_->Use("SELECT sealed, replaces, standing FROM records WHERE id = ?"));
   ASSIGN_OR_RETURN(const bool found, get.Bind(0, id).Step());
-  if (!found || get.Blob(0).empty()) return absl::NotFoundError("this record was erased");
-  ASSIGN_OR_RETURN(Bytes plain, key_.Unseal(id, get.Blob(0)));
-  const WipeOnExit wipe(plain);
-  ASSIGN_OR_RETURN(HeldRecord held, DecodeHeldRecord(plain));
+  ASSIGN_OR_RETURN(HeldRecord held, Unsealed(id, found ? get.Blob(0) : ByteView()));
   held.replaces = get.MaybeInteger(1);
   held.standing = static_cast<Standing>(get.Integer(2));
   return held;
@@ -199,32 +119,51 @@ absl::StatusOr<uint64_t> Vault::KeepUntil(uint64_t id) {
   return batch.keep_until_ms;
 }
 
-absl::Status Vault::AddRecord(uint64_t id, const HeldRecord& held) {
+absl::Status Vault::AddRecord(uint64_t id, const HeldRecord& held, const RecordKeys& keys) {
   Bytes plain = EncodeHeldRecord(held);
   const WipeOnExit wipe(plain);
   const Bytes sealed = key_.Seal(id, plain);
-  const uint64_t number = ExactHash(*held.record.type, held.number);
-  // What waits (office/waiting) is noted here, where the records of all programs pass.
-  ASSIGN_OR_RETURN(const std::optional<Bytes> twin,
-                   held.replaces ? std::optional<Bytes>() : SamePerson(held.record, held.number));
-  if (twin) {
-    ASSIGN_OR_RETURN(Statement pair, database_->Use("INSERT OR IGNORE INTO twins VALUES (NULL, ?, ?, ?)"));
-    RETURN_IF_ERROR(pair.Bind(0, number).Bind(1, ExactHash(*held.record.type, *twin)).Bind(2, NowMs()).Run());
-  }
-  ASSIGN_OR_RETURN(Statement settle, database_->Use("DELETE FROM refused WHERE number = ?"));
-  RETURN_IF_ERROR(settle.Bind(0, number).Run());
-  ASSIGN_OR_RETURN(Statement to_print, database_->Use("INSERT OR IGNORE INTO unprinted VALUES (?)"));
-  RETURN_IF_ERROR(to_print.Bind(0, id).Run());
   ASSIGN_OR_RETURN(Statement add, database_->Use("INSERT INTO records VALUES (?, ?, 0, ?, ?)"));
-  add.Bind(0, id).Bind(1, number);
+  add.Bind(0, id).Bind(1, keys.number);
   RETURN_IF_ERROR(add.Bind(2, held.replaces).Bind(3, ByteView(sealed)).Run());
-  ASSIGN_OR_RETURN(Statement add_word, database_->Use("INSERT INTO words VALUES (?, ?)"));
-  for (const Bytes& word : SearchWords(held.record, held.number)) {
-    RETURN_IF_ERROR(add_word.Restart().Bind(0, key_.WordHash(word)).Bind(1, id).Run());
-  }
   if (!held.replaces) return absl::OkStatus();
   RETURN_IF_ERROR(InheritSuspension(id, *held.replaces));
   return SetStanding(*held.replaces, Standing::kToReplace).status();
+}
+
+// What waits (office/waiting) is noted here, where the records of all programs pass.
+absl::Status Vault::AddRecords(VaultBatch& batch) {
+  ASSIGN_OR_RETURN(const RecordIndex::Hold hold, index_.HoldStill());
+  std::vector<IndexedRecord> indexed;
+  indexed.reserve(batch.records.size());
+  absl::flat_hash_map<uint64_t, uint64_t> first_of_person(batch.records.size());
+  for (size_t i = 0; i < batch.records.size(); ++i) {
+    const HeldRecord& held = batch.records[i];
+    const uint64_t id = batch.first + i;
+    indexed.push_back(
+        {id, batch.keys.empty() ? KeysOf(held.record, held.number, true) : std::move(batch.keys[i])});
+    const RecordKeys& keys = indexed.back().keys;
+    const uint64_t earlier = keys.person ? first_of_person.emplace(*keys.person, id).first->second : id;
+    ASSIGN_OR_RETURN(const std::optional<Bytes> twin,
+                     held.replaces ? std::optional<Bytes>()
+                                   : FindTwin(held.record, held.number, keys,
+                                              earlier == id ? std::nullopt : std::optional(earlier)));
+    if (twin) {
+      ASSIGN_OR_RETURN(Statement pair, database_->Use("INSERT OR IGNORE INTO twins VALUES (NULL, ?, ?, ?)"));
+      pair.Bind(0, keys.number).Bind(1, NumberKey(*held.record.type, *twin));
+      RETURN_IF_ERROR(pair.Bind(2, NowMs()).Run());
+    }
+    RETURN_IF_ERROR(AddRecord(id, held, keys));
+  }
+  batch.keys.clear();
+  for (const char* const sql :
+       {"DELETE FROM refused WHERE number IN (SELECT number FROM records WHERE id >= ? AND EXISTS (SELECT 1 "
+        "FROM refused))",
+        "INSERT OR IGNORE INTO unprinted SELECT id FROM records WHERE id >= ?"}) {
+    ASSIGN_OR_RETURN(Statement note, database_->Use(sql));
+    RETURN_IF_ERROR(note.Bind(0, batch.first).Run());
+  }
+  return index_.Add(indexed);
 }
 
 // Positions change when a batch is made anew. So a line names the whole batch, and the old versions that it replaces.
@@ -259,8 +198,7 @@ absl::Status Vault::Add(VaultBatch& batch, std::optional<uint64_t> instead_of) {
         .Bind(3, batch.keep_until_ms);
     RETURN_IF_ERROR(add.Bind(4, ByteView(batch.signed_batch)).Bind(5, ByteView(batch.body)).Run());
   }
-  for (size_t i = 0; i < batch.records.size(); ++i)
-    RETURN_IF_ERROR(AddRecord(batch.first + i, batch.records[i]));
+  RETURN_IF_ERROR(AddRecords(batch));
   if (batch.to_suspend) RETURN_IF_ERROR(SetToSuspend(batch.first, true));
   if (!is_logged) RETURN_IF_ERROR(LogBatch(batch));
   return transaction.Commit();
@@ -330,14 +268,15 @@ absl::Status Vault::LogWithdrawal(uint64_t first, uint64_t count) {
 
 absl::Status Vault::Remove(uint64_t first) {
   ASSIGN_OR_RETURN(const VaultBatch batch, PendingBatch(first));
+  std::vector<uint64_t> ids;
   for (size_t i = 0; i < batch.records.size(); ++i) {
     if (batch.records[i].replaces)
       RETURN_IF_ERROR(SetStanding(*batch.records[i].replaces, Standing::kValid).status());
     RETURN_IF_ERROR(SetToSuspend(first + i, false));
-    RETURN_IF_ERROR(Erase(first + i));
-    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id = ?"));
-    RETURN_IF_ERROR(remove.Bind(0, first + i).Run());
+    ids.push_back(first + i);
   }
+  RETURN_IF_ERROR(Erase(ids));
+  RETURN_IF_ERROR(Delete(first, ids.size()));
   ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM batches WHERE first = ?"));
   return remove.Bind(0, first).Run();
 }
@@ -367,9 +306,10 @@ absl::StatusOr<std::optional<AttestedBatch>> Vault::NextBatch(uint64_t after) {
 }
 
 absl::StatusOr<uint64_t> Vault::NextId() {
-  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT coalesce(max(first + count), 1) FROM batches"));
-  RETURN_IF_ERROR(get.Step().status());
-  return get.Integer(0);
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT first + count FROM batches ORDER BY first DESC LIMIT 1"));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  return found ? get.Integer(0) : 1;
 }
 
 absl::StatusOr<uint64_t> Vault::LastEntry() {

@@ -11,6 +11,7 @@
 #include <absl/status/statusor.h>
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,6 +21,7 @@
 #include "identity/credential.h"
 #include "ledger/entries/status_change.h"
 #include "office/vault/held_record.h"
+#include "office/vault/record_index.h"
 #include "office/vault/sqlite.h"
 #include "office/vault/vault_key.h"
 
@@ -46,7 +48,8 @@ struct VaultBatch {
   uint64_t time_ms = 0;
   uint64_t keep_until_ms = 0;  // then its records are erased
   std::vector<HeldRecord> records;
-  bool to_suspend = false;  // all of them, as soon as the ledger has the batch
+  bool to_suspend = false;         // all of them, as soon as the ledger has the batch
+  std::vector<RecordKeys> keys{};  // of the records, if they were made beforehand; Vault::Add takes them
 };
 
 // A batch that the ledger has, without its records. Their ids and their attestations are numbered alike.
@@ -90,6 +93,32 @@ class Vault {
 
   // The number of another valid record that looks like the same person's (identity::PersonMark).
   absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number);
+
+  // The keyed hashes by which a record is found. Both are thread-safe.
+  RecordKeys KeysOf(const identity::Record& record, ByteView number, bool with_words) const;
+  uint64_t NumberKey(const identity::RecordType& type, ByteView number) const;
+  // All versions, the newest first.
+  absl::StatusOr<std::vector<uint64_t>> WithNumberKey(uint64_t key);
+
+  // For many questions in a row. While it lives, the vault stays as it was for this object, which must not change it.
+  class Reading {
+   public:
+    // False: the vault knows nothing of the record's number or person.
+    absl::StatusOr<bool> MayKnow(const RecordKeys& keys) const;
+
+   private:
+    friend class Vault;
+    RecordIndex::Hold hold_;
+    bool has_other_numbers_ = false;  // without a record: of format 0, or revoked in the register
+  };
+  absl::StatusOr<Reading> BeginReading();
+  // The valid versions among these ids, as they are stored.
+  using SealedVisitor = std::function<void(uint64_t id, uint64_t number_key, ByteView sealed)>;
+  absl::Status ForEachValid(uint64_t first, uint64_t count, const SealedVisitor& take);
+
+  // Before so many records are added. A vault that gets large has its indexes rebuilt once (record_index.h); `on_rebuilding` then
+  // gets the number of its versions.
+  absl::Status ExpectRecords(uint64_t count, const std::function<void(uint64_t)>& on_rebuilding);
 
   // The version with this number on the ledger.
   absl::StatusOr<std::optional<uint64_t>> ByAttestation(uint64_t attestation);
@@ -223,23 +252,30 @@ class Vault {
   absl::Status InheritSuspension(uint64_t id, uint64_t replaced);
   absl::StatusOr<bool> InheritsSuspension(uint64_t id);
   absl::StatusOr<std::vector<DueChange>> List(uint64_t after, size_t most, bool only_valid);
-  uint64_t ExactHash(const identity::RecordType& type, ByteView number) const;
+  absl::StatusOr<HeldRecord> Unsealed(uint64_t id, ByteView sealed) const;
+  absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(uint64_t first, uint64_t count);
+  absl::StatusOr<std::optional<Bytes>> FindTwin(const identity::Record& record, ByteView number,
+                                                const RecordKeys& keys, std::optional<uint64_t> not_indexed);
   uint64_t RevokedHash(const identity::RecordType& type, ByteView number) const;
   uint64_t Format0Hash(const identity::RecordType& type, ByteView number) const;
   absl::StatusOr<bool> IsToSuspend(uint64_t first);
   absl::StatusOr<BatchRow> BatchOf(uint64_t id);
-  absl::Status AddRecord(uint64_t id, const HeldRecord& held);
+  absl::Status AddRecord(uint64_t id, const HeldRecord& held, const RecordKeys& keys);
+  absl::Status AddRecords(VaultBatch& batch);
   absl::Status Remove(uint64_t first);
   absl::Status SetKnownSequence(uint64_t sequence);
-  // Of the record nothing stays but the keyed hash of its number, so that it is not published again.
-  absl::Status Erase(uint64_t id);
-  // The same, and the reasons that were given for any version of these records.
+  // Of a record nothing stays but the keyed hash of its number, so that it is not published again.
+  absl::Status Erase(const std::vector<uint64_t>& ids);
+  // That goes, too.
+  absl::Status Delete(uint64_t first, uint64_t count);
+  // Erase, and the reasons that were given for any version of these records.
   absl::Status EraseWithReasons(const std::vector<uint64_t>& ids);
   absl::Status EmptyLog();
 
   std::unique_ptr<Sqlite> database_;
   VaultKey key_;
   std::unique_ptr<OfficeLog> log_;
+  RecordIndex index_;
 };
 
 }  // namespace symbolon::office

@@ -1,6 +1,7 @@
 // How versions in a vault end: they are revoked, replaced, erased, or their time is over.
 
 #include <map>
+#include <utility>
 
 #include "base/status_macros.h"
 #include "office/vault/office_log.h"
@@ -9,18 +10,27 @@
 
 namespace symbolon::office {
 
-absl::Status Vault::Erase(uint64_t id) {
-  {
+absl::Status Vault::Erase(const std::vector<uint64_t>& ids) {
+  constexpr size_t kMostAtOnce = 65'536;
+  std::vector<IndexedRecord> erased;
+  for (const uint64_t id : ids) {
     const absl::StatusOr<HeldRecord> held = Record(id);
-    if (absl::IsNotFound(held.status())) return absl::OkStatus();  // it was erased before
+    if (absl::IsNotFound(held.status())) continue;  // it was erased before
     RETURN_IF_ERROR(held.status());
-    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM words WHERE word = ? AND record = ?"));
-    for (const Bytes& word : SearchWords(held->record, held->number)) {
-      RETURN_IF_ERROR(remove.Restart().Bind(0, key_.WordHash(word)).Bind(1, id).Run());
-    }
+    erased.push_back({id, KeysOf(held->record, held->number, true)});
+    erased.back().keys.number.reset();
+    if (erased.size() == kMostAtOnce) RETURN_IF_ERROR(index_.Remove(std::exchange(erased, {})));
+    ASSIGN_OR_RETURN(Statement erase, database_->Use("UPDATE records SET sealed = NULL WHERE id = ?"));
+    RETURN_IF_ERROR(erase.Bind(0, id).Run());
   }
-  ASSIGN_OR_RETURN(Statement erase, database_->Use("UPDATE records SET sealed = NULL WHERE id = ?"));
-  return erase.Bind(0, id).Run();
+  return index_.Remove(erased);
+}
+
+absl::Status Vault::Delete(uint64_t first, uint64_t count) {
+  ASSIGN_OR_RETURN(const std::vector<IndexedRecord> records, KeysBetween(first, count));
+  RETURN_IF_ERROR(index_.Remove(records));
+  ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id >= ? AND id < ?"));
+  return remove.Bind(0, first).Bind(1, first + count).Run();
 }
 
 // SQLite's write-ahead log would keep what was erased until it is overwritten. Another program that reads at this moment may
@@ -30,9 +40,9 @@ absl::Status Vault::EmptyLog() {
 }
 
 absl::Status Vault::EraseWithReasons(const std::vector<uint64_t>& ids) {
+  RETURN_IF_ERROR(Erase(ids));
   std::vector<uint64_t> all;
   for (const uint64_t id : ids) {
-    RETURN_IF_ERROR(Erase(id));
     ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, AllVersions(id));
     all.insert(all.end(), versions.begin(), versions.end());
   }
@@ -65,10 +75,7 @@ absl::Status Vault::Drop(uint64_t id) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   RETURN_IF_ERROR(Log({Act::kDrop, IdRanges::Span(id, 1)}));
   RETURN_IF_ERROR(EraseWithReasons({id}));
-  {
-    ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM records WHERE id = ?"));
-    RETURN_IF_ERROR(remove.Bind(0, id).Run());
-  }
+  RETURN_IF_ERROR(Delete(id, 1));
   return transaction.Commit();
 }
 
@@ -118,7 +125,7 @@ absl::Status Vault::SetDone(const std::vector<DueChange>& changes) {
   const bool erases = ids.contains(Standing::kToErase) || ids.contains(Standing::kToReplace);
   RETURN_IF_ERROR(EraseWithReasons(ids[Standing::kToErase]));
   // The next version has all that is still needed of a record that was replaced. Its reasons go with that one.
-  for (const uint64_t id : ids[Standing::kToReplace]) RETURN_IF_ERROR(Erase(id));
+  RETURN_IF_ERROR(Erase(ids[Standing::kToReplace]));
   RETURN_IF_ERROR(transaction.Commit());
   return erases ? EmptyLog() : absl::OkStatus();
 }

@@ -66,10 +66,8 @@ absl::Status NoteBackUp(Sqlite& database, uint64_t time_ms) {
 }
 
 absl::StatusOr<bool> IsNew(Sqlite& database) {
-  ASSIGN_OR_RETURN(Statement version, database.Use("PRAGMA user_version"));
-  RETURN_IF_ERROR(version.Step().status());
-  const uint64_t format = version.Integer(0);
-  if (format <= kFormatWithClerks) return format == 0;
+  ASSIGN_OR_RETURN(const uint64_t format, FormatOf(database));
+  if (format <= kFormatWithRuns) return format == 0;
   return absl::FailedPreconditionError(database.file() +
                                        " was made by a newer version of this program: use that one");
 }
@@ -85,7 +83,7 @@ absl::StatusOr<VaultKey> Make(Sqlite& database, const Opener& opener) {
   ASSIGN_OR_RETURN(const bool is_new, IsNew(database));
   if (is_new) {
     RETURN_IF_ERROR(database.Execute(kSchema));
-    RETURN_IF_ERROR(database.Execute(fmt::format("PRAGMA user_version = {}", kVaultFormat)));
+    RETURN_IF_ERROR(RaiseFormat(database, kVaultFormat));
     ASSIGN_OR_RETURN(const Bytes locked, VaultKey::New().LockWithFile(opener.key_file));
     RETURN_IF_ERROR(SetLock(database, locked));
   }
@@ -98,10 +96,22 @@ absl::StatusOr<VaultKey> Make(Sqlite& database, const Opener& opener) {
 
 }  // namespace
 
+absl::StatusOr<uint64_t> FormatOf(Sqlite& database) {
+  ASSIGN_OR_RETURN(Statement version, database.Use("PRAGMA user_version"));
+  RETURN_IF_ERROR(version.Step().status());
+  return version.Integer(0);
+}
+
+absl::Status RaiseFormat(Sqlite& database, uint64_t format) {
+  ASSIGN_OR_RETURN(const uint64_t now, FormatOf(database));
+  return now >= format ? absl::OkStatus() : database.Execute(fmt::format("PRAGMA user_version = {}", format));
+}
+
 Vault::Vault(std::unique_ptr<Sqlite> database, VaultKey key)
     : database_(std::move(database)),
       key_(std::move(key)),
-      log_(std::make_unique<OfficeLog>(*database_, key_)) {}
+      log_(std::make_unique<OfficeLog>(*database_, key_)),
+      index_(*database_) {}
 
 Vault::~Vault() = default;
 
@@ -138,7 +148,7 @@ absl::Status Vault::Log(const Deed& deed) {
 }
 
 absl::Status Vault::RequireLogging() {
-  return database_->Execute(fmt::format("PRAGMA user_version = {}", kFormatWithClerks));
+  return RaiseFormat(*database_, kFormatWithClerks);
 }
 
 absl::StatusOr<Bytes> Vault::SealedSetting(std::string_view name, VaultKey::Sealed what) {

@@ -1,7 +1,11 @@
 #pragma once
 // SQLite's user_version of a vault, and for how long it keeps what waits.
 
+#include <absl/status/statusor.h>
+
 #include <cstdint>
+
+#include "office/vault/sqlite.h"
 
 namespace symbolon::office {
 
@@ -9,6 +13,12 @@ inline constexpr uint64_t kVaultFormat = 1;
 // From its first clerk or reason on. A release that keeps no log refuses it: that would pass over approvals, and erase records
 // without their reasons.
 inline constexpr uint64_t kFormatWithClerks = 2;
+// Once it is large (record_index.h).
+inline constexpr uint64_t kFormatWithRuns = 3;
+
+absl::StatusOr<uint64_t> FormatOf(Sqlite& database);
+// Leaves a higher format as it is.
+absl::Status RaiseFormat(Sqlite& database, uint64_t format);
 
 // Refused rows stay for 30 days, and possible duplicates for 90. The parameter is the time.
 inline constexpr const char* kForgetOldWaiting[] = {

@@ -30,10 +30,4 @@ absl::Status Vault::SetStatusInFormat0(const identity::RecordType& type, const s
   return transaction.Commit();
 }
 
-absl::StatusOr<bool> Vault::HasErased(const identity::RecordType& type, ByteView number) {
-  ASSIGN_OR_RETURN(Statement get,
-                   database_->Use("SELECT 1 FROM records WHERE number = ? AND sealed IS NULL"));
-  return get.Bind(0, ExactHash(type, number)).Step();
-}
-
 }  // namespace symbolon::office

@@ -3,12 +3,13 @@
 #include <absl/strings/numbers.h>
 #include <fmt/format.h>
 
+#include <set>
+
 #include "base/encoding.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/json.h"
 #include "files/atomic_file.h"
-#include "identity/canonical/number.h"
 #include "identity/same_person.h"
 #include "office/import/proposal/proposal.h"
 #include "office/import/table/spreadsheet_text.h"
@@ -76,12 +77,9 @@ absl::Status Waiting::Keep(const Unpublished& head, const identity::RecordType* 
   for (const Row& row : rows) {
     std::optional<uint64_t> number;
     if (!row.number.empty()) {
-      // As in the table `records`, whose triggers compare it.
-      number = key.NumberHash(fmt::format("{}:{}", type->name, identity::WithoutZerosInFront(row.number)));
-      ASSIGN_OR_RETURN(
-          const auto erased,
-          Numbers("SELECT sealed IS NULL FROM records WHERE number = ? ORDER BY id DESC LIMIT 1", *number));
-      if (!erased.empty() && erased[0] != 0) continue;
+      number = vault_->NumberKey(*type, row.number);
+      ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_->WithNumberKey(*number));
+      if (!versions.empty() && absl::IsNotFound(vault_->Record(versions[0]).status())) continue;  // erased
     }
     const uint64_t mark = key.NumberHash("refused:" + row.mark);
     const Bytes sealed = key.Seal(kSealedRefusedRow, mark, row.text);
@@ -200,13 +198,18 @@ absl::StatusOr<Unpublished> Waiting::RefusedInFull(uint64_t id) {
 // With fewer than two records if it is settled.
 absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
   ASSIGN_OR_RETURN(const auto times, Numbers("SELECT time FROM twins WHERE id = ?", id));
-  ASSIGN_OR_RETURN(const auto ids,
-                   Numbers("SELECT records.id FROM twins JOIN records ON number IN (one, other) WHERE "
-                           "twins.id = ? AND +standing = 0 AND sealed IS NOT NULL ORDER BY records.id",
-                           id));
+  ASSIGN_OR_RETURN(
+      const auto numbers,
+      Numbers("SELECT one FROM twins WHERE id = ?1 UNION SELECT other FROM twins WHERE id = ?1", id));
+  std::set<uint64_t> ids;
+  for (const uint64_t number : numbers) {
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_->WithNumberKey(number));
+    ids.insert(versions.begin(), versions.end());
+  }
   PossibleDuplicate pair{id, times.empty() ? 0 : times[0]};
   for (const uint64_t one : ids) {
     ASSIGN_OR_RETURN(const Version version, vault_->Get(one));
+    if (version.standing != Standing::kValid || version.erased) continue;
     ASSIGN_OR_RETURN(const bool is_suspended, vault_->IsSuspended(version.attestation.value_or(UINT64_MAX)));
     ASSIGN_OR_RETURN(HeldRecord held, vault_->Record(one));
     const bool is_alike = pair.records.empty() || identity::PersonMark(pair.records[0].second.record) ==

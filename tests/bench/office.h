@@ -10,7 +10,7 @@ namespace symbolon::bench {
 
 class SymbolonNetwork;
 
-// The first agency publishes so many births. Returns the seconds.
+// The first agency publishes so many new births. Returns the seconds.
 absl::StatusOr<double> PublishTable(const SymbolonNetwork& network, uint64_t births);
 
 absl::Status MeasureOffice(const Options& options, const std::string& folder, Report& report);

@@ -33,12 +33,16 @@ Issued::Issued(uint8_t network_number, const ChangeBatch& change)
     secrets_.push_back(
         RecordSecret(Sha256({"secret", View(std::array<uint8_t, 2>{network_number, uint8_t(i)})})));
   }
-  committed_ = *CommitRecords(records_, secrets_, [random = std::mt19937(7)]() mutable { return random(); });
+  positions_ = RandomPermutation(kRecords, [random = std::mt19937(7)]() mutable { return random(); });
+  commitments_.resize(kRecords);
+  for (size_t i = 0; i < kRecords; ++i)
+    commitments_[positions_[i]] = RecordTree::Build(records_[i], secrets_[i])->commitment();
+  for (uint32_t i = 0; i < kRecords; ++i) batch_tree_.Append(ledger::CommitmentLeafHash(i, commitments_[i]));
   AppendNoOp();
-  ledger::BatchHeader header = HeaderOf(committed_.commitments, records_[0].type->type);
+  ledger::BatchHeader header = HeaderOf(commitments_, records_[0].type->type);
   if (change) change(header);
   Append(ledger::Kind::kBatch, ledger::SignBatch(header, batch_key_),
-         ledger::EncodeBatchBody(ledger::BatchBody(committed_.commitments)), kRecords);
+         ledger::EncodeBatchBody(ledger::BatchBody(commitments_)), kRecords);
 }
 
 ledger::Genesis Issued::MakeGenesis() const {
@@ -121,8 +125,8 @@ Credential Issued::CredentialOf(size_t record) const {
 ledger::SignedStatement Issued::StatementOf(size_t record) const {
   const RecordType& type = *records_[record].type;
   ledger::SignedStatement said;
-  said.statement = {NumberOf(record), committed_.records[record].commitment, kIssuer, type.type, type.version,
-                    TimeOfEntry(2),   *state_->StatusOf(NumberOf(record)),   0};
+  said.statement = {NumberOf(record), commitments_[NumberOf(record)],      kIssuer, type.type, type.version,
+                    TimeOfEntry(2),   *state_->StatusOf(NumberOf(record)), 0};
   const Bytes bytes = ledger::EncodeStatement(network(), said.statement);
   for (const ledger::HeadSignature& of_head : head_.signatures) {
     const SigningKey key = LogKey(network_number_, of_head.node - 1);
@@ -139,7 +143,7 @@ ledger::Receipt Issued::ReceiptOf(uint64_t entry_index) const {
 ledger::AttestationProof Issued::ProofOf(size_t record) const {
   return {NumberOf(record),
           headers_[1],
-          committed_.records[record].path,
+          batch_tree_.Inclusion(NumberOf(record)),
           tree_.Inclusion(1),
           state_->ProveStatus(NumberOf(record)),
           head_};

@@ -63,7 +63,7 @@ class Issued {
   // Of the record at this place in the order of publishing. Receipts, proofs and statements have the newest state.
   Credential CredentialOf(size_t record) const;
   ledger::SignedStatement StatementOf(size_t record) const;
-  uint64_t NumberOf(size_t record) const { return committed_.records[record].position; }
+  uint64_t NumberOf(size_t record) const { return positions_[record]; }
   ledger::AttestationProof ProofOf(size_t record) const;
   ledger::Receipt ReceiptOf(uint64_t entry_index) const;
   const ledger::SignedHead& head() const { return head_; }
@@ -85,7 +85,9 @@ class Issued {
   std::optional<ledger::Trust> trust_;
   std::vector<Record> records_;
   std::vector<RecordSecret> secrets_;
-  CommittedBatch committed_;
+  std::vector<uint32_t> positions_;
+  std::vector<Digest> commitments_;  // by position
+  ledger::MemoryTree batch_tree_;
   std::vector<Bytes> headers_;
   std::optional<ledger::State> state_;
   ledger::MemoryAttestations attestations_;

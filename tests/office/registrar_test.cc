@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
+#include "identity/record_tree.h"
 #include "ledger/entries/batch.h"
 #include "office/publish/by_hand.h"
 #include "office/publish/correct.h"
@@ -123,6 +124,23 @@ class RegistrarTest : public testing::Test {
   StubbornNode* node_ = nullptr;
   std::unique_ptr<Registrar> registrar_;
 };
+
+TEST_F(RegistrarTest, PositionsTellNothingOfTheOrderInTheRegister) {
+  std::vector<HeldRecord> records;
+  std::vector<Bytes> given, kept;
+  for (int i = 10; i < 60; ++i)
+    records.push_back(Held(given.emplace_back(std::to_string(i)), "Mora", "2020-01-01"));
+  registrar_->Attest(std::move(records), UINT32_MAX).IgnoreError();  // it stays pending
+  const VaultBatch batch = vault_->PendingBatch(1).value();
+  std::vector<Digest> commitments;
+  for (const HeldRecord& held : batch.records) {
+    kept.push_back(held.number);
+    commitments.push_back(identity::RecordTree::Build(held.record, held.secret)->commitment());
+  }
+  EXPECT_NE(kept, given);
+  EXPECT_TRUE(std::ranges::is_permutation(kept, given));
+  EXPECT_EQ(ledger::EncodeBatchBody(ledger::BatchBody(commitments)), node_->bodies.at(0));
+}
 
 // A batch that the ledger never takes must not stand in the way of the next ones. But another refusal does not say that the
 // batch is not in the ledger, and its secrets are only here.

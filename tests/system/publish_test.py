@@ -148,7 +148,7 @@ class BadFiles(unittest.TestCase):
 
 
 class Interrupted(unittest.TestCase):
-    ROWS = 6000
+    ROWS = 12000  # so that the vault gets the indexes of a large one
 
     def run_again_and_again(self, sign, seed):
         rng = random.Random(seed)

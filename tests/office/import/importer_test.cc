@@ -301,11 +301,14 @@ TEST(Importer, RandomBytesNeverCrash) {
 }
 
 TEST(KeyIndex, KnowsWhatItHasSeenUnderItsKey) {
-  KeyIndex index({1, 2, 3});
-  EXPECT_EQ(index.Insert("A1", 2), 2u);
-  EXPECT_EQ(index.Insert("A2", 3), 3u);
-  EXPECT_EQ(index.Insert("", 4), 4u);
-  EXPECT_EQ(index.Insert("A1", 5), 2u);
+  KeyIndex index(nullptr);
+  const auto insert = [&](ByteView key, uint64_t line) {
+    return *index.Insert(FingerprintOf({1, 2, 3}, key), line);
+  };
+  EXPECT_EQ(insert("A1", 2), 2u);
+  EXPECT_EQ(insert("A2", 3), 3u);
+  EXPECT_EQ(insert("", 4), 4u);
+  EXPECT_EQ(insert("A1", 5), 2u);
 }
 
 }  // namespace

@@ -1,0 +1,29 @@
+#pragma once
+// The fingerprints of a large table, in a temporary file: 16 bytes of disk and 1.5 bytes of memory for each.
+
+#include <memory>
+#include <optional>
+
+#include "office/import/key_index.h"
+#include "office/vault/hash_runs.h"
+
+namespace symbolon::office {
+
+// Keeps 92 bits of each. The file is made when it is first needed.
+class KeysOnDisk : public KeyOverflow {
+ public:
+  explicit KeysOnDisk(size_t room = kUsualRoom) : room_(room) {}
+
+  size_t room() const override { return room_; }
+  absl::Status Add(const LinesByFingerprint& lines) override;
+  absl::StatusOr<std::optional<uint64_t>> Find(const Fingerprint& fingerprint) override;
+
+ private:
+  static constexpr size_t kUsualRoom = 229'000;  // just fits a table of 2^18 slots
+
+  const size_t room_;
+  std::unique_ptr<Sqlite> database_;
+  std::optional<HashRuns> runs_;
+};
+
+}  // namespace symbolon::office

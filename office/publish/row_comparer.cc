@@ -1,0 +1,86 @@
+#include "office/publish/row_comparer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/secret.h"
+#include "base/status_macros.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr uint64_t kIdsInWindow = 4096;
+constexpr size_t kMostWindows = 4;
+// In a shuffled table, windows are read in vain. So each one must be earned, by this many unchanged rows.
+constexpr uint64_t kPriceOfWindow = 1024, kMostCredit = 8 * kPriceOfWindow;
+
+constexpr size_t kSecretAt = 3;  // after type and version (docs/formats.md section 14)
+
+}  // namespace
+
+Bytes AsStored(identity::Record& record, ByteView number) {
+  HeldRecord held{Bytes(number), std::move(record), {}, {}, Standing::kValid};
+  Bytes stored = EncodeHeldRecord(held);
+  record = std::move(held.record);
+  return stored;
+}
+
+std::optional<uint64_t> RowComparer::FindInWindows(uint64_t number_key, ByteView stored) const {
+  constexpr size_t kAfterSecret = kSecretAt + identity::RecordSecret::size();
+  for (const Window& window : windows_) {
+    const auto found = window.by_number.find(number_key);
+    if (found == window.by_number.end()) continue;
+    const auto [id, at, size] = found->second;
+    absl::StatusOr<Bytes> plain = vault_.key().Unseal(id, ByteView(window.sealed).substr(at, size));
+    if (!plain.ok()) continue;  // the full comparison reports it
+    const WipeOnExit wipe(*plain);
+    if (plain->size() == stored.size() && plain->starts_with(stored.substr(0, kSecretAt)) &&
+        plain->ends_with(stored.substr(kAfterSecret)))
+      return id;
+  }
+  return std::nullopt;
+}
+
+absl::Status RowComparer::ReadAround(uint64_t id) {
+  const uint64_t first = id - (id - 1) % kIdsInWindow;
+  const bool is_second = std::exchange(missed_, first) == first;
+  if (!is_second || credit_ < kPriceOfWindow || std::ranges::count(windows_, first, &Window::first) > 0)
+    return absl::OkStatus();
+  credit_ -= kPriceOfWindow;
+  Window window;
+  if (windows_.size() == kMostWindows) {
+    window.sealed = std::move(windows_.back().sealed);
+    window.sealed.clear();
+    windows_.pop_back();
+  }
+  window.first = first;
+  window.by_number.reserve(kIdsInWindow);
+  RETURN_IF_ERROR(vault_.ForEachValid(first, kIdsInWindow, [&](uint64_t one, uint64_t key, ByteView sealed) {
+    window.by_number[key] = {one, window.sealed.size(), sealed.size()};
+    window.sealed += sealed;
+  }));
+  windows_.push_front(std::move(window));
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteView number,
+                                                const RecordKeys& keys, ByteView stored) {
+  const bool reads_ahead = !stored.empty() && keys.number;
+  if (const auto id = reads_ahead ? FindInWindows(*keys.number, stored) : std::nullopt) {
+    credit_ = std::min(credit_ + 1, kMostCredit);
+    return Comparison{Known::kUnchanged, id, {}};
+  }
+  if (!reading_) {
+    ASSIGN_OR_RETURN(reading_, vault_.BeginReading());
+  }
+  ASSIGN_OR_RETURN(const bool may_know, reading_->MayKnow(keys));
+  if (!may_know) return Comparison{Known::kNew, {}, {}, false, /*is_stranger=*/true};
+  ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number));
+  if (reads_ahead && found.known == Known::kUnchanged && found.newest) {
+    credit_ = std::min(credit_ + 1, kMostCredit);
+    RETURN_IF_ERROR(ReadAround(*found.newest));
+  }
+  return found;
+}
+
+}  // namespace symbolon::office

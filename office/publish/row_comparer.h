@@ -1,0 +1,52 @@
+#pragma once
+// CompareWithVault (known.h) for all rows of a table. It is quick for the two usual kinds: new rows, and unchanged ones in about
+// the order in which they were published.
+
+#include <absl/container/flat_hash_map.h>
+#include <absl/status/statusor.h>
+
+#include <deque>
+#include <optional>
+
+#include "office/publish/known.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// A record as the vault would keep it, without a secret. Thread-safe. Wipe it.
+Bytes AsStored(identity::Record& record, ByteView number);
+
+// Not thread-safe.
+class RowComparer {
+ public:
+  explicit RowComparer(Vault& vault) : vault_(vault) {}
+
+  // With `stored` (AsStored), an unchanged row may be judged by the vault as it was some thousand rows ago, and has no `before`.
+  absl::StatusOr<Comparison> Compare(identity::Record& record, ByteView number, const RecordKeys& keys,
+                                     ByteView stored = {});
+  // Call it before the vault is changed, before waiting, and every few hundred rows.
+  void Pause() { reading_.reset(); }
+
+ private:
+  // The valid versions among neighbouring ids, which were read in one go.
+  struct Window {
+    struct Place {
+      uint64_t id = 0;
+      size_t at = 0, size = 0;
+    };
+    uint64_t first = 0;
+    absl::flat_hash_map<uint64_t, Place> by_number;
+    Bytes sealed;
+  };
+
+  std::optional<uint64_t> FindInWindows(uint64_t number_key, ByteView stored) const;
+  absl::Status ReadAround(uint64_t id);
+
+  Vault& vault_;
+  std::optional<Vault::Reading> reading_;
+  std::deque<Window> windows_;    // the newest first
+  uint64_t missed_ = UINT64_MAX;  // the window of the last unchanged row that was in none
+  uint64_t credit_ = 0;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,77 @@
+#pragma once
+// An index in SQLite from random hashes to numbers, which does not slow down as it grows. A hash may have many numbers.
+//
+// A B-tree writes a page for each random key. Here each addition is written in order, as a run, and eight runs of a size are
+// merged into one. A run that is asked often gets a filter in memory. docs/formats.md section 14 has the tables.
+
+#include <absl/functional/function_ref.h>
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "office/vault/hash_filter.h"
+#include "office/vault/sqlite.h"
+
+namespace symbolon::office {
+
+// Not thread-safe. If others use the database, all calls belong into a transaction that begins with Refresh().
+class HashRuns {
+ public:
+  struct Entry {
+    uint64_t hash = 0;  // its upper 48 bits are random
+    uint64_t value = 0;
+    auto operator<=>(const Entry&) const = default;
+  };
+  struct Shape {
+    uint64_t kind = 0;  // one database may have several indexes
+    size_t value_bytes = 8;
+    uint64_t merges_below = 0;  // runs with so many entries stay as they are
+  };
+  // True ends the search.
+  using Visitor = absl::FunctionRef<absl::StatusOr<bool>(uint64_t value)>;
+
+  static absl::Status MakeTables(Sqlite& database);
+  HashRuns(Sqlite& database, Shape shape) : database_(database), shape_(shape) {}
+
+  // The database may have changed since the last call.
+  void Refresh() { is_loaded_ = false; }
+
+  absl::Status Add(std::span<const Entry> entries);
+  absl::Status Remove(std::vector<Entry> entries);
+  // Shows the values of the hash, in no order. Returns whether the visitor has ended the search.
+  absl::StatusOr<bool> Find(uint64_t hash, Visitor visit);
+
+ private:
+  struct Run {
+    uint64_t first = 0;  // the row of bucket 0
+    uint64_t stamp = 0;  // random, because a later run may get the same rows
+    uint64_t bits = 0;   // so many upper bits of a hash are its bucket
+    uint64_t count = 0;
+    uint64_t least = UINT64_MAX, most = 0;  // values
+    uint64_t asked = 0;
+    std::optional<HashFilter> filter;
+
+    uint64_t RowOf(uint64_t hash) const { return first + (bits == 0 ? 0 : hash >> (64 - bits)); }
+  };
+
+  absl::Status Load();
+  absl::StatusOr<Run> Begin(uint64_t count);
+  absl::Status Write(Run& run, std::span<const Entry> entries, uint64_t from_hash, uint64_t to_hash);
+  absl::Status End(Run run);
+  absl::Status Read(const Run& run, uint64_t from_hash, uint64_t to_hash,
+                    absl::FunctionRef<void(const Entry&)> take);
+  absl::Status MergeAlike();
+  absl::Status Merge(std::span<const Run> runs);
+  absl::Status RemoveFromBucket(const Run& run, std::span<const Entry> sorted);
+  absl::Status SetBucket(uint64_t row, std::span<const Entry> entries);
+
+  Sqlite& database_;
+  const Shape shape_;
+  bool is_loaded_ = false;
+  std::vector<Run> runs_;  // the smallest first
+};
+
+}  // namespace symbolon::office

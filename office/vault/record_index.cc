@@ -1,0 +1,110 @@
+#include "office/vault/record_index.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "office/vault/vault_format.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr size_t kIdBytes = 5;
+// Each new record asks all runs for its number and person, so these are few. Words are asked seldom, but an erasure writes the
+// bucket of a frequent name again.
+constexpr uint64_t kMergesOfKeysBelow = 1 << 22, kMergesOfWordsBelow = 1 << 17;
+
+// Numbers have 63 bits, and words 48.
+uint64_t InUpperBits(RecordIndex::By by, uint64_t hash) {
+  return hash << (by == RecordIndex::kNumber ? 1 : 16);
+}
+
+std::vector<HashRuns::Entry> EntriesOf(RecordIndex::By by, std::span<const IndexedRecord> records) {
+  std::vector<HashRuns::Entry> entries;
+  for (const auto& [id, keys] : records) {
+    if (by == RecordIndex::kWord) {
+      for (const uint64_t word : keys.words) entries.push_back({InUpperBits(by, word), id});
+    } else if (const auto& hash = by == RecordIndex::kNumber ? keys.number : keys.person) {
+      entries.push_back({InUpperBits(by, *hash), id});
+    }
+  }
+  return entries;
+}
+
+}  // namespace
+
+RecordIndex::RecordIndex(Sqlite& database)
+    : database_(database),
+      runs_{HashRuns(database, {kNumber, kIdBytes, kMergesOfKeysBelow}),
+            HashRuns(database, {kPerson, kIdBytes, kMergesOfKeysBelow}),
+            HashRuns(database, {kWord, kIdBytes, kMergesOfWordsBelow})} {}
+
+void RecordIndex::Release::operator()(RecordIndex* index) const {
+  if (--index->holds_ == 0) index->reading_.reset();
+}
+
+absl::StatusOr<RecordIndex::Hold> RecordIndex::HoldStill() {
+  Hold hold(this);
+  if (++holds_ > 1) return hold;
+  ASSIGN_OR_RETURN(Transaction reading, Transaction::BeginReading(database_));
+  reading_.emplace(std::move(reading));
+  ASSIGN_OR_RETURN(const uint64_t format, FormatOf(database_));
+  has_runs_ = format >= kFormatWithRuns;
+  for (HashRuns& runs : runs_) runs.Refresh();
+  return hold;
+}
+
+absl::StatusOr<bool> RecordIndex::Visit(By by, uint64_t hash, HashRuns::Visitor visit) {
+  ASSIGN_OR_RETURN(const Hold hold, HoldStill());
+  if (has_runs_) return runs_[by].Find(InUpperBits(by, hash), visit);
+  ASSIGN_OR_RETURN(Statement get, database_.Use(by == kNumber ? "SELECT id FROM records WHERE number = ?"
+                                                              : "SELECT record FROM words WHERE word = ?"));
+  get.Bind(0, hash);
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return false;
+    ASSIGN_OR_RETURN(const bool ends, visit(get.Integer(0)));
+    if (ends) return true;
+  }
+}
+
+absl::StatusOr<std::vector<uint64_t>> RecordIndex::Find(By by, uint64_t hash) {
+  std::vector<uint64_t> ids;
+  const auto gather = [&](uint64_t id) -> absl::StatusOr<bool> {
+    ids.push_back(id);
+    return false;
+  };
+  RETURN_IF_ERROR(Visit(by, hash, gather).status());
+  std::ranges::sort(ids, std::greater());
+  return ids;
+}
+
+absl::Status RecordIndex::Change(std::span<const IndexedRecord> records, bool adds) {
+  ASSIGN_OR_RETURN(const Hold hold, HoldStill());
+  for (const By by : {kNumber, kPerson, kWord}) {
+    std::vector<HashRuns::Entry> entries = EntriesOf(by, records);
+    if (entries.empty()) continue;
+    if (has_runs_) {
+      RETURN_IF_ERROR(adds ? runs_[by].Add(entries) : runs_[by].Remove(std::move(entries)));
+    } else if (by != kNumber) {  // SQLite keeps that index itself
+      ASSIGN_OR_RETURN(Statement change,
+                       database_.Use(adds ? "INSERT OR IGNORE INTO words VALUES (?, ?)"
+                                          : "DELETE FROM words WHERE word = ? AND record = ?"));
+      for (const HashRuns::Entry& entry : entries)
+        RETURN_IF_ERROR(change.Restart().Bind(0, entry.hash >> 16).Bind(1, entry.value).Run());
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<bool> RecordIndex::BeginRuns() {
+  ASSIGN_OR_RETURN(const uint64_t format, FormatOf(database_));
+  if (format >= kFormatWithRuns) return false;
+  RETURN_IF_ERROR(database_.Execute("DROP TABLE words; DROP INDEX numbers"));
+  RETURN_IF_ERROR(HashRuns::MakeTables(database_));
+  RETURN_IF_ERROR(RaiseFormat(database_, kFormatWithRuns));
+  return true;
+}
+
+}  // namespace symbolon::office

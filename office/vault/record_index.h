@@ -1,0 +1,69 @@
+#pragma once
+// Finds the versions of a vault by the keyed hashes of their numbers, persons and words.
+//
+// A small vault has B-trees, which release 0.1.0 can use, too. A large one has runs (hash_runs.h).
+
+#include <absl/status/statusor.h>
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "office/vault/hash_runs.h"
+#include "office/vault/sqlite.h"
+
+namespace symbolon::office {
+
+struct RecordKeys {
+  std::optional<uint64_t> number;
+  std::optional<uint64_t> person;  // of identity::PersonMark
+  std::vector<uint64_t> words;     // all others
+};
+
+struct IndexedRecord {
+  uint64_t id = 0;
+  RecordKeys keys;
+};
+
+// Not thread-safe.
+class RecordIndex {
+ public:
+  // The numbers are part of the format.
+  enum By : uint8_t { kNumber = 0, kPerson = 1, kWord = 2 };
+
+  struct Release {
+    void operator()(RecordIndex* index) const;
+  };
+  // While it lives, the connection sees one state of the vault, and questions are cheaper. Nothing may be written meanwhile,
+  // unless a transaction was begun before it.
+  using Hold = std::unique_ptr<RecordIndex, Release>;
+
+  explicit RecordIndex(Sqlite& database);
+
+  absl::StatusOr<Hold> HoldStill();
+
+  // Shows the ids in no order, until the visitor returns true. Returns whether it did.
+  absl::StatusOr<bool> Visit(By by, uint64_t hash, HashRuns::Visitor visit);
+  // The newest first.
+  absl::StatusOr<std::vector<uint64_t>> Find(By by, uint64_t hash);
+
+  // Within a transaction, as all that follow. A number belongs to its row in `records`: add and remove both together.
+  absl::Status Add(std::span<const IndexedRecord> records) { return Change(records, true); }
+  absl::Status Remove(std::span<const IndexedRecord> records) { return Change(records, false); }
+  // Replaces the B-trees by empty runs. False: it has runs already.
+  absl::StatusOr<bool> BeginRuns();
+
+ private:
+  absl::Status Change(std::span<const IndexedRecord> records, bool adds);
+
+  Sqlite& database_;
+  std::array<HashRuns, 3> runs_;  // by By
+  int holds_ = 0;
+  std::optional<Transaction> reading_;
+  bool has_runs_ = false;  // known while it is held
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,197 @@
+// How versions in a vault are found: by words, numbers and persons.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "base/secret.h"
+#include "base/status_macros.h"
+#include "identity/canonical/number.h"
+#include "identity/same_person.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+namespace {
+
+// Below these, B-trees are fast enough.
+constexpr uint64_t kManyNewRecords = 1000, kLargeVault = 10'000;
+constexpr uint64_t kRecordsIndexedAtOnce = 32'768;
+
+}  // namespace
+
+uint64_t Vault::NumberKey(const identity::RecordType& type, ByteView number) const {
+  return key_.NumberHash(fmt::format("{}:{}", type.name, identity::WithoutZerosInFront(number)));
+}
+
+RecordKeys Vault::KeysOf(const identity::Record& record, ByteView number, bool with_words) const {
+  RecordKeys keys;
+  keys.number = NumberKey(*record.type, number);
+  Bytes mark = identity::PersonMark(record);
+  const WipeOnExit wipe(mark);
+  if (!mark.empty()) keys.person = key_.WordHash(mark);
+  if (!with_words) return keys;
+  const std::vector<Bytes> words = SearchWords(record, number);
+  keys.words.reserve(words.size());
+  for (const Bytes& word : words) {
+    if (word != mark) keys.words.push_back(key_.WordHash(word));
+  }
+  return keys;
+}
+
+absl::StatusOr<std::vector<uint64_t>> Vault::Find(std::string_view words, size_t most) {
+  ASSIGN_OR_RETURN(const RecordIndex::Hold hold, index_.HoldStill());
+  std::optional<std::vector<uint64_t>> found;
+  for (const Bytes& word : SearchWords(words)) {
+    ASSIGN_OR_RETURN(std::vector<uint64_t> ids, index_.Find(RecordIndex::kWord, key_.WordHash(word)));
+    if (found)
+      std::erase_if(ids,
+                    [&](uint64_t id) { return !std::ranges::binary_search(*found, id, std::greater()); });
+    found = std::move(ids);
+  }
+  if (!found) return std::vector<uint64_t>();
+  found->resize(std::min(found->size(), most));
+  return *std::move(found);
+}
+
+absl::StatusOr<std::optional<uint64_t>> Vault::FindValid(std::string_view words) {
+  constexpr size_t kMostVersions = 100;
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> found, Find(words, kMostVersions));
+  const auto number = identity::NumberInParts(words);
+  std::vector<uint64_t> valid, exact;  // 0012 and 12 may be two people
+  for (const uint64_t id : found) {
+    ASSIGN_OR_RETURN(const Version version, Get(id));
+    if (version.standing != Standing::kValid) continue;
+    valid.push_back(id);
+    ASSIGN_OR_RETURN(const HeldRecord held, Record(id));
+    if (number.ok() && held.number == *number) exact.push_back(id);
+  }
+  const std::vector<uint64_t>& meant = exact.empty() ? valid : exact;
+  return meant.size() == 1 ? std::optional(meant[0]) : std::nullopt;
+}
+
+absl::StatusOr<std::vector<uint64_t>> Vault::WithNumberKey(uint64_t key) {
+  return index_.Find(RecordIndex::kNumber, key);
+}
+
+absl::StatusOr<std::vector<uint64_t>> Vault::WithNumber(const identity::RecordType& type, ByteView number) {
+  ASSIGN_OR_RETURN(const RecordIndex::Hold hold, index_.HoldStill());
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, WithNumberKey(NumberKey(type, number)));
+  std::vector<uint64_t> newest;
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(Statement next, database_->Use("SELECT 1 FROM records WHERE replaces = ?"));
+    ASSIGN_OR_RETURN(const bool is_replaced, next.Bind(0, id).Step());
+    if (!is_replaced) newest.push_back(id);
+  }
+  return newest;
+}
+
+absl::StatusOr<std::optional<uint64_t>> Vault::Newest(const identity::RecordType& type, ByteView number) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> found, WithNumber(type, number));
+  if (found.empty()) return std::nullopt;
+  for (const uint64_t id : found) {
+    if (found.size() == 1) break;
+    const absl::StatusOr<HeldRecord> held = Record(id);
+    if (held.ok() && held->number == number) return id;
+  }
+  return found[0];
+}
+
+absl::StatusOr<bool> Vault::HasErased(const identity::RecordType& type, ByteView number) {
+  return index_.Visit(
+      RecordIndex::kNumber, NumberKey(type, number), [&](uint64_t id) -> absl::StatusOr<bool> {
+        ASSIGN_OR_RETURN(Statement get,
+                         database_->Use("SELECT 1 FROM records WHERE id = ? AND sealed IS NULL"));
+        return get.Bind(0, id).Step();
+      });
+}
+
+absl::StatusOr<std::optional<Bytes>> Vault::SamePerson(const identity::Record& record, ByteView number) {
+  return FindTwin(record, number, KeysOf(record, number, false), std::nullopt);
+}
+
+absl::StatusOr<std::optional<Bytes>> Vault::FindTwin(const identity::Record& record, ByteView number,
+                                                     const RecordKeys& keys,
+                                                     std::optional<uint64_t> not_indexed) {
+  std::optional<Bytes> twin;
+  if (!keys.person) return twin;
+  const auto look_at = [&](uint64_t id) -> absl::StatusOr<bool> {
+    absl::StatusOr<HeldRecord> other = Record(id);
+    if (absl::IsNotFound(other.status())) return false;
+    RETURN_IF_ERROR(other.status());
+    if (other->standing != Standing::kValid || other->number == number) return false;
+    Bytes mark = identity::PersonMark(record), other_mark = identity::PersonMark(other->record);
+    const WipeOnExit wipe(mark), wipe_other(other_mark);
+    if (mark == other_mark) twin = std::move(other->number);
+    return twin.has_value();
+  };
+  RETURN_IF_ERROR(index_.Visit(RecordIndex::kPerson, *keys.person, look_at).status());
+  if (!twin && not_indexed) RETURN_IF_ERROR(look_at(*not_indexed).status());
+  return twin;
+}
+
+absl::StatusOr<Vault::Reading> Vault::BeginReading() {
+  Reading reading;
+  ASSIGN_OR_RETURN(reading.hold_, index_.HoldStill());
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT 1 FROM settings WHERE name GLOB 'format 0 *' UNION ALL "
+                                  "SELECT 1 FROM settings WHERE name GLOB 'revoked *'"));
+  ASSIGN_OR_RETURN(reading.has_other_numbers_, get.Step());
+  return reading;
+}
+
+absl::StatusOr<bool> Vault::Reading::MayKnow(const RecordKeys& keys) const {
+  if (has_other_numbers_ || !keys.number) return true;
+  const auto any = [](uint64_t) -> absl::StatusOr<bool> { return true; };
+  ASSIGN_OR_RETURN(const bool has_number, hold_->Visit(RecordIndex::kNumber, *keys.number, any));
+  if (has_number || !keys.person) return has_number;
+  return hold_->Visit(RecordIndex::kPerson, *keys.person, any);
+}
+
+absl::Status Vault::ForEachValid(uint64_t first, uint64_t count, const SealedVisitor& take) {
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_->Use("SELECT id, number, sealed FROM records WHERE id >= ? AND id < ? AND +standing = 0"));
+  get.Bind(0, first).Bind(1, first + count);
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return absl::OkStatus();
+    take(get.Integer(0), get.Integer(1), get.Blob(2));
+  }
+}
+
+// One transaction, so an interruption leaves the B-trees as they were.
+absl::Status Vault::ExpectRecords(uint64_t count, const std::function<void(uint64_t)>& on_rebuilding) {
+  if (count < kManyNewRecords) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  ASSIGN_OR_RETURN(const uint64_t end, NextId());
+  if (end - 1 + count <= kLargeVault) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool begins, index_.BeginRuns());
+  if (!begins) return absl::OkStatus();
+  on_rebuilding(end - 1);
+  for (uint64_t first = 1; first < end; first += kRecordsIndexedAtOnce) {
+    ASSIGN_OR_RETURN(const std::vector<IndexedRecord> records, KeysBetween(first, kRecordsIndexedAtOnce));
+    RETURN_IF_ERROR(index_.Add(records));
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  return EmptyLog();
+}
+
+// A record that is erased or damaged is still found by its number.
+absl::StatusOr<std::vector<IndexedRecord>> Vault::KeysBetween(uint64_t first, uint64_t count) {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT id, number, sealed FROM records WHERE id >= ? AND id < ?"));
+  get.Bind(0, first).Bind(1, first + count);
+  for (std::vector<IndexedRecord> records;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return records;
+    IndexedRecord& record = records.emplace_back(IndexedRecord{get.Integer(0), {}});
+    const absl::StatusOr<HeldRecord> held = Unsealed(record.id, get.Blob(2));
+    if (held.ok()) record.keys = KeysOf(held->record, held->number, true);
+    if (absl::IsFailedPrecondition(held.status())) return held.status();  // a newer program can read it
+    record.keys.number = get.Integer(1);
+  }
+}
+
+}  // namespace symbolon::office
