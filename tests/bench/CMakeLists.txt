@@ -21,13 +21,20 @@ target_link_libraries(symbolon_bench_proto PUBLIC protobuf::libprotobuf gRPC::gr
 
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 add_executable(symbolon-bench ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
-# In a unity build these share a translation unit.
+# In a unity build the files of a group share a translation unit. Those of different groups may use the same names.
 set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD_MODE GROUP)
-list(FILTER sources INCLUDE REGEX "/(audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|program|proof_size|service|setup|snapshot|sustained|table|travellers)\\.cc$")
-set_source_files_properties(${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc PROPERTIES UNITY_GROUP stages)
+function(bench_unit group regex)
+  list(FILTER sources INCLUDE REGEX "/(${regex})\\.cc$")
+  set_source_files_properties(${sources} ${ARGN} PROPERTIES UNITY_GROUP ${group})
+endfunction()
+bench_unit(stages "audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|program|proof_size|service|setup|snapshot|sustained|table|travellers"
+  ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
+bench_unit(beside_etcd "borders|bulk|etcd_.*|grpc_channel|main|office.*|options|ports|process_stats|sites|tls_files")
+bench_unit(loads "bulk_symbolon|growth|load|steady_load|symbolon_network|test_batches|verifiers|writes")
 target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
 target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}"
-  SYMBOLON_DESK_TESTS="${CMAKE_SOURCE_DIR}/tests/desk")
+  SYMBOLON_DESK_TESTS="${CMAKE_SOURCE_DIR}/tests/desk"
+  OPENSSL_SUPPRESS_DEPRECATED)  # its contexts on the stack are the fastest reference
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS main.cc)
 file(READ main.cc main)

@@ -1,5 +1,3 @@
-// OpenSSL's contexts on the stack are its fastest way, and are deprecated.
-#define OPENSSL_SUPPRESS_DEPRECATED
 #include "tests/bench/office.h"
 
 #include <fmt/format.h>
