@@ -9,6 +9,9 @@ if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
+# Much of a compiler's time goes into the same headers and templates.
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
+
 add_library(symbolon_flags INTERFACE)
 target_include_directories(symbolon_flags INTERFACE ${CMAKE_SOURCE_DIR})
 target_compile_options(symbolon_flags INTERFACE
