@@ -25,7 +25,7 @@ std::string NodeOfHead(ByteView head) {
 }
 
 // An export in one file begins with the head: some lines of text, an empty one, and one signature.
-Bytes HeadIn(const Bytes& file) {
+Bytes JournalHeadIn(const Bytes& file) {
   const size_t text = file.find("\n\n");
   const size_t end = text == Bytes::npos ? text : file.find('\n', text + 2);
   return end == Bytes::npos ? file : file.substr(0, end + 1);
@@ -62,7 +62,7 @@ class Checker {
     if (!newest.empty()) RETURN_IF_ERROR(Expect(newest, "the newest head of the journal"));
     for (const std::string& file : HeadFiles()) {
       ASSIGN_OR_RETURN(const Bytes note, files::ReadWholeFile(file, kMaxJournalFile));
-      RETURN_IF_ERROR(Expect(HeadIn(note), file));
+      RETURN_IF_ERROR(Expect(JournalHeadIn(note), file));
       ++facts_.heads;
     }
     return absl::OkStatus();
@@ -106,7 +106,7 @@ class Checker {
 absl::Status ReadOneFile(const JournalSource& source, const OnPage& on_page) {
   api::JournalPage page;
   ASSIGN_OR_RETURN(page.lines, files::ReadWholeFile(source.exported, kMaxJournalFile));
-  page.head = HeadIn(page.lines);
+  page.head = JournalHeadIn(page.lines);
   page.lines.erase(0, page.head.size());
   return on_page(page);
 }

@@ -23,7 +23,7 @@ class HashRuns {
   struct Entry {
     uint64_t hash = 0;  // its upper 48 bits are random
     uint64_t value = 0;
-    auto operator<=>(const Entry&) const = default;
+    auto operator<=>(const Entry&) const = default;  // NOLINT(modernize-use-nullptr): it has none
   };
   struct Shape {
     uint64_t kind = 0;  // one database may have several indexes

@@ -226,7 +226,7 @@ absl::StatusOr<Waits> MeasureEtcd(const Options& options, const std::string& fol
 }  // namespace
 
 absl::Status MeasureBorders(const Options& options, const std::string& folder, Report& report) {
-  if (const absl::Status can = Sites::Make(1, kConditions).status(); !can.ok()) {
+  if (absl::Status can = Sites::Make(1, kConditions).status(); !can.ok()) {
     if (!options.tiny) return can;
     report.setup.emplace_back("skipped", "borders: " + std::string(can.message()));
     return absl::OkStatus();

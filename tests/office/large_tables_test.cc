@@ -28,7 +28,7 @@ class LargeTables : public ::testing::Test {
     folder_ = ::testing::TempDir() + "symbolon-large-XXXXXX";
     EXPECT_NE(mkdtemp(folder_.data()), nullptr);
   }
-  ~LargeTables() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
 
   std::string File() const { return folder_ + "/vault"; }
   std::unique_ptr<Vault> Open() const { return Vault::Open(File(), {File() + ".key", {}}, true).value(); }
