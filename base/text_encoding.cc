@@ -2,6 +2,7 @@
 
 #include <sodium.h>
 
+#include <array>
 #include <cstring>
 
 #include "base/status_macros.h"
@@ -30,6 +31,14 @@ absl::StatusOr<Bytes> Decode(std::string_view text, int variant) {
 }
 
 constexpr std::string_view kBase45 = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
+// Any other character makes its group too large.
+constexpr auto kBase45Digits = [] {
+  std::array<uint32_t, 256> digits{};
+  digits.fill(1 << 16);
+  for (uint32_t digit = 0; digit < kBase45.size(); ++digit)
+    digits[static_cast<uint8_t>(kBase45[digit])] = digit;
+  return digits;
+}();
 
 int HexValue(char c) {
   if (c >= '0' && c <= '9') return c - '0';
@@ -96,21 +105,23 @@ std::string ToBase45(ByteView bytes) {
 }
 
 absl::StatusOr<Bytes> FromBase45(std::string_view text) {
-  const auto refuse = [] { return absl::InvalidArgumentError("not valid Base45"); };
-  Bytes out;
-  out.reserve(text.size() / 3 * 2 + 1);
-  for (size_t i = 0; i < text.size(); i += 3) {
-    const std::string_view digits = text.substr(i, 3);
-    uint32_t value = 0;
-    for (size_t d = digits.size(); d > 0; --d) {
-      const size_t digit = kBase45.find(digits[d - 1]);
-      if (digit == std::string_view::npos) return refuse();
-      value = value * 45 + static_cast<uint32_t>(digit);
-    }
-    if (digits.size() == 1 || value > (digits.size() == 3 ? 0xffff : 0xff)) return refuse();
-    if (digits.size() == 3) out.push_back(static_cast<char>(value >> 8));
-    out.push_back(static_cast<char>(value));
+  const auto digit = [text](size_t at) { return kBase45Digits[static_cast<uint8_t>(text[at])]; };
+  const size_t triples = text.size() / 3, rest = text.size() % 3;
+  Bytes out(2 * triples + rest / 2, '\0');
+  char* next = out.data();
+  uint32_t excess = rest % 2;
+  for (size_t i = 0; i < 3 * triples; i += 3) {
+    const uint32_t value = digit(i) + 45 * digit(i + 1) + 45 * 45 * digit(i + 2);
+    excess |= value >> 16;
+    *next++ = static_cast<char>(value >> 8);
+    *next++ = static_cast<char>(value);
   }
+  if (rest == 2) {
+    const uint32_t value = digit(3 * triples) + 45 * digit(3 * triples + 1);
+    excess |= value >> 8;
+    *next = static_cast<char>(value);
+  }
+  if (excess != 0) return absl::InvalidArgumentError("not valid Base45");
   return out;
 }
 

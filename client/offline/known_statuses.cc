@@ -1,5 +1,7 @@
 #include "client/offline/known_statuses.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -25,12 +27,18 @@ struct StatusAsOf {
 };
 
 // One file for each attestation, so that several processes need no lock.
-Path RefusalsBeside(const std::string& snapshot_file) {
+std::string RefusalsBeside(const std::string& snapshot_file) {
   return snapshot_file + ".refused";
 }
 
-std::optional<StatusAsOf> ReadRefusal(const Path& file, const Digest& network) {
-  const Bytes bytes = files::ReadWholeFile(file.string(), kMaxRefusalBytes).value_or("");
+std::string RefusalFile(const std::string& snapshot_file, uint64_t number) {
+  return RefusalsBeside(snapshot_file) + "/" + std::to_string(number);
+}
+
+std::optional<StatusAsOf> ReadRefusal(const std::string& file, const Digest& network) {
+  if (!files::FileExists(file))
+    return std::nullopt;  // as for most papers, and far cheaper than an error's text
+  const Bytes bytes = files::ReadWholeFile(file, kMaxRefusalBytes).value_or("");
   Reader in(bytes, "refusal");
   const bool is_ours = in.Fixed32("network") == network;
   StatusAsOf known;
@@ -93,17 +101,17 @@ absl::StatusOr<bool> KnownStatuses::Amend(identity::PresentationResult& result, 
     }
     by_snapshot = counts && Overrule(known, result, options);
   }
-  const auto refusal = ReadRefusal(RefusalsBeside(file_) / std::to_string(number), network_);
+  const auto refusal = ReadRefusal(RefusalFile(file_, number), network_);
+  has_refusals_ = has_refusals_ || refusal;
   return refusal && Overrule(*refusal, result, options) ? false : by_snapshot;
 }
 
 absl::Status KnownStatuses::Remember(const identity::PresentationResult& result) const {
   if (!result.facts || !result.facts->attestation_number || !result.facts->status) return absl::OkStatus();
   const identity::PresentationFacts& facts = *result.facts;
-  const Path file = RefusalsBeside(file_) / std::to_string(*facts.attestation_number);
+  const std::string file = RefusalFile(file_, *facts.attestation_number);
   if (facts.status == Status::kValid) {
-    std::error_code ignored;
-    std::filesystem::remove(file, ignored);
+    if (has_refusals_) ::unlink(file.c_str());
     return absl::OkStatus();
   }
   if (snapshot_ && snapshot_->head.size >= facts.head.size) return absl::OkStatus();
@@ -112,15 +120,15 @@ absl::Status KnownStatuses::Remember(const identity::PresentationResult& result)
       .U8(facts.status == Status::kRevoked ? 1 : 0)
       .U64(facts.head.size)
       .U64(facts.head.time_ms);
-  RETURN_IF_ERROR(files::CreateDirectories(file.parent_path().string(), 0700));
-  return files::WriteFileAtomically(file.string(), out.bytes(), 0600);
+  RETURN_IF_ERROR(files::CreateDirectories(RefusalsBeside(file_), 0700));
+  return files::WriteFileAtomically(file, out.bytes(), 0600);
 }
 
 void ForgetRefusals(const std::string& snapshot_file, const Digest& network, uint64_t size) {
   std::error_code error, ignored;
   for (std::filesystem::directory_iterator file(RefusalsBeside(snapshot_file), error), end;
        !error && file != end; file.increment(error)) {
-    const auto refusal = ReadRefusal(file->path(), network);
+    const auto refusal = ReadRefusal(file->path().string(), network);
     if (refusal && refusal->head.size <= size) std::filesystem::remove(file->path(), ignored);
   }
 }
@@ -136,9 +144,11 @@ absl::StatusOr<std::vector<const ledger::Node*>> FindDistrusted(const std::vecto
   return nodes;
 }
 
-void Distrust(const std::vector<const ledger::Node*>& nodes, identity::Presentation presentation,
+void Distrust(const std::vector<const ledger::Node*>& nodes, const identity::Presentation& shown,
               const ledger::Trust& trust, const identity::VerifyOptions& options,
               identity::PresentationResult& result) {
+  if (nodes.empty()) return;
+  identity::Presentation presentation = shown;
   auto* const statement = std::get_if<ledger::SignedStatement>(&presentation.proof);
   std::vector<ledger::HeadSignature>& signatures =
       statement != nullptr ? statement->signatures

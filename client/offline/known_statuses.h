@@ -24,13 +24,14 @@ class KnownStatuses {
   absl::StatusOr<bool> Amend(identity::PresentationResult& result, const ledger::Trust& trust,
                              const identity::VerifyOptions& options);
 
-  // Keeps a revocation or suspension that a node has proved, until a snapshot covers it. Drops a suspension that has ended.
+  // After Amend. Keeps a revocation or suspension that a node has proved, until a snapshot covers it. Drops a suspension that has ended.
   absl::Status Remember(const identity::PresentationResult& result) const;
 
  private:
   std::string file_;
   Digest network_;
   std::optional<ProvedSnapshot> snapshot_;
+  bool has_refusals_ = false;  // Amend has met one
 };
 
 // Drops the refusals that a snapshot of this size covers.
@@ -41,7 +42,7 @@ absl::StatusOr<std::vector<const ledger::Node*>> FindDistrusted(const std::vecto
                                                                 const ledger::Trust& trust);
 
 // Makes `result`, the verdict on this presentation, kSignerDistrusted if it needs a signature of these nodes. A refusal stands.
-void Distrust(const std::vector<const ledger::Node*>& nodes, identity::Presentation presentation,
+void Distrust(const std::vector<const ledger::Node*>& nodes, const identity::Presentation& shown,
               const ledger::Trust& trust, const identity::VerifyOptions& options,
               identity::PresentationResult& result);
 

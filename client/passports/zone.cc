@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <functional>
+#include <cstdint>
 #include <utility>
 
 #include "identity/canonical/country.h"
@@ -31,23 +31,26 @@ bool IsZoneCharacter(char c) {
 }
 
 // Readers frame a zone with control characters, and type small letters when Caps Lock is on. Editors add a byte order mark.
-std::string WithoutBlanks(std::string_view text) {
+// Empty if more than `most_wrong` characters belong in no zone. So a certificate's code is told from a zone by its start.
+std::string WithoutBlanks(std::string_view text, size_t most_wrong = SIZE_MAX) {
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
   std::string kept;
+  size_t wrong = 0;
   for (const char c : text) {
-    if (static_cast<unsigned char>(c) > ' ') kept += absl::ascii_toupper(c);
+    if (static_cast<unsigned char>(c) <= ' ') continue;
+    kept += absl::ascii_toupper(c);
+    if (!IsZoneCharacter(kept.back()) && ++wrong > most_wrong) return "";
   }
   return kept;
 }
 
-bool HasZoneCharacters(const std::string& text) {
-  return text.size() >= kTd1Width - kMisread &&
-         std::cmp_less_equal(std::ranges::count_if(text, std::not_fn(IsZoneCharacter)), kMisread);
+bool FillsALine(const std::string& text) {
+  return text.size() >= kTd1Width - kMisread;
 }
 
 // Too short for a line.
 bool IsZoneFragment(const std::string& text) {
-  return !text.empty() && text.size() < kTd1Width - kMisread && std::ranges::all_of(text, IsZoneCharacter);
+  return !text.empty() && !FillsALine(text) && std::ranges::all_of(text, IsZoneCharacter);
 }
 
 bool IsTd1Line(const std::string& line) {
@@ -109,12 +112,12 @@ std::string CountryInZone(const std::string& field) {
 
 bool LooksLikeZone(std::string_view text) {
   if (text.size() > kMaxZoneText) return false;
-  const std::string kept = WithoutBlanks(text);
+  const std::string kept = WithoutBlanks(text, kMisread);
   const bool has_filler = kept.find('<') != std::string::npos;
   // Who types only a passport's number is told what is needed.
   if (IsZoneFragment(kept))
     return has_filler || std::cmp_greater_equal(std::ranges::count_if(kept, IsZoneDigit), kDigitsOfDate);
-  return HasZoneCharacters(kept) && (has_filler || ReadZone(kept, kAnyYear).ok());
+  return FillsALine(kept) && (has_filler || ReadZone(kept, kAnyYear).ok());
 }
 
 absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
@@ -157,13 +160,13 @@ absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
 }
 
 std::vector<std::string> ZoneJoiner::Add(std::string line) {
-  const std::string kept = line.size() > kMaxZoneText ? "" : WithoutBlanks(line);
+  const std::string kept = line.size() > kMaxZoneText ? "" : WithoutBlanks(line, kMisread);
   if (lines_ > 0 && IsZoneFragment(kept)) {
     held_ += kept;
     return Finish();
   }
   // A second line may have no filler.
-  const bool is_part = kept.size() <= kTd3Width + kMisread && HasZoneCharacters(kept) &&
+  const bool is_part = kept.size() <= kTd3Width + kMisread && FillsALine(kept) &&
                        (lines_ > 0 || kept.find('<') != std::string::npos);
   const bool opens = is_part && OpensZone(kept);
   // The name in the third line may have a digit that was misread.

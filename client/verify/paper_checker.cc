@@ -168,7 +168,7 @@ std::optional<identity::PresentationResult> PaperChecker::Settle(
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options,
-                                                 const Prepared& prepared) {
+                                                 Prepared& prepared) {
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
   CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
@@ -181,8 +181,9 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
     paper.result = UnreadablePaper(presentation.status()).result;
     return paper;
   }
-  std::optional<identity::PresentationResult> settled =
-      prepared.result && prepared.basis == basis() ? prepared.result : Settle(prepared, limits);
+  std::optional<identity::PresentationResult> settled = prepared.result && prepared.basis == basis()
+                                                            ? std::exchange(prepared.result, {})
+                                                            : Settle(prepared, limits);
   if (settled) {
     paper.result = *std::move(settled);
   } else {
@@ -202,7 +203,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
-  return Check(text, options, {DecodeShown(text)});
+  Prepared prepared{DecodeShown(text)};
+  return Check(text, options, prepared);
 }
 
 // What stays without an answer is asked for singly, which also finds another node.
@@ -256,7 +258,7 @@ std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vect
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options,
-                                                 const Prepared& prepared) {
+                                                 Prepared& prepared) {
   if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
   if (!trust_) RETURN_IF_ERROR(Refresh());
   absl::StatusOr<CheckedPaper> judged = Judge(text, options, prepared);

@@ -126,10 +126,8 @@ class PaperChecker {
   Basis basis() const { return {asks(), trust_->followed().size()}; }
   std::optional<identity::PresentationResult> Settle(const Prepared& prepared,
                                                      const identity::VerifyOptions& limits) const;
-  absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options,
-                                     const Prepared& prepared);
-  absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options,
-                                     const Prepared& prepared);
+  absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options, Prepared& prepared);
+  absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options, Prepared& prepared);
   void AskInTime(std::vector<Prepared>& all, const CheckOptions& options);
 
   TrustSources sources_;

@@ -81,7 +81,6 @@ absl::StatusOr<std::string> AnswerHealth(GrpcCall& call, const Methods& methods)
 // Waits for one paper, and takes along those that are there already. So a single one is not delayed, and many share a question to
 // the node.
 absl::Status AnswerStream(GrpcCall& call, Methods& methods) {
-  constexpr int kMostAtOnce = 256;
   pb::VerifyManyRequest papers;
   pb::VerifyManyReply verdicts;
   while (true) {
@@ -89,7 +88,7 @@ absl::Status AnswerStream(GrpcCall& call, Methods& methods) {
     verdicts.Clear();
     Next next = Next::kRequest;
     for (size_t bytes = 0;
-         next == Next::kRequest && papers.papers_size() < kMostAtOnce && bytes < kMaxRequestBytes;) {
+         next == Next::kRequest && papers.papers_size() < kMaxItems && bytes < kMaxRequestBytes;) {
       const std::chrono::seconds within = papers.papers().empty() ? kStreamIdle : std::chrono::seconds(0);
       pb::VerifyRequest& paper = *papers.add_papers();
       next = call.Read(paper, within);

@@ -47,7 +47,9 @@ TEST(TextEncoding, Rfc9285Examples) {
 }
 
 TEST(TextEncoding, OnlyCanonicalBase45IsAccepted) {
-  for (const char* bad : {"GGW", ":::", "V5", "::", "A", "BB8A", "bb8", "BB8\n"}) {
+  for (const char* bad : {"GGW", ":::", "V5", "::", "A", "BB8A", "bb8", "BB8\n", "00a", "0a",
+                          "\xff"
+                          "00"}) {
     EXPECT_FALSE(FromBase45(bad).ok()) << bad;
   }
 }

@@ -44,11 +44,6 @@ struct Waits {
   double at_leader = 0, at_slow_site = 0;  // medians
 };
 
-double Percentile(std::vector<double> values, size_t percent) {
-  std::sort(values.begin(), values.end());
-  return values[values.size() * percent / 100];
-}
-
 // One client at each site, all at once, with equally many requests. The first one connects, and does not count. A random pause
 // before each keeps the clients from falling into step with the rounds of agreement.
 absl::StatusOr<Waits> MeasureWaits(const Options& options, const std::vector<Client>& clients,

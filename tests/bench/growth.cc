@@ -36,11 +36,6 @@ double SecondsSince(Clock::time_point begin) {
   return std::chrono::duration<double>(Clock::now() - begin).count();
 }
 
-double Median(std::vector<double> values) {
-  std::ranges::sort(values);
-  return values[values.size() / 2];
-}
-
 // gRPC would back off after a refusal, and so wait longer than the node takes.
 bool Listens(const std::string& address) {
   sockaddr_in to = {};

@@ -33,7 +33,8 @@ namespace {
 namespace pb = service::v1;
 using grpc::internal::RpcMethod;
 
-constexpr int kRounds = 30;  // of all codes, in a stream
+constexpr int kRounds = 10;  // of all codes, in a stream
+constexpr int kTurns = 5;    // of the service and its reference: the speed of a machine drifts
 constexpr char kToken[] = "that-of-the-benchmark";
 
 // A running `symbolon serve`, and a connection to it.
@@ -174,8 +175,7 @@ absl::StatusOr<double> MedianMs(size_t calls, const std::function<absl::Status(i
     times.push_back(
         std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count());
   }
-  std::ranges::sort(times);
-  return times[times.size() / 2];
+  return Median(times);
 }
 
 absl::Status MeasureSingle(Served& border, api::Client& node, const std::vector<pb::VerifyRequest>& papers,
@@ -219,19 +219,23 @@ absl::Status MeasureService(const Options& options, const std::string& folder, R
     Served border;
     RETURN_IF_ERROR(border.Start(cli::Profile(folder, verifier, "verifier"),
                                  is_online ? "--max-age=24h" : "--by-snapshot"));
-    ASSIGN_OR_RETURN(const double rate, border.StreamRate(papers));
-    ASSIGN_OR_RETURN(const double alone,
-                     CryptographyRate(papers, network->trust(), is_online ? node.get() : nullptr));
-    report.Add({.what = fmt::format("streamed verifications per core of the service, {}",
-                                    is_online ? "online" : "by snapshot"),
-                .against = is_online ? "taking their proofs from the node, and their hashes"
-                                     : "their signatures and hashes alone",
-                .unit = "/s",
-                .value = rate,
-                .reference = alone,
-                .at_least = 0.7,
-                .aim = 0.9,
-                .note = "one gRPC stream of certificates' codes; three voters"});
+    std::vector<double> rates, alone;
+    for (int turn = 0; turn < kTurns; ++turn) {
+      ASSIGN_OR_RETURN(rates.emplace_back(), border.StreamRate(papers));
+      ASSIGN_OR_RETURN(alone.emplace_back(),
+                       CryptographyRate(papers, network->trust(), is_online ? node.get() : nullptr));
+    }
+    report.Add(
+        {.what = fmt::format("streamed verifications per core of the service, {}",
+                             is_online ? "online" : "by snapshot"),
+         .against = is_online ? "taking their proofs from the node, and their hashes"
+                              : "their signatures and hashes alone",
+         .unit = "/s",
+         .value = Median(rates),
+         .reference = Median(alone),
+         .at_least = 0.7,
+         .aim = 0.9,
+         .note = fmt::format("one gRPC stream of certificates' codes; three voters; medians of {}", kTurns)});
     if (is_online) RETURN_IF_ERROR(MeasureSingle(border, *node, papers, report));
   }
   return absl::OkStatus();

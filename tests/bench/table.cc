@@ -26,6 +26,11 @@ std::string Score(const Row& row) {
 
 }  // namespace
 
+double Percentile(std::vector<double> values, size_t percent) {
+  std::sort(values.begin(), values.end());
+  return values[values.size() * percent / 100];
+}
+
 std::string Row::reached() const {
   const auto reaches = [&](double mark) { return lower_is_better ? score() <= mark : score() >= mark; };
   return reaches(aim) ? "aim" : reaches(at_least) ? "least" : "below";

@@ -10,6 +10,11 @@ namespace symbolon::bench {
 
 using Json = nlohmann::ordered_json;
 
+double Percentile(std::vector<double> values, size_t percent);
+inline double Median(std::vector<double> values) {
+  return Percentile(std::move(values), 50);
+}
+
 struct Row {
   std::string what;
   std::string against;
