@@ -1,12 +1,15 @@
 #include "cli/console.h"
 
 #include <fmt/format.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "cli/held_output.h"
 #include "client/visible.h"
@@ -19,7 +22,14 @@ constexpr char kYellow[] = "\033[33m";
 constexpr char kRed[] = "\033[31m";
 constexpr char kPlain[] = "\033[0m";
 constexpr int kBarWidth = 30;
+constexpr int kLongestText = 54;  // beside the bar, with hundreds of millions
+constexpr double kSecondsForARate = 1;
 constexpr auto kRedraw = std::chrono::milliseconds(100);
+
+int TerminalColumns() {
+  winsize size{};
+  return ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
+}
 
 bool WantsColour(int fd) {
   return isatty(fd) == 1 && std::getenv("NO_COLOR") == nullptr;
@@ -133,22 +143,26 @@ void Progress::Set(uint64_t done, uint64_t total) {
   Set(done);
 }
 
+// A line that wraps cannot be drawn over. So the bar shrinks, and then the text loses its end.
 void Progress::Draw(uint64_t done) {
   const double seconds = std::chrono::duration<double>(drawn_ - start_).count();
-  const double rate = seconds > 0 ? static_cast<double>(done) / seconds : 0;
-  std::string line = fmt::format("\r\033[K{} ", label_);
-  if (total_ > 0) {
-    const int filled = static_cast<int>(kBarWidth * done / total_);
-    for (int i = 0; i < kBarWidth; ++i) line += i < filled ? "█" : "░";
-    line += fmt::format(" {:3}%  {} of {}", 100 * done / total_, done, total_);
-    if (rate > 0 && done < total_) {
-      const double left = static_cast<double>(total_ - done) / rate;
-      line += left < 120 ? fmt::format(", {:.0f} s left", left) : fmt::format(", {:.0f} min left", left / 60);
-    }
-  } else {
-    line += fmt::format("{}", done);
+  const double rate = seconds >= kSecondsForARate ? static_cast<double>(done) / seconds : 0;
+  std::string text =
+      total_ > 0 ? fmt::format("{:3}%  {} of {}", 100 * done / total_, done, total_) : std::to_string(done);
+  if (rate > 0 && done < total_) {
+    const double left = static_cast<double>(total_ - done) / rate;
+    text += left < 120 ? fmt::format(", {:.0f} s left", left) : fmt::format(", {:.0f} min left", left / 60);
   }
-  line += fmt::format(" ({:.0f}/s)", rate);
+  const int room = TerminalColumns() - static_cast<int>(label_.size()) - 2;
+  const std::string speed = rate > 0 ? fmt::format(" ({:.0f}/s)", rate) : "";
+  if (std::cmp_less_equal(text.size() + speed.size(), room)) text += speed;
+  std::string line = fmt::format("\r\033[K{} ", label_);
+  if (const int width = std::min(kBarWidth, room - kLongestText); total_ > 0 && width > 0) {
+    const int filled = static_cast<int>(width * done / total_);
+    for (int i = 0; i < width; ++i) line += i < filled ? "█" : "░";
+    line += ' ';
+  }
+  line += text.substr(0, std::max(room, 0));
   std::fwrite(line.data(), 1, line.size(), stderr);
 }
 

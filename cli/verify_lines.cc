@@ -202,8 +202,9 @@ absl::StatusOr<ExitCode> VerifyLines(const Console& console, const std::string& 
   VerdictPrinter printer(console, CountCodes(file), say);
   const absl::Status checked = CheckCodeFile(CodeFile(file), checker, options, printer);
   printer.Flush();
-  RETURN_IF_ERROR(checked);
-  if (printer.printed() == 0) return absl::InvalidArgumentError(file + ": has no codes");
+  if (printer.printed() == 0)
+    return checked.ok() ? absl::InvalidArgumentError(file + ": has no codes") : checked;
+  RETURN_IF_ERROR(Annotate(checked, "after verdict " + std::to_string(printer.printed())));
   return printer.worst();
 }
 

@@ -42,6 +42,7 @@ std::vector<Disclosure> ReadDisclosures(Reader& in) {
   const uint8_t count = in.U8("disclosures");
   if (count == 0) in.Fail("disclosures", "must be at least one");
   if (!in.CanHold(count, kMinDisclosure, "disclosures")) return all;
+  all.reserve(count);
   for (size_t i = 0; i < count && in.ok(); ++i) {
     Disclosure d = ReadDisclosure(in);
     const bool ascends = all.empty() || d.slot > all.back().slot;

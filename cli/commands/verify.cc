@@ -143,8 +143,8 @@ ExitCode PointToTravellers(const Console& console, const VerifyArguments& o) {
 }
 
 absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o, PaperChecker& checker) {
-  if (office::IsTravellerFile(o.presentation == "-" ? "/dev/stdin" : o.presentation))
-    return PointToTravellers(console, o);
+  const std::string file = o.presentation == "-" ? "/dev/stdin" : o.presentation;
+  if (office::IsTravellerFile(file)) return PointToTravellers(console, o);
   const bool is_one = !o.lines && o.presentation != "-";
   absl::StatusOr<std::string> shown =
       is_one && !o.presentation.empty() ? ReadShownFile(o.presentation) : std::string();
@@ -167,7 +167,7 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
         "removed long ago. `symbolon member trust` makes one with a date");
   }
   if (o.lines) {
-    return VerifyLines(console, o.presentation, checker, CheckOptionsOf(o),
+    return VerifyLines(console, file, checker, CheckOptionsOf(o),
                        [&](const CheckedPaper& paper) { return SayPaper(console, o, paper); });
   }
   // Without a text, a chip would be checked by itself.

@@ -77,6 +77,12 @@ KnownStatuses::KnownStatuses(const std::string& bundle, const ledger::Trust& tru
       network_(trust.network()),
       snapshot_(ReadNewestSnapshot(file_, trust, note)) {}
 
+void KnownStatuses::LookForRefusals() {
+  std::error_code error;
+  const std::filesystem::directory_iterator first(RefusalsBeside(file_), error);
+  has_refusals_ = error ? error != std::errc::no_such_file_or_directory : first != end(first);
+}
+
 absl::StatusOr<bool> KnownStatuses::Amend(identity::PresentationResult& result, const ledger::Trust& trust,
                                           const identity::VerifyOptions& options) {
   if (!result.facts || !result.facts->attestation_number) return false;
@@ -101,12 +107,12 @@ absl::StatusOr<bool> KnownStatuses::Amend(identity::PresentationResult& result, 
     }
     by_snapshot = counts && Overrule(known, result, options);
   }
+  if (!has_refusals_) return by_snapshot;
   const auto refusal = ReadRefusal(RefusalFile(file_, number), network_);
-  has_refusals_ = has_refusals_ || refusal;
   return refusal && Overrule(*refusal, result, options) ? false : by_snapshot;
 }
 
-absl::Status KnownStatuses::Remember(const identity::PresentationResult& result) const {
+absl::Status KnownStatuses::Remember(const identity::PresentationResult& result) {
   if (!result.facts || !result.facts->attestation_number || !result.facts->status) return absl::OkStatus();
   const identity::PresentationFacts& facts = *result.facts;
   const std::string file = RefusalFile(file_, *facts.attestation_number);
@@ -115,6 +121,7 @@ absl::Status KnownStatuses::Remember(const identity::PresentationResult& result)
     return absl::OkStatus();
   }
   if (snapshot_ && snapshot_->head.size >= facts.head.size) return absl::OkStatus();
+  has_refusals_ = true;
   Writer out;
   out.Fixed(network_)
       .U8(facts.status == Status::kRevoked ? 1 : 0)

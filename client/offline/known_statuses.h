@@ -19,19 +19,22 @@ class KnownStatuses {
   // From the files beside the trust bundle. It works without them, too.
   KnownStatuses(const std::string& bundle, const ledger::Trust& trust, const Note& note);
 
+  // Call it before each paper, or each group of papers: if it finds no refusals of other processes, Amend looks for none.
+  void LookForRefusals();
+
   // Corrects the verdict on a presentation. A revocation wins, whatever proves it. Otherwise the newest status does.
   // True: the status is now the snapshot's. InvalidArgument: the kept snapshot is damaged.
   absl::StatusOr<bool> Amend(identity::PresentationResult& result, const ledger::Trust& trust,
                              const identity::VerifyOptions& options);
 
-  // After Amend. Keeps a revocation or suspension that a node has proved, until a snapshot covers it. Drops a suspension that has ended.
-  absl::Status Remember(const identity::PresentationResult& result) const;
+  // Keeps a revocation or suspension that a node has proved, until a snapshot covers it. Drops a suspension that has ended.
+  absl::Status Remember(const identity::PresentationResult& result);
 
  private:
   std::string file_;
   Digest network_;
   std::optional<ProvedSnapshot> snapshot_;
-  bool has_refusals_ = false;  // Amend has met one
+  bool has_refusals_ = true;
 };
 
 // Drops the refusals that a snapshot of this size covers.

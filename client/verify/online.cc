@@ -32,14 +32,14 @@ void AddRevocation(const Bytes& receipt, const ledger::Trust& trust, const Prese
   for (const ledger::Signer& signer : alone.facts->head.signers) result.liars.push_back(signer.node);
 }
 
-// By the node's proof, in place of the one that is shown.
-PresentationResult VerifyByProof(identity::Presentation shown, ledger::AttestationProof proof,
+// By the node's proof, in place of the one that is shown. That one is put back.
+PresentationResult VerifyByProof(identity::Presentation& shown, ledger::AttestationProof proof,
                                  const Bytes& revocation, const ledger::Trust& trust,
                                  const identity::VerifyOptions& options) {
   auto own_proof = std::exchange(shown.proof, std::move(proof));
   PresentationResult result = identity::VerifyPresentation(shown, trust, options);
-  if (result.reason != Verdict::kRevoked) return result;
   shown.proof = std::move(own_proof);
+  if (result.reason != Verdict::kRevoked) return result;
   AddRevocation(revocation, trust, VerifyAlone(shown, trust, options), result);
   return result;
 }
@@ -52,7 +52,7 @@ uint64_t AttestationOf(const identity::Presentation& presentation) {
                               : std::get<ledger::AttestationProof>(presentation.proof).attestation_number;
 }
 
-std::optional<PresentationResult> VerifyByAnswer(const identity::Presentation& presentation,
+std::optional<PresentationResult> VerifyByAnswer(identity::Presentation& presentation,
                                                  const api::Verified& answer, const ledger::Trust& trust,
                                                  const identity::VerifyOptions& options) {
   absl::StatusOr<ledger::AttestationProof> proof = ledger::DecodeAttestationProof(answer.proof);
@@ -85,7 +85,7 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
   ASSIGN_OR_RETURN(ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));
   if (proof.attestation_number != number) return PresentationResult{Verdict::kOtherAttestation, "", {}};
   RETURN_IF_ERROR(FollowMembers(client, trust).status());  // to those who have signed the proof
-  return VerifyByProof(std::move(presentation), std::move(proof), answer.revocation, trust, options);
+  return VerifyByProof(presentation, std::move(proof), answer.revocation, trust, options);
 }
 
 }  // namespace symbolon

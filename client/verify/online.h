@@ -21,8 +21,8 @@ absl::StatusOr<identity::PresentationResult> VerifyOnline(identity::Presentation
 uint64_t AttestationOf(const identity::Presentation& presentation);
 
 // The same by an answer that the node has given already, when that settles it: `trust` verifies its proof, and knows the members
-// as far as its head does. Otherwise nothing, and VerifyOnline must tell.
-std::optional<identity::PresentationResult> VerifyByAnswer(const identity::Presentation& presentation,
+// as far as its head does. Otherwise nothing, and VerifyOnline must tell. The presentation is afterwards as it was.
+std::optional<identity::PresentationResult> VerifyByAnswer(identity::Presentation& presentation,
                                                            const api::Verified& answer,
                                                            const ledger::Trust& trust,
                                                            const identity::VerifyOptions& options);

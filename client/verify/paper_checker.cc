@@ -161,7 +161,7 @@ absl::Status PaperChecker::ReadBundle() {
 
 // Nothing, if a node must still be asked.
 std::optional<identity::PresentationResult> PaperChecker::Settle(
-    const Prepared& prepared, const identity::VerifyOptions& limits) const {
+    Prepared& prepared, const identity::VerifyOptions& limits) const {
   if (!asks()) return identity::VerifyPresentation(*prepared.presentation, *trust_, limits);
   if (!prepared.answer) return std::nullopt;
   return VerifyByAnswer(*prepared.presentation, *prepared.answer, *trust_, limits);
@@ -204,6 +204,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options) {
   Prepared prepared{DecodeShown(text)};
+  if (statuses_) statuses_->LookForRefusals();
   return Check(text, options, prepared);
 }
 
@@ -250,6 +251,7 @@ std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vect
   });
   std::vector<absl::StatusOr<CheckedPaper>> papers;
   papers.reserve(texts.size());
+  if (statuses_) statuses_->LookForRefusals();
   for (size_t i = 0; i < texts.size(); ++i) {
     papers.push_back(ready.ok() ? Check(texts[i], options, prepared[i]) : ready);
     if (IsAway(papers.back().status())) ready = papers.back().status();  // the others need not wait again

@@ -124,7 +124,7 @@ class PaperChecker {
   absl::Status ReadBundle();
   bool asks() const { return client_ && !sources_.by_snapshot; }
   Basis basis() const { return {asks(), trust_->followed().size()}; }
-  std::optional<identity::PresentationResult> Settle(const Prepared& prepared,
+  std::optional<identity::PresentationResult> Settle(Prepared& prepared,
                                                      const identity::VerifyOptions& limits) const;
   absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options, Prepared& prepared);
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options, Prepared& prepared);

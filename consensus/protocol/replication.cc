@@ -107,6 +107,9 @@ absl::Status Protocol::SendAppend(NodeId node, Progress& progress, Index last) {
   request.prev = {prev, *prev_term};
   if (last > prev) {
     size_t max_bytes = progress.is_full() ? 1 : options_.max_append_bytes;
+    // A probe is sent again until it is answered. Large ones would pile up on a slow link.
+    constexpr size_t kMaxProbeBytes = size_t{64} << 10;
+    if (progress.state() == Progress::State::kProbe) max_bytes = std::min(max_bytes, kMaxProbeBytes);
     if (IsPaced(node)) max_bytes = std::min(max_bytes, progress.pace.left());
     ASSIGN_OR_RETURN(request.entries, log_.Read(progress.next(), last, max_bytes));
     assert(request.entries.front().index == progress.next());

@@ -79,12 +79,13 @@ void CheckCatchingUp(const Context& context, const api::NodeState& state, uint64
   const std::string consequence =
       waits ? "Until then nothing new gets into the ledger."
             : fmt::format("Until then {} more may fail.", std::max(state.failures_tolerable, 0));
-  if (catching_up->contains(state.node_number) || state.commit_index > state.applied_index + kFarBehind) {
-    const uint64_t all = std::max({context.final_entries.load(), state.commit_index, applied, uint64_t{1}});
+  const uint64_t all = std::max(context.final_entries.load(), state.commit_index);
+  if (all > applied &&
+      (catching_up->contains(state.node_number) || state.commit_index > state.applied_index + kFarBehind)) {
     out.Add(waits,
             fmt::format("This node is {} entries behind. It has applied {} of {} ({} %).", all - applied,
                         applied, all, 100 * applied / all),
-            "Wait. If it grows, this machine is too slow for what the agencies publish.");
+            "Wait. If it grows, this machine or its link is too slow for what the agencies publish.");
   }
   for (const api::PeerState& peer : state.peers) {
     if (peer.kind != "voter" || !peer.reachable || !catching_up->contains(peer.number)) continue;

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <set>
 
 namespace symbolon::node {
@@ -18,14 +19,16 @@ class CatchUpWatch {
 
   // Another node has shown its newest head; size 0: it has none. `is_final`: a majority of the voters has signed it.
   void OnShown(uint64_t node, uint64_t size, bool is_final) {
-    Note(node, looks_.size() == kLooks && Lacks(size));
+    Note(node, LacksForLong(size));
+    if (size > 0) shown_[node] = size;
     if (!is_final) return;
     final_size_ = std::max(final_size_, size);
     // What this node has missed while it was away counts at once.
     if (!has_heard_) std::fill(looks_.begin(), looks_.end(), final_size_);
     has_heard_ = true;
   }
-  void OnAway(uint64_t node) { nodes_.erase(node); }
+  // Its last head counts until it is back and shows another. On a slow link, that waits behind the entries that it lacks.
+  void OnAway(uint64_t node) { Note(node, LacksForLong(shown_[node])); }
 
   // Once a second, with the size of this node's newest head.
   void Look(uint64_t own_size) {
@@ -35,7 +38,7 @@ class CatchUpWatch {
     Note(self_, Lacks(own_size));
   }
 
-  // By number.
+  // By number. Nodes that are away may be among them.
   const std::set<uint64_t>& nodes() const { return nodes_; }
   // Of the largest final head that is known.
   uint64_t final_size() const { return final_size_; }
@@ -46,6 +49,7 @@ class CatchUpWatch {
   static constexpr uint64_t kFew = 16;
 
   bool Lacks(uint64_t size) const { return size < looks_.front() && looks_.front() - size > kFew; }
+  bool LacksForLong(uint64_t size) const { return looks_.size() == kLooks && Lacks(size); }
   void Note(uint64_t node, bool catches_up) {
     nodes_.erase(node);
     if (catches_up) nodes_.insert(node);
@@ -55,6 +59,7 @@ class CatchUpWatch {
   std::deque<uint64_t> looks_;  // final_size_, the oldest first
   uint64_t final_size_ = 0;
   bool has_heard_ = false;
+  std::map<uint64_t, uint64_t> shown_;  // the size of each node's last head
   std::set<uint64_t> nodes_;
 };
 

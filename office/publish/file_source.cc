@@ -14,7 +14,8 @@ namespace symbolon::office {
 
 absl::Status FileChanged(const std::string& file) {
   return absl::FailedPreconditionError(file +
-                                       " changed while it was being published; run again when it is at rest");
+                                       " changed while it was being published; run again when it is at rest. "
+                                       "Rows that are published by then are skipped");
 }
 
 FileSource::FileSource(std::string file, int fd) : file_(std::move(file)), fd_(fd) {

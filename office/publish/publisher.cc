@@ -328,6 +328,10 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
 }
 
 absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options) {
+  if (std::error_code ignored; std::filesystem::is_other(options.file, ignored)) {
+    return absl::InvalidArgumentError(
+        options.file + " is a pipe or a device, but the table is read twice: save it as a file");
+  }
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(options));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
   Publisher publisher(registrar, vault, options);

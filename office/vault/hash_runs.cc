@@ -1,6 +1,7 @@
 #include "office/vault/hash_runs.h"
 
 #include <sodium.h>
+#include <zlib.h>
 
 #include <algorithm>
 #include <bit>
@@ -35,6 +36,16 @@ void StoreBigEndian(uint64_t value, char* to, size_t bytes) {
   for (size_t i = bytes; i-- > 0; value >>= 8) to[i] = static_cast<char>(value);
 }
 
+// SQLite has no checksums, and a record whose number is not found would be attested again.
+constexpr size_t kChecksumBytes = 4;
+uint64_t ChecksumOf(uint64_t row, ByteView entries) {
+  return crc32_z(static_cast<uint32_t>(row), Data(entries), entries.size());
+}
+
+absl::Status DamagedRuns(const Sqlite& database) {
+  return absl::DataLossError(database.file() + " is damaged: restore a backup");
+}
+
 }  // namespace
 
 absl::Status HashRuns::MakeTables(Sqlite& database) {
@@ -54,7 +65,7 @@ absl::Status HashRuns::Load() {
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) break;
-    if (get.Integer(2) > 40) return absl::DataLossError(database_.file() + " is damaged: restore a backup");
+    if (get.Integer(2) > 40) return DamagedRuns(database_);
     const auto same = std::ranges::find(known, get.Integer(1), &Run::stamp);
     runs_.push_back(same != known.end() ? std::move(*same)
                                         : Run{get.Integer(0), get.Integer(1), get.Integer(2), get.Integer(3),
@@ -66,13 +77,17 @@ absl::Status HashRuns::Load() {
 
 absl::Status HashRuns::Read(const Run& run, uint64_t from_hash, uint64_t to_hash,
                             absl::FunctionRef<void(const Entry&)> take) {
-  ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT entries FROM buckets WHERE id BETWEEN ? AND ?"));
+  ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT entries, id FROM buckets WHERE id BETWEEN ? AND ?"));
   get.Bind(0, run.RowOf(from_hash)).Bind(1, run.RowOf(to_hash));
   const size_t size = sizeof(uint64_t) + shape_.value_bytes;
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return absl::OkStatus();
-    for (ByteView rest = get.Blob(0); rest.size() >= size; rest.remove_prefix(size)) {
+    ByteView rest = get.Blob(0);
+    if (rest.size() < kChecksumBytes ||
+        LoadBigEndian(rest.data(), kChecksumBytes) != ChecksumOf(get.Integer(1), rest.substr(kChecksumBytes)))
+      return DamagedRuns(database_);
+    for (rest.remove_prefix(kChecksumBytes); rest.size() >= size; rest.remove_prefix(size)) {
       const uint64_t hash = LoadBigEndian(rest.data(), sizeof hash);
       if (hash >= from_hash && hash <= to_hash)
         take({hash, LoadBigEndian(rest.data() + sizeof hash, shape_.value_bytes)});
@@ -101,11 +116,14 @@ absl::StatusOr<bool> HashRuns::Find(uint64_t hash, Visitor visit) {
 
 absl::Status HashRuns::SetBucket(uint64_t row, std::span<const Entry> entries) {
   const size_t size = sizeof(uint64_t) + shape_.value_bytes;
-  Bytes bytes(entries.size() * size, '\0');
-  for (size_t i = 0; i < entries.size(); ++i) {
-    StoreBigEndian(entries[i].hash, &bytes[i * size], sizeof(uint64_t));
-    StoreBigEndian(entries[i].value, &bytes[i * size + sizeof(uint64_t)], shape_.value_bytes);
+  Bytes bytes(kChecksumBytes + entries.size() * size, '\0');
+  char* to = bytes.data() + kChecksumBytes;
+  for (const Entry& entry : entries) {
+    StoreBigEndian(entry.hash, to, sizeof(uint64_t));
+    StoreBigEndian(entry.value, to + sizeof(uint64_t), shape_.value_bytes);
+    to += size;
   }
+  StoreBigEndian(ChecksumOf(row, ByteView(bytes).substr(kChecksumBytes)), bytes.data(), kChecksumBytes);
   ASSIGN_OR_RETURN(Statement set, database_.Use("INSERT OR REPLACE INTO buckets VALUES (?, ?)"));
   return set.Bind(0, row).Bind(1, ByteView(bytes)).Run();
 }

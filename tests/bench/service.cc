@@ -91,7 +91,8 @@ class Served {
             channel_.get(),
             RpcMethod("/symbolon.service.v1.Verifier/VerifyStream", RpcMethod::BIDI_STREAMING), &context));
     std::thread writer([&] {
-      for (size_t i = 0; i < kRounds * papers.size(); ++i) stream->Write(papers[i % papers.size()]);
+      for (size_t i = 0; i < kRounds * papers.size(); ++i)
+        stream->Write(papers[i % papers.size()], grpc::WriteOptions().set_buffer_hint());
       stream->WritesDone();
     });
     size_t verified = 0;

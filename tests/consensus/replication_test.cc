@@ -141,6 +141,22 @@ TEST(Replication, PipeliningStopsAtTheWindow) {
               testing::Contains(testing::Field(&AppendRequest::entries, SizeIs(1))));
 }
 
+TEST(Replication, AProbeIsSmallBecauseItIsRepeated) {
+  TestNode node;
+  node.Lead();
+  for (int i = 0; i < 20; ++i) ASSERT_TRUE(node.Propose(std::string(40'000, 'x')).ok());
+  size_t probes = 0;
+  for (uint64_t tick = 1; tick < kElectionTicks; ++tick) {
+    node.Tick();
+    ASSERT_TRUE(node.Step({N(2), node.id(), node->term(), HeartbeatReply{}}).ok());
+    for (const AppendRequest& probe : Bodies<AppendRequest>(node.Sent(), N(2))) {
+      EXPECT_LE(probe.entries.size(), 2u);
+      ++probes;
+    }
+  }
+  EXPECT_GT(probes, 0u);
+}
+
 TEST(Replication, I14_BytesInFlightAreBounded) {
   NodeSetup setup;
   setup.tune = [](Options& options) {

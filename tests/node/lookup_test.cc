@@ -26,7 +26,7 @@ class Lookup : public testing::Test {
     for (int i = 0; i < net_.size(); ++i) WriteSeed(i, i == kIssuer ? seed_.Clone() : Secret<32>::Random());
     key_ = lookup::DeriveKeyPair(seed_, lookup::KeyInfo({net_.agency(kIssuer), kBirth, kProfile, 1}));
     EXPECT_TRUE(net_.StartAll().ok());
-    EXPECT_GE(net_.AwaitLeader(), 0);
+    EXPECT_GE(net_.AwaitAll(), 0);
   }
 
   void WriteSeed(int node, const Secret<32>& seed) {

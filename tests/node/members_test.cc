@@ -62,7 +62,7 @@ class Members : public testing::Test {
   void Start(int nodes) {
     net_ = std::make_unique<TestNetwork>(TestNetwork::Options{.nodes = nodes});
     ASSERT_TRUE(net_->StartAll().ok());
-    leader_ = net_->AwaitLeader();
+    leader_ = net_->AwaitAll();
     ASSERT_GE(leader_, 0) << net_->LogLines();
   }
   // Decided and carried out, as node `at` sees it.

@@ -38,7 +38,7 @@ class Network {
   explicit Network(TestNetwork::Options options) : net(options) {
     const absl::Status status = net.StartAll();
     EXPECT_TRUE(status.ok()) << status;
-    leader = net.AwaitLeader();
+    leader = net.AwaitAll();
     EXPECT_GE(leader, 0) << net.LogLines();
   }
 

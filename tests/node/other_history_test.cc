@@ -55,7 +55,7 @@ class OtherHistoryTest : public testing::Test {
  protected:
   OtherHistoryTest() : net_({.nodes = 3}) {
     EXPECT_TRUE(net_.StartAll().ok());
-    EXPECT_GE(net_.AwaitLeader(), 0);
+    EXPECT_GE(net_.AwaitAll(), 0);
     for (int i = 0; i < net_.size(); ++i) {
       auto files = node::LoadNodeFiles(net_.OptionsFor(i).config);
       EXPECT_TRUE(files.ok()) << files.status();

@@ -74,6 +74,8 @@ class TestNetwork {
   api::Backend& backend(int i) { return node(i).backend(); }
   // A running node that leads and knows it; -1 when there is none within a minute.
   int AwaitLeader();
+  // The same, once all nodes follow it and reach each other. Only then does the leader keep its office when one stops.
+  int AwaitAll();
   // Another running node than `i`.
   int OtherThan(int i) const;
 

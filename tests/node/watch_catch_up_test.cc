@@ -33,5 +33,19 @@ TEST(CatchUpWatchTest, OthersCatchUpOnlyIfTheyLackWhatHasBeenFinalForLong) {
   EXPECT_THAT(watch.nodes(), testing::IsEmpty());
 }
 
+TEST(CatchUpWatchTest, ANodeThatComesBackCatchesUpUntilItShowsThatItHas) {
+  CatchUpWatch watch(1);
+  watch.OnShown(2, 100, /*is_final=*/true);
+  watch.OnShown(3, 5000, /*is_final=*/true);
+  for (int second = 0; second < 20; ++second) {
+    watch.OnAway(2);
+    watch.OnAway(3);
+    watch.Look(5000);
+  }
+  EXPECT_THAT(watch.nodes(), testing::ElementsAre(2));
+  watch.OnShown(2, 5000, /*is_final=*/true);
+  EXPECT_THAT(watch.nodes(), testing::IsEmpty());
+}
+
 }  // namespace
 }  // namespace symbolon::node

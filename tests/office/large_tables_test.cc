@@ -76,6 +76,18 @@ class LargeTables : public ::testing::Test {
   std::string folder_;
 };
 
+TEST_F(LargeTables, ADamagedIndexIsAnErrorAndHidesNoRecord) {
+  const std::unique_ptr<Vault> vault = Open();
+  MakeLarge(*vault);
+  AddBirths(*vault, 3);
+  ASSERT_TRUE(Sqlite::Open(File(), false)
+                  .value()
+                  ->Execute("UPDATE buckets SET entries = CAST(substr(entries, 1, 4) || 'other' || "
+                            "substr(entries, 10) AS BLOB)")
+                  .ok());
+  EXPECT_TRUE(absl::IsDataLoss(Open()->Newest(*identity::FindRecordType("birth"), "1").status()));
+}
+
 TEST_F(LargeTables, RunsKeepWhatAMapKeepsWhileAnotherProgramWritesAndFails) {
   const std::unique_ptr<Sqlite> databases[] = {Sqlite::Open(File(), true).value(),
                                                Sqlite::Open(File(), true).value()};

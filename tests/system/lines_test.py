@@ -42,7 +42,7 @@ class Lines(unittest.TestCase):
             self.assertTrue(said == ''.join(singles[i][1] for i in order), said[:2000])
 
     def test_a_pipe_gets_each_answer_before_it_sends_the_next_line(self) -> None:
-        with subprocess.Popen(self.command('--json', 'verify', '--lines', '/dev/stdin'), stdin=subprocess.PIPE,
+        with subprocess.Popen(self.command('--json', 'verify', '--lines', '-'), stdin=subprocess.PIPE,
                               stdout=subprocess.PIPE, text=True) as desk:
             assert desk.stdin and desk.stdout
             for code, answer in zip(self.codes, ('verified', 'verified', 'not_verified', 'unreadable')):

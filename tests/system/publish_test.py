@@ -1,4 +1,5 @@
 """Publishing: bad files are refused before anything is sent, and an interrupted run ends well when run again."""
+import os
 import pathlib
 import random
 import shutil
@@ -80,6 +81,11 @@ class BadFiles(unittest.TestCase):
 
     def test_wrong_encoding(self):
         self.assertEqual(self.sample('births_bad_encoding'), [(1, 'bad_encoding')])
+
+    def test_a_pipe(self):
+        pipe = self.network.folder / 'pipe.csv'
+        os.mkfifo(pipe)
+        self.assertIn('save it as a file', self.refused(pipe, SAMPLES / 'births_tha.mapping.toml')[1].out)
 
     def test_missing_column(self):
         self.assertEqual(self.sample('births_missing_column'), [(1, 'missing_column')])

@@ -326,6 +326,17 @@ int TestNetwork::AwaitLeader() {
   return leader;
 }
 
+int TestNetwork::AwaitAll() {
+  for (int i = 0; i < size(); ++i) {
+    const auto has_joined = [&] {
+      const api::NodeState state = backend(i).State();
+      return !state.leader_name.empty() && state.voters_reachable == state.voters;
+    };
+    if (!running(i) || !Eventually(has_joined)) return -1;
+  }
+  return AwaitLeader();
+}
+
 int TestNetwork::OtherThan(int i) const {
   for (int other = 0; other < size(); ++other) {
     if (other != i && running(other)) return other;
