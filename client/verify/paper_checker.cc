@@ -49,16 +49,15 @@ std::vector<std::optional<api::Verified>> AskAboutAll(const std::shared_ptr<api:
   return answers;
 }
 
-// Calls `work` once for each number below `count`.
-void OnAllCores(size_t count, const std::function<void(size_t)>& work) {
-  constexpr size_t kWorthAThread = 64;
+// Calls `work` once for each number below `count`. Each thread gets at least `worth_a_thread` of them.
+void OnAllCores(size_t count, size_t worth_a_thread, const std::function<void(size_t)>& work) {
   static const size_t cores = std::thread::hardware_concurrency();
   std::atomic<size_t> next = 0;
   const auto run = [&] {
     for (size_t i = next++; i < count; i = next++) work(i);
   };
   std::vector<std::jthread> others;
-  for (size_t i = 1; i < std::min(cores, count / kWorthAThread); ++i) others.emplace_back(run);
+  for (size_t i = 1; i < std::min(cores, count / worth_a_thread); ++i) others.emplace_back(run);
   run();
 }
 
@@ -238,13 +237,14 @@ void PaperChecker::AskInTime(std::vector<Prepared>& all, const CheckOptions& opt
 
 std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vector<std::string_view>& texts,
                                                                  const CheckOptions& options) {
+  constexpr size_t kManyHashes = 1024, kManySignatures = 64;
   std::vector<Prepared> prepared(texts.size());
-  OnAllCores(texts.size(), [&](size_t i) { prepared[i].presentation = DecodeShown(texts[i]); });
+  OnAllCores(texts.size(), kManyHashes, [&](size_t i) { prepared[i].presentation = DecodeShown(texts[i]); });
   absl::Status ready = trust_ ? absl::OkStatus() : Refresh();
   if (asks()) AskInTime(prepared, options);
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
-  OnAllCores(trust_ ? texts.size() : 0, [&](size_t i) {
+  OnAllCores(trust_ ? texts.size() : 0, asks() ? kManyHashes : kManySignatures, [&](size_t i) {
     if (!prepared[i].presentation.ok()) return;
     prepared[i].result = Settle(prepared[i], limits);
     prepared[i].basis = basis();

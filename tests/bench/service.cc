@@ -34,7 +34,7 @@ namespace pb = service::v1;
 using grpc::internal::RpcMethod;
 
 constexpr int kRounds = 10;  // of all codes, in a stream
-constexpr int kTurns = 5;    // of the service and its reference: the speed of a machine drifts
+constexpr int kTurns = 15;   // of the service and its reference: the speed of a machine drifts
 constexpr char kToken[] = "that-of-the-benchmark";
 
 // A running `symbolon serve`, and a connection to it.
