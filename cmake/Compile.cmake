@@ -12,6 +12,12 @@ endif()
 # Much of a compiler's time goes into the same headers and templates.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 
+# g++ spends a sixth of its time collecting garbage. Where memory allows, it begins later. The unit is KiB.
+cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory_mib GREATER 15000)
+  add_compile_options(--param=ggc-min-heapsize=2000000)
+endif()
+
 add_library(symbolon_flags INTERFACE)
 target_include_directories(symbolon_flags INTERFACE ${CMAKE_SOURCE_DIR})
 target_compile_options(symbolon_flags INTERFACE

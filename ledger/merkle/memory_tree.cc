@@ -54,25 +54,6 @@ Proof MemoryTree::Consistency(uint64_t size1, uint64_t size2) const {
   return OrAbort(BuildConsistency(size1, size2, *this));
 }
 
-std::vector<Proof> MemoryTree::InclusionAll() const {
-  const uint64_t n = size();
-  std::vector<Proof> proofs(n);
-  for (uint64_t i = 0; i < n; ++i) proofs[i].reserve(InclusionProofLength(i, n));
-  Digest edge{};  // of the last node of the level, when that node is not complete
-  for (size_t level = 0; n > 0 && ((n - 1) >> level) > 0; ++level) {
-    const std::vector<Digest>& nodes = levels_[level];
-    const uint64_t last = (n - 1) >> level;
-    for (uint64_t i = 0; i < n; ++i) {
-      const uint64_t sibling = (i >> level) ^ 1;
-      if (sibling <= last) proofs[i].push_back(sibling < nodes.size() ? nodes[sibling] : edge);
-    }
-    // The edge of the next level: what this level has left over on the right.
-    if (nodes.size() % 2 == 0) continue;
-    edge = last < nodes.size() ? nodes.back() : NodeHash(nodes.back(), edge);
-  }
-  return proofs;
-}
-
 absl::StatusOr<Digest> MemoryTree::Node(uint8_t level, uint64_t index) const {
   if (level >= levels_.size() || index >= levels_[level].size()) {
     return absl::OutOfRangeError(

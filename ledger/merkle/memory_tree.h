@@ -36,9 +36,6 @@ class MemoryTree : public NodeSource {
   Proof InclusionAt(uint64_t index, uint64_t tree_size) const;
   Proof Consistency(uint64_t size1, uint64_t size2) const;
 
-  // The inclusion proofs of all leaves, in their order; the right edge is folded once for all.
-  std::vector<Proof> InclusionAll() const;
-
   // OutOfRange when the subtree is not complete.
   absl::StatusOr<Digest> Node(uint8_t level, uint64_t index) const override;
 

@@ -32,16 +32,6 @@ TEST(MemoryTree, BuiltAtOnceOrLeafByLeafIsTheSame) {
   }
 }
 
-TEST(MemoryTree, AllProofsAtOnceAreTheProofsOneByOne) {
-  EXPECT_TRUE(MemoryTree().InclusionAll().empty());
-  for (const uint64_t size : {1u, 2u, 3u, 4u, 5u, 6u, 7u, 8u, 9u, 31u, 32u, 33u, 100u, 1023u, 4095u, 4096u}) {
-    const MemoryTree tree(reference::Leaves(size));
-    const std::vector<Proof> all = tree.InclusionAll();
-    ASSERT_EQ(all.size(), size);
-    for (uint64_t i = 0; i < size; ++i) ASSERT_EQ(all[i], tree.Inclusion(i)) << i << " of " << size;
-  }
-}
-
 TEST(MemoryTree, ProofsInEarlierTreesDoNotChangeAsItGrows) {
   MemoryTree tree(reference::Leaves(11));
   const Proof before = tree.Inclusion(6);
