@@ -2,6 +2,7 @@
 // Reads a table on all cores. Memory: 8,192 rows, or fewer if they are long.
 
 #include <absl/status/status.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <functional>
@@ -35,6 +36,8 @@ struct RowPipeline {
         const std::shared_ptr<Chunk> chunk = spare ? std::move(spare) : std::make_shared<Chunk>();
         ASSIGN_OR_RETURN(more, Fill(records, *chunk));
         work.Add([this, &records, chunk] {
+          // All rows pass the calling thread, so it must never wait for a core. On Linux, this lowers only the worker.
+          [[maybe_unused]] static thread_local const int niceness = nice(kNicerWorkers);
           for (Row& row : std::span(chunk->rows).first(chunk->count)) {
             records.Convert(row);
             prepare(row);
@@ -52,6 +55,7 @@ struct RowPipeline {
  private:
   // Enough for two batches, so that the cores have work while the network has one.
   static constexpr unsigned kChunksUnderWay = 32;
+  static constexpr int kNicerWorkers = 10;
   static constexpr size_t kRowsInChunk = 256, kBytesInChunk = 1 << 19;
 
   struct Chunk {

@@ -146,9 +146,9 @@ TEST(Replication, AProbeIsSmallBecauseItIsRepeated) {
   node.Lead();
   for (int i = 0; i < 20; ++i) ASSERT_TRUE(node.Propose(std::string(40'000, 'x')).ok());
   size_t probes = 0;
-  for (uint64_t tick = 1; tick < kElectionTicks; ++tick) {
+  for (uint64_t tick = 1; tick < kElection; ++tick) {
     node.Tick();
-    ASSERT_TRUE(node.Step({N(2), node.id(), node->term(), HeartbeatReply{}}).ok());
+    ASSERT_TRUE(node.Step({N(2), node.id(), node.raft().term(), HeartbeatReply{}}).ok());
     for (const AppendRequest& probe : Bodies<AppendRequest>(node.Sent(), N(2))) {
       EXPECT_LE(probe.entries.size(), 2u);
       ++probes;
