@@ -59,3 +59,6 @@ add_test(NAME model.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_D
 add_test(NAME model.replay_traces COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)
 set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit COST 20 TIMEOUT 300
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+
+add_test(NAME model.agreement COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py)
+set_tests_properties(model.agreement PROPERTIES LABELS unit COST 20 TIMEOUT 300)
