@@ -146,7 +146,7 @@ TEST(Replication, AProbeIsSmallBecauseItIsRepeated) {
   node.Lead();
   for (int i = 0; i < 20; ++i) ASSERT_TRUE(node.Propose(std::string(40'000, 'x')).ok());
   size_t probes = 0;
-  for (uint64_t tick = 1; tick < kElection; ++tick) {
+  for (uint64_t tick = 1; tick < TestNode::kElectionTicks; ++tick) {
     node.Tick();
     ASSERT_TRUE(node.Step({N(2), node.id(), node.raft().term(), HeartbeatReply{}}).ok());
     for (const AppendRequest& probe : Bodies<AppendRequest>(node.Sent(), N(2))) {
