@@ -36,8 +36,8 @@ std::string RefusalFile(const std::string& snapshot_file, uint64_t number) {
 }
 
 std::optional<StatusAsOf> ReadRefusal(const std::string& file, const Digest& network) {
-  if (!files::FileExists(file))
-    return std::nullopt;  // as for most papers, and far cheaper than an error's text
+  // Most papers have none, and an error's text is slow to make.
+  if (!files::FileExists(file)) return std::nullopt;
   const Bytes bytes = files::ReadWholeFile(file, kMaxRefusalBytes).value_or("");
   Reader in(bytes, "refusal");
   const bool is_ours = in.Fixed32("network") == network;
