@@ -1,4 +1,4 @@
-# The pure modules and the parsers, with their tests, compiled once more under AddressSanitizer and UBSan.
+# The pure modules and the parsers, compiled once more under AddressSanitizer and UBSan.
 
 add_library(sanitizers INTERFACE)
 target_compile_options(sanitizers INTERFACE -fsanitize=address,undefined -fno-sanitize-recover=all -D_GLIBCXX_ASSERTIONS -w)
@@ -27,14 +27,21 @@ function(sanitize target regex)
 endfunction()
 
 # sanitized_tests(name PROGRAM target [SOURCES regex] WITH targets... [EXCEPT patterns...]): the test sanitized.<name>. It runs
-# the program's tests, or those in the sources that match, against the sanitized objects of the targets.
+# the program's tests, or those in the sources that match, against the sanitized objects of the targets. A whole program's own
+# objects are used as they are: instrumenting them takes minutes, and the faults that matter are the product's.
 function(sanitized_tests name)
   cmake_parse_arguments(T "" "PROGRAM;SOURCES" "WITH;EXCEPT" ${ARGN})
-  sanitize(${T_PROGRAM} "${T_SOURCES}" -O0)
+  if(T_SOURCES)
+    sanitize(${T_PROGRAM} "${T_SOURCES}" -O0)
+    set(tests ${T_PROGRAM}_sanitized)
+  else()
+    set(tests $<TARGET_OBJECTS:${T_PROGRAM}>)
+  endif()
   list(TRANSFORM T_WITH APPEND _sanitized)
   get_target_property(libraries ${T_PROGRAM} LINK_LIBRARIES)
   add_executable(sanitized_${name}_test)
-  target_link_libraries(sanitized_${name}_test PRIVATE sanitizers ${T_WITH} ${T_PROGRAM}_sanitized ${libraries})
+  target_link_libraries(sanitized_${name}_test PRIVATE sanitizers ${T_WITH} ${tests} ${libraries})
+  add_dependencies(sanitized_${name}_test ${T_PROGRAM})
   # The ordinary libraries supply the rest. The objects stand before them, so their definitions win.
   target_link_options(sanitized_${name}_test PRIVATE -Wl,--allow-multiple-definition)
   list(JOIN T_EXCEPT : except)
@@ -54,11 +61,11 @@ sanitize(symbolon_client ^client/documents/ -O0)
 sanitize(symbolon_office ^office/import/ -O1)
 
 set(pure symbolon_base symbolon_ledger symbolon_identity)
-sanitized_tests(base PROGRAM base_test SOURCES . WITH symbolon_base)
-sanitized_tests(consensus PROGRAM consensus_test SOURCES . WITH symbolon_base symbolon_consensus symbolon_test_support
+sanitized_tests(base PROGRAM base_test WITH symbolon_base)
+sanitized_tests(consensus PROGRAM consensus_test WITH symbolon_base symbolon_consensus symbolon_test_support
   EXCEPT Simulation.*)
-sanitized_tests(ledger PROGRAM ledger_test SOURCES . WITH symbolon_base symbolon_ledger)
-sanitized_tests(identity PROGRAM identity_test SOURCES . WITH ${pure})
+sanitized_tests(ledger PROGRAM ledger_test WITH symbolon_base symbolon_ledger)
+sanitized_tests(identity PROGRAM identity_test WITH ${pure})
 sanitized_tests(http PROGRAM http_test SOURCES /server_test WITH symbolon_base symbolon_http
   EXCEPT *.HasFewOpenFilesHoweverManyAsk *.SilentAndSlowClientsKeepNobodyWaiting)
 sanitized_tests(documents PROGRAM client_test SOURCES ^tests/client/documents/ WITH ${pure} symbolon_client)
