@@ -148,6 +148,7 @@ absl::StatusOr<std::unique_ptr<Store>> Store::Open(const Options& options, const
     opened = store->OpenLog(promises);
   }
   RETURN_IF_ERROR(context(opened));
+  if (state.valid()) store->CheckSpace().IgnoreError();  // it waits for the disk, so meanwhile
   const absl::Status of_state = state.valid() ? state.get() : absl::OkStatus();
   if (absl::IsDataLoss(of_state)) {
     store.reset();
@@ -192,6 +193,7 @@ absl::Status Store::OpenLedger() {
 absl::Status Store::DropLedger(const std::string& why) {
   Found(fmt::format("{}: {} is made again from the log", why, LedgerPath(options_)));
   ledger_.reset();
+  compaction_is_paused_ = true;  // in the new one
   return options_.disk->RemoveFolder(LedgerPath(options_));
 }
 

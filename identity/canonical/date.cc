@@ -228,6 +228,11 @@ Canonical<Bytes> CanonicalMrzDate(ByteView value, MrzDateKind kind, int current_
 
 std::optional<DateParts> ParseCanonicalDate(ByteView value) {
   if (value.size() != 10 || value[4] != '-' || value[7] != '-') return std::nullopt;
+  if (const auto n = ThreeNumbers(value); n && (*n)[0].value >= kFirstYear && (*n)[0].value <= kLastYear) {
+    const auto [year, month, day] = *n;
+    if ((std::chrono::year(year.value) / month.value / day.value).ok())
+      return DateParts{year.value, month.value, day.value};
+  }
   const Canonical<Bytes> again = CanonicalDate(value);
   if (!again.ok() || *again != value) return std::nullopt;
   const auto number = [&](size_t at, size_t length) -> std::optional<int> {

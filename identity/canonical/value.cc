@@ -4,6 +4,7 @@
 
 #include "identity/canonical/country.h"
 #include "identity/canonical/hex_bytes.h"
+#include "identity/canonical/iso3166.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/mrz.h"
 #include "identity/canonical/number.h"
@@ -83,6 +84,14 @@ bool IsCanonical(const Slot& slot, ByteView value) {
            value.find("<<") == ByteView::npos;
   }
   if ((slot.type == ValueType::kName || slot.type == ValueType::kText) && IsPlainText(value)) return true;
+  if (slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate ||
+      slot.type == ValueType::kBirthDate) {
+    if (const std::optional<DateParts> date = ParseCanonicalDate(value); date && date->full()) return true;
+  }
+  const bool is_country = slot.type == ValueType::kCountry || slot.type == ValueType::kPastCountry;
+  if ((is_country && IsAlpha3(value)) || (slot.type == ValueType::kSex && (value == "M" || value == "F")))
+    return true;
+  if (slot.type == ValueType::kEnum && std::ranges::count(slot.enum_values, value) > 0) return true;
   const Canonical<Bytes> again = CanonicalValue(slot, value);
   return again.ok() && *again == value;
 }

@@ -32,7 +32,8 @@ std::span<const RecordType* const> AllRecordTypes() {
 
 const Slot* FindSlot(const RecordType& type, std::string_view name) {
   for (const Slot& slot : type.slots) {
-    if (slot.name == name) return &slot;
+    if (slot.name.size() == name.size() && !name.empty() && slot.name[0] == name[0] && slot.name == name)
+      return &slot;
   }
   return nullptr;
 }

@@ -39,24 +39,41 @@ StatusLeaf MakeStatusLeaf(uint64_t chunk_number, const StatusChunk& chunk) {
   return leaf;
 }
 
-// The hashes of input(0), input(1), ..., side by side: a node hashes the whole register before it answers.
-template <typename MakeInput>
-std::vector<Digest> HashAllInputs(size_t count, MakeInput input) {
-  constexpr size_t kAtOnce = 64;
-  std::vector<Digest> hashes;
-  hashes.reserve(count + 1);
-  hashes.resize(count);
-  std::array<decltype(input(0)), kAtOnce> inputs{};
-  std::array<ByteView, kAtOnce> views;
-  for (size_t first = 0; first < count; first += kAtOnce) {
-    const size_t n = std::min(kAtOnce, count - first);
-    for (size_t i = 0; i < n; ++i) {
-      inputs[i] = input(first + i);
-      views[i] = ByteView(inputs[i].data(), inputs[i].size());
-    }
-    Sha256Each(std::span(views).first(n), std::span(hashes).subspan(first, n));
+// The tree within a group of chunks is not kept. It would double the memory, and takes microseconds to hash.
+constexpr size_t kChunksInGroup = 16;
+
+// Replaces the first `count` nodes by the level above them, and returns its size.
+size_t HashLevel(std::span<Digest> nodes, size_t count) {
+  std::array<std::array<char, 1 + 2 * sizeof(Digest)>, kChunksInGroup / 2> pairs;
+  std::array<ByteView, kChunksInGroup / 2> views;
+  for (size_t i = 0; i < count / 2; ++i) {
+    pairs[i][0] = 1;  // as in NodeHash
+    std::memcpy(&pairs[i][1], &nodes[2 * i], 2 * sizeof(Digest));
+    views[i] = ByteView(pairs[i].data(), pairs[i].size());
   }
-  return hashes;
+  Sha256Each(std::span(views).first(count / 2), nodes.first(count / 2));
+  if (count % 2 != 0) nodes[count / 2] = nodes[count - 1];
+  return (count + 1) / 2;
+}
+
+// The root of the group that has this chunk. `path` gets the chunk's way there, unless it is null.
+Digest GroupRoot(const std::vector<StatusChunk>& chunks, uint64_t chunk_number,
+                 std::vector<Digest>* path = nullptr) {
+  size_t index = chunk_number % kChunksInGroup;
+  const uint64_t first = chunk_number - index;
+  size_t count = std::min<uint64_t>(kChunksInGroup, chunks.size() - first);
+  std::array<StatusLeaf, kChunksInGroup> leaves;
+  std::array<ByteView, kChunksInGroup> views;
+  for (size_t i = 0; i < count; ++i) {
+    leaves[i] = MakeStatusLeaf(first + i, chunks[first + i]);
+    views[i] = ByteView(leaves[i].data(), leaves[i].size());
+  }
+  std::array<Digest, kChunksInGroup> nodes;
+  Sha256Each(std::span(views).first(count), std::span(nodes).first(count));
+  for (; count > 1; count = HashLevel(nodes, count), index /= 2) {
+    if (path != nullptr && (index ^ 1) < count) path->push_back(nodes[index ^ 1]);
+  }
+  return nodes[0];
 }
 
 }  // namespace
@@ -82,19 +99,8 @@ absl::StatusOr<StatusRegister> StatusRegister::Restore(uint64_t count, ByteView 
   result.count_ = count;
   result.chunks_.resize(expected);
   if (expected != 0) std::memcpy(result.chunks_.data(), chunks.data(), chunks.size());
-  if (expected == 0) return result;
-  result.levels_.push_back(
-      HashAllInputs(expected, [&](size_t i) { return MakeStatusLeaf(i, result.chunks_[i]); }));
-  while (result.levels_.back().size() > 1) {
-    const std::vector<Digest>& below = result.levels_.back();
-    std::vector<Digest> nodes = HashAllInputs(below.size() / 2, [&](size_t i) {
-      std::array<char, 1 + 2 * sizeof(Digest)> pair{1};  // as in NodeHash
-      std::memcpy(&pair[1], below.data() + 2 * i, 2 * sizeof(Digest));
-      return pair;
-    });
-    if (below.size() % 2 != 0) nodes.push_back(below.back());
-    result.levels_.push_back(std::move(nodes));
-  }
+  for (uint64_t first = 0; first < expected; first += kChunksInGroup) result.unhashed_.insert(first);
+  result.Root();
   return result;
 }
 
@@ -140,11 +146,11 @@ void StatusRegister::SetNode(size_t level, uint64_t index, const Digest& hash) {
 
 Digest StatusRegister::Root() {
   std::vector<uint64_t> dirty(unhashed_.begin(), unhashed_.end());
+  for (uint64_t& index : dirty) index /= kChunksInGroup;
   std::sort(dirty.begin(), dirty.end());
+  dirty.erase(std::unique(dirty.begin(), dirty.end()), dirty.end());
   unhashed_.clear();
-  for (uint64_t chunk_number : dirty) {
-    SetNode(0, chunk_number, StatusLeafHash(chunk_number, chunks_[chunk_number]));
-  }
+  for (uint64_t group : dirty) SetNode(0, group, GroupRoot(chunks_, group * kChunksInGroup));
   for (size_t level = 0; !dirty.empty() && levels_[level].size() > 1; ++level) {
     for (uint64_t& index : dirty) index /= 2;
     dirty.erase(std::unique(dirty.begin(), dirty.end()), dirty.end());
@@ -162,6 +168,8 @@ StatusProof StatusRegister::Prove(uint64_t attestation_number) const {
   assert(unhashed_.empty());
   uint64_t index = StatusChunkOf(attestation_number);
   StatusProof proof{chunks_[index], {}};
+  GroupRoot(chunks_, index, &proof.path);
+  index /= kChunksInGroup;
   for (size_t level = 0; levels_[level].size() > 1; ++level, index /= 2) {
     const uint64_t sibling = index ^ 1;
     if (sibling < levels_[level].size()) proof.path.push_back(levels_[level][sibling]);

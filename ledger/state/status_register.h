@@ -1,6 +1,6 @@
 #pragma once
 // The status register: two bits for every attestation number, packed as in the IETF Token Status List, and a
-// Merkle tree over chunks of 64 bytes (docs/formats.md section 8). It takes about half a byte of memory for each
+// Merkle tree over chunks of 64 bytes (docs/formats.md section 8). It takes about a quarter of a byte of memory for each
 // number, tree included.
 //
 // Copyable. Not thread-safe; const functions may run at the same time as each other.
@@ -69,9 +69,10 @@ class StatusRegister {
 
   uint64_t count_ = 0;
   std::vector<StatusChunk> chunks_;
-  std::vector<std::vector<Digest>> levels_;  // levels_[0]: leaves; a lone right node moves up unchanged
-  absl::flat_hash_set<uint64_t> unhashed_;   // chunks whose leaf hash is out of date
-  absl::flat_hash_set<uint64_t> changed_;    // for TakeChanges
+  std::vector<std::vector<Digest>>
+      levels_;  // [0]: roots of groups of chunks; a lone right node moves up unchanged
+  absl::flat_hash_set<uint64_t> unhashed_;  // chunks whose leaf hash is out of date
+  absl::flat_hash_set<uint64_t> changed_;   // for TakeChanges
 };
 
 }  // namespace symbolon::ledger

@@ -204,6 +204,7 @@ void RecordReader::ReadRow(RowInWork& row) const {
     return;
   }
   identity::Record& record = row.record.emplace(*mapping_.type);
+  if (options_.is_checked) return row.mapper_->MapChecked(cells.fields, record, row.key, cells.kinds);
   row.mapper_->Map(cells.fields, record, row.key, row.refusals, row.warnings, cells.kinds);
   row.refusals_of_cells_ = row.refusals.size();
   RefuseFutureDates(mapping_, options_.today, record, row);
@@ -234,6 +235,12 @@ void RecordReader::TakeFingerprints(const identity::Record& record, RowInWork& r
   if (mark.empty()) return;
   row.of_person_ = FingerprintOf(options_.fingerprint_key, mark);
   row.of_person_->first ^= 1;  // no key is the same
+}
+
+void RecordReader::Expect(const RowInWork& row) const {
+  keys_.Expect(row.of_key_);
+  keys_.Expect(row.of_key_and_names_);
+  if (row.of_person_) keys_.Expect(*row.of_person_);
 }
 
 absl::Status RecordReader::FindRepeated(RowInWork& row) {

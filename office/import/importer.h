@@ -20,6 +20,8 @@ struct ImportOptions {
   std::string today = {};            // YYYY-MM-DD: nothing has happened later; empty: whatever the file says
   ChipReader read_chip = {};         // needed if the mapping names a column for EF.SOD
   std::shared_ptr<KeyOverflow> overflow = {};
+  // Only rows are converted that an earlier reading of the same bytes has found good. They get no warnings, and no FindRepeated.
+  bool is_checked = false;
 };
 
 // The result of one row: either a complete and valid record, or at least one refusal.
@@ -82,6 +84,8 @@ class RecordReader {
   absl::StatusOr<bool> Cut(RowInWork& row);
   void Convert(RowInWork& row) const;
   absl::Status FindRepeated(RowInWork& row);
+  // A hint, a row or two before FindRepeated.
+  void Expect(const RowInWork& row) const;
   // After the last row: columns that are evidently written in another way than the mapping says. If there is one, the rows
   // that seemed good must not be published either.
   std::vector<Refusal> Doubts() const;

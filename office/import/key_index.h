@@ -29,6 +29,7 @@ class KeyOverflow {
   virtual size_t room() const = 0;
   virtual absl::Status Add(const LinesByFingerprint& lines) = 0;
   virtual absl::StatusOr<std::optional<uint64_t>> Find(const Fingerprint& fingerprint) = 0;
+  virtual void Expect(const Fingerprint&) const {}
 };
 
 // Not thread-safe. In a file of n rows, two different keys are taken for the same one with a probability of
@@ -40,6 +41,11 @@ class KeyIndex {
 
   // The line with which the same fingerprint was inserted first: `line` itself if it is new.
   absl::StatusOr<uint64_t> Insert(const Fingerprint& fingerprint, uint64_t line);
+  // A hint that it will soon be inserted. Otherwise most of the time goes into waiting for memory.
+  void Expect(const Fingerprint& fingerprint) const {
+    lines_.prefetch(fingerprint);
+    if (overflow_ != nullptr) overflow_->Expect(fingerprint);
+  }
 
  private:
   std::shared_ptr<KeyOverflow> overflow_;

@@ -125,10 +125,10 @@ class RowMapper::Row {
 
   void MapFields() {
     for (const FieldMapping& field : mapper_.mapping_.fields) {
-      const std::optional<Bytes> raw = RawValue(field);
+      std::optional<Bytes> raw = RawValue(field);
       if (!raw || raw->empty()) continue;
       if (field.slot->type == identity::ValueType::kLatinName) {
-        raw_latin_[field.slot->number] = *raw;  // MapName() needs both names of a person
+        raw_latin_[field.slot->number] = *std::move(raw);  // MapName() needs both names of a person
       } else {
         SetCanonical(field, *raw);
       }
@@ -136,6 +136,13 @@ class RowMapper::Row {
     MapFromZone();
     for (const NameSlots& person : people_) MapName(person);
     if (!mapper_.mapping_.ef_sod.empty()) MapChip();
+  }
+
+  void MapAgain() {
+    is_checked_ = true;
+    MapFields();
+    identity::Derive(record_);
+    for (const NameSlots& person : people_) MoveSingleName(person);
   }
 
   void Check() {
@@ -274,6 +281,7 @@ class RowMapper::Row {
     // A text may mean "none" elsewhere, and have a meaning in this column: an unknown sex is X.
     const bool is_value = field.values && field.values->contains(*text);
     if (text->empty() || (!is_value && IsPlaceholder(mapper_.mapping_, field, *text))) return Bytes();
+    if (is_checked_) return *std::move(text);
     if (const auto spoilt = WhySpoilt(field, column, *text, is_value)) return refuse(*spoilt);
     if (!field.values) WarnOfText(field, column, *text);
     return *std::move(text);
@@ -282,6 +290,7 @@ class RowMapper::Row {
   // Joins the cells of a field and translates the result. Gives nothing when something is refused.
   std::optional<Bytes> RawValue(const FieldMapping& field) {
     if (field.constant) return *field.constant;
+    if (field.columns.size() == 1 && !field.values) return TextOf(field, field.columns.front());
     Bytes joined, in_places;
     size_t filled = 0;
     for (const std::string& column : field.columns) {
@@ -348,7 +357,7 @@ class RowMapper::Row {
     if (is_written_date && IsStandInDate(bytes))
       Warn(field.ReportedColumn(), identity::RejectCode::kStandInDate);
     // The days with the numbers 1900 to 2030.
-    if (is_written_date && bytes >= "1905-03-14" && bytes <= "1905-07-22")
+    if (is_written_date && bytes.starts_with("1905") && bytes >= "1905-03-14" && bytes <= "1905-07-22")
       Warn(field.ReportedColumn(), identity::RejectCode::kYearAsDay);
     if (field.slot->number == record_.type->key_slot) key_ = *identity::NumberInParts(raw);
     record_.values[field.slot->number] = std::move(bytes);
@@ -443,6 +452,7 @@ class RowMapper::Row {
   std::array<Bytes, identity::kSlotCount> raw_latin_;
   std::array<bool, identity::kSlotCount + 1> refused_{};
   std::vector<std::pair<uint8_t, Refusal>> found_;
+  bool is_checked_ = false;
 };
 
 void RowMapper::Map(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
@@ -452,6 +462,12 @@ void RowMapper::Map(const std::vector<std::string>& cells, identity::Record& rec
   row.MapFields();
   row.Check();
   row.Report();
+}
+
+void RowMapper::MapChecked(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
+                           std::span<const CellKind> kinds) const {
+  std::vector<Refusal> told_before;
+  Row(*this, cells, kinds, record, key, told_before, told_before).MapAgain();
 }
 
 }  // namespace symbolon::office

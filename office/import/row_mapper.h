@@ -1,8 +1,9 @@
 #pragma once
 // Turns one row of a file into a record, as the mapping says.
 
+#include <absl/container/flat_hash_set.h>
+
 #include <functional>
-#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -49,6 +50,9 @@ class RowMapper {
   void Map(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
            std::vector<Refusal>& refusals, std::vector<Refusal>& warnings,
            std::span<const CellKind> kinds = {}) const;
+  // The same record and key, for cells of which Map has refused none.
+  void MapChecked(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
+                  std::span<const CellKind> kinds) const;
   // Whether a cell of the field has anything but a placeholder.
   bool IsFilled(const std::vector<std::string>& cells, const FieldMapping& field) const;
 
@@ -59,7 +63,7 @@ class RowMapper {
   const std::unordered_map<std::string, size_t>& header_;
   int current_year_;
   ChipReader read_chip_;
-  std::set<std::string> like_none_;  // the placeholders, and words for "unknown", in upper case
+  absl::flat_hash_set<std::string> like_none_;  // the placeholders, and words for "unknown", in upper case
 };
 
 }  // namespace symbolon::office

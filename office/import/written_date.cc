@@ -225,7 +225,9 @@ bool IsStandInDate(ByteView date) {
   constexpr std::string_view kStandIns[] = {"1858-11-17", "1899-12-30", "1899-12-31",
                                             "1900-01-XX", "1900-01-01", "1901-01-01",
                                             "1904-01-01", "1969-12-31", "1970-01-01"};
-  return std::ranges::find(kStandIns, date) != std::end(kStandIns);
+  return date.size() == kStandIns[0].size() && std::ranges::any_of(kStandIns, [&](std::string_view one) {
+           return date[2] == one[2] && date[3] == one[3] && date == one;
+         });
 }
 
 }  // namespace symbolon::office

@@ -82,7 +82,7 @@ Bytes ValueInZone(const Bytes& mrz, std::string_view attribute) {
 ZoneDifferences CompareWithZone(const identity::Record& record) {
   const identity::Slot* const zone_slot = identity::FindSlot(*record.type, "mrz");
   const Bytes mrz = zone_slot == nullptr ? "" : record.values[zone_slot->number].value_or("");
-  if (identity::MrzFormatName(mrz).empty()) return {};
+  if (mrz.empty() || identity::MrzFormatName(mrz).empty()) return {};
   const identity::MrzFields zone = identity::FieldsOfMrz(mrz);
   ZoneDifferences found;
   const auto check = [&](const char* attribute, const auto& differs,

@@ -1,5 +1,5 @@
 #pragma once
-// The fingerprints of a large table, in a temporary file: 16 bytes of disk and 1.5 bytes of memory for each.
+// The fingerprints of a large table, in a temporary file: 16 bytes of disk and 2 bytes of memory for each.
 
 #include <memory>
 #include <optional>
@@ -17,6 +17,9 @@ class KeysOnDisk : public KeyOverflow {
   size_t room() const override { return room_; }
   absl::Status Add(const LinesByFingerprint& lines) override;
   absl::StatusOr<std::optional<uint64_t>> Find(const Fingerprint& fingerprint) override;
+  void Expect(const Fingerprint& fingerprint) const override {
+    if (runs_) runs_->Expect(fingerprint.first);
+  }
 
  private:
   static constexpr size_t kUsualRoom = 229'000;  // just fits a table of 2^18 slots

@@ -59,8 +59,8 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
   return absl::OkStatus();
 }
 
-void PrepareComparison(const Vault& vault, SurveyedRow& row) {
-  row.keys = vault.KeysOf(*row.record, row.key, /*with_words=*/false);
+void PrepareComparison(const RowComparer& comparer, SurveyedRow& row) {
+  row.keys = comparer.KeysOf(*row.record, row.key);
   row.stored = AsStored(*row.record, row.key);
 }
 
@@ -79,6 +79,7 @@ class Publisher {
     ASSIGN_OR_RETURN(Begun begun, BeginPublishing(registrar_, vault_, options_.revoke_lost));
     ASSIGN_OR_RETURN(const ApprovalRules rules, Approvals(vault_, NowMs()).Rules());
     if (!rules.empty()) intent_.emplace();
+    ASSIGN_OR_RETURN(first_unsurveyed_, vault_.NextId());
     summary_.expired = begun.expired;
     finished_ = std::move(begun.batches);
     summary_.batches = finished_;
@@ -88,7 +89,7 @@ class Publisher {
 
   absl::StatusOr<Survey> SurveyRows(const Mapping& mapping) {
     SurveyHooks hooks;
-    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(vault_, row); };
+    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(comparer_, row); };
     uint64_t at_last_turn = 0;
     hooks.between = [&](uint64_t rows, uint64_t total) {
       comparer_.Pause();
@@ -166,6 +167,8 @@ class Publisher {
     }
     is_planned_.resize(place);
     is_planned_.push_back(true);
+    is_stranger_.resize(place);
+    is_stranger_.push_back(found.is_stranger);
     ++planned_;
     if (found.known == Known::kNew || found.known == Known::kChanged) ++expected_;
     return absl::OkStatus();
@@ -176,17 +179,19 @@ class Publisher {
     RETURN_IF_ERROR(vault_.ExpectRecords(expected_, options_.on_rebuilding));
     ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
     source->Follow(survey.trail);
-    ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records, OpenRecords(*source, mapping));
+    ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records,
+                     OpenRecords(*source, mapping, /*is_checked=*/true));
     RowPipeline<RowToPublish> pipeline;
     pipeline.wants = [&](uint64_t place) { return place < is_planned_.size() && is_planned_[place]; };
     pipeline.prepare = [&](RowToPublish& row) {
-      row.ready = row.ok() ? MakeReady(vault_, {row.key, *std::move(row.record), {}, {}, Standing::kValid})
+      row.ready = row.ok() ? MakeReady(vault_, std::make_unique<HeldRecord>(row.key, *std::move(row.record)))
                            : FileChanged(options_.file);
     };
     uint64_t done = 0;
     pipeline.take = [&](std::span<RowToPublish> rows) -> absl::Status {
       for (RowToPublish& row : rows) {
         RETURN_IF_ERROR(row.ready.status());
+        if (is_stranger_[row.place]) row.ready->keys.not_before = first_unsurveyed_;
         RETURN_IF_ERROR(Take(*row.ready));
         if (gathered_.size() == options_.batch_size) RETURN_IF_ERROR(PublishGathered());
         options_.on_progress(done++, planned_);
@@ -216,7 +221,7 @@ class Publisher {
 
   absl::Status Take(ReadyRecord& ready) {
     ASSIGN_OR_RETURN(const Comparison found,
-                     comparer_.Compare(ready.held.record, ready.held.number, ready.keys));
+                     comparer_.Compare(ready.held->record, ready.held->number, ready.keys));
     const Known known = found.known;
     const bool ended = known == Known::kRevokedInRegister || (known == Known::kEnded && !options_.again);
     const bool left_out =
@@ -228,11 +233,13 @@ class Publisher {
     }
     if (ended) ++summary_.ended;
     if (known == Known::kUnchanged || left_out) return absl::OkStatus();
-    if (known == Known::kChanged) ready.held.replaces = found.newest;
+    if (known == Known::kChanged) ready.held->replaces = found.newest;
     if (found.kept_by_hand) {  // so it has other values now
-      ready.held.by_hand = found.before->by_hand;
+      ready.held->by_hand = found.before->by_hand;
       ASSIGN_OR_RETURN(ready, MakeReady(vault_, std::move(ready.held)));
     }
+    // Nobody else adds records before this batch is in the vault.
+    if (found.is_stranger) ready.keys.not_before = UINT64_MAX;
     gathered_.reserve(options_.batch_size);
     gathered_.push_back(std::move(ready));
     return absl::OkStatus();
@@ -256,7 +263,9 @@ class Publisher {
   Vault& vault_;
   const PublishOptions& options_;
   RowComparer comparer_;
-  std::vector<bool> is_planned_;  // by the place of a row: whether it is read again
+  std::vector<bool> is_planned_;   // by the place of a row: whether it is read again
+  std::vector<bool> is_stranger_;  // likewise: Comparison::is_stranger in the survey
+  uint64_t first_unsurveyed_ = 0;  // the survey has seen all versions with smaller ids
   uint64_t planned_ = 0;
   uint64_t expected_ = 0;                 // records for the vault
   uint64_t unchanged_ = 0;                // and not planned
@@ -304,7 +313,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   SurveyHooks hooks;
   if (vault != nullptr) {
     comparer.emplace(*vault);
-    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(*vault, row); };
+    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(*comparer, row); };
   }
   hooks.between = [&](uint64_t rows, uint64_t total) {
     if (comparer) comparer->Pause();

@@ -6,7 +6,7 @@
 //      corrected; nothing is sent yet
 //   3. read the rows again that are not in the vault yet, or are different there; they go into batches
 //
-// Both readings use all cores. Memory: three batches, about 5 bytes for each row, and 3 for each record of the vault.
+// Both readings use all cores. Memory: three batches, about 6 bytes for each row, and 4 for each record of the vault.
 
 #include <absl/status/statusor.h>
 

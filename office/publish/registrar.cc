@@ -5,7 +5,6 @@
 #include <sys/file.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <utility>
 
@@ -25,6 +24,7 @@
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
 #include "office/publish/lookup_tags.h"
+#include "office/vault/random_bytes.h"
 
 namespace symbolon::office {
 namespace {
@@ -45,7 +45,7 @@ absl::StatusOr<std::vector<ReadyRecord>> MakeAllReady(const Vault& vault, std::v
   std::vector<ReadyRecord> all;
   all.reserve(records.size());
   for (HeldRecord& held : records) {
-    ASSIGN_OR_RETURN(ReadyRecord ready, MakeReady(vault, std::move(held)));
+    ASSIGN_OR_RETURN(ReadyRecord ready, MakeReady(vault, std::make_unique<HeldRecord>(std::move(held))));
     all.push_back(std::move(ready));
   }
   return all;
@@ -53,20 +53,19 @@ absl::StatusOr<std::vector<ReadyRecord>> MakeAllReady(const Vault& vault, std::v
 
 // Positions in a batch say nothing about the order in the register.
 std::vector<uint32_t> Shuffled(size_t count) {
-  std::array<uint32_t, 64> words{};  // a system call for each would be slow
-  size_t left = 0;
-  return identity::RandomPermutation(static_cast<uint32_t>(count), [&] {
-    if (left == 0) randombytes_buf(words.data(), (left = words.size()) * sizeof(uint32_t));
-    return words[--left];
+  return identity::RandomPermutation(static_cast<uint32_t>(count), [] {
+    uint32_t word = 0;
+    DrawRandom({reinterpret_cast<uint8_t*>(&word), sizeof word});
+    return word;
   });
 }
 
 }  // namespace
 
-absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, HeldRecord held) {
-  held.secret = identity::RecordSecret::Random();
-  ASSIGN_OR_RETURN(const identity::RecordTree tree, identity::RecordTree::Build(held.record, held.secret));
-  RecordKeys keys = vault.KeysOf(held.record, held.number, /*with_words=*/true);
+absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, std::unique_ptr<HeldRecord> held) {
+  DrawRandom({held->secret.data(), held->secret.size()});
+  ASSIGN_OR_RETURN(const identity::RecordTree tree, identity::RecordTree::Build(held->record, held->secret));
+  RecordKeys keys = vault.KeysOf(held->record, held->number, /*with_words=*/true);
   return ReadyRecord{std::move(held), tree.commitment(), std::move(keys)};
 }
 
@@ -145,17 +144,18 @@ absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commit
 absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uint64_t sequence) {
   if (records.empty() || records.size() > ledger::kMaxBatchCount)
     return absl::InvalidArgumentError(fmt::format("a batch has 1 to {} records", ledger::kMaxBatchCount));
-  const identity::RecordType* const type = records[0].held.record.type;
+  const identity::RecordType* const type = records[0].held->record.type;
   VaultBatch batch;
   batch.records.reserve(records.size());
   std::vector<Digest> commitments;
   std::vector<const identity::Record*> in_order;
   for (const uint32_t i : Shuffled(records.size())) {
-    if (records[i].held.record.type != type)
+    if (records[i].held->record.type != type)
       return absl::InvalidArgumentError("a batch has records of one type");
     commitments.push_back(records[i].commitment);
     batch.keys.push_back(std::move(records[i].keys));
-    in_order.push_back(&batch.records.emplace_back(std::move(records[i].held)).record);
+    in_order.push_back(&batch.records.emplace_back(std::move(*records[i].held)).record);
+    records[i].held.reset();  // while it is in the cache
   }
   ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), in_order));
 

@@ -64,12 +64,12 @@ using AskAboutLost = std::function<absl::Status(const Lost& lost, const std::str
 
 // A record with a new secret, and with the hashes that take most of the time of publishing it.
 struct ReadyRecord {
-  HeldRecord held;
+  std::unique_ptr<HeldRecord> held;
   Digest commitment{};
   RecordKeys keys;
 };
 // Thread-safe.
-absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, HeldRecord held);
+absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, std::unique_ptr<HeldRecord> held);
 
 class Registrar {
  public:

@@ -18,11 +18,8 @@ constexpr size_t kSecretAt = 3;  // after type and version (docs/formats.md sect
 
 }  // namespace
 
-Bytes AsStored(identity::Record& record, ByteView number) {
-  HeldRecord held{Bytes(number), std::move(record), {}, {}, Standing::kValid};
-  Bytes stored = EncodeHeldRecord(held);
-  record = std::move(held.record);
-  return stored;
+Bytes AsStored(const identity::Record& record, ByteView number) {
+  return EncodeRecordWithSecret(record, number, {});
 }
 
 std::optional<uint64_t> RowComparer::FindInWindows(uint64_t number_key, ByteView stored) const {
@@ -63,17 +60,31 @@ absl::Status RowComparer::ReadAround(uint64_t id) {
   return absl::OkStatus();
 }
 
+RecordKeys RowComparer::KeysOf(const identity::Record& record, ByteView number) const {
+  if (!expects_unchanged_) return vault_.KeysOf(record, number, /*with_words=*/false);
+  return {.number = vault_.NumberKey(*record.type, number), .person = {}, .words = {}};
+}
+
+void RowComparer::Pause() {
+  reading_.reset();
+  expects_unchanged_ = std::exchange(in_windows_, 0) > std::exchange(not_in_windows_, 0);
+}
+
 absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteView number,
                                                 const RecordKeys& keys, ByteView stored) {
   const bool reads_ahead = !stored.empty() && keys.number;
   if (const auto id = reads_ahead ? FindInWindows(*keys.number, stored) : std::nullopt) {
     credit_ = std::min(credit_ + 1, kMostCredit);
+    ++in_windows_;
     return Comparison{Known::kUnchanged, id, {}};
   }
+  ++not_in_windows_;
   if (!reading_) {
     ASSIGN_OR_RETURN(reading_, vault_.BeginReading());
   }
-  ASSIGN_OR_RETURN(const bool may_know, reading_->MayKnow(keys));
+  RecordKeys asked{keys.number, keys.person, {}, keys.not_before};
+  if (!asked.person) asked.person = vault_.PersonKey(record);
+  ASSIGN_OR_RETURN(const bool may_know, reading_->MayKnow(asked));
   if (!may_know) return Comparison{Known::kNew, {}, {}, false, /*is_stranger=*/true};
   ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number));
   if (reads_ahead && found.known == Known::kUnchanged && found.newest) {

@@ -5,6 +5,7 @@
 #include <absl/container/flat_hash_map.h>
 #include <absl/status/statusor.h>
 
+#include <atomic>
 #include <deque>
 #include <optional>
 
@@ -14,18 +15,20 @@
 namespace symbolon::office {
 
 // A record as the vault would keep it, without a secret. Thread-safe. Wipe it.
-Bytes AsStored(identity::Record& record, ByteView number);
+Bytes AsStored(const identity::Record& record, ByteView number);
 
 // Not thread-safe.
 class RowComparer {
  public:
   explicit RowComparer(Vault& vault) : vault_(vault) {}
 
+  // What Compare needs of a record. Thread-safe. While rows are unchanged, it is only the number.
+  RecordKeys KeysOf(const identity::Record& record, ByteView number) const;
   // With `stored` (AsStored), an unchanged row may be judged by the vault as it was some thousand rows ago, and has no `before`.
   absl::StatusOr<Comparison> Compare(identity::Record& record, ByteView number, const RecordKeys& keys,
                                      ByteView stored = {});
   // Call it before the vault is changed, before waiting, and every few hundred rows.
-  void Pause() { reading_.reset(); }
+  void Pause();
 
  private:
   // The valid versions among neighbouring ids, which were read in one go.
@@ -47,6 +50,8 @@ class RowComparer {
   std::deque<Window> windows_;    // the newest first
   uint64_t missed_ = UINT64_MAX;  // the window of the last unchanged row that was in none
   uint64_t credit_ = 0;
+  uint64_t in_windows_ = 0, not_in_windows_ = 0;  // rows since the last pause
+  std::atomic<bool> expects_unchanged_ = false;
 };
 
 }  // namespace symbolon::office

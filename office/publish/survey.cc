@@ -165,8 +165,10 @@ std::string LatestToday() {
   return fmt::format("{:%Y-%m-%d}", fmt::gmtime(std::time(nullptr) + kFirstToday));
 }
 
-absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(FileSource& source, const Mapping& mapping) {
+absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(FileSource& source, const Mapping& mapping,
+                                                          bool is_checked) {
   ImportOptions options;
+  options.is_checked = is_checked;
   randombytes_buf(options.fingerprint_key.data(), options.fingerprint_key.size());
   const std::time_t now = std::time(nullptr);
   options.current_year = fmt::gmtime(now).tm_year + 1900;
@@ -195,6 +197,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
   pipeline.take = [&](std::span<SurveyedRow> rows) -> absl::Status {
     for (SurveyedRow& row : rows) {
       const WipeOnExit wipe(row.stored);
+      if (&row != &rows.back()) records->Expect((&row)[1]);
       RETURN_IF_ERROR(records->FindRepeated(row));
       std::string other;
       if (row.ok()) {

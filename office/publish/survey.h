@@ -82,7 +82,8 @@ absl::Status WriteBadRows(const std::string& file, const Mapping& mapping, const
 // YYYY-MM-DD where days begin first.
 std::string LatestToday();
 
-// A reader for a second look at the same file. `source` must outlive it.
-absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(class FileSource& source, const Mapping& mapping);
+// A reader for a second look at the same file. `source` must outlive it. For `is_checked` see ImportOptions.
+absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(class FileSource& source, const Mapping& mapping,
+                                                          bool is_checked = false);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// A split-block Bloom filter: one cache line tells that a hash was never added. It takes 12 bits for each hash, and lets
-// about one in 200 others pass.
+// A split-block Bloom filter: one cache line tells that a hash was never added. It takes 16 bits for each hash, and lets
+// about one in 800 others pass.
 
 #include <array>
 #include <cstdint>
@@ -18,6 +18,7 @@ class HashFilter {
     const uint64_t bits = Mixed(hash);
     for (size_t i = 0; i < kWords; ++i) block.words[i] |= BitOf(bits, i);
   }
+  void Prefetch(uint64_t hash) const { __builtin_prefetch(&blocks_[PlaceOf(hash)]); }
   bool MayHave(uint64_t hash) const {
     const Block& block = blocks_[PlaceOf(hash)];
     const uint64_t bits = Mixed(hash);
@@ -27,7 +28,7 @@ class HashFilter {
   }
 
  private:
-  static constexpr uint64_t kBitsPerHash = 12;
+  static constexpr uint64_t kBitsPerHash = 16;
   static constexpr size_t kWords = 8;
   struct alignas(32) Block {
     std::array<uint32_t, kWords> words{};

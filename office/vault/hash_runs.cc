@@ -95,9 +95,17 @@ absl::Status HashRuns::Read(const Run& run, uint64_t from_hash, uint64_t to_hash
   }
 }
 
-absl::StatusOr<bool> HashRuns::Find(uint64_t hash, Visitor visit) {
+void HashRuns::Expect(uint64_t hash, uint64_t least) const {
+  for (const Run& run : runs_) {
+    if (run.filter && run.most >= least) run.filter->Prefetch(hash);
+  }
+}
+
+absl::StatusOr<bool> HashRuns::Find(uint64_t hash, Visitor visit, uint64_t least) {
   RETURN_IF_ERROR(Load());
+  Expect(hash, least);
   for (Run& run : runs_) {
+    if (run.most < least) continue;
     if (!run.filter && ++run.asked > run.count / kEntriesPerQuestion) {
       HashFilter filter(run.count);
       RETURN_IF_ERROR(Read(run, 0, UINT64_MAX, [&](const Entry& entry) { filter.Add(entry.hash); }));

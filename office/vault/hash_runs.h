@@ -41,8 +41,10 @@ class HashRuns {
 
   absl::Status Add(std::span<const Entry> entries);
   absl::Status Remove(std::vector<Entry> entries);
-  // Shows the values of the hash, in no order. Returns whether the visitor has ended the search.
-  absl::StatusOr<bool> Find(uint64_t hash, Visitor visit);
+  // Shows the values of the hash, in no order. Returns whether the visitor has ended the search. Values below `least` may be left out.
+  absl::StatusOr<bool> Find(uint64_t hash, Visitor visit, uint64_t least = 0);
+  // A hint that Find will soon be asked.
+  void Expect(uint64_t hash, uint64_t least = 0) const;
 
  private:
   struct Run {

@@ -1,6 +1,7 @@
 #include "office/vault/held_record.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <cstring>
 #include <set>
 
@@ -8,7 +9,6 @@
 #include "base/status_macros.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/number.h"
-#include "identity/same_person.h"
 #include "office/import/proposal/vocabulary.h"
 
 namespace symbolon::office {
@@ -70,22 +70,42 @@ std::vector<Bytes> UnsortedNameWords(const identity::Record& record) {
 
 }  // namespace
 
-Bytes EncodeHeldRecord(const HeldRecord& held) {
-  const identity::RecordType& type = *held.record.type;
+// A Writer would grow several times, and leave copies behind.
+Bytes EncodeRecordWithSecret(const identity::Record& record, ByteView number,
+                             const identity::RecordSecret& secret) {
   uint32_t present = 0;
-  for (const Slot& slot : type.slots) {
-    if (held.record.values[slot.number]) present |= uint32_t{1} << slot.number;
+  size_t size = 3 + secret.size() + 1 + number.size() + sizeof present;
+  for (size_t slot = 0; slot < identity::kSlotCount; ++slot) {
+    const std::optional<Bytes>& value = record.values[slot];
+    if (!value) continue;
+    present |= uint32_t{1} << slot;
+    size += 2 + value->size();
   }
+  Bytes out(size, '\0');
+  char* at = out.data();
+  const auto put = [&](uint64_t integer, int bytes, ByteView then = {}) {
+    if (integer >> 8 * bytes != 0) std::abort();  // as Writer does
+    while (bytes-- > 0) *at++ = static_cast<char>(integer >> 8 * bytes);
+    at += then.copy(at, then.size());
+  };
+  put(record.type->type, 2);
+  put(record.type->version, 1, secret.view());
+  put(number.size(), 1, number);
+  put(present, sizeof present);
+  for (const std::optional<Bytes>& value : record.values) {
+    if (value) put(value->size(), 2, *value);
+  }
+  return out;
+}
+
+Bytes EncodeHeldRecord(const HeldRecord& held) {
+  Bytes record = EncodeRecordWithSecret(held.record, held.number, held.secret);
+  if (!held.by_hand) return record;
+  const WipeOnExit wipe(record);
   Writer out;
-  out.U16(type.type).U8(type.version).Raw(held.secret.view()).Vec8(held.number).U32(present);
-  for (const std::optional<Bytes>& value : held.record.values) {
-    if (value) out.Vec16(*value);
-  }
-  if (held.by_hand) {
-    out.U64(held.by_hand->time_ms).U8(static_cast<uint8_t>(held.by_hand->before.size()));
-    for (const auto& [slot, hash] : held.by_hand->before) out.U8(slot).Fixed(hash);
-  }
-  return out.Take();
+  out.U64(held.by_hand->time_ms).U8(static_cast<uint8_t>(held.by_hand->before.size()));
+  for (const auto& [slot, hash] : held.by_hand->before) out.U8(slot).Fixed(hash);
+  return record + out.bytes();
 }
 
 absl::StatusOr<HeldRecord> DecodeHeldRecord(ByteView bytes) {
@@ -133,7 +153,6 @@ std::vector<Bytes> SearchWords(const identity::Record& record, ByteView number) 
     const std::optional<Bytes>& value = record.values[slot.number];
     if (value && slot.type == ValueType::kNumber) AddWord(identity::WithoutZerosInFront(*value), words);
   }
-  if (Bytes mark = identity::PersonMark(record); !mark.empty()) words.push_back(std::move(mark));
   std::ranges::sort(words);
   return words;
 }

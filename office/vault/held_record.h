@@ -35,20 +35,23 @@ struct ByHand {
 struct HeldRecord {
   Bytes number;  // with its parts (identity::NumberInParts)
   identity::Record record;
-  identity::RecordSecret secret;
-  std::optional<uint64_t> replaces;  // the version before it, by its id in the vault
+  identity::RecordSecret secret{};
+  std::optional<uint64_t> replaces{};  // the version before it, by its id in the vault
   Standing standing = Standing::kValid;
   std::optional<ByHand> by_hand{};
 };
 
 // The bytes that are sealed. Wipe them.
 Bytes EncodeHeldRecord(const HeldRecord& held);
+// The same, of a record that was not corrected by hand.
+Bytes EncodeRecordWithSecret(const identity::Record& record, ByteView number,
+                             const identity::RecordSecret& secret);
 absl::StatusOr<HeldRecord> DecodeHeldRecord(ByteView bytes);
 
 // The names of those whom a record is about. Their form does not depend on how somebody types them: Müller is also Mueller.
 std::set<Bytes> NameWords(const identity::Record& record);
 
-// The words by which a record is found: these names, its number, the people's own numbers, and identity::PersonMark.
+// The words by which a record is found: these names, its number, and the people's own numbers.
 std::vector<Bytes> SearchWords(const identity::Record& record, ByteView number);
 // What somebody looks for, in the same form.
 std::vector<Bytes> SearchWords(std::string_view typed);

@@ -55,9 +55,9 @@ absl::StatusOr<RecordIndex::Hold> RecordIndex::HoldStill() {
   return hold;
 }
 
-absl::StatusOr<bool> RecordIndex::Visit(By by, uint64_t hash, HashRuns::Visitor visit) {
+absl::StatusOr<bool> RecordIndex::Visit(By by, uint64_t hash, HashRuns::Visitor visit, uint64_t least) {
   ASSIGN_OR_RETURN(const Hold hold, HoldStill());
-  if (has_runs_) return runs_[by].Find(InUpperBits(by, hash), visit);
+  if (has_runs_) return runs_[by].Find(InUpperBits(by, hash), visit, least);
   ASSIGN_OR_RETURN(Statement get, database_.Use(by == kNumber ? "SELECT id FROM records WHERE number = ?"
                                                               : "SELECT record FROM words WHERE word = ?"));
   get.Bind(0, hash);

@@ -21,6 +21,7 @@ struct RecordKeys {
   std::optional<uint64_t> number;
   std::optional<uint64_t> person;  // of identity::PersonMark
   std::vector<uint64_t> words;     // all others
+  uint64_t not_before = 0;  // versions with smaller ids are known to have neither this number nor this person
 };
 
 struct IndexedRecord {
@@ -45,8 +46,8 @@ class RecordIndex {
 
   absl::StatusOr<Hold> HoldStill();
 
-  // Shows the ids in no order, until the visitor returns true. Returns whether it did.
-  absl::StatusOr<bool> Visit(By by, uint64_t hash, HashRuns::Visitor visit);
+  // Shows the ids in no order, until the visitor returns true. Returns whether it did. Ids below `least` may be left out.
+  absl::StatusOr<bool> Visit(By by, uint64_t hash, HashRuns::Visitor visit, uint64_t least = 0);
   // The newest first.
   absl::StatusOr<std::vector<uint64_t>> Find(By by, uint64_t hash);
 

@@ -3,6 +3,7 @@
 #include <absl/container/flat_hash_map.h>
 #include <fmt/format.h>
 
+#include <array>
 #include <utility>
 
 #include "base/secret.h"
@@ -119,16 +120,30 @@ absl::StatusOr<uint64_t> Vault::KeepUntil(uint64_t id) {
   return batch.keep_until_ms;
 }
 
-absl::Status Vault::AddRecord(uint64_t id, const HeldRecord& held, const RecordKeys& keys) {
-  Bytes plain = EncodeHeldRecord(held);
-  const WipeOnExit wipe(plain);
-  const Bytes sealed = key_.Seal(id, plain);
-  ASSIGN_OR_RETURN(Statement add, database_->Use("INSERT INTO records VALUES (?, ?, 0, ?, ?)"));
-  add.Bind(0, id).Bind(1, keys.number);
-  RETURN_IF_ERROR(add.Bind(2, held.replaces).Bind(3, ByteView(sealed)).Run());
-  if (!held.replaces) return absl::OkStatus();
-  RETURN_IF_ERROR(InheritSuspension(id, *held.replaces));
-  return SetStanding(*held.replaces, Standing::kToReplace).status();
+// Many in one statement, because each run of it builds a table for the condition of the index `due`.
+absl::Status Vault::InsertRecords(std::span<const HeldRecord> records,
+                                  std::span<const IndexedRecord> indexed) {
+  constexpr int kAtOnce = 64;
+  static const std::string one = "INSERT OR FAIL INTO records VALUES (?, ?, 0, ?, ?)", many = [] {
+    std::string sql = one;
+    for (int i = 1; i < kAtOnce; ++i) sql += ", (?, ?, 0, ?, ?)";
+    return sql;
+  }();
+  std::array<Bytes, kAtOnce> sealed;
+  for (size_t next = 0; next < records.size();) {
+    const int count = records.size() - next >= kAtOnce ? kAtOnce : 1;
+    ASSIGN_OR_RETURN(Statement add, database_->Use((count == 1 ? one : many).c_str()));
+    for (int i = 0; i < count; ++i, ++next) {
+      const auto& [id, keys] = indexed[next];
+      Bytes plain = EncodeHeldRecord(records[next]);
+      const WipeOnExit wipe(plain);
+      sealed[i] = key_.Seal(id, plain);
+      add.Bind(4 * i, id).Bind(4 * i + 1, keys.number).Bind(4 * i + 2, records[next].replaces);
+      add.Bind(4 * i + 3, ByteView(sealed[i]));
+    }
+    RETURN_IF_ERROR(add.Run());
+  }
+  return absl::OkStatus();
 }
 
 // What waits (office/waiting) is noted here, where the records of all programs pass.
@@ -136,24 +151,28 @@ absl::Status Vault::AddRecords(VaultBatch& batch) {
   ASSIGN_OR_RETURN(const RecordIndex::Hold hold, index_.HoldStill());
   std::vector<IndexedRecord> indexed;
   indexed.reserve(batch.records.size());
-  absl::flat_hash_map<uint64_t, uint64_t> first_of_person(batch.records.size());
   for (size_t i = 0; i < batch.records.size(); ++i) {
     const HeldRecord& held = batch.records[i];
-    const uint64_t id = batch.first + i;
-    indexed.push_back(
-        {id, batch.keys.empty() ? KeysOf(held.record, held.number, true) : std::move(batch.keys[i])});
-    const RecordKeys& keys = indexed.back().keys;
+    indexed.push_back({batch.first + i, batch.keys.empty() ? KeysOf(held.record, held.number, true)
+                                                           : std::move(batch.keys[i])});
+  }
+  RETURN_IF_ERROR(InsertRecords(batch.records, indexed));
+  absl::flat_hash_map<uint64_t, uint64_t> first_of_person(batch.records.size());
+  for (const auto& [id, keys] : indexed) {
+    const HeldRecord& held = batch.records[id - batch.first];
     const uint64_t earlier = keys.person ? first_of_person.emplace(*keys.person, id).first->second : id;
-    ASSIGN_OR_RETURN(const std::optional<Bytes> twin,
-                     held.replaces ? std::optional<Bytes>()
-                                   : FindTwin(held.record, held.number, keys,
-                                              earlier == id ? std::nullopt : std::optional(earlier)));
-    if (twin) {
-      ASSIGN_OR_RETURN(Statement pair, database_->Use("INSERT OR IGNORE INTO twins VALUES (NULL, ?, ?, ?)"));
-      pair.Bind(0, keys.number).Bind(1, NumberKey(*held.record.type, *twin));
-      RETURN_IF_ERROR(pair.Bind(2, NowMs()).Run());
+    if (held.replaces) {
+      RETURN_IF_ERROR(InheritSuspension(id, *held.replaces));
+      RETURN_IF_ERROR(SetStanding(*held.replaces, Standing::kToReplace).status());
+      continue;
     }
-    RETURN_IF_ERROR(AddRecord(id, held, keys));
+    ASSIGN_OR_RETURN(
+        const std::optional<Bytes> twin,
+        FindTwin(held.record, held.number, keys, earlier == id ? std::nullopt : std::optional(earlier)));
+    if (!twin) continue;
+    ASSIGN_OR_RETURN(Statement pair, database_->Use("INSERT OR IGNORE INTO twins VALUES (NULL, ?, ?, ?)"));
+    pair.Bind(0, keys.number).Bind(1, NumberKey(*held.record.type, *twin));
+    RETURN_IF_ERROR(pair.Bind(2, NowMs()).Run());
   }
   batch.keys.clear();
   for (const char* const sql :

@@ -94,9 +94,10 @@ class Vault {
   // The number of another valid record that looks like the same person's (identity::PersonMark).
   absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number);
 
-  // The keyed hashes by which a record is found. Both are thread-safe.
+  // The keyed hashes by which a record is found. All three are thread-safe.
   RecordKeys KeysOf(const identity::Record& record, ByteView number, bool with_words) const;
   uint64_t NumberKey(const identity::RecordType& type, ByteView number) const;
+  std::optional<uint64_t> PersonKey(const identity::Record& record) const;
   // All versions, the newest first.
   absl::StatusOr<std::vector<uint64_t>> WithNumberKey(uint64_t key);
 
@@ -260,7 +261,7 @@ class Vault {
   uint64_t Format0Hash(const identity::RecordType& type, ByteView number) const;
   absl::StatusOr<bool> IsToSuspend(uint64_t first);
   absl::StatusOr<BatchRow> BatchOf(uint64_t id);
-  absl::Status AddRecord(uint64_t id, const HeldRecord& held, const RecordKeys& keys);
+  absl::Status InsertRecords(std::span<const HeldRecord> records, std::span<const IndexedRecord> indexed);
   absl::Status AddRecords(VaultBatch& batch);
   absl::Status Remove(uint64_t first);
   absl::Status SetKnownSequence(uint64_t sequence);

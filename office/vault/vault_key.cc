@@ -12,6 +12,7 @@
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
+#include "office/vault/random_bytes.h"
 
 namespace symbolon::office {
 namespace {
@@ -24,7 +25,7 @@ enum Lock : uint8_t { kKeyFile = 1, kPassphrase = 2 };
 Bytes SealBytes(const Secret<32>& key, ByteView about, ByteView plain) {
   Bytes sealed(kSealNonce + plain.size() + kSealTag, '\0');
   auto* const nonce = reinterpret_cast<unsigned char*>(sealed.data());
-  randombytes_buf(nonce, kSealNonce);
+  DrawRandom({nonce, kSealNonce});
   crypto_aead_xchacha20poly1305_ietf_encrypt(nonce + kSealNonce, nullptr, Data(plain), plain.size(),
                                              Data(about), about.size(), nullptr, nonce, key.data());
   return sealed;

@@ -1,7 +1,5 @@
 // How versions in a vault are found: by words, numbers and persons.
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <functional>
 #include <utility>
@@ -22,21 +20,23 @@ constexpr uint64_t kRecordsIndexedAtOnce = 32'768;
 }  // namespace
 
 uint64_t Vault::NumberKey(const identity::RecordType& type, ByteView number) const {
-  return key_.NumberHash(fmt::format("{}:{}", type.name, identity::WithoutZerosInFront(number)));
+  return key_.NumberHash(Bytes(type.name).append(1, ':').append(identity::WithoutZerosInFront(number)));
+}
+
+std::optional<uint64_t> Vault::PersonKey(const identity::Record& record) const {
+  Bytes mark = identity::PersonMark(record);
+  const WipeOnExit wipe(mark);
+  return mark.empty() ? std::nullopt : std::optional(key_.WordHash(mark));
 }
 
 RecordKeys Vault::KeysOf(const identity::Record& record, ByteView number, bool with_words) const {
   RecordKeys keys;
   keys.number = NumberKey(*record.type, number);
-  Bytes mark = identity::PersonMark(record);
-  const WipeOnExit wipe(mark);
-  if (!mark.empty()) keys.person = key_.WordHash(mark);
+  keys.person = PersonKey(record);
   if (!with_words) return keys;
   const std::vector<Bytes> words = SearchWords(record, number);
   keys.words.reserve(words.size());
-  for (const Bytes& word : words) {
-    if (word != mark) keys.words.push_back(key_.WordHash(word));
-  }
+  for (const Bytes& word : words) keys.words.push_back(key_.WordHash(word));
   return keys;
 }
 
@@ -126,7 +126,7 @@ absl::StatusOr<std::optional<Bytes>> Vault::FindTwin(const identity::Record& rec
     if (mark == other_mark) twin = std::move(other->number);
     return twin.has_value();
   };
-  RETURN_IF_ERROR(index_.Visit(RecordIndex::kPerson, *keys.person, look_at).status());
+  RETURN_IF_ERROR(index_.Visit(RecordIndex::kPerson, *keys.person, look_at, keys.not_before).status());
   if (!twin && not_indexed) RETURN_IF_ERROR(look_at(*not_indexed).status());
   return twin;
 }
@@ -144,9 +144,10 @@ absl::StatusOr<Vault::Reading> Vault::BeginReading() {
 absl::StatusOr<bool> Vault::Reading::MayKnow(const RecordKeys& keys) const {
   if (has_other_numbers_ || !keys.number) return true;
   const auto any = [](uint64_t) -> absl::StatusOr<bool> { return true; };
-  ASSIGN_OR_RETURN(const bool has_number, hold_->Visit(RecordIndex::kNumber, *keys.number, any));
+  ASSIGN_OR_RETURN(const bool has_number,
+                   hold_->Visit(RecordIndex::kNumber, *keys.number, any, keys.not_before));
   if (has_number || !keys.person) return has_number;
-  return hold_->Visit(RecordIndex::kPerson, *keys.person, any);
+  return hold_->Visit(RecordIndex::kPerson, *keys.person, any, keys.not_before);
 }
 
 absl::Status Vault::ForEachValid(uint64_t first, uint64_t count, const SealedVisitor& take) {

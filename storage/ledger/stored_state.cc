@@ -52,6 +52,7 @@ absl::Status LoadStatus(const Database& database, const rocksdb::Snapshot* snaps
   constexpr uint64_t kWorthAThread = 256;
   const uint64_t half = count / 2;
   Bytes upper;
+  upper.reserve(out->status_chunks.capacity() / 2 + ledger::kStatusChunkSize);
   auto second = std::async(count < kWorthAThread ? std::launch::deferred : std::launch::async,
                            [&] { return LoadChunks(database, snapshot, half, UINT64_MAX, &upper); });
   ASSIGN_OR_RETURN(uint64_t next, LoadChunks(database, snapshot, 0, half, &out->status_chunks));
