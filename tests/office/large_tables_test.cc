@@ -1,10 +1,12 @@
 // What only large tables and vaults meet.
 
 #include <gmock/gmock.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <filesystem>
+#include <fstream>
 #include <map>
 #include <random>
 #include <set>
@@ -15,6 +17,7 @@
 #include "office/publish/keys_on_disk.h"
 #include "office/publish/row_comparer.h"
 #include "office/vault/hash_runs.h"
+#include "office/vault/random_bytes.h"
 #include "office/vault/vault.h"
 #include "office/waiting/waiting.h"
 #include "tests/identity/records.h"
@@ -198,6 +201,24 @@ TEST_F(LargeTables, AmongThousandsOfUnchangedRowsEachOtherOneIsNoticed) {
   EXPECT_EQ(others,
             (std::map<int, Known>{{1200, Known::kChanged}, {1300, Known::kEnded}, {1501, Known::kNew}}));
   EXPECT_GT(read_ahead, 400);
+}
+
+TEST_F(LargeTables, NoSecretIsDrawnTwiceNotEvenByAChildProcess) {
+  const auto draw = [] {
+    Digest secret{};
+    DrawRandom(secret);
+    return Bytes(View(secret));
+  };
+  std::set<Bytes> drawn = {draw()};
+  const pid_t child = fork();
+  if (child == 0) _exit(files::WriteFileAtomically(File(), draw()).ok() ? 0 : 1);
+  ASSERT_EQ(waitpid(child, nullptr, 0), child);
+  std::ifstream file(File(), std::ios::binary);
+  ASSERT_EQ(
+      drawn.emplace(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()).first->size(),
+      32u);
+  for (int i = 0; i < 1000; ++i) drawn.insert(draw());
+  EXPECT_EQ(drawn.size(), 1002u);
 }
 
 TEST_F(LargeTables, TheSecondReadingGivesNothingThatWasChangedSinceTheFirst) {

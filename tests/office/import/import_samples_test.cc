@@ -26,12 +26,13 @@ std::string Contents(const std::string& file) {
   return out.str();
 }
 
-std::vector<ImportedRow> ImportSample(const std::string& csv_file, const std::string& mapping_name) {
+std::vector<ImportedRow> ImportSample(const std::string& csv_file, const std::string& mapping_name,
+                                      const ImportOptions& options = {}) {
   const std::string mapping_file = mapping_name + ".mapping.toml";
   auto mapping = ParseMapping(Contents(mapping_file), mapping_file);
   EXPECT_TRUE(mapping.ok()) << mapping.status();
   const std::string bytes = Contents(csv_file);
-  auto reader = RecordReader::Create(*std::move(mapping), {}, FileOfBytes(bytes)).value();
+  auto reader = RecordReader::Create(*std::move(mapping), options, FileOfBytes(bytes)).value();
   std::vector<ImportedRow> rows;
   ImportedRow row;
   while (reader->Next(row).value()) rows.push_back(std::move(row));
@@ -61,6 +62,17 @@ TEST(ImportSamples, EveryRowOfEveryFileIsTaken) {
             << name << " line " << w.line;
         EXPECT_EQ(w.earlier_line, registered_twice ? 14u : 0u);
       }
+    }
+  }
+}
+
+TEST(ImportSamples, TheSecondReadingGivesTheSameRecords) {
+  for (const auto& [name, count] : kRowCounts) {
+    const auto first = SampleRows(name), second = ImportSample(name + ".csv", name, {.is_checked = true});
+    ASSERT_EQ(second.size(), count);
+    for (size_t i = 0; i < count; ++i) {
+      EXPECT_EQ(second[i].key, first[i].key);
+      EXPECT_EQ(second[i].record.value().values, first[i].record.value().values) << name << " row " << i;
     }
   }
 }
