@@ -64,7 +64,7 @@ absl::StatusOr<bool> RecordReader::Next(ImportedRow& row) {
   ASSIGN_OR_RETURN(const bool more, Cut(next_));
   if (!more) return false;
   Convert(next_);
-  RETURN_IF_ERROR(FindRepeated(next_));
+  if (!options_.is_checked) RETURN_IF_ERROR(FindRepeated(next_));
   row = std::move(static_cast<ImportedRow&>(next_));
   return true;
 }
