@@ -4,6 +4,8 @@
 
 #include <cstdlib>
 
+#include "office/certificate/open_fonts.h"
+
 namespace symbolon::office {
 namespace {
 
@@ -16,9 +18,12 @@ void* DrawingLibraries() {
 }  // namespace
 
 absl::Status LoadDrawingLibraries() {
-  if (DrawingLibraries() != nullptr) return absl::OkStatus();
-  return absl::FailedPreconditionError(
-      "certificates need the library librsvg: install the package librsvg2-2");
+  if (DrawingLibraries() == nullptr) {
+    return absl::FailedPreconditionError(
+        "certificates need the library librsvg: install the package librsvg2-2");
+  }
+  KeepFontsOpen();
+  return absl::OkStatus();
 }
 
 void* FindDrawingFunction(const char* name) {

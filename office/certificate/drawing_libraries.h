@@ -4,6 +4,7 @@
 // of their headers.
 
 #include <absl/status/statusor.h>
+#include <cairo-ft.h>
 #include <cairo-pdf.h>
 #include <librsvg/rsvg.h>
 #include <pango/pangocairo.h>
@@ -30,8 +31,14 @@ void* FindDrawingFunction(const char* name);
     return found;                                                                                  \
   }())
 
+#define FcConfigGetFonts SYMBOLON_LOADED(FcConfigGetFonts)
 #define cairo_create SYMBOLON_LOADED(cairo_create)
 #define cairo_destroy SYMBOLON_LOADED(cairo_destroy)
+#define cairo_font_face_destroy SYMBOLON_LOADED(cairo_font_face_destroy)
+#define cairo_font_options_create SYMBOLON_LOADED(cairo_font_options_create)
+#define cairo_font_options_destroy SYMBOLON_LOADED(cairo_font_options_destroy)
+#define cairo_ft_font_face_create_for_pattern SYMBOLON_LOADED(cairo_ft_font_face_create_for_pattern)
+#define cairo_ft_scaled_font_lock_face SYMBOLON_LOADED(cairo_ft_scaled_font_lock_face)
 #define cairo_image_surface_create SYMBOLON_LOADED(cairo_image_surface_create)
 #define cairo_image_surface_create_from_png_stream SYMBOLON_LOADED(cairo_image_surface_create_from_png_stream)
 #define cairo_image_surface_get_data SYMBOLON_LOADED(cairo_image_surface_get_data)
@@ -45,6 +52,7 @@ void* FindDrawingFunction(const char* name);
 #define cairo_restore SYMBOLON_LOADED(cairo_restore)
 #define cairo_save SYMBOLON_LOADED(cairo_save)
 #define cairo_scale SYMBOLON_LOADED(cairo_scale)
+#define cairo_scaled_font_create SYMBOLON_LOADED(cairo_scaled_font_create)
 #define cairo_set_source SYMBOLON_LOADED(cairo_set_source)
 #define cairo_set_source_rgb SYMBOLON_LOADED(cairo_set_source_rgb)
 #define cairo_set_source_surface SYMBOLON_LOADED(cairo_set_source_surface)

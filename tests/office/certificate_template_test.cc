@@ -183,5 +183,29 @@ TEST_F(CertificateTemplate, ManyPagesKeepTheirOrderAndLookAsOneAloneDoes) {
   EXPECT_TRUE(OutputOf("pdftoppm -gray -r 100 " + last) == OutputOf("pdftoppm -gray -r 100 " + alone));
 }
 
+// Each script has a font of its own, and Cairo wants to keep only ten open.
+TEST_F(CertificateTemplate, ManyPagesInManyScriptsPrint) {
+  constexpr size_t kPages = 150;
+  std::string texts;
+  for (int i = 0; i < 8; ++i) {
+    texts += "<text x=\"9\" y=\"9\" font-size=\"" + std::to_string(3 + i) +
+             "\">a ก ب א क ক ਕ ક କ க క ಕ ക ක ກ ཀ က ა Ա ሀ ក ᠠ ⵣ ߊ ހ ܐ ᐁ Ꭰ</text>";
+  }
+  WriteFile(
+      folder_ / "birth.en.svg",
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"210mm\" height=\"297mm\" viewBox=\"0 0 210 297\">"
+      "<rect id=\"code\" x=\"50\" y=\"50\" width=\"70\" height=\"70\"/>" +
+          texts + "</svg>");
+  Templates templates(folder_.path());
+  const auto print_all = [&](const PrintPage& print) {
+    CertificatePage page = PageOf(birth_, "en");
+    page.code = "SHORT";
+    for (size_t i = 0; i < kPages; ++i) EXPECT_EQ(print(page), absl::OkStatus());
+    return absl::OkStatus();
+  };
+  ASSERT_EQ(RenderPdf(templates, folder_ / "all.pdf", print_all), absl::OkStatus());
+  EXPECT_THAT(OutputOf("pdfinfo " + folder_ / "all.pdf"), HasSubstr(" " + std::to_string(kPages) + "\n"));
+}
+
 }  // namespace
 }  // namespace symbolon::office
