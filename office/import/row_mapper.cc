@@ -123,6 +123,17 @@ class RowMapper::Row {
         refusals_(refusals),
         warnings_(warnings) {}
 
+  // A row that `is_checked` gets the same record, without the search for faults.
+  void Map(bool is_checked) {
+    is_checked_ = is_checked;
+    MapFields();
+    identity::Derive(record_);
+    if (!is_checked) Check();
+    for (const NameSlots& person : people_) MoveSingleName(person);
+    if (!is_checked) Report();
+  }
+
+ private:
   void MapFields() {
     for (const FieldMapping& field : mapper_.mapping_.fields) {
       std::optional<Bytes> raw = RawValue(field);
@@ -138,15 +149,7 @@ class RowMapper::Row {
     if (!mapper_.mapping_.ef_sod.empty()) MapChip();
   }
 
-  void MapAgain() {
-    is_checked_ = true;
-    MapFields();
-    identity::Derive(record_);
-    for (const NameSlots& person : people_) MoveSingleName(person);
-  }
-
   void Check() {
-    identity::Derive(record_);
     const identity::Findings findings = identity::Validate(record_);
     for (const identity::Finding& error : findings.errors) {
       const bool name_refused =
@@ -172,7 +175,6 @@ class RowMapper::Row {
       if (!refused_[warning.slot->number]) Warn(Reported(*warning.slot), warning.reason);
     }
     CheckZone();
-    for (const NameSlots& person : people_) MoveSingleName(person);
   }
 
   // Appends the refusals in slot order. Two slots may refuse the same column for the same reason.
@@ -185,7 +187,6 @@ class RowMapper::Row {
     }
   }
 
- private:
   void Refuse(const identity::Slot& slot, std::string column, identity::RejectCode reason) {
     refused_[slot.number] = true;
     found_.emplace_back(slot.number, Refusal{0, std::move(column), reason});
@@ -458,16 +459,13 @@ class RowMapper::Row {
 void RowMapper::Map(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
                     std::vector<Refusal>& refusals, std::vector<Refusal>& warnings,
                     std::span<const CellKind> kinds) const {
-  Row row(*this, cells, kinds, record, key, refusals, warnings);
-  row.MapFields();
-  row.Check();
-  row.Report();
+  Row(*this, cells, kinds, record, key, refusals, warnings).Map(/*is_checked=*/false);
 }
 
 void RowMapper::MapChecked(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
                            std::span<const CellKind> kinds) const {
   std::vector<Refusal> told_before;
-  Row(*this, cells, kinds, record, key, told_before, told_before).MapAgain();
+  Row(*this, cells, kinds, record, key, told_before, told_before).Map(/*is_checked=*/true);
 }
 
 }  // namespace symbolon::office
