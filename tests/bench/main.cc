@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <span>
 #include <string_view>
 
 #include "base/status_macros.h"
@@ -80,9 +81,12 @@ absl::Status Run(const Options& options) {
     const OthersWatch others;
     const auto said = [&] { return report.rows.size() + report.details.size() + report.setup.size(); };
     const size_t before = said();
+    const size_t rows_before = report.rows.size();
     absl::Status status = measure(options, folder.path() + "/" + name, report);
     if (status.ok() && said() == before) status = absl::InternalError("it has given no figures");
     status = Annotate(status, name);
+    for (const Row& row : std::span(report.rows).subspan(rows_before))
+      Progress(fmt::format("{}: {:.6g} against {:.6g} {}", row.what, row.value, row.reference, row.unit));
     report.Add(fmt::format("{}: share of the processors that other programs took", name),
                100 * others.Share(), "%");
     if (!status.ok()) report.setup.emplace_back("not measured", std::string(status.message()));

@@ -23,13 +23,13 @@ double Now(clockid_t clock) {
   return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_nsec) / 1e9;
 }
 
-// Of all processors, for anything but waiting (proc(5): user nice system idle iowait irq softirq).
+// Of all processors, for anything but waiting (proc(5)). Stolen time went to other guests of the host.
 double BusySeconds() {
   std::ifstream in("/proc/stat");
   std::string name;
-  double user = 0, nice = 0, system = 0, idle = 0, io_wait = 0, irq = 0, soft_irq = 0;
-  in >> name >> user >> nice >> system >> idle >> io_wait >> irq >> soft_irq;
-  return (user + nice + system + irq + soft_irq) / static_cast<double>(sysconf(_SC_CLK_TCK));
+  double user = 0, nice = 0, system = 0, idle = 0, io_wait = 0, irq = 0, soft_irq = 0, stolen = 0;
+  in >> name >> user >> nice >> system >> idle >> io_wait >> irq >> soft_irq >> stolen;
+  return (user + nice + system + irq + soft_irq + stolen) / static_cast<double>(sysconf(_SC_CLK_TCK));
 }
 
 double OwnSeconds() {
