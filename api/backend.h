@@ -194,6 +194,7 @@ struct NodeState {
   uint32_t voters = 0;
   uint32_t voters_reachable = 0;
   int32_t failures_tolerable = 0;
+  uint32_t liars_tolerable = 0;
   std::vector<PeerState> peers;
   std::string version;
   std::string last_error;

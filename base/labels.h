@@ -20,6 +20,7 @@ inline constexpr std::string_view kRegistry = "symbolon/registry/v1";  // chaine
 inline constexpr std::string_view kVoters = "symbolon/voters/v1";      // chained digest of changes of voters
 inline constexpr std::string_view kHead = "symbolon/head/v1";          // the state at one size (signed)
 inline constexpr std::string_view kVote = "symbolon/vote/v1";          // for a candidate of Raft (signed)
+inline constexpr std::string_view kClaim = "symbolon/claim/v1";        // ACK or LOCK of a position (signed)
 inline constexpr std::string_view kEvidence = "symbolon/evidence/v1";  // two heads that contradict each other
 inline constexpr std::string_view kStatement = "symbolon/statement/v1";  // about one attestation (signed)
 inline constexpr std::string_view kBatch = "symbolon/batch/v1";

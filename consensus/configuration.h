@@ -17,23 +17,32 @@ namespace symbolon::consensus {
 class Configuration {
  public:
   Configuration() = default;
-  Configuration(std::vector<NodeId> voters, std::vector<NodeId> learners);
+  Configuration(std::vector<NodeId> voters, std::vector<NodeId> learners, size_t liars = 0);
 
   // Sorted.
   const std::vector<NodeId>& voters() const { return voters_; }
   const std::vector<NodeId>& learners() const { return learners_; }
 
+  // How many voters may lie: f. From 1 on, entries commit by certificates and locks.
+  size_t liars() const { return liars_; }
+  Configuration WithoutLearners() const { return {voters_, {}, liars_}; }
+
   bool IsVoter(NodeId node) const;
   bool IsLearner(NodeId node) const;
   bool IsMember(NodeId node) const { return IsVoter(node) || IsLearner(node); }
 
-  // How many nodes vote in one of the two and not in the other.
+  // How many nodes vote in one of the two and not in the other, plus the difference of their f.
   static size_t VoterDifference(const Configuration& a, const Configuration& b);
 
-  // The smallest number of voters that is more than half of them.
-  size_t Majority() const { return voters_.size() / 2 + 1; }
+  // Whether `next` may follow: it differs by at most one, and does not bring f back to 0.
+  bool IsStepTo(const Configuration& next) const {
+    return VoterDifference(*this, next) <= 1 && (liars_ == 0 || next.liars_ > 0);
+  }
 
-  // OK if there is at least one voter, no node is listed twice, and no node has the number 0.
+  // The quorum: any two sets of so many voters share an honest one. With f = 0 it is more than half of them.
+  size_t Majority() const { return (voters_.size() + liars_) / 2 + 1; }
+
+  // OK if there are more than 3f voters, no node is listed twice, and no node has the number 0.
   absl::Status Validate() const;
 
   friend bool operator==(const Configuration&, const Configuration&) = default;
@@ -45,6 +54,7 @@ class Configuration {
 
   std::vector<NodeId> voters_;
   std::vector<NodeId> learners_;
+  size_t liars_ = 0;
 };
 
 // Reads a configuration entry, which names all members and not only the change. Pure.

@@ -64,7 +64,7 @@ struct TransferOutcome {
 };
 
 // What Raft wants done since it was last asked. The driver
-// 1. persists {hard_state, append} in one atomic, fsynced write, and sends messages_now at any time;
+// 1. persists {hard_state, locks, append} in one atomic, fsynced write, and sends messages_now at any time;
 // 2. when this batch and all batches before it are durable, sends messages_after_persist and calls
 //    Raft::Persisted(token).
 //
@@ -73,6 +73,7 @@ struct TransferOutcome {
 // could lose what the kernel has already marked as written.
 struct Effects {
   std::optional<HardState> hard_state;
+  std::optional<Locks> locks;
   // Consecutive entries. The same write cuts what the stored log holds at append.front().index and after.
   std::vector<Entry> append;
   // Unless it is 0, this batch must be confirmed. That also holds for a batch with nothing to write: its

@@ -13,6 +13,7 @@ constexpr char kNotLeaderUrl[] = "symbolon/consensus/not-leader";
 constexpr char kTransferringUrl[] = "symbolon/consensus/transferring";
 constexpr char kNoSpaceUrl[] = "symbolon/consensus/no-space";
 constexpr char kBusyUrl[] = "symbolon/consensus/busy";
+constexpr char kTwoLogsUrl[] = "symbolon/consensus/two-logs";
 
 std::optional<NodeId> ParseNode(const absl::Status& status, const char* url) {
   auto payload = status.GetPayload(url);
@@ -76,6 +77,16 @@ absl::Status NoSpaceError() {
 
 bool IsNoSpace(const absl::Status& status) {
   return status.GetPayload(kNoSpaceUrl).has_value();
+}
+
+absl::Status TwoLogsError(Index index) {
+  return WithPayload(
+      absl::InvalidArgumentError(fmt::format("it has shown two logs up to entry {} in its term", index)),
+      kTwoLogsUrl, "");
+}
+
+bool IsTwoLogs(const absl::Status& status) {
+  return status.GetPayload(kTwoLogsUrl).has_value();
 }
 
 std::optional<NodeId> RetryAt(const absl::Status& status) {

@@ -26,6 +26,10 @@ bool IsBusy(const absl::Status& status);
 absl::Status NoSpaceError();
 bool IsNoSpace(const absl::Status& status);
 
+// InvalidArgument, from Raft::Step: the leader has shown this node two logs in its term, which differ up to `index`.
+absl::Status TwoLogsError(Index index);
+bool IsTwoLogs(const absl::Status& status);
+
 // The node to ask instead: the leader of a NotLeaderError, the target of a TransferringError.
 std::optional<NodeId> RetryAt(const absl::Status& status);
 

@@ -64,11 +64,30 @@ std::string Text(const LogRoot& m) {
                      m.is_kept ? fmt::format(", which is kept (term {})", m.kept_in) : "");
 }
 
+std::string Text(const SignRequest& m) {
+  return fmt::format("sign request, named {}, certificate {}, proof {}, held {}{}", Text(m.named.in_log()),
+                     Text(PositionOf(m.certificate).in_log()), Text(PositionOf(m.proof).in_log()), m.held,
+                     m.again ? ", again" : "");
+}
+std::string Text(const SignReply& m) {
+  return fmt::format("signs ACK of {} and LOCK of {}, locked at {}", m.ack.index, m.lock.index,
+                     Text(m.locked_at));
+}
+std::string Text(const ProofNotice& m) {
+  return fmt::format("commit proof of {}", Text(PositionOf(m.proof).in_log()));
+}
+
+size_t BytesOf(const CertificatePtr& certificate) {
+  if (certificate == nullptr) return 0;
+  return sizeof(*certificate) + certificate->claim.voters.voters().size() * sizeof(NodeId) +
+         certificate->signatures.size() * sizeof(SignedBallot);
+}
+
 }  // namespace
 
 bool IsOfLeader(const MessageBody& body) {
   return std::holds_alternative<AppendRequest>(body) || std::holds_alternative<Heartbeat>(body) ||
-         std::holds_alternative<Removed>(body);
+         std::holds_alternative<SignRequest>(body) || std::holds_alternative<Removed>(body);
 }
 
 size_t MemoryBytes(const Message& message) {
@@ -76,6 +95,9 @@ size_t MemoryBytes(const Message& message) {
   if (const auto* append = std::get_if<AppendRequest>(&message.body)) {
     for (const Entry& entry : append->entries) bytes += entry.bytes() + sizeof(entry);
   }
+  if (const auto* request = std::get_if<SignRequest>(&message.body))
+    bytes += BytesOf(request->certificate) + BytesOf(request->proof) + request->path.size() * sizeof(Digest);
+  if (const auto* notice = std::get_if<ProofNotice>(&message.body)) bytes += BytesOf(notice->proof);
   for (const VoteProof* proof = message.proof.get(); proof != nullptr; proof = proof->leader.get()) {
     bytes += sizeof(*proof) + proof->signatures.size() * sizeof(SignedBallot);
   }

@@ -11,6 +11,7 @@
 
 #include "base/bytes.h"
 #include "consensus/entry.h"
+#include "consensus/locks/certificate.h"
 #include "consensus/proofs/vote_proof.h"
 #include "consensus/types.h"
 
@@ -19,7 +20,8 @@ namespace symbolon::consensus {
 // "Would you vote for me in the term Message::term?", which is the sender's term + 1. Changes nothing at the
 // receiver (thesis 9.6).
 struct PreVoteRequest {
-  LogPosition last;  // the end of the sender's log
+  LogPosition last;       // the end of the sender's log
+  LogPosition lock = {};  // as in VoteRequest
 };
 
 // If granted, Message::term is that of the request. If refused, it is the term of the node that refuses,
@@ -33,6 +35,7 @@ struct VoteRequest {
   LogPosition last;  // the end of the candidate's log
   bool transfer =
       false;  // the leader itself wants this election: a node votes although it hears it (thesis 3.10)
+  LogPosition lock = {};  // the candidate's, as it says; (0, 0): it has none
 };
 
 // The result of RequestVote (Raft paper 5.2).
@@ -48,8 +51,8 @@ struct AppendRequest {
   Index commit;                // the leader's commit index
   uint64_t round = 0;          // the latest read round begun (thesis 6.4)
   Index match;                 // what the receiver has acknowledged in this term, and must still have
-  // The Merkle root of the leader's log up to `prev`, or zeros. Raft itself compares terms only; the driver compares
-  // this, too (Raft::Forget).
+  // The Merkle root of the leader's log up to `prev`, or zeros. A node that uses locks compares it. For any other
+  // the driver does (Raft::Forget).
   Digest root = {};
 };
 
@@ -65,7 +68,8 @@ struct AppendReply {
   // Refused: prev.index of the request.
   Index prev = Index();
   // Refused: the last position at or before `prev` where the logs can still be equal, judged by terms (Raft
-  // paper 5.3, last paragraph). A guess where to probe next, never a proof.
+  // paper 5.3, last paragraph). A guess where to probe next, never a proof. If it is after `prev`, the sender holds
+  // the entries up to there in memory, and waits for the rest of a certificate's.
   LogPosition hint = {};
 
   uint64_t round = 0;  // of the request; a refusal, too, confirms that the receiver leads
@@ -132,9 +136,36 @@ struct LogRoot {
   bool keeps_more = false;  // the sender also keeps entries after `last`
 };
 
-using MessageBody = std::variant<PreVoteRequest, PreVoteReply, VoteRequest, VoteReply, AppendRequest,
-                                 AppendReply, Heartbeat, HeartbeatReply, ReadRequest, ReadReply, TimeoutNow,
-                                 Removed, ApplicationMessage, ProofRequest, LogRoot>;
+// A leader's rounds of signatures (docs/consensus.md, "Certificates and locks"). Each part may be empty.
+struct SignRequest {
+  Position named = {};                   // "sign ACK"
+  CertificatePtr certificate = nullptr;  // the leader's lock; if it is of this term: "sign LOCK"
+  CertificatePtr proof = nullptr;        // its highest commit proof
+  bool again = false;  // signatures are missing: also those are wanted that were sent before
+  // For a follower that lacks the proof's entry: its log up to `held` leads there by this path.
+  Index held = Index();
+  std::vector<Digest> path = {};
+};
+
+struct SignReply {
+  struct Part {
+    Index index = Index();  // of the position; 0: nothing is signed
+    Signature signature = {};
+  };
+  Part ack = {};
+  Part lock = {};
+  LogPosition locked_at = {};  // the sender's lock
+};
+
+// For a candidate or a leader that may lack this commit proof. Message::term is 0.
+struct ProofNotice {
+  CertificatePtr proof;
+};
+
+using MessageBody =
+    std::variant<PreVoteRequest, PreVoteReply, VoteRequest, VoteReply, AppendRequest, AppendReply, Heartbeat,
+                 HeartbeatReply, ReadRequest, ReadReply, TimeoutNow, Removed, ApplicationMessage,
+                 ProofRequest, LogRoot, SignRequest, SignReply, ProofNotice>;
 
 struct Message {
   NodeId from;

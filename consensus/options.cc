@@ -32,7 +32,8 @@ absl::Status Options::Validate() const {
         "election_delay_ticks: at most 100 times election_ticks, or nobody may lead for long");
   }
   if (max_append_bytes == 0 || max_inflight_bytes == 0 || max_inflight_messages == 0 ||
-      max_uncommitted_bytes == 0 || max_unpersisted_bytes == 0 || max_pending_reads == 0) {
+      max_uncommitted_bytes == 0 || max_unpersisted_bytes == 0 || max_pending_reads == 0 ||
+      window_bytes < 2) {
     return absl::InvalidArgumentError("max_*: a limit of 0 lets nothing through");
   }
   if (read_timeout_ticks == 0 || proposal_timeout_ticks == 0) {

@@ -10,6 +10,7 @@
 
 #include "consensus/configuration.h"
 #include "consensus/entry.h"
+#include "consensus/locks/certificate.h"
 #include "consensus/types.h"
 
 namespace symbolon::consensus {
@@ -51,6 +52,13 @@ struct Options {
   // entry, unless the driver tells them sooner.
   bool copies_commit = true;
 
+  // Required where voters may lie.
+  Certifying certifying;
+  // As the process found them.
+  Locks locks;
+  // The network withstands liars, though the log may not say so yet. So this node believes only commit proofs.
+  bool needs_proofs = false;
+
   // Makes the no-op with which each leader's term begins. Required; pure.
   EntryFactory no_op;
 
@@ -74,8 +82,9 @@ struct Options {
   size_t learner_bytes_per_tick = 0;
   size_t max_uncommitted_bytes = size_t{64} << 20;  // proposals of a leader that are not yet committed
   size_t max_unpersisted_bytes = size_t{64} << 20;  // entries that a node has accepted and not yet persisted
-  size_t tail_cache_bytes = size_t{4} << 20;        // persisted entries kept in memory for slow followers
-  size_t max_pending_reads = 16384;                 // at a leader, its own and those of other nodes together
+  size_t window_bytes = size_t{32} << 20;     // of a log beyond its commit proof; a leader fills half of it
+  size_t tail_cache_bytes = size_t{4} << 20;  // persisted entries kept in memory for slow followers
+  size_t max_pending_reads = 16384;           // at a leader, its own and those of other nodes together
 
   // If nothing is decided by then, a read fails, and a proposal is answered as unknown.
   uint64_t read_timeout_ticks = 50;

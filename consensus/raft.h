@@ -28,7 +28,8 @@ namespace symbolon::consensus {
 // Not thread-safe: one thread (or strand) owns it.
 //
 // Errors. InvalidArgument from Step: the message was refused. The log, the vote and the commit index are as
-// before; the sender's term may have been adopted. An error from TakeEffects is final: the log cannot be
+// before; the sender's term may have been adopted. FailedPrecondition: the same, because it names voters who are not known
+// here. An error from TakeEffects is final: the log cannot be
 // read, has lost durable data, or contradicts what is committed. Every later call returns the same error, and
 // the process should stop with it.
 //
@@ -121,6 +122,9 @@ class Raft {
   // commit().
   virtual Index replicated() const = 0;
   virtual Index applied() const = 0;
+  // Whether entries commit only by commit proofs here. It ends only if the entry that began it is cut before the first lock.
+  virtual bool uses_locks() const = 0;
+  virtual const Locks& locks() const = 0;
   // The end of the log, and how far it is durable on this node.
   virtual LogPosition last() const = 0;
   virtual Index durable() const = 0;
@@ -132,6 +136,8 @@ class Raft {
   virtual Index configuration_index() const = 0;
   // The members that were in force when the log ended at `index`.
   virtual const Configuration& ConfigurationAt(Index index) const = 0;
+  // Those before them; genesis when there were no others.
+  virtual const Configuration& ConfigurationBefore(Index index) const = 0;
   // Options::standing, except that a recovering node becomes a member once its log is whole again.
   virtual Standing standing() const = 0;
   // While recovering: where its log ended when it last acknowledged anything. Otherwise (0, 0).

@@ -121,7 +121,9 @@ bool Complaints::Uphold(consensus::NodeId self, consensus::NodeId leader,
       own != heard_.end() && counts(*own) &&
       1 + static_cast<size_t>(std::count_if(campaigns_.begin(), campaigns_.end(), campaigns)) >=
           members.Majority();
-  if (!can_elect && std::count_if(heard_.begin(), heard_.end(), counts) < 2) return false;
+  if (!can_elect && std::count_if(heard_.begin(), heard_.end(), counts) <=
+                        std::max<ptrdiff_t>(static_cast<ptrdiff_t>(members.liars()), 1))
+    return false;
   // If the network was at fault, that node must be able to lead again.
   std::erase_if(failed_, [leader](const auto& item) { return item.first.first == leader; });
   heard_.clear();

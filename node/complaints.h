@@ -2,7 +2,7 @@
 // Finds a leader that keeps up its heartbeats and heads, but does not serve clients: docs/consensus.md, "A leader must serve".
 //
 // A node complains about its leader when a good request fails again and again. One complaint proves nothing, because its
-// sender may lie or have a bad link. When two voters complain, the leader is replaced.
+// sender may lie or have a bad link. When two voters complain, or f + 1 if that is more, the leader is replaced.
 
 #include <absl/base/thread_annotations.h>
 

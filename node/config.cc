@@ -48,7 +48,7 @@ absl::Status ReadMemory(const TomlTable& t, Config::Memory& m) {
 absl::Status ReadConsensus(const TomlTable& t, Config::Consensus& c) {
   RETURN_IF_ERROR(
       t.OnlyThese({"tick_ms", "election_ticks", "election_delay_ticks", "heartbeat_ticks", "max_append_kib",
-                   "max_inflight_kib", "max_uncommitted_kib", "learner_kib_per_s"}));
+                   "max_inflight_kib", "max_uncommitted_kib", "learner_kib_per_s", "needs_proofs"}));
   RETURN_IF_ERROR(Number(t, "tick_ms", 1, 10'000, &c.tick_ms));
   RETURN_IF_ERROR(Number(t, "election_ticks", 2, 10'000, &c.election_ticks));
   RETURN_IF_ERROR(Number(t, "election_delay_ticks", 0, 1'000'000, &c.election_delay_ticks));
@@ -57,6 +57,7 @@ absl::Status ReadConsensus(const TomlTable& t, Config::Consensus& c) {
   RETURN_IF_ERROR(Number(t, "max_inflight_kib", 256, 1 << 20, &c.max_inflight_bytes, 1024));
   RETURN_IF_ERROR(Number(t, "max_uncommitted_kib", 1024, 1 << 22, &c.max_uncommitted_bytes, 1024));
   RETURN_IF_ERROR(Number(t, "learner_kib_per_s", 0, 1 << 22, &c.learner_bytes_per_s, 1024));
+  ASSIGN_OR_RETURN(c.needs_proofs, t.BooleanOr("needs_proofs", false));
   if (c.heartbeat_ticks >= c.election_ticks) {
     return t.Error(t.Has("heartbeat_ticks") ? "heartbeat_ticks" : "election_ticks",
                    fmt::format("heartbeat_ticks ({}) must be below election_ticks ({})", c.heartbeat_ticks,

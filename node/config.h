@@ -57,6 +57,7 @@ struct Config {
     size_t max_inflight_bytes = size_t{8} << 20;
     size_t max_uncommitted_bytes = size_t{64} << 20;
     int64_t learner_bytes_per_s = int64_t{4} << 20;  // 0: as fast as it takes them
+    bool needs_proofs = false;                       // as in consensus::Options
   } consensus;
 
   struct Limits {

@@ -30,6 +30,7 @@ std::optional<IssuerKey> ParseLastSequenceKey(ByteView key);
 
 // ---- raft
 inline constexpr ByteView kHardStateKey = "hard state";  // u64 term, u8 has vote, u64 vote, proof of the term
+inline constexpr ByteView kLocksKey = "locks";           // consensus::EncodeLocks
 inline constexpr ByteView kCommittedKey = "committed";   // u64 entry index
 
 Bytes U64Key(uint64_t n);                           // headers, verdicts, attestations, status chunks

@@ -227,6 +227,7 @@ absl::Status Store::CheckLedgerIsBehindLog() {
 
 absl::Status Store::KeepPromises(const Promises& promises) {
   ASSIGN_OR_RETURN(const PromiseCheck check, ComparePromises(*log_, promises));
+  RETURN_IF_ERROR(StoredLocks(*log_, promises).status());  // damage is found while it can be salvaged
   if (!check.lost_log.empty()) {
     report_.standing = Standing::kRecovering;
     report_.promised = {consensus::Index(promises.last_index), consensus::Term(promises.last_index_term)};

@@ -41,17 +41,19 @@ struct BodyWriter {
   v1::ConsensusMessage& out;
 
   void operator()(const consensus::PreVoteRequest& b) const {
-    const auto& [last] = b;
+    const auto& [last, lock] = b;
     Set(out.mutable_pre_vote_request()->mutable_last(), last);
+    if (lock != consensus::LogPosition()) Set(out.mutable_pre_vote_request()->mutable_lock(), lock);
   }
   void operator()(const consensus::PreVoteReply& b) const {
     const auto& [granted] = b;
     out.mutable_pre_vote_reply()->set_granted(granted);
   }
   void operator()(const consensus::VoteRequest& b) const {
-    const auto& [last, transfer] = b;
+    const auto& [last, transfer, lock] = b;
     Set(out.mutable_vote_request()->mutable_last(), last);
     out.mutable_vote_request()->set_transfer(transfer);
+    if (lock != consensus::LogPosition()) Set(out.mutable_vote_request()->mutable_lock(), lock);
   }
   void operator()(const consensus::VoteReply& b) const {
     const auto& [granted] = b;
@@ -122,6 +124,33 @@ struct BodyWriter {
     log_root->set_kept_in(kept_in.value());
     log_root->set_keeps_more(keeps_more);
   }
+  void operator()(const consensus::SignRequest& b) const {
+    const auto& [named, certificate, proof, again, held, path] = b;
+    Writer positions;
+    Write(named, positions);
+    Write(certificate, positions);
+    Write(proof, positions);
+    v1::SignRequest* request = out.mutable_sign_request();
+    request->set_positions(positions.Take());
+    request->set_again(again);
+    request->set_held(held.value());
+    for (const Digest& hash : path) request->mutable_path()->append(View(hash));
+  }
+  void operator()(const consensus::SignReply& b) const {
+    const auto& [ack, lock, locked_at] = b;
+    v1::SignReply* reply = out.mutable_sign_reply();
+    reply->set_ack_index(ack.index.value());
+    reply->set_ack_signature(BytesOf(ack.signature));
+    reply->set_lock_index(lock.index.value());
+    reply->set_lock_signature(BytesOf(lock.signature));
+    Set(reply->mutable_locked_at(), locked_at);
+  }
+  void operator()(const consensus::ProofNotice& b) const {
+    const auto& [proof] = b;
+    Writer bytes;
+    Write(proof, bytes);
+    out.set_proof_notice(bytes.Take());
+  }
 };
 
 absl::Status Bad(const std::string& what) {
@@ -180,14 +209,48 @@ absl::StatusOr<consensus::MessageBody> ReadAppend(v1::AppendRequest& in, Term te
   return append;
 }
 
+absl::StatusOr<consensus::MessageBody> ReadSignRequest(const v1::SignRequest& in) {
+  constexpr size_t kLongestPath = 128;
+  Reader positions(in.positions(), "sign request");
+  consensus::SignRequest request{.named = consensus::ReadPosition(positions),
+                                 .certificate = ReadCertificate(positions, consensus::Claim::Kind::kAck),
+                                 .proof = ReadCertificate(positions, consensus::Claim::Kind::kLock),
+                                 .again = in.again(),
+                                 .held = Index(in.held())};
+  RETURN_IF_ERROR(positions.ExpectEnd());
+  Reader path(in.path(), "path of a sign request");
+  request.path.resize(std::min(in.path().size() / sizeof(Digest), kLongestPath));
+  for (Digest& hash : request.path) hash = path.Fixed32("hash");
+  RETURN_IF_ERROR(path.ExpectEnd());
+  return request;
+}
+
+absl::StatusOr<consensus::MessageBody> ReadSignReply(const v1::SignReply& in) {
+  consensus::SignReply reply{.ack = {Index(in.ack_index())},
+                             .lock = {Index(in.lock_index())},
+                             .locked_at = Position(in.locked_at())};
+  RETURN_IF_ERROR(ReadBytes(in.ack_signature(), "signature", &reply.ack.signature));
+  RETURN_IF_ERROR(ReadBytes(in.lock_signature(), "signature", &reply.lock.signature));
+  return reply;
+}
+
+absl::StatusOr<consensus::MessageBody> ReadProofNotice(const std::string& in) {
+  Reader bytes(in, "commit proof");
+  consensus::ProofNotice notice{ReadCertificate(bytes, consensus::Claim::Kind::kLock)};
+  RETURN_IF_ERROR(bytes.ExpectEnd());
+  return notice;
+}
+
 absl::StatusOr<consensus::MessageBody> ReadBody(v1::ConsensusMessage& in) {
   switch (in.body_case()) {
     case v1::ConsensusMessage::kPreVoteRequest:
-      return consensus::PreVoteRequest{Position(in.pre_vote_request().last())};
+      return consensus::PreVoteRequest{Position(in.pre_vote_request().last()),
+                                       Position(in.pre_vote_request().lock())};
     case v1::ConsensusMessage::kPreVoteReply:
       return consensus::PreVoteReply{in.pre_vote_reply().granted()};
     case v1::ConsensusMessage::kVoteRequest:
-      return consensus::VoteRequest{Position(in.vote_request().last()), in.vote_request().transfer()};
+      return consensus::VoteRequest{Position(in.vote_request().last()), in.vote_request().transfer(),
+                                    Position(in.vote_request().lock())};
     case v1::ConsensusMessage::kVoteReply:
       return consensus::VoteReply{in.vote_reply().granted()};
     case v1::ConsensusMessage::kAppendRequest:
@@ -230,6 +293,12 @@ absl::StatusOr<consensus::MessageBody> ReadBody(v1::ConsensusMessage& in) {
       RETURN_IF_ERROR(ReadBytes(in.log_root().root(), "root", &log_root.root));
       return log_root;
     }
+    case v1::ConsensusMessage::kSignRequest:
+      return ReadSignRequest(in.sign_request());
+    case v1::ConsensusMessage::kSignReply:
+      return ReadSignReply(in.sign_reply());
+    case v1::ConsensusMessage::kProofNotice:
+      return ReadProofNotice(in.proof_notice());
     case v1::ConsensusMessage::BODY_NOT_SET:
       break;
   }

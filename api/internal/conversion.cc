@@ -340,6 +340,7 @@ void Write(const NodeState& state, v1::GetNodeStatusReply* out) {
   out->set_voters(state.voters);
   out->set_voters_reachable(state.voters_reachable);
   out->set_failures_tolerable(state.failures_tolerable);
+  out->set_liars_tolerable(state.liars_tolerable);
   for (const PeerState& peer : state.peers) {
     v1::PeerStatus* p = out->add_peers();
     p->set_name(peer.name);
@@ -391,6 +392,7 @@ NodeState Read(const v1::GetNodeStatusReply& in) {
   state.voters = in.voters();
   state.voters_reachable = in.voters_reachable();
   state.failures_tolerable = in.failures_tolerable();
+  state.liars_tolerable = in.liars_tolerable();
   for (const v1::PeerStatus& p : in.peers()) {
     state.peers.push_back({.name = p.name(),
                            .number = p.number(),

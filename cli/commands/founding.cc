@@ -15,6 +15,7 @@
 #include "cli/network/prepare.h"
 #include "cli/network/service.h"
 #include "cli/network/tls_key.h"
+#include "client/governance/consequences.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::cli {
@@ -92,7 +93,9 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
   }
   const std::string agreement = genesis.agreement == Digest{} ? "" : ToHex(genesis.agreement);
   const size_t voters = members.voters().size();
-  const Tolerance tolerance = ToleranceOf(voters);
+  const Tolerance tolerance = members.liars == 0
+                                  ? ToleranceOf(voters)
+                                  : Tolerance{voters - MajorityOf(voters + members.liars), members.liars};
   console.Line(fmt::format("stewards       {} of {} decide; an agency {} its own keys alone",
                            members.steward_threshold, members.stewards.size(),
                            members.agencies_renew_keys ? "renews" : "cannot renew"));
@@ -104,6 +107,10 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
       "Four or six voters are recommended: four withstand one failed node, six two, and with both one lying "
       "node cannot fork the ledger";
   console.Line("               " + advice);
+  const std::vector<std::string> costs =
+      newcomer.empty() ? CostsOfTolerance(members, 1) : std::vector<std::string>();
+  if (!costs.empty()) console.Line("first decision " + ledger::DescribeAction(ledger::ChangeTolerance{1}));
+  for (const std::string& cost : costs) console.Line("               " + cost);
   const std::vector<std::string> warnings = WarningsOfMembers(members);
   for (const std::string& warning : warnings) console.Bad("warning: " + warning);
   const std::string digest = ToHex(ledger::NetworkId(genesis_bytes));
@@ -182,6 +189,15 @@ absl::StatusOr<ExitCode> JoinAs(const Console& console, const JoinArguments& o) 
   const ledger::Node& node = joining.members.FindAgency(id)->nodes.front();
   console.Good(fmt::format("node {} {} at {}, in {}", node.number, node.name, node.address, folder.string()));
   console.Line("  " + StartNewNode(o.network, folder));
+  if (const std::string first = joining.first_proposal.string(); !first.empty()) {
+    console.Line(
+        fmt::format("  then: your steward signs the first decision: symbolon member sign {} --steward {}",
+                    first, (StewardDir(o.network, id) / "steward.toml").string()));
+    console.Line(
+        "  last: when all nodes run, one state collects these files: symbolon member submit *.first.proposal "
+        "--profile client.toml");
+    says["first_proposal"] = first;
+  }
   if (!joining.who_must_sign.empty()) {
     console.Line(fmt::format("  then: {}. Yours does so with: symbolon member sign {} --steward {}",
                              joining.who_must_sign, o.options.proposal,

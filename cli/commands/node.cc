@@ -93,6 +93,7 @@ Json ToJson(const api::NodeState& s) {
           {"voters", s.voters},
           {"voters_reachable", s.voters_reachable},
           {"failures_tolerable", s.failures_tolerable},
+          {"liars_tolerable", s.liars_tolerable},
           {"registry_version", s.registry_version},
           {"change_under_way", s.change_under_way},
           {"waits_for", s.waits_for},
@@ -210,6 +211,11 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
                              s.failures_tolerable >= 0
                                  ? fmt::format("{} more may fail", s.failures_tolerable)
                                  : fmt::format("NO QUORUM: {} must come back", -s.failures_tolerable)));
+  if (s.liars_tolerable > 0) {
+    console.Line(fmt::format("  may lie       {} of the voters", s.liars_tolerable));
+  } else if (s.voters >= 4) {
+    console.Line("  may lie       none, until the stewards decide: symbolon member propose tolerance 1");
+  }
   if (s.head_size != 0) {
     const uint64_t now_ms = NowMs();
     console.Line(fmt::format("  newest head   {} entries, signed {} ago", s.head_size,

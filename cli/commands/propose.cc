@@ -24,6 +24,7 @@ struct ProposeOptions {
   AgencyChange agency;         // agency
   std::string leaving;         // remove-agency
   PolicyChange policy;         // policy
+  int liars = 1;               // tolerance
 };
 
 using MakeAction =
@@ -62,6 +63,10 @@ absl::StatusOr<ledger::Action> MakeAddress(const ProposeOptions& o, const ledger
 
 absl::StatusOr<ledger::Action> MakeWithdraw(const ProposeOptions&, const ledger::Registry&) {
   return ledger::WithdrawChange{};
+}
+
+absl::StatusOr<ledger::Action> MakeTolerance(const ProposeOptions& o, const ledger::Registry&) {
+  return ledger::ChangeTolerance{static_cast<uint8_t>(o.liars)};
 }
 
 absl::StatusOr<ledger::Action> ProposeAgency(const ProposeOptions& o, const ledger::Registry& registry) {
@@ -113,6 +118,11 @@ void AddNodeProposals(CLI::App* propose, Context& context, const std::shared_ptr
       ->required();
   AddProposal(propose, context, "withdraw", "Abandon the remaining steps of the last decision", o,
               MakeWithdraw);
+  AddProposal(propose, context, "tolerance", "Set how many lying voters the network withstands", o,
+              MakeTolerance)
+      ->add_option("LIARS", o->liars, "1 needs four voters, and 2 needs seven")
+      ->required()
+      ->check(CLI::Range(1, static_cast<int>(ledger::kMaxMembers - 1) / 3));
 }
 
 void AddAdmission(CLI::App* propose, Context& context, const std::shared_ptr<ProposeOptions>& o) {

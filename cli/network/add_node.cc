@@ -63,6 +63,7 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
   plan.now_s = now_s;
   plan.days = wanted.days;
   plan.token = wanted.token;
+  plan.needs_proofs = members.liars > 0;
   ASSIGN_OR_RETURN(plan.authorities, AuthoritiesOfNode(authority.certificate, members));
 
   NewNodeFolder made{

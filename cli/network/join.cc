@@ -14,7 +14,9 @@
 #include "cli/network/tls_key.h"
 #include "cli/network/undo.h"
 #include "client/governance/admission.h"
+#include "client/governance/consequences.h"
 #include "client/governance/founding.h"
+#include "client/governance/proposal_file.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
 
@@ -69,6 +71,8 @@ absl::Status CheckHasNotJoined(const Joining& joining) {
 
 absl::Status TakeAsFounder(Joining& joining) {
   joining.members = joining.genesis.registry;
+  if (!CostsOfTolerance(joining.members, 1).empty())
+    joining.first_proposal = joining.network / (joining.own.agency.id + ".first.proposal");
   absl::Status status = CheckGenesisFor(joining.own, joining.genesis);
   if (status.ok()) return status;
   return absl::InvalidArgumentError(
@@ -183,6 +187,7 @@ absl::StatusOr<Path> JoinNetwork(const Joining& joining) {
   plan.lookups = files::FileExists((prepared / "lookup.seed").string());
   ASSIGN_OR_RETURN(const std::string authority, api::CertificatePem(joining.own.agency.ca_certificate));
   ASSIGN_OR_RETURN(plan.authorities, AuthoritiesOfNode(authority, joining.members));
+  plan.needs_proofs = joining.members.liars > 0;
 
   // Another join may have begun while this one waited for its answer.
   ASSIGN_OR_RETURN(const files::FileDescriptor lock, files::LockFolder((joining.network / agency).string()));
@@ -190,6 +195,11 @@ absl::StatusOr<Path> JoinNetwork(const Joining& joining) {
 
   Undo undo;
   RETURN_IF_ERROR(WriteGenesisFiles(joining, undo));
+  if (!joining.first_proposal.empty()) {
+    const Bytes proposal =
+        ledger::EncodeProposal({ledger::NetworkId(joining.genesis_bytes), 0, ledger::ChangeTolerance{1}});
+    RETURN_IF_ERROR(WriteProposalFile(undo.WillMake(joining.first_proposal).string(), {proposal, {}}));
+  }
   undo.WillFill(folder);
   if (service) {
     RETURN_IF_ERROR(BeginService(joining.genesis_bytes, plan, undo));

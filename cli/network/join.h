@@ -31,13 +31,14 @@ struct Joining {
   ledger::Registry members;       // with the state
   std::vector<Bytes> membership;  // the entry headers that lead to the members before it; none for a founder
   std::string who_must_sign;      // the proposal
+  Path first_proposal;  // that one voter may lie; empty unless four or more states found the network
 };
 
 // Checks the genesis, the proposal and the state's certificates, and changes nothing. AlreadyExists when the state has joined: a node
 // that lost its store must not get an empty one.
 absl::StatusOr<Joining> CheckJoining(const Path& network, const JoinOptions& options, int64_t now_s);
 
-// Writes the genesis, the node's configuration and its store; returns the node's folder. A failure takes all that back.
+// Writes the genesis, the first proposal, the node's configuration and its store; returns the node's folder. A failure takes all that back.
 absl::StatusOr<Path> JoinNetwork(const Joining& joining);
 
 }  // namespace symbolon::cli

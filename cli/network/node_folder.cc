@@ -34,9 +34,10 @@ std::string ConfigText(const NodePlan& plan) {
       "data_dir = \"{}\"\n"
       "listen = {}\n"
       "certificate = \"tls.crt\"\nprivate_key = \"tls.key\"\n"
-      "log_key = \"log.key\"\ncosigning_key = \"cosigning.key\"\n{}",
+      "log_key = \"log.key\"\ncosigning_key = \"cosigning.key\"\n{}{}",
       plan.agency, plan.number, who, plan.genesis, plan.data,
       Json(plan.address).dump(-1, ' ', false, Json::error_handler_t::replace),
+      plan.needs_proofs ? "\n[consensus]\nneeds_proofs = true\n" : "",
       plan.lookups ? "\n[lookup]\nseed = \"lookup.seed\"\n" : "");
 }
 

@@ -27,6 +27,7 @@ struct NodePlan {
   std::string data = "data";
   std::string authorities = {};  // PEM, its own agency's first; the genesis is enough for a founding node
   bool lookups = false;          // it answers them, with lookup.seed in its folder
+  bool needs_proofs = false;     // the network withstands liars
   std::string token = {};        // for its signing keys; empty: files
 };
 

@@ -24,6 +24,7 @@ constexpr size_t kMaxAdmissionSteps = 3;
 // Any change that is under way will be carried out by then, or the node's step is rejected and can be submitted again.
 absl::StatusOr<ledger::Membership> AfterStep(ledger::Membership members, const ledger::Action& action) {
   members.in_force.members = ledger::MembersOf(*members.registry);
+  members.in_force.liars = members.registry->liars;
   const ledger::Verdict verdict = ledger::JudgeAction(members, action);
   if (verdict != ledger::Verdict::kAccepted) {
     return absl::FailedPreconditionError("this cannot be decided: " + WhyNot(members, action, verdict));

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 namespace symbolon {
@@ -70,6 +71,23 @@ std::vector<std::string> AgenciesLosingTheirVote(const Membership& now, const Ac
   return {agencies.begin(), agencies.end()};
 }
 
+std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars) {
+  const size_t voters = now.voters().size();
+  if (voters <= 3 * liars) return {};
+  const auto may_fail = [voters](size_t f) { return voters - MajorityOf(voters + f); };
+  std::vector<std::string> costs = {
+      fmt::format("Afterwards {} of the {} voters may be down (now {}), and {} of those may lie instead (now "
+                  "{}). The network must keep at "
+                  "least {} voters",
+                  may_fail(liars), voters, may_fail(now.liars), liars, now.liars, 3 * liars + 1)};
+  if (now.liars > 0) return costs;
+  costs.emplace_back("This cannot be undone. Each receipt takes one more round trip between the nodes");
+  costs.emplace_back(
+      "Version 0.1.0 refuses everything that is attested afterwards. Upgrade all verifiers, desks, mirrors "
+      "and auditors first");
+  return costs;
+}
+
 std::vector<std::string> WarningsOf(const Membership& now, const Action& action) {
   std::vector<std::string> warnings;
   for (const std::string& agency : AgenciesLosingTheirVote(now, action)) {
@@ -81,6 +99,8 @@ std::vector<std::string> WarningsOf(const Membership& now, const Action& action)
   warnings.push_back(WarnOfLostKeys(*now.registry, *then.registry, when));
   warnings.push_back(WarnOfMinority(*then.registry));
   WarnOfNamedClients(*now.registry, action, warnings);
+  if (const auto* const change = std::get_if<ledger::ChangeTolerance>(&action))
+    std::ranges::move(CostsOfTolerance(*now.registry, change->liars), std::back_inserter(warnings));
   std::erase(warnings, "");
   return warnings;
 }

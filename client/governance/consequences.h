@@ -15,6 +15,9 @@ inline size_t MajorityOf(size_t all) {
 // Agencies that were to have a vote, and will have none if this is decided as things are now.
 std::vector<std::string> AgenciesLosingTheirVote(const ledger::Membership& now, const ledger::Action& action);
 
+// What the network gains and loses if so many voters may lie, in sentences. Empty if it has too few voters for that.
+std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars);
+
 // For everybody who proposes or signs it, in sentences. The members can decide it, now or after the change that is under way.
 std::vector<std::string> WarningsOf(const ledger::Membership& now, const ledger::Action& action);
 

@@ -56,6 +56,9 @@ struct ActionParts {
   Json operator()(const ledger::ChangePolicy& change) const {
     return {{"kind", "policy"}, {"details", ledger::DescribeChange(change, registry)}};
   }
+  Json operator()(const ledger::ChangeTolerance& change) const {
+    return {{"kind", "tolerance"}, {"liars", change.liars}};
+  }
   Json operator()(const ledger::ChangeLookup& change) const {
     return {{"kind", "lookup"}, {"agency", change.agency}, {"details", ledger::DescribeAction(change)}};
   }

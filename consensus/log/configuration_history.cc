@@ -27,6 +27,11 @@ const Configuration& ConfigurationHistory::At(Index index) const {
   return std::prev(after)->configuration;
 }
 
+Index ConfigurationHistory::IndexAt(Index index) const {
+  return std::find_if(items_.rbegin(), items_.rend(), [&](const Item& item) { return item.index <= index; })
+      ->index;
+}
+
 std::optional<Index> ConfigurationHistory::RemovalOf(NodeId node, Index index) const {
   std::optional<Index> removal;
   for (auto item = items_.rbegin(); item != items_.rend(); ++item) {

@@ -29,6 +29,12 @@ class ConfigurationHistory {
 
   // The newest configuration at or before `index`.
   const Configuration& At(Index index) const;
+  // The entry that names it; 0: genesis.
+  Index IndexAt(Index index) const;
+  // The one before it; genesis when there is no other.
+  const Configuration& PreviousAt(Index index) const {
+    return At(IndexAt(index) == Index(0) ? Index(0) : Before(IndexAt(index)));
+  }
 
   // The entry that removed `node`, as of `index`. Nullopt when the node is a member there, or never was one.
   std::optional<Index> RemovalOf(NodeId node, Index index) const;

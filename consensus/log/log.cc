@@ -102,7 +102,7 @@ absl::Status Log::CheckChanges(Index prev, const std::vector<Entry>& entries) co
   for (const Entry& entry : entries) {
     if (entry.kind != EntryKind::kConfiguration) continue;
     ASSIGN_OR_RETURN(Configuration after, ReadConfiguration(entry));
-    if (Configuration::VoterDifference(before, after) > 1) return TooFarApart(entry.index, before, after);
+    if (!before.IsStepTo(after)) return TooFarApart(entry.index, before, after);
     before = std::move(after);
   }
   return absl::OkStatus();
@@ -170,11 +170,11 @@ absl::StatusOr<std::vector<Entry>> Log::Read(Index first, Index last_wanted, siz
   return out;
 }
 
-Log::Batch Log::HandOut(bool hard_state, bool awaited, uint64_t tick) {
+Log::Batch Log::HandOut(bool hard_state, bool awaited, uint64_t tick, bool locks) {
   Batch batch;
   for (Index i = Next(handed_); i <= last().index; i = Next(i)) batch.entries.push_back(*InTail(i));
   handed_ = last().index;
-  if (hard_state || !batch.entries.empty() || (awaited && !writes_.empty())) {
+  if (hard_state || locks || !batch.entries.empty() || (awaited && !writes_.empty())) {
     batch.token = writes_.Begin(batch.entries.empty() ? Index() : handed_, hard_state, tick);
   }
   return batch;

@@ -91,8 +91,9 @@ class Log {
     PersistToken token;          // 0: there is nothing to write and nothing to wait for
   };
   // The entries appended since the last call, as a write that is under way from now on. `hard_state`: term
-  // and vote are part of it. `awaited`: messages wait for it and for all writes before it.
-  Batch HandOut(bool hard_state, bool awaited, uint64_t tick);
+  // and vote are part of it. `awaited`: messages wait for it and for all writes before it. `locks`: they are part of it.
+  Batch HandOut(bool hard_state, bool awaited, uint64_t tick, bool locks = false);
+  Index handed() const { return handed_; }
   bool HasUnhanded() const { return handed_ < last().index; }
 
   // The writes up to `token` are durable. False for a token that was never handed out.

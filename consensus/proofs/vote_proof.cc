@@ -119,6 +119,9 @@ absl::Status CheckVoteProof(const VoteProof& proof, const Signing& signing, cons
   // A term may last for years, while members come and go: those of the time of the election count.
   std::vector<Configuration> members = signing.configurations(raft.configuration(), proof.ballot.last.index);
   members.push_back(raft.ConfigurationAt(proof.ballot.last.index));
+  // With locks, a change counts only once the candidate knows that it is committed.
+  const Configuration& before = raft.ConfigurationBefore(proof.ballot.last.index);
+  if (before.liars() > 0) members.push_back(before);
   if (std::any_of(members.begin(), members.end(), is_majority)) return absl::OkStatus();
   return absl::FailedPreconditionError(fmt::format(
       "the {} voters who signed the proof of term {} are no majority of the members known here: this node "

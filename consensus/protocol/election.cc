@@ -22,7 +22,9 @@ uint64_t Protocol::ElectionDelay() const {
 // node with the whole log may be one that an uncommitted entry removes (thesis 4.2.2). It may not campaign
 // after it was told of its removal, nor while it has lost entries or promises (recovery.cc).
 bool Protocol::MayCampaign() const {
-  if (removed_ || standing_ != Standing::kMember) return false;
+  // A liar can feign the notice, and this node's lock may be the only one that the others follow.
+  if ((removed_ && !uses_locks()) || standing_ != Standing::kMember) return false;
+  if (!Holds(locks_.lock)) return false;  // rule 8
   return configuration().IsVoter(id()) || configurations().At(commit_).IsVoter(id());
 }
 
@@ -79,7 +81,7 @@ void Protocol::WithdrawVoteRequests() {
 
 // To every voter except this node.
 void Protocol::ToEachOtherVoter(Term term, const MessageBody& body) {
-  for (NodeId voter : configuration().voters()) {
+  for (NodeId voter : Counted().voters()) {
     if (voter != id()) Send(voter, term, body, Needs::kTerm);
   }
 }
@@ -92,10 +94,10 @@ void Protocol::StartPreVote() {
   ResetElectionTimer();
   PreCandidate candidate;
   candidate.votes.Record(id(), true);
-  const bool won = candidate.votes.Won(configuration());
+  const bool won = candidate.votes.Won(Counted());
   role_ = std::move(candidate);
   if (won) return StartElection(false);
-  ToEachOtherVoter(Next(term()), PreVoteRequest{log_.last()});
+  ToEachOtherVoter(Next(term()), PreVoteRequest{log_.last(), locks_.lock.in_log()});
 }
 
 // Raft paper 5.2: the candidate begins a term, votes for itself and asks the others. Its own vote is a
@@ -107,7 +109,7 @@ void Protocol::StartElection(bool transfer) {
   hard_state_dirty_ = true;
   gathered_.messages_after_persist.clear();
   role_ = Candidate();
-  ToEachOtherVoter(term(), VoteRequest{log_.last(), transfer});
+  ToEachOtherVoter(term(), VoteRequest{log_.last(), transfer, locks_.lock.in_log()});
 }
 
 // Raft paper 5.2. The candidate's own vote counts once it is durable (figure 2, persistent state).
@@ -115,7 +117,7 @@ void Protocol::MaybeWin() {
   Candidate* candidate = std::get_if<Candidate>(&role_);
   if (candidate == nullptr || !HardStateIsDurable()) return;
   candidate->votes.Record(id(), true);
-  if (candidate->votes.Won(configuration())) BecomeLeader();
+  if (candidate->votes.Won(Counted())) BecomeLeader();
 }
 
 // Raft paper 5.2, and thesis 6.4: the first entry of a term is a no-op. Inherited entries commit with it.
@@ -131,9 +133,10 @@ void Protocol::BecomeLeader() {
 
 // Thesis 9.6. Answering changes nothing here: neither the term, nor the vote, nor the timer.
 void Protocol::OnPreVoteRequest(NodeId from, Term proposed, const PreVoteRequest& request) {
+  ShowProof(from);
   if (DismissedAsRemoved(from)) return;
   const bool sticky = HearsLeader() && leader() != from;
-  const bool can_grant = IsUpToDate(request.last, PromisedLast());
+  const bool can_grant = MayElect(request.last, request.lock);
   if (!sticky && proposed > term() && can_grant) {
     Send(from, proposed, PreVoteReply{true}, Needs::kTerm);
   } else {
@@ -146,17 +149,18 @@ void Protocol::OnPreVoteReply(NodeId from, Term term, const PreVoteReply& reply)
   if (candidate == nullptr) return;
   if (reply.granted && term != Next(this->term())) return;  // answers another question
   candidate->votes.Record(from, reply.granted);
-  if (candidate->votes.Won(configuration())) StartElection(false);
+  if (candidate->votes.Won(Counted())) StartElection(false);
 }
 
 void Protocol::OnVoteRequest(NodeId from, Term term, const VoteRequest& request) {
+  ShowProof(from);
   if (DismissedAsRemoved(from)) return;
   // Thesis 4.2.3: while a leader is heard, a request neither gets the vote nor raises the term, unless the
   // leader itself sent it or caused it.
   if (!request.transfer && HearsLeader() && leader() != from) return Send(from, VoteReply{false});
   if (term > this->term()) AdoptTerm(term);
   const bool free = hard_state_.vote == from || (!hard_state_.vote && !leader());
-  const bool can_grant = IsUpToDate(request.last, PromisedLast());
+  const bool can_grant = MayElect(request.last, request.lock);
   if (term < this->term() || !free || !can_grant) return Send(from, VoteReply{false});
   // Asked again, it only answers again. Otherwise a candidate that never leads could keep this node from standing itself.
   if (hard_state_.vote != from) {

@@ -25,15 +25,18 @@ absl::Status Protocol::FollowLeader(NodeId from) {
 // A shorter log has lost durable entries.
 absl::Status Protocol::CheckMatch(Index match) {
   if (standing_ != Standing::kMember || match <= log_.last().index) return absl::OkStatus();
-  return Fail(absl::DataLossError(fmt::format(
+  const std::string what = fmt::format(
       "this node acknowledged entries up to {} in term {}, but its log ends at {}: durable data was lost",
-      match, term(), log_.last().index)));
+      match, term(), log_.last().index);
+  return uses_locks() ? absl::InvalidArgumentError("the leader says that " + what)
+                      : Fail(absl::DataLossError(what));
 }
 
 absl::Status Protocol::OnAppend(NodeId from, AppendRequest request) {
   RETURN_IF_ERROR(FollowLeader(from));
   RETURN_IF_ERROR(CheckMatch(request.match));
   if (AskedToBeginAgain(from, request.match, request.round)) return absl::OkStatus();
+  if (uses_locks()) return OnAppendWithLocks(from, std::move(request));
   if (!log_.Holds(request.prev)) {
     if (request.prev.index <= commit_) {
       return Fail(absl::DataLossError(fmt::format(
@@ -45,12 +48,18 @@ absl::Status Protocol::OnAppend(NodeId from, AppendRequest request) {
          AppendReply{.prev = request.prev.index, .hint = log_.HintFor(request.prev), .round = request.round});
     return absl::OkStatus();
   }
+  return TakeEntries(from, std::move(request));
+}
+
+// The log holds request.prev.
+absl::Status Protocol::TakeEntries(NodeId from, AppendRequest request) {
   RETURN_IF_ERROR(log_.CheckChanges(request.prev.index, request.entries));
   // Only what this request has proved equal is acknowledged and may commit. The log may go on after it with
   // entries that the leader does not have.
   const Index end = request.prev.index + request.entries.size();
   ASSIGN_OR_RETURN(const Index proved, AcceptEntries(request.prev, std::move(request.entries)));
-  if (const Index commit = std::min(request.commit, proved); commit > commit_) AdvanceCommit(commit);
+  if (const Index commit = std::min(request.commit, proved); commit > commit_ && !uses_locks())
+    AdvanceCommit(commit);
   Follower& follower = std::get<Follower>(role_);
   follower.proved = std::max(follower.proved, proved);
   // Without room for the rest, the answer waits until the writes under way have made room.
@@ -59,6 +68,7 @@ absl::Status Protocol::OnAppend(NodeId from, AppendRequest request) {
        AppendReply{
            .accepted = true, .last = proved, .partial = partial, .round = request.round, .full = disk_full_},
        proved <= log_.durable() && !partial ? Needs::kTerm : Needs::kEverything);
+  if (uses_locks()) AnswerLeader(/*again=*/false);
   return absl::OkStatus();
 }
 
@@ -80,13 +90,15 @@ absl::StatusOr<size_t> Protocol::CountKnown(const std::vector<Entry>& entries) c
 // whose term differs (never at or below the commit index), and appends what is new as far as there is room.
 // Returns the last index up to which this log is now known to equal the leader's.
 absl::StatusOr<Index> Protocol::AcceptEntries(LogPosition prev, std::vector<Entry> entries) {
-  ASSIGN_OR_RETURN(const size_t known, CountKnown(entries));
+  // With locks the caller has compared roots, and left out what is known.
+  ASSIGN_OR_RETURN(const size_t known, uses_locks() ? absl::StatusOr<size_t>(0) : CountKnown(entries));
   for (size_t i = known; i < entries.size(); ++i) {
     const Index index = entries[i].index;
     const size_t held = log_.unpersisted_bytes();
     if (held > 0 && held + entries[i].bytes() > options_.max_unpersisted_bytes) return Before(index);
     // A full disk keeps its reserve for no-ops and configurations.
     if (disk_full_ && entries[i].kind == EntryKind::kNormal) return Before(index);
+    if (uses_locks() && !HasRoomFor(entries[i])) return Before(index);
     if (index <= log_.last().index) {
       if (index <= commit_) {
         return Fail(absl::DataLossError(
@@ -96,7 +108,7 @@ absl::StatusOr<Index> Protocol::AcceptEntries(LogPosition prev, std::vector<Entr
       }
       log_.TruncateFrom(index);
     }
-    RETURN_IF_ERROR(log_.Append(std::move(entries[i])));
+    RETURN_IF_ERROR(Append(std::move(entries[i])));
   }
   return prev.index + entries.size();
 }
@@ -107,7 +119,7 @@ absl::Status Protocol::OnHeartbeat(NodeId from, const Heartbeat& heartbeat) {
   RETURN_IF_ERROR(FollowLeader(from));
   RETURN_IF_ERROR(CheckMatch(heartbeat.match));
   if (AskedToBeginAgain(from, heartbeat.match, heartbeat.round)) return absl::OkStatus();
-  if (const Index commit = std::min(heartbeat.commit, heartbeat.match); commit > commit_)
+  if (const Index commit = std::min(heartbeat.commit, heartbeat.match); commit > commit_ && !uses_locks())
     AdvanceCommit(commit);
   Send(from, HeartbeatReply{heartbeat.round});
   return absl::OkStatus();

@@ -31,6 +31,7 @@ absl::StatusOr<LogPosition> Protocol::ProposeConfiguration(const EntryFactory& m
   if (AsLeader() == nullptr) return NotLeaderError(leader());
   if (IsTransferring()) return TransferringError(transfer_->target);
   RETURN_IF_ERROR(CheckNoChangePending());
+  RETURN_IF_ERROR(CheckWindow());
   RETURN_IF_ERROR(CheckProposedSet(next));
   for (NodeId voter : NewVoters(configuration(), next)) RETURN_IF_ERROR(CheckPromotion(voter));
   if (!forced) RETURN_IF_ERROR(CheckRemoval(next));
@@ -68,7 +69,7 @@ absl::Status Protocol::CheckNoChangePending() const {
 
 absl::Status Protocol::CheckProposedSet(const Configuration& next) const {
   RETURN_IF_ERROR(next.Validate());
-  if (Configuration::VoterDifference(configuration(), next) <= 1) return absl::OkStatus();
+  if (configuration().IsStepTo(next)) return absl::OkStatus();
   return absl::InvalidArgumentError(
       fmt::format("more than one voter would change, from {} to {}: make one change after the other",
                   configuration().ToString(), next.ToString()));
@@ -132,7 +133,7 @@ void Protocol::ServeMembers(Index next) {
   };
   serve(configuration().voters(), next);
   serve(configuration().learners(), next);
-  if (newest > commit_) {
+  if (newest > Proved()) {
     serve(configurations().previous().voters(), newest);
     serve(configurations().previous().learners(), newest);
   }
@@ -150,7 +151,7 @@ void Protocol::ServeMembers(Index next) {
 void Protocol::DismissRemoved() {
   std::erase_if(AsLeader()->progress, [this](const auto& item) {
     const auto& [node, progress] = item;
-    if (!progress.removed_at || *progress.removed_at > commit_) return false;
+    if (!progress.removed_at || *progress.removed_at > Proved()) return false;
     const bool told =
         progress.match() >= *progress.removed_at && progress.sent_commit >= *progress.removed_at;
     if (!told && IsActive(progress)) return false;
@@ -187,7 +188,7 @@ void Protocol::OnRemoved(NodeId from, const Removed& removed) {
   if (HearsLeader() && leader() != from) return;
   if (removed.position.index <= commit_) return;
   removed_ = removed.position;
-  BecomeFollower(std::nullopt);
+  if (!uses_locks()) BecomeFollower(std::nullopt);
 }
 
 // Thesis 4.2.2: a leader that is no voter in the newest configuration still leads, without counting itself,

@@ -62,7 +62,7 @@ template <typename Body>
 bool Acts(const Body&) {
   return std::is_same_v<Body, PreVoteRequest> || std::is_same_v<Body, VoteRequest> ||
          std::is_same_v<Body, AppendRequest> || std::is_same_v<Body, Heartbeat> ||
-         std::is_same_v<Body, TimeoutNow>;
+         std::is_same_v<Body, TimeoutNow> || std::is_same_v<Body, SignRequest>;
 }
 
 template <typename Body>

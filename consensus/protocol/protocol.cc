@@ -55,13 +55,16 @@ absl::StatusOr<std::unique_ptr<Raft>> Raft::Create(Options options, HardState ha
   ASSIGN_OR_RETURN(Log log,
                    Log::Open(view, options.genesis, options.read_configuration, options.tail_cache_bytes));
   RETURN_IF_ERROR(CheckStart(options, hard_state, log));
-  return std::make_unique<Protocol>(std::move(options), hard_state, std::move(log));
+  auto protocol = std::make_unique<Protocol>(std::move(options), hard_state, std::move(log));
+  RETURN_IF_ERROR(protocol->LoadLocks());
+  return protocol;
 }
 
 Protocol::Protocol(Options options, HardState hard_state, Log log)
     : options_(std::move(options)),
       hard_state_(hard_state),
       log_(std::move(log)),
+      locks_{options_.locks},
       commit_(std::max(options_.applied, options_.committed)),
       applied_(options_.applied),
       standing_(options_.standing),
@@ -115,6 +118,7 @@ absl::Status Protocol::Step(Message message) {
   if (auto* m = std::get_if<ReadRequest>(&message.body))
     return OnReadRequest(message.from, *m), absl::OkStatus();
   if (auto* m = std::get_if<Removed>(&message.body)) return OnRemoved(message.from, *m), absl::OkStatus();
+  if (auto* m = std::get_if<ProofNotice>(&message.body)) return TakeProof(m->proof);
   if (auto* m = std::get_if<PreVoteRequest>(&message.body)) {
     return OnPreVoteRequest(message.from, message.term, *m), absl::OkStatus();
   }
@@ -140,6 +144,8 @@ absl::Status Protocol::Dispatch(Message& message) {
   if (auto* m = std::get_if<AppendReply>(&message.body)) return OnAppendReply(from, *m);
   if (auto* m = std::get_if<Heartbeat>(&message.body)) return OnHeartbeat(from, *m);
   if (auto* m = std::get_if<HeartbeatReply>(&message.body)) return OnHeartbeatReply(from, *m);
+  if (auto* m = std::get_if<SignRequest>(&message.body)) return OnSignRequest(from, *m);
+  if (auto* m = std::get_if<SignReply>(&message.body)) OnSignReply(from, *m);
   if (auto* m = std::get_if<PreVoteReply>(&message.body)) OnPreVoteReply(from, message.term, *m);
   if (auto* m = std::get_if<VoteReply>(&message.body)) OnVoteReply(from, *m);
   if (auto* m = std::get_if<ReadReply>(&message.body)) OnReadReply(from, *m);
@@ -190,6 +196,7 @@ absl::StatusOr<LogPosition> Protocol::Propose(const EntryFactory& make) {
   if (log_.unpersisted_bytes() >= options_.max_unpersisted_bytes) {
     return BusyError(log_.unpersisted_bytes(), options_.max_unpersisted_bytes);
   }
+  RETURN_IF_ERROR(CheckWindow());
   RETURN_IF_ERROR(AppendOwn(EntryKind::kNormal, make));
   proposals_.Add(log_.last(), ticks_ + options_.proposal_timeout_ticks);
   return log_.last();
@@ -198,7 +205,7 @@ absl::StatusOr<LogPosition> Protocol::Propose(const EntryFactory& make) {
 bool Protocol::HasEffects() const {
   if (!failure_.ok()) return true;
   const Leader* leader = std::get_if<Leader>(&role_);
-  return (leader && leader->has_news) || hard_state_dirty_ || log_.HasUnhanded() ||
+  return (leader && leader->has_news) || hard_state_dirty_ || locks_.is_dirty || log_.HasUnhanded() ||
          !gathered_.messages_now.empty() || !gathered_.messages_after_persist.empty() ||
          !gathered_.proposals.empty() || !gathered_.transfers.empty() || local_reads_.HasEnded(applied_) ||
          commit_ != reported_.commit || applicable() != reported_.applicable ||
@@ -209,10 +216,18 @@ absl::StatusOr<Effects> Protocol::TakeEffects() {
   RETURN_IF_ERROR(failure_);
   RETURN_IF_ERROR(TellFollowers());
 
+  const bool lock_has_risen = locks_.is_dirty;
+  if (uses_locks() && log_.HasUnhanded()) RaiseEnd();
+
   Effects effects = std::exchange(gathered_, {});
   const bool hard_state = std::exchange(hard_state_dirty_, false);
   if (hard_state) effects.hard_state = hard_state_;
-  Log::Batch batch = log_.HandOut(hard_state, !effects.messages_after_persist.empty(), ticks_);
+  // A newer commit proof binds nobody, so it waits for a write that is needed anyway.
+  const bool locks = locks_.is_dirty || (uses_locks() && log_.HasUnhanded());
+  locks_.is_dirty = false;
+  Log::Batch batch = log_.HandOut(hard_state, !effects.messages_after_persist.empty(), ticks_, locks);
+  if (locks) effects.locks = locks_;
+  if (lock_has_risen) locks_.written_by = batch.token;
   effects.append = std::move(batch.entries);
   effects.token = batch.token;
   if (effects.token == PersistToken()) {
@@ -233,6 +248,8 @@ absl::Status Protocol::Persisted(PersistToken token) {
   if (!log_.Persisted(token)) {
     return absl::InvalidArgumentError(fmt::format("batch {} was never handed out", token));
   }
+  if (token >= locks_.written_by) locks_.written_by = PersistToken();
+  if (Leader* leader = AsLeader(); leader != nullptr && uses_locks()) leader->has_news = true;  // it can sign
   MaybeRecovered();
   MaybeWin();
   MaybeCommit();

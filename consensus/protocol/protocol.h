@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -49,12 +50,19 @@ class Protocol : public Raft {
   Index commit() const final { return commit_; }
   Index replicated() const final;
   Index applied() const final { return applied_; }
+  bool uses_locks() const final {
+    return configuration().liars() > 0 || !locks_.lock.empty() || options_.needs_proofs;
+  }
+  const Locks& locks() const final { return locks_; }
   LogPosition last() const final { return log_.last(); }
   Index durable() const final { return log_.durable(); }
   std::optional<Term> TermAt(Index index) const final { return log_.TermAt(index); }
   const Configuration& configuration() const final { return configurations().newest(); }
   Index configuration_index() const final { return configurations().newest_index(); }
   const Configuration& ConfigurationAt(Index index) const final { return configurations().At(index); }
+  const Configuration& ConfigurationBefore(Index index) const final {
+    return configurations().PreviousAt(index);
+  }
   Standing standing() const final { return standing_; }
   LogPosition promised() const final { return promised_; }
   std::optional<LogPosition> removed() const final { return removed_; }
@@ -71,6 +79,7 @@ class Protocol : public Raft {
 
  private:
   friend class Fingerprint;
+  friend class Raft;
 
   // How much of this node's state must be durable before a message may leave?
   enum class Needs {
@@ -121,6 +130,7 @@ class Protocol : public Raft {
   absl::Status FollowLeader(NodeId from);
   absl::Status CheckMatch(Index match);
   absl::Status OnAppend(NodeId from, AppendRequest request);
+  absl::Status TakeEntries(NodeId from, AppendRequest request);
   absl::StatusOr<Index> AcceptEntries(LogPosition prev, std::vector<Entry> entries);
   absl::StatusOr<size_t> CountKnown(const std::vector<Entry>& entries) const;
   absl::Status OnHeartbeat(NodeId from, const Heartbeat& heartbeat);
@@ -137,6 +147,46 @@ class Protocol : public Raft {
   void HeardFrom(Progress& progress, uint64_t round);
   absl::Status OnAppendReply(NodeId from, const AppendReply& reply);
   absl::Status OnHeartbeatReply(NodeId from, const HeartbeatReply& reply);
+
+  // locks.cc
+  absl::Status LoadLocks();
+  std::optional<Digest> RootOf(Index last, std::span<const Entry> more = {}) const;
+  std::optional<Position> PositionAt(Index index) const;
+  bool Holds(const Position& position) const;
+  Index Proved() const;
+  Index CountedIndex() const;
+  const Configuration& Counted() const { return configurations().At(CountedIndex()); }
+  absl::Status CheckCertificate(const Certificate& certificate) const;
+  void Lock(CertificatePtr certificate);
+  absl::Status TakeProof(const CertificatePtr& proof);
+  void KeepProof(CertificatePtr proof);
+  void CommitProved();
+  void ShowProof(NodeId node);
+  bool IsWhole() const;
+  void RaiseEnd();
+  bool MayElect(LogPosition last, LogPosition lock) const;
+  absl::Status CheckWindow();
+
+  // locked_append.cc
+  absl::Status OnAppendWithLocks(NodeId from, AppendRequest request);
+  bool Has(const Entry& entry) const;
+  bool HasRoomFor(const Entry& entry);
+  absl::Status Append(Entry entry);
+  bool IsOfferedHigher() const;
+  absl::Status Stage(NodeId from, AppendRequest request);
+
+  // signing.cc
+  absl::Status OnSignRequest(NodeId from, const SignRequest& request);
+  bool MaySign(const Position& position) const;
+  void AnswerLeader(bool again);
+
+  // certifying.cc
+  void LeadRounds();
+  bool AdvanceRounds();
+  void SignOwn();
+  void AskToSign(NodeId node, const Progress& progress, bool again);
+  void OnSignReply(NodeId from, const SignReply& reply);
+  bool IsOutranked() const;
 
   // membership.cc
   absl::Status CheckNoChangePending() const;
@@ -186,6 +236,7 @@ class Protocol : public Raft {
   bool hard_state_dirty_ = false;  // changed since it was last handed out
   RoleState role_;
   Log log_;
+  LockState locks_;
   Index commit_;
   Index applied_;
   absl::Status failure_;  // final

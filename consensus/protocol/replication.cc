@@ -25,7 +25,7 @@ absl::Status Protocol::AppendOwn(EntryKind kind, const EntryFactory& make) {
     progress.catch_up.Appended(entry.index, ticks_);
     if (IsPaced(node)) progress.pace.Appended(entry.bytes());
   }
-  return log_.Append(std::move(entry));
+  return Append(std::move(entry));
 }
 
 void Protocol::TickLeader() {
@@ -41,6 +41,7 @@ void Protocol::TickLeader() {
     return ticks_ - leader.progress.at(node).heard.value_or(leader.since) < options_.election_ticks;
   });
   if (!followed) return BecomeFollower(std::nullopt);
+  if (IsOutranked()) return BecomeFollower(std::nullopt);
   DismissRemoved();
   for (auto& [node, progress] : leader.progress) {
     if (!IsPaced(node)) continue;
@@ -50,6 +51,7 @@ void Protocol::TickLeader() {
   if (++leader.ticks_since_heartbeat >= options_.heartbeat_ticks) {
     leader.ticks_since_heartbeat = 0;
     for (auto& [node, progress] : leader.progress) progress.HeartbeatTick();
+    for (const auto& [node, progress] : leader.progress) AskToSign(node, progress, /*again=*/true);
     SendHeartbeats();
   }
 }
@@ -76,6 +78,7 @@ void Protocol::SendHeartbeats() {
 absl::Status Protocol::TellFollowers() {
   Leader* leader = AsLeader();
   if (leader == nullptr || !std::exchange(leader->has_news, false)) return absl::OkStatus();
+  LeadRounds();  // first: a commit proof makes room for entries
   for (auto& [node, progress] : leader->progress) {
     if (absl::Status status = ReplicateTo(node, progress); !status.ok()) return Fail(status);
   }
@@ -86,7 +89,9 @@ absl::Status Protocol::TellFollowers() {
 
 absl::Status Protocol::ReplicateTo(NodeId node, Progress& progress) {
   if (IsTransferring() && transfer_->told && node == transfer_->target) return absl::OkStatus();
-  const Index last = std::min(log_.last().index, progress.removed_at.value_or(log_.last().index));
+  // With locks a removed voter counts until its removal is committed.
+  const bool is_out = progress.removed_at && (!uses_locks() || *progress.removed_at <= Proved());
+  const Index last = is_out ? std::min(log_.last().index, *progress.removed_at) : log_.last().index;
   while (progress.next() <= last && !(IsPaced(node) && progress.pace.left() == 0) &&
          progress.MaySend(options_.max_inflight_bytes, options_.max_inflight_messages)) {
     RETURN_IF_ERROR(SendAppend(node, progress, last));
@@ -116,6 +121,7 @@ absl::Status Protocol::SendAppend(NodeId node, Progress& progress, Index last) {
     // An empty request asks a follower with a full disk whether it has room again.
     if (progress.is_full() && request.entries.front().kind == EntryKind::kNormal) request.entries.clear();
   }
+  if (uses_locks()) request.root = RootOf(prev).value_or(Digest());
   request.commit = replicated();
   request.round = AsLeader()->reads.current();
   request.match = progress.match();
@@ -133,7 +139,7 @@ absl::Status Protocol::SendAppend(NodeId node, Progress& progress, Index last) {
 // every other copy.
 void Protocol::MaybeCommit() {
   Leader* leader = AsLeader();
-  if (leader == nullptr) return;
+  if (leader == nullptr || uses_locks()) return;
   const Index index = MajorityIndex(configuration(), [&](NodeId node) {
     if (node == id()) return log_.durable();
     return leader->progress.at(node).match();
@@ -173,7 +179,10 @@ absl::Status Protocol::OnAppendReply(NodeId from, const AppendReply& reply) {
     if (configuration().IsLearner(from))
       progress.catch_up.Acknowledged(progress.match(), log_.last().index, ticks_, options_.election_ticks);
     if (grew) MaybeCommit();
+    if (reply.partial) AskToSign(from, progress, /*again=*/true);  // its window may be full
     TellTransferTarget();
+  } else if (uses_locks() && reply.hint.index > reply.prev) {
+    progress.Staged(std::min(reply.hint.index, log_.last().index));
   } else if (reply.recovering) {
     // The follower has lost what it acknowledged. The commit index stays (recovery.cc says why).
     progress.BeginAgain(std::min(log_.last().index, Next(log_.HintFor(reply.hint).index)));

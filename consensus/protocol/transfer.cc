@@ -26,6 +26,7 @@ void Protocol::TellTransferTarget() {
   if (!IsTransferring() || transfer_->told) return;
   const Progress& progress = AsLeader()->progress.at(transfer_->target);
   if (progress.match() != log_.last().index) return;
+  if (uses_locks() && commit_ != log_.last().index) return;  // until then its lock may be too low
   transfer_->told = true;
   Send(transfer_->target, TimeoutNow{});
 }

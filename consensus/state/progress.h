@@ -68,6 +68,11 @@ class Progress {
   // the answer is stale: answers to requests that later ones have overtaken must not move next.
   bool Refused(Index prev, Index hint);
 
+  // A refusal of a follower that keeps the entries up to `last` aside, and wants the next ones.
+  void Staged(Index last) {
+    if (last > match_) ProbeFrom(Next(last));
+  }
+
   // The follower has lost what it acknowledged: nothing is proved any more, and it has not caught up.
   void BeginAgain(Index next);
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "consensus/locks/lock_state.h"
 #include "consensus/state/progress.h"
 #include "consensus/state/quorum.h"
 #include "consensus/state/read_rounds.h"
@@ -19,6 +20,7 @@ namespace symbolon::consensus {
 struct Follower {
   std::optional<NodeId> leader;  // of the current term, once this node has heard from it
   Index proved;                  // up to here this process has found its log equal to that leader's
+  SigningState signing = {};
 };
 
 // Asks whether it could win an election, before it begins a new term (thesis 9.6).
@@ -44,6 +46,8 @@ struct Leader {
   // What it has proposed and not committed: entries with their sizes, for the limit in bytes.
   std::deque<std::pair<Index, size_t>> uncommitted;
   size_t uncommitted_bytes = 0;
+
+  SignatureRounds rounds;
 };
 
 // In the order of enum Role.

@@ -238,6 +238,9 @@ struct Describe {
     return fmt::format("{} answers from now on {}; {}", a.agency, LookupKeysOf(a.rules),
                        LookupBudgetsOf(a.rules));
   }
+  std::string operator()(const ChangeTolerance& a) const {
+    return fmt::format("withstand {} lying voter{} from now on", a.liars, a.liars == 1 ? "" : "s");
+  }
 };
 
 }  // namespace

@@ -45,6 +45,7 @@ Bytes EncodeConfiguration(const Configuration& configuration) {
         .Vec8(member.address)
         .Fixed(member.tls_spki);
   }
+  if (configuration.liars > 0) out.U8(configuration.liars);
   return out.Take();
 }
 
@@ -67,6 +68,12 @@ absl::StatusOr<Configuration> DecodeConfiguration(ByteView payload) {
   const auto& members = configuration.members;
   if (in.ok() && std::none_of(members.begin(), members.end(), IsVoter))
     in.Fail("members", "there is no voter");
+  if (in.ok() && in.remaining() > 0) {
+    configuration.liars = in.U8("liars");
+    if (configuration.liars == 0 ||
+        std::count_if(members.begin(), members.end(), IsVoter) <= 3 * configuration.liars)
+      in.Fail("liars", "must be at least 1, and fewer than a third of the voters");
+  }
   if (absl::Status end = in.ExpectEnd(); !end.ok()) return end;
   return configuration;
 }

@@ -29,6 +29,7 @@ struct Configuration {
   Digest network{};
   uint64_t decision_index = 0;  // entry index of the decision that it carries out; 0: the genesis
   std::vector<Member> members;  // 1..kMaxMembers, strictly ascending by number
+  uint8_t liars = 0;            // how many voters may lie: fewer than a third
   bool operator==(const Configuration&) const = default;
 };
 

@@ -75,6 +75,9 @@ DecodedPayload DecodePayload(Kind kind, ByteView payload, ByteView body) {
   const Decision* decision = decoded.decision();
   if (decision != nullptr && !IsAboutNodes(decision->proposal.action)) decoded.rules = 1;
   if (kind == Kind::kTags) decoded.rules = 1;
+  if (decision != nullptr && std::holds_alternative<ChangeTolerance>(decision->proposal.action))
+    decoded.rules = 2;
+  if (decoded.configuration() != nullptr && decoded.configuration()->liars > 0) decoded.rules = 2;
   if (const SignedBatch* batch = decoded.batch(); batch != nullptr) {
     decoded.body_fault = CheckBatchBody(batch->header, body, &decoded.body);
   } else if (const SignedTagTransaction* tags = decoded.tags(); tags != nullptr) {
@@ -91,7 +94,9 @@ DecodedPayload DecodePayload(const EntryHeader& header, ByteView body) {
   // As the programs judge it that know no newer rules.
   decoded.content = std::monostate();
   decoded.new_tags.reset();
-  decoded.fault = header.kind == Kind::kTags ? Verdict::kUnknownKind : Verdict::kGovernanceNotSupported;
+  decoded.fault = header.kind == Kind::kTags            ? Verdict::kUnknownKind
+                  : header.kind == Kind::kConfiguration ? Verdict::kMalformedConfiguration
+                                                        : Verdict::kGovernanceNotSupported;
   decoded.body_fault = body.empty() ? Verdict::kAccepted : Verdict::kUnexpectedBody;
   return decoded;
 }

@@ -34,6 +34,8 @@ inline constexpr size_t kMaxPayloadSize = kMaxEntryHeaderSize - kEntryHeaderOver
 // judged gives the new rules the next number, and leaves entries of older ones as they were. A test links another
 // newest_rules.cc to get the next version of the programs.
 extern const uint8_t kNewestRules;
+// Released verifiers refuse entries of later rules. So those begin only with a decision that needs them.
+inline constexpr uint8_t kLastRulesThatBeginByThemselves = 1;
 
 struct EntryHeader {
   uint8_t rules = 0;     // never decreases

@@ -37,6 +37,7 @@ struct WriteFields {
   void operator()(const RemoveAgency& a) const { out.Vec8(a.agency); }
   void operator()(const ChangePolicy& a) const { EncodePolicy(a.policy, out); }
   void operator()(const ChangeLookup& a) const { EncodeLookupRules(a.rules, out.Vec8(a.agency)); }
+  void operator()(const ChangeTolerance& a) const { out.U8(a.liars); }
 };
 
 NodeKind ReadLivingKind(Reader& in) {
@@ -97,6 +98,11 @@ std::optional<Action> ReadAction(uint8_t number, Reader& in) {
     case 9: {
       const ByteView agency = in.Vec8("agency", 1);
       return ChangeLookup{Bytes(agency), DecodeLookupRules(in)};
+    }
+    case 10: {
+      const uint8_t liars = in.U8("liars");
+      if (in.ok() && liars == 0) in.Fail("liars", "cannot return to 0");
+      return ChangeTolerance{liars};
     }
     default:
       return std::nullopt;

@@ -74,9 +74,15 @@ struct ChangeLookup {
   bool operator==(const ChangeLookup&) const = default;
 };
 
+// So many voters may lie from now on, and the others still agree on one history. It never returns to 0.
+struct ChangeTolerance {
+  uint8_t liars = 1;
+  bool operator==(const ChangeTolerance&) const = default;
+};
+
 // In the order of their numbers, from 1.
 using Action = std::variant<AddNode, ChangeKind, RemoveNode, WithdrawChange, ChangeAddress, ChangeAgency,
-                            RemoveAgency, ChangePolicy, ChangeLookup>;
+                            RemoveAgency, ChangePolicy, ChangeLookup, ChangeTolerance>;
 
 // Others take effect at once. These are carried out step by step.
 bool IsAboutNodes(const Action& action);

@@ -2,6 +2,6 @@
 
 namespace symbolon::ledger {
 
-const uint8_t kNewestRules = 1;
+const uint8_t kNewestRules = 2;
 
 }  // namespace symbolon::ledger

@@ -20,18 +20,20 @@ void WriteStandings(const Registry& registry, Writer& out) {
   out.U8(registry.agencies_renew_keys ? 1 : 0);
   for (const Agency& agency : registry.agencies) out.U8(static_cast<uint8_t>(agency.standing));
   for (const Agency& agency : registry.agencies) EncodeLookupRules(agency.lookup, out);
+  if (registry.liars > 0) out.U8(registry.liars);
 }
 
 void ReadStandings(Reader& in, Registry& registry) {
   registry.agencies_renew_keys = in.U8("agencies renew keys") != 0;
   for (Agency& agency : registry.agencies) agency.standing = static_cast<Standing>(in.U8("agency standing"));
   for (Agency& agency : registry.agencies) agency.lookup = DecodeLookupRules(in);
+  if (in.ok() && in.remaining() > 0) registry.liars = in.U8("liars");
 }
 
 }  // namespace
 
 bool Membership::IsCarriedOut() const {
-  return MembersOf(*registry) == in_force.members;
+  return MembersOf(*registry) == in_force.members && registry->liars == in_force.liars;
 }
 
 bool Membership::operator==(const Membership& other) const {

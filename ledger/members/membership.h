@@ -102,10 +102,11 @@ struct NextStep {
   std::string waits_for;
 };
 
-// It changes one voter at a time, and never so that the majority could be lost. A learner becomes a voter when it has
+// It changes one voter at a time, or f by one, and never so that the majority could be lost. A learner becomes a voter when it has
 // caught up and is reachable. A vote is taken away only if the reachable voters without it are a majority of the
 // rest. When an agency's vote passes from one node to another, the order is that in which as many voters may fail as
-// before: with an odd number of voters the new one comes first, if the old one answers; else the old one goes first.
+// before: if the number of voters plus f is odd, the new one comes first, if the old one answers; else the old one goes first.
+// The new one always comes first where only 3f voters would remain.
 NextStep NextConfiguration(const Membership& now,
                            const std::function<NodeProgress(uint64_t number)>& progress);
 

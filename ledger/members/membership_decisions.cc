@@ -142,6 +142,10 @@ struct Judge {
     if (next == registry) return Verdict::kNothingToChange;
     return CheckRegistry(next).ok() ? Verdict::kAccepted : Verdict::kRegistryNotWellFormed;
   }
+  Verdict operator()(const ChangeTolerance& change) const {
+    if (change.liars == registry.liars) return Verdict::kNothingToChange;
+    return registry.voters().size() > size_t{3} * change.liars ? Verdict::kAccepted : Verdict::kTooFewVoters;
+  }
 
   Verdict JudgeMember(uint64_t number) const {
     const auto found = registry.FindNode(number);
@@ -150,6 +154,9 @@ struct Judge {
   }
   Verdict JudgeLossOfVote(uint64_t number) const {
     const auto voters = registry.voters();
+    const bool votes = registry.FindNode(number)->node->kind == NodeKind::kVoter;
+    if (votes && registry.liars > 0 && voters.size() - 1 <= size_t{3} * registry.liars)
+      return Verdict::kTooFewVoters;
     const bool last = voters.size() == 1 && voters.front().node->number == number;
     return last ? Verdict::kLastVoter : Verdict::kAccepted;
   }
@@ -181,7 +188,9 @@ struct Change {
   void operator()(const ChangeAddress& change) const {
     Edit(change.number, [&](Agency&, Node& node) { node.address = change.address; });
   }
+  void operator()(const ChangeTolerance& change) const { registry.liars = change.liars; }
   void operator()(const WithdrawChange&) const {
+    registry.liars = in_force.liars;
     for (Agency& agency : registry.agencies) {
       for (Node& node : agency.nodes) {
         const Member* member = FindMember(in_force, node.number);

@@ -83,6 +83,12 @@ void Set(ByNumber& members, uint64_t number, const std::optional<Member>& to) {
   if (to.has_value()) members.emplace(number, *to);
 }
 
+// One nearer to what is decided.
+uint8_t NextLiars(const Membership& now) {
+  const uint8_t liars = now.in_force.liars, decided = now.registry->liars;
+  return static_cast<uint8_t>(liars + (decided > liars ? 1 : 0) - (decided < liars ? 1 : 0));
+}
+
 // Finds the next step; see NextConfiguration.
 class Planner {
  public:
@@ -93,6 +99,7 @@ class Planner {
         target_(Index(MembersOf(*now.registry))) {}
 
   NextStep Plan() const {
+    if (now_.registry->liars != liars()) return ChangeLiars();
     if (from_ == target_) return {};
     // Everything that costs no vote, at once.
     ByNumber next = from_;
@@ -116,6 +123,14 @@ class Planner {
   }
 
  private:
+  size_t liars() const { return now_.in_force.liars; }
+
+  NextStep ChangeLiars() const {
+    NextStep step = Propose(from_);
+    step.configuration->liars = NextLiars(now_);
+    return step;
+  }
+
   // What is left differs in votes only: of at most one node that gets one and one that gives one up.
   NextStep ChangeVote(std::optional<uint64_t> gains, std::optional<uint64_t> loses) const {
     if (gains.has_value()) {
@@ -127,7 +142,10 @@ class Planner {
     // An agency's vote passes from one node to the other. One voter more than an odd number can lose as many
     // as before, as can one voter less than an even number; and a node that does not answer must not count in
     // between.
-    const bool give_first = gains.has_value() && CountVoters(from_) % 2 == 1 && progress_(*loses).reachable;
+    const size_t voters = CountVoters(from_);
+    const bool can_spare_one = liars() == 0 || voters > 3 * liars() + 1;
+    const bool give_first =
+        gains.has_value() && (!can_spare_one || ((voters + liars()) % 2 == 1 && progress_(*loses).reachable));
     return give_first ? GiveVote(*gains) : TakeVote(*loses);
   }
 
@@ -147,7 +165,7 @@ class Planner {
       if (progress_(other).reachable) ++reachable;
     }
     if (voters == 0) return Wait("another voter");
-    if (reachable < voters / 2 + 1) {
+    if (reachable < (voters + liars()) / 2 + 1) {
       return Wait(
           fmt::format("more voters to be reachable: without node {} there are {} of {}, and no majority",
                       number, reachable, voters));
@@ -156,7 +174,7 @@ class Planner {
   }
 
   NextStep Propose(const ByNumber& members) const {
-    return {Configuration{now_.network, now_.decided_at, List(members)}, ""};
+    return {Configuration{now_.network, now_.decided_at, List(members), now_.in_force.liars}, ""};
   }
   static NextStep Wait(std::string what) { return {std::nullopt, std::move(what)}; }
 
@@ -170,9 +188,13 @@ class Planner {
 
 Verdict JudgeConfiguration(const Membership& now, const Configuration& configuration) {
   if (configuration.network != now.network) return Verdict::kConfigurationNotDecided;
-  const bool same = configuration.members == now.in_force.members;
+  const bool same_members = configuration.members == now.in_force.members;
+  const bool same = same_members && configuration.liars == now.in_force.liars;
   if (same && configuration.decision_index == now.in_force.decision_index) return Verdict::kAccepted;
   if (configuration.decision_index != now.decided_at) return Verdict::kConfigurationNotDecided;
+  if (configuration.liars != now.in_force.liars)
+    return same_members && configuration.liars == NextLiars(now) ? Verdict::kAccepted
+                                                                 : Verdict::kConfigurationNoStep;
   const bool step =
       IsStep(Index(now.in_force.members), Index(configuration.members), Index(MembersOf(*now.registry)));
   return step ? Verdict::kAccepted : Verdict::kConfigurationNoStep;
@@ -180,7 +202,7 @@ Verdict JudgeConfiguration(const Membership& now, const Configuration& configura
 
 Membership AfterConfiguration(const Membership& now, const Configuration& configuration, uint64_t entry_index,
                               const Digest& leaf_hash) {
-  if (configuration.members == now.in_force.members) return now;
+  if (configuration.members == now.in_force.members && configuration.liars == now.in_force.liars) return now;
   Membership next = now;
   next.in_force = configuration;
   next.in_force_at = entry_index;

@@ -106,6 +106,7 @@ struct Policy {
 
 struct Registry : Policy {
   std::vector<Agency> agencies;  // sorted by id
+  uint8_t liars = 0;             // how many voters may lie; none at the genesis
 
   // Queries; nullptr or nullopt when there is none. Pointers live as long as the registry is unchanged.
   const Agency* FindAgency(std::string_view id) const;

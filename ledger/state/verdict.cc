@@ -81,6 +81,8 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
      "The configuration does not name the last accepted decision."},
     {Verdict::kConfigurationNoStep, "configuration_no_step",
      "The configuration is not a step from the one in force to what was decided."},
+    {Verdict::kTooFewVoters, "too_few_voters",
+     "A network needs more than three voters for each one that may lie."},
     {Verdict::kMalformedEntry, "malformed_entry", "The entry in the proof cannot be read."},
     {Verdict::kWrongKind, "wrong_kind", "The entry in the proof is of another kind than it must be."},
     {Verdict::kMissingHash, "missing_hash", "A path has too few hashes."},

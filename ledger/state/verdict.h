@@ -83,6 +83,9 @@ enum class Verdict : uint16_t {
   kConfigurationNotDecided = 121,
   kConfigurationNoStep = 122,
 
+  // A decision of the stewards, continued.
+  kTooFewVoters = 130,
+
   // A proof or a receipt: its parts.
   kMalformedEntry = 201,
   kWrongKind = 202,

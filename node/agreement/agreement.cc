@@ -10,13 +10,11 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "ledger/index.h"
+#include "node/agreement/certifying.h"
 #include "node/agreement/entry_kind.h"
 
 namespace symbolon::node {
 namespace {
-
-// Released verifiers refuse entries of later rules. So an upgrade of the nodes alone must not begin them.
-constexpr uint8_t kLastRulesThatBeginByThemselves = 1;
 
 // A voter to hand leadership to: the one that is furthest; 0 when none is active.
 consensus::NodeId BestSuccessor(const consensus::Raft& raft) {
@@ -41,6 +39,9 @@ absl::Status CheckEntry(const consensus::Entry& entry, const ledger::DecodedEntr
   // Raft counts with an entry by its kind; the ledger by what is in it.
   const auto kind = decoded.header_ok ? EntryKindOf(decoded.header.kind) : consensus::EntryKind::kNormal;
   if (entry.kind != kind) return refused("of another kind for Raft than for the ledger");
+  // A root covers the header alone.
+  if (decoded.header_ok && decoded.header.term != entry.term.value())
+    return refused("its header names another term");
   if (decoded.body_fault() != ledger::Verdict::kAccepted) return refused(VerdictName(decoded.body_fault()));
   // Leaders write only what they can read themselves.
   if (decoded.header_ok && decoded.payload.fault != ledger::Verdict::kAccepted) {
@@ -122,6 +123,11 @@ consensus::Options Agreement::MakeOptions(const storage::RaftLog& log) {
   options.applied = consensus::Index(applying_->view()->applied_index);
   options.committed = log.committed();
   options.copies_commit = false;  // a dishonest member may say that it has what it does not have
+  options.certifying = MakeCertifying(
+      context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); },
+      &proposing_->tail(), applying_->ledger());
+  options.locks = log.locks();
+  options.needs_proofs = config.needs_proofs;
   options.no_op = [this](consensus::Index index, consensus::Term term) {
     first_own_entry_ = index.value();
     return proposing_->MakeNoOp(index, term);
@@ -315,7 +321,7 @@ void Agreement::FollowMembership() {
   context_->log->Info("members", {{"registry_version", now.version},
                                   {"decided_at", now.decided_at},
                                   {"in_force_at", now.in_force_at},
-                                  {"in_force", ToRaft(now.in_force.members).ToString()},
+                                  {"in_force", ToRaft(now.in_force).ToString()},
                                   {"under_way", members->under_way}});
 }
 
@@ -326,13 +332,14 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   // A root needs no proof of its term, because Raft ignores it.
   if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
     log_roots_.Hear(proposing_->tail(), message);
-    if (root->is_kept) NoteKept(raft, message.from, *root);
+    if (root->is_kept && !raft.uses_locks()) NoteKept(raft, message.from, *root);
     return true;
   }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
   RETURN_IF_ERROR(AskToBeginAgain(raft, message));
   const auto* append = std::get_if<consensus::AppendRequest>(&message.body);
-  if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from)) {
+  if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from) &&
+      !raft.uses_locks()) {
     RETURN_IF_ERROR(GiveWay(raft, message, *append));
   }
   if (std::holds_alternative<consensus::PreVoteRequest>(message.body))
@@ -346,6 +353,10 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
 void Agreement::OnAppend(const std::vector<consensus::Entry>& entries) {
   const consensus::Index first = entries.front().index;
   if (first.value() <= proposing_->tail().last_index()) log_roots_.OnCut(first);
+  // A leader's own entries are in the tail before they come here.
+  const auto replaced = proposing_->tail().LeafAt(first);
+  if (replaced && *replaced != ledger::EntryLeafHash(entries.front().data->header))
+    context_->log->Info("entries_cut", {{"from", first.value()}});
   proposing_->OnAppend(entries);
   applying_->OnAppend(entries);
 }
@@ -387,9 +398,11 @@ void Agreement::OnRemoved(consensus::LogPosition position) {
 void Agreement::OnTick(consensus::Raft& raft) {
   guard_.Tick();
   WeighComplaints(raft);
-  GiveUpIfOutvoted(raft);
-  StopKeepingAlone();
-  RepeatWhatIsKept(raft);
+  if (!raft.uses_locks()) {
+    GiveUpIfOutvoted(raft);
+    StopKeepingAlone();
+    RepeatWhatIsKept(raft);
+  }
   for (const consensus::Message& message : log_roots_.Answer(raft, proposing_->tail(), Kept(raft)))
     peers_.Send(message);
   const auto shown = callers_.Shown(*applying_->membership());
@@ -457,7 +470,7 @@ uint8_t Agreement::RulesKnownToVoters(const consensus::Raft& raft) {
     if (!peer.active) away.insert(peer.node);
   }
   const std::lock_guard lock(mutex_);
-  uint32_t rules = std::min(ledger::kNewestRules, kLastRulesThatBeginByThemselves);
+  uint32_t rules = ledger::kNewestRules;
   for (const consensus::NodeId voter : raft.configuration().voters()) {
     if (voter == context_->self) continue;
     const auto known = rules_known_by_.find(voter);
@@ -516,7 +529,30 @@ void Agreement::OnStandstill(bool stands_still) {
   }
 }
 
+void Agreement::OnTurn(const consensus::Raft& raft) {
+  if (!raft.uses_locks()) return CompareLogs(raft);
+  applying_->SetKept(raft.commit(), raft.commit());
+  applying_->OnApplicable(std::min(raft.commit(), raft.durable()));
+}
+
+void Agreement::OnLeaderLies(consensus::NodeId leader, consensus::Term term) {
+  guard_.Distrust(leader);
+  const absl::Status lies = absl::DataLossError(
+      fmt::format("node {}, which leads in term {}, has sent this node other entries than the others. "
+                  "See docs/runbooks.md#a-byzantine-leader",
+                  leader, term));
+  context_->NoteError(lies);
+  context_->metrics.leader_lies.Increment();
+  if (lying_leaders_.Allow(context_->runtime->Now())) {
+    context_->log->Error("leader_lies", {{"leader", leader.value()}, {"reason", lies.message()}});
+  }
+}
+
 void Agreement::OnRefused(consensus::NodeId from, const absl::Status& why) {
+  if (consensus::IsTwoLogs(why)) {
+    OnLeaderLies(from, loop_->raft().term());
+    withholds_heads_ = from;  // this node complains as long as it distrusts
+  }
   if (absl::IsFailedPrecondition(why)) callers_.AskForIntroduction(from.value(), context_->runtime->Now());
   if (!refused_messages_.Allow(context_->runtime->Now())) return;
   context_->log->Warning("message_refused", {{"from", from.value()}, {"reason", why.message()}});

@@ -117,6 +117,7 @@ class Agreement final : public Others, private LoopListener {
 
   uint8_t RulesKnownToVoters(const consensus::Raft& raft);
   void Complain(const consensus::Raft& raft, consensus::NodeId leader);
+  void OnLeaderLies(consensus::NodeId leader, consensus::Term term);
   void WeighComplaints(const consensus::Raft& raft);
   void StepAsideIfUnfit(consensus::Raft& raft);
   void EndHandOver();
@@ -126,7 +127,8 @@ class Agreement final : public Others, private LoopListener {
   absl::StatusOr<std::unique_ptr<api::Peer>> Connect(const ledger::Member& member);
   std::optional<ledger::Member> FindOtherNode(consensus::NodeId node) const;
 
-  // same_log.cc
+  // same_log.cc, for a network without locks
+  void CompareLogs(const consensus::Raft& raft);
   consensus::Index Promised(const consensus::Raft& raft) const;
   consensus::Index Kept(const consensus::Raft& raft) const;
   consensus::Term KeptIn(const consensus::Raft& raft) const;

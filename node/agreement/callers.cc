@@ -74,15 +74,14 @@ absl::Status Callers::Introduce(const MembershipView& view, const Digest& spki,
   if (introduced_.size() >= ledger::kMaxMembers) introduced_.clear();  // who is needed comes again
   introduced_[spki] = {*member, membership.version};
   const auto known = ShownLocked(view);
-  if (NewestIndex(membership) > NewestIndex(known != nullptr ? known->membership : view.membership)) {
+  if (IsNewer(membership, known != nullptr ? known->membership : view.membership)) {
     shown_ = std::move(shown);
   }
   return absl::OkStatus();
 }
 
 std::shared_ptr<const Callers::ShownMembers> Callers::ShownLocked(const MembershipView& view) const {
-  return shown_ != nullptr && NewestIndex(shown_->membership) > NewestIndex(view.membership) ? shown_
-                                                                                             : nullptr;
+  return shown_ != nullptr && IsNewer(shown_->membership, view.membership) ? shown_ : nullptr;
 }
 
 std::shared_ptr<const Callers::ShownMembers> Callers::Shown(const MembershipView& view) const {

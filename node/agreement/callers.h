@@ -10,6 +10,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "api/roles.h"
@@ -53,8 +54,9 @@ class Callers {
     ledger::Member member;
     uint64_t version = 0;  // of the registry that knows it
   };
-  static uint64_t NewestIndex(const ledger::Membership& membership) {
-    return membership.history.empty() ? 0 : membership.history.back();
+  // Not by the entries' indexes: whoever shows a header can make those up.
+  static bool IsNewer(const ledger::Membership& a, const ledger::Membership& b) {
+    return std::pair(a.version, a.history.size()) > std::pair(b.version, b.history.size());
   }
   std::shared_ptr<const ShownMembers> ShownLocked(const MembershipView& view) const
       ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);

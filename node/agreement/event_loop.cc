@@ -181,7 +181,9 @@ void EventLoop::CarryOut(consensus::Effects effects) {
   if (effects.hard_state) hard_state_written_by_ = effects.token;
   if (effects.token.value() != 0 || effects.hard_state || !effects.append.empty() ||
       !effects.messages_after_persist.empty()) {
-    writer_.Enqueue({.write = {.hard_state = effects.hard_state, .append = std::move(effects.append)},
+    writer_.Enqueue({.write = {.hard_state = effects.hard_state,
+                               .append = std::move(effects.append),
+                               .locks = std::move(effects.locks)},
                      .token = effects.token,
                      .messages = std::move(effects.messages_after_persist)});
   }
@@ -209,7 +211,8 @@ void EventLoop::WatchStorage() {
 bool EventLoop::MaySend(const consensus::Message& message) const {
   if (StandsStill(writing_)) return false;
   const bool leads = std::holds_alternative<consensus::AppendRequest>(message.body) ||
-                     std::holds_alternative<consensus::Heartbeat>(message.body);
+                     std::holds_alternative<consensus::Heartbeat>(message.body) ||
+                     std::holds_alternative<consensus::SignRequest>(message.body);
   const bool campaigns = std::holds_alternative<consensus::PreVoteRequest>(message.body) ||
                          std::holds_alternative<consensus::VoteRequest>(message.body);
   if (campaigns && !listener_->MayCampaign()) return false;

@@ -31,7 +31,7 @@ void LogRoots::AddRootsToAppends(const LogTail& tail, consensus::Effects& effect
   for (auto* messages : {&effects.messages_now, &effects.messages_after_persist}) {
     for (Message& message : *messages) {
       auto* append = std::get_if<consensus::AppendRequest>(&message.body);
-      if (append == nullptr) continue;
+      if (append == nullptr || append->root != Digest()) continue;
       const Index prev = append->prev.index;
       append->root = prev.value() < tail.applied_index() ? applied_(prev).value_or(Digest())
                                                          : tail.RootAt(prev).value_or(Digest());

@@ -82,6 +82,11 @@ absl::StatusOr<size_t> MessageGuard::CheckAppend(const Raft& raft, const LogTail
     if (entry.index > raft.commit()) break;
     RETURN_IF_ERROR(CheckCommitted(raft, entry.position()));
   }
+  // The entries are judged on the leader's branch, and Raft would put them after the committed ones.
+  if (const auto parting = raft.uses_locks() ? tail.FindParting(append) : std::nullopt;
+      parting && parting->at <= raft.commit())
+    return absl::InvalidArgumentError(
+        fmt::format("it has another log up to the committed entry {}", parting->at));
   RETURN_IF_ERROR(tail.CheckFollows(append, options_.members));
   return tail.CountOf(raft.term()) > kMostOfTerm ? 0 : append.entries.size();
 }

@@ -138,7 +138,7 @@ void Agreement::GiveUpLog(consensus::Raft& raft) {
 
 void Agreement::GiveUpLog() {
   loop_->Post([this](consensus::Raft* raft) {
-    if (raft != nullptr) GiveUpLog(*raft);
+    if (raft != nullptr && !raft->uses_locks()) GiveUpLog(*raft);
   });
 }
 
@@ -171,7 +171,7 @@ void Agreement::NoteKept(const consensus::Raft& raft, consensus::NodeId by,
   }
 }
 
-void Agreement::OnTurn(const consensus::Raft& raft) {
+void Agreement::CompareLogs(const consensus::Raft& raft) {
   const LogTail& tail = proposing_->tail();
   const consensus::Index agreed = std::min(claimed_.agreed(raft.term()), raft.durable());
   const LogRoots::Knowledge known = log_roots_.Compare(raft, tail, agreed, claimed_.said(raft.term()));
@@ -196,16 +196,7 @@ void Agreement::OnTurn(const consensus::Raft& raft) {
   applying_->SetKept(known.storable, known.signable);
   applying_->OnApplicable(claimed_.applicable(raft));
   if (!known.leader_lies || !raft.leader() || guard_.IsDistrusted(*raft.leader())) return;
-  guard_.Distrust(*raft.leader());
-  const absl::Status lies = absl::DataLossError(
-      fmt::format("node {}, which leads in term {}, has sent this node other entries than the others. "
-                  "See docs/runbooks.md#a-byzantine-leader",
-                  *raft.leader(), raft.term()));
-  context_->NoteError(lies);
-  context_->metrics.leader_lies.Increment();
-  if (lying_leaders_.Allow(context_->runtime->Now())) {
-    context_->log->Error("leader_lies", {{"leader", raft.leader()->value()}, {"reason", lies.message()}});
-  }
+  OnLeaderLies(*raft.leader(), raft.term());
 }
 
 }  // namespace symbolon::node

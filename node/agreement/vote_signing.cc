@@ -35,36 +35,39 @@ void AddSteps(const Configuration& now, const Configuration& decided, std::vecto
     if (now.IsVoter(voter)) continue;
     std::vector<NodeId> more = now.voters();
     more.push_back(voter);
-    out->emplace_back(std::move(more), std::vector<NodeId>());
+    out->emplace_back(std::move(more), std::vector<NodeId>(), now.liars());
   }
   for (const NodeId voter : now.voters()) {
     if (decided.IsVoter(voter)) continue;
     std::vector<NodeId> fewer = now.voters();
     std::erase(fewer, voter);
-    out->emplace_back(std::move(fewer), std::vector<NodeId>());
+    out->emplace_back(std::move(fewer), std::vector<NodeId>(), now.liars());
   }
 }
 
 }  // namespace
 
+Signing::Check KnownMembers::Check(NodeId node, ByteView bytes, const Signature& signature) const {
+  const auto found = newest().registry->FindNode(node.value());
+  if (!found) return Signing::Check::kUnknownVoter;
+  return VerifySignature(found->node->log_key, bytes, signature) ? Signing::Check::kGood
+                                                                 : Signing::Check::kWrong;
+}
+
 Signing VoteSigning(const Digest& network, const SigningKey* log_key, std::function<KnownMembers()> known) {
   const auto check = [network, known](NodeId voter, const Ballot& ballot, const Signature& signature) {
-    const KnownMembers members = known();
-    const auto node = members.newest().registry->FindNode(voter.value());
-    if (!node) return Signing::Check::kUnknownVoter;
-    const bool good = VerifySignature(node->node->log_key, SignedBytes(network, ballot), signature);
-    return good ? Signing::Check::kGood : Signing::Check::kWrong;
+    return known().Check(voter, SignedBytes(network, ballot), signature);
   };
   const auto configurations = [known](const Configuration& newest, consensus::Index last) {
     const KnownMembers members = known();
     const Configuration decided = ToRaft(ledger::MembersOf(*members.newest().registry));
     std::vector<Configuration> out;
     AddSteps(newest, decided, &out);
-    AddSteps(ToRaft(members.newest().in_force.members), decided, &out);
+    AddSteps(ToRaft(members.newest().in_force), decided, &out);
     if (members.shown == nullptr) return out;
     const auto& shown = members.shown->configurations;
     if (const auto after = shown.upper_bound(last.value()); after != shown.begin()) {
-      out.push_back(ToRaft(std::prev(after)->second.members));
+      out.push_back(ToRaft(std::prev(after)->second));
     }
     return out;
   };

@@ -17,6 +17,8 @@ struct KnownMembers {
   std::shared_ptr<const Callers::ShownMembers> shown;
 
   const ledger::Membership& newest() const { return shown ? shown->membership : applied->membership; }
+  // By the log key of that node.
+  consensus::Signing::Check Check(consensus::NodeId node, ByteView bytes, const Signature& signature) const;
 };
 
 // `log_key` must outlive it. `known` is called for each check.

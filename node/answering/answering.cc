@@ -526,6 +526,7 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
   if (const auto leader = others_->leader()) {
     if (const auto found = registry.FindNode(leader->value())) out->leader_name = found->node->name;
   }
+  out->liars_tolerable = members->membership.in_force.liars;
   out->registry_version = members->membership.version;
   out->change_under_way = members->under_way;
   out->waits_for = proposing_->waits_for();

@@ -50,6 +50,8 @@ void AddState(const api::NodeState& state, Snapshot& out) {
   out.Gauge("symbolon_failures_tolerable",
             "How many more voters may fail before the network stops. Below 0: it has stopped.",
             state.failures_tolerable);
+  out.Gauge("symbolon_liars_tolerable", "How many voters may lie while the others keep one history.",
+            state.liars_tolerable);
   out.Gauge("symbolon_recovering", "1 while the node gets back what its disk has lost.",
             state.standing == "recovering");
   out.Gauge("symbolon_removed", "1 after the members have removed the node.", state.kind == "removed");

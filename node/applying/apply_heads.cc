@@ -97,7 +97,7 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   if (!IsSignedByMajority(bytes, head.signatures, *voters, checked_.signatures)) return;
   checked_ = head;
   if (head.head != *own) {
-    if (options_.self != 0 && !IsKept(size)) return callbacks_.wrong_log();
+    if (options_.self != 0 && voters->liars == 0 && !IsKept(size)) return callbacks_.wrong_log();
     if (!std::exchange(other_history_, true)) callbacks_.other_history(head);
     return;
   }

@@ -7,6 +7,7 @@ namespace symbolon::node {
 
 std::shared_ptr<const HeadVoters> HeadVotersOf(const ledger::Membership& membership) {
   auto voters = std::make_shared<HeadVoters>();
+  voters->liars = membership.in_force.liars;
   for (const ledger::Member& member : membership.in_force.members) {
     if (member.kind != ledger::NodeKind::kVoter) continue;
     voters->emplace(member.number, membership.registry->FindNode(member.number)->node->log_key);
@@ -24,7 +25,7 @@ bool IsSignedByMajority(ByteView head, const std::vector<ledger::HeadSignature>&
     if (!is_known && !ledger::VerifyHeadSignature(head, signature, voter->second)) return false;
     last = signature.node;
   }
-  return signatures.size() > voters.size() / 2;
+  return signatures.size() >= voters.quorum();
 }
 
 uint64_t TimeOfMajority(const std::vector<ledger::HeadSignature>& signatures, const HeadVoters& voters) {
@@ -47,7 +48,7 @@ std::optional<uint64_t> FindBackdater(const std::vector<ledger::HeadSignature>& 
 }
 
 bool HeadRounds::HasEnoughSignatures() const {
-  return signatures_.size() > voters_->size() / 2;
+  return signatures_.size() >= voters_->quorum();
 }
 
 MonotonicTime HeadRounds::Deadline() const {

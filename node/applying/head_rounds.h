@@ -20,10 +20,15 @@
 namespace symbolon::node {
 
 // The log keys of those who vote at some size, by node number.
-using HeadVoters = std::map<uint64_t, PublicKey>;
+struct HeadVoters : std::map<uint64_t, PublicKey> {
+  size_t liars = 0;
+
+  // So many signatures make a head final: any two such sets share an honest voter.
+  size_t quorum() const { return (size() + liars) / 2 + 1; }
+};
 std::shared_ptr<const HeadVoters> HeadVotersOf(const ledger::Membership& membership);
 
-// Whether more than half of the voters have signed these bytes, and nobody else has. `known`: signatures over the same bytes that need
+// Whether a quorum of the voters has signed these bytes, and nobody else has. `known`: signatures over the same bytes that need
 // no check.
 bool IsSignedByMajority(ByteView head, const std::vector<ledger::HeadSignature>& signatures,
                         const HeadVoters& voters, const std::vector<ledger::HeadSignature>& known = {});
@@ -57,7 +62,7 @@ class HeadRounds {
   const ledger::Head& head() const { return head_; }
   const HeadVoters& voters() const { return *voters_; }
   // Whether its signatures are a majority with one more.
-  bool LacksAtMostOne() const { return signatures_.size() >= voters_->size() / 2; }
+  bool LacksAtMostOne() const { return signatures_.size() + 1 >= voters_->quorum(); }
 
   void Begin(const ledger::Head& head, std::shared_ptr<const HeadVoters> voters, MonotonicTime now);
   // Counts a signature over the head in progress, if it is good and new.

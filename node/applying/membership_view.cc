@@ -33,12 +33,12 @@ absl::StatusOr<MembershipViewPtr> ViewMembership(const ledger::Membership& membe
   return view;
 }
 
-consensus::Configuration ToRaft(const std::vector<ledger::Member>& members) {
+consensus::Configuration ToRaft(const std::vector<ledger::Member>& members, size_t liars) {
   std::vector<consensus::NodeId> voters, learners;
   for (const ledger::Member& member : members) {
     (member.kind == ledger::NodeKind::kVoter ? voters : learners).emplace_back(member.number);
   }
-  return {std::move(voters), std::move(learners)};
+  return {std::move(voters), std::move(learners), liars};
 }
 
 absl::StatusOr<consensus::Configuration> ReadConfiguration(const consensus::EntryData& data,
@@ -51,7 +51,7 @@ absl::StatusOr<consensus::Configuration> ReadConfiguration(const consensus::Entr
   if (configuration.network != network) {
     return absl::InvalidArgumentError("the configuration is another network's");
   }
-  return ToRaft(configuration.members);
+  return ToRaft(configuration);
 }
 
 }  // namespace symbolon::node

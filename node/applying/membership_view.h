@@ -50,7 +50,10 @@ absl::StatusOr<MembershipViewPtr> ViewMembership(const ledger::Membership& membe
                                                  const storage::LedgerStore& store);
 
 // As Raft counts.
-consensus::Configuration ToRaft(const std::vector<ledger::Member>& members);
+consensus::Configuration ToRaft(const std::vector<ledger::Member>& members, size_t liars = 0);
+inline consensus::Configuration ToRaft(const ledger::Configuration& configuration) {
+  return ToRaft(configuration.members, configuration.liars);
+}
 
 // Reads Raft's configuration from an entry of that kind. InvalidArgument when there is none in it.
 absl::StatusOr<consensus::Configuration> ReadConfiguration(const consensus::EntryData& data,

@@ -63,11 +63,19 @@ void LogTail::CutFrom(consensus::Index first) {
   while (!items_.empty() && items_.back().place.index >= first.value()) PopBack();
 }
 
-std::optional<Digest> LogTail::RootAt(consensus::Index index) const {
-  if (index.value() == base_.index) return base_tree_.Root();
+std::optional<Digest> LogTail::RootAt(consensus::Index index, std::span<const consensus::Entry> more) const {
   const Item* item = Find(index);
-  if (item == nullptr) return std::nullopt;
-  return item->tree.Root();
+  if (item == nullptr && index.value() != base_.index) return std::nullopt;
+  const ledger::CompactRange& tree = item != nullptr ? item->tree : base_tree_;
+  if (more.empty()) return tree.Root();
+  ledger::CompactRange longer = tree;
+  for (const consensus::Entry& entry : more) longer.Append(ledger::EntryLeafHash(entry.data->header));
+  return longer.Root();
+}
+
+std::optional<Digest> LogTail::LeafAt(consensus::Index index) const {
+  const Item* item = Find(index);
+  return item != nullptr ? std::optional(item->leaf) : std::nullopt;
 }
 
 size_t LogTail::CountOf(consensus::Term term) const {
@@ -129,8 +137,12 @@ absl::Status LogTail::CheckFollows(const consensus::AppendRequest& append, const
     const ledger::Verdict verdict = ledger::JudgePlace(place, *header);
     if (verdict != ledger::Verdict::kAccepted) return False(entry, ledger::VerdictSentence(verdict));
     if (header->time_ms > kLatestTimeMs) return False(entry, "it is dated after the year 2200");
-    if (header->kind == ledger::Kind::kGovernance) before.push_back(entry.data->header);
-    if (header->kind == ledger::Kind::kConfiguration) {
+    // Released verifiers refuse all that follows. So a leader cannot begin later rules without the stewards.
+    const bool begins_rules = header->rules > std::max(place.rules, ledger::kLastRulesThatBeginByThemselves);
+    if (begins_rules && ledger::DecodePayload(*header, {}).rules != header->rules)
+      return False(entry, "it begins rules that nobody has decided");
+    if (header->kind == ledger::Kind::kGovernance && !begins_rules) before.push_back(entry.data->header);
+    if (header->kind == ledger::Kind::kConfiguration || begins_rules) {
       if (!members) members = applied();
       for (const Bytes& earlier : std::exchange(before, {})) {
         auto next = ledger::Follow(*members, earlier);

@@ -9,6 +9,7 @@
 #include <deque>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,7 +54,10 @@ class LogTail {
   using Members = std::function<ledger::Membership()>;
 
   // The ledger's root up to there. nullopt: past the end, or before what is applied.
-  std::optional<Digest> RootAt(consensus::Index index) const;
+  // `more` are taken to follow.
+  std::optional<Digest> RootAt(consensus::Index index, std::span<const consensus::Entry> more = {}) const;
+  // The hash of an entry that is not applied yet, in the ledger's tree.
+  std::optional<Digest> LeafAt(consensus::Index index) const;
 
   // How many entries of that term, the newest in the log, are not applied yet.
   size_t CountOf(consensus::Term term) const;

@@ -23,7 +23,7 @@ void MemberChanger::Consider(consensus::Raft& raft) {
   SetWaitsFor("");
   log_->Info("configuration_proposed", {{"index", proposed->index.value()},
                                         {"decision", step.configuration->decision_index},
-                                        {"members", ToRaft(step.configuration->members).ToString()}});
+                                        {"members", ToRaft(*step.configuration).ToString()}});
 }
 
 void MemberChanger::SetWaitsFor(std::string what) {

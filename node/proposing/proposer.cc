@@ -223,7 +223,8 @@ std::shared_ptr<const consensus::EntryData> Proposer::MakeEntry(consensus::Index
   auto entry = std::make_shared<ledger::DecodedEntry>();
   entry->header = ledger::NextHeader(tail_.place(), term.value(), clock_(), decoded.kind, attestation_count,
                                      std::move(payload));
-  entry->header.rules = std::max(entry->header.rules, rules_);
+  entry->header.rules = std::max(
+      {entry->header.rules, std::min(rules_, ledger::kLastRulesThatBeginByThemselves), decoded.rules});
   auto data = std::make_shared<consensus::EntryData>();
   data->header = ledger::EncodeEntryHeader(entry->header);
   data->body = std::move(body);
@@ -249,7 +250,7 @@ absl::StatusOr<consensus::LogPosition> Proposer::ProposeConfiguration(
     ledger::DecodedPayload decoded = ledger::DecodePayload(ledger::Kind::kConfiguration, payload, {});
     return MakeEntry(index, term, std::move(decoded), std::move(payload), {}, 0);
   };
-  return raft.ProposeConfiguration(make, ToRaft(configuration.members));
+  return raft.ProposeConfiguration(make, ToRaft(configuration));
 }
 
 void Proposer::OnAppend(const std::vector<consensus::Entry>& entries) {

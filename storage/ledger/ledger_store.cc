@@ -335,6 +335,11 @@ absl::StatusOr<Digest> LedgerStore::RootAt(uint64_t tree_size) const {
   return ledger::RootOf(tree_size, *impl_->tiles);
 }
 
+absl::StatusOr<Digest> LedgerStore::SubtreeHash(uint8_t level, uint64_t index) const {
+  RETURN_IF_ERROR(impl_->CheckApplied(ledger::LastEntryOf((index + 1) << level)));
+  return impl_->tiles->Node(level, index);
+}
+
 absl::StatusOr<std::vector<Digest>> LedgerStore::InclusionPath(uint64_t index, uint64_t tree_size) const {
   RETURN_IF_ERROR(impl_->CheckApplied(index));
   RETURN_IF_ERROR(impl_->CheckApplied(ledger::LastEntryOf(tree_size)));

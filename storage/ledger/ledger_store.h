@@ -127,6 +127,8 @@ class LedgerStore : public ledger::AttestationSource {
 
   // ---- ledger tree (RFC 6962, nearest sibling first); a few small reads, mostly from memory
   absl::StatusOr<Digest> RootAt(uint64_t tree_size) const;
+  // Of a complete subtree of applied entries.
+  absl::StatusOr<Digest> SubtreeHash(uint8_t level, uint64_t index) const;
   absl::StatusOr<std::vector<Digest>> InclusionPath(uint64_t index, uint64_t tree_size) const;
   absl::StatusOr<std::vector<Digest>> ConsistencyPath(uint64_t first_size, uint64_t second_size) const;
   // Items of tile (level, number), C2SP tlog-tiles: 256 when full, fewer (as many as are applied) at the

@@ -30,9 +30,14 @@ Bytes EncodeBlock(const Generation& g) {
       .U64(g.promises.signed_size)
       .Fixed(g.promises.signed_root)
       .Fixed(g.promises.signed_head);
+  w.Fixed(Sha256(w.bytes()));
+  // A mark without locks has the bytes of the first format.
+  if (!g.promises.lock.empty() || !g.promises.end.empty()) {
+    Write(g.promises.lock, w);
+    Write(g.promises.end, w);
+    w.Fixed(Sha256(w.bytes()));
+  }
   Bytes block = w.Take();
-  const Digest checksum = Sha256(block);
-  block.append(View(checksum));
   block.resize(kBlock, '\0');
   return block;
 }
@@ -48,9 +53,15 @@ bool DecodeBlock(ByteView block, Generation* g) {
   g->promises.signed_size = r.U64("signed size");
   g->promises.signed_root = r.Fixed32("signed root");
   g->promises.signed_head = r.Fixed32("signed head");
-  if (!r.ok()) return false;
-  const Digest expected = Sha256(block.substr(0, block.size() - r.remaining()));
-  return r.Fixed32("checksum") == expected && r.ok();
+  const auto checksum_follows = [&] {
+    const Digest expected = Sha256(block.substr(0, block.size() - r.remaining()));
+    return r.Fixed32("checksum") == expected && r.ok();
+  };
+  if (!checksum_follows()) return false;
+  g->promises.lock = consensus::ReadPosition(r);
+  g->promises.end = consensus::ReadPosition(r);
+  const bool has_none = g->promises.lock == consensus::Position() && g->promises.end == consensus::Position();
+  return has_none || checksum_follows();
 }
 
 // Both copies, over the generation before the last.
@@ -115,9 +126,13 @@ absl::StatusOr<uint64_t> DurableMark::Renew() {
   return generation_;
 }
 
-absl::Status DurableMark::SetLog(uint64_t last_index, uint64_t last_index_term, uint64_t term,
-                                 uint64_t vote) {
+absl::Status DurableMark::SetLog(uint64_t last_index, uint64_t last_index_term, uint64_t term, uint64_t vote,
+                                 const consensus::Locks* locks) {
   return Change([&](Promises& p) {
+    if (locks != nullptr) {
+      p.lock = locks->lock;
+      p.end = locks->end;
+    }
     p.last_index = last_index;
     p.last_index_term = last_index_term;
     p.term = term;

@@ -17,18 +17,20 @@
 #include <string>
 
 #include "base/bytes.h"
+#include "consensus/locks/certificate.h"
 #include "storage/disk/disk.h"
 
 namespace symbolon::storage {
 
 struct Promises {
-  uint64_t last_index = 0;       // Raft index up to which the log was reported durable
-  uint64_t last_index_term = 0;  // the term of that entry
-  uint64_t term = 0;             // of the hard state
-  uint64_t vote = 0;             // node number, 0 none
-  uint64_t signed_size = 0;      // of the newest head that was signed
-  Digest signed_root{};          // its ledger root
-  Digest signed_head{};          // SHA-256 of its bytes
+  uint64_t last_index = 0;                  // Raft index up to which the log was reported durable
+  uint64_t last_index_term = 0;             // the term of that entry
+  uint64_t term = 0;                        // of the hard state
+  uint64_t vote = 0;                        // node number, 0 none
+  uint64_t signed_size = 0;                 // of the newest head that was signed
+  Digest signed_root{};                     // its ledger root
+  Digest signed_head{};                     // SHA-256 of its bytes
+  consensus::Position lock = {}, end = {};  // of consensus::Locks
 
   bool operator==(const Promises&) const = default;
 };
@@ -46,9 +48,9 @@ class DurableMark {
   absl::StatusOr<uint64_t> Renew();
 
   // Returns when the promises are durable. Promises that wait while another write is under way go into the next one
-  // together. Any error is final: the caller stops promising.
+  // together. Any error is final: the caller stops promising. Null `locks` stay as they are.
   [[nodiscard]] absl::Status SetLog(uint64_t last_index, uint64_t last_index_term, uint64_t term,
-                                    uint64_t vote);
+                                    uint64_t vote, const consensus::Locks* locks = nullptr);
   [[nodiscard]] absl::Status SetSigned(uint64_t size, const Digest& root, const Digest& head);
 
  private:

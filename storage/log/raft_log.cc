@@ -62,6 +62,7 @@ struct RaftLog::State {
   TermMap terms;
   std::vector<Index> configurations;  // ascending
   HardState hard_state;
+  consensus::Locks locks;
 };
 
 // What a Persist is going to do: the state after it, and the batch that brings it about.
@@ -79,6 +80,10 @@ absl::Status RaftLog::Plan::Add(const Database& database, const LogWrite& write)
     RETURN_IF_ERROR(CheckFollows(next.hard_state, *write.hard_state));
     next.hard_state = *write.hard_state;
     batch.Put(database.handle(Family::kRaft), ToSlice(kHardStateKey), EncodeHardState(next.hard_state));
+  }
+  if (write.locks) {
+    next.locks = *write.locks;
+    batch.Put(database.handle(Family::kRaft), ToSlice(kLocksKey), consensus::EncodeLocks(next.locks));
   }
   return write.append.empty() ? absl::OkStatus() : Append(database, write.append);
 }
@@ -131,6 +136,8 @@ absl::StatusOr<std::unique_ptr<RaftLog>> RaftLog::Open(Store* store) {
   ASSIGN_OR_RETURN(state->configurations, StoredConfigurationIndexes(database));
   ASSIGN_OR_RETURN(const std::optional<HardState> hard_state, StoredHardState(database));
   state->hard_state = hard_state.value_or(HardState{});
+  ASSIGN_OR_RETURN(state->locks,
+                   StoredLocks(database, store->mark() != nullptr ? store->mark()->promises() : Promises()));
   ASSIGN_OR_RETURN(const Index committed, StoredCommitted(database));
   const State& opened = *state;
   auto log = std::unique_ptr<RaftLog>(new RaftLog(store, std::move(state), committed.value()));
@@ -150,6 +157,11 @@ Index RaftLog::LastIndex() const {
 HardState RaftLog::hard_state() const {
   std::lock_guard lock(mutex_);
   return state_->hard_state;
+}
+
+consensus::Locks RaftLog::locks() const {
+  std::lock_guard lock(mutex_);
+  return state_->locks;
 }
 
 absl::StatusOr<Term> RaftLog::TermAt(Index index) const {
@@ -226,7 +238,7 @@ absl::Status RaftLog::RaiseMark(const State& state) {
     if (recovering_) last = promised;
   }
   return store_->mark()->SetLog(last.index.value(), last.term.value(), state.hard_state.term.value(),
-                                VoteNumber(state.hard_state));
+                                VoteNumber(state.hard_state), &state.locks);
 }
 
 // Before entries go that the mark covers, the mark is lowered: a crash between the two must not look like

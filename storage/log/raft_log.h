@@ -27,6 +27,7 @@ struct LogWrite {
   std::optional<consensus::HardState> hard_state;
   // Consecutive; whatever the log holds at append.front().index and after is cut.
   std::vector<consensus::Entry> append;
+  std::optional<consensus::Locks> locks = std::nullopt;
 };
 
 // Reading is thread-safe, beside one thread that writes.
@@ -48,6 +49,8 @@ class RaftLog : public consensus::LogView {
 
   // Term 0 without a vote in a new store.
   consensus::HardState hard_state() const;
+  // Their positions survive the loss of the log's end.
+  consensus::Locks locks() const;
 
   // Entries up to this one are committed. After a start it is what the last write of the node before knew.
   consensus::Index committed() const { return consensus::Index(committed_); }

@@ -101,6 +101,24 @@ absl::StatusOr<std::optional<HardState>> StoredHardState(const Database& databas
   return state;
 }
 
+absl::StatusOr<consensus::Locks> StoredLocks(const Database& database, const Promises& promises) {
+  Bytes value;
+  const absl::Status status = database.Get(Family::kRaft, kLocksKey, &value);
+  consensus::Locks locks;
+  if (!absl::IsNotFound(status)) {
+    RETURN_IF_ERROR(status);
+    auto decoded = consensus::DecodeLocks(value);
+    if (!decoded.ok()) return absl::DataLossError("the stored locks cannot be read");
+    locks = *std::move(decoded);
+  }
+  if (IsAbove(promises.lock, locks.lock)) {
+    locks.lock = promises.lock;
+    locks.certificate = nullptr;
+  }
+  if (IsAbove(promises.end, locks.end)) locks.end = promises.end;
+  return locks;
+}
+
 absl::StatusOr<Index> StoredCommitted(const Database& database) {
   Bytes value;
   const absl::Status status = database.Get(Family::kRaft, kCommittedKey, &value);

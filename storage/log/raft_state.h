@@ -28,6 +28,9 @@ absl::StatusOr<std::vector<consensus::Index>> StoredConfigurationIndexes(const D
 // Nothing in a store that never had one.
 absl::StatusOr<std::optional<consensus::HardState>> StoredHardState(const Database& database);
 
+// The stored ones, raised to what the mark has.
+absl::StatusOr<consensus::Locks> StoredLocks(const Database& database, const Promises& promises);
+
 // Entries up to this one are committed: what this node knew when it last wrote to its log, or less. Never more than the
 // log holds.
 absl::StatusOr<consensus::Index> StoredCommitted(const Database& database);

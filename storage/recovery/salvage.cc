@@ -51,6 +51,9 @@ absl::StatusOr<Copied> CopyLog(const Database& from, const Database* ledger, Dat
     batch.Put(to->handle(Family::kRaft), ToSlice(kCommittedKey),
               U64Key(std::min(*committed, copied.last).value()));
   }
+  // Likewise certificates: the mark has their positions.
+  if (const auto locks = StoredLocks(from, {}); locks.ok() && !locks->lock.empty())
+    batch.Put(to->handle(Family::kRaft), ToSlice(kLocksKey), consensus::EncodeLocks(*locks));
   RETURN_IF_ERROR(to->Write(&batch, /*sync=*/false, "copying the log"));
   return copied;
 }

@@ -62,6 +62,12 @@ std::string Refusal(const v1::ConsensusMessage& message) {
 }
 
 TEST(ConsensusConversionTest, EveryKindComesOutAsItWentIn) {
+  const consensus::Position position{Index(81), Term(82), Digest{8, 1}};
+  const auto certificate = [&](consensus::Claim::Kind kind) {
+    return std::make_shared<const consensus::Certificate>(
+        consensus::Certificate{{kind, position, {{consensus::NodeId(1), consensus::NodeId(2)}, {}, 1}},
+                               {{consensus::NodeId(2), {5}}}});
+  };
   const std::vector<MessageBody> bodies = {
       consensus::PreVoteRequest{{Index(4), Term(3)}},
       consensus::PreVoteReply{true},
@@ -86,6 +92,15 @@ TEST(ConsensusConversionTest, EveryKindComesOutAsItWentIn) {
       consensus::ProofRequest{},
       consensus::LogRoot{
           .last = Index(71), .root = Digest{7, 2}, .is_kept = true, .kept_in = Term(73), .keeps_more = true},
+      consensus::SignRequest{.named = position,
+                             .certificate = certificate(consensus::Claim::Kind::kAck),
+                             .proof = certificate(consensus::Claim::Kind::kLock),
+                             .again = true,
+                             .held = Index(83),
+                             .path = {Digest{8}, Digest{4}}},
+      consensus::SignReply{
+          .ack = {Index(91), {9}}, .lock = {Index(92), {2}}, .locked_at = {Index(93), Term(94)}},
+      consensus::ProofNotice{certificate(consensus::Claim::Kind::kLock)},
   };
   ASSERT_EQ(bodies.size(), std::variant_size_v<MessageBody>);
   for (size_t i = 0; i < bodies.size(); ++i) {

@@ -121,7 +121,10 @@ void Invariants::CheckCommit(const NodeView& node, const std::vector<NodeView>& 
       return durable;
     };
     const Configuration& members = raft.configuration();
-    if (durable_on(members) < members.Majority() && durable_on(marks.members) < marks.members.Majority()) {
+    // With locks a change counts only once it is committed.
+    const Configuration& counted = raft.uses_locks() ? raft.ConfigurationAt(marks.commit) : members;
+    if (durable_on(members) < members.Majority() && durable_on(marks.members) < marks.members.Majority() &&
+        durable_on(counted) < counted.Majority()) {
       Violate(fmt::format("I-07: node {} committed entry {} of term {}, which is durable on {} voters only",
                           node.id, i, term, durable_on(members)));
     }

@@ -232,7 +232,8 @@ class TestLedger {
   EntryHeader Next(const TestTransaction& transaction) const {
     EntryHeader header =
         NextHeader(state_.place(), 1, now_ms_, transaction.kind, transaction.count, transaction.payload);
-    header.rules = kNewestRules;
+    header.rules = std::max({header.rules, kLastRulesThatBeginByThemselves,
+                             DecodePayload(header.kind, header.payload, {}).rules});
     return header;
   }
 

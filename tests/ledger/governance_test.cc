@@ -96,7 +96,7 @@ TEST(Proposal, HasOneEncoding) {
 
 TEST(Proposal, AReservedActionIsToldFromRubbish) {
   Bytes bytes = EncodeProposal(SampleProposal(WithdrawChange{}));
-  for (int number : {0, 10, 255}) {
+  for (int number : {0, 11, 255}) {
     bytes.back() = static_cast<char>(number);
     EXPECT_TRUE(absl::IsUnimplemented(DecodeProposal(bytes).status())) << number;
     EXPECT_TRUE(absl::IsUnimplemented(DecodeProposal(bytes + "whatever follows").status())) << number;

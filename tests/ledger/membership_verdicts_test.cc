@@ -171,6 +171,17 @@ TEST_F(MembershipVerdicts, LastVoter) {
   ExpectRejected(Verdict::kLastVoter, RemoveNode{3});
 }
 
+TEST_F(MembershipVerdicts, TooFewVoters) {
+  ExpectRejected(Verdict::kTooFewVoters, ChangeTolerance{1});
+}
+
+TEST_F(MembershipVerdicts, RulesOneKnowNoTolerance) {
+  EntryHeader header = ledger_.Next(ledger_.Decision(ChangeTolerance{1}));
+  EXPECT_EQ(header.rules, 2);
+  header.rules = 1;
+  EXPECT_EQ(ledger_.AppendBytes(EncodeEntryHeader(header), "").verdict, Verdict::kGovernanceNotSupported);
+}
+
 // G2, S-53: three kinds of configurations that no correct leader writes. Raft counts with them all the same.
 
 TEST_F(MembershipVerdicts, MalformedConfiguration) {

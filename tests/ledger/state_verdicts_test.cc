@@ -141,9 +141,9 @@ TEST_F(Verdicts, UnknownKind) {
 }
 
 TEST_F(Verdicts, GovernanceNotSupported) {
-  // Action 10 is reserved; whoever knows it will judge otherwise, and the heads will differ.
+  // Action 11 is reserved; whoever knows it will judge otherwise, and the heads will differ.
   Bytes proposal = EncodeProposal({ledger_.network().id(), 0, WithdrawChange{}});
-  proposal.back() = 10;
+  proposal.back() = 11;
   const Steward steward = TestNetwork::StewardOf(0);
   const auto signature = SignProposal(proposal, steward, TestNetwork::StewardKey(0));
   Expect(Verdict::kGovernanceNotSupported, {Kind::kGovernance, EncodeDecision(proposal, {signature}), "", 0});

@@ -68,6 +68,18 @@ TEST_F(CallersTest, WhatIsAppliedHereIsSkipped) {
   EXPECT_TRUE(callers_.Introduce(here, KeyOf("NEW-5"), history).ok());
 }
 
+TEST_F(CallersTest, AMadeUpIndexHidesNoLaterDecision) {
+  Accept(Add(4));
+  ledger::EntryHeader header = ledger::DecodeEntryHeader(History().back()).value();
+  header.index = uint64_t{1} << 60;
+  EXPECT_TRUE(callers_.Introduce(genesis_, TestNetwork::TlsKey(2), {ledger::EncodeEntryHeader(header)}).ok());
+  ledger_.CarryOut();
+  EXPECT_EQ(callers_.Shown(View()), nullptr);
+  Do(Add(5));
+  EXPECT_TRUE(callers_.Introduce(genesis_, KeyOf("NEW-5"), History()).ok());
+  EXPECT_TRUE(callers_.Shown(genesis_)->membership.registry->FindNode(5).has_value());
+}
+
 TEST_F(CallersTest, NobodyElseIsLetIn) {
   Do(Add(4));
   const std::vector<Bytes> history = History();

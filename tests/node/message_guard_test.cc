@@ -2,7 +2,7 @@
 
 #include "node/agreement/message_guard.h"
 
-#include "tests/consensus/test_node.h"
+#include "tests/consensus/locked_node.h"
 
 namespace symbolon::node {
 namespace {
@@ -17,6 +17,23 @@ TEST(MessageGuardTest, ARemovalIsBelievedOnlyWithTheDecision) {
   EXPECT_FALSE(guard.Admit(node.raft(), tail, message).ok());
   decided = true;
   EXPECT_TRUE(guard.Admit(node.raft(), tail, message).ok());
+}
+
+// Otherwise nobody would judge these entries: the tail leaves other branches to Raft, and Raft compares no committed root.
+TEST(MessageGuardTest, WithLocksNoEntriesFollowAFalseRootOfWhatIsCommitted) {
+  consensus::LockedNode one;
+  const std::vector log = {consensus::MakeEntry(1, 1)};
+  ASSERT_TRUE(one.Append(1, log).ok());
+  ASSERT_TRUE(one.Ask(1, {.proof = ProofOf(EndOf(log))}).ok());
+  LogTail tail{ledger::Place()};
+  tail.Append(log.front());
+  const auto admits = [&](const Digest& root, std::vector<consensus::Entry> entries) {
+    consensus::Message message = consensus::AppendFrom(2, 1, consensus::At(1, 1), std::move(entries));
+    std::get<consensus::AppendRequest>(message.body).root = root;
+    return MessageGuard({.members = nullptr, .was_removed = nullptr}).Admit(one.raft(), tail, message).ok();
+  };
+  EXPECT_TRUE(admits(tail.RootAt(consensus::Index(1)).value(), {}));
+  EXPECT_FALSE(admits(Digest{1}, {consensus::MakeEntry(2, 1, "no header")}));
 }
 
 }  // namespace

@@ -20,6 +20,9 @@ gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 6
 # 500 seeds must meet every kind of fault (must_see.cc).
 add_test(NAME simulation.seeds_0..500 COMMAND symbolon-sim --seeds 0..500)
 set_tests_properties(simulation.seeds_0..500 PROPERTIES LABELS simulation COST 100 TIMEOUT 1200)
+add_test(NAME simulation.one_liar COMMAND symbolon-sim --liars 1 --seeds 0..120)
+add_test(NAME simulation.two_liars COMMAND symbolon-sim --liars 2 --seeds 0..15)
+set_tests_properties(simulation.one_liar simulation.two_liars PROPERTIES LABELS simulation COST 30 TIMEOUT 1200)
 # scripts/long-tests: two halves, one for each core of a small machine.
 foreach(seeds 0..1000 1000..2000)
   add_test(NAME long.seeds_${seeds} CONFIGURATIONS long COMMAND symbolon-sim --seeds ${seeds})

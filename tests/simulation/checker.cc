@@ -148,7 +148,7 @@ std::vector<consensus::Entry> Checker::ReadEntries(const Seen& s, Index first, I
 }
 
 void Checker::OnStart(uint64_t node, const node::RunningNode& parts) {
-  if (node == ignored_) return;
+  if (ignored_.contains(node)) return;
   Seen& s = seen(node);
   s.parts = &parts;
   s.shown = nullptr;
@@ -211,6 +211,14 @@ void Checker::CheckRestart(uint64_t node) {
   s.harmed&& s.standing == Standing::kRecovering ? CheckEarlierLog(node) : CheckSameLog(node);
 }
 
+// A write that was cut short may have cut the log, but never what is committed. A lying leader can have that cut, too, at a node that
+// does not know it yet.
+bool Checker::MayHaveCut(const Seen& s, Index index) const {
+  if (!s.write_under_way) return false;
+  return may_fork_ ? index.value() > s.applied
+                   : !invariants_.IsCommitted({index, *s.durable.TermOrNone(index)});
+}
+
 void Checker::CheckSameLog(uint64_t node) {
   const Seen& s = seen(node);
   const storage::RaftLog& log = s.parts->raft_log();
@@ -222,8 +230,7 @@ void Checker::CheckSameLog(uint64_t node) {
   }
   for (Index i(1); i <= s.durable.LastIndex(); i = consensus::Next(i)) {
     const auto term = log.TermAt(i);
-    // A write that was cut short may have cut the log, but never what is committed.
-    if (s.write_under_way && !invariants_.IsCommitted({i, *s.durable.TermOrNone(i)})) break;
+    if (MayHaveCut(s, i)) break;
     if (!term.ok() || *term != *s.durable.TermOrNone(i)) {
       return world_->Violate(fmt::format("I-03: node {} comes back without entry {} of term {}", node, i,
                                          *s.durable.TermOrNone(i)));
@@ -249,10 +256,7 @@ void Checker::CheckEarlierLog(uint64_t node) {
 void Checker::CheckPromises(uint64_t node) {
   const Seen& s = seen(node);
   Index end = s.durable.LastIndex();
-  const auto promised = [&](Index i) {
-    return i == Index(0) || !s.write_under_way || invariants_.IsCommitted({i, *s.durable.TermOrNone(i)});
-  };
-  while (!promised(end)) end = consensus::Before(end);
+  while (end > Index(0) && MayHaveCut(s, end)) end = consensus::Before(end);
   if (end == Index(0) || consensus::IsUpToDate(s.promised, {end, *s.durable.TermOrNone(end)})) return;
   world_->Violate(
       fmt::format("L14: node {} had entry {} of term {}, and promises no more than entry {} of term {}", node,
@@ -292,6 +296,8 @@ void Checker::CheckVotes(uint64_t node, const consensus::Message& message) {
   }
   if (reply == nullptr || !reply->granted) return;
   world_->Count("votes of recovering nodes");
+  // With locks it votes by these. What a dishonest candidate has claimed is not known here.
+  if (s.parts->raft().uses_locks() || ignored_.contains(message.to.value())) return;
   const auto claimed = claimed_.find({message.to, message.term});
   if (claimed == claimed_.end() || !consensus::IsUpToDate(claimed->second, s.promised)) {
     world_->Violate(fmt::format("L14: node {} has promised entry {} of term {} and grants: {}", node,
@@ -304,9 +310,9 @@ void Checker::OnHarm(uint64_t node) {
 }
 
 void Checker::OnEnd(uint64_t node, bool write_under_way) {
-  if (node == ignored_) return;
+  if (ignored_.contains(node)) return;
   Seen& s = seen(node);
-  ReadDurable(node);
+  if (!s.forked || !write_under_way) ReadDurable(node);  // else the disk may be ahead of what the log says
   s.parts = nullptr;
   s.write_under_way = write_under_way;
   views_[node - 1].raft = nullptr;
@@ -325,6 +331,11 @@ void Checker::OnSend(uint64_t node, const consensus::Message& message) {
     return CheckHeadMessage(node, *about_heads);
   }
   CheckVotes(node, message);
+  // I-06: a LOCK leaves only when the lock is durable.
+  if (const auto* m = std::get_if<consensus::SignReply>(&message.body);
+      m != nullptr && !IsUpToDate(seen(node).parts->raft_log().locks().lock.in_log(), m->locked_at)) {
+    world_->Violate(fmt::format("I-06: the lock is not durable: {}", consensus::Describe(message)));
+  }
   // Among two histories a node may drop what it has acknowledged. It says so, like a node that lost entries.
   const auto* reply = std::get_if<consensus::AppendReply>(&message.body);
   if (may_fork_ && reply != nullptr && reply->recovering)
@@ -334,7 +345,7 @@ void Checker::OnSend(uint64_t node, const consensus::Message& message) {
 }
 
 void Checker::AfterTurn(uint64_t node, const node::RunningNode&, node::WorkerKind kind) {
-  if (node == ignored_) return;
+  if (ignored_.contains(node)) return;
   switch (kind) {
     case node::WorkerKind::kLogWriter:
       ReadDurable(node);
@@ -384,6 +395,10 @@ void Checker::CountMessage(const consensus::Message& message) {
   if (auto* m = std::get_if<AppendReply>(&message.body); m && m->full) world_->Count("appends without room");
   if (auto* m = std::get_if<AppendReply>(&message.body); m && m->recovering)
     world_->Count("appends of a leader to a recovering node");
+  if (auto* m = std::get_if<SignRequest>(&message.body); m && !m->path.empty())
+    world_->Count("paths to a commit proof");
+  if (auto* m = std::get_if<AppendReply>(&message.body); m && !m->accepted && m->hint.index > m->prev)
+    world_->Count("entries staged for a higher certificate");
   if (std::holds_alternative<Removed>(message.body)) world_->Count("removal notices");
 }
 
@@ -394,7 +409,8 @@ void Checker::CheckApplied(uint64_t node) {
     world_->Violate(
         fmt::format("I-05: the applied index of node {} fell from {} to {}", node, s.applied, applied));
   }
-  if (ignored_ != 0 && applied > s.applied) invariants_.OnSigned(views_[node - 1], Index(applied));
+  if (!ignored_.empty() && applied > s.applied && !NeedsProof(node, applied))
+    invariants_.OnSigned(views_[node - 1], Index(applied));
   if (!MayKnow(node, applied)) return;
   if (applied == s.applied) return;
   for (uint64_t i = s.applied + 1; i <= applied; ++i) {

@@ -31,7 +31,7 @@ class Checker {
 
   // It is not judged, and may have stored whatever it has acknowledged. `may_fork`: it may send each node other entries.
   void Ignore(uint64_t node, bool may_fork) {
-    ignored_ = node;
+    ignored_.insert(node);
     may_fork_ = may_fork;
     invariants_.Distrust(consensus::NodeId(node));
   }
@@ -90,6 +90,7 @@ class Checker {
                                             consensus::Index last) const;
   bool LooksUnchanged(const Seen& seen) const;
   void CheckRestart(uint64_t node);
+  bool MayHaveCut(const Seen& seen, consensus::Index index) const;
   void CheckSameLog(uint64_t node);
   void CheckEarlierLog(uint64_t node);
   void CheckPromises(uint64_t node);
@@ -106,6 +107,7 @@ class Checker {
   void PassOn();
 
   // checker_heads.cc
+  bool NeedsProof(uint64_t node, uint64_t size);
   bool MayKnow(uint64_t node, uint64_t size);
   void CheckHeadMessage(uint64_t node, const consensus::ApplicationMessage& message);
   void CheckVote(uint64_t node, const node::HeadVote& vote);
@@ -118,7 +120,7 @@ class Checker {
   const consensus::Configuration genesis_;
   consensus::Invariants invariants_;
   ReferenceLedger ledger_;
-  uint64_t ignored_ = 0;  // a dishonest member
+  std::set<uint64_t> ignored_;  // dishonest members
   bool may_fork_ = false;
   std::vector<Seen> seen_;
   std::vector<consensus::NodeView> views_;

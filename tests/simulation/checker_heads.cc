@@ -25,14 +25,22 @@ std::string Describe(const node::HeadMessage& message) {
 
 }  // namespace
 
+// From the switch on no lie may bring a node to apply or sign anything but the one history (I-15).
+bool Checker::NeedsProof(uint64_t node, uint64_t size) {
+  return seen(node).parts->raft().ConfigurationAt(consensus::Index(size)).liars() > 0;
+}
+
 // What a node applies or signs is committed, and durable in its log. The reference takes it from there: by I-02 any
 // node's log will do.
 bool Checker::MayKnow(uint64_t node, uint64_t size) {
   const consensus::MemoryLog& log = seen(node).durable;
   // A dishonest leader has entries signed that no majority may hold. What a majority has signed is judged when it is stored.
-  if (ignored_ != 0 && size > committed()) return false;
+  const bool may_be_misled = !ignored_.empty() && !NeedsProof(node, size);
+  if (may_be_misled && size > committed()) return false;
   // Nor is this node's log that of the others, perhaps.
-  if (may_fork_ && size > std::max(ledger_.size(), seen(node).parts->ledger().applied_index())) return false;
+  if (may_be_misled && may_fork_ &&
+      size > std::max(ledger_.size(), seen(node).parts->ledger().applied_index()))
+    return false;
   if (size > committed()) {
     world_->Violate(fmt::format("I-03: node {} applied entry {}, {} are committed", node, size, committed()));
   } else if (size > log.LastIndex().value()) {
@@ -106,6 +114,7 @@ void Checker::CheckSigned(uint64_t node) {
   }
   s.signed_last = now;
   if (!MayKnow(node, now.size)) return;
+  if (NeedsProof(node, now.size)) world_->Count("heads checked against commit proofs");
   if (now.head != Sha256(ledger::EncodeHead(founders_->network(), ledger_.HeadAt(now.size)))) {
     world_->Violate(
         fmt::format("I-09: node {} has signed another head than its {} entries lead to", node, now.size));
@@ -132,7 +141,7 @@ void Checker::CheckShown(uint64_t node) {
   std::vector<uint64_t> times;
   for (const ledger::Signer& signer : facts->signers) times.push_back(signer.time_ms);
   std::sort(times.rbegin(), times.rend());
-  const uint64_t majority_at = times.at(ledger_.MembersAt(head->size()).Majority() - 1);
+  const uint64_t majority_at = times.at(ledger_.MembersAt(head->size()).voters().size() / 2);
   if (!ledger_.LeadsTo(shown.head) || majority_at != head->time_ms) {
     return world_->Violate(
         fmt::format("I-09: node {} shows a final head of size {} that is not that of its "
@@ -150,9 +159,9 @@ void Checker::NoteSignature(uint64_t size, const ledger::HeadSignature& signatur
   SignedSize& here = signed_sizes_[size];
   // A dishonest member may have held its signature back.
   const auto made = signed_at_.find({size, signature.node, signature.time_ms});
-  here.signed_at[signature.node] = signature.node == ignored_ ? 0
-                                   : made != signed_at_.end() ? made->second
-                                                              : world_->now();
+  here.signed_at[signature.node] = ignored_.contains(signature.node) ? 0
+                                   : made != signed_at_.end()        ? made->second
+                                                                     : world_->now();
   const auto voters_since = [&](Time time) {
     return static_cast<size_t>(
         std::count_if(here.signed_at.begin(), here.signed_at.end(), [&](const auto& item) {
@@ -163,7 +172,8 @@ void Checker::NoteSignature(uint64_t size, const ledger::HeadSignature& signatur
     here.final_since = world_->now();
     world_->Count("heads made final");
   }
-  if (may_fork_) return;  // some signatures were seen before it was clear what they are over
+  if (may_fork_ && members.liars() == 0)
+    return;  // some signatures were seen before it was clear what they are over
   for (auto larger = signed_sizes_.upper_bound(size); larger != signed_sizes_.end(); ++larger) {
     const std::optional<Time> since = larger->second.final_since;
     if (!since || voters_since(*since + 1) < members.Majority()) continue;

@@ -47,7 +47,10 @@ constexpr std::array<const char*, static_cast<size_t>(Lie::kCount)> kLieNames = 
     "censorship",
     "false roots",
     "false matches",
-    "old reads"};
+    "old reads",
+    "certificates kept back",
+    "false certificates",
+    "false locks"};
 
 constexpr uint64_t Bit(Lie lie) {
   return uint64_t{1} << static_cast<int>(lie);
@@ -70,11 +73,12 @@ void Remember(std::vector<T>& list, T item, Random& chance) {
   list[chance.Below(list.size())] = std::move(item);
 }
 
-// Two majorities of an odd number may share this one voter alone. If it contradicts there what it has said or signed, no rule can
+// Without locks, two majorities of an odd number may share this one voter alone. If it contradicts there what it has said or signed, no rule can
 // help (docs/threat-model.md). And while nodes cannot hear each other, or forget what they have heard, they may sign different
 // histories.
 uint64_t MayTell(const Plan& plan) {
   uint64_t lies = plan.lies;
+  if (plan.liars > 0) return lies;
   if (plan.voters % 2 != 0) lies &= ~(Bit(Lie::kContradiction) | Bit(Lie::kTwoHistories));
   if (!plan.faults.empty()) lies &= ~Bit(Lie::kTwoHistories);
   return lies;
@@ -82,17 +86,19 @@ uint64_t MayTell(const Plan& plan) {
 
 }  // namespace
 
-DishonestMember::DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network)
+DishonestMember::DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network,
+                                 uint64_t number)
     : world_(world),
       founders_(founders),
       network_(network),
-      self_(plan->dishonest),
+      self_(number),
       may_tell_(MayTell(*plan)),
-      files_(founders->FilesOf(plan->dishonest)),
+      files_(founders->FilesOf(number)),
       signing_(node::VoteSigning(founders->network(), &files_.log_key, nullptr)),
-      chance_(world->Chance("dishonest member")) {}
+      chance_(world->Chance(number == plan->dishonest ? "dishonest member" : "accomplice")) {}
 
 void DishonestMember::Start() {
+  started_ = true;
   Speak();
 }
 
@@ -112,7 +118,8 @@ bool DishonestMember::Tells(Lie lie, double often) {
 void DishonestMember::ChooseLies() {
   const double share = chance_.Pick(std::array{0.0, 0.15, 0.5, 1.0});
   lies_ = 0;
-  for (uint64_t bit = 1; bit <= kAllLies; bit <<= 1) {
+  const uint64_t last = std::max(Bit(Lie::kOldReads), may_tell_);
+  for (uint64_t bit = 1; bit <= last; bit <<= 1) {
     if (chance_.Chance(share)) lies_ |= bit & may_tell_;
   }
   silent_to_.clear();
@@ -135,6 +142,7 @@ void DishonestMember::Speak() {
     Send(AnyOther(), Term(0), consensus::Removed{{Next(AnyIndex()), Next(AnyTerm())}});
   }
   if (Tells(Lie::kNoise, 0.2)) MakeNoise();
+  if (!commit_proofs_.empty() && Tells(Lie::kHoarding, 0.1)) ShowHoarded();
   world_->After(chance_.Between(1, 200) * kMillisecond, [this] { Speak(); });
 }
 
@@ -143,7 +151,9 @@ void DishonestMember::Learn(const Message& message) {
   const bool proposes =
       std::holds_alternative<PreVoteRequest>(message.body) || (pre_vote != nullptr && pre_vote->granted);
   if (!proposes) term_ = std::max(term_, message.term);
-  if (message.proof != nullptr) Remember(proofs_, message.proof, chance_);
+  LearnCertificates(message);
+  if (message.proof != nullptr && !message.proof->signatures.empty())
+    Remember(proofs_, message.proof, chance_);
   const auto* append = std::get_if<AppendRequest>(&message.body);
   if (append == nullptr || append->entries.empty()) return;
   last_ = append->entries.back().index;
@@ -153,12 +163,14 @@ void DishonestMember::Learn(const Message& message) {
 // ---- what its node says
 
 void DishonestMember::Say(Message message) {
-  incarnation_ = message.incarnation;
+  message.incarnation = incarnation_ =
+      std::max(incarnation_, message.incarnation);  // twins must not differ in it
   Learn(message);
   if (mute_ || (silent_to_.contains(message.to.value()) && Tells(Lie::kSilence, 1))) return;
   if (std::holds_alternative<consensus::ApplicationMessage>(message.body) && !ChangeHeads(message)) return;
   if (auto* append = std::get_if<AppendRequest>(&message.body)) ChangeAppend(message, *append);
   if (auto* heartbeat = std::get_if<Heartbeat>(&message.body)) ChangeHeartbeat(*heartbeat);
+  ChangeLocks(message);
   if (std::holds_alternative<consensus::ReadReply>(message.body) && Tells(Lie::kCensorship, 1)) return;
   if (auto* read = std::get_if<consensus::ReadReply>(&message.body); read && Tells(Lie::kOldReads, 0.5)) {
     *read = {read->id, true, Index(chance_.Below(read->index.value() + 1))};
@@ -187,7 +199,7 @@ void DishonestMember::ChangeAppend(const Message& message, AppendRequest& append
   if (Tells(Lie::kFalseMatches, 0.1)) append.match = AnyIndex();
   // The same for one node as long as the term lasts: each history is valid in itself.
   const uint64_t node_and_term = message.term.value() * 100 + message.to.value();
-  if ((may_tell_ & Bit(Lie::kTwoHistories)) != 0 && world_->Chance("history", node_and_term).Chance(0.3)) {
+  if (started_ && MayFork() && world_->Chance("history", node_and_term).Chance(0.3)) {
     for (consensus::Entry& entry : append.entries) {
       if (entry.term != message.term) continue;
       ChangeHeader(entry, [](ledger::EntryHeader& header) { ++header.time_ms; });
@@ -196,6 +208,8 @@ void DishonestMember::ChangeAppend(const Message& message, AppendRequest& append
   }
   if (!append.entries.empty() && Tells(Lie::kFalseEntries, 0.3)) {
     Falsify(append.entries[chance_.Below(append.entries.size())]);
+    if (!commit_proofs_.empty() && chance_.Chance(0.5))
+      append.root[0] ^= 1;  // as if they were of another branch
   }
 }
 
@@ -281,7 +295,7 @@ void DishonestMember::AskForVotes(const Message& candidate) {
   }
 }
 
-void DishonestMember::Hear(const Message& message) {
+bool DishonestMember::Hear(const Message& message) {
   Learn(message);
   if (std::holds_alternative<VoteRequest>(message.body) && Tells(Lie::kVotes, 0.5)) AskForVotes(message);
   const bool asks = std::holds_alternative<PreVoteRequest>(message.body) ||
@@ -291,6 +305,11 @@ void DishonestMember::Hear(const Message& message) {
   if (asks && Tells(Lie::kContradiction, 0.8)) Agree(message);
   if (std::holds_alternative<consensus::LogRoot>(message.body) && Tells(Lie::kFalseRoots, 0.1))
     TellFalseRoots(message);
+  if (const auto* request = std::get_if<consensus::SignRequest>(&message.body);
+      request != nullptr && Tells(Lie::kContradiction, 0.8)) {
+    SignAnything(message, *request);
+  }
+  return !std::holds_alternative<consensus::ProofNotice>(message.body) || !Tells(Lie::kFalseLocks, 1);
 }
 
 // Two voters are believed. So it seconds whatever an honest one says, or contradicts it.

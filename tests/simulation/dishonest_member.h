@@ -39,29 +39,36 @@ enum class Lie : uint8_t {
   // As leader, and more than any node withstands (docs/threat-model.md):
   kFalseMatches,  // says that nodes have acknowledged what they never had
   kOldReads,      // answers reads with an old index
+  // Against locks:
+  kHoarding,           // keeps certificates and commit proofs from some nodes, and shows them later
+  kFalseCertificates,  // shows changed ones, and some that it alone has signed
+  kFalseLocks,         // claims a higher lock than it has, and forgets what it is shown
   kCount
 };
 
-// Plan::lies: a bit for each. To switch on all of them: `--set lies=131071`.
+// Plan::lies: a bit for each. To switch on all that a network without locks can hear: `--set lies=131071`.
 inline constexpr uint64_t kAllLies = (uint64_t{1} << static_cast<int>(Lie::kCount)) - 1;
 inline constexpr uint64_t kUsualLies = (uint64_t{1} << static_cast<int>(Lie::kFalseMatches)) - 1;
+inline constexpr uint64_t kLiesAgainstLocks = kAllLies & ~(uint64_t{1} << static_cast<int>(Lie::kOldReads));
 
 class DishonestMember {
  public:
   // All must outlive it.
-  DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network);
+  DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network,
+                  uint64_t number);
 
   uint64_t number() const { return self_.value(); }
   // The latest term that has begun, as far as it knows.
   consensus::Term term() const { return term_; }
   bool MayFork() const { return (may_tell_ & uint64_t{1} << static_cast<int>(Lie::kTwoHistories)) != 0; }
+  // Until then it is honest.
   void Start();
   // From now on it is honest, or silent.
   void End();
 
-  // Its node sends a message, or gets one.
+  // Its node sends a message, or gets one. False: its node is not to hear it.
   void Say(consensus::Message message);
-  void Hear(const consensus::Message& message);
+  bool Hear(const consensus::Message& message);
   // Its node answers other nodes through what these return. Null: the answer is given, and its node is not asked.
   api::Done<api::Forwarded> Answer(api::Done<api::Forwarded> done);
   api::Done<api::NewestHead> Answer(api::Done<api::NewestHead> done);
@@ -94,6 +101,14 @@ class DishonestMember {
   consensus::Term AnyTerm();
   uint64_t AnyOther();
 
+  // dishonest_locks.cc
+  void LearnCertificates(const consensus::Message& message);
+  void ChangeLocks(consensus::Message& message);
+  void ShowHoarded();
+  void SignAnything(const consensus::Message& message, const consensus::SignRequest& request);
+  consensus::CertificatePtr Falsified(const consensus::CertificatePtr& certificate,
+                                      const consensus::Position& named);
+
   World* const world_;
   const Founders* const founders_;
   Network* const network_;
@@ -106,15 +121,16 @@ class DishonestMember {
   uint64_t lies_ = 0;  // that it tells for now
   Time until_ = 0;
   std::set<uint64_t> silent_to_;
-  bool ended_ = false, mute_ = false;
+  bool started_ = false, ended_ = false, mute_ = false;
 
   // What it knows.
   uint64_t incarnation_ = 0;
   consensus::Term term_;
   consensus::Index last_;
   std::vector<std::shared_ptr<const consensus::VoteProof>> proofs_;
-  std::vector<consensus::ApplicationMessage> about_heads_;  // said by its node
-  std::optional<consensus::Message> leader_said_;           // last, with entries
+  std::vector<consensus::ApplicationMessage> about_heads_;               // said by its node
+  std::vector<consensus::CertificatePtr> certificates_, commit_proofs_;  // the newest ones
+  std::optional<consensus::Message> leader_said_;                        // last, with entries
 };
 
 }  // namespace symbolon::simulation

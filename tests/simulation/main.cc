@@ -22,6 +22,7 @@ namespace {
 
 constexpr size_t kShownLines = 60;
 constexpr uint64_t kSeedsThatSeeAll = 500;
+constexpr uint64_t kSeedsThatSeeLocks = 120;
 
 thread_local uint64_t seed_now = 0;
 
@@ -36,7 +37,7 @@ void OnDeath(int signal_number) {
 }
 
 Plan PlanOf(uint64_t seed, const Edits& edits) {
-  Plan plan = Plan::Draw(seed);
+  Plan plan = Plan::Draw(seed, edits.liars);
   plan.Apply(edits).IgnoreError();  // checked when the options were read
   return plan;
 }
@@ -110,6 +111,7 @@ class Program {
                      [this](const std::string& line) { Say("  shrinking: " + line + "\n"); });
       for (const auto& [name, value] : options_.edits.settings) edits.settings.emplace(name, value);
       edits.dishonest = options_.edits.dishonest;
+      edits.liars = options_.edits.liars;
       Plan smaller = plan;
       smaller.Apply(edits).IgnoreError();
       out += "what is left of it: " + smaller.ToString();
@@ -124,8 +126,10 @@ class Program {
   void Summarise() {
     std::string out = "\nwhat was met, how often:\n";
     for (const auto& [what, times] : coverage_) out += fmt::format("{:12}  {}\n", times, what);
-    if (seeds_ >= kSeedsThatSeeAll && options_.edits.settings.empty() && !options_.edits.faults) {
-      for (const std::string& what : MustSee()) {
+    const bool locks = options_.edits.liars > 0;
+    if (seeds_ >= (locks ? kSeedsThatSeeLocks : kSeedsThatSeeAll) && options_.edits.settings.empty() &&
+        !options_.edits.faults) {
+      for (const std::string& what : locks ? MustSeeWithLocks() : MustSee()) {
         if (coverage_.contains(what) || (options_.edits.dishonest && !what.starts_with("lie: "))) continue;
         ++missing_;
         out += fmt::format("NEVER MET: {}\n", what);

@@ -115,4 +115,22 @@ std::vector<std::string> MustSee() {
   return all;
 }
 
+std::vector<std::string> MustSeeWithLocks() {
+  return {"networks in which all have locks",
+          "heads checked against commit proofs",
+          "paths to a commit proof",
+          "decided: a node is added",
+          "decided: a node is removed",
+          "logged: entries_cut",
+          "logged: leader_lies",
+          "twins that lead",
+          "lie: two histories",
+          "lie: contradictions that it signs",
+          "lie: false matches",
+          "lie: certificates kept back",
+          "lie: false certificates",
+          "lie: false locks",
+          "honest leaders beside a dishonest member"};
+}
+
 }  // namespace symbolon::simulation

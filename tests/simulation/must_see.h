@@ -7,5 +7,7 @@
 namespace symbolon::simulation {
 
 std::vector<std::string> MustSee();
+// The same for networks that withstand liars.
+std::vector<std::string> MustSeeWithLocks();
 
 }  // namespace symbolon::simulation

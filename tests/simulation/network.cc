@@ -5,6 +5,7 @@
 
 #include "tests/simulation/dishonest_member.h"
 #include "tests/simulation/founders.h"
+#include "tests/simulation/twins.h"
 
 namespace symbolon::simulation {
 namespace {
@@ -23,14 +24,15 @@ consensus::Message Copy(consensus::Message message) {
 // A node's way to one other node.
 class SimulatedPeer final : public api::Peer {
  public:
-  SimulatedPeer(Network* network, uint64_t from, uint64_t to) : network_(network), from_(from), to_(to) {}
+  SimulatedPeer(Network* network, uint64_t from, uint64_t to, bool of_twin)
+      : network_(network), from_(from), to_(to), of_twin_(of_twin) {}
   ~SimulatedPeer() override {
     auto waiting = std::move(waiting_->calls);
     waiting_->calls.clear();
     for (const auto& [id, fail] : waiting) fail(absl::UnavailableError("the link was closed"));
   }
 
-  void Send(const consensus::Message& message) override { network_->Send(message); }
+  void Send(const consensus::Message& message) override { network_->Send(message, of_twin_); }
   bool Reachable() const override {
     return network_->hosts_[to_]->backend() != nullptr && !network_->links_[from_][to_].cut;
   }
@@ -77,6 +79,7 @@ class SimulatedPeer final : public api::Peer {
 
   Network* const network_;
   const uint64_t from_, to_;
+  const bool of_twin_;
   uint64_t next_ = 0;
   const std::shared_ptr<Waiting> waiting_ = std::make_shared<Waiting>();
 };
@@ -100,8 +103,8 @@ void Network::HealLinks() {
   }
 }
 
-std::unique_ptr<api::Peer> Network::MakePeer(uint64_t from, const api::PeerOptions& options) {
-  return std::make_unique<SimulatedPeer>(this, from, Founders::NodeAt(options.connection.address));
+std::unique_ptr<api::Peer> Network::MakePeer(uint64_t from, const api::PeerOptions& options, bool of_twin) {
+  return std::make_unique<SimulatedPeer>(this, from, Founders::NodeAt(options.connection.address), of_twin);
 }
 
 std::optional<Time> Network::Travel(uint64_t from, uint64_t to) {
@@ -130,10 +133,18 @@ std::optional<Time> Network::Travel(uint64_t from, uint64_t to) {
 }
 
 DishonestMember* Network::FindDishonest(uint64_t node) const {
-  return dishonest_ != nullptr && dishonest_->number() == node ? dishonest_ : nullptr;
+  const auto found = std::ranges::find(dishonest_, node, &DishonestMember::number);
+  return found != dishonest_.end() ? *found : nullptr;
 }
 
-void Network::Send(const consensus::Message& message) {
+Host* Network::HostFor(uint64_t from, uint64_t to) const {
+  return twins_ != nullptr && twins_->number() == to && !twins_->Knows(from, false) ? twins_->twin()
+                                                                                    : hosts_[to];
+}
+
+void Network::Send(const consensus::Message& message, bool by_twin) {
+  if (twins_ != nullptr && twins_->number() == message.from.value() && !twins_->Passes(message, by_twin))
+    return;
   if (auto* dishonest = FindDishonest(message.from.value())) return dishonest->Say(message);
   hosts_[message.from.value()]->OnSend(message);
   Transmit(message);
@@ -156,11 +167,19 @@ void Network::Transmit(const consensus::Message& message) {
 
 void Network::Deliver(consensus::Message message) {
   const uint64_t to = message.to.value();
-  if (auto* dishonest = FindDishonest(to)) dishonest->Hear(message);
-  hosts_[to]->WhenAwake([this, to, message = std::move(message)] {
-    api::Backend* const backend = hosts_[to]->backend();
+  if (auto* dishonest = FindDishonest(to); dishonest != nullptr && !dishonest->Hear(message)) return;
+  if (twins_ != nullptr && twins_->number() == to) {
+    if (twins_->Passes(message, true)) DeliverTo(twins_->twin(), message);
+    if (!twins_->Passes(message, false)) return;
+  }
+  DeliverTo(hosts_[to], std::move(message));
+}
+
+void Network::DeliverTo(Host* host, consensus::Message message) {
+  host->WhenAwake([this, host, message = std::move(message)] {
+    api::Backend* const backend = host->backend();
     if (backend == nullptr || !IsLetIn(message.from.value(), *backend)) return;
-    hosts_[to]->OnArrival(message);
+    host->OnArrival(message);
     backend->Deliver(Copy(message));
   });
 }

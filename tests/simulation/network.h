@@ -48,6 +48,7 @@ class Host {
 };
 
 class DishonestMember;
+class Twins;
 
 class Network {
  public:
@@ -57,7 +58,8 @@ class Network {
   Network(World* world, const Plan* plan, uint64_t nodes);
   void Attach(uint64_t number, Host* host) { hosts_[number] = host; }
   // Everything that its node says passes through its hands; and it hears everything.
-  void SetDishonest(DishonestMember* member) { dishonest_ = member; }
+  void AddDishonest(DishonestMember* member) { dishonest_.push_back(member); }
+  void SetTwins(Twins* twins) { twins_ = twins; }
   uint64_t nodes() const { return hosts_.size() - 1; }
 
   Link& link(uint64_t from, uint64_t to) { return links_[from][to]; }
@@ -67,12 +69,12 @@ class Network {
   // The plan's own losses and long delays end, too.
   void BecomeReliable() { reliable_ = true; }
 
-  std::unique_ptr<api::Peer> MakePeer(uint64_t from, const api::PeerOptions& options);
+  std::unique_ptr<api::Peer> MakePeer(uint64_t from, const api::PeerOptions& options, bool of_twin = false);
   // Clients may reach these only.
   bool IsUp(uint64_t node) { return hosts_[node]->backend() != nullptr; }
 
   // A node says it.
-  void Send(const consensus::Message& message);
+  void Send(const consensus::Message& message, bool by_twin = false);
   // It is on its way, whoever wrote it.
   void Transmit(const consensus::Message& message);
 
@@ -90,6 +92,9 @@ class Network {
   // Nullopt: lost.
   std::optional<Time> Travel(uint64_t from, uint64_t to);
   void Deliver(consensus::Message message);
+  void DeliverTo(Host* host, consensus::Message message);
+  // Whom a call reaches.
+  Host* HostFor(uint64_t from, uint64_t to) const;
   // As the servers do: a node must be known by the registry, or introduce itself.
   bool IsLetIn(uint64_t node, api::Backend& by);
   // Null for an honest node.
@@ -100,7 +105,8 @@ class Network {
   Random chance_;
   bool reliable_ = false;
   std::vector<Host*> hosts_;
-  DishonestMember* dishonest_ = nullptr;
+  std::vector<DishonestMember*> dishonest_;
+  Twins* twins_ = nullptr;
   std::vector<std::vector<Link>> links_;
 };
 
@@ -128,8 +134,9 @@ void Network::Call(uint64_t from, uint64_t to, const std::string& what, Time tim
     const auto travel = Travel(to, from);
     if (travel) world_->After(*travel, [finish, result = std::move(result)] { finish(result); });
   };
-  auto arrive = [this, to, what, owed_within, state, back, begin = std::move(begin)] {
-    Host& host = *hosts_[to];
+  Host* const reached = HostFor(from, to);
+  auto arrive = [reached, what, owed_within, state, back, begin = std::move(begin)] {
+    Host& host = *reached;
     if (host.backend() == nullptr) return back(absl::UnavailableError("nothing listens there"));
     const uint64_t call =
         host.BeginCall(what, owed_within, [back] { back(absl::UnavailableError("the connection broke")); });
@@ -137,7 +144,7 @@ void Network::Call(uint64_t from, uint64_t to, const std::string& what, Time tim
       if (host.EndCall(call)) back(std::move(result));
     });
   };
-  world_->After(*there, [this, to, arrive = std::move(arrive)] { hosts_[to]->WhenAwake(arrive); });
+  world_->After(*there, [reached, arrive = std::move(arrive)] { reached->WhenAwake(arrive); });
 }
 
 }  // namespace symbolon::simulation

@@ -73,6 +73,10 @@ absl::StatusOr<std::optional<Options>> ParseOptions(int argc, char** argv) {
   app.add_flag("--options", options.show_plan, "Print what each seed stands for, and run nothing");
   app.add_flag("--digests", options.digests, "Print a digest of each seed's history");
   app.add_flag("--dishonest", options.edits.dishonest, "One member of each network is dishonest");
+  app.add_option("--liars", options.edits.liars,
+                 "The stewards decide on this f, and so many members tell every lie")
+      ->check(CLI::Range(1, 2))
+      ->excludes("--dishonest");
   app.add_option("--keep-faults", faults, "Of the plan's faults only these, by number")
       ->type_name("N,N..M|none");
   app.add_option("--keep-operations", operations, "Of the plan's operations only these")

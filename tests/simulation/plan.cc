@@ -101,7 +101,7 @@ void DrawDecisions(Random& random, Plan& plan) {
 
 }  // namespace
 
-Plan Plan::Draw(uint64_t seed) {
+Plan Plan::Draw(uint64_t seed, uint64_t liars) {
   Random random(seed * 7919 + 17);
   Plan plan;
   plan.seed = seed;
@@ -113,8 +113,25 @@ Plan Plan::Draw(uint64_t seed) {
   DrawDecisions(random, plan);
   plan.learner_bytes_per_tick = random.Pick(std::array<size_t, 3>{0, 400, 4000});
   plan.delayed = random.Pick(std::array<uint64_t, 4>{0, 0, 1, 2});
-  if (plan.voters >= 3 && random.Chance(0.25)) plan.AddDishonestMember();
+  if (liars > 0) {
+    plan.WithstandLiars(liars);
+  } else if (plan.voters >= 3 && random.Chance(0.25)) {
+    plan.AddDishonestMember();
+  }
   return plan;
+}
+
+void Plan::WithstandLiars(uint64_t count) {
+  Random random(seed * 5003 + 31);
+  liars = count;
+  voters = liars == 1 ? random.Between(4, 6) : 7;
+  if (random.Chance(0.1)) return;
+  dishonest = random.Between(1, voters);
+  if (liars > 1) accomplice = dishonest % voters + 1;
+  lies = kLiesAgainstLocks;
+  twins = random.Chance(0.5);
+  // A voter that has lost entries counts as down, and only six voters can do without it beside the liar.
+  if (voters != 6) std::erase_if(faults, [](const Fault& fault) { return LosesSomething(fault.kind); });
 }
 
 // The others keep what they have stored, and stay members: with the dishonest one, a majority could otherwise be at fault.
@@ -166,6 +183,7 @@ void Plan::ForEachSetting(F&& f) {
   f("send_twice", send_twice);
   f("dishonest", dishonest);
   f("lies", lies);
+  f("twins", twins);
   f("safety_us", safety);
 }
 
@@ -191,7 +209,10 @@ absl::Status Plan::Apply(const Edits& edits) {
   });
   if (!wanted.empty()) return absl::InvalidArgumentError("no setting is called " + wanted.begin()->first);
   if (voters < 1 || voters + learners > 9) return absl::InvalidArgumentError("1 to 9 nodes are possible");
-  if (dishonest > voters) return absl::InvalidArgumentError("the dishonest member must be a voter");
+  if (voters <= 3 * liars)
+    return absl::InvalidArgumentError("there must be more than three voters for each liar");
+  if (std::max(dishonest, accomplice) > voters)
+    return absl::InvalidArgumentError("the dishonest member must be a voter");
   const auto keep = [](auto& list, const auto& kept) {
     if (kept) std::erase_if(list, [&](const auto& item) { return !kept->contains(item.number); });
   };
@@ -215,6 +236,7 @@ std::string Plan::ToString() const {
 std::string Edits::ToArguments() const {
   std::string out;
   if (dishonest) out += " --dishonest";
+  if (liars > 0) out += fmt::format(" --liars {}", liars);
   if (faults) out += " --keep-faults " + FormatSet(*faults);
   if (operations) out += " --keep-operations " + FormatSet(*operations);
   for (const auto& [name, value] : settings) out += fmt::format(" --set {}={}", name, value);

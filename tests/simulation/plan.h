@@ -65,7 +65,8 @@ struct Operation {
 
 // What is left of a plan when it has been cut down.
 struct Edits {
-  bool dishonest = false;                              // whatever the seed says, one member is
+  bool dishonest = false;  // whatever the seed says, one member is
+  uint64_t liars = 0;      // the stewards decide on this f, and the network has the voters for it
   std::optional<std::set<size_t>> faults, operations;  // those that stay, by number
   std::map<std::string, std::string> settings;         // by name, as --options prints them
 
@@ -103,14 +104,20 @@ struct Plan {
   double send_twice = 0;   // the same bytes to two nodes at once
 
   // ---- a dishonest member (dishonest_member.h)
-  uint64_t dishonest = 0;  // the number of the voter; 0: all are honest
-  uint64_t lies = 0;       // that it may tell
+  uint64_t dishonest = 0;   // the number of the voter; 0: all are honest
+  uint64_t lies = 0;        // that it may tell
+  uint64_t accomplice = 0;  // a second one
+  bool twins = false;       // the first one runs on two copies of its disk (twins.h)
+  bool IsDishonest(uint64_t node) const { return node != 0 && (node == dishonest || node == accomplice); }
+
+  // The stewards' first decision. The lies wait until every founding node has a lock.
+  uint64_t liars = 0;
 
   Time safety = 40 * kSecond;  // how long faults go on
   std::vector<Fault> faults;
   std::vector<Operation> operations;
 
-  static Plan Draw(uint64_t seed);
+  static Plan Draw(uint64_t seed, uint64_t liars = 0);
   // InvalidArgument for a setting that there is not, or a value that it cannot have.
   absl::Status Apply(const Edits& edits);
   // Name and value of every setting.
@@ -120,6 +127,7 @@ struct Plan {
 
  private:
   void AddDishonestMember();
+  void WithstandLiars(uint64_t count);
   template <typename F>
   void ForEachSetting(F&& f);
 };

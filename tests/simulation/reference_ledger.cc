@@ -23,7 +23,7 @@ ReferenceLedger::ReferenceLedger(const Founders& founders)
 
 void ReferenceLedger::NoteHead() {
   heads_.push_back(state_.MakeHead());
-  members_.push_back(node::ToRaft(state_.membership().in_force.members));
+  members_.push_back(node::ToRaft(state_.membership().in_force));
 }
 
 absl::Status ReferenceLedger::Apply(std::shared_ptr<const consensus::EntryData> data) {

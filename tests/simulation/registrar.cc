@@ -118,7 +118,7 @@ uint64_t Registrar::PickOfThese() {
 
 uint64_t Registrar::PickNode() {
   if (!only_.empty()) return PickOfThese();
-  const bool has_own = agency_ != office_->plan->dishonest;
+  const bool has_own = !office_->plan->IsDishonest(agency_);
   return chance_.Chance(0.3) && has_own ? agency_ : office_->AnyNode(chance_);
 }
 

@@ -35,16 +35,19 @@ class SimulatedNode::Server final : public api::Server {
 
 SimulatedNode::SimulatedNode(World* world, const Plan* plan, const Founders* founders, Network* network,
                              Checker* checker, uint64_t number,
-                             std::function<void(std::string_view)> core_trace)
+                             std::function<void(std::string_view)> core_trace, bool is_twin)
     : world_(world),
       plan_(plan),
       founders_(founders),
       network_(network),
       checker_(checker),
       core_trace_(std::move(core_trace)),
+      is_twin_(is_twin),
       chance_(world->Chance("node", number)),
       machine_(world, number, plan->pace),
       disk_(DiskSettings(*plan)) {
+  created_ = is_twin;
+  if (is_twin) return;
   network->Attach(number, this);
   checker->Attach(number, &disk_, &machine_);
 }
@@ -72,6 +75,7 @@ node::Config SimulatedNode::MakeConfig() const {
     config.consensus.election_ticks = 6;
     config.consensus.election_delay_ticks = 0;
   }
+  config.consensus.needs_proofs = plan_->liars > 0 && number() > founders_->founding_nodes();
   config.consensus.max_append_bytes = plan_->max_append_bytes;
   config.consensus.max_inflight_bytes = plan_->max_inflight_bytes;
   config.consensus.max_uncommitted_bytes = plan_->max_uncommitted_bytes;
@@ -88,6 +92,7 @@ void SimulatedNode::TuneConsensus(consensus::Options& options) const {
   options.learner_bytes_per_tick = plan_->learner_bytes_per_tick;
   options.max_unpersisted_bytes = plan_->max_unpersisted_bytes;
   options.tail_cache_bytes = plan_->tail_cache_bytes;
+  options.window_bytes = plan_->max_uncommitted_bytes;
   options.max_pending_reads = plan_->max_pending_reads;
 }
 
@@ -109,7 +114,9 @@ node::NodeOptions SimulatedNode::MakeOptions() {
     TuneConsensus(raft);
     return consensus::CreateTraced(core_trace_, std::move(raft), state, log);
   };
-  options.make_peer = [this](const api::PeerOptions& peer) { return network_->MakePeer(number(), peer); };
+  options.make_peer = [this](const api::PeerOptions& peer) {
+    return network_->MakePeer(number(), peer, is_twin_);
+  };
   options.make_server = [this](const api::ServerOptions&, api::Backend*) {
     return std::make_unique<Server>(this);
   };
@@ -201,8 +208,10 @@ void SimulatedNode::Violate(std::string what) {
 void SimulatedNode::CheckEvent(std::string_view event, const std::string& line) {
   const bool accuses = event == "other_history" || event == "head_refused" || event == "evidence";
   if (!accuses && event != "signing_stopped") return;
-  const std::string name = Founders::RegisteredNode(plan_->dishonest, ledger::NodeKind::kVoter).name;
-  if (!accuses || line.find(name) == std::string::npos) Violate("I-09: " + line);
+  const auto names = [&](uint64_t node) {
+    return line.find(Founders::RegisteredNode(node, ledger::NodeKind::kVoter).name) != std::string::npos;
+  };
+  if (!accuses || !(names(plan_->dishonest) || names(plan_->accomplice))) Violate("I-09: " + line);
 }
 
 // What a node says for its operator tells what it went through.
@@ -215,7 +224,8 @@ void SimulatedNode::OnLogLine(const std::string& line) {
       event += line.find("\"done\":true") != std::string::npos ? " done" : " given up";
     }
     world_->Count("logged: " + event);
-    if (event == "entries_replaced") checker_->OnFork(number());
+    if (event == "entries_replaced" || (event == "entries_cut" && plan_->liars > 0))
+      checker_->OnFork(number());
     CheckEvent(event, line);
   }
   if (world_->tracing()) world_->Trace(fmt::format("node {} logs {}", number(), line));

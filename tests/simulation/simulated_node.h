@@ -18,9 +18,10 @@ namespace symbolon::simulation {
 
 class SimulatedNode final : public Host {
  public:
-  // `core_trace` gets a line for each input of consensus (tests/model/trace-format.md), or is null.
+  // `core_trace` gets a line for each input of consensus (tests/model/trace-format.md), or is null. A twin is not attached
+  // to the network or the checker, and starts only on a copy of a disk.
   SimulatedNode(World* world, const Plan* plan, const Founders* founders, Network* network, Checker* checker,
-                uint64_t number, std::function<void(std::string_view)> core_trace);
+                uint64_t number, std::function<void(std::string_view)> core_trace, bool is_twin = false);
   ~SimulatedNode() override;
 
   uint64_t number() const { return machine_.number(); }
@@ -111,7 +112,7 @@ class SimulatedNode final : public Host {
   void OnFatal(const absl::Status& status);
   void OnLogLine(const std::string& line);
   void CheckEvent(std::string_view event, const std::string& line);
-  bool IsDishonest() const { return number() == plan_->dishonest; }
+  bool IsDishonest() const { return plan_->IsDishonest(number()); }
   void Violate(std::string what);
   void AfterTurn(node::WorkerKind kind);
   void ForgetDiskFailure();
@@ -124,6 +125,7 @@ class SimulatedNode final : public Host {
   Network* const network_;
   Checker* const checker_;
   const std::function<void(std::string_view)> core_trace_;
+  const bool is_twin_;
   Random chance_;
   Machine machine_;
   storage::SimulatedDisk disk_;

@@ -29,8 +29,9 @@ consensus::Configuration ConfigurationOf(const Plan& plan) {
 
 // Whether each node finds the log that it has written, and hears only what nodes have said (tests/model/trace-format.md).
 bool IsClosed(const Plan& plan) {
-  return plan.dishonest == 0 && std::none_of(plan.faults.begin(), plan.faults.end(),
-                                             [](const Fault& fault) { return LosesSomething(fault.kind); });
+  return plan.dishonest == 0 && plan.liars == 0 &&
+         std::none_of(plan.faults.begin(), plan.faults.end(),
+                      [](const Fault& fault) { return LosesSomething(fault.kind); });
 }
 
 }  // namespace
@@ -70,10 +71,38 @@ Simulation::Simulation(const Plan& plan, std::function<void(const std::string&)>
     if (founding) registrars_.push_back(std::make_unique<Registrar>(&office_, i));
     if (!founding) nodes_.back()->KeepRunning(false);
   }
-  if (plan_.dishonest == 0) return;
-  dishonest_ = std::make_unique<DishonestMember>(&world_, &plan_, &founders_, &network_);
-  network_.SetDishonest(dishonest_.get());
-  checker_.Ignore(plan_.dishonest, dishonest_->MayFork());
+  for (const uint64_t number : {plan_.dishonest, plan_.accomplice}) {
+    if (number == 0) continue;
+    dishonest_.push_back(std::make_unique<DishonestMember>(&world_, &plan_, &founders_, &network_, number));
+    network_.AddDishonest(dishonest_.back().get());
+    checker_.Ignore(number, dishonest_.back()->MayFork());
+  }
+  if (!plan_.twins || plan_.dishonest == 0) return;
+  twins_ = std::make_unique<Twins>(
+      &world_, founders_.nodes(), &node(plan_.dishonest),
+      std::make_unique<SimulatedNode>(&world_, &plan_, &founders_, &network_, &checker_, plan_.dishonest,
+                                      nullptr, /*is_twin=*/true));
+  network_.SetTwins(twins_.get());
+}
+
+void Simulation::BeginLies() {
+  for (const auto& member : dishonest_) member->Start();
+  if (twins_) twins_->Start();
+}
+
+void Simulation::Switch() {
+  if (heals_) return;
+  for (uint64_t number = 1; number <= founders_.founding_nodes(); ++number) {
+    if (node(number).running() && !node(number).parts()->raft_log().locks().lock.empty())
+      locked_.insert(number);
+  }
+  if (checker_.ledger().trust().membership().in_force.liars < plan_.liars) {
+    stewards_.Decide(0);
+  } else if (locked_.size() == founders_.founding_nodes()) {
+    world_.Count("networks in which all have locks");
+    return BeginLies();
+  }
+  world_.After(kLook, [this] { Switch(); });
 }
 
 bool Simulation::IsDiskInTrouble(uint64_t number) const {
@@ -128,7 +157,7 @@ void Simulation::RunSafetyPhase() {
     world_.At(world_.Chance("first start", each->number()).Below(500) * kMillisecond,
               [&each] { each->Start(); });
   }
-  if (dishonest_) dishonest_->Start();
+  plan_.liars > 0 ? Switch() : BeginLies();
   nemesis_.Schedule();
   ScheduleOperations();
   RunFor(plan_.safety);
@@ -138,7 +167,7 @@ std::set<uint64_t> Simulation::PickHealthy() {
   Random dice = world_.Chance("healthy");
   std::vector<uint64_t> order;
   for (const auto& each : nodes_) {
-    const bool honest = each->number() != plan_.dishonest;
+    const bool honest = !plan_.IsDishonest(each->number());
     if (each->started() && !each->damaged() && honest) order.push_back(each->number());
   }
   for (size_t i = order.size(); i > 1; --i) std::swap(order[i - 1], order[dice.Below(i)]);
@@ -146,7 +175,9 @@ std::set<uint64_t> Simulation::PickHealthy() {
   // A change that is under way will be carried out: one voter more than a majority is still one after it.
   const bool changing = !stewards_.idle() || !checker_.ledger().trust().membership().IsCarriedOut();
   for (const consensus::Configuration& configuration : checker_.Configurations()) {
-    if (changing && configuration.voters().size() < 3) return {order.begin(), order.end()};
+    // A liar may leave no voter to spare.
+    if (changing && (configuration.voters().size() < 3 || !dishonest_.empty()))
+      return {order.begin(), order.end()};
     const size_t needed = configuration.Majority() + (changing ? 1 : 0);
     size_t voters = 0;
     for (const uint64_t number : healthy) voters += configuration.IsVoter(consensus::NodeId(number)) ? 1 : 0;
@@ -170,7 +201,7 @@ void Simulation::RunLivenessPhase() {
   const std::set<uint64_t> healthy = PickHealthy();
   if (world_.tracing()) world_.Trace(fmt::format("=== only nodes {} are well", fmt::join(healthy, ", ")));
   std::set<uint64_t> unharmed = healthy;
-  if (dishonest_) unharmed.insert(plan_.dishonest);  // it goes on lying
+  for (const auto& member : dishonest_) unharmed.insert(member->number());  // it goes on lying
   nemesis_.HealOnly(unharmed, world_.Chance("broken"));
   network_.BecomeReliable();
   std::set<uint64_t> asked;
@@ -186,7 +217,7 @@ void Simulation::RunLivenessPhase() {
   // Of one of them: a broken node may lead that reaches a majority, but not every healthy node.
   auto answered = std::make_shared<bool>(false);
   for (const uint64_t number : asked) KeepAsking(number, answered);
-  Await([&] { return AllIdle() && *answered; }, kProgressWithin + (dishonest_ ? kPatienceWithLeader : 0),
+  Await([&] { return AllIdle() && *answered; }, kProgressWithin + dishonest_.size() * kPatienceWithLeader,
         [&] {
           return fmt::format(
               "I-12: nodes {} are well and connected, yet {}", fmt::join(healthy, ", "),
@@ -211,12 +242,12 @@ void Simulation::RunLivenessPhase() {
   RunFor(kSettle / 2);
   const Times before = times();
   // A dishonest leader may end its own term. A dishonest member that got a majority of pre-votes may show them late, once (seed 115606).
-  const bool keeps_leader =
-      !dishonest_ ||
-      (FollowHonestLeader(healthy) && dishonest_->term() <= node(*healthy.begin()).parts()->raft().term());
+  const bool keeps_leader = std::all_of(dishonest_.begin(), dishonest_.end(), [&](const auto& member) {
+    return FollowHonestLeader(healthy) && member->term() <= node(*healthy.begin()).parts()->raft().term();
+  });
   RunFor(kQuiet);
   const Times after = times();
-  if (dishonest_ && keeps_leader) world_.Count("honest leaders beside a dishonest member");
+  if (!dishonest_.empty() && keeps_leader) world_.Count("honest leaders beside a dishonest member");
   // A decision that takes the vote of the leader ends its term rightly, a moment after the last configuration.
   if (!world_.failed() && keeps_leader && after.terms != before.terms &&
       after.configurations == earlier.configurations) {
@@ -235,7 +266,7 @@ bool Simulation::FollowHonestLeader(const std::set<uint64_t>& nodes) const {
   return std::all_of(nodes.begin(), nodes.end(), [this](uint64_t number) {
     node::RunningNode* const parts = nodes_[number - 1]->parts();
     const auto leader = parts == nullptr ? std::nullopt : parts->raft().leader();
-    return leader && leader != consensus::NodeId(plan_.dishonest);
+    return leader && !plan_.IsDishonest(leader->value());
   });
 }
 
@@ -245,7 +276,7 @@ bool Simulation::AllAgree() const {
 
 // By the newest configuration of which a node can know, and the newest decision.
 bool Simulation::IsHonestMember(uint64_t number) const {
-  if (number == plan_.dishonest) return false;
+  if (plan_.IsDishonest(number)) return false;
   const auto found = checker_.ledger().trust().registry().FindNode(number);
   return found.has_value() && found->node->IsMember();
 }
@@ -272,7 +303,9 @@ void Simulation::RunToEnd() {
   if (world_.failed()) return;
   if (world_.tracing()) world_.Trace("=== everything heals");
   nemesis_.Stop();
-  if (dishonest_) dishonest_->End();
+  heals_ = true;
+  for (const auto& member : dishonest_) member->End();
+  if (twins_) twins_->End();
   for (const auto& each : nodes_) {
     if (!each->damaged() || !each->rotten()) continue;
     each->ReadEverything();  // what nothing has read yet

@@ -12,6 +12,7 @@
 #include "tests/simulation/nemesis.h"
 #include "tests/simulation/plan.h"
 #include "tests/simulation/simulated_node.h"
+#include "tests/simulation/twins.h"
 
 namespace symbolon::simulation {
 
@@ -41,6 +42,9 @@ class Simulation {
   void ReadEverywhere();
   void CheckEverything();
 
+  // Has the stewards decide on f, and begins the lies when all have locks.
+  void Switch();
+  void BeginLies();
   void ScheduleOperations();
   void Begin(const Operation& operation);
   // Runs until it holds; a violation when that takes longer than `within`.
@@ -68,8 +72,11 @@ class Simulation {
   Network network_;
   Checker checker_;
   History history_;
-  std::unique_ptr<DishonestMember> dishonest_;  // null: there is none
+  std::vector<std::unique_ptr<DishonestMember>> dishonest_;
+  std::unique_ptr<Twins> twins_;  // null: there are none
   std::vector<std::unique_ptr<SimulatedNode>> nodes_;
+  std::set<uint64_t> locked_;  // founding nodes that have had a durable lock
+  bool heals_ = false;
   Nemesis nemesis_;
   Office office_;
   std::vector<std::unique_ptr<Registrar>> registrars_;

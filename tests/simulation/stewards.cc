@@ -11,6 +11,8 @@ namespace symbolon::simulation {
 using ledger::Action;
 using ledger::NodeKind;
 
+constexpr const char* kTolerance = "liars are withstood";
+
 void Stewards::Decide(uint64_t dice) {
   if (sent_) return;  // one at a time, as the members meet
   office_->network->Call<api::MembershipState>(
@@ -46,11 +48,16 @@ void Stewards::OnMembership(uint64_t dice_seed, const absl::StatusOr<api::Member
 // Something that the rules allow as far as this registry goes; whether it can be carried out is another
 // matter.
 std::optional<Action> Stewards::Choose(const ledger::Membership& now, Random& dice) {
+  const auto liars = static_cast<uint8_t>(office_->plan->liars);
+  if (now.in_force.liars < liars)
+    return now.IsCarriedOut() ? std::optional<Action>(ledger::ChangeTolerance{liars}) : std::nullopt;
   if (!now.IsCarriedOut()) {
     return dice.Chance(0.25) ? std::optional<Action>(ledger::WithdrawChange{}) : std::nullopt;
   }
   std::vector<uint64_t> voters, learners, spares;
   for (const auto& ref : now.registry->members()) {
+    // A liar can keep its own promotion from being carried out.
+    if (ref.node->kind == NodeKind::kLearner && office_->plan->IsDishonest(ref.node->number)) continue;
     (ref.node->kind == NodeKind::kVoter ? voters : learners).push_back(ref.node->number);
   }
   for (uint64_t i = office_->founders->founding_nodes() + 1; i <= office_->founders->nodes(); ++i) {
@@ -96,10 +103,11 @@ void Stewards::Begin(const ledger::Membership& now, const Action& action) {
   office_->world->Count("decisions begun");
   constexpr std::array kKinds{"a node is added", "a vote is given or taken", "a node is removed",
                               "a change is withdrawn", "a node moves"};
+  const bool is_tolerance = std::holds_alternative<ledger::ChangeTolerance>(action);
   // Choose makes no others.
   static_assert(std::is_same_v<std::variant_alternative_t<kKinds.size() - 1, Action>, ledger::ChangeAddress>);
   sent_ = Sent{{api::Transaction::Kind::kGovernance, decision, {}},
-               kKinds[action.index()],
+               is_tolerance ? kTolerance : kKinds[action.index()],
                office_->history->Begin({.agency = "the stewards",
                                         .sequence = now.version + 1,
                                         .signed_digest = digest,
@@ -145,6 +153,8 @@ void Stewards::OnAnswer(uint64_t node, const absl::StatusOr<api::Submitted>& res
   if (!absl::IsResourceExhausted(status) && !IsExpected(*office_, Network::kOutside, status)) {
     world.Violate(fmt::format("node {} refuses a decision: {}", node, status.ToString()));
   }
+  // New rules wait for all voters, and some are broken for good now.
+  if (sent_->what == kTolerance && !only_.empty()) return sent_.reset();
   world.After(chance_.Between(200, 1000) * kMillisecond, [this] { Try(); });
 }
 

@@ -29,7 +29,7 @@ uint64_t Office::AnyNode(Random& dice) const {
   const uint64_t founding = founders->founding_nodes();
   uint64_t node = dice.Between(1, founders->nodes());
   if (node > founding && !network->IsUp(node)) node = dice.Between(1, founding);
-  return node != plan->dishonest ? node : AnyNode(dice);
+  return !plan->IsDishonest(node) ? node : AnyNode(dice);
 }
 
 void Verifier::Ask(uint64_t dice_seed) {

@@ -47,6 +47,15 @@ TEST_P(DurableMarkTest, OneDamagedCopyIsMadeUpForByTheOther) {
   EXPECT_EQ(DurableMark::Read(*disk(), Path())->last_index, 11u);
 }
 
+TEST_P(DurableMarkTest, ADamagedLockIsTakenFromTheOtherCopy) {
+  ASSERT_OK(DurableMark::Create(disk(), Path()));
+  const consensus::Locks locks{{consensus::Index(3), consensus::Term(1), Digest{7}}, {}, nullptr, nullptr};
+  ASSERT_OK(DurableMark::Open(disk(), Path()).value()->SetLog(10, 1, 1, 0));
+  ASSERT_OK(DurableMark::Open(disk(), Path()).value()->SetLog(11, 1, 1, 0, &locks));
+  Damage(167, 168);
+  EXPECT_EQ(DurableMark::Read(*disk(), Path())->lock, locks.lock);
+}
+
 TEST_P(DurableMarkTest, ATornWriteLeavesTheOneBefore) {
   ASSERT_OK(DurableMark::Create(disk(), Path()));
   ASSERT_OK(DurableMark::Open(disk(), Path()).value()->SetLog(10, 1, 1, 0));

@@ -185,6 +185,24 @@ TEST_P(RaftLogTest, TheMarkFollowsCutsAndAppends) {
   ExpectLog({Opaque(1, 1), Opaque(2, 2)});
 }
 
+TEST_P(RaftLogTest, ALockBindsAlsoWhenItsRecordIsLost) {
+  const consensus::Position lock{Index(1), Term(1), Digest{1}}, end{Index(2), Term(1), Digest{2}};
+  const auto certificate = std::make_shared<const consensus::Certificate>(
+      consensus::Certificate{{consensus::Claim::Kind::kAck, lock, {}}, {}});
+  ASSERT_OK(log_->Persist(LogWrite{HardState{Term(1), std::nullopt},
+                                   {Opaque(1, 1), Opaque(2, 1)},
+                                   consensus::Locks{lock, end, certificate, nullptr}}));
+  Open();
+  EXPECT_EQ(PositionOf(log_->locks().certificate), lock);
+  rocksdb::WriteBatch batch;
+  batch.Delete(store_->log().handle(Family::kRaft), ToSlice(kLocksKey));
+  ASSERT_OK(store_->log().Write(&batch, /*sync=*/true, "losing the locks"));
+  Open();
+  EXPECT_EQ(log_->locks().certificate, nullptr);
+  EXPECT_EQ(log_->locks().lock, lock);
+  EXPECT_EQ(log_->locks().end, end);
+}
+
 // The moment between a write and the raising of the mark: at the next start the node vouches for what it
 // finds, without writing anything; a later loss of that must not go unnoticed.
 TEST_P(RaftLogTest, WhatIsBeyondTheMarkAfterACrashIsPromisedAtTheStart) {

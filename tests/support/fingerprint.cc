@@ -4,6 +4,7 @@
 #include "tests/support/fingerprint.h"
 
 #include <algorithm>
+#include <cassert>
 #include <concepts>
 #include <cstdint>
 #include <deque>
@@ -21,9 +22,10 @@ class Fingerprint::Writer {
   std::string Take() { return std::move(out_); }
 
   void Put(const Protocol& node) {
-    const auto& [options, hard_state, hard_state_dirty, role, log, commit, applied, failure, standing,
+    const auto& [options, hard_state, hard_state_dirty, role, log, locks, commit, applied, failure, standing,
                  promised, removed, incarnations, disk_full, ticks, election_elapsed, election_timeout,
                  local_reads, proposals, transfer, gathered, reported] = node;
+    assert(!node.uses_locks());  // the explorer has no liars, so nothing of locks is written
     now_ = ticks;
     election_ticks_ = options.election_ticks;
     standing_ = standing;
@@ -136,10 +138,13 @@ class Fingerprint::Writer {
   void Put(const ApplicationMessage&) {}
   void Put(const ProofRequest&) {}
   void Put(const LogRoot&) {}
+  void Put(const SignRequest&) {}
+  void Put(const SignReply&) {}
+  void Put(const ProofNotice&) {}
 
   // --- roles ---
   void Put(const Follower& role) {
-    const auto& [leader, proved] = role;
+    const auto& [leader, proved, signing] = role;
     Put(leader);
     if (standing_ != Standing::kMember) Put(proved);  // not looked at otherwise
   }
@@ -151,7 +156,7 @@ class Fingerprint::Writer {
   }
   void Put(const Leader& role) {
     const auto& [term_start, replicated, since, progress, reads, ticks_since_heartbeat, has_news, uncommitted,
-                 uncommitted_bytes] = role;
+                 uncommitted_bytes, rounds] = role;
     PutAll(term_start, replicated, progress, reads, ticks_since_heartbeat, has_news, uncommitted);
     for (const auto& [node, peer] : progress) PutAge(peer.heard.value_or(since));
   }
@@ -194,8 +199,8 @@ class Fingerprint::Writer {
     PutAll(terms, configurations, writes, tail, durable, handed);
   }
   void Put(const Configuration& configuration) {
-    const auto& [voters, learners] = configuration;
-    PutAll(voters, learners);
+    const auto& [voters, learners, liars] = configuration;
+    PutAll(voters, learners, liars);
   }
   void Put(const ConfigurationHistory& history) {
     const auto& [items] = history;

@@ -125,6 +125,15 @@ std::string Body(const ProofRequest&) {
 std::string Body(const LogRoot& m) {
   return fmt::format(R"("type":"log_root","last":{})", m.last);
 }
+std::string Body(const SignRequest&) {
+  return R"("type":"sign_request")";
+}
+std::string Body(const SignReply&) {
+  return R"("type":"sign_reply")";
+}
+std::string Body(const ProofNotice&) {
+  return R"("type":"proof_notice")";
+}
 std::string Body(const Removed& m) {
   return fmt::format(R"("type":"removed","position":{})", TraceText(m.position));
 }

@@ -136,6 +136,6 @@ export function randomChange(world) {
   const usual = differing.length > 0 && !random.oneIn(4) ? [...Array(5).fill('configuration'), 'withdraw'] : [...CHANGES, 'add a node', 'renew a key'];
   const name = random.pick(usual);
   const entry = world.nextEntry(name === 'configuration' ? configuration(random, members, differing) : decision(random, members, name));
-  const faults = [{ rules: 0 }, { rules: 0 }, { rules: 2 }, { index: members.index }, { kind: random.pick([0, 2, 7 - entry.kind, 9]) }, { count: 1 }];
+  const faults = [{ rules: 0 }, { rules: 0 }, { rules: 3 }, { index: members.index }, { kind: random.pick([0, 2, 7 - entry.kind, 9]) }, { count: 1 }];
   return { name, header: write.entry(orFault(random, entry, faults, 12)) };
 }

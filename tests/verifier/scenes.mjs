@@ -20,7 +20,7 @@ function batchFaults({ random, time, count }) {
   const tomorrow = (Math.floor(time / DAY) + 1) * 86400;
   const batch = [{ issuer: 'ZZZ-REG' }, { keyId: 99 }, { issueTime: 1 }, { issueTime: tomorrow }, { network: '00'.repeat(32) }, { version: 2 }];
   const kind = random.pick([0, 2, 5, 9]);
-  const entry = [{ count: 4096 }, { rules: 2 }, { rules: 0 }, { kind, count: 0 }, { index: 0 }, { first: count + 999 }, { first: 0 }, { payload: '' }];
+  const entry = [{ count: 4096 }, { rules: 3 }, { rules: 0 }, { kind, count: 0 }, { index: 0 }, { first: count + 999 }, { first: 0 }, { payload: '' }];
   return [...batch.map((fault) => ({ batch: fault })), ...entry.map((fault) => ({ entry: fault })), { signer: random.pick(ODD_SIGNERS) }];
 }
 
@@ -215,6 +215,27 @@ function rareChanges(random) {
   ];
 }
 
+function changesOfTolerance(random) {
+  const world = new World(random, newGenesis('locks.example', 4));
+  const enter = (entry, rules) => offer(world, write.entry({ ...world.nextEntry(entry), rules }));
+  const decide = (rules, ...action) => enter(signedDecision(world.members, action, world.members.registry.policy.stewards), rules);
+  const carryOut = (rules, liars) => {
+    const nodes = write.configuration({ network: world.network, decision: world.members.lastDecision, members: world.members.inForce.members });
+    return enter({ kind: 4, payload: [nodes, u8(liars)] }, rules);
+  };
+  const scenes = [
+    carryOut(2, 1),
+    ...[[1, 1], [2, 0], [2, 2], [2, 1]].map(([rules, liars]) => decide(rules, u8(10), u8(liars))),
+    decide(2, u8(4)),
+    decide(2, u8(10), u8(1)),
+    ...[[1, 1], [2, 0], [2, 2], [2, 1]].map(([rules, liars]) => carryOut(rules, liars)),
+    decide(2, u8(10), u8(1)),
+    decide(2, u8(3), write.u64(4)),
+  ];
+  if (world.members.inForce.liars !== 1) throw new Error('the decision is not carried out');
+  return scenes;
+}
+
 function oddGenesis(random) {
   const good = newGenesis('genesis.example', 2);
   const [first, ...others] = good.agencies;
@@ -233,7 +254,7 @@ function oddGenesis(random) {
 /** The scenes of one network. All networks have the same keys, so only the network id tells them apart. */
 export function scenesOf(seed) {
   const random = new Random(seed);
-  const scenes = seed === 0 ? rareChanges(random) : [];
+  const scenes = seed === 0 ? [...rareChanges(random), ...changesOfTolerance(new Random(seed))] : [];
   const world = new World(random, newGenesis(`net${seed}.example`, [3, 3, 5, 2, 3, 1][seed % 6]), seed === 1 ? SEGMENT - 300 : 0);
   const all = live(world, scenes);
   const moments = seed === 1 ? all.slice(-3) : all; // two segments take long to hash

@@ -1,6 +1,6 @@
 // What the stewards can decide, and the registry that follows (docs/formats.md section 4.1). All throw Malformed.
 import { Malformed, MAX_U64, need, type Reader, sorted } from './bytes.js';
-import { decidedMembers, type Member, votes } from './configuration.js';
+import { type Configuration, decidedMembers, votes } from './configuration.js';
 import {
   type Agency,
   type BatchKey,
@@ -25,6 +25,7 @@ import { checkRegistry } from './registry_rules.js';
 type NodeAction =
   | { is: 'add node'; agencyId: string; node: Node }
   | { is: 'change node'; number: bigint; to: Partial<Node> }
+  | { is: 'withstand liars'; liars: number }
   | { is: 'withdraw' };
 
 type OtherAction =
@@ -38,7 +39,11 @@ export type Action = NodeAction | OtherAction;
 // A decision is judged as if it came after every entry, so that its place does not matter.
 const AFTER_ALL_ENTRIES = MAX_U64 - 2n;
 
-export const isAboutNodes = (action: Action): action is NodeAction => ['add node', 'change node', 'withdraw'].includes(action.is);
+export const isAboutNodes = (action: Action): action is NodeAction =>
+  ['add node', 'change node', 'withstand liars', 'withdraw'].includes(action.is);
+
+/** The first rules for entries that know it. */
+export const rulesOf = (action: Action) => (action.is === 'withstand liars' ? 2 : Number(!isAboutNodes(action)));
 
 function readChangeOfAgency(r: Reader): Action {
   const standing = r.within(r.u8(), 1, 2, 'the standing') === 1 ? 'member' : 'suspended';
@@ -69,6 +74,8 @@ export function readAction(r: Reader): Action {
       return { is: 'change policy', policy: readPolicy(r) };
     case 9:
       return { is: 'answer look-ups', agencyId: r.name(), lookup: readLookupRules(r) };
+    case 10:
+      return { is: 'withstand liars', liars: r.within(r.u8(), 1, 0xff, 'the number of liars') };
     default:
       throw new Malformed(`this program knows no action ${number}: install a newer version`);
   }
@@ -90,23 +97,24 @@ function withNode(registry: Registry, agency: Agency, others: Node[], node: Node
   return withAgency(registry, { ...agency, nodes: sorted([...rest, node], ({ number }) => [number]) });
 }
 
-function withdraw(registry: Registry, inForce: Member[]): Registry {
-  const voters = inForce.filter(votes);
+function withdraw(registry: Registry, { members, liars }: Configuration): Registry {
+  const voters = members.filter(votes);
   need(new Set(voters.map(({ agency }) => agency)).size === voters.length, 'it is too late to withdraw');
   const restore = (node: Node): Node => {
-    const member = inForce.find(({ number }) => number === node.number);
+    const member = members.find(({ number }) => number === node.number);
     return { ...node, kind: member?.kind ?? REMOVED, address: member?.address ?? node.address };
   };
-  return { ...registry, agencies: registry.agencies.map((agency) => ({ ...agency, nodes: agency.nodes.map(restore) })) };
+  return { ...registry, liars, agencies: registry.agencies.map((agency) => ({ ...agency, nodes: agency.nodes.map(restore) })) };
 }
 
-function changeNodes(registry: Registry, action: NodeAction, inForce: Member[]): Registry {
-  const isCarriedOut = same(decidedMembers(registry), inForce);
+function changeNodes(registry: Registry, action: NodeAction, inForce: Configuration): Registry {
+  const isCarriedOut = same(decidedMembers(registry), inForce.members) && registry.liars === inForce.liars;
   if (action.is === 'withdraw') {
     need(!isCarriedOut, 'there is nothing to withdraw');
     return withdraw(registry, inForce);
   }
   need(isCarriedOut, 'the last decision on the nodes is not carried out');
+  if (action.is === 'withstand liars') return { ...registry, liars: action.liars };
   if (action.is === 'add node') {
     need(action.node.kind !== REMOVED, 'a new node must be a voter or a learner');
     const agency = registered(registry, action.agencyId);
@@ -154,7 +162,7 @@ function changeOthers(registry: Registry, action: OtherAction, index: bigint): R
 }
 
 /** The registry after a decision in the entry `index`. */
-export function carryOut(registry: Registry, action: Action, inForce: Member[], index: bigint): Registry {
+export function carryOut(registry: Registry, action: Action, inForce: Configuration, index: bigint): Registry {
   const after = (entry: bigint) => (isAboutNodes(action) ? changeNodes(registry, action, inForce) : changeOthers(registry, action, entry));
   const judged = after(AFTER_ALL_ENTRIES);
   need(!same(judged, registry), 'it changes nothing');

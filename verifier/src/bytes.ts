@@ -73,6 +73,8 @@ export class Reader {
     return this.input.subarray(this.position, (this.position += length));
   }
 
+  isAtEnd = () => this.position === this.input.length;
+
   /** What was read from this position on. */
   since(position: number): Uint8Array {
     return this.input.subarray(position, this.position);

@@ -16,6 +16,7 @@ export interface Configuration {
   /** The entry of the decision that it carries out. */
   decision: bigint;
   members: Member[];
+  liars: number;
 }
 
 export const votes = (member: Member | undefined) => member?.kind === VOTER;
@@ -42,7 +43,8 @@ export function readConfiguration(payload: Uint8Array): Configuration {
     }));
     r.need(members[0].number > 0n && ascends(members, ({ number }) => [number]), 'members must ascend from 1');
     r.need(members.some(votes), 'has no voter');
-    return { network, decision, members };
+    const liars = r.isAtEnd() ? 0 : r.within(r.u8(), 1, Math.floor((members.filter(votes).length - 1) / 3), 'the number of liars');
+    return { network, decision, members, liars };
   });
 }
 
@@ -52,8 +54,11 @@ function mayPass(from: Member | undefined, next: Member | undefined, decided: Me
   return same(next, decided) || (!!decided && votes(decided) && !votes(from) && same(next, { ...decided, kind: LEARNER }));
 }
 
-export function isStep(inForce: Member[], next: Member[], decided: Member[]): boolean {
-  const lists = [inForce, next, decided].map((members) => new Map(members.map((member) => [member.number, member])));
+export function isStep(inForce: Configuration, next: Configuration, decided: Registry): boolean {
+  if (next.liars !== inForce.liars) {
+    return same(next.members, inForce.members) && next.liars === inForce.liars + Math.sign(decided.liars - inForce.liars);
+  }
+  const lists = [inForce.members, next.members, decidedMembers(decided)].map((members) => new Map(members.map((member) => [member.number, member])));
   const nodes = [...new Set(lists.flatMap((list) => [...list.keys()]))].map((number) => lists.map((list) => list.get(number)));
   const changedVotes = nodes.filter(([from, to]) => votes(from) !== votes(to)).length;
   return changedVotes <= 1 && nodes.every(([from, to, goal]) => mayPass(from, to, goal));

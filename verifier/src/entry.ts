@@ -4,7 +4,7 @@ import { equal, fromLatin1, MAX_U64, Reader } from './bytes.js';
 export const [BATCH, DECISION, CONFIGURATION] = [1, 3, 4];
 
 const TAG = fromLatin1('symbolon/ent/v1');
-const NEWEST_RULES = 1;
+const NEWEST_RULES = 2;
 const BYTES_OF_ALL_RULES = 24;
 const MAX_HEADER_BYTES = 0xffff;
 const MAX_BATCH_COUNT = 4096;

@@ -1,6 +1,6 @@
 // From the genesis to the present, by the member headers (docs/formats.md section 4.2). All throw Malformed.
 import { sha256 } from '@noble/hashes/sha2';
-import { type Action, carryOut, isAboutNodes, readAction } from './actions.js';
+import { type Action, carryOut, readAction, rulesOf } from './actions.js';
 import { ascends, concat, label, need, Reader, toHex } from './bytes.js';
 import { type Configuration, decidedMembers, isStep, readConfiguration, votes } from './configuration.js';
 import { isSignedBy } from './ed25519.js';
@@ -46,7 +46,7 @@ export function readGenesis(genesis: Uint8Array): { origin: string; membership: 
     registryDigest: chained('registry/v1', id),
     lastDecision: 0n,
     renewals: [],
-    inForce: { network, decision: 0n, members: decidedMembers(registry) },
+    inForce: { network, decision: 0n, members: decidedMembers(registry), liars: 0 },
     voters: { index: 0n, time: created, digest: chained('voters/v1', id) },
   };
   return { origin, membership };
@@ -94,14 +94,14 @@ function checkStewards(policy: Policy, { action, proposal, signatures }: ReturnT
 
 function afterDecision(now: Membership, entry: Entry): Membership {
   const decision = readDecision(entry.payload);
-  need(entry.rules >= 1 || isAboutNodes(decision.action), 'rules 0 do not know this action');
+  need(entry.rules >= rulesOf(decision.action), `rules ${entry.rules} do not know this action`);
   need(decision.network === now.network, 'it was made for another network');
   need(decision.registryVersion === now.registryVersion, 'it was made for another version of the registry');
   const renewing = renewingAgency(now, decision.action);
   checkStewards(now.registry.policy, decision, renewing);
   return {
     ...now,
-    registry: carryOut(now.registry, decision.action, now.inForce.members, entry.index),
+    registry: carryOut(now.registry, decision.action, now.inForce, entry.index),
     registryVersion: now.registryVersion + 1n,
     lastDecision: entry.index,
     renewals: renewing ? [...now.renewals, renewing] : [],
@@ -110,10 +110,11 @@ function afterDecision(now: Membership, entry: Entry): Membership {
 
 function afterConfiguration(now: Membership, entry: Entry, leaf: Uint8Array): Membership {
   const inForce = readConfiguration(entry.payload);
+  need(entry.rules >= 2 || inForce.liars === 0, `rules ${entry.rules} know no liars`);
   if (same(inForce, now.inForce)) return now;
   need(inForce.network === now.network && inForce.decision === now.lastDecision, 'it does not name the last decision');
-  need(isStep(now.inForce.members, inForce.members, decidedMembers(now.registry)), 'it is no step towards what was decided');
-  if (same(inForce.members, now.inForce.members)) return now;
+  need(isStep(now.inForce, inForce, now.registry), 'it is no step towards what was decided');
+  if (same(inForce.members, now.inForce.members) && inForce.liars === now.inForce.liars) return now;
   const votersOf = ({ members }: Configuration) => members.filter(votes).map(({ number }) => number);
   if (same(votersOf(inForce), votersOf(now.inForce))) return { ...now, inForce };
   return { ...now, inForce, voters: { index: entry.index, time: entry.time, digest: chained('voters/v1', now.voters.digest, leaf) } };

@@ -56,6 +56,8 @@ export interface Policy {
 export interface Registry {
   policy: Policy;
   agencies: Agency[];
+  /** How many voters may lie. */
+  liars: number;
 }
 
 export const NO_LOOKUP: LookupRules = { keys: [], budgets: [] };
@@ -106,5 +108,5 @@ export function readLookupRules(r: Reader): LookupRules {
 export function readRegistry(r: Reader): Registry {
   const granularity = r.u32();
   const agencies = r.list(r.u16(), readAgency);
-  return { policy: { granularity, agenciesRenewKeys: true, ...readStewards(r) }, agencies };
+  return { policy: { granularity, agenciesRenewKeys: true, ...readStewards(r) }, agencies, liars: 0 };
 }

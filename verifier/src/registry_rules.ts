@@ -84,6 +84,7 @@ export function checkRegistry(registry: Registry): void {
   need(granularity >= 1 && granularity <= MAX_GRANULARITY, 'bad issue time granularity');
   need(agencies.length <= 0xffff && ascends(agencies, (agency) => [agency.id]), 'agencies must be sorted by id, each once');
   need(nodes.some((node) => node.kind === VOTER), 'there is no voter');
+  need(nodes.filter((node) => node.kind === VOTER).length > 3 * registry.liars, 'there are too few voters for those that may lie');
   need(nodes.filter((node) => node.kind !== REMOVED).length <= MAX_MEMBERS, `there are more than ${MAX_MEMBERS} nodes`);
   need(areDistinct(nodes.map((node) => node.number)) && areDistinct(nodes.map((node) => node.name)), 'two nodes share a number or name');
   const keyed = [...stewards, ...agencies.flatMap((agency) => [...agency.batchKeys, ...agency.clients])];

@@ -81,6 +81,12 @@ void Visit(V&, ProofRequest&) {}
 template <typename V>
 void Visit(V&, LogRoot&) {}
 template <typename V>
+void Visit(V&, SignRequest&) {}
+template <typename V>
+void Visit(V&, SignReply&) {}
+template <typename V>
+void Visit(V&, ProofNotice&) {}
+template <typename V>
 void Visit(V& v, Removed& m) {
   v("position", m.position);
 }

@@ -26,6 +26,12 @@ function Facts({ own, status }: Seen) {
           <dd>{more < 0 ? t('network.must_return', { count: number(-more) }) : t('network.of', { some: number(more), all: number(status.voters) })}</dd>
         </div>
       )}
+      {status.voters >= 4 && (
+        <div>
+          <dt>{t('network.may_lie')}</dt>
+          <dd>{t('network.of', { some: number(status.liars_tolerable), all: number(status.voters) })}</dd>
+        </div>
+      )}
       {next && (
         <div>
           <dt>{t('network.expires')}</dt>

@@ -8,6 +8,7 @@ export interface Action {
   name?: string;
   node?: string;
   address?: string;
+  liars?: number;
 }
 
 /** As `symbolon audit` gives it. */
@@ -48,12 +49,13 @@ export function happened(what: string): string {
   return successor ? t('ledger.replaced_by', { number: number(Number(successor[1])) }) : t(`ledger.was.${what}` as Key);
 }
 
-export function changeInWords({ kind, agency = '', name = '', node = '', address = '' }: Action): string {
+export function changeInWords({ kind, agency = '', name = '', node = '', address = '', liars = 0 }: Action): string {
   return t(`decision.${kind}` as Key, {
     agency: kind === 'admit_agency' ? isolated(agency) : agencyInSentence(agency),
     name: isolated(name),
     node: isolated(node),
     address: isolated(address),
+    liars: number(liars),
   });
 }
 

@@ -34,6 +34,7 @@ export interface Status {
   leader: string;
   voters: number;
   failures_tolerable: number;
+  liars_tolerable: number;
   warnings: { urgent: boolean; reason: string; what: string; remedy: string }[];
   certificates: { name: string; expires: string }[];
   peers: Peer[];

@@ -1,0 +1,49 @@
+#pragma once
+// What a node remembers for the rules of certificates and locks.
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "consensus/locks/certificate.h"
+#include "consensus/locks/window.h"
+
+namespace symbolon::consensus {
+
+// In any role.
+struct LockState : Locks {
+  Window window = {};
+  bool is_dirty = false;                     // a position has risen since the last Effects
+  PersistToken written_by = PersistToken();  // the write under way that has `lock`; 0: it is durable
+};
+
+// A follower's, about its present leader.
+struct SigningState {
+  struct Signed {
+    Claim claim;
+    Signature signature = {};
+  };
+
+  Position named;          // the highest that it was asked to acknowledge
+  CertificatePtr offered;  // the highest certificate that it was shown; its signatures are good
+  Signed ack, lock;        // the newest
+  // The leader's entries from where its log leaves this node's lock. They wait here until they reach `offered`.
+  std::vector<Entry> staged;
+  size_t staged_bytes = 0;
+};
+
+// A leader's. It collects the ACKs of one position, and beside them the LOCKs of the one before.
+struct SignatureRounds {
+  struct Round {
+    Claim claim;
+    std::map<NodeId, Signature> signatures;
+
+    bool IsComplete() const { return signatures.size() >= claim.voters.Majority(); }
+  };
+
+  std::optional<Round> ack, lock;
+  Index named;                // in the newest round of ACKs
+  bool is_outranked = false;  // a follower has a higher lock
+};
+
+}  // namespace symbolon::consensus

@@ -1,0 +1,82 @@
+#include "node/agreement/certifying.h"
+
+#include "base/labels.h"
+#include "base/status_macros.h"
+#include "ledger/merkle/proof_builder.h"
+
+namespace symbolon::node {
+namespace {
+
+Bytes BytesOfClaim(const Digest& network, const consensus::Claim& claim) {
+  Writer out;
+  Write(claim, out.Label(labels::kClaim).Fixed(network));
+  return out.Take();
+}
+
+// The ledger's tree over the whole log: the applied entries from the store, and the others from the tail.
+class TreeOfLog final : public ledger::NodeSource {
+ public:
+  TreeOfLog(const LogTail* tail, const storage::LedgerStore* store) : tail_(tail), store_(store) {}
+
+  absl::StatusOr<Digest> Node(uint8_t level, uint64_t index) const override {  // NOLINT(misc-no-recursion)
+    const uint64_t last_entry = (index + 1) << level;
+    if (last_entry <= tail_->applied_index()) return store_->SubtreeHash(level, index);
+    if (level == 0) {
+      const std::optional<Digest> leaf = tail_->LeafAt(consensus::Index(last_entry));
+      if (!leaf) return absl::OutOfRangeError("the log ends before this entry");
+      return *leaf;
+    }
+    ASSIGN_OR_RETURN(const Digest left, Node(level - 1, 2 * index));
+    ASSIGN_OR_RETURN(const Digest right, Node(level - 1, 2 * index + 1));
+    return ledger::NodeHash(left, right);
+  }
+
+ private:
+  const LogTail* tail_;
+  const storage::LedgerStore* store_;
+};
+
+template <typename T>
+std::optional<T> IfReadable(absl::StatusOr<T> read) {
+  return read.ok() ? std::optional<T>(*std::move(read)) : std::nullopt;
+}
+
+}  // namespace
+
+Signature SignClaim(const Digest& network, const consensus::Claim& claim, const SigningKey& log_key) {
+  return log_key.Sign(BytesOfClaim(network, claim));
+}
+
+consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* log_key,
+                                     const std::function<KnownMembers()>& known, const LogTail* tail,
+                                     const storage::LedgerStore* store) {
+  consensus::Certifying out;
+  out.sign = [network, log_key](const consensus::Claim& claim) {
+    return SignClaim(network, claim, *log_key);
+  };
+  out.check = [network, known](consensus::NodeId voter, const consensus::Claim& claim,
+                               const Signature& signature) {
+    return known().Check(voter, BytesOfClaim(network, claim), signature);
+  };
+  out.configurations_ahead = [known] {
+    std::vector<consensus::Configuration> ahead;
+    if (const auto shown = known().shown) {
+      for (const auto& [index, configuration] : shown->configurations) ahead.push_back(ToRaft(configuration));
+    }
+    return ahead;
+  };
+  out.root = [tail, store](consensus::Index last, std::span<const consensus::Entry> more) {
+    if (last.value() >= tail->applied_index()) return tail->RootAt(last, more);
+    return more.empty() ? IfReadable(store->RootAt(last.value())) : std::nullopt;
+  };
+  out.path = [tail, store](consensus::Index from, consensus::Index to) {
+    return IfReadable(ledger::BuildConsistency(from.value(), to.value(), TreeOfLog(tail, store)));
+  };
+  out.is_path = [](const consensus::Position& from, const consensus::Position& to,
+                   std::span<const Digest> path) {
+    return ledger::VerifyConsistency(from.index.value(), to.index.value(), from.root, to.root, path).ok();
+  };
+  return out;
+}
+
+}  // namespace symbolon::node

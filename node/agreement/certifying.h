@@ -1,0 +1,21 @@
+#pragma once
+// How the nodes of this network sign ACK and LOCK (docs/formats.md section 9.7), and where their roots come from.
+
+#include <functional>
+
+#include "base/ed25519.h"
+#include "consensus/locks/certificate.h"
+#include "node/agreement/vote_signing.h"
+#include "node/proposing/log_tail.h"
+#include "storage/ledger/ledger_store.h"
+
+namespace symbolon::node {
+
+Signature SignClaim(const Digest& network, const consensus::Claim& claim, const SigningKey& log_key);
+
+// For the turns of consensus. All pointers must outlive it. `known` is called for each check.
+consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* log_key,
+                                     const std::function<KnownMembers()>& known, const LogTail* tail,
+                                     const storage::LedgerStore* store);
+
+}  // namespace symbolon::node

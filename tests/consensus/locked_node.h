@@ -1,0 +1,135 @@
+#pragma once
+// Node 1 of a network in which one voter may lie. Roots are a chain of hashes, and a test can write anybody's signature.
+
+#include <span>
+
+#include "base/sha256.h"
+#include "tests/consensus/test_node.h"
+
+namespace symbolon::consensus {
+
+inline Configuration OneMayLie(uint64_t voters) {
+  return {Ids(1, voters), {}, 1};
+}
+
+inline Digest ChainRoot(Digest root, std::span<const Digest> leaves) {
+  for (const Digest& leaf : leaves) root = Sha256({View(root), View(leaf)});
+  return root;
+}
+
+inline std::vector<Digest> LeavesOf(std::span<const Entry> entries) {
+  std::vector<Digest> leaves;
+  for (const Entry& entry : entries) leaves.push_back(Sha256(entry.data->header));
+  return leaves;
+}
+
+// Of a whole log; with `index`, of its beginning.
+inline Position EndOf(const std::vector<Entry>& log, size_t index = SIZE_MAX) {
+  const std::span<const Entry> entries(log.data(), std::min(index, log.size()));
+  return entries.empty()
+             ? Position()
+             : Position{entries.back().index, entries.back().term, ChainRoot({}, LeavesOf(entries))};
+}
+
+inline Signature SignatureOf(NodeId voter, const Claim& claim) {
+  Writer out;
+  Write(claim, out.U64(voter.value()));
+  Signature signature{};
+  std::ranges::copy(Sha256(out.bytes()), signature.begin());
+  return signature;
+}
+
+inline CertificatePtr SignedBy(const std::vector<NodeId>& signers, const Claim& claim) {
+  Certificate certificate{claim, {}};
+  for (const NodeId voter : signers) certificate.signatures.push_back({voter, SignatureOf(voter, claim)});
+  return std::make_shared<const Certificate>(certificate);
+}
+inline CertificatePtr CertificateOf(const Position& position) {
+  return SignedBy(Ids(2, 4), {Claim::Kind::kAck, position, OneMayLie(4)});
+}
+inline CertificatePtr ProofOf(const Position& position) {
+  return SignedBy(Ids(2, 4), {Claim::Kind::kLock, position, OneMayLie(4)});
+}
+
+class LockedNode {
+ public:
+  static constexpr size_t kWindow = 1000;
+
+  // In every configuration entry one voter may lie.
+  explicit LockedNode(const Configuration& genesis = OneMayLie(4))
+      : node({.configuration = genesis,
+              .tune = [this](Options& options) { Tune(options); },
+              .trace = [](std::string_view) {}}) {
+    node.complete = [this](const Effects& effects) {
+      handed_.Write(effects.append);
+      if (effects.locks) stored = *effects.locks;
+    };
+  }
+
+  Raft& raft() { return node.raft(); }
+  Position end() { return EndOf(node.disk().entries()); }
+
+  // Node 2 leads that term, and sends its `log` after the first `known` entries, up to `last`.
+  absl::Status Append(uint64_t term, const std::vector<Entry>& log, size_t known = 0,
+                      size_t last = SIZE_MAX) {
+    const Position prev = EndOf(log, known);
+    const auto entries = std::span(log).first(std::min(last, log.size())).subspan(known);
+    return node.Step(Msg(2, 1, term,
+                         AppendRequest{.prev = prev.in_log(),
+                                       .entries = {entries.begin(), entries.end()},
+                                       .commit = Index(log.size()),
+                                       .match = Index(),
+                                       .root = prev.root}));
+  }
+  absl::Status Ask(uint64_t term, SignRequest request) {
+    return node.Step(Msg(2, 1, term, std::move(request)));
+  }
+
+  // What it has signed since it was last asked.
+  SignReply Signed() {
+    const std::vector<SignReply> replies = Bodies<SignReply>(node.Sent());
+    return replies.empty() ? SignReply() : replies.back();
+  }
+
+  // Its log is cut back, but the mark stays.
+  void LoseAllBut(size_t entries) {
+    node.disk().mutable_entries().resize(entries);
+    handed_.mutable_entries().resize(entries);
+    stored.certificate = nullptr;
+    node.Restart();
+  }
+
+ private:
+  void Tune(Options& options) {
+    options.locks = stored;
+    options.window_bytes = kWindow;
+    options.read_configuration = [](const EntryData& data) -> absl::StatusOr<Configuration> {
+      return Configuration(ReadConfigurationData(data).value().voters(), {}, 1);
+    };
+    options.certifying = {
+        .sign = [](const Claim& claim) { return SignatureOf(N(1), claim); },
+        .check =
+            [](NodeId voter, const Claim& claim, const Signature& signature) {
+              return signature == SignatureOf(voter, claim) ? Signing::Check::kGood : Signing::Check::kWrong;
+            },
+        .configurations_ahead = [] { return std::vector<Configuration>(); },
+        .root =
+            [this](Index last, std::span<const Entry> more) {
+              return ChainRoot(EndOf(handed_.entries(), last.value()).root, LeavesOf(more));
+            },
+        .path =
+            [this](Index from, Index to) {
+              return LeavesOf(std::span(handed_.entries()).subspan(from.value(), to - from));
+            },
+        .is_path = [](const Position& from, const Position& to,
+                      std::span<const Digest> path) { return ChainRoot(from.root, path) == to.root; }};
+  }
+
+  MemoryLog handed_;
+
+ public:
+  Locks stored;  // as the Effects have left them
+  TestNode node;
+};
+
+}  // namespace symbolon::consensus
