@@ -14,7 +14,7 @@ from stored import Stored
 from tour_records import AUDITOR, REGISTRAR, VERIFIER
 from workplace import PHL, THA, VOTERS, profile, write
 
-from network import BIN, symbolon, wait_until, write_births
+from network import BIN, FOUR_NODES, Network, decide, symbolon, wait_until, write_births
 
 RELEASE = pathlib.Path(os.environ['SYMBOLON_RELEASE'])
 OLD, NEW = pathlib.Path(os.environ['SYMBOLON_RELEASED_BIN']).resolve(), BIN.resolve()
@@ -102,6 +102,48 @@ class MixedVersions(unittest.TestCase):
             audits.append((live['status_root'], exported['root'], exported['status_root']))
         self.assertEqual(*audits)
         print(f'{len(numbers)} writes during the upgrade', flush=True)
+
+    def test_four_old_voters_are_upgraded_under_load_and_then_withstand_a_liar(self):
+        net = Network()
+        self.addCleanup(net.__exit__)
+        (net.folder / 'network.toml').write_text(FOUR_NODES)
+        net.must('network', 'init', '--config', net.folder / 'network.toml', '--out', net.path, programs=OLD)
+        net.must('network', 'up', net.path, programs=OLD)
+        done, numbers = threading.Event(), []
+
+        def write_on():
+            while not done.is_set():
+                table, mapping = write_births(net.folder, 1, 1 + len(numbers))
+                said = net.must('publish', table, '--mapping', mapping, '--profile', net.profile(THA, 'registrar'))
+                numbers.append(said['batches'][0]['first_attestation'])
+
+        def writes_again():
+            count = len(numbers) + 1  # one may be under way
+            wait_until(lambda: writer.done() or len(numbers) > count, 'more writes')
+
+        agencies = sorted(path.parts[-3] for path in net.path.glob('*/node/node.toml'))
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            writer = pool.submit(write_on)
+            try:
+                for agency in agencies:
+                    writes_again()
+                    os.kill(*net.pids(agency), signal.SIGTERM)
+                    wait_until(lambda agency=agency: not net.pids(agency), f'{agency} ends')
+                    net.must('network', 'up', net.path)
+                writes_again()
+                net.must('audit', '--profile', net.profile(THA, 'auditor'), programs=OLD)
+                decide(net.path, 'tolerance', 1)
+                writes_again()
+            finally:
+                done.set()
+            writer.result()
+
+        self.assertEqual(numbers, list(range(len(numbers))))
+        for agency in agencies:
+            known = net.must('status', *numbers, '--linearizable', '--profile', net.profile(agency, 'verifier'))
+            self.assertEqual([row['status'] for row in known['statuses']], ['valid'] * len(numbers))
+            self.assertEqual(net.status(agency)['liars_tolerable'], 1)
+        self.assertEqual(net.audit().json['attestations'], len(numbers))
 
     def test_the_old_verifier_gives_new_papers_the_same_verdicts(self):
         self.stored = self.enterContext(Stored(NEW, RELEASE))

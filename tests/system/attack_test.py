@@ -15,7 +15,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
 from lying import is_elected, leader, silence, start_lying  # noqa: E402
-from network import LONG, WAIT, symbolon, wait_until, write_births  # noqa: E402
+from network import LONG, WAIT, decide, symbolon, wait_until, write_births  # noqa: E402
 
 AGENCIES = [(agency, 'birth') for agency, _ in beds.AGENCIES]
 # Ten election timeouts are enough, but for a machine that has other work.
@@ -27,6 +27,7 @@ long_test = unittest.skipUnless(LONG, 'scripts/long-tests')
 
 class Attacks(unittest.TestCase):
     members = 0
+    liars = 0  # as the stewards decide
 
     @classmethod
     def setUpClass(cls):
@@ -39,6 +40,8 @@ class Attacks(unittest.TestCase):
             node.start()
         for node in cls.bed.nodes:
             cls.await_head(node)
+        if cls.liars:
+            decide(cls.bed.network, 'tolerance', cls.liars)
         cls.publish(cls.honest[0])
         cls.liar.kill()
 
@@ -78,7 +81,7 @@ class Attacks(unittest.TestCase):
         self.take_another_liar()
         liar = self.lie(*arguments)
         others = {f'{node.agency}-1': node.process.pid for node in self.honest}
-        self.assertTrue(is_elected(liar, self.profile(self.honest[0], 'operator'), others), 'the others have not elected it')
+        self.assertTrue(is_elected(liar, self.profile(self.honest[0], 'operator'), others, self.liars), 'the others have not elected it')
         return liar
 
     def await_silence(self, liar):
@@ -293,6 +296,30 @@ class OneOfFour(Attacks):
     @long_test
     def test_what_was_replaced_at_the_others_is_not_stored(self):
         self.assert_well(self.await_silence(self.lead('replaced')))
+
+
+class OneOfFiveWithLocks(Attacks):
+    """Without the stewards' decision these lies can split five voters, or stall them."""
+    members, liars = 5, 1
+
+    def test_a_certificate_that_one_node_alone_has_seen(self):
+        self.assert_well(self.await_silence(self.lead('lock-alone')))
+
+    @long_test
+    def test_a_commit_proof_that_one_node_alone_has_seen(self):
+        self.assert_well(self.await_silence(self.lead('proof-alone')))
+
+    @long_test
+    def test_another_entry_for_each_node(self):
+        self.assert_well(self.await_silence(self.lead('different-entries')))
+
+    def test_another_entry_for_each_half(self):
+        self.assert_well(self.await_silence(self.lead('two-histories')))
+
+
+@long_test
+class OneOfFourWithLocks(OneOfFiveWithLocks):
+    members = 4
 
 
 if __name__ == '__main__':

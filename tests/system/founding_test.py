@@ -155,6 +155,9 @@ class Founding(unittest.TestCase):
                          [1, 1, 3, []])
         for state in states:
             wait_until(lambda s=state: s.symbolon('node', 'status', *s.profile('operator')).json.get('head_size'), 'a final head')
+        copies = [tha.receive(state.sign(state.net / f'{state.id}.first.proposal')[0]) for state in (bgd, phl, vnm)]
+        tha.must('member', 'submit', *copies, *tha.profile('operator'))
+        self.assertEqual(tha.must('node', 'status', *tha.profile('operator'))['liars_tolerable'], 1)
         self.publish_and_verify(bgd, phl)
         self.assertFalse(bgd.must('records', 'letterhead', *bgd.profile('registrar'))['specimen'])
         if AS_USERS:  # the same relative path names another user's node

@@ -28,12 +28,12 @@ def leader(operator):
     return wait_until(lambda: symbolon('node', 'status', '--profile', operator).json.get('leader'), 'a leader')
 
 
-def is_elected(liar, operator, others):
+def is_elected(liar, operator, others, liars=0):
     """Whether the others elect the liar when their leader is silent for a moment, and so many more that they have no majority
-    without it. `others`: {name of a node: its process}."""
+    without it. `others`: {name of a node: its process}. `liars`: the network's f."""
     if liar.stdout.readline() != 'ready\n':
         return False
     first = leader(operator)
-    silent = sorted(others, key=lambda name: name != first)[:len(others) // 2]
+    silent = sorted(others, key=lambda name: name != first)[:len(others) + 1 - ((len(others) + 1 + liars) // 2 + 1)]
     with silence([others[name] for name in silent]):
         return liar.stdout.readline() == 'leading\n'

@@ -192,6 +192,14 @@ issues = ["protection_status"]
 clients = ["registrar", "verifier", "auditor", "operator"]
 """
 
+FOUR_NODES = THREE_NODES + """
+[[agency]]
+id = "KEN-CRS"
+name = "Civil Registration Services"
+issues = ["birth"]
+clients = ["registrar", "verifier", "auditor", "operator"]
+"""
+
 MAPPING = """
 version = 1
 record_type = "birth"
@@ -212,6 +220,20 @@ birth_date = { column = "born", format = "YYYY-MM-DD" }
 birth_place = { column = "place" }
 personal_number = { column = "person" }
 """
+
+
+def decide(network, *proposal):
+    """All stewards of the network in this folder decide it, and it is carried out. Returns what the proposal says."""
+    file = network / 'decision.proposal'
+    operator = ('--profile', min(network.glob('*/operator/client.toml'), key=lambda path: 'THA-DOPA' not in path.parts))
+    steps = [('member', 'propose', *proposal, *operator, '--out', file)]
+    steps += [('member', 'sign', file, '--yes', '--steward', steward) for steward in network.glob('*/steward/steward.toml')]
+    done = []
+    for step in [*steps, ('member', 'submit', file, *operator)]:
+        done.append(symbolon(*step))
+        assert done[-1].code == 0, done[-1].out + done[-1].err
+    file.unlink()
+    return done[0].json
 
 
 def write_births(folder, rows, first=1):

@@ -7,6 +7,7 @@
 #include "tests/system/attacker/rubbish.h"
 #include "tests/system/attacker/two_terms.h"
 #include "tests/system/attacker/votes.h"
+#include "tests/system/attacker/with_locks.h"
 
 namespace symbolon::attacker {
 namespace {
@@ -126,6 +127,8 @@ const std::vector<Attack>& Attacks() {
       {"replaced", "Make one node store what another one has, and have that replaced", Replaced},
       {"stored-alone", "As a leader, make each node store what nobody else gets", StoredAlone},
       {"commit-alone", "As a leader, say to one node alone that an entry is committed", CommitAlone},
+      {"lock-alone", "As a leader with f = 1, show a certificate to one node alone", LockAlone},
+      {"proof-alone", "As a leader with f = 1, show a commit proof to one node alone", ProofAlone},
   };
   return attacks;
 }

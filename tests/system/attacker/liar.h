@@ -49,6 +49,9 @@ class Liar {
   // that the first of these takes: for it the node must not run.
   absl::Status TakeNextIncarnation();
   void set_incarnation(uint64_t incarnation) { incarnation_ = incarnation; }
+  // The f of the network, for counting signatures.
+  size_t liars = 0;
+  size_t quorum() const { return (others_.size() + 1 + liars) / 2 + 1; }
   // What all messages show from now on.
   void Show(std::shared_ptr<const consensus::VoteProof> proof) { proof_ = std::move(proof); }
   const std::shared_ptr<const consensus::VoteProof>& proof() const { return proof_; }

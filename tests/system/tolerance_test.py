@@ -1,0 +1,60 @@
+"""The stewards of four voters decide that one may lie. The network then lives on as before."""
+import unittest
+
+from network import FOUR_NODES, Network, decide, symbolon, wait_until, write_births
+
+AGENCIES = ('THA-DOPA', 'PHL-PSA', 'UNHCR-REG', 'KEN-CRS')
+
+
+class Tolerance(unittest.TestCase):
+    def publish(self):
+        """One more record; returns a presentation of it."""
+        self.published += 1
+        done = self.net.publish('THA-DOPA', *write_births(self.net.folder, 1, self.published))
+        self.assertEqual(done.code, 0, done.out + done.err)
+        return self.net.present('THA-DOPA', f'98{self.published:010}')
+
+    def test_from_the_decision_to_a_new_node(self):
+        self.net = net = self.enterContext(Network(FOUR_NODES))
+        self.published = 0
+        papers = [self.publish()]
+        operator = ('--profile', net.profile('THA-DOPA', 'operator'), '--out', net.folder / 'refused')
+        too_few = 'more than three voters for each one that may lie'
+        refused = symbolon('member', 'propose', 'tolerance', 2, *operator)
+        self.assertIn(too_few, refused.out + refused.err)
+        self.assertEqual([net.status('THA-DOPA')[field] for field in ('rules', 'liars_tolerable')], [1, 0])
+
+        warnings = ' '.join(decide(net.path, 'tolerance', 1)['warnings'])
+        for cost in ('1 of the 4 voters may be down', 'cannot be undone', 'Upgrade all verifiers'):
+            self.assertIn(cost, warnings)
+        papers.append(self.publish())
+        net.settle()
+        for agency in AGENCIES:
+            self.assertEqual([net.status(agency)[field] for field in ('rules', 'liars_tolerable', 'failures_tolerable')], [2, 1, 1])
+        refused = symbolon('member', 'propose', 'remove', 'KEN-CRS-1', *operator)
+        self.assertIn(too_few, refused.out + refused.err)
+
+        net.kill(net.status('THA-DOPA')['leader'].removesuffix('-1'))
+        papers.append(self.publish())
+        for agency in AGENCIES:
+            net.kill(agency)
+        net.must('network', 'up', net.path)
+        papers.append(self.publish())
+
+        made = net.must('network', 'add-node', net.path, '--agency', 'KEN-CRS')
+        self.assertIn('needs_proofs = true', (net.path / made['directory'] / 'node.toml').read_text())
+        net.must('network', 'up', net.path)
+        decide(net.path, 'add-node', '--request', made['request'])
+        decide(net.path, 'remove', 'KEN-CRS-1')
+        net.kill('KEN-CRS')
+        net.kill('UNHCR-REG')  # so the new node is needed
+        papers.append(self.publish())
+
+        verifier = ('--linearizable', '--profile', net.profile('PHL-PSA', 'verifier'))
+        for paper in papers:
+            wait_until(lambda paper=paper: symbolon('verify', paper, *verifier).code == 0, 'a verification')
+        self.assertEqual(net.audit().json['attestations'], self.published)
+
+
+if __name__ == '__main__':
+    unittest.main()
