@@ -87,6 +87,10 @@ def proofs(programs, bug):
     return each_test(programs / f"consensus_test-{bug}", UNIT_SECONDS, lambda name: name, "--gtest_filter=VoteProof*")
 
 
+def locks(programs, bug):
+    return each_test(programs / f"consensus_test-{bug}", UNIT_SECONDS, lambda name: name, "--gtest_filter=Lock*")
+
+
 def nodes(programs, bug):
     return each_test(programs / f"node_test-{bug}", UNIT_SECONDS, lambda name: name, "--gtest_filter=ApplyLoopTest.*:MessageGuardTest.*")
 

@@ -43,6 +43,7 @@ ALL = [
     Detector("simulator", detectors.simulator, "symbolon-sim", ["consensus", "ledger", "storage", "node"]),
     Detector("storage tests", detectors.storage, "storage_test", ["storage"]),
     Detector("proof tests", detectors.proofs, "consensus_test", ["consensus/proofs"]),
+    Detector("lock tests", detectors.locks, "consensus_test", ["consensus/locks", "consensus/protocol"]),
     Detector("node tests", detectors.nodes, "node_test", ["node"]),
     Detector("model", detectors.model, "consensus_test", ["consensus"]),
     Detector("model of nodes", detectors.model_of_nodes, "symbolon-sim", ["consensus/proofs", "node/agreement"]),
