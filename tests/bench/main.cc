@@ -20,6 +20,7 @@
 #include "tests/bench/learner.h"
 #include "tests/bench/lines.h"
 #include "tests/bench/load.h"
+#include "tests/bench/locks.h"
 #include "tests/bench/lookup.h"
 #include "tests/bench/mirrors.h"
 #include "tests/bench/office.h"
@@ -74,7 +75,7 @@ absl::Status Run(const Options& options) {
       {"office", &MeasureOffice},     {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
       {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
       {"lines", &MeasureLines},       {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
-      {"borders", &MeasureBorders}};
+      {"locks", &MeasureLocks},       {"borders", &MeasureBorders}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

@@ -28,10 +28,12 @@ void Describe(const std::string& who, const Outcome& writes, Report& report) {
 absl::Status MeasureWrites(const Options& options, const std::string& folder, Report& report) {
   Progress("one attestation per request, and etcd with one put per request");
   const uint64_t each = options.single_requests / static_cast<uint64_t>(options.clients);
-  std::array<Contender, 2> both;
-  size_t bytes = 0;  // of one request
-
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder + "/symbolon", options.clients));
+  ASSIGN_OR_RETURN(const auto cluster, EtcdCluster::Start(folder + "/etcd"));
+  report.setup.emplace_back("etcd", cluster->version());
+  std::array<Contender, 2> both;  // they end first: etcd waits for its clients when it stops
+  size_t bytes = 0;               // of one request
+
   ASSIGN_OR_RETURN(both[0].nodes, network->Pids());
   for (Issuer& issuer : network->issuers()) {
     ASSIGN_OR_RETURN(std::shared_ptr<api::Client> client, network->Connect(issuer.agency, "registrar"));
@@ -43,8 +45,6 @@ absl::Status MeasureWrites(const Options& options, const std::string& folder, Re
     });
   }
 
-  ASSIGN_OR_RETURN(const auto cluster, EtcdCluster::Start(folder + "/etcd"));
-  report.setup.emplace_back("etcd", cluster->version());
   both[1].nodes = cluster->pids();
   for (int i = 0; i < options.clients; ++i) {
     const auto client =
