@@ -83,8 +83,8 @@ std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t li
   if (now.liars > 0) return costs;
   costs.emplace_back("This cannot be undone. Each receipt takes one more round trip between the nodes");
   costs.emplace_back(
-      "Version 0.1.0 refuses everything that is attested afterwards. Upgrade all verifiers, desks, mirrors "
-      "and auditors first");
+      "Version 0.1.0 then refuses all papers, also older ones, online and with any newer trust bundle. "
+      "Upgrade all verifiers, desks, mirrors and auditors first");
   return costs;
 }
 
