@@ -39,7 +39,7 @@ absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string
   console.Good(fmt::format("proposal in {}:", out));
   SayProposal(console, shown);
   const size_t voters = now.trust.registry().voters().size() + 1;
-  const Tolerance tolerance = ToleranceOf(voters);
+  const Tolerance tolerance = ToleranceOf(voters, now.trust.registry().liars);
   console.Line(fmt::format("  afterwards {} voters withstand {} failed and {} lying", voters,
                            tolerance.failed, tolerance.lying));
   for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());

@@ -93,9 +93,7 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
   }
   const std::string agreement = genesis.agreement == Digest{} ? "" : ToHex(genesis.agreement);
   const size_t voters = members.voters().size();
-  const Tolerance tolerance = members.liars == 0
-                                  ? ToleranceOf(voters)
-                                  : Tolerance{voters - MajorityOf(voters + members.liars), members.liars};
+  const Tolerance tolerance = ToleranceOf(voters, members.liars);
   console.Line(fmt::format("stewards       {} of {} decide; an agency {} its own keys alone",
                            members.steward_threshold, members.stewards.size(),
                            members.agencies_renew_keys ? "renews" : "cannot renew"));

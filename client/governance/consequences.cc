@@ -6,6 +6,8 @@
 #include <iterator>
 #include <set>
 
+#include "client/governance/founding.h"
+
 namespace symbolon {
 namespace {
 
@@ -74,7 +76,7 @@ std::vector<std::string> AgenciesLosingTheirVote(const Membership& now, const Ac
 std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars) {
   const size_t voters = now.voters().size();
   if (voters <= 3 * liars) return {};
-  const auto may_fail = [voters](size_t f) { return voters - MajorityOf(voters + f); };
+  const auto may_fail = [voters](size_t f) { return ToleranceOf(voters, f).failed; };
   std::vector<std::string> costs = {
       fmt::format("Afterwards {} of the {} voters may be down (now {}), and {} of those may lie instead (now "
                   "{}). The network must keep at "
@@ -84,7 +86,7 @@ std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t li
   costs.emplace_back("This cannot be undone. Each receipt takes one more round trip between the nodes");
   costs.emplace_back(
       "Version 0.1.0 then refuses all papers, also older ones, online and with any newer trust bundle. "
-      "Upgrade all verifiers, desks, mirrors and auditors first");
+      "Upgrade all verifiers, desks, mirrors, learners and auditors first");
   return costs;
 }
 

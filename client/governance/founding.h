@@ -41,7 +41,7 @@ struct Tolerance {
   size_t failed = 0;  // and the network goes on
   size_t lying = 0;   // and only one history gets receipts
 };
-Tolerance ToleranceOf(size_t voters);
+Tolerance ToleranceOf(size_t voters, size_t decided_liars = 0);
 
 // What is allowed but unwise about these members, in sentences.
 std::vector<std::string> WarningsOfMembers(const ledger::Registry& registry);

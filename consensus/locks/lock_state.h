@@ -42,8 +42,10 @@ struct SignatureRounds {
   };
 
   std::optional<Round> ack, lock;
-  Index named;                // in the newest round of ACKs
-  bool is_outranked = false;  // a follower has a higher lock
+  Index named;                     // in the newest round of ACKs
+  bool is_outranked = false;       // a voter says that it has a higher lock
+  std::map<NodeId, Index> staged;  // how far each voter keeps entries aside (rule 6)
+  uint64_t staged_at = 0;          // the tick at which one of them last got further
 };
 
 }  // namespace symbolon::consensus

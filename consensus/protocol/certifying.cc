@@ -1,5 +1,7 @@
 // How a leader collects certificates and commit proofs: rules 3 to 5, 7 and 8 of docs/consensus.md.
 
+#include <algorithm>
+
 #include "consensus/protocol/protocol.h"
 
 namespace symbolon::consensus {
@@ -89,7 +91,7 @@ void Protocol::AskToSign(NodeId node, const Progress& progress, bool again) {
 
 void Protocol::OnSignReply(NodeId from, const SignReply& reply) {
   Leader* leader = AsLeader();
-  if (leader == nullptr) return;
+  if (leader == nullptr || configuration().liars() == 0) return;
   const auto count = [&](std::optional<SignatureRounds::Round>& round, const SignReply::Part& part) {
     if (!round || round->claim.position.index != part.index || round->IsComplete()) return;
     if (!round->claim.voters.IsVoter(from) || round->signatures.contains(from)) return;
@@ -100,14 +102,24 @@ void Protocol::OnSignReply(NodeId from, const SignReply& reply) {
   };
   count(leader->rounds.ack, reply.ack);
   count(leader->rounds.lock, reply.lock);
-  if (!IsUpToDate(locks_.lock.in_log(), reply.locked_at)) leader->rounds.is_outranked = true;
+  if (Counted().IsVoter(from) && !IsUpToDate(locks_.lock.in_log(), reply.locked_at))
+    leader->rounds.is_outranked = true;
 }
 
-// Rule 8: a liar's vote may have elected this node against a voter that it needs, and that cannot follow it.
+void Protocol::OnStaged(NodeId from, Progress& progress, Index last) {
+  progress.Staged(last);
+  SignatureRounds& rounds = AsLeader()->rounds;
+  if (!Counted().IsVoter(from) || last <= std::max(commit_, rounds.staged[from])) return;
+  rounds.staged[from] = last;
+  rounds.staged_at = ticks_;
+}
+
+// Rule 8: a liar's vote may have elected this node against a voter that it needs, and that cannot follow it. The higher lock may
+// be a lie too, and a new term drops what is staged. So the leader stays while a voter stages.
 bool Protocol::IsOutranked() const {
   const Leader& leader = std::get<Leader>(role_);
   return leader.rounds.is_outranked && commit_ < leader.term_start &&
-         ticks_ - leader.since >= 2 * options_.election_ticks;
+         ticks_ - std::max(leader.since, leader.rounds.staged_at) >= 2 * options_.election_ticks;
 }
 
 }  // namespace symbolon::consensus

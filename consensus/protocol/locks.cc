@@ -135,6 +135,8 @@ void Protocol::RaiseEnd() {
 bool Protocol::MayElect(LogPosition last, LogPosition lock) const {
   if (locks_.lock.empty() && (lock == LogPosition() || !uses_locks()))
     return IsUpToDate(last, PromisedLast());
+  // A proof of votes counts by the voters at `last`, and these must not be former ones.
+  if (last.index < commit_) return false;
   return IsUpToDate(lock, locks_.lock.in_log());
 }
 

@@ -186,6 +186,7 @@ class Protocol : public Raft {
   void SignOwn();
   void AskToSign(NodeId node, const Progress& progress, bool again);
   void OnSignReply(NodeId from, const SignReply& reply);
+  void OnStaged(NodeId from, Progress& progress, Index last);
   bool IsOutranked() const;
 
   // membership.cc

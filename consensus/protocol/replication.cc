@@ -114,7 +114,9 @@ absl::Status Protocol::SendAppend(NodeId node, Progress& progress, Index last) {
     size_t max_bytes = progress.is_full() ? 1 : options_.max_append_bytes;
     // A probe is sent again until it is answered. Large ones would pile up on a slow link.
     constexpr size_t kMaxProbeBytes = size_t{64} << 10;
-    if (progress.state() == Progress::State::kProbe) max_bytes = std::min(max_bytes, kMaxProbeBytes);
+    const bool stages = AsLeader()->rounds.staged.contains(node);  // the entries must all arrive in this term
+    if (progress.state() == Progress::State::kProbe && !stages)
+      max_bytes = std::min(max_bytes, kMaxProbeBytes);
     if (IsPaced(node)) max_bytes = std::min(max_bytes, progress.pace.left());
     ASSIGN_OR_RETURN(request.entries, log_.Read(progress.next(), last, max_bytes));
     assert(request.entries.front().index == progress.next());
@@ -182,7 +184,7 @@ absl::Status Protocol::OnAppendReply(NodeId from, const AppendReply& reply) {
     if (reply.partial) AskToSign(from, progress, /*again=*/true);  // its window may be full
     TellTransferTarget();
   } else if (uses_locks() && reply.hint.index > reply.prev) {
-    progress.Staged(std::min(reply.hint.index, log_.last().index));
+    OnStaged(from, progress, std::min(reply.hint.index, log_.last().index));
   } else if (reply.recovering) {
     // The follower has lost what it acknowledged. The commit index stays (recovery.cc says why).
     progress.BeginAgain(std::min(log_.last().index, Next(log_.HintFor(reply.hint).index)));

@@ -124,7 +124,7 @@ consensus::Options Agreement::MakeOptions(const storage::RaftLog& log) {
   options.committed = log.committed();
   options.copies_commit = false;  // a dishonest member may say that it has what it does not have
   options.certifying = MakeCertifying(
-      context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); },
+      context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); }, &callers_,
       &proposing_->tail(), applying_->ledger());
   options.locks = log.locks();
   options.needs_proofs = config.needs_proofs;

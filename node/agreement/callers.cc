@@ -73,6 +73,7 @@ absl::Status Callers::Introduce(const MembershipView& view, const Digest& spki,
   asked_.erase(member->number);
   if (introduced_.size() >= ledger::kMaxMembers) introduced_.clear();  // who is needed comes again
   introduced_[spki] = {*member, membership.version};
+  shown_by_[member->number] = shown;
   const auto known = ShownLocked(view);
   if (IsNewer(membership, known != nullptr ? known->membership : view.membership)) {
     shown_ = std::move(shown);
@@ -89,6 +90,16 @@ std::shared_ptr<const Callers::ShownMembers> Callers::Shown(const MembershipView
   return ShownLocked(view);
 }
 
+std::vector<ledger::Configuration> Callers::ConfigurationsAhead(const MembershipView& view) const {
+  const std::lock_guard lock(mutex_);
+  std::vector<ledger::Configuration> ahead;
+  for (const auto& [node, shown] : shown_by_) {
+    if (!IsNewer(shown->membership, view.membership)) continue;
+    for (const auto& [index, configuration] : shown->configurations) ahead.push_back(configuration);
+  }
+  return ahead;
+}
+
 void Callers::AskForIntroduction(uint64_t number, MonotonicTime now) {
   const std::lock_guard lock(mutex_);
   const auto [last, is_first] = asked_at_.try_emplace(number, now);
@@ -102,6 +113,8 @@ void Callers::OnMembership(const MembershipView& view) {
   const std::lock_guard lock(mutex_);
   std::erase_if(introduced_,
                 [&](const auto& item) { return item.second.version <= view.membership.version; });
+  std::erase_if(shown_by_,
+                [&](const auto& item) { return !IsNewer(item.second->membership, view.membership); });
 }
 
 }  // namespace symbolon::node

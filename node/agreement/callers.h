@@ -42,6 +42,8 @@ class Callers {
   };
   // Null when they are no newer than those of `view`.
   std::shared_ptr<const ShownMembers> Shown(const MembershipView& view) const;
+  // The configurations that any node has shown beyond `view`. A liar can show the steps of a decision in another order.
+  std::vector<ledger::Configuration> ConfigurationsAhead(const MembershipView& view) const;
   // That node shows what nobody can check who knows only the members known here: it is not let in until it has introduced
   // itself again. Does nothing a moment after it was asked before.
   void AskForIntroduction(uint64_t number, MonotonicTime now);
@@ -67,7 +69,9 @@ class Callers {
   mutable std::mutex mutex_;
   std::map<Digest, Introduced> introduced_ ABSL_GUARDED_BY(mutex_);  // at most as many as a network has nodes
   std::shared_ptr<const ShownMembers> shown_ ABSL_GUARDED_BY(mutex_);  // by an introduction
-  std::set<uint64_t> asked_ ABSL_GUARDED_BY(mutex_);                   // to introduce themselves
+  std::map<uint64_t, std::shared_ptr<const ShownMembers>> shown_by_
+      ABSL_GUARDED_BY(mutex_);                        // each node's last
+  std::set<uint64_t> asked_ ABSL_GUARDED_BY(mutex_);  // to introduce themselves
   std::map<uint64_t, MonotonicTime> asked_at_ ABSL_GUARDED_BY(mutex_);
 };
 

@@ -39,8 +39,9 @@ void LogWriter::Enqueue(Job job) {
   {
     std::lock_guard lock(mutex_);
     if (closed_) return;
-    const bool is_empty = !job.write.hard_state && !job.write.locks && job.write.append.empty();
+    const bool is_empty = !job.write.hard_state && job.write.append.empty();
     if (waits_for_space_ && is_empty && !queue_.empty()) {
+      if (job.write.locks) queue_.back().write.locks = std::move(job.write.locks);  // they only rise
       queue_.back().token = job.token;  // its answers are lost, as messages may be: the leader asks again
       return;
     }

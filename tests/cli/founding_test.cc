@@ -136,6 +136,8 @@ TEST_F(FoundingTest, StatesAreToldWhatTheirNetworkWithstands) {
   }
   EXPECT_THAT(failed, ElementsAre(0, 0, 1, 1, 2, 2, 3));
   EXPECT_THAT(lying, ElementsAre(0, 0, 0, 1, 0, 1, 0));
+  EXPECT_THAT(ToleranceOf(5, 1), testing::FieldsAre(1, 1));
+  EXPECT_THAT(ToleranceOf(7, 1), testing::FieldsAre(2, 1));
   EXPECT_THAT(WarningsOfMembers(
                   AssembleGenesis({a_, b_, c_, later_}, {.origin = "x", .steward_threshold = 2})->registry),
               ElementsAre(HasSubstr("2 of 4 stewards are no majority")));

@@ -217,6 +217,13 @@ TEST_F(LockRules, R8_VotesGoByLocksAndNotByTheEndsOfLogs) {
   EXPECT_TRUE(WouldVote(At(2, 1), At(2, 1)));
 }
 
+TEST_F(LockRules, R8_NoVoteIsSignedForALogThatEndsBeforeWhatIsCommitted) {
+  EXPECT_OK(one_.Append(1, a_));
+  EXPECT_OK(one_.Ask(1, {.proof = ProofOf(EndOf(a_))}));
+  EXPECT_FALSE(WouldVote(LogPosition(), At(100, 8)));
+  EXPECT_TRUE(WouldVote(At(3, 1), At(3, 1)));
+}
+
 TEST_F(LockRules, R8_ANodeWithoutTheEntriesOfItsLockShowsItsProofAndDoesNotCampaign) {
   EXPECT_OK(one_.Ask(1, {.proof = ProofOf(EndOf(a_))}));
   one_.node.Tick(3 * TestNode::kElectionTicks);
@@ -225,20 +232,41 @@ TEST_F(LockRules, R8_ANodeWithoutTheEntriesOfItsLockShowsItsProofAndDoesNotCampa
   EXPECT_EQ(PositionOf(Bodies<ProofNotice>(one_.node.Sent(), N(3)).at(0).proof), EndOf(a_));
 }
 
-TEST_F(LockRules, R8_ALeaderThatCannotCommitGivesWayToAHigherLock) {
+// Whether a leader that cannot commit stays, when that node tells it of that lock.
+bool StaysInOffice(const Configuration& members, uint64_t from, LogPosition lock) {
+  LockedNode one(members);
+  EXPECT_OK(one.Append(1, Branch({1, 1, 1})));
+  one.node.Lead();
+  EXPECT_OK(one.node.Step(Msg(from, 1, 2, SignReply{.locked_at = lock})));
+  for (uint64_t i = 0; i < 3 * TestNode::kElectionTicks && one.raft().role() == Role::kLeader; ++i) {
+    one.node.Settle();
+    one.node.Tick();
+  }
+  return one.raft().role() == Role::kLeader;
+}
+
+TEST_F(LockRules, R8_ALeaderThatCannotCommitGivesWayToAHigherLockOfAVoter) {
+  const Configuration members(Ids(1, 4), {N(5)}, 1);
+  EXPECT_FALSE(StaysInOffice(members, 2, At(5, 1)));
+  EXPECT_TRUE(StaysInOffice(members, 2, LogPosition()));
+  EXPECT_TRUE(StaysInOffice(members, 5, At(5, 1)));
+  EXPECT_TRUE(StaysInOffice(Voters(4), 2, At(5, 1)));
+}
+
+TEST_F(LockRules, R8_AnOutrankedLeaderStaysAsLongAsAVoterStagesMore) {
   EXPECT_OK(one_.Append(1, a_));
   one_.node.Lead();
-  const auto wait = [&] {
-    for (uint64_t i = 0; i < 2 * TestNode::kElectionTicks && one_.raft().role() == Role::kLeader; ++i) {
+  EXPECT_OK(one_.node.Step(Msg(2, 1, 2, SignReply{.locked_at = At(5, 1)})));
+  const auto stage = [&](uint64_t last) {
+    EXPECT_OK(one_.node.Step(Msg(3, 1, 2, AppendReply{.prev = I(0), .hint = At(last, 1)})));
+    for (uint64_t i = 0; i <= TestNode::kElectionTicks && one_.raft().role() == Role::kLeader; ++i) {
       one_.node.Settle();
       one_.node.Tick();
     }
+    return one_.raft().role();
   };
-  wait();
-  ASSERT_EQ(one_.raft().role(), Role::kLeader);
-  EXPECT_OK(one_.node.Step(Msg(2, 1, 2, SignReply{.locked_at = At(5, 1)})));
-  wait();
-  EXPECT_EQ(one_.raft().role(), Role::kFollower);
+  for (const uint64_t last : {1, 2, 3}) EXPECT_EQ(stage(last), Role::kLeader);
+  EXPECT_EQ(stage(3), Role::kFollower);
 }
 
 TEST_F(LockRules, R9_AChangeCountsOnceItIsProvedAndTheNextWaitsForThat) {

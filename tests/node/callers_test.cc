@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "tests/ledger/membership_fixture.h"
 
 namespace symbolon::node {
@@ -78,6 +80,17 @@ TEST_F(CallersTest, AMadeUpIndexHidesNoLaterDecision) {
   Do(Add(5));
   EXPECT_TRUE(callers_.Introduce(genesis_, KeyOf("NEW-5"), History()).ok());
   EXPECT_TRUE(callers_.Shown(genesis_)->membership.registry->FindNode(5).has_value());
+}
+
+TEST_F(CallersTest, ALongerChainOfOneNodeHidesNoConfigurationOfAnother) {
+  Do(Add(4));
+  const std::vector<Bytes> shorter = History();
+  const ledger::Configuration first = now().in_force;
+  Do(Add(5));
+  EXPECT_TRUE(callers_.Introduce(genesis_, TestNetwork::TlsKey(2), History()).ok());
+  EXPECT_TRUE(callers_.Introduce(genesis_, TestNetwork::TlsKey(1), shorter).ok());
+  EXPECT_EQ(std::ranges::count(callers_.ConfigurationsAhead(genesis_), first), 2);
+  EXPECT_TRUE(callers_.ConfigurationsAhead(View()).empty());
 }
 
 TEST_F(CallersTest, NobodyElseIsLetIn) {

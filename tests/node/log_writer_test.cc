@@ -31,9 +31,11 @@ class LogWriterTest : public testing::Test {
             .persisted = [this](consensus::PersistToken token) { persisted_ = token.value(); },
             .failed = [this](const absl::Status&) { ++failed_; }});
   }
-  // A vote, an entry, or both, and a message that waits for them.
-  void Enqueue(uint64_t token, std::optional<uint64_t> term, std::optional<uint64_t> index) {
+  // A vote, an entry or a lock, and a message that waits for them.
+  void Enqueue(uint64_t token, std::optional<uint64_t> term, std::optional<uint64_t> index,
+               bool locks = false) {
     LogWriter::Job job;
+    if (locks) job.write.locks.emplace().lock = {Index(token), Term(1), Digest()};
     if (term) job.write.hard_state = consensus::HardState{Term(*term), consensus::NodeId(1)};
     const auto data = std::make_shared<consensus::EntryData>(consensus::EntryData{"header", "body"});
     if (index) job.write.append.push_back({Index(*index), Term(1), consensus::EntryKind::kNormal, data});
@@ -89,11 +91,13 @@ TEST_F(LogWriterTest, AnswersThatWriteNothingDoNotPileUpWhileTheDiskIsFull) {
   disk_.SetFree(kReserve / 4);
   Enqueue(2, std::nullopt, 2);
   runtime_.Turn(WorkerKind::kLogWriter);
-  for (uint64_t token = 3; token <= 50; ++token) Enqueue(token, std::nullopt, std::nullopt);
+  for (uint64_t token = 3; token <= 50; ++token)
+    Enqueue(token, std::nullopt, std::nullopt, token == 7 || token == 9);
   disk_.SetFree(2 * kReserve);
   runtime_.Turn(WorkerKind::kLogWriter);
   EXPECT_EQ(persisted_, 50u);
   EXPECT_EQ(sent_, (std::vector<uint64_t>{1, 2}));
+  EXPECT_EQ(log_->locks().lock.index, Index(9));
 }
 
 // LV-13, LV-14: nothing is sent or confirmed after a write that failed.

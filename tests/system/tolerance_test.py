@@ -30,7 +30,8 @@ class Tolerance(unittest.TestCase):
         papers.append(self.publish())
         net.settle()
         for agency in AGENCIES:
-            self.assertEqual([net.status(agency)[field] for field in ('rules', 'liars_tolerable', 'failures_tolerable')], [2, 1, 1])
+            status = net.status(agency)
+            self.assertEqual([status[field] for field in ('rules', 'liars_tolerable', 'failures_tolerable')], [2, 1, 1])
         refused = symbolon('member', 'propose', 'remove', 'KEN-CRS-1', *operator)
         self.assertIn(too_few, refused.out + refused.err)
 
