@@ -1,7 +1,9 @@
 """The stewards of four voters decide that one may lie. The network then lives on as before."""
 import unittest
 
+from mirror_test import Mirror
 from network import FOUR_NODES, Network, decide, symbolon, wait_until, write_births
+from web_test import open_web_port
 
 AGENCIES = ('THA-DOPA', 'PHL-PSA', 'UNHCR-REG', 'KEN-CRS')
 
@@ -15,7 +17,8 @@ class Tolerance(unittest.TestCase):
         return self.net.present('THA-DOPA', f'98{self.published:010}')
 
     def test_from_the_decision_to_a_new_node(self):
-        self.net = net = self.enterContext(Network(FOUR_NODES))
+        self.net = net = self.enterContext(Network(FOUR_NODES, up=False))
+        mirror = self.enterContext(Mirror(net, 'FIRST', open_web_port(net)))
         self.published = 0
         papers = [self.publish()]
         operator = ('--profile', net.profile('THA-DOPA', 'operator'), '--out', net.folder / 'refused')
@@ -55,6 +58,12 @@ class Tolerance(unittest.TestCase):
         for paper in papers:
             wait_until(lambda paper=paper: symbolon('verify', paper, *verifier).code == 0, 'a verification')
         self.assertEqual(net.audit().json['attestations'], self.published)
+
+        size = net.status('THA-DOPA')['head_size']
+        wait_until(lambda: mirror.get('ready') and mirror.size() >= size, 'the mirror has everything')
+        net.must('network', 'down', net.path)
+        for paper in papers:
+            self.assertEqual(net.must('verify', paper, '--profile', mirror.profile('verifier'))['reason'], 'accepted')
 
 
 if __name__ == '__main__':
