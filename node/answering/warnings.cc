@@ -32,6 +32,10 @@ class Warnings {
   std::vector<api::Warning> found_;
 };
 
+bool ReachesQuorum(const api::NodeState& state) {
+  return 2 * state.voters_reachable > state.voters + state.liars_tolerable;
+}
+
 void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
   std::vector<std::string> away;
   for (const api::PeerState& peer : state.peers) {
@@ -44,8 +48,7 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
           "None of the sources gives what this mirror can believe. Its proofs grow old.",
           "The log says why, at source_left. Look at the network of this machine, or name more sources.");
     }
-  } else if (state.failures_tolerable < 0 &&
-             2 * state.voters_reachable <= state.voters + state.liars_tolerable) {
+  } else if (state.failures_tolerable < 0 && !ReachesQuorum(state)) {
     out.Urgent(fmt::format("Only {} of {} voters can be reached. Nothing new gets into the ledger.",
                            state.voters_reachable, state.voters),
                fmt::format("Bring back {}. If they are well, look at the network of this machine.", names));
@@ -76,8 +79,7 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
 
 void CheckCatchingUp(const Context& context, const api::NodeState& state, uint64_t applied, Warnings& out) {
   const auto catching_up = context.catching_up.Get();
-  const bool waits =
-      state.failures_tolerable < 0 && 2 * state.voters_reachable > state.voters + state.liars_tolerable;
+  const bool waits = state.failures_tolerable < 0 && ReachesQuorum(state);
   const std::string consequence =
       waits ? "Until then nothing new gets into the ledger."
             : fmt::format("Until then {} more may fail.", std::max(state.failures_tolerable, 0));
