@@ -10,3 +10,4 @@ set_target_properties(symbolon_api PROPERTIES SOURCES "${sources}")
 add_dependencies(symbolon_api symbolon_process)
 target_link_libraries(symbolon_api INTERFACE
   $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:$<TARGET_OBJECTS:symbolon_process>> absl::synchronization ${CMAKE_DL_LIBS})
+symbolon_uses_asio(symbolon_api)

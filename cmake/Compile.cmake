@@ -31,6 +31,13 @@ if(SYMBOLON_SANITIZE)
   add_link_options(-fsanitize=${SYMBOLON_SANITIZE})
 endif()
 
+# Boost.Asio has fences, which the thread sanitizer ignores and g++ warns of.
+function(symbolon_uses_asio target)
+  if(SYMBOLON_SANITIZE STREQUAL thread)
+    target_compile_options(${target} PRIVATE -Wno-tsan)
+  endif()
+endfunction()
+
 # symbolon_room(name [DEPENDS targets...]): a static library of every .cc below the current folder
 # (main.cc excepted).
 function(symbolon_room name)

@@ -52,7 +52,7 @@ struct AppendRequest {
   uint64_t round = 0;          // the latest read round begun (thesis 6.4)
   Index match;                 // what the receiver has acknowledged in this term, and must still have
   // The Merkle root of the leader's log up to `prev`, or zeros. A node that uses locks compares it. For any other
-  // the driver does (Raft::Forget).
+  // the driver does.
   Digest root = {};
 };
 
@@ -118,6 +118,7 @@ struct Removed {
 };
 
 // What the state machines of two nodes tell each other. It travels like the other messages, and Raft ignores it.
+// Where a leader names a size for a head, Message::term is that of the last entry, or 0 from a leader of 0.1.0.
 struct ApplicationMessage {
   Bytes bytes;
   uint32_t rules = 0;  // the newest for entries that the sender knows
@@ -126,8 +127,8 @@ struct ApplicationMessage {
 // "Prove your term to me" (proofs/vote_proofs.h). Message::term is 0. Raft itself ignores it.
 struct ProofRequest {};
 
-// "My log up to `last` has this Merkle root." Followers tell the other voters (node/agreement/log_roots.h). Raft itself
-// ignores it.
+// "My log up to `last` has this Merkle root." Only nodes of 0.1.0 need it (node/agreement/released_followers.h).
+// Raft itself ignores it.
 struct LogRoot {
   Index last;
   Digest root = {};

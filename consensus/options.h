@@ -47,10 +47,9 @@ struct Options {
   // counts votes for entries of its own term only. 0 or below `applied`: it knows no more than that.
   Index committed;
 
-  // Whether what a majority has in its logs is committed (paper 5.3). Otherwise it is so only when the driver says so
-  // (Raft::Committed), and until then Raft::Forget can take it back. Followers then hear of it with the next heartbeat or
-  // entry, unless the driver tells them sooner.
-  bool copies_commit = true;
+  // Whether a leader sends a message only to say that more is committed. Otherwise followers hear of it with the next heartbeat or
+  // entry, unless the driver tells them sooner (Raft::Committed).
+  bool announces_commit = true;
 
   // Required where voters may lie.
   Certifying certifying;

@@ -92,13 +92,8 @@ class Raft {
   // The driver knows that others are in this term. A node in an earlier one enters it.
   virtual absl::Status EnterTerm(Term term) = 0;
 
-  // The driver knows that everything up to `index`, which is durable here, is committed, whatever the leader says.
-  virtual absl::Status Committed(Index index) = 0;
-
-  // The driver knows that the entries from `first` on are not those of the leader, or that the others will never take
-  // them, though their terms do not show it. They are cut. Whoever leads or campaigns with them follows again.
-  // FailedPrecondition when one of them is committed.
-  virtual absl::Status Forget(Index first) = 0;
+  // The leader has told the driver that this entry is committed. Only a follower without locks that holds the entry believes it.
+  virtual absl::Status Committed(LogPosition entry) = 0;
 
   // The state machine has applied everything up to `index`, which must not fall and must not exceed
   // Effects::applicable.
@@ -118,9 +113,6 @@ class Raft {
   // The leader of the current term, if known; this node when it leads.
   virtual std::optional<NodeId> leader() const = 0;
   virtual Index commit() const = 0;
-  // Of a leader: up to here a majority has its log. It is committed, too, unless Options::copies_commit is false. Of other nodes:
-  // commit().
-  virtual Index replicated() const = 0;
   virtual Index applied() const = 0;
   // Whether entries commit only by commit proofs here. It ends only if the entry that began it is cut before the first lock.
   virtual bool uses_locks() const = 0;

@@ -131,8 +131,7 @@ absl::Status RunningNode::Start() {
                     .published = [this](const ReadViewPtr& view) { OnPublished(view); },
                     .send = [this](uint64_t node,
                                    const HeadMessage& message) { agreement_->SendAboutHeads(node, message); },
-                    .no_heads = [this] { agreement_->DistrustLeader(); },
-                    .wrong_log = [this] { agreement_->GiveUpLog(); }});
+                    .no_heads = [this] { agreement_->DistrustLeader(); }});
   RETURN_IF_ERROR(answering_->Listen());
   if (agreement_ == nullptr) {
     static_cast<Follower&>(*others_).Start([this] { OnTick(nullptr); });

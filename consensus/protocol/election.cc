@@ -133,8 +133,7 @@ void Protocol::BecomeLeader() {
 
 // Thesis 9.6. Answering changes nothing here: neither the term, nor the vote, nor the timer.
 void Protocol::OnPreVoteRequest(NodeId from, Term proposed, const PreVoteRequest& request) {
-  ShowProof(from);
-  if (DismissedAsRemoved(from)) return;
+  if (DismissedAsRemoved(from)) return ShowProof(from);
   const bool sticky = HearsLeader() && leader() != from;
   const bool can_grant = MayElect(request.last, request.lock);
   if (!sticky && proposed > term() && can_grant) {
@@ -142,6 +141,7 @@ void Protocol::OnPreVoteRequest(NodeId from, Term proposed, const PreVoteRequest
   } else {
     Send(from, PreVoteReply{false});
   }
+  ShowProof(from);  // last: it must not take the answer's place in a full inbox
 }
 
 void Protocol::OnPreVoteReply(NodeId from, Term term, const PreVoteReply& reply) {
@@ -153,7 +153,6 @@ void Protocol::OnPreVoteReply(NodeId from, Term term, const PreVoteReply& reply)
 }
 
 void Protocol::OnVoteRequest(NodeId from, Term term, const VoteRequest& request) {
-  ShowProof(from);
   if (DismissedAsRemoved(from)) return;
   // Thesis 4.2.3: while a leader is heard, a request neither gets the vote nor raises the term, unless the
   // leader itself sent it or caused it.

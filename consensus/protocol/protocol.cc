@@ -262,29 +262,11 @@ absl::Status Protocol::EnterTerm(Term term) {
   return absl::OkStatus();
 }
 
-absl::Status Protocol::Committed(Index index) {
+// By log matching (Raft paper 5.3) all before the entry is the leader's, too.
+absl::Status Protocol::Committed(LogPosition entry) {
   RETURN_IF_ERROR(failure_);
-  if (index > log_.durable()) {
-    return absl::InvalidArgumentError(fmt::format(
-        "entry {} is said to be committed, and the durable log ends at {}", index, log_.durable()));
-  }
-  if (index <= commit_) return absl::OkStatus();
-  AdvanceCommit(index);
-  if (Leader* leader = AsLeader()) leader->has_news = true;  // reads wait for it, and it may be removed now
-  return absl::OkStatus();
-}
-
-absl::Status Protocol::Forget(Index first) {
-  RETURN_IF_ERROR(failure_);
-  if (first <= commit_) {
-    return absl::FailedPreconditionError(
-        fmt::format("entry {} is committed: the log cannot be cut there", first));
-  }
-  if (first > log_.last().index) return absl::OkStatus();
-  if (role() != Role::kFollower) BecomeFollower(std::nullopt);
-  Follower& follower = std::get<Follower>(role_);
-  follower.proved = std::min(follower.proved, Before(first));
-  log_.TruncateFrom(first);
+  if (role() == Role::kFollower && !uses_locks() && entry.index > commit_ && log_.Holds(entry))
+    AdvanceCommit(entry.index);
   return absl::OkStatus();
 }
 
@@ -303,11 +285,6 @@ std::optional<NodeId> Protocol::leader() const {
   if (role() == Role::kLeader) return id();
   if (const Follower* follower = std::get_if<Follower>(&role_)) return follower->leader;
   return std::nullopt;
-}
-
-Index Protocol::replicated() const {
-  const Leader* leader = std::get_if<Leader>(&role_);
-  return leader != nullptr ? std::max(commit_, leader->replicated) : commit_;
 }
 
 bool Protocol::IsReadyLeader() const {

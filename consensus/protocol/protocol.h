@@ -36,8 +36,7 @@ class Protocol : public Raft {
   void SetDiskFull(bool full) override { disk_full_ = full; }
   absl::Status Persisted(PersistToken token) override;
   absl::Status EnterTerm(Term term) override;
-  absl::Status Committed(Index index) override;
-  absl::Status Forget(Index first) override;
+  absl::Status Committed(LogPosition entry) override;
   absl::Status Applied(Index index) override;
   bool HasEffects() const final;
   absl::StatusOr<Effects> TakeEffects() override;
@@ -48,7 +47,6 @@ class Protocol : public Raft {
   const HardState& hard_state() const final { return hard_state_; }
   std::optional<NodeId> leader() const final;
   Index commit() const final { return commit_; }
-  Index replicated() const final;
   Index applied() const final { return applied_; }
   bool uses_locks() const final {
     return configuration().liars() > 0 || !locks_.lock.empty() || options_.needs_proofs;

@@ -28,8 +28,7 @@ absl::Status Protocol::ReadIndex(ReadId id) {
 void Protocol::RegisterRead(NodeId origin, uint64_t id) {
   Leader& leader = *AsLeader();
   const bool knows_commit = commit_ >= leader.term_start;
-  const bool knows_copies = knows_commit || replicated() >= leader.term_start;
-  const RegisteredRead read{origin, id, knows_copies ? replicated() : Index()};
+  const RegisteredRead read{origin, id, knows_commit ? commit_ : Index()};
   if (leader.reads.size() >= options_.max_pending_reads) return AnswerRead(read, false);
   leader.reads.Register(read);
   leader.has_news = true;

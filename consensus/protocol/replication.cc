@@ -69,7 +69,7 @@ void Protocol::SendHeartbeats() {
       Send(node, TimeoutNow{});  // the first may be lost; a heartbeat would keep the target from campaigning
       continue;
     }
-    Send(node, Heartbeat{std::min(replicated(), progress.match()), leader.reads.current(), progress.match()});
+    Send(node, Heartbeat{std::min(commit_, progress.match()), leader.reads.current(), progress.match()});
   }
 }
 
@@ -96,9 +96,9 @@ absl::Status Protocol::ReplicateTo(NodeId node, Progress& progress) {
          progress.MaySend(options_.max_inflight_bytes, options_.max_inflight_messages)) {
     RETURN_IF_ERROR(SendAppend(node, progress, last));
   }
-  // Where the driver commits, it tells the members itself how far the copies have come.
-  if (!options_.copies_commit && !progress.removed_at) return absl::OkStatus();
-  const bool news = progress.sent_commit < replicated() && progress.state() == Progress::State::kReplicate &&
+  // The driver tells members only.
+  if (!options_.announces_commit && !progress.removed_at) return absl::OkStatus();
+  const bool news = progress.sent_commit < commit_ && progress.state() == Progress::State::kReplicate &&
                     progress.MaySend(options_.max_inflight_bytes, options_.max_inflight_messages);
   return news ? SendAppend(node, progress, Before(progress.next())) : absl::OkStatus();
 }
@@ -123,15 +123,15 @@ absl::Status Protocol::SendAppend(NodeId node, Progress& progress, Index last) {
     // An empty request asks a follower with a full disk whether it has room again.
     if (progress.is_full() && request.entries.front().kind == EntryKind::kNormal) request.entries.clear();
   }
-  if (uses_locks()) request.root = RootOf(prev).value_or(Digest());
-  request.commit = replicated();
+  if (options_.certifying.root) request.root = RootOf(prev).value_or(Digest());
+  request.commit = commit_;
   request.round = AsLeader()->reads.current();
   request.match = progress.match();
   size_t bytes = 0;
   for (const Entry& entry : request.entries) bytes += entry.bytes();
   progress.Sent(prev + request.entries.size(), bytes);
   if (IsPaced(node)) progress.pace.Sent(bytes);
-  progress.sent_commit = replicated();
+  progress.sent_commit = commit_;
   Send(node, std::move(request));
   return absl::OkStatus();
 }
@@ -147,9 +147,7 @@ void Protocol::MaybeCommit() {
     return leader->progress.at(node).match();
   });
   if (index <= commit_ || log_.TermAt(index) != term()) return;
-  if (options_.copies_commit) AdvanceCommit(index);
-  if (index <= leader->replicated) return;
-  leader->replicated = index;
+  AdvanceCommit(index);
   leader->has_news = true;
 }
 

@@ -36,7 +36,6 @@ struct Candidate {
 // Raft paper 5.3, and figure 2, volatile state on leaders.
 struct Leader {
   Index term_start;    // its no-op. Until that is committed the leader does not know what is final
-  Index replicated;    // up to here a majority has its log
   uint64_t since = 0;  // the tick when it was elected
   std::map<NodeId, Progress> progress;  // of every other member, and of removed ones that are still served
   ReadRounds reads;

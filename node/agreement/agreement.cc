@@ -87,10 +87,6 @@ Agreement::Agreement(Context* context, storage::Store* store, Applying* applying
           .election_ticks = static_cast<uint64_t>(context->config.consensus.election_ticks),
           .members = [applying] { return applying->membership()->membership; },
           .was_removed = [this] { return WasRemoved(); }}),
-      log_roots_(store->incarnation(), static_cast<uint64_t>(context->config.consensus.election_ticks),
-                 [applying](consensus::Index index) {
-                   return applying->ledger()->RootAt(ledger::TreeSizeAfter(index.value()));
-                 }),
       peers_(
           context->self, context->runtime,
           Peers::Callbacks{
@@ -122,10 +118,12 @@ consensus::Options Agreement::MakeOptions(const storage::RaftLog& log) {
   options.incarnation = store_->incarnation();
   options.applied = consensus::Index(applying_->view()->applied_index);
   options.committed = log.committed();
-  options.copies_commit = false;  // a dishonest member may say that it has what it does not have
+  options.announces_commit = false;  // the size that is named for a head says it
   options.certifying = MakeCertifying(
       context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); }, &callers_,
       &proposing_->tail(), applying_->ledger());
+  root_at_ = [root = options.certifying.root](consensus::Index last) { return root(last, {}); };
+  log_end_ = log.LastIndex();
   options.locks = log.locks();
   options.needs_proofs = config.needs_proofs;
   options.no_op = [this](consensus::Index index, consensus::Term term) {
@@ -207,13 +205,14 @@ void Agreement::Deliver(consensus::Message message) {
     auto read = DecodeHeadMessage(about_heads->bytes, context_->files.network);
     if (!read.ok()) return warn(refused_heads_, "head_refused", read.status());
     const auto* news = std::get_if<HeadNews>(&*read);
-    const consensus::Index named(news == nullptr ? 0 : news->named_size);
+    const consensus::LogPosition named{consensus::Index(news == nullptr ? 0 : news->named_size),
+                                       message.term};
     applying_->Deliver(message.from.value(), *std::move(read));
-    // A leader names only what a majority has. So it need not send that news in a message of its own.
-    if (named == consensus::Index() || message.from != leader()) return;
+    // A leader names only what is committed. So it need not send that news in a message of its own.
+    if (named.index == consensus::Index() || message.from != leader() || uses_locks_) return;
     loop_->Post([this, from = message.from, named](consensus::Raft* raft) {
-      if (raft != nullptr && raft->leader() == from && !guard_.IsDistrusted(from))
-        claimed_.Take(raft->term(), named);
+      if (raft == nullptr || raft->leader() != from || guard_.IsDistrusted(from)) return;
+      if (const absl::Status status = raft->Committed(named); !status.ok()) context_->Fail(status);
     });
     return;
   }
@@ -245,13 +244,15 @@ absl::Status Agreement::CheckAppend(const consensus::AppendRequest& append) {
 }
 
 void Agreement::SendAboutHeads(uint64_t node, const HeadMessage& message) {
-  SendBytes(consensus::NodeId(node), EncodeHeadMessage(message, context_->files.network));
+  const auto* news = std::get_if<HeadNews>(&message);
+  SendBytes(consensus::NodeId(node), EncodeHeadMessage(message, context_->files.network),
+            consensus::Term(news == nullptr ? 0 : news->named_term));
 }
 
-void Agreement::SendBytes(consensus::NodeId node, Bytes bytes) {
+void Agreement::SendBytes(consensus::NodeId node, Bytes bytes, consensus::Term term) {
   peers_.Send({.from = context_->self,
                .to = node,
-               .term = {},
+               .term = term,
                .body = consensus::ApplicationMessage{std::move(bytes), ledger::kNewestRules},
                .incarnation = store_->incarnation()});
 }
@@ -331,31 +332,20 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   RETURN_IF_ERROR(guard_.CheckLife(message));
   // A root needs no proof of its term, because Raft ignores it.
   if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
-    log_roots_.Hear(proposing_->tail(), message);
-    if (root->is_kept && !raft.uses_locks()) NoteKept(raft, message.from, *root);
+    released_.Hear(message.from, *root);
     return true;
   }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
-  RETURN_IF_ERROR(AskToBeginAgain(raft, message));
-  const auto* append = std::get_if<consensus::AppendRequest>(&message.body);
-  if (append != nullptr && message.term >= raft.term() && !guard_.IsDistrusted(message.from) &&
-      !raft.uses_locks()) {
-    RETURN_IF_ERROR(GiveWay(raft, message, *append));
-  }
   if (std::holds_alternative<consensus::PreVoteRequest>(message.body))
     context_->complaints.OnCampaign(message.from, context_->runtime->Now());
   const auto admitted = guard_.Admit(raft, proposing_->tail(), message);
-  if (admitted.ok()) claimed_.Take(raft, message);
   RETURN_IF_ERROR(admitted.status());
   return *admitted != 0 && !applying_->has_backlog();
 }
 
 void Agreement::OnAppend(const std::vector<consensus::Entry>& entries) {
   const consensus::Index first = entries.front().index;
-  if (first.value() <= proposing_->tail().last_index()) log_roots_.OnCut(first);
-  // A leader's own entries are in the tail before they come here.
-  const auto replaced = proposing_->tail().LeafAt(first);
-  if (replaced && *replaced != ledger::EntryLeafHash(entries.front().data->header))
+  if (first <= std::exchange(log_end_, entries.back().index))
     context_->log->Info("entries_cut", {{"from", first.value()}});
   proposing_->OnAppend(entries);
   applying_->OnAppend(entries);
@@ -398,15 +388,6 @@ void Agreement::OnRemoved(consensus::LogPosition position) {
 void Agreement::OnTick(consensus::Raft& raft) {
   guard_.Tick();
   WeighComplaints(raft);
-  if (!raft.uses_locks()) {
-    GiveUpIfOutvoted(raft);
-    StopKeepingAlone();
-    RepeatWhatIsKept(raft);
-  }
-  for (const consensus::Message& message : log_roots_.Answer(raft, proposing_->tail(), Kept(raft)))
-    peers_.Send(message);
-  const auto shown = callers_.Shown(*applying_->membership());
-  applying_->SetMembersAhead({shown, shown == nullptr ? nullptr : &shown->membership});
   proofs_->Tick();
   proposing_->OnTick(raft, RulesKnownToVoters(raft));
   FollowMembership();
@@ -416,7 +397,7 @@ void Agreement::OnTick(consensus::Raft& raft) {
   ConsensusView view{.role = raft.role(),
                      .term = raft.term().value(),
                      .last_index = raft.last().index.value(),
-                     .commit_index = raft.replicated().value(),
+                     .commit_index = raft.commit().value(),
                      .configuration = raft.configuration(),
                      .standing = raft.standing(),
                      .peers = {},
@@ -530,9 +511,11 @@ void Agreement::OnStandstill(bool stands_still) {
 }
 
 void Agreement::OnTurn(const consensus::Raft& raft) {
-  if (!raft.uses_locks()) return CompareLogs(raft);
-  applying_->SetKept(raft.commit(), raft.commit());
+  uses_locks_ = raft.uses_locks();
   applying_->OnApplicable(std::min(raft.commit(), raft.durable()));
+  released_.Answer(raft.commit(), root_at_, [this](consensus::NodeId node, const consensus::LogRoot& root) {
+    peers_.Send({context_->self, node, consensus::Term(), root, store_->incarnation()});
+  });
 }
 
 void Agreement::OnLeaderLies(consensus::NodeId leader, consensus::Term term) {

@@ -10,7 +10,6 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "api/backend.h"
@@ -18,11 +17,10 @@
 #include "consensus/proofs/vote_proofs.h"
 #include "consensus/raft.h"
 #include "node/agreement/callers.h"
-#include "node/agreement/claimed_commit.h"
 #include "node/agreement/event_loop.h"
-#include "node/agreement/log_roots.h"
 #include "node/agreement/message_guard.h"
 #include "node/agreement/peers.h"
+#include "node/agreement/released_followers.h"
 #include "node/agreement/vote_signing.h"
 #include "node/applying/applying.h"
 #include "node/context.h"
@@ -58,13 +56,9 @@ class Agreement final : public Others, private LoopListener {
   void HandOver(std::function<void()> done);
 
   // ---- what Applying says
-  void OnApplied(consensus::Index applied) override {
-    loop_->Applied(applied, consensus::Index(applying_->ledger()->applied_index()));
-  }
+  void OnApplied(consensus::Index applied) override { loop_->Applied(applied); }
   void SendAboutHeads(uint64_t node, const HeadMessage& message);
   void DistrustLeader();
-  // A majority has signed something else than this node has after what it keeps.
-  void GiveUpLog();
 
   // ---- Others
   void Stop() override { loop_->Stop(); }
@@ -96,9 +90,7 @@ class Agreement final : public Others, private LoopListener {
   // LoopListener
   absl::StatusOr<bool> OnMessage(consensus::Raft& raft, consensus::Message& message) override;
   void OnEffects(const consensus::Raft& raft, consensus::Effects& effects) override {
-    log_roots_.AddRootsToAppends(proposing_->tail(), effects);
     proofs_->Complete(raft, effects);
-    claimed_.OnEffects(effects);
   }
   void OnAppend(const std::vector<consensus::Entry>& entries) override;
   void OnTurn(const consensus::Raft& raft) override;
@@ -121,28 +113,11 @@ class Agreement final : public Others, private LoopListener {
   void WeighComplaints(const consensus::Raft& raft);
   void StepAsideIfUnfit(consensus::Raft& raft);
   void EndHandOver();
-  void SendBytes(consensus::NodeId node, Bytes bytes);
+  void SendBytes(consensus::NodeId node, Bytes bytes, consensus::Term term = consensus::Term());
   absl::Status CheckAppend(const consensus::AppendRequest& append);
   void FollowMembership();
   absl::StatusOr<std::unique_ptr<api::Peer>> Connect(const ledger::Member& member);
   std::optional<ledger::Member> FindOtherNode(consensus::NodeId node) const;
-
-  // same_log.cc, for a network without locks
-  void CompareLogs(const consensus::Raft& raft);
-  consensus::Index Promised(const consensus::Raft& raft) const;
-  consensus::Index Kept(const consensus::Raft& raft) const;
-  consensus::Term KeptIn(const consensus::Raft& raft) const;
-  void StopKeepingAlone();
-  absl::Status AskToBeginAgain(const consensus::Raft& raft, const consensus::Message& message);
-  // Before a leader's request is looked at.
-  absl::Status GiveWay(consensus::Raft& raft, const consensus::Message& message,
-                       const consensus::AppendRequest& append);
-  void GiveUpIfOutvoted(consensus::Raft& raft);
-  void NoteKept(const consensus::Raft& raft, consensus::NodeId by, const consensus::LogRoot& theirs);
-  void GiveUpLog(consensus::Raft& raft);
-  void TellWhatIsKept(const consensus::Raft& raft, consensus::Index last);
-  void RepeatWhatIsKept(const consensus::Raft& raft);
-  absl::Status CutLog(consensus::Raft& raft, consensus::Index first);
 
   Context* const context_;
   storage::Store* const store_;
@@ -152,32 +127,19 @@ class Agreement final : public Others, private LoopListener {
 
   MessageGuard guard_;
   std::unique_ptr<consensus::VoteProofs> proofs_;
-  ClaimedCommit claimed_;
-  LogRoots log_roots_;
-  uint64_t ticks_ = 0;
-  int64_t outvoted_ticks_ = 0;                              // in a row
-  std::map<consensus::NodeId, consensus::Index> disputed_;  // that node keeps something else there
-  consensus::Term cut_in_;                                  // when CutLog ran last
-  consensus::LogPosition newest_shared_;                    // the last entry that a majority had
-  // This node keeps its log up to there, as a rule up to newest_shared_.
-  struct {
-    consensus::Index last;
-    Digest root = {};
-    std::optional<int64_t> refusing_ticks = {};  // since this node first refused a leader because of it
-    consensus::Index seconded =
-        consensus::Index();  // how far another voter has said since then that it keeps it, too
-    consensus::Term refused_in = consensus::Term();  // the term of the last refusal
-    std::set<consensus::NodeId> insisting = {};      // leaders that were refused twice in one term
-  } shared_;
+  ReleasedFollowers released_;
+  ReleasedFollowers::RootAt root_at_;
   Callers callers_;
   Peers peers_;
   std::unique_ptr<EventLoop> loop_;
 
   std::atomic<uint64_t> leader_{0};  // 0: unknown
   std::atomic<bool> removed_{false};
+  std::atomic<bool> uses_locks_{false};
   RateLimit refused_appends_, refused_messages_, refused_heads_, role_changes_, new_leaders_, lying_leaders_;
   // Belong to the turns.
   MembershipViewPtr followed_;
+  consensus::Index log_end_;
   std::optional<consensus::NodeId> withholds_heads_;  // while it is distrusted for that
   MonotonicTime next_stepping_aside_ = kAtOnce;
   uint64_t first_own_entry_ = 0;  // of the newest term that this node has led

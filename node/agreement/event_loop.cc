@@ -78,11 +78,10 @@ bool EventLoop::Post(Task task) {
   return true;
 }
 
-void EventLoop::Applied(consensus::Index index, consensus::Index stored) {
+void EventLoop::Applied(consensus::Index index) {
   {
     std::lock_guard lock(mutex_);
     inbox_.applied = index;
-    inbox_.stored = std::max(inbox_.stored, stored);
   }
   worker_->Wake();
 }
@@ -115,16 +114,10 @@ void EventLoop::Process(Inbox inbox) {
     persisted_ = inbox.persisted;
     if (absl::Status status = raft_->Persisted(inbox.persisted); !status.ok()) Fail(status);
   }
-  if (inbox.stored.value() != 0) {
-    if (absl::Status status = raft_->Committed(inbox.stored); !status.ok()) Fail(status);
+  if (inbox.applied) {
+    if (absl::Status status = raft_->Applied(*inbox.applied); !status.ok()) Fail(status);
+    listener_->OnApplied(*raft_, *inbox.applied);
   }
-  if (inbox.applied) state_machine_at_ = *inbox.applied;
-  // A follower's state machine may be ahead of what is committed for certain.
-  const consensus::Index applied = std::min(state_machine_at_, raft_->commit());
-  if (applied > raft_->applied()) {
-    if (absl::Status status = raft_->Applied(applied); !status.ok()) Fail(status);
-  }
-  if (inbox.applied) listener_->OnApplied(*raft_, *inbox.applied);
   for (consensus::Message& message : std::exchange(held_, {})) Receive(std::move(message));
   for (consensus::Message& message : inbox.messages) Receive(std::move(message));
   for (const Task& task : inbox.tasks) task(raft_.get());
@@ -178,7 +171,6 @@ void EventLoop::CarryOut(consensus::Effects effects) {
     if (MaySend(message)) send_(message);
   }
   handed_ = std::max(handed_, effects.token);
-  if (effects.hard_state) hard_state_written_by_ = effects.token;
   if (effects.token.value() != 0 || effects.hard_state || !effects.append.empty() ||
       !effects.messages_after_persist.empty()) {
     writer_.Enqueue({.write = {.hard_state = effects.hard_state,

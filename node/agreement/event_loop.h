@@ -86,9 +86,8 @@ class EventLoop {
   bool Deliver(consensus::Message message);
   // False when too many tasks wait, or the loop has stopped; then the task is not called at all.
   bool Post(Task task);
-  // The state machine has applied everything up to `index`, and stored everything up to `stored`. It does that only with what
-  // is committed for certain.
-  void Applied(consensus::Index index, consensus::Index stored);
+  // The state machine has applied everything up to `index`.
+  void Applied(consensus::Index index);
 
   // Of messages that wait.
   size_t inbox_bytes() const {
@@ -97,8 +96,6 @@ class EventLoop {
   }
   // For whoever runs in the loop's turns, or when it has stopped.
   const consensus::Raft& raft() const { return *raft_; }
-  // Likewise. Until then no message may name the term.
-  bool is_term_durable() const { return persisted_ >= hard_state_written_by_; }
 
  private:
   struct Inbox {
@@ -107,7 +104,6 @@ class EventLoop {
     size_t message_bytes = 0;
     consensus::PersistToken persisted;
     std::optional<consensus::Index> applied;
-    consensus::Index stored;
   };
 
   MonotonicTime Turn();
@@ -133,9 +129,7 @@ class EventLoop {
 
   // These belong to the turns.
   MonotonicTime next_tick_ = kNever;
-  consensus::Index state_machine_at_;
   consensus::PersistToken handed_, persisted_;  // to the writer, and by it
-  consensus::PersistToken hard_state_written_by_;
   Standstill writing_, applying_;
   // Appends that can be judged when more is applied, and those that came after them.
   std::vector<consensus::Message> held_;

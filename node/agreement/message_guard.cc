@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "consensus/errors.h"
 
 namespace symbolon::node {
 namespace {
@@ -75,7 +76,7 @@ absl::Status MessageGuard::CheckLife(Message& message) {
   return absl::OkStatus();
 }
 
-absl::StatusOr<size_t> MessageGuard::CheckAppend(const Raft& raft, const LogTail& tail,
+absl::StatusOr<size_t> MessageGuard::CheckAppend(const Raft& raft, const LogTail& tail, consensus::Term term,
                                                  const AppendRequest& append) const {
   RETURN_IF_ERROR(CheckCommitted(raft, append.prev));
   for (const consensus::Entry& entry : append.entries) {
@@ -83,10 +84,13 @@ absl::StatusOr<size_t> MessageGuard::CheckAppend(const Raft& raft, const LogTail
     RETURN_IF_ERROR(CheckCommitted(raft, entry.position()));
   }
   // The entries are judged on the leader's branch, and Raft would put them after the committed ones.
-  if (const auto parting = raft.uses_locks() ? tail.FindParting(append) : std::nullopt;
-      parting && parting->at <= raft.commit())
-    return absl::InvalidArgumentError(
-        fmt::format("it has another log up to the committed entry {}", parting->at));
+  const auto parting = tail.FindParting(append);
+  // Without locks Raft takes two entries of one index and term for the same.
+  if (parting && (parting->at <= raft.commit() || (!parting->by_term && !raft.uses_locks()))) {
+    if (raft.TermAt(parting->at) == term) return consensus::TwoLogsError(parting->at);
+    return absl::InvalidArgumentError(fmt::format(
+        "it has another log up to entry {}, which this node cannot replace: a leader has lied", parting->at));
+  }
   RETURN_IF_ERROR(tail.CheckFollows(append, options_.members));
   return tail.CountOf(raft.term()) > kMostOfTerm ? 0 : append.entries.size();
 }
@@ -118,7 +122,7 @@ absl::StatusOr<size_t> MessageGuard::Admit(const Raft& raft, const LogTail& tail
   has_followed_ = true;
   absl::StatusOr<size_t> admitted = size_t{0};
   if (status.ok() && append != nullptr) {
-    admitted = CheckAppend(raft, tail, *append);
+    admitted = CheckAppend(raft, tail, message.term, *append);
     status = admitted.status();
   }
   if (status.ok()) return admitted;

@@ -57,7 +57,7 @@ class MessageGuard {
     uint64_t heard = 0;     // tick of the last one
   };
 
-  absl::StatusOr<size_t> CheckAppend(const consensus::Raft& raft, const LogTail& tail,
+  absl::StatusOr<size_t> CheckAppend(const consensus::Raft& raft, const LogTail& tail, consensus::Term term,
                                      const consensus::AppendRequest& append) const;
 
   const Options options_;

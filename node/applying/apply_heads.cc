@@ -24,8 +24,6 @@ uint64_t ApplyLoop::FindTarget(MonotonicTime now) const {
         !MustCatchUp() && pending_.size() >= options_.max_ranges_ahead && !rounds_.names_again();
     return waits ? applied() : applicable_;
   }
-  // What a leader has perhaps sent to this node alone waits in memory.
-  if (pending_.size() >= 2 * options_.max_pending_ranges) return applied();
   // First to where a final head is known, so that a slow node comes to one again and again.
   if (KnowsHeadAhead()) return ahead_->head.size;
   if (named_ > applied()) return named_;
@@ -72,15 +70,10 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   const uint64_t size = head.head.size;
   if (final_ && (size < final_->head.size || head == *final_)) return;
   const Bytes bytes = ledger::EncodeHead(state_.network(), head.head);
-  new_voters_ahead_ = false;
   if (size > applied()) {
     const bool same_voters = head.head.voters_digest == state_.membership().voters_digest;
-    new_voters_ahead_ = !same_voters && IsSignedByMembersAhead(head, bytes);
-    if (!KnowsHeadAhead() && same_voters && IsSignedByMajority(bytes, head.signatures, *voters_)) {
+    if (!KnowsHeadAhead() && same_voters && IsSignedByMajority(bytes, head.signatures, *voters_))
       ahead_ = head;
-      // The others have all that counts. So this node may take their log, whatever a dishonest leader has had signed here.
-      ForgetPromises();
-    }
     return;
   }
   std::optional<ledger::Head> own;
@@ -97,7 +90,6 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   if (!IsSignedByMajority(bytes, head.signatures, *voters, checked_.signatures)) return;
   checked_ = head;
   if (head.head != *own) {
-    if (options_.self != 0 && voters->liars == 0 && !IsKept(size)) return callbacks_.wrong_log();
     if (!std::exchange(other_history_, true)) callbacks_.other_history(head);
     return;
   }
@@ -113,16 +105,6 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   if (same_size && state_.place().term < leadership_.term) return;
   time_used_.erase(leadership_.leader);
   follows_since_ = now;
-}
-
-// Otherwise a leader could name any voters, and this node would store what nobody else has.
-bool ApplyLoop::IsSignedByMembersAhead(const ledger::SignedHead& head, ByteView bytes) {
-  std::shared_ptr<const ledger::Membership> members;
-  {
-    const std::lock_guard lock(mutex_);
-    members = members_ahead_;
-  }
-  return members != nullptr && IsSignedByMajority(bytes, head.signatures, *HeadVotersOf(*members));
 }
 
 ledger::Head ApplyLoop::HeadNow() {
@@ -145,8 +127,6 @@ absl::StatusOr<std::optional<ledger::HeadSignature>> ApplyLoop::SignHead(const l
       head.size < signed_size || (again && log_end_ > head.size)) {
     return std::nullopt;
   }
-  if (!Keep(head.size)) return std::nullopt;
-  promises_bind_ = true;
   ASSIGN_OR_RETURN(ledger::HeadSignature signature, parts_.signer->Sign(head, time_ms));
   checked_ = {head, {signature}};
   return std::optional(signature);
@@ -154,12 +134,8 @@ absl::StatusOr<std::optional<ledger::HeadSignature>> ApplyLoop::SignHead(const l
 
 absl::Status ApplyLoop::AnswerLeader() {
   if (!must_answer_ || applied() < named_) return absl::OkStatus();
-  const bool is_behind = applied() > named_ || KnowsHeadAhead();
-  waits_for_others_ = !is_behind;
-  // A leader may have sent each node something else. What one has signed it keeps, so the nodes would never agree again.
-  if (!is_behind && consensus::Index(named_) > signable_.load()) return absl::OkStatus();
-  waits_for_others_ = must_answer_ = false;
-  if (is_behind) {
+  must_answer_ = false;
+  if (applied() > named_ || KnowsHeadAhead()) {
     // The leader is behind: it learns how far the others are.
     const auto& newest = KnowsHeadAhead() ? ahead_ : final_;
     if (newest && newest->head.size > named_) callbacks_.send(leadership_.leader, HeadNews{0, newest});
@@ -178,20 +154,8 @@ bool ApplyLoop::CollectFinalHead(MonotonicTime now) {
   return true;
 }
 
-// A signature binds for ever. Until a head of this term is final, the followers may still go over to entries that others keep from an
-// earlier term. So until then the leader signs last. Afterwards it signs at once, so that its disk works while theirs do.
-absl::Status ApplyLoop::SignAsLeader(MonotonicTime now) {
-  const bool signs_last = !final_ || final_->head.size < leadership_.first_own_entry;
-  if (!must_answer_ || (signs_last && !rounds_.LacksAtMostOne())) return absl::OkStatus();
-  must_answer_ = false;
-  ASSIGN_OR_RETURN(const auto signature, SignHead(rounds_.head(), rounds_.voters()));
-  if (signature) rounds_.Add(rounds_.head().size, *signature, now);
-  return absl::OkStatus();
-}
-
 // A leader names nothing before its own first entry: until then an earlier leader may have named a larger size.
 absl::Status ApplyLoop::LeadHeads(MonotonicTime now) {
-  RETURN_IF_ERROR(SignAsLeader(now));
   // Clients wait for the first majority. The signatures that come after it travel together.
   const uint64_t final_size = final_ ? final_->head.size : 0;
   const bool news = CollectFinalHead(now) &&
@@ -202,8 +166,8 @@ absl::Status ApplyLoop::LeadHeads(MonotonicTime now) {
   }
   rounds_.Begin(HeadNow(), voters_, now);
   Tell(applied(), now);  // before this node's own promise is written
-  must_answer_ = true;
-  RETURN_IF_ERROR(SignAsLeader(now));
+  ASSIGN_OR_RETURN(const auto signature, SignHead(rounds_.head(), rounds_.voters()));
+  if (signature) rounds_.Add(applied(), *signature, now);
   if (CollectFinalHead(now)) Tell(0, now);  // a network of one voter
   return absl::OkStatus();
 }
@@ -211,7 +175,8 @@ absl::Status ApplyLoop::LeadHeads(MonotonicTime now) {
 void ApplyLoop::Tell(uint64_t named_size, MonotonicTime now) {
   next_tell_ = now + options_.election_timeout;
   for (const ledger::Member& member : state_.membership().in_force.members) {
-    if (member.number != options_.self) callbacks_.send(member.number, HeadNews{named_size, final_});
+    if (member.number != options_.self)
+      callbacks_.send(member.number, HeadNews{named_size, final_, named_size == 0 ? 0 : state_.place().term});
   }
 }
 

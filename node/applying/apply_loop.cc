@@ -62,57 +62,11 @@ void ApplyLoop::Stop() {
   worker_->Stop();
 }
 
-void ApplyLoop::OnAppend(uint64_t first, uint64_t last) {
-  if (log_end_.exchange(last) < first) return;
-  {
-    const std::lock_guard lock(mutex_);
-    inbox_.cut = std::min(first, inbox_.cut.value_or(first));
-    inbox_.applicable = std::min(inbox_.applicable, first - 1);
-  }
-  Wake();
-}
-
-bool ApplyLoop::Cut(uint64_t first) {
-  {
-    const std::lock_guard lock(mutex_);
-    if (first <= kept_) return false;
-    inbox_.cut = std::min(first, inbox_.cut.value_or(first));
-    inbox_.applicable = std::min(inbox_.applicable, first - 1);
-    log_end_ = std::min<uint64_t>(log_end_, first - 1);
-  }
-  Wake();
-  return true;
-}
-
-bool ApplyLoop::Keep(uint64_t size) {
-  const std::lock_guard lock(mutex_);
-  if (inbox_.cut && *inbox_.cut <= size) return false;
-  kept_ = std::max(kept_, size);
-  return true;
-}
-
 void ApplyLoop::CompareWithSigned() {
   const bool signs = parts_.signer->stopped().ok();
   parts_.signer->CheckContinues(applied(), state_.LedgerRoot());
   if (!signs || parts_.signer->stopped().ok()) return;
-  ForgetPromises();
   callbacks_.signing_stopped(parts_.signer->stopped());
-}
-
-void ApplyLoop::ForgetPromises() {
-  promises_bind_ = false;
-  const std::lock_guard lock(mutex_);
-  kept_ = parts_.store->applied_index();
-}
-
-bool ApplyLoop::IsKept(uint64_t size) {
-  const std::lock_guard lock(mutex_);
-  return size <= std::max(kept_, parts_.store->applied_index());
-}
-
-void ApplyLoop::SetKept(consensus::Index storable, consensus::Index signable) {
-  storable_ = storable;
-  if (signable_.exchange(signable) != signable && waits_for_others_) Wake();
 }
 
 void ApplyLoop::SetApplicable(consensus::Index index) {
@@ -186,7 +140,6 @@ MonotonicTime ApplyLoop::Turn() {
 
 absl::Status ApplyLoop::Work(Inbox inbox) {
   const MonotonicTime now = parts_.runtime->Now();
-  if (inbox.cut) RETURN_IF_ERROR(TakeBack(*inbox.cut));
   if (inbox.applicable > applicable_) {
     if (applied() == applicable_) waits_since_ = now;
     applicable_ = inbox.applicable;
@@ -204,45 +157,11 @@ absl::Status ApplyLoop::Work(Inbox inbox) {
   RETURN_IF_ERROR(StoreWithoutHead(now));
   if (std::exchange(view_is_new_, false)) callbacks_.published(parts_.state->view());
   if (const uint64_t last = std::min(FindTarget(now), applicable_); applied() < last) {
-    const absl::Status status = ApplyRange(last);
-    if (!status.ok() && !WasCut()) return status;
-    if (status.ok()) callbacks_.applied(consensus::Index(applied()));
+    RETURN_IF_ERROR(ApplyRange(last));
+    callbacks_.applied(consensus::Index(applied()));
   }
   WatchProgress(now);
   return absl::OkStatus();
-}
-
-// A leader that was lying has had entries applied that no majority holds. Readers never saw them. The state that they see is
-// the last one that a majority has signed, and all begins again from there.
-absl::Status ApplyLoop::TakeBack(uint64_t first) {
-  applicable_ = std::min(applicable_, first - 1);
-  if (applied() < first) return absl::OkStatus();
-  if (parts_.store->applied_index() >= first) {
-    return absl::DataLossError(
-        fmt::format("entry {} is replaced, and was stored while this node was behind: start it again, "
-                    "without its folder ledger/ if that "
-                    "is not enough",
-                    first));
-  }
-  if (readers_lag_) {
-    ASSIGN_OR_RETURN(const auto stored, parts_.store->LoadState());
-    ASSIGN_OR_RETURN(state_, ledger::State::Restore(state_.genesis(), *stored));
-  } else {
-    state_ = parts_.state->Read([](const ledger::State& state, const ReadViewPtr&) { return state.Copy(); });
-  }
-  voters_ = HeadVotersOf(state_.membership());
-  pending_.clear();
-  compare_at_ = parts_.signer->signed_size();
-  named_ = std::min(named_, applied());
-  must_answer_ = false;
-  callbacks_.applied(consensus::Index(applied()));
-  return absl::OkStatus();
-}
-
-// While this node was reading, perhaps: the next turn takes back what was applied.
-bool ApplyLoop::WasCut() {
-  const std::lock_guard lock(mutex_);
-  return inbox_.cut.has_value();
 }
 
 absl::StatusOr<std::vector<consensus::Entry>> ApplyLoop::ReadRange(uint64_t first, uint64_t last) const {
@@ -336,36 +255,19 @@ absl::Status ApplyLoop::StoreWithoutHead(MonotonicTime now) {
                          return member.number == options_.self;
                        });
   const bool gives_up = leadership_.leader != 0 && now - last_final_ >= kGoOnWithoutHeads;
-  if (!is_told) return Store(pending_.size(), nullptr);
-  const size_t shared = CountShared();
-  if (shared == 0) return absl::OkStatus();
-  // Readers that lag get the whole state, or wait for it.
-  const bool may_show = !readers_lag_ || shared == pending_.size();
-  if (may_show && gives_up) return Store(shared, nullptr);
+  if (!is_told || gives_up) return Store(pending_.size(), nullptr);
   // There will be no heads of the sizes that a node passes while it catches up.
   const bool may_lag = !leadership_.leading || MustCatchUp();
   if (!may_lag || pending_.size() < options_.max_pending_ranges) return absl::OkStatus();
   const ReadViewPtr view = parts_.state->view();
-  if (readers_lag_ && may_show && applied() - view->applied_index > options_.max_reader_lag) {
-    return Store(shared, nullptr);
+  if (readers_lag_ && applied() - view->applied_index > options_.max_reader_lag) {
+    return Store(pending_.size(), nullptr);
   }
   if (!view->is_proved()) return Store(1, nullptr);
-  if (!Keep(pending_.front().changes.meta.place.index)) return absl::OkStatus();
   RETURN_IF_ERROR(Write(pending_.front(), nullptr));
   pending_.pop_front();
   readers_lag_ = true;
   return absl::OkStatus();
-}
-
-// What is stored stays, and a lying leader may have sent it to this follower alone. A final head ahead does not show that these
-// entries lead to it. Whoever does not know the voters any more has nobody to ask.
-size_t ApplyLoop::CountShared() const {
-  if (leadership_.leading || options_.self == 0 || new_voters_ahead_) return pending_.size();
-  const consensus::Index shared = storable_;
-  const auto end = std::find_if(pending_.begin(), pending_.end(), [shared](const Range& range) {
-    return consensus::Index(range.changes.meta.place.index) > shared;
-  });
-  return static_cast<size_t>(end - pending_.begin());
 }
 
 absl::Status ApplyLoop::Write(const Range& range, const ledger::SignedHead* head) {
@@ -389,7 +291,6 @@ absl::Status ApplyLoop::Write(const Range& range, const ledger::SignedHead* head
 // The head goes to the disk with the first range that it covers. So a start after a crash between two ranges applies
 // the rest again, and can prove the state (storage::LastProvedEntry).
 absl::Status ApplyLoop::Store(size_t ranges, const std::shared_ptr<const FinalHead>& head) {
-  if (ranges > 0 && !Keep(pending_[ranges - 1].changes.meta.place.index)) return absl::OkStatus();
   for (size_t i = 0; i < ranges; ++i) {
     RETURN_IF_ERROR(Write(pending_[i], head ? &head->signed_head : nullptr));
   }
@@ -441,7 +342,6 @@ absl::Status ApplyLoop::Show(size_t ranges, const std::shared_ptr<const FinalHea
 absl::Status ApplyLoop::StopSigningNow(const std::string& why) {
   if (!parts_.signer->stopped().ok()) return absl::OkStatus();
   const absl::Status status = parts_.signer->StopForEver(why);
-  ForgetPromises();
   callbacks_.signing_stopped(status.ok() ? parts_.signer->stopped() : status);
   return status;
 }

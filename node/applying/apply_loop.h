@@ -77,8 +77,6 @@ class ApplyLoop {
     std::function<void(uint64_t node, const HeadMessage& message)> send;
     // This voter keeps up, but for a minute its leader has brought no new final head.
     std::function<void()> no_heads;
-    // A majority has signed another state than this node has applied, and has neither signed nor stored: its log is wrong.
-    std::function<void()> wrong_log;
     // A majority has signed another state of this size than this node has: once.
     std::function<void(const ledger::SignedHead& other)> other_history;
     // The node signs no head any more. It goes on replicating.
@@ -112,21 +110,11 @@ class ApplyLoop {
   // Finishes the turn under way.
   void Stop();
 
-  // Entries up to `index` are durable here, and committed, as far as the leader is to be believed.
+  // Entries up to `index` are durable here, and committed.
   void SetApplicable(consensus::Index index);
   void SetLeadership(Leadership leadership);
   // The end of the log, acknowledged or not. Before anybody can be told of the entries.
   void SetLogEnd(uint64_t index) { log_end_ = index; }
-  // The log was cut at `first`, if it went so far, and ends at `last` now. What was applied from there on is taken back.
-  void OnAppend(uint64_t first, uint64_t last);
-  // The same before the log is cut, perhaps. False: an entry from there on is signed or stored, or is about to be.
-  bool Cut(uint64_t first);
-  void SetKept(consensus::Index storable, consensus::Index signable);
-  // Those of decisions that were shown to this node and are not applied here. Null: there are none.
-  void SetMembersAhead(std::shared_ptr<const ledger::Membership> members) {
-    const std::lock_guard lock(mutex_);
-    members_ahead_ = std::move(members);
-  }
   // Whether this node's promises are whole, so that it may sign.
   void SetMaySign(bool may_sign) { may_sign_ = may_sign; }
   void Deliver(uint64_t from, HeadMessage message);
@@ -135,8 +123,6 @@ class ApplyLoop {
 
   // A follower that waits for the next named size has nothing to do.
   WorkDone work() const { return {parts_.runtime->Now() >= due_.load(), steps_}; }
-  // Whether what this node has signed binds its log. Not when a majority has signed more, and not when it signs no more.
-  bool promises_bind() const { return promises_bind_; }
   // Whether this node knows of a final head beyond what it has applied, and has committed entries to get there. It should
   // not lead meanwhile.
   bool is_behind() const { return is_behind_; }
@@ -163,7 +149,6 @@ class ApplyLoop {
     std::optional<Leadership> leadership;
     std::map<uint64_t, FromNode> messages;
     std::string stop_signing;
-    std::optional<uint64_t> cut;
     uint64_t applicable = 0;
   };
 
@@ -174,13 +159,7 @@ class ApplyLoop {
   // apply_loop.cc
   uint64_t applied() const { return state_.applied_index(); }
   absl::Status ApplyRange(uint64_t last);
-  absl::Status TakeBack(uint64_t first);
-  // Before it is signed or stored. False: the log was cut there.
-  bool Keep(uint64_t size);
-  bool IsKept(uint64_t size);
   void CompareWithSigned();
-  void ForgetPromises();
-  bool WasCut();
   absl::StatusOr<std::vector<consensus::Entry>> ReadRange(uint64_t first, uint64_t last) const;
   std::vector<Decoded> Decode(const std::vector<consensus::Entry>& entries) const;
   // Stores the oldest pending ranges, and shows them in one step. `head`: the final one over them, or null.
@@ -189,8 +168,6 @@ class ApplyLoop {
   absl::Status Show(size_t ranges, const std::shared_ptr<const FinalHead>& head);
   absl::Status StoreWhatIsFinal();
   absl::Status StoreWithoutHead(MonotonicTime now);
-  // How many of the oldest pending ranges a majority has, too.
-  size_t CountShared() const;
   absl::Status StopSigningNow(const std::string& why);
 
   // apply_heads.cc
@@ -199,12 +176,10 @@ class ApplyLoop {
   void ReceiveVote(uint64_t from, const HeadVote& vote, MonotonicTime now);
   void ReceiveNews(uint64_t from, const HeadNews& news, MonotonicTime now);
   void TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now);
-  bool IsSignedByMembersAhead(const ledger::SignedHead& head, ByteView bytes);
   // The head of what is applied now, and the same kept with the last range.
   ledger::Head HeadNow();
   absl::StatusOr<std::optional<ledger::HeadSignature>> SignHead(const ledger::Head& head,
                                                                 const HeadVoters& voters);
-  absl::Status SignAsLeader(MonotonicTime now);
   absl::Status AnswerLeader();
   absl::Status LeadHeads(MonotonicTime now);
   // Whether the round in progress has given a newer final head.
@@ -241,12 +216,11 @@ class ApplyLoop {
   MonotonicTime next_tell_;    // likewise: messages may be lost
   uint64_t named_ = 0;         // by the leader that this node follows
   uint64_t leader_is_at_ = 0;  // as it says
-  bool must_answer_ = false;   // the size that was named last, also by this node itself
+  bool must_answer_ = false;   // the size that was named last
   MonotonicTime waits_since_;  // for a name: since the last one, or since there is more to apply
   std::optional<ledger::SignedHead> final_;  // the newest over a state that this node has or had
   std::optional<ledger::SignedHead> ahead_;  // over a size that this node had not applied when it came
   ledger::SignedHead checked_;               // the signatures that this node has made or verified last
-  bool new_voters_ahead_ = false;  // they have signed a head ahead, and those whom this node knows have not
   bool other_history_ = false;
   MonotonicTime last_final_;  // when final_ became newer
   // How long each leader has led before without a new final head; 0: nobody has.
@@ -255,19 +229,13 @@ class ApplyLoop {
   std::optional<MonotonicTime> behind_since_;
 
   std::atomic<uint64_t> log_end_{0};
-  std::atomic<consensus::Index> storable_{consensus::Index()};  // so far a majority keeps the same log
-  std::atomic<consensus::Index> signable_{consensus::Index()};  // and no other majority can keep more
-  std::atomic<bool> waits_for_others_{false};                   // to have the same log
   std::atomic<bool> may_sign_{true};
   std::atomic<bool> is_behind_{false};
-  std::atomic<bool> promises_bind_{true};
   std::atomic<MonotonicTime> due_{kNever};  // the turn that has not ended yet
   std::atomic<uint64_t> steps_{0};
 
   std::mutex mutex_;
   Inbox inbox_ ABSL_GUARDED_BY(mutex_);
-  std::shared_ptr<const ledger::Membership> members_ahead_ ABSL_GUARDED_BY(mutex_);
-  uint64_t kept_ ABSL_GUARDED_BY(mutex_) = 0;  // signed or stored in this life
   std::unique_ptr<Worker> worker_;
 };
 

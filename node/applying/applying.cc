@@ -69,7 +69,6 @@ ApplyLoop::Callbacks Applying::MakeCallbacks() {
               },
           .send = [this](uint64_t node, const HeadMessage& message) { events_.send(node, message); },
           .no_heads = [this] { events_.no_heads(); },
-          .wrong_log = [this] { events_.wrong_log(); },
           .other_history = [this](const ledger::SignedHead& head) { OnOtherHead(head); },
           .signing_stopped = [this](const absl::Status& why) { OnSigningStopped(why); },
           .failed = [this](const absl::Status& status) { context_->Fail(status); }};
@@ -97,13 +96,7 @@ void Applying::Start(Events events) {
 
 void Applying::OnAppend(const std::vector<consensus::Entry>& entries) {
   buffer_.Append(entries);
-  loop_.OnAppend(entries.front().index.value(), entries.back().index.value());
-}
-
-bool Applying::Cut(consensus::Index first) {
-  if (!loop_.Cut(first.value())) return false;
-  applicable_ = std::min<uint64_t>(applicable_, first.value() - 1);
-  return true;
+  loop_.SetLogEnd(entries.back().index.value());
 }
 
 void Applying::OnApplicable(consensus::Index index) {

@@ -34,8 +34,6 @@ class Applying {
     std::function<void(uint64_t node, const HeadMessage& message)> send;
     // The leader withholds heads.
     std::function<void()> no_heads;
-    // The log of this node is wrong, after what it has signed and stored.
-    std::function<void()> wrong_log;
   };
 
   // Goes on from `state`, which the ledger has stored, and applies what is known to be committed. All must outlive it.
@@ -49,14 +47,6 @@ class Applying {
   // ---- what Raft says
   // The log was cut at entries.front().index and then grew by these.
   void OnAppend(const std::vector<consensus::Entry>& entries);
-  // The log is cut at `first`. False: what stands there is signed or stored, and stays.
-  bool Cut(consensus::Index first);
-  // How far a follower may store entries without a final head, and how far it may sign: see LogRoots::Knowledge.
-  void SetKept(consensus::Index storable, consensus::Index signable) { loop_.SetKept(storable, signable); }
-  // The stewards have made decisions that this node has not applied.
-  void SetMembersAhead(std::shared_ptr<const ledger::Membership> members) {
-    loop_.SetMembersAhead(std::move(members));
-  }
   // Entries up to `index` are committed and durable here.
   void OnApplicable(consensus::Index index);
   void OnLeadership(ApplyLoop::Leadership leadership) { loop_.SetLeadership(leadership); }
@@ -65,7 +55,6 @@ class Applying {
   void Deliver(uint64_t from, HeadMessage message) { loop_.Deliver(from, std::move(message)); }
 
   WorkDone work() const { return loop_.work(); }
-  bool promises_bind() const { return loop_.promises_bind(); }
   // See ApplyLoop: the node should not lead.
   bool is_behind() const { return loop_.is_behind(); }
   // The newest head looks old only because of this node's clock. Followers take no such head from it, so it should not lead.

@@ -16,6 +16,7 @@ namespace symbolon::node {
 struct HeadNews {
   uint64_t named_size = 0;                       // voters are asked to sign the head of this size; 0: none
   std::optional<ledger::SignedHead> final_head;  // the newest one that the sender has
+  uint64_t named_term = 0;  // of the last entry of that size; it travels as the term of the message
 };
 
 // A voter's signature over its own head of the size that was named.

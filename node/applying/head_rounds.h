@@ -61,8 +61,6 @@ class HeadRounds {
   // The head in progress, and who may sign it. After Begin.
   const ledger::Head& head() const { return head_; }
   const HeadVoters& voters() const { return *voters_; }
-  // Whether its signatures are a majority with one more.
-  bool LacksAtMostOne() const { return signatures_.size() + 1 >= voters_->quorum(); }
 
   void Begin(const ledger::Head& head, std::shared_ptr<const HeadVoters> voters, MonotonicTime now);
   // Counts a signature over the head in progress, if it is good and new.

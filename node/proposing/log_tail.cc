@@ -48,7 +48,7 @@ void LogTail::Append(const consensus::Entry& entry) {
   if (index <= last_index()) {
     const Item& here = items_[index - items_.front().place.index];
     if (here.term == entry.term.value() && here.leaf == ledger::EntryLeafHash(entry.data->header)) return;
-    CutFrom(entry.index);
+    while (last_index() >= index) PopBack();
   }
   Item item = Describe(entry);
   if (item.key) {
@@ -57,10 +57,6 @@ void LogTail::Append(const consensus::Entry& entry) {
   }
   if (!item.membership.empty()) ++membership_entries_;
   items_.push_back(std::move(item));
-}
-
-void LogTail::CutFrom(consensus::Index first) {
-  while (!items_.empty() && items_.back().place.index >= first.value()) PopBack();
 }
 
 std::optional<Digest> LogTail::RootAt(consensus::Index index, std::span<const consensus::Entry> more) const {

@@ -35,8 +35,6 @@ class LogTail {
   // The log is cut at the entry's index, if it has another one there, and grows by this. Nothing happens for
   // an entry that is here already.
   void Append(const consensus::Entry& entry);
-  // The log ends before `first` now.
-  void CutFrom(consensus::Index first);
   // Entries up to `index` are applied: the state knows of them.
   void DropThrough(uint64_t index);
 

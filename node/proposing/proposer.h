@@ -62,8 +62,6 @@ class Proposer {
   // Of the next entries, unless the log has newer ones already.
   void SetRules(uint8_t rules) { rules_ = rules; }
   void OnAppend(const std::vector<consensus::Entry>& entries);
-  // The log ends before `first` now.
-  void OnCut(consensus::Index first) { tail_.CutFrom(first); }
   void OnApplied(consensus::Raft& raft, uint64_t index);
   // This node leads no longer, or stops: what waits is answered.
   void OnLost();

@@ -51,7 +51,6 @@ class Proposing {
     return proposer_.MakeNoOp(index, term);
   }
   void OnAppend(const std::vector<consensus::Entry>& entries) { proposer_.OnAppend(entries); }
-  void OnCut(consensus::Index first) { proposer_.OnCut(first); }
   void OnRole(bool leading);
   void OnApplied(consensus::Raft& raft);
   // `rules`: of the next entries, unless the log has newer ones already.

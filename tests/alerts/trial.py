@@ -131,7 +131,7 @@ class Faults:
             time.sleep(3)
         self.victim.kill()
         time.sleep(5)  # so that another leads
-        liar = start_lying(self.victim.folder / 'node.toml', 'different-entries', prefix=self.bed.links.within(self.victim.number))
+        liar = start_lying(self.victim.folder / 'node.toml', 'second-entry', prefix=self.bed.links.within(self.victim.number))
         assert is_elected(liar, self._profile(self.others[0], 'operator'), {f'{n.agency}-1': n.process.pid for n in self.others})
         yield
         liar.kill()

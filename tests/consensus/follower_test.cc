@@ -31,6 +31,15 @@ TEST(Paper5_3, RB05_NothingIsCutByAnAppendThatAgrees) {
   EXPECT_EQ(node.raft().last(), At(5, 1));
 }
 
+// The leader may have been elected again meanwhile, with other entries.
+TEST(Paper5_3, TheDriversWordCommitsOnlyAnEntryOfThatIndexAndTerm) {
+  TestNode node({.log_terms = {1, 1, 1}, .term = 1});
+  for (const LogPosition other : {At(3, 3), At(4, 1)}) EXPECT_OK(node.raft().Committed(other));
+  EXPECT_EQ(node.raft().commit(), I(0));
+  EXPECT_OK(node.raft().Committed(At(2, 1)));
+  EXPECT_EQ(node.raft().commit(), I(2));
+}
+
 TEST(Paper5_3, RB24_OnlyWhatIsNewIsWritten) {
   TestNode node({.log_terms = {1, 1, 1}, .term = 2});
   node.persist_at_once = false;

@@ -90,8 +90,7 @@ void Invariants::CheckCommit(const NodeView& node, const std::vector<NodeView>& 
   const Raft& raft = *node.raft;
   Watermarks& marks = marks_[node.id];
   if (raft.commit() < marks.commit) Violate(fmt::format("I-05: commit index of node {} fell", node.id));
-  // What a majority has in its logs stays there, unless one of them lies.
-  const Index end = all_are_honest_ ? raft.replicated() : raft.commit();
+  const Index end = raft.commit();
   for (Index i = Next(marks.commit); i <= end; i = Next(i)) {
     const Term term = raft.TermAt(i).value_or(Term());
     if (i.value() <= committed_.size()) {
@@ -215,12 +214,6 @@ void Invariants::CheckLeader(const NodeView& node, const std::vector<NodeView>& 
           "I-08: leader {} of term {} believes that node {} shares entry {} of term {}, it has {}", node.id,
           raft.term(), peer.node, match, Show(raft.TermAt(match)), Show(follower.disk->TermOrNone(match))));
     }
-  }
-}
-
-void Invariants::OnSigned(const NodeView& node, Index index) {
-  for (Index i = Next(committed()); i <= index; i = Next(i)) {
-    committed_.push_back({node.disk->TermOrNone(i).value_or(Term()), node.raft->term()});
   }
 }
 

@@ -53,9 +53,6 @@ class Invariants {
   // Everything has healed and come to rest.
   void AtEnd(const std::vector<NodeView>& nodes);
 
-  // A majority has signed for what this node has stored: it is committed, also when nobody honest leads.
-  void OnSigned(const NodeView& node, Index index);
-
   // The end of what any node has reported committed: the least that a read that begins now must return.
   Index committed() const { return Index(committed_.size()); }
   bool IsCommitted(LogPosition entry) const {

@@ -103,7 +103,7 @@ class LockedNode {
   void Tune(Options& options) {
     options.locks = stored;
     options.window_bytes = kWindow;
-    options.copies_commit = false;
+    options.announces_commit = false;
     options.read_configuration = [](const EntryData& data) -> absl::StatusOr<Configuration> {
       return Configuration(ReadConfigurationData(data).value().voters(), {}, 1);
     };

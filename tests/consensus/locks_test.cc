@@ -121,6 +121,7 @@ TEST_F(LockRules, R4_OnlyTheLeadersCertificatesCount) {
 TEST_F(LockRules, R5_OnlyAQuorumsLocksCommit) {
   LockOn(a_);
   EXPECT_OK(one_.node.Step(Msg(2, 1, 1, Heartbeat{I(3), 0, I(3)})));
+  EXPECT_OK(one_.node.raft().Committed(At(3, 1)));
   const Claim claim{Claim::Kind::kLock, EndOf(a_), OneMayLie(4)};
   Certificate moved = *ProofOf(EndOf(a_, 2));
   moved.claim = claim;

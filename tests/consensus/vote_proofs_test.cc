@@ -9,6 +9,7 @@
 namespace symbolon::consensus {
 namespace {
 
+using ::testing::ElementsAre;
 using ::testing::IsEmpty;
 using ::testing::SizeIs;
 using Kind = Ballot::Kind;

@@ -507,19 +507,11 @@ class Proofs(ModelTest):
     def test_a_signature_that_nobody_gave(self):
         self.refuses(self.proven("terms", closed=True).shown("votes", 1, 2, [2, 3]), "whoever signed it has granted that")
 
-    def test_a_commit_index_that_the_leader_alone_names(self):
-        t = self.proven("commits").step(append(2, 1, [0, 0], [NO_OP], commit=1), dict(self.FOLLOWS, last=[1, 1], commit=1), appended=[NO_OP])
-        self.refuses(t, "believes no leader's commit index")
-
-    def test_a_log_is_cut_where_the_driver_wants_it(self):
-        t = Trace().start(term=1, log=[NO_OP, A])
-        self.accepts(copy.deepcopy(t).add("forget", {"last": [1, 1], "durable": 1}, first=2, cut=2))
-        self.refuses(t.add("forget", first=2), "only a conflict cuts")
-
     def test_a_commit_index_that_the_driver_knows(self):
-        t = self.proven("commits").step(append(2, 1, [0, 0], [NO_OP]), dict(self.FOLLOWS, last=[1, 1]), appended=[NO_OP])
+        t = self.proven("terms").shown("votes", 1, 2, [2, 3]).step(append(2, 1, [0, 0], [NO_OP]), dict(self.FOLLOWS, last=[1, 1]), appended=[NO_OP])
         t.take(1, [NO_OP], after=[accepted(2, 1, 1)], hard_state={"term": 1, "vote": None}, role_change=told("follower", 1, 2))
-        self.accepts(t.persisted(1, durable=1).add("committed", {"commit": 1}, index=1))
+        self.refuses(copy.deepcopy(t).add("committed", {"commit": 1}, entry=[1, 2]), "commit")
+        self.accepts(t.add("committed", {"commit": 1}, entry=[1, 1]))
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ class Snapshot:
     """What messages handed out later may be made of: the node after one input."""
 
     def __init__(self, node):
-        self.term, self.role, self.leader, self.commits = node.term, node.role, node.leader, node.replicated()
+        self.term, self.role, self.leader, self.commit = node.term, node.role, node.leader, node.commit
         self.last = node.last()
         self.match = {n: p.match for n, p in node.peers.items()} if node.role == "leader" else {}
 
@@ -21,7 +21,7 @@ class Read:
         self.begun = node.clock
         self.under = (node.term, node.leader)  # it fails with its leader
         self.floor = floor                     # the largest commit index of any node when it began
-        self.waits = node.role == "leader" and not node.own_term_replicated()
+        self.waits = node.role == "leader" and not node.own_term_committed()
         self.index = None                      # the leader's commit index, once an entry of the own term is committed
         self.latest = 0                        # of a read that had to wait for that: the one when its round began
         self.round = 0                         # rounds up to this one had begun before: they prove nothing
@@ -191,7 +191,7 @@ class Effects:
         expect(peers, "message: to a peer", sorted(self.peers), to)
         expect(m["round"] >= self.round_taken or m["term"] < self.term, "read: rounds grow", self.round_taken, m["round"])
         matches = {s.match[to] for s in peers}
-        commits = {c for s in led for c in s.commits}
+        commits = {s.commit for s in led}
         expect(m["match"] in matches, "message: match is the leader's (format 6.6)", matches, m["match"])
         if kind == "append_request":
             expect(m["commit"] in commits, "message: commit is the leader's (paper figure 2)", commits, m["commit"])
@@ -269,10 +269,10 @@ class Effects:
         for read in [*self.reads.values(), *self.forwarded]:
             if read.under != (self.term, self.id) or read.indexes:
                 continue
-            if read.index is None and self.own_term_replicated():
-                (read.index, read.latest), read.round = self.replicated(), self.round_taken
+            if read.index is None and self.own_term_committed():
+                read.index, read.latest, read.round = self.commit, self.commit, self.round_taken
             if read.waits and self.round_taken == read.round:
-                read.latest = self.replicated()[1]  # its round has not begun: a later commit index is as good
+                read.latest = self.commit  # its round has not begun: a later commit index is as good
             answered = {n for n, p in self.peers.items() if p.round > read.round} | {self.id}
             if read.index is not None and self.majority(answered):
                 read.indexes.update(range(read.index, max(read.index, read.latest) + 1))

@@ -88,7 +88,6 @@ class Elections:
         for n in self.leaving():
             self.peers[n] = Peer(self.clock)
         self.round_taken = 0
-        self.copied = (0, 0)
         self.append_own("no_op")
 
     def leaving(self):

@@ -168,7 +168,6 @@ class Node(Elections, Effects, Proofs):
         self.durable = len(log)
         self.applied = line["applied"]
         self.commit = committed
-        self.copied = (0, 0)  # so much a majority has, where that commits nothing yet (format 6.11)
         self.confirmed = 0           # largest token that was confirmed
         self.token = 0               # largest token that was handed out
         self.clock = 0               # ticks of this life
@@ -277,7 +276,6 @@ class Node(Elections, Effects, Proofs):
     def hear(self, m):
         """An append_request or heartbeat of the current term: at most one leader per term (paper 5.2)."""
         expect(self.leader in (None, m["from"]), "election safety: a second leader of the term (paper 5.2)", self.leader, m["from"])
-        self.judge_claim(m)
         self.follow(self.term, m["from"])
         self.set_timer()
         if self.removal_of(self.id) is None:
@@ -399,20 +397,11 @@ class Node(Elections, Effects, Proofs):
         n = matches[len(matches) // 2]
         if self.term_at(n) != self.term:
             return
-        if "commits" in self.proven:
-            self.copied = (max(n, *self.copied) if due else self.copied[0], max(n, *self.copied))
-        elif n > self.commit and (due or self.line["state"]["commit"] != self.commit):
+        if n > self.commit and (due or self.line["state"]["commit"] != self.commit):
             self.commit = n
-
-    def replicated(self):
-        """What a leader tells of its commit index: the least and the most that it may be."""
-        return tuple(max(self.commit, n) for n in self.copied) if self.role == "leader" else (self.commit, self.commit)
 
     def own_term_committed(self):
         return self.term_at(self.commit) == self.term
-
-    def own_term_replicated(self):
-        return self.term_at(self.replicated()[0]) == self.term
 
     def on_propose(self, line):
         if self.result == "ok":

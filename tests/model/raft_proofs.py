@@ -30,30 +30,17 @@ class Proofs:
         expect("terms" not in self.proven or ("votes", self.term, leader) in self.shown,
                "proof: a leader is followed only with the proof of its votes (format 6.11)", "votes for %d" % leader, sorted(self.shown))
 
-    def judge_claim(self, m):
-        expect("commits" not in self.proven or m["commit"] <= self.commit,
-               "proof: a follower believes no leader's commit index (format 6.11)", "<= %d" % self.commit, m["commit"])
-
     def on_enter_term(self, line):
         expect(self.result == "ok", "enter_term: never fails", "ok", self.result)
         if line["term"] > self.term:
             self.follow(line["term"], None)
 
-    def on_forget(self, line):
-        first = line["first"]
-        expect((self.result == "ok") == (first > self.commit), "forget: nothing that is committed (format 4)", self.commit, self.result)
-        if self.result != "ok" or first > len(self.log):
-            return
-        if self.role != "follower":
-            self.follow(self.term, None)
-        self.cut(first)
-        self.proved = min(self.proved, first - 1)
-
     def on_committed(self, line):
-        index = line["index"]
-        expect((self.result == "ok") == (index <= self.durable), "committed: only what is durable here (format 4)", self.durable, self.result)
-        if self.result == "ok":
-            if self.world:
-                expect(index <= self.world.largest_commit(), "committed: what a leader has committed (format 6.11)",
-                       "<= %d" % self.world.largest_commit(), index)
-            self.commit = max(self.commit, index)
+        index, term = line["entry"]
+        expect(self.result == "ok", "committed: never fails", "ok", self.result)
+        if self.role != "follower" or index > len(self.log) or self.term_at(index) != term:
+            return
+        if self.world:
+            expect(index <= self.world.largest_commit(), "committed: what a leader has committed (format 6.11)",
+                   "<= %d" % self.world.largest_commit(), index)
+        self.commit = max(self.commit, index)

@@ -21,8 +21,6 @@ class World:
     def __init__(self, proven):
         self.proven = proven
         self.unproven = {"transfer"} if "terms" in proven else set()  # what a driver may take from a message
-        if "commits" in proven:
-            self.unproven.add("commit")
         self.signers = {}      # (kind, term, candidate) -> who has signed that (format 6.11)
         self.voters = {}       # (kind, term, candidate) -> the voters when it had a majority
         self.sent = {}         # message -> (sender's life, token it waited for)
@@ -115,7 +113,7 @@ class World:
                 disk.kept[disk.life] = self.prefix(disk, log, hard, True)
             elif node.standing == "recovering":
                 disk.kept[disk.life] = self.prefix(disk, log, hard, False)
-            known = self.largest_commit() if "commits" in self.proven else disk.applicable
+            known = self.largest_commit() if self.proven else disk.applicable
             expect(committed <= known, "start: committed is at most what an earlier life was told to apply", known, committed)
             disk.life += 1
         disk.hard, disk.log, disk.batches, disk.needed = hard, list(log), [], 0
@@ -168,7 +166,7 @@ class World:
             for entry, term in self.committed:
                 expect(term >= node.term or (entry[0] <= len(node.log) and node.log[entry[0] - 1] == entry),
                        "leader completeness: a leader has all that was committed before (paper 5.4)", entry, node.last())
-        last = node.replicated()[1]
+        last = node.commit
         for index in range(self.seen_commit[node.id] + 1, last + 1):
             entry = node.log[index - 1]
             if index > len(self.committed):

@@ -5,6 +5,9 @@
 
 set(programs scenario_test symbolon-explore consensus_test symbolon-sim storage_test node_test)
 
+# A changed copy can replace only a member that was compiled alone.
+set_target_properties(symbolon_consensus symbolon_storage symbolon_node PROPERTIES UNITY_BUILD OFF)
+
 function(add_programs name objects)
   foreach(program IN LISTS programs)
     get_target_property(libraries ${program} LINK_LIBRARIES)
@@ -22,5 +25,6 @@ foreach(bug IN LISTS SYMBOLON_MUTANTS)
   list(TRANSFORM files PREPEND ${copies}/)
   add_library(bug-${bug} OBJECT EXCLUDE_FROM_ALL ${files})
   target_link_libraries(bug-${bug} PRIVATE symbolon_node)
+  set_target_properties(bug-${bug} PROPERTIES UNITY_BUILD OFF)
   add_programs(${bug} $<TARGET_OBJECTS:bug-${bug}>)
 endforeach()

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Plants the known bugs one at a time and runs every detector against each: the test of the tests.
+"""Plants the known bugs one at a time and runs the detectors against each: the test of the tests.
 
-  scripts/mutants                     all of them (hours)
-  scripts/mutants M-14                one
-  scripts/mutants --table             all of them, and writes the table of tests/mutants/README.md
+  scripts/mutants                     all of them, each until one detector has found it
+  scripts/mutants M-14                one, with every detector
+  scripts/mutants --table             all of them with every detector (hours), and writes the table of tests/mutants/README.md
 
 Programs with the bugs are built in build/mutants. Each detector runs until it has found the bug or used up its
 limit (detectors.py), and says what it took: scenarios that failed, states explored, seeds run, steps that the
@@ -25,6 +25,8 @@ PAGE = plant.HERE / "README.md"
 BEGIN, END = "<!-- table: scripts/mutants --table -->", "<!-- end of table -->"
 PRODUCT = "product"  # stands for no bug at all
 BUILT_TOGETHER = 16
+QUICKEST_FIRST = ["lock tests", "proof tests", "node tests", "scenarios", "storage tests", "simulator", "model", "model of nodes",
+                  "core simulation", "explorer"]
 
 
 class Detector:
@@ -57,14 +59,16 @@ class Product:
 
 
 def build(bugs, chosen):
-    """Only the programs; without precompiled headers, which would not let objects be shared between folders."""
+    """Only the programs."""
     ids = ";".join(bug.id for bug in plant.all_bugs())
     configured = subprocess.run(["cmake", "-S", plant.ROOT, "-B", BUILD, "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release",
-                                 "-DCMAKE_CXX_FLAGS_RELEASE=-O2 -g1", "-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON",
+                                 "-DCMAKE_CXX_FLAGS_RELEASE=-O1", "-DCMAKE_UNITY_BUILD=ON",
                                  f"-DSYMBOLON_MUTANTS={ids}"], capture_output=True, text=True)
     if configured.returncode != 0:
         raise RuntimeError(f"cannot be configured:\n{configured.stdout}{configured.stderr}")
     targets = sorted({f"{d.program}-{bug.id}" for bug in bugs for d in chosen if d.concerns(bug)})
+    if not targets:
+        return
     built = subprocess.run(["cmake", "--build", BUILD, "-j", str(os.cpu_count()), "--target", *targets],
                            capture_output=True, text=True)
     if built.returncode != 0:
@@ -127,6 +131,16 @@ def run(bugs, chosen):
     return results
 
 
+def run_until_found(bugs, chosen):
+    """The same, but a detector looks only for the bugs that the quicker ones have missed."""
+    results = {bug.id: {} for bug in bugs}
+    for detector in sorted(chosen, key=lambda d: QUICKEST_FIRST.index(d.name)):
+        left = [bug for bug in bugs if detector.concerns(bug) and not any(results[bug.id].values())]
+        for bug_id, found in (run(left, [detector]) if left else {}).items():
+            results[bug_id].update(found)
+    return results
+
+
 def main():
     parser = argparse.ArgumentParser(description="Plants known bugs and sees what finds them.")
     parser.add_argument("bugs", nargs="*", help="ids, as M-14; none: all")
@@ -141,7 +155,7 @@ def main():
         if unknown := set(arguments.bugs) - {bug.id for bug in bugs}:
             raise ValueError(f"no planted bug {' '.join(unknown)}; tests/mutants/plant.py --list names them")
         os.nice(10)
-        results = run(bugs, chosen)
+        results = (run if arguments.table or arguments.bugs else run_until_found)(bugs, chosen)
         if arguments.table:
             PAGE.write_text(page_with(table(bugs, results)), encoding="utf-8")
         survivors = [bug.id for bug in bugs if not any(results[bug.id].values())]

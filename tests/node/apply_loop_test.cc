@@ -64,7 +64,6 @@ class ApplyLoopTest : public testing::Test {
             .published = [this](const ReadViewPtr& shown) { views_.push_back(*shown); },
             .send = [this](uint64_t node, const HeadMessage& message) { sent_.emplace_back(node, message); },
             .no_heads = [this] { ++complaints_; },
-            .wrong_log = [this] { ++wrong_logs_; },
             .other_history = [this](const SignedHead&) { ++other_histories_; },
             .signing_stopped = [](const absl::Status&) {},
             .failed = [this](const absl::Status&) { ++failures_; }});
@@ -89,10 +88,7 @@ class ApplyLoopTest : public testing::Test {
     Start();
     Follow();
   }
-  void Follow() {
-    loop_->SetLeadership({.leading = false, .leader = kLeader});
-    loop_->SetKept(Index(1000), Index(1000));
-  }
+  void Follow() { loop_->SetLeadership({.leading = false, .leader = kLeader}); }
   void Lead(uint64_t first_own_entry) {
     loop_->SetLeadership({.leading = true, .leader = 1, .first_own_entry = first_own_entry});
   }
@@ -225,7 +221,7 @@ class ApplyLoopTest : public testing::Test {
   uint64_t applied_ = 0;
   std::vector<ReadView> views_;
   std::vector<std::pair<uint64_t, HeadMessage>> sent_;
-  int complaints_ = 0, other_histories_ = 0, wrong_logs_ = 0, failures_ = 0;
+  int complaints_ = 0, other_histories_ = 0, failures_ = 0;
 };
 
 // ---- a follower
@@ -315,36 +311,6 @@ TEST_F(ApplyLoopTest, AnotherStateThatAMajorityHasSignedIsReported) {
   for (int i = 0; i < 3; ++i) HearFinal(ledger_.SignedBy({kLeader, kOther}, other, 1000));
   EXPECT_EQ(other_histories_, 1);
   EXPECT_EQ(Shown().applied_index, 0u);
-}
-
-TEST_F(ApplyLoopTest, WhatALeaderCommitsWithoutAMajorityIsTakenBack) {
-  StartFollowing();
-  Commit(2);
-  HearName(2);
-  HearFinal(Final(2));
-  const Bytes header = ledger::EncodeEntryHeader(
-      ledger::NextHeader(ledger_.state().place(), 1, runtime_.wall_ms, ledger::Kind::kNoOp, 0, ""));
-  const auto data = std::make_shared<const consensus::EntryData>(consensus::EntryData{header, ""});
-  ASSERT_TRUE(
-      log_->Persist({.hard_state = {}, .append = {{Index(3), Term(1), consensus::EntryKind::kNoOp, data}}})
-          .ok());
-  loop_->SetLogEnd(3);
-  loop_->SetApplicable(Index(3));
-  Run();
-  Pass(seconds(5));
-  EXPECT_EQ(applied_, 3u);
-  EXPECT_EQ(Shown().applied_index, 2u);
-
-  // The next leader has another entry there.
-  loop_->OnAppend(3, 3);
-  Store(3, /*term=*/2);
-  Commit(3);
-  sent_.clear();
-  HearName(3);
-  EXPECT_THAT(Signed(), ElementsAre(3));
-  HearFinal(Final(3));
-  EXPECT_THAT(Proved(), ElementsAre(2, 3));
-  EXPECT_EQ(failures_, 0);
 }
 
 // Two followers have stored a revocation, and the leader dies before it says that it is committed. While there is no
@@ -573,17 +539,6 @@ TEST_F(ApplyLoopTest, ALeaderNamesWhatItHasAppliedAndTellsEverybodyOfFinalHeads)
   HearVote(kLeader, 2);
   EXPECT_THAT(Proved(), ElementsAre(2));
   EXPECT_THAT(Told(), ElementsAre(testing::Pair(kLeader, 2), testing::Pair(kOther, 2)));
-}
-
-TEST_F(ApplyLoopTest, ALeaderSignsLastUntilAHeadOfItsTermIsFinal) {
-  Start();
-  Lead(/*first_own_entry=*/1);
-  Commit(2);
-  EXPECT_THAT(Named(), ElementsAre(1));
-  EXPECT_EQ(signer_->signed_size(), 0u) << "the others may still take another log";
-  HearVote(kOther, 1);
-  EXPECT_THAT(Proved(), ElementsAre(1));
-  EXPECT_EQ(signer_->signed_size(), 2u);
 }
 
 TEST_F(ApplyLoopTest, ALeaderWaitsForHeadsWhenItIsFarAhead) {

@@ -36,5 +36,24 @@ TEST(MessageGuardTest, WithLocksNoEntriesFollowAFalseRootOfWhatIsCommitted) {
   EXPECT_FALSE(admits(Digest{1}, {consensus::MakeEntry(2, 1, "no header")}));
 }
 
+// The same with f = 0, where Raft compares no root at all.
+TEST(MessageGuardTest, WithoutLocksALogThatPartsWithinATermIsRefusedAndOnlyItsAuthorIsAccused) {
+  consensus::TestNode node;
+  const consensus::Entry entry = consensus::MakeEntry(1, 1);
+  ASSERT_TRUE(node.Step(consensus::AppendFrom(2, 1, consensus::At(0, 0), {entry})).ok());
+  LogTail tail{ledger::Place()};
+  tail.Append(entry);
+  const auto admit = [&](uint64_t leader, uint64_t term) {
+    consensus::Message message = consensus::AppendFrom(leader, term, consensus::At(1, 1), {});
+    std::get<consensus::AppendRequest>(message.body).root = Digest{1};
+    return MessageGuard({.members = nullptr, .was_removed = nullptr})
+        .Admit(node.raft(), tail, message)
+        .status();
+  };
+  EXPECT_TRUE(consensus::IsTwoLogs(admit(2, 1)));
+  EXPECT_FALSE(admit(3, 2).ok());
+  EXPECT_FALSE(consensus::IsTwoLogs(admit(3, 2)));
+}
+
 }  // namespace
 }  // namespace symbolon::node

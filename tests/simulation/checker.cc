@@ -151,6 +151,7 @@ void Checker::OnStart(uint64_t node, const node::RunningNode& parts) {
   if (ignored_.contains(node)) return;
   Seen& s = seen(node);
   s.parts = &parts;
+  if (only_history_) return CheckOneHistory(node);
   s.shown = nullptr;
   s.role = consensus::Role::kFollower;
   s.configuration_index = parts.raft().configuration_index();
@@ -310,7 +311,7 @@ void Checker::OnHarm(uint64_t node) {
 }
 
 void Checker::OnEnd(uint64_t node, bool write_under_way) {
-  if (ignored_.contains(node)) return;
+  if (ignored_.contains(node) || only_history_) return;
   Seen& s = seen(node);
   if (!s.forked || !write_under_way) ReadDurable(node);  // else the disk may be ahead of what the log says
   s.parts = nullptr;
@@ -321,6 +322,7 @@ void Checker::OnEnd(uint64_t node, bool write_under_way) {
 }
 
 void Checker::OnSend(uint64_t node, const consensus::Message& message) {
+  if (only_history_) return;
   if (const auto* append = std::get_if<consensus::AppendRequest>(&message.body)) {
     for (const consensus::Entry& entry : append->entries)
       sent_.emplace(std::pair(entry.index, entry.term), entry);
@@ -346,6 +348,7 @@ void Checker::OnSend(uint64_t node, const consensus::Message& message) {
 
 void Checker::AfterTurn(uint64_t node, const node::RunningNode&, node::WorkerKind kind) {
   if (ignored_.contains(node)) return;
+  if (only_history_) return CheckOneHistory(node);
   switch (kind) {
     case node::WorkerKind::kLogWriter:
       ReadDurable(node);
@@ -409,8 +412,6 @@ void Checker::CheckApplied(uint64_t node) {
     world_->Violate(
         fmt::format("I-05: the applied index of node {} fell from {} to {}", node, s.applied, applied));
   }
-  if (!ignored_.empty() && applied > s.applied && !NeedsProof(node, applied))
-    invariants_.OnSigned(views_[node - 1], Index(applied));
   if (!MayKnow(node, applied)) return;
   if (applied == s.applied) return;
   for (uint64_t i = s.applied + 1; i <= applied; ++i) {

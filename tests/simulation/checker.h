@@ -36,6 +36,9 @@ class Checker {
     invariants_.Distrust(consensus::NodeId(node));
   }
 
+  // From now on nothing is judged but this: all heads that the liar can make final belong to one history.
+  void JudgeOnlyHistory() { only_history_ = true; }
+
   // ---- moments in the life of a node's process
   void OnStart(uint64_t node, const node::RunningNode& parts);
   // The disk has lost something.
@@ -107,7 +110,7 @@ class Checker {
   void PassOn();
 
   // checker_heads.cc
-  bool NeedsProof(uint64_t node, uint64_t size);
+  void CheckOneHistory(uint64_t node);
   bool MayKnow(uint64_t node, uint64_t size);
   void CheckHeadMessage(uint64_t node, const consensus::ApplicationMessage& message);
   void CheckVote(uint64_t node, const node::HeadVote& vote);
@@ -122,6 +125,9 @@ class Checker {
   ReferenceLedger ledger_;
   std::set<uint64_t> ignored_;  // dishonest members
   bool may_fork_ = false;
+  bool only_history_ = false;
+  std::map<Digest, std::set<uint64_t>> signers_;  // the honest ones, by head
+  std::vector<Bytes> history_;                    // the headers under the heads that can be final
   std::vector<Seen> seen_;
   std::vector<consensus::NodeView> views_;
   std::map<uint64_t, SignedSize> signed_sizes_;

@@ -25,22 +25,32 @@ std::string Describe(const node::HeadMessage& message) {
 
 }  // namespace
 
-// From the switch on no lie may bring a node to apply or sign anything but the one history (I-15).
-bool Checker::NeedsProof(uint64_t node, uint64_t size) {
-  return seen(node).parts->raft().ConfigurationAt(consensus::Index(size)).liars() > 0;
+// The liar signs anything. So a head can be final as soon as it lacks only that signature.
+void Checker::CheckOneHistory(uint64_t node) {
+  Seen& s = seen(node);
+  const storage::SignedTree now = s.parts->ledger().last_signed();
+  if (std::exchange(s.signed_last, now) == now) return;
+  std::set<uint64_t>& signers = signers_[now.head];
+  signers.insert(node);
+  const bool can_be_final = signers.size() + ignored_.size() >= genesis_.Majority();
+  if (can_be_final) world_->Count("heads that a liar can make final");
+  // The log of a node that starts may have lost what it signed.
+  if (now.size > s.parts->applying().applied()) return;
+  const std::vector<consensus::Entry> log = ReadEntries(s, consensus::Index(1), consensus::Index(now.size));
+  for (size_t i = 0; i < log.size(); ++i) {
+    const Bytes& header = log[i].data->header;
+    if (i == history_.size() && can_be_final) history_.push_back(header);
+    if (i >= history_.size() || history_[i] == header) continue;
+    if (!can_be_final) return world_->Count("heads of a second history that cannot be final");
+    return world_->Violate(
+        fmt::format("I-16: heads of two histories can be final; they part at entry {}", i + 1));
+  }
 }
 
 // What a node applies or signs is committed, and durable in its log. The reference takes it from there: by I-02 any
 // node's log will do.
 bool Checker::MayKnow(uint64_t node, uint64_t size) {
   const consensus::MemoryLog& log = seen(node).durable;
-  // A dishonest leader has entries signed that no majority may hold. What a majority has signed is judged when it is stored.
-  const bool may_be_misled = !ignored_.empty() && !NeedsProof(node, size);
-  if (may_be_misled && size > committed()) return false;
-  // Nor is this node's log that of the others, perhaps.
-  if (may_be_misled && may_fork_ &&
-      size > std::max(ledger_.size(), seen(node).parts->ledger().applied_index()))
-    return false;
   if (size > committed()) {
     world_->Violate(fmt::format("I-03: node {} applied entry {}, {} are committed", node, size, committed()));
   } else if (size > log.LastIndex().value()) {
@@ -114,7 +124,7 @@ void Checker::CheckSigned(uint64_t node) {
   }
   s.signed_last = now;
   if (!MayKnow(node, now.size)) return;
-  if (NeedsProof(node, now.size)) world_->Count("heads checked against commit proofs");
+  if (s.parts->raft().uses_locks()) world_->Count("heads checked against commit proofs");
   if (now.head != Sha256(ledger::EncodeHead(founders_->network(), ledger_.HeadAt(now.size)))) {
     world_->Violate(
         fmt::format("I-09: node {} has signed another head than its {} entries lead to", node, now.size));
@@ -172,8 +182,6 @@ void Checker::NoteSignature(uint64_t size, const ledger::HeadSignature& signatur
     here.final_since = world_->now();
     world_->Count("heads made final");
   }
-  if (may_fork_ && members.liars() == 0)
-    return;  // some signatures were seen before it was clear what they are over
   for (auto larger = signed_sizes_.upper_bound(size); larger != signed_sizes_.end(); ++larger) {
     const std::optional<Time> since = larger->second.final_since;
     if (!since || voters_since(*since + 1) < members.Majority()) continue;

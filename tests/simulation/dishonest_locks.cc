@@ -25,11 +25,19 @@ void DishonestMember::LearnCertificates(const consensus::Message& message) {
 
 void DishonestMember::ChangeLocks(consensus::Message& message) {
   const consensus::LogPosition highest{last_ + 1000, message.term};
-  if (auto* pre_vote = std::get_if<consensus::PreVoteRequest>(&message.body);
-      pre_vote && Tells(Lie::kFalseLocks, 1))
-    pre_vote->lock = highest;
-  if (auto* vote = std::get_if<consensus::VoteRequest>(&message.body); vote && Tells(Lie::kFalseLocks, 1))
-    vote->lock = highest;
+  // The voters at the end of a log count its votes. The same for all nodes in a term, or their votes would not add up.
+  const auto claim = [&](consensus::LogPosition& lock, consensus::LogPosition& last) {
+    if (!Tells(Lie::kFalseLocks, 1)) return;
+    lock = highest;
+    Random chance = world_->Chance("end of the log", message.term.value());
+    if (chance.Chance(0.3)) last.index = consensus::Index(chance.Below(2 * last.index.value() + 1));
+  };
+  if (auto* pre_vote = std::get_if<consensus::PreVoteRequest>(&message.body))
+    claim(pre_vote->lock, pre_vote->last);
+  if (auto* vote = std::get_if<consensus::VoteRequest>(&message.body)) claim(vote->lock, vote->last);
+  if (auto* reply = std::get_if<consensus::AppendReply>(&message.body);
+      reply && Tells(Lie::kFalseStaging, 0.7))
+    FeignStaging(*reply);
   if (auto* reply = std::get_if<consensus::SignReply>(&message.body); reply && Tells(Lie::kFalseLocks, 1))
     reply->locked_at = highest;
   auto* request = std::get_if<consensus::SignRequest>(&message.body);
@@ -45,6 +53,12 @@ void DishonestMember::ChangeLocks(consensus::Message& message) {
     request->proof = Falsified(request->proof, request->named);
     request->held = AnyIndex();
   }
+}
+
+// A leader stays in office as long as a voter gets further with this.
+void DishonestMember::FeignStaging(consensus::AppendReply& reply) {
+  const consensus::Index prev = AnyIndex();
+  reply = {.prev = prev, .hint = {prev + chance_.Between(1, 3), term_}, .round = reply.round};
 }
 
 // Also in a term that another node leads.

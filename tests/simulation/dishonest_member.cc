@@ -40,17 +40,17 @@ constexpr std::array<const char*, static_cast<size_t>(Lie::kCount)> kLieNames = 
     "withheld commits and heads",
     "entries that do not follow",
     "false places of transactions",
+    "refusals of good transactions",
+    "censorship",
     "contradictions that it signs",
     "false commits",
     "two histories",
-    "refusals of good transactions",
-    "censorship",
-    "false roots",
     "false matches",
     "old reads",
     "certificates kept back",
     "false certificates",
-    "false locks"};
+    "false locks",
+    "false staging"};
 
 constexpr uint64_t Bit(Lie lie) {
   return uint64_t{1} << static_cast<int>(lie);
@@ -73,17 +73,6 @@ void Remember(std::vector<T>& list, T item, Random& chance) {
   list[chance.Below(list.size())] = std::move(item);
 }
 
-// Without locks, two majorities of an odd number may share this one voter alone. If it contradicts there what it has said or signed, no rule can
-// help (docs/threat-model.md). And while nodes cannot hear each other, or forget what they have heard, they may sign different
-// histories.
-uint64_t MayTell(const Plan& plan) {
-  uint64_t lies = plan.lies;
-  if (plan.liars > 0) return lies;
-  if (plan.voters % 2 != 0) lies &= ~(Bit(Lie::kContradiction) | Bit(Lie::kTwoHistories));
-  if (!plan.faults.empty()) lies &= ~Bit(Lie::kTwoHistories);
-  return lies;
-}
-
 }  // namespace
 
 DishonestMember::DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network,
@@ -92,7 +81,7 @@ DishonestMember::DishonestMember(World* world, const Plan* plan, const Founders*
       founders_(founders),
       network_(network),
       self_(number),
-      may_tell_(MayTell(*plan)),
+      may_tell_(plan->lies),
       files_(founders->FilesOf(number)),
       signing_(node::VoteSigning(founders->network(), &files_.log_key, nullptr)),
       chance_(world->Chance(number == plan->dishonest ? "dishonest member" : "accomplice")) {}
@@ -118,8 +107,7 @@ bool DishonestMember::Tells(Lie lie, double often) {
 void DishonestMember::ChooseLies() {
   const double share = chance_.Pick(std::array{0.0, 0.15, 0.5, 1.0});
   lies_ = 0;
-  const uint64_t last = std::max(Bit(Lie::kOldReads), may_tell_);
-  for (uint64_t bit = 1; bit <= last; bit <<= 1) {
+  for (uint64_t bit = 1; bit <= may_tell_; bit <<= 1) {
     if (chance_.Chance(share)) lies_ |= bit & may_tell_;
   }
   silent_to_.clear();
@@ -174,6 +162,7 @@ void DishonestMember::Say(Message message) {
   if (std::holds_alternative<consensus::ReadReply>(message.body) && Tells(Lie::kCensorship, 1)) return;
   if (auto* read = std::get_if<consensus::ReadReply>(&message.body); read && Tells(Lie::kOldReads, 0.5)) {
     *read = {read->id, true, Index(chance_.Below(read->index.value() + 1))};
+    misled_at_[message.to.value()] = world_->now();
   }
   network_->Transmit(message);
 }
@@ -187,7 +176,7 @@ bool DishonestMember::ChangeHeads(Message& message) {
   auto read = node::DecodeHeadMessage(about_heads.bytes, founders_->network());
   auto* news = read.ok() ? std::get_if<node::HeadNews>(&*read) : nullptr;
   if (news != nullptr && chance_.Chance(0.3)) {
-    news->named_size = chance_.Below(2 * news->named_size + 2);
+    news->named_size = chance_.Below((Tells(Lie::kFalseCommits, 1) ? 2 : 1) * (news->named_size + 1));
     about_heads.bytes = node::EncodeHeadMessage(*read, founders_->network());
   }
   return true;
@@ -208,8 +197,7 @@ void DishonestMember::ChangeAppend(const Message& message, AppendRequest& append
   }
   if (!append.entries.empty() && Tells(Lie::kFalseEntries, 0.3)) {
     Falsify(append.entries[chance_.Below(append.entries.size())]);
-    if (!commit_proofs_.empty() && chance_.Chance(0.5))
-      append.root[0] ^= 1;  // as if they were of another branch
+    if (chance_.Chance(0.5)) append.root[0] ^= 1;  // as if they were of another branch
   }
 }
 
@@ -303,25 +291,11 @@ bool DishonestMember::Hear(const Message& message) {
                     std::holds_alternative<AppendRequest>(message.body) ||
                     std::holds_alternative<Heartbeat>(message.body);
   if (asks && Tells(Lie::kContradiction, 0.8)) Agree(message);
-  if (std::holds_alternative<consensus::LogRoot>(message.body) && Tells(Lie::kFalseRoots, 0.1))
-    TellFalseRoots(message);
   if (const auto* request = std::get_if<consensus::SignRequest>(&message.body);
       request != nullptr && Tells(Lie::kContradiction, 0.8)) {
     SignAnything(message, *request);
   }
   return !std::holds_alternative<consensus::ProofNotice>(message.body) || !Tells(Lie::kFalseLocks, 1);
-}
-
-// Two voters are believed. So it seconds whatever an honest one says, or contradicts it.
-void DishonestMember::TellFalseRoots(const Message& heard) {
-  auto root = std::get<consensus::LogRoot>(heard.body);
-  if ((may_tell_ & Bit(Lie::kContradiction)) == 0 || chance_.Chance(0.3)) root.root[0] ^= 1;
-  root.is_kept = chance_.Chance(0.8);
-  root.kept_in = Term();
-  if (chance_.Chance(0.2)) root.last = AnyIndex();
-  for (uint64_t node = 1; node <= founders_->founding_nodes(); ++node) {
-    if (node != self_.value() && chance_.Chance(0.7)) Send(node, heard.term, root);
-  }
 }
 
 // With a good signature, whatever it has told others.
@@ -380,6 +354,9 @@ void DishonestMember::MakeNoise() {
       }
       case 7:
         body = consensus::ApplicationMessage{node::EncodeComplaint(AnyOther()), ledger::kNewestRules};
+        break;
+      case 8:
+        body = consensus::LogRoot{.last = AnyIndex(), .is_kept = chance_.Chance(0.5), .kept_in = AnyTerm()};
         break;
       default:
         break;

@@ -5,6 +5,7 @@
 // said in its name at any time, also while the node is down. It has no other member's key.
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -21,35 +22,34 @@
 namespace symbolon::simulation {
 
 enum class Lie : uint8_t {
-  kLaterTerm,      // claims a term that nobody has begun
-  kLeadership,     // claims to lead while another node does
-  kVotes,          // asks for the votes that another candidate needs
-  kRemoval,        // tells members that they were removed
-  kNoise,          // says anything, often, with old proofs, changed ones or none
-  kSilence,        // says nothing to some or all
-  kWithholding,    // as leader: names old commits and other sizes, keeps heads back or repeats them
-  kFalseEntries,   // as leader: sends entries that do not follow
-  kFalsePlaces,    // as leader: says that transactions stand where they do not
+  kLaterTerm,     // claims a term that nobody has begun
+  kLeadership,    // claims to lead while another node does
+  kVotes,         // asks for the votes that another candidate needs
+  kRemoval,       // tells members that they were removed
+  kNoise,         // says anything, often, with old proofs, changed ones or none
+  kSilence,       // says nothing to some or all
+  kWithholding,   // as leader: names old commits and other sizes, keeps heads back or repeats them
+  kFalseEntries,  // as leader: sends entries that do not follow
+  kFalsePlaces,   // as leader: says that transactions stand where they do not
+  kRefusals,      // as leader: says that good transactions are bad
+  kCensorship,    // as leader: takes no transaction from others, and confirms none of their reads
+  // More than signed votes withstand:
   kContradiction,  // votes for everybody, acknowledges everything, signs two heads of one size
   kFalseCommits,   // as leader: says that everything is committed
   kTwoHistories,   // as leader: sends valid entries that are not the same for all
-  kRefusals,       // as leader: says that good transactions are bad
-  kCensorship,     // as leader: takes no transaction from others, and confirms none of their reads
-  kFalseRoots,     // says that it has or keeps another log, or whatever another voter has
-  // As leader, and more than any node withstands (docs/threat-model.md):
-  kFalseMatches,  // says that nodes have acknowledged what they never had
-  kOldReads,      // answers reads with an old index
+  kFalseMatches,   // as leader: says that nodes have acknowledged what they never had
+  kOldReads,       // as leader: answers reads with an old index
   // Against locks:
   kHoarding,           // keeps certificates and commit proofs from some nodes, and shows them later
   kFalseCertificates,  // shows changed ones, and some that it alone has signed
-  kFalseLocks,         // claims a higher lock than it has, and forgets what it is shown
+  kFalseLocks,    // claims a higher lock than it has, or another end of its log, and forgets what it is shown
+  kFalseStaging,  // says that it waits for the rest of a certificate's entries
   kCount
 };
 
-// Plan::lies: a bit for each. To switch on all that a network without locks can hear: `--set lies=131071`.
+// Plan::lies: a bit for each.
 inline constexpr uint64_t kAllLies = (uint64_t{1} << static_cast<int>(Lie::kCount)) - 1;
-inline constexpr uint64_t kUsualLies = (uint64_t{1} << static_cast<int>(Lie::kFalseMatches)) - 1;
-inline constexpr uint64_t kLiesAgainstLocks = kAllLies & ~(uint64_t{1} << static_cast<int>(Lie::kOldReads));
+inline constexpr uint64_t kLiesThatRaftSurvives = (uint64_t{1} << static_cast<int>(Lie::kContradiction)) - 1;
 
 class DishonestMember {
  public:
@@ -61,6 +61,11 @@ class DishonestMember {
   // The latest term that has begun, as far as it knows.
   consensus::Term term() const { return term_; }
   bool MayFork() const { return (may_tell_ & uint64_t{1} << static_cast<int>(Lie::kTwoHistories)) != 0; }
+  // Whether it has answered a read of this node with an old index, at that time or later.
+  bool HasMisled(uint64_t node, Time since) const {
+    const auto at = misled_at_.find(node);
+    return at != misled_at_.end() && at->second >= since;
+  }
   // Until then it is honest.
   void Start();
   // From now on it is honest, or silent.
@@ -93,7 +98,6 @@ class DishonestMember {
   void ClaimLeadership();
   void AskForVotes(const consensus::Message& candidate);
   void Agree(const consensus::Message& message);
-  void TellFalseRoots(const consensus::Message& heard);
   void MakeNoise();
   consensus::MessageBody AnyReply();
   std::shared_ptr<const consensus::VoteProof> AnyProof();
@@ -105,6 +109,7 @@ class DishonestMember {
   void LearnCertificates(const consensus::Message& message);
   void ChangeLocks(consensus::Message& message);
   void ShowHoarded();
+  void FeignStaging(consensus::AppendReply& reply);
   void SignAnything(const consensus::Message& message, const consensus::SignRequest& request);
   consensus::CertificatePtr Falsified(const consensus::CertificatePtr& certificate,
                                       const consensus::Position& named);
@@ -121,6 +126,7 @@ class DishonestMember {
   uint64_t lies_ = 0;  // that it tells for now
   Time until_ = 0;
   std::set<uint64_t> silent_to_;
+  std::map<uint64_t, Time> misled_at_;
   bool started_ = false, ended_ = false, mute_ = false;
 
   // What it knows.

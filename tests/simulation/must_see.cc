@@ -104,8 +104,8 @@ std::vector<std::string> MustSee() {
       "lie: two histories",
       "lie: refusals of good transactions",
       "lie: censorship",
-      "lie: false roots",
-      "logged: entries_replaced",
+      "heads that a liar can make final",
+      "heads of a second history that cannot be final",
       "logged: leader_does_not_serve",
       "honest leaders beside a dishonest member",
   };
@@ -130,6 +130,8 @@ std::vector<std::string> MustSeeWithLocks() {
           "lie: certificates kept back",
           "lie: false certificates",
           "lie: false locks",
+          "lie: false staging",
+          "lie: old reads",
           "honest leaders beside a dishonest member"};
 }
 

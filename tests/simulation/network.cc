@@ -137,6 +137,10 @@ DishonestMember* Network::FindDishonest(uint64_t node) const {
   return found != dishonest_.end() ? *found : nullptr;
 }
 
+bool Network::WasMisled(uint64_t node, Time since) const {
+  return std::ranges::any_of(dishonest_, [&](const auto* member) { return member->HasMisled(node, since); });
+}
+
 Host* Network::HostFor(uint64_t from, uint64_t to) const {
   return twins_ != nullptr && twins_->number() == to && !twins_->Knows(from, false) ? twins_->twin()
                                                                                     : hosts_[to];

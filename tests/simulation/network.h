@@ -59,6 +59,8 @@ class Network {
   void Attach(uint64_t number, Host* host) { hosts_[number] = host; }
   // Everything that its node says passes through its hands; and it hears everything.
   void AddDishonest(DishonestMember* member) { dishonest_.push_back(member); }
+  // Whether one of them has answered a read of this node with an old index since then.
+  bool WasMisled(uint64_t node, Time since) const;
   void SetTwins(Twins* twins) { twins_ = twins; }
   uint64_t nodes() const { return hosts_.size() - 1; }
 

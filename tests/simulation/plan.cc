@@ -86,11 +86,11 @@ void DrawOperations(Random& random, Plan& plan) {
   }
 }
 
-// Changes of members, for some networks; and then no loss: what the rules of the change allow may need every
+// Changes of members, for some networks. With f = 0 there is no loss then: what the rules of the change allow may need every
 // voter that is left.
-void DrawDecisions(Random& random, Plan& plan) {
+void DrawDecisions(Random& random, Plan& plan, uint64_t liars) {
   if (!random.Chance(0.35)) return;
-  std::erase_if(plan.faults, [](const Fault& fault) { return LosesSomething(fault.kind); });
+  if (liars == 0) std::erase_if(plan.faults, [](const Fault& fault) { return LosesSomething(fault.kind); });
   const Time every = random.Pick(std::array<Time, 2>{3000, 8000}) * kMillisecond;
   Time at = kSecond;
   while ((at += random.Below(2 * every)) < plan.safety) {
@@ -110,7 +110,7 @@ Plan Plan::Draw(uint64_t seed, uint64_t liars) {
   plan.safety = random.Pick(std::array<Time, 3>{20, 40, 80}) * kSecond;
   DrawFaults(random, plan);
   DrawOperations(random, plan);
-  DrawDecisions(random, plan);
+  DrawDecisions(random, plan, liars);
   plan.learner_bytes_per_tick = random.Pick(std::array<size_t, 3>{0, 400, 4000});
   plan.delayed = random.Pick(std::array<uint64_t, 4>{0, 0, 1, 2});
   if (liars > 0) {
@@ -128,25 +128,35 @@ void Plan::WithstandLiars(uint64_t count) {
   if (random.Chance(0.1)) return;
   dishonest = random.Between(1, voters);
   if (liars > 1) accomplice = dishonest % voters + 1;
-  lies = kLiesAgainstLocks;
+  lies = kAllLies;
   twins = random.Chance(0.5);
-  // A voter that has lost entries counts as down, and only six voters can do without it beside the liar.
-  if (voters != 6) std::erase_if(faults, [](const Fault& fault) { return LosesSomething(fault.kind); });
 }
 
-// The others keep what they have stored, and stay members: with the dishonest one, a majority could otherwise be at fault.
+bool Plan::MayHalt() const {
+  return liars == 0 && (lies & ~kLiesThatRaftSurvives) != 0;
+}
+
+// With f = 0.
 void Plan::AddDishonestMember() {
   if (dishonest != 0) return;
   Random random(seed * 6007 + 29);
-  voters = std::max<uint64_t>(voters, 3);
-  // Among an even number it may do more.
-  if (voters % 2 != 0 && random.Chance(0.35)) ++voters;
+  const auto leave_out = [this](OperationKind kind) {
+    std::erase_if(operations, [kind](const Operation& operation) { return operation.kind == kind; });
+  };
+  leave_out(OperationKind::kDecide);
+  if (random.Chance(0.4)) {
+    voters = random.Chance(0.7) ? 4 : 6;
+    lies = kAllLies;
+    twins = random.Chance(0.5);
+    leave_out(OperationKind::kVerify);
+    leave_out(OperationKind::kAudit);
+  } else {
+    voters = std::max<uint64_t>(voters, 3);
+    lies = kLiesThatRaftSurvives;
+    // With the dishonest one, a majority could otherwise be at fault.
+    std::erase_if(faults, [](const Fault& fault) { return LosesSomething(fault.kind); });
+  }
   dishonest = random.Between(1, voters);
-  lies = kUsualLies;
-  std::erase_if(faults, [](const Fault& fault) { return LosesSomething(fault.kind); });
-  if (voters % 2 == 0 && random.Chance(0.4)) faults.clear();  // and more where nothing else fails
-  std::erase_if(operations,
-                [](const Operation& operation) { return operation.kind == OperationKind::kDecide; });
 }
 
 template <typename F>

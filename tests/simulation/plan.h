@@ -108,6 +108,8 @@ struct Plan {
   uint64_t lies = 0;        // that it may tell
   uint64_t accomplice = 0;  // a second one
   bool twins = false;       // the first one runs on two copies of its disk (twins.h)
+  // With f = 0 such lies may halt the network. Then only one thing is promised: final heads have one history.
+  bool MayHalt() const;
   bool IsDishonest(uint64_t node) const { return node != 0 && (node == dishonest || node == accomplice); }
 
   // The stewards' first decision. The lies wait until every founding node has a lock.

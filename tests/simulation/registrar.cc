@@ -214,7 +214,7 @@ void Registrar::OnReceipt(uint64_t sequence, const api::Submitted& submitted) {
                                            : "transactions acknowledged");
   office_->world->Mix(submitted.entry_index);
   ++acknowledged_;
-  if (submitted.entry_index > office_->checker->committed()) {
+  if (submitted.entry_index > office_->checker->committed() && !office_->plan->MayHalt()) {
     office_->world->Violate(
         fmt::format("I-07: sequence {} of {} was acknowledged as entry {}, {} are committed", sequence, id_,
                     submitted.entry_index, office_->checker->committed()));

@@ -190,7 +190,8 @@ void SimulatedNode::KeepRunning(bool keep) {
 void SimulatedNode::OnFatal(const absl::Status& status) {
   fatal_ = std::string(status.message());
   world_->Count("processes ended by themselves");
-  if (!disk_errors_ && !disk_.failed() && !write_failed_ && !damaged_ && !IsDishonest()) {
+  if (!disk_errors_ && !disk_.failed() && !write_failed_ && !damaged_ && !IsDishonest() &&
+      !plan_->MayHalt()) {
     return Violate(fmt::format("node {} ends though its disk is well: {}", number(), fatal_));
   }
   // From the turn in which it happened the process cannot be torn down.
@@ -201,7 +202,7 @@ void SimulatedNode::OnFatal(const absl::Status& status) {
 
 // Its node may end, or owe answers: it does not know what was said in its name.
 void SimulatedNode::Violate(std::string what) {
-  if (!IsDishonest()) world_->Violate(std::move(what));
+  if (!IsDishonest() && !plan_->MayHalt()) world_->Violate(std::move(what));
 }
 
 // Of a second history nobody is accused but a dishonest member.
@@ -224,8 +225,7 @@ void SimulatedNode::OnLogLine(const std::string& line) {
       event += line.find("\"done\":true") != std::string::npos ? " done" : " given up";
     }
     world_->Count("logged: " + event);
-    if (event == "entries_replaced" || (event == "entries_cut" && plan_->liars > 0))
-      checker_->OnFork(number());
+    if (event == "entries_cut" && plan_->liars > 0) checker_->OnFork(number());
     CheckEvent(event, line);
   }
   if (world_->tracing()) world_->Trace(fmt::format("node {} logs {}", number(), line));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "ledger/merkle/proof.h"
 #include "tests/support/trace_file.h"
@@ -39,8 +40,10 @@ bool IsClosed(const Plan& plan) {
 Result Simulation::Run(const Plan& plan, std::function<void(const std::string&)> trace) {
   Simulation simulation(plan, std::move(trace));
   simulation.RunSafetyPhase();
-  simulation.RunLivenessPhase();
-  simulation.RunToEnd();
+  if (!plan.MayHalt()) {
+    simulation.RunLivenessPhase();
+    simulation.RunToEnd();
+  }
   World& world = simulation.world_;
   return {world.violation(), world.now(), world.digest(), world.events(), world.coverage()};
 }
@@ -63,7 +66,7 @@ Simulation::Simulation(const Plan& plan, std::function<void(const std::string&)>
       auditor_(&office_),
       stewards_(&office_, [this](uint64_t number) { node(number).Admit(); }) {
   const auto core_trace =
-      consensus::OpenTrace(fmt::format("symbolon-sim-{}", plan.seed), IsClosed(plan), {"terms", "commits"});
+      consensus::OpenTrace(fmt::format("symbolon-sim-{}", plan.seed), IsClosed(plan), {"terms"});
   for (uint64_t i = 1; i <= founders_.nodes(); ++i) {
     nodes_.push_back(
         std::make_unique<SimulatedNode>(&world_, &plan_, &founders_, &network_, &checker_, i, core_trace));
@@ -77,6 +80,7 @@ Simulation::Simulation(const Plan& plan, std::function<void(const std::string&)>
     network_.AddDishonest(dishonest_.back().get());
     checker_.Ignore(number, dishonest_.back()->MayFork());
   }
+  if (plan_.MayHalt()) checker_.JudgeOnlyHistory();
   if (!plan_.twins || plan_.dishonest == 0) return;
   twins_ = std::make_unique<Twins>(
       &world_, founders_.nodes(), &node(plan_.dishonest),
@@ -196,8 +200,23 @@ void Simulation::KeepAsking(uint64_t number, const std::shared_ptr<bool>& answer
   });
 }
 
+// A voter whose disk has lost writes counts as down (docs/threat-model.md). During a change no voter may be to spare.
+bool Simulation::HasHonestQuorum() const {
+  std::set<consensus::NodeId> down;
+  for (const auto& each : nodes_) {
+    if (each->damaged() && !plan_.IsDishonest(each->number())) down.emplace(each->number());
+  }
+  if (plan_.liars == 0 || down.empty()) return true;
+  if (!stewards_.idle() || !checker_.ledger().trust().membership().IsCarriedOut()) return false;
+  for (const auto& member : dishonest_) down.emplace(member->number());
+  return std::ranges::all_of(checker_.Configurations(), [&](const consensus::Configuration& members) {
+    const auto is_up = [&](consensus::NodeId voter) { return !down.contains(voter); };
+    return std::cmp_greater_equal(std::ranges::count_if(members.voters(), is_up), members.Majority());
+  });
+}
+
 void Simulation::RunLivenessPhase() {
-  if (world_.failed()) return;
+  if (world_.failed() || !HasHonestQuorum()) return;
   const std::set<uint64_t> healthy = PickHealthy();
   if (world_.tracing()) world_.Trace(fmt::format("=== only nodes {} are well", fmt::join(healthy, ", ")));
   std::set<uint64_t> unharmed = healthy;
@@ -313,6 +332,12 @@ void Simulation::RunToEnd() {
   }
   for (const auto& registrar : registrars_) registrar->UseOnly({});
   stewards_.UseOnly({});
+  // As a rule the damaged node is soon whole again.
+  for (Time waited = 0; !world_.failed() && !HasHonestQuorum(); waited += kSecond) {
+    if (waited >= kEndWithin)
+      return world_.Count("networks that end without a quorum of whole, honest voters");
+    RunFor(kSecond);
+  }
   Await([this] { return AllIdle() && AllAgree(); }, kEndWithin,
         [this] {
           return fmt::format("I-12: at the end {}",

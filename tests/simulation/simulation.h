@@ -54,6 +54,7 @@ class Simulation {
   bool IsDiskInTrouble(uint64_t number) const;
   // Voters that are a majority of every configuration that may be in force.
   std::set<uint64_t> PickHealthy();
+  bool HasHonestQuorum() const;
   bool IsHonestMember(uint64_t number) const;
   bool FollowHonestLeader(const std::set<uint64_t>& nodes) const;
   // Linearizable reads of one node, until any of those who share `answered` has an answer.

@@ -155,9 +155,9 @@ class Fingerprint::Writer {
     Put(answers);
   }
   void Put(const Leader& role) {
-    const auto& [term_start, replicated, since, progress, reads, ticks_since_heartbeat, has_news, uncommitted,
+    const auto& [term_start, since, progress, reads, ticks_since_heartbeat, has_news, uncommitted,
                  uncommitted_bytes, rounds] = role;
-    PutAll(term_start, replicated, progress, reads, ticks_since_heartbeat, has_news, uncommitted);
+    PutAll(term_start, progress, reads, ticks_since_heartbeat, has_news, uncommitted);
     for (const auto& [node, peer] : progress) PutAge(peer.heard.value_or(since));
   }
   // Ages of answers and of rounds count up to an election timeout.

@@ -108,15 +108,9 @@ class TracedRaft final : public Protocol {
     return status;
   }
 
-  absl::Status Committed(Index index) override {
-    absl::Status status = Protocol::Committed(index);
-    Write(fmt::format(R"("input":"committed","index":{})", index), status);
-    return status;
-  }
-
-  absl::Status Forget(Index first) override {
-    absl::Status status = Protocol::Forget(first);
-    Write(fmt::format(R"("input":"forget","first":{})", first), status);
+  absl::Status Committed(LogPosition entry) override {
+    absl::Status status = Protocol::Committed(entry);
+    Write(fmt::format(R"("input":"committed","entry":[{},{}])", entry.index, entry.term), status);
     return status;
   }
 

@@ -22,7 +22,7 @@ using TraceSink = std::function<void(std::string_view)>;
 
 // The first line of a trace file. `closed`: the file holds every node of its network, so each message that is
 // delivered was handed out earlier in the file, and each node finds at its start what its last life wrote.
-// `proven`: what its nodes believe only with proof, "terms" or "commits".
+// `proven`: what its nodes believe only with proof: "terms".
 std::string TraceHeader(bool closed, const std::vector<std::string_view>& proven = {});
 
 // The line for a message that arrives with a proof. Raft may get the message later, or never.

@@ -6,6 +6,7 @@ The suite has each kind of lie once: forgeries, rubbish, false entries, dropped 
 as long as it takes. scripts/long-tests has all lies, also those that the others bear for a minute. It limits the time until the network
 goes on, so it needs an idle machine."""
 import pathlib
+import shutil
 import sys
 import tempfile
 import time
@@ -136,8 +137,11 @@ class Attacks(unittest.TestCase):
             self.await_head(node)
         self.assert_runs()
 
+    def status(self, node):
+        return symbolon('node', 'status', '--profile', self.profile(node, 'operator')).json
+
     def term(self):
-        return symbolon('node', 'status', '--profile', self.profile(self.honest[0], 'operator')).json['term']
+        return self.status(self.honest[0])['term']
 
     def assert_deaf(self, *lies):
         """Nobody believes a word of them."""
@@ -230,22 +234,6 @@ class OneOfFive(Attacks):
     def test_a_leader_that_keeps_half_of_the_nodes_behind_loses_its_office(self):
         self.assert_loses_its_office('kept-behind')
 
-    def test_another_entry_for_each_node(self):
-        self.assert_well(self.await_silence(self.lead('different-entries')))
-
-    def test_another_entry_for_each_half(self):
-        self.assert_well(self.await_silence(self.lead('two-histories')))
-
-    def test_another_head_for_each_half(self):
-        self.assert_well(self.await_silence(self.lead('two-heads')))
-
-    def test_what_one_node_alone_was_told_is_committed(self):
-        since = self.await_silence(self.lead('commit-alone'))
-        *others, told = sorted(self.honest, key=lambda node: node.number)
-        with silence([told.process.pid]):  # else it could lead, and the others would get the entry
-            self.publish(others[0])
-        self.assert_well(since)
-
 
 class OneOfThree(Attacks):
     members = 3
@@ -282,20 +270,26 @@ class OneOfFour(Attacks):
             since = self.await_silence(liar)
         self.assert_well(since)
 
-    @long_test
-    def test_another_entry_for_each_node(self):
-        self.assert_well(self.await_silence(self.lead('different-entries')))
+    def test_two_entries_for_one_place_are_reported(self):
+        self.assert_well(self.await_silence(self.lead('second-entry')))
+        for node in self.honest:
+            self.assertIn('leader_lies', node.log.read_text())
 
-    @long_test
-    def test_what_each_node_has_alone_is_not_stored(self):
-        self.assert_well(self.await_silence(self.lead('stored-alone')))
 
-    def test_another_entry_for_each_half(self):
-        self.assert_well(self.await_silence(self.lead('two-histories')))
+class TwoHistoriesAmongFour(Attacks):
+    """With f = 0 the lie does harm. But one history alone gets final heads."""
+    members = 4
 
-    @long_test
-    def test_what_was_replaced_at_the_others_is_not_stored(self):
-        self.assert_well(self.await_silence(self.lead('replaced')))
+    def test_the_node_that_signed_the_other_history_proves_nothing_of_it(self):
+        liar = self.lead('two-heads')
+        self.await_silence(liar)
+        misled, *others = sorted(self.honest, key=lambda node: node.number)
+        before = self.status(misled)['head_size']
+        self.liar.start()
+        self.publish(others[0])
+        self.assertGreater(self.status(others[0])['head_size'], before)
+        self.assertEqual(self.status(misled)['head_size'], before)
+        wait_until(lambda: 'the committed entry' in misled.log.read_text(), 'the misled node to say why it follows nobody')
 
 
 class OneOfFiveWithLocks(Attacks):
@@ -316,10 +310,36 @@ class OneOfFiveWithLocks(Attacks):
     def test_another_entry_for_each_half(self):
         self.assert_well(self.await_silence(self.lead('two-histories')))
 
+    @long_test
+    def test_what_one_node_alone_was_told_is_committed(self):
+        since = self.await_silence(self.lead('commit-alone'))
+        self.assert_well(since)
+
 
 @long_test
 class OneOfFourWithLocks(OneOfFiveWithLocks):
     members = 4
+
+
+@long_test
+class OneOfSevenWithLocks(Attacks):
+    """Five voters cannot do without the liar and a lost node. They would wait, and lose nothing."""
+    members, liars = 7, 1
+
+    def test_the_liar_keeps_nothing_that_it_acknowledges_and_a_node_that_has_it_is_lost(self):
+        *stay, lost, absent, also_absent = self.honest
+        self.liar.start()
+        self.await_head(self.liar)
+        for node in (absent, also_absent):
+            node.kill()
+        self.publish(stay[0])  # the receipt needs the liar
+        for node in (self.liar, lost):
+            node.kill()
+            shutil.rmtree(node.folder / 'data')
+        for node in (absent, also_absent):
+            node.start()
+        self.honest.remove(lost)
+        self.assert_well(time.monotonic())
 
 
 if __name__ == '__main__':

@@ -7,8 +7,6 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "ledger/entries/configuration.h"
-#include "ledger/entries/governance.h"
 #include "node/applying/head_message.h"
 #include "tests/system/attacker/entries.h"
 #include "tests/system/attacker/lead.h"
@@ -108,28 +106,15 @@ absl::Status TwoHistories(Liar& liar) {
   return absl::OkStatus();
 }
 
-absl::Status StoredAlone(Liar& liar) {
+absl::Status SecondEntry(Liar& liar) {
   ASSIGN_OR_RETURN(const Office office, Lead(liar));
-  const ledger::Place& last = office.end.last;
-  uint64_t offset = 0;
-  for (const consensus::NodeId node : liar.others()) {
-    ledger::EntryHeader decision = NoOpAfter(last, office.term);
-    decision.time_ms += offset++;
-    decision.kind = ledger::Kind::kGovernance;
-    decision.payload = ledger::EncodeDecision(
-        ledger::EncodeProposal({office.end.network, 0, ledger::RemoveNode{1}}), {{"NOBODY", 1, {}}});
-    const ledger::Place after = ledger::After(last, decision);
-    ledger::EntryHeader members = NoOpAfter(after, office.term);
-    members.kind = ledger::Kind::kConfiguration;
-    members.payload = ledger::EncodeConfiguration(
-        {office.end.network, after.index, ledger::MembersOf(liar.files().genesis.registry)});
-    consensus::AppendRequest append =
-        Committed(last, EntryOf({Index(decision.index), office.term}, decision));
-    append.entries.push_back(EntryOf({Index(members.index), office.term}, members));
-    liar.Send(liar.Say(node, office.term, append));
+  std::vector<consensus::MessageBody> appends;
+  for (const uint64_t offset : {0, 1}) {
+    consensus::AppendRequest append = History(office.end.last, office.term, 1, offset);
+    append.commit = Index();
+    appends.emplace_back(std::move(append));
   }
-  AskToSign(liar, office, liar.others(), Index(last.index + 6), std::chrono::seconds(1));
-  return absl::OkStatus();
+  return liar.TellAll(office.term, appends);
 }
 
 absl::Status FalseReceipt(Liar& liar) {

@@ -26,9 +26,8 @@ absl::Status DifferentEntries(Liar& liar);
 // Sends one half of the others some entries, and asks them to sign these. Then the other half gets fewer and different ones.
 absl::Status TwoHistories(Liar& liar);
 
-// Sends each of the others a different decision that nobody has signed, and a configuration that depends on it. A node must apply the
-// decision before it can judge the configuration.
-absl::Status StoredAlone(Liar& liar);
+// Sends all of the others an entry, and then another one in its place.
+absl::Status SecondEntry(Liar& liar);
 
 // Sends one of the others an entry that nobody else gets, and says that it is committed.
 absl::Status CommitAlone(Liar& liar);

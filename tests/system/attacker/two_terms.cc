@@ -130,36 +130,4 @@ absl::Status KeptBehind(Liar& liar) {
   return absl::OkStatus();
 }
 
-absl::Status Replaced(Liar& liar) {
-  constexpr size_t kMoreThanWaits = 100;
-  ASSIGN_OR_RETURN(const Office office, Lead(liar));
-  const Nodes alone = {liar.others().front()}, rest(liar.others().begin() + 1, liar.others().end());
-  const Term next(office.term.value() + 1);
-  ASSIGN_OR_RETURN(const History one, MakeHistory(liar, office.end, office.term, kMoreThanWaits));
-  ASSIGN_OR_RETURN(History two, MakeHistory(liar, office.end, next, 3));
-  Reign(liar, office.term, liar.others(), milliseconds(500));
-  AppendRequest append = one.append;
-  append.commit = Index();
-  liar.Send(liar.Say(rest.front(), office.term, append));
-  Reign(liar, office.term, liar.others(), milliseconds(500));
-  const auto first_proof = liar.proof();
-  RETURN_IF_ERROR(BeElectedBy(rest, liar, *office.ear, next, one.append.entries.back().position()));
-  const auto second_proof = liar.proof();
-  const node::HeadNews named{.named_size = office.end.last.index + 10 * kMoreThanWaits,
-                             .final_head = office.end.head};
-  const consensus::ApplicationMessage far_ahead{node::EncodeHeadMessage(named, office.end.network)};
-  for (const consensus::Entry& entry : one.append.entries) {
-    append.entries = {entry};
-    append.commit = entry.index;
-    liar.Show(first_proof);
-    liar.Send(liar.Say(alone.front(), office.term, append));
-    liar.Send(liar.Say(alone.front(), office.term, far_ahead));
-    append.prev = entry.position();
-    liar.Show(second_proof);
-    Reign(liar, next, rest, milliseconds(20));
-  }
-  HaveSigned(liar, office, next, rest, {}, std::move(two));
-  return absl::OkStatus();
-}
-
 }  // namespace symbolon::attacker

@@ -13,7 +13,4 @@ absl::Status TwoHeads(Liar& liar);
 // Has one half sign a head, and shows it to the other half without the entries. Then sends only heartbeats, for three minutes.
 absl::Status KeptBehind(Liar& liar);
 
-// One node is sent entries that another one has already. That one takes others in the second term, and the rest does so, too.
-absl::Status Replaced(Liar& liar);
-
 }  // namespace symbolon::attacker
