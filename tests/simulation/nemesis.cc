@@ -229,7 +229,7 @@ void Nemesis::RotMark(SimulatedNode& victim, Time duration, Random& dice) {
 // To a node that is down: it must find the damage when it starts, or later, or bear it; never take what is
 // left for all there was.
 void Nemesis::DamageDisk(SimulatedNode& victim, FaultKind kind, Time duration, Random& dice) {
-  if (!MayLose(victim)) return;
+  if (!victim.has_store() || !MayLose(victim)) return;
   victim.LosePower(dice.Next());
   bool done = false;
   if (kind == FaultKind::kLostWrites) {

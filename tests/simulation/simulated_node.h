@@ -45,6 +45,7 @@ class SimulatedNode final : public Host {
   bool draining() const { return draining_; }
   // Is, or was, meant to run: a founding node, or one whose admission was asked for.
   bool started() const { return created_ || admitted_; }
+  bool has_store() const { return created_; }
 
   // ---- life and death
   void Start();

@@ -40,7 +40,7 @@ bool IsClosed(const Plan& plan) {
 Result Simulation::Run(const Plan& plan, std::function<void(const std::string&)> trace) {
   Simulation simulation(plan, std::move(trace));
   simulation.RunSafetyPhase();
-  if (!plan.MayHalt()) {
+  if (!plan.MayHalt() && simulation.AwaitHonestQuorum()) {
     simulation.RunLivenessPhase();
     simulation.RunToEnd();
   }
@@ -215,8 +215,30 @@ bool Simulation::HasHonestQuorum() const {
   });
 }
 
+void Simulation::FindRot() {
+  for (const auto& each : nodes_) {
+    if (!each->damaged() || !each->rotten()) continue;
+    each->ReadEverything();  // what nothing has read yet
+    each->Kill();
+  }
+}
+
+// As a rule the damaged node is soon whole again, although the lies go on.
+bool Simulation::AwaitHonestQuorum() {
+  if (HasHonestQuorum()) return true;
+  nemesis_.Stop();
+  network_.BecomeReliable();
+  FindRot();
+  for (Time waited = 0; waited < kEndWithin + kPatienceWithLeader && !world_.failed(); waited += kSecond) {
+    RunFor(kSecond);
+    if (HasHonestQuorum()) return true;
+  }
+  world_.Count("networks that end without a quorum of whole, honest voters");
+  return false;
+}
+
 void Simulation::RunLivenessPhase() {
-  if (world_.failed() || !HasHonestQuorum()) return;
+  if (world_.failed()) return;
   const std::set<uint64_t> healthy = PickHealthy();
   if (world_.tracing()) world_.Trace(fmt::format("=== only nodes {} are well", fmt::join(healthy, ", ")));
   std::set<uint64_t> unharmed = healthy;
@@ -325,19 +347,9 @@ void Simulation::RunToEnd() {
   heals_ = true;
   for (const auto& member : dishonest_) member->End();
   if (twins_) twins_->End();
-  for (const auto& each : nodes_) {
-    if (!each->damaged() || !each->rotten()) continue;
-    each->ReadEverything();  // what nothing has read yet
-    each->Kill();
-  }
+  FindRot();
   for (const auto& registrar : registrars_) registrar->UseOnly({});
   stewards_.UseOnly({});
-  // As a rule the damaged node is soon whole again.
-  for (Time waited = 0; !world_.failed() && !HasHonestQuorum(); waited += kSecond) {
-    if (waited >= kEndWithin)
-      return world_.Count("networks that end without a quorum of whole, honest voters");
-    RunFor(kSecond);
-  }
   Await([this] { return AllIdle() && AllAgree(); }, kEndWithin,
         [this] {
           return fmt::format("I-12: at the end {}",

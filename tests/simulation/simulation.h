@@ -55,6 +55,8 @@ class Simulation {
   // Voters that are a majority of every configuration that may be in force.
   std::set<uint64_t> PickHealthy();
   bool HasHonestQuorum() const;
+  bool AwaitHonestQuorum();
+  void FindRot();
   bool IsHonestMember(uint64_t number) const;
   bool FollowHonestLeader(const std::set<uint64_t>& nodes) const;
   // Linearizable reads of one node, until any of those who share `answered` has an answer.
