@@ -214,7 +214,8 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
   if (s.liars_tolerable > 0) {
     console.Line(fmt::format("  may lie       {} of the voters", s.liars_tolerable));
   } else if (s.voters >= 4) {
-    console.Line("  may lie       none, until the stewards decide: symbolon member propose tolerance 1");
+    console.Line("  may lie       none: one lying voter can stop the network. Have the stewards decide:");
+    console.Line("                symbolon member propose tolerance 1");
   }
   if (s.head_size != 0) {
     const uint64_t now_ms = NowMs();
