@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/status_macros.h"
 #include "consensus/protocol/protocol.h"
 
@@ -119,8 +121,9 @@ absl::Status Protocol::OnHeartbeat(NodeId from, const Heartbeat& heartbeat) {
   RETURN_IF_ERROR(FollowLeader(from));
   RETURN_IF_ERROR(CheckMatch(heartbeat.match));
   if (AskedToBeginAgain(from, heartbeat.match, heartbeat.round)) return absl::OkStatus();
-  if (const Index commit = std::min(heartbeat.commit, heartbeat.match); commit > commit_ && !uses_locks())
-    AdvanceCommit(commit);
+  // Nobody holds a recovering node's `match` against the end of its log.
+  const Index commit = std::min({heartbeat.commit, heartbeat.match, log_.last().index});
+  if (commit > commit_ && !uses_locks()) AdvanceCommit(commit);
   Send(from, HeartbeatReply{heartbeat.round});
   return absl::OkStatus();
 }

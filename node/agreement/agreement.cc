@@ -211,8 +211,7 @@ void Agreement::Deliver(consensus::Message message) {
     // A leader names only what is committed. So it need not send that news in a message of its own.
     if (named.index == consensus::Index() || message.from != leader() || uses_locks_) return;
     loop_->Post([this, from = message.from, named](consensus::Raft* raft) {
-      if (raft == nullptr || raft->leader() != from || guard_.IsDistrusted(from)) return;
-      if (const absl::Status status = raft->Committed(named); !status.ok()) context_->Fail(status);
+      if (raft != nullptr && raft->leader() == from && !guard_.IsDistrusted(from)) named_ = named;
     });
     return;
   }
@@ -332,7 +331,7 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   RETURN_IF_ERROR(guard_.CheckLife(message));
   // A root needs no proof of its term, because Raft ignores it.
   if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
-    released_.Hear(message.from, *root);
+    released_.Hear(message.from, message.term, *root);
     return true;
   }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
@@ -510,7 +509,12 @@ void Agreement::OnStandstill(bool stands_still) {
   }
 }
 
-void Agreement::OnTurn(const consensus::Raft& raft) {
+void Agreement::OnTurn(consensus::Raft& raft) {
+  // Entries take another connection, and may come after their size is named.
+  if (named_ && named_->index <= raft.last().index) {
+    if (const absl::Status status = raft.Committed(*named_); !status.ok()) return context_->Fail(status);
+    named_.reset();
+  }
   uses_locks_ = raft.uses_locks();
   applying_->OnApplicable(std::min(raft.commit(), raft.durable()));
   released_.Answer(raft.commit(), root_at_, [this](consensus::NodeId node, const consensus::LogRoot& root) {

@@ -93,7 +93,7 @@ class Agreement final : public Others, private LoopListener {
     proofs_->Complete(raft, effects);
   }
   void OnAppend(const std::vector<consensus::Entry>& entries) override;
-  void OnTurn(const consensus::Raft& raft) override;
+  void OnTurn(consensus::Raft& raft) override;
   void OnRead(const consensus::ReadState& read) override { events_.read(read); }
   void OnProposal(const consensus::ProposalOutcome& outcome) override { events_.proposal(outcome); }
   void OnRole(const consensus::RoleChange& change) override;
@@ -140,6 +140,7 @@ class Agreement final : public Others, private LoopListener {
   // Belong to the turns.
   MembershipViewPtr followed_;
   consensus::Index log_end_;
+  std::optional<consensus::LogPosition> named_;       // by the leader, and not in the log yet
   std::optional<consensus::NodeId> withholds_heads_;  // while it is distrusted for that
   MonotonicTime next_stepping_aside_ = kAtOnce;
   uint64_t first_own_entry_ = 0;  // of the newest term that this node has led

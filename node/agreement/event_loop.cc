@@ -123,6 +123,7 @@ void EventLoop::Process(Inbox inbox) {
   for (const Task& task : inbox.tasks) task(raft_.get());
   CarryOutEffects();
   if (!failed_) listener_->OnTurn(*raft_);
+  CarryOutEffects();
 }
 
 void EventLoop::Receive(consensus::Message message) {
@@ -138,7 +139,7 @@ void EventLoop::Receive(consensus::Message message) {
   if (append != nullptr && !append->entries.empty() && !*has_room) {
     Hold({from, message.to, message.term, *append, incarnation});
     append->entries.clear();  // it still says what is committed, and more can be applied then
-    if (std::min(append->commit, append->prev.index) <= raft_->commit()) return;
+    if (raft_->uses_locks() || std::min(append->commit, append->prev.index) <= raft_->commit()) return;
   }
   if (const absl::Status status = raft_->Step(std::move(message)); !status.ok()) {
     listener_->OnRefused(from, status);

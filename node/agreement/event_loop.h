@@ -32,7 +32,7 @@ class LoopListener {
   // The log was cut at entries.front().index and then grew by these.
   virtual void OnAppend(const std::vector<consensus::Entry>& entries) = 0;
   // After each turn: the log, or what is committed, may have changed.
-  virtual void OnTurn(const consensus::Raft& raft) = 0;
+  virtual void OnTurn(consensus::Raft& raft) = 0;
   virtual void OnRead(const consensus::ReadState& read) = 0;
   virtual void OnProposal(const consensus::ProposalOutcome& outcome) = 0;
   virtual void OnRole(const consensus::RoleChange& change) = 0;

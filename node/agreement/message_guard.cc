@@ -29,6 +29,13 @@ constexpr uint64_t kMostIncarnations = uint64_t{1} << 62;
 // fewer, unless no majority answers it; and then more of them would help nobody.
 constexpr size_t kMostOfTerm = 100'000;
 
+// The leader's word on how far this node's log agrees with its own. 0 for other messages.
+Index MatchOf(const Message& message) {
+  if (const auto* heartbeat = std::get_if<Heartbeat>(&message.body)) return heartbeat->match;
+  if (const auto* append = std::get_if<AppendRequest>(&message.body)) return append->match;
+  return Index();
+}
+
 // What this process has acknowledged is in its log.
 absl::Status CheckMatch(const Raft& raft, Index match) {
   if (raft.standing() != consensus::Standing::kMember || match <= raft.last().index) return absl::OkStatus();
@@ -45,12 +52,6 @@ absl::Status CheckCommitted(const Raft& raft, LogPosition position) {
 }
 
 }  // namespace
-
-Index MatchOf(const Message& message) {
-  if (const auto* heartbeat = std::get_if<Heartbeat>(&message.body)) return heartbeat->match;
-  if (const auto* append = std::get_if<AppendRequest>(&message.body)) return append->match;
-  return Index();
-}
 
 absl::Status MessageGuard::CheckLife(Message& message) {
   const auto [found, first] = lives_.try_emplace(message.from);

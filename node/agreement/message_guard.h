@@ -14,9 +14,6 @@
 
 namespace symbolon::node {
 
-// The leader's word on how far this node's log agrees with its own. 0 for other messages.
-consensus::Index MatchOf(const consensus::Message& message);
-
 // Belongs to the event loop.
 class MessageGuard {
  public:

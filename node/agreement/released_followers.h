@@ -17,9 +17,9 @@ class ReleasedFollowers {
   using RootAt = std::function<std::optional<Digest>(consensus::Index)>;
   using Send = std::function<void(consensus::NodeId, const consensus::LogRoot&)>;
 
-  void Hear(consensus::NodeId from, const consensus::LogRoot& root) {
-    const bool is_answer = root.is_kept && root.kept_in == consensus::Term();
-    if (!is_answer) waiting_[from] = {.asked = root.last, .told = consensus::Index()};
+  // A root with a term is a question. One without says what its sender keeps, which may be less.
+  void Hear(consensus::NodeId from, consensus::Term term, const consensus::LogRoot& root) {
+    if (term != consensus::Term()) waiting_[from] = {.asked = root.last, .told = consensus::Index()};
   }
 
   // A question beyond `commit` is answered in parts. Under load the newest question is always beyond it.

@@ -35,14 +35,25 @@ ApplyLoop::~ApplyLoop() {
   Stop();
 }
 
-uint64_t ApplyLoop::LastKnownCommitted() const {
-  const auto head = parts_.store->final_head();
-  // The log had all of it when the head was stored, and may have lost its end since.
-  return head ? std::min(head->head.size, parts_.log->LastIndex().value()) : parts_.log->committed().value();
+// The log had all of the head's entries when the head was stored. It may have lost writes since, and with a write the cut of other
+// entries that stood there before.
+absl::StatusOr<uint64_t> ApplyLoop::LastKnownCommitted() const {
+  const uint64_t committed = parts_.log->committed().value();
+  const auto stored = parts_.store->final_head();
+  if (!stored) return committed;
+  const ledger::Head& head = stored->head;
+  if (head.size <= std::max(applied(), committed)) return head.size;
+  if (head.size > parts_.log->LastIndex().value()) return committed;
+  ledger::CompactRange tree = state_.ledger_range();
+  while (tree.size() < head.size) {
+    ASSIGN_OR_RETURN(const auto entries, ReadRange(tree.size() + 1, head.size));
+    for (const consensus::Entry& entry : entries) tree.Append(ledger::EntryLeafHash(entry.data->header));
+  }
+  return tree.Root() == head.ledger_root ? head.size : committed;
 }
 
 absl::Status ApplyLoop::ApplyBeforeStart() {
-  const uint64_t last = LastKnownCommitted();
+  ASSIGN_OR_RETURN(const uint64_t last, LastKnownCommitted());
   while (applied() < last) {
     RETURN_IF_ERROR(ApplyRange(last));
     RETURN_IF_ERROR(Store(pending_.size(), nullptr));

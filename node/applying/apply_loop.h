@@ -102,7 +102,7 @@ class ApplyLoop {
 
   // The last entry that can be applied before a leader is heard. Where there is a final head it is the last one that this
   // covers, because the node can prove no later state alone.
-  uint64_t LastKnownCommitted() const;
+  absl::StatusOr<uint64_t> LastKnownCommitted() const;
   // Before Start, once. Applies the entries up to there, without the memory that a start needs for each entry that is not
   // applied (LV-19). Then shows the stored head, if it is that of the state.
   absl::Status ApplyBeforeStart();
@@ -207,7 +207,7 @@ class ApplyLoop {
   bool view_is_new_ = true;                   // and nobody has been told
   bool readers_lag_ = false;                  // the store has entries that readers do not see
   std::shared_ptr<const HeadVoters> voters_;  // after the last applied entry
-  uint64_t compare_at_;                       // with what this node has signed, when it comes to this size
+  const uint64_t compare_at_;                 // with what this node has signed, when it comes to this size
   bool failed_ = false;
 
   // Heads.

@@ -28,13 +28,13 @@ absl::StatusOr<std::unique_ptr<Applying>> Applying::Open(Context* context, stora
                 .membership = std::move(membership),
                 .head = nullptr};
   std::unique_ptr<Applying> applying(new Applying(context, log, ledger, std::move(state), std::move(view)));
-  applying->CheckLastSigned();
+  RETURN_IF_ERROR(applying->CheckLastSigned());
   applying->loop_.SetLogEnd(log->LastIndex().value());
   applying->loop_.SetMaySign(may_sign);
 
   // Derived state that is to be made again may lag behind a log of any length.
   const uint64_t applied = applying->view()->applied_index;
-  const uint64_t last = applying->loop_.LastKnownCommitted();
+  ASSIGN_OR_RETURN(const uint64_t last, applying->loop_.LastKnownCommitted());
   if (last > applied) context->log->Info("applying_again", {{"from", applied + 1}, {"to", last}});
   RETURN_IF_ERROR(applying->loop_.ApplyBeforeStart());
   applying->applied_ = applying->view()->applied_index;
@@ -74,13 +74,14 @@ ApplyLoop::Callbacks Applying::MakeCallbacks() {
           .failed = [this](const absl::Status& status) { context_->Fail(status); }};
 }
 
-void Applying::CheckLastSigned() {
+absl::Status Applying::CheckLastSigned() {
   const uint64_t signed_size = signer_.signed_size();
   if (signed_size <= ledger_->applied_index()) {
-    const auto root = ledger_->RootAt(signed_size);
-    if (root.ok()) signer_.CheckContinues(signed_size, *root);
+    ASSIGN_OR_RETURN(const Digest root, ledger_->RootAt(signed_size));
+    signer_.CheckContinues(signed_size, root);
   }
   if (!signer_.stopped().ok()) OnSigningStopped(signer_.stopped());
+  return absl::OkStatus();
 }
 
 void Applying::OnSigningStopped(const absl::Status& why) {

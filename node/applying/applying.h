@@ -81,7 +81,7 @@ class Applying {
   Applying(Context* context, storage::RaftLog* log, storage::LedgerStore* ledger, ledger::State state,
            ReadView view);
   ApplyLoop::Callbacks MakeCallbacks();
-  void CheckLastSigned();
+  absl::Status CheckLastSigned();
   void OnSigningStopped(const absl::Status& why);
   void OnOtherHead(const ledger::SignedHead& head);
   void CompareClock(const ReadView& view);

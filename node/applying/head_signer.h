@@ -31,7 +31,7 @@ class HeadSigner {
 
   // The size of the newest head that this node has signed, in any of its lives.
   uint64_t signed_size() const { return store_->last_signed().size; }
-  // To be called when the ledger has this size again, after a start or a cut: what was signed must be the beginning of this
+  // To be called when the ledger has this size again after a start: what was signed must be the beginning of this
   // ledger. Else the node stops signing.
   void CheckContinues(uint64_t size, const Digest& ledger_root);
 

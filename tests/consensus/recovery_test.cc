@@ -47,6 +47,14 @@ TEST(Recovery, RB40_L14_VotesAsIfItStillHadWhatItAcknowledged) {
   }
 }
 
+TEST(Recovery, AHeartbeatCommitsNothingBeyondALogThatItsLeaderHasCut) {
+  TestNode node(Recovering({1, 1, 1}, At(9, 3), 3));
+  EXPECT_OK(node.Step(AppendFrom(2, 3, At(3, 1), {})));
+  EXPECT_OK(node.Step(AppendFrom(2, 3, At(1, 1), {MakeEntry(2, 2)})));
+  EXPECT_OK(node.Step(Msg(2, 1, 3, Heartbeat{I(3), 0, I(3)})));
+  EXPECT_EQ(node.raft().commit(), I(2));
+}
+
 TEST(Recovery, L14_ItDoesNotCampaignNotEvenWhenTold) {
   TestNode node(Recovering({1, 2}, At(5, 2), 2));
   node.Tick(100);

@@ -377,6 +377,23 @@ TEST_F(ApplyLoopTest, SoItDoesAfterACrashBetweenTwoWrites) {
   EXPECT_THAT(Proved(), ElementsAre(3));
 }
 
+// The disk has lost the write that replaced entry 3, so the earlier one is there again.
+TEST_F(ApplyLoopTest, AStoredHeadDoesNotVouchForOtherEntriesInItsPlace) {
+  StartFollowing();
+  Commit(3);
+  HearName(3);
+  stored_ = 2;
+  StoreTail(1);
+  disk_.FailFrom(2, storage::Fault::kError);
+  HearFinal(Final(3));
+  ASSERT_EQ(std::exchange(failures_, 0), 1);
+  disk_.KillProcess();
+  disk_.Heal();
+  Restart();
+  ASSERT_NE(rows_->final_head(), nullptr);
+  EXPECT_LT(rows_->applied_index(), 3U);
+}
+
 TEST_F(ApplyLoopTest, ASlowFollowerComesToAFinalHeadAgainAndAgain) {
   StartFollowing();
   Store(12);

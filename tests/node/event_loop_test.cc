@@ -17,7 +17,7 @@ struct Listener final : public LoopListener {
   absl::StatusOr<bool> OnMessage(Raft&, Message&) override { return true; }
   void OnEffects(const Raft&, Effects&) override {}
   void OnAppend(const std::vector<Entry>&) override {}
-  void OnTurn(const Raft&) override {}
+  void OnTurn(Raft&) override {}
   void OnRead(const ReadState&) override {}
   void OnProposal(const ProposalOutcome&) override {}
   void OnRole(const RoleChange&) override {}

@@ -413,14 +413,14 @@ void Checker::CheckApplied(uint64_t node) {
         fmt::format("I-05: the applied index of node {} fell from {} to {}", node, s.applied, applied));
   }
   if (!MayKnow(node, applied)) return;
+  if (applied > 0 && s.parts->ledger().applied_root() != ledger_.HeadAt(applied).ledger_root) {
+    world_->Violate(fmt::format("I-09: node {} has another root than its {} entries lead to", node, applied));
+  }
   if (applied == s.applied) return;
   for (uint64_t i = s.applied + 1; i <= applied; ++i) {
     invariants_.OnApply(NodeId(node), s.durable.entries()[i - 1]);
   }
   s.applied = applied;
-  if (s.parts->ledger().applied_root() != ledger_.HeadAt(applied).ledger_root) {
-    world_->Violate(fmt::format("I-09: node {} has another root than its {} entries lead to", node, applied));
-  }
   const std::vector<Bytes>& shown = s.parts->applying().view()->membership->headers;
   const std::vector<Bytes>& decided = ledger_.decided();
   if (shown.size() > decided.size() || !std::equal(shown.begin(), shown.end(), decided.begin())) {
