@@ -335,7 +335,7 @@ class Node(Elections, Effects, Proofs):
     def on_heartbeat(self, m):
         self.hear(m)
         if not self.claims_too_much(m):
-            self.commit = max(self.commit, min(m["commit"], m["match"]))
+            self.commit = max(self.commit, min(m["commit"], m["match"], len(self.log)))
             self.owe(m, "heartbeat_reply", term=self.term, round=m["round"])
 
     def append(self, entries):

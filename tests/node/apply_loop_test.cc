@@ -390,7 +390,7 @@ TEST_F(ApplyLoopTest, AStoredHeadDoesNotVouchForOtherEntriesInItsPlace) {
   disk_.KillProcess();
   disk_.Heal();
   Restart();
-  ASSERT_NE(rows_->final_head(), nullptr);
+  ASSERT_TRUE(rows_->final_head().has_value());
   EXPECT_LT(rows_->applied_index(), 3U);
 }
 
