@@ -137,9 +137,8 @@ void EventLoop::Receive(consensus::Message message) {
   const auto has_room = listener_->OnMessage(*raft_, message);
   if (!has_room.ok()) return listener_->OnRefused(from, has_room.status());
   if (append != nullptr && !append->entries.empty() && !*has_room) {
-    Hold({from, message.to, message.term, *append, incarnation});
-    append->entries.clear();  // it still says what is committed, and more can be applied then
-    if (raft_->uses_locks() || std::min(append->commit, append->prev.index) <= raft_->commit()) return;
+    message.incarnation = incarnation;  // it is checked again
+    return Hold(std::move(message));
   }
   if (const absl::Status status = raft_->Step(std::move(message)); !status.ok()) {
     listener_->OnRefused(from, status);
