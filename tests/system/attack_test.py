@@ -6,7 +6,6 @@ The suite has each kind of lie once: forgeries, rubbish, false entries, dropped 
 as long as it takes. scripts/long-tests has all lies, also those that the others bear for a minute. It limits the time until the network
 goes on, so it needs an idle machine."""
 import pathlib
-import shutil
 import sys
 import tempfile
 import time
@@ -334,8 +333,7 @@ class OneOfSevenWithLocks(Attacks):
             node.kill()
         self.publish(stay[0])  # the receipt needs the liar
         for node in (self.liar, lost):
-            node.kill()
-            shutil.rmtree(node.folder / 'data')
+            node.kill()  # for good, with their copies
         for node in (absent, also_absent):
             node.start()
         self.honest.remove(lost)
