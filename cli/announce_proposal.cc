@@ -41,7 +41,7 @@ absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string
   const size_t voters = now.trust.registry().voters().size() + 1;
   const Tolerance tolerance = ToleranceOf(voters, now.trust.registry().liars);
   console.Line(fmt::format("  afterwards {} voters withstand {} failed and {} lying", voters,
-                           tolerance.failed, tolerance.lying));
+                           tolerance.failed, now.trust.registry().liars));
   for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
   if (!now.trust.membership().IsCarriedOut()) {
     console.Note("another change is under way: until it is carried out the node will be rejected");

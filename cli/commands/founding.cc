@@ -100,7 +100,7 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
   console.Line(fmt::format("issue times    multiples of {} seconds", members.issue_time_granularity_s));
   console.Line("agreement      " + (agreement.empty() ? "none" : "SHA-256 " + agreement));
   console.Line(fmt::format("voters         {}, which withstand {} failed and {} lying", voters,
-                           tolerance.failed, tolerance.lying));
+                           tolerance.failed, members.liars));
   const std::string advice =
       "Four or six voters are recommended: four withstand one failed node, six two, and with both one lying "
       "node cannot fork the ledger";

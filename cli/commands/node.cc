@@ -214,7 +214,8 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
   if (s.liars_tolerable > 0) {
     console.Line(fmt::format("  may lie       {} of the voters", s.liars_tolerable));
   } else if (s.voters >= 4) {
-    console.Line("  may lie       none: one lying voter can stop the network. Have the stewards decide:");
+    console.Line(fmt::format("  may lie       none: one liar can {} the network. Have the stewards decide:",
+                             s.voters % 2 == 0 ? "halt" : "halt or fork"));
     console.Line("                symbolon member propose tolerance 1");
   }
   if (s.head_size != 0) {

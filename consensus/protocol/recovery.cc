@@ -38,8 +38,10 @@ void Protocol::MaybeRecovered() {
 // agree up to `match`. True when it has asked: the request is then answered.
 bool Protocol::AskedToBeginAgain(NodeId leader, Index match, uint64_t round) {
   if (standing_ == Standing::kMember || match <= std::get<Follower>(role_).proved) return false;
-  // The node had acknowledged more than the mark says. The entry at `match` has this term or an earlier one.
-  if (standing_ == Standing::kRecovering && match > std::max(log_.last().index, promised_.index)) {
+  // The node had acknowledged more than the mark says. The entry at `match` has this term or an earlier one. With locks
+  // the mark is enough, and a liar could keep this node from campaigning for ever.
+  if (standing_ == Standing::kRecovering && !uses_locks() &&
+      match > std::max(log_.last().index, promised_.index)) {
     promised_ = {match, term()};
   }
   Send(leader,

@@ -357,6 +357,7 @@ void Agreement::OnApplied(consensus::Raft& raft, consensus::Index) {
 void Agreement::OnRole(const consensus::RoleChange& change) {
   const bool leading = change.role == consensus::Role::kLeader;
   leader_ = change.leader ? change.leader->value() : 0;
+  named_.reset();
   {
     const std::lock_guard lock(mutex_);
     view_.role = change.role;

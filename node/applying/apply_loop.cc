@@ -300,7 +300,7 @@ absl::Status ApplyLoop::Write(const Range& range, const ledger::SignedHead* head
 }
 
 // The head goes to the disk with the first range that it covers. So a start after a crash between two ranges applies
-// the rest again, and can prove the state (storage::LastProvedEntry).
+// the rest again, and can prove the state.
 absl::Status ApplyLoop::Store(size_t ranges, const std::shared_ptr<const FinalHead>& head) {
   for (size_t i = 0; i < ranges; ++i) {
     RETURN_IF_ERROR(Write(pending_[i], head ? &head->signed_head : nullptr));

@@ -102,6 +102,8 @@ class LockedNode {
  private:
   void Tune(Options& options) {
     options.locks = stored;
+    if (lost != LogPosition()) options.standing = Standing::kRecovering;
+    options.promised = lost;
     options.window_bytes = kWindow;
     options.announces_commit = false;
     options.read_configuration = [](const EntryData& data) -> absl::StatusOr<Configuration> {
@@ -129,7 +131,8 @@ class LockedNode {
   MemoryLog handed_;
 
  public:
-  Locks stored;  // as the Effects have left them
+  Locks stored;      // as the Effects have left them
+  LogPosition lost;  // if set, it starts as recovering up to there
   TestNode node;
 };
 

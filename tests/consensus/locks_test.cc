@@ -296,6 +296,17 @@ TEST_F(LockRules, R10_ANodeThatLostEntriesSignsNoOtherBranchOfThatTerm) {
   EXPECT_EQ(one_.Signed().ack.index, I(3));
 }
 
+// It may come to hold the highest lock. Then nobody else gets its vote.
+TEST_F(LockRules, R10_ALeadersWordDoesNotProlongARecovery) {
+  EXPECT_OK(one_.Append(1, a_));
+  one_.lost = At(3, 1);
+  one_.LoseAllBut(1);
+  EXPECT_OK(one_.node.Step(Msg(2, 1, 1, Heartbeat{I(0), 0, I(1000)})));
+  EXPECT_EQ(one_.raft().standing(), Standing::kRecovering);
+  EXPECT_OK(one_.Append(1, a_));
+  EXPECT_EQ(one_.raft().standing(), Standing::kMember);
+}
+
 TEST(LockSwitch, R11_FromItsEntryOnALeadersWordCommitsNothing) {
   LockedNode one(Voters(5));
   const std::vector<Entry> log = {MakeEntry(1, 1), MakeChange(2, 1, Voters(5))};

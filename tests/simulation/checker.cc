@@ -306,6 +306,16 @@ void Checker::CheckVotes(uint64_t node, const consensus::Message& message) {
   }
 }
 
+bool Checker::LacksWhatItPromised(uint64_t node) const {
+  const Seen& s = seen_[node - 1];
+  if (s.parts == nullptr) return false;
+  const Index end = s.durable.LastIndex();
+  if (!consensus::IsUpToDate({end, s.durable.TermOrNone(end).value_or(Term())}, s.promised)) return true;
+  const consensus::Locks& locks = s.parts->raft().locks();
+  return s.durable.TermOrNone(locks.lock.index) != locks.lock.term ||
+         (locks.certificate == nullptr && locks.lock != PositionOf(locks.proof));
+}
+
 void Checker::OnHarm(uint64_t node) {
   seen(node).harmed = true;
 }

@@ -57,6 +57,8 @@ class Checker {
   const ReferenceLedger& ledger() const { return ledger_; }
   // Every configuration that may be in force: in the log of some node, running or not.
   std::vector<consensus::Configuration> Configurations() const;
+  // Whether its disk lacks the entries of its mark, or the entries or the certificate of its lock.
+  bool LacksWhatItPromised(uint64_t node) const;
   uint64_t committed() const { return invariants_.committed().value(); }
 
  private:

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "base/sha256.h"
+#include "ledger/merkle/compact_range.h"
 #include "tests/simulation/checker.h"
 
 namespace symbolon::simulation {
@@ -34,9 +35,12 @@ void Checker::CheckOneHistory(uint64_t node) {
   signers.insert(node);
   const bool can_be_final = signers.size() + ignored_.size() >= genesis_.Majority();
   if (can_be_final) world_->Count("heads that a liar can make final");
-  // The log of a node that starts may have lost what it signed.
-  if (now.size > s.parts->applying().applied()) return;
   const std::vector<consensus::Entry> log = ReadEntries(s, consensus::Index(1), consensus::Index(now.size));
+  ledger::CompactRange tree;
+  for (const consensus::Entry& entry : log) tree.Append(ledger::EntryLeafHash(entry.data->header));
+  if (tree.Root() != now.root && !s.harmed)
+    return world_->Violate(fmt::format("I-16: node {} has signed a head that is not that of its log", node));
+  if (tree.Root() != now.root) return;
   for (size_t i = 0; i < log.size(); ++i) {
     const Bytes& header = log[i].data->header;
     if (i == history_.size() && can_be_final) history_.push_back(header);

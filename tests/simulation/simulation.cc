@@ -233,7 +233,14 @@ bool Simulation::AwaitHonestQuorum() {
     RunFor(kSecond);
     if (HasHonestQuorum()) return true;
   }
+  const auto is_down = [this](const auto& each) {
+    return each->damaged() && checker_.LacksWhatItPromised(each->number());
+  };
+  if (dishonest_.empty() || std::ranges::none_of(nodes_, is_down)) {
+    world_.Violate("I-12: a damaged node has all that it promised, and does not catch up");
+  }
   world_.Count("networks that end without a quorum of whole, honest voters");
+  CheckHistory();
   return false;
 }
 
@@ -340,6 +347,14 @@ std::string Simulation::WhoIsBehind() const {
   return "";
 }
 
+void Simulation::AwaitAgreement() {
+  Await([this] { return AllIdle() && AllAgree(); }, kEndWithin,
+        [this] {
+          return fmt::format("I-12: at the end {}",
+                             AllIdle() ? WhoIsBehind() : "not every transaction was acknowledged");
+        });
+}
+
 void Simulation::RunToEnd() {
   if (world_.failed()) return;
   if (world_.tracing()) world_.Trace("=== everything heals");
@@ -350,12 +365,9 @@ void Simulation::RunToEnd() {
   FindRot();
   for (const auto& registrar : registrars_) registrar->UseOnly({});
   stewards_.UseOnly({});
-  Await([this] { return AllIdle() && AllAgree(); }, kEndWithin,
-        [this] {
-          return fmt::format("I-12: at the end {}",
-                             AllIdle() ? WhoIsBehind() : "not every transaction was acknowledged");
-        });
+  AwaitAgreement();
   ReadEverywhere();
+  AwaitAgreement();  // a decision that the stewards had given up may have come late
   if (!world_.failed()) CheckEverything();
 }
 
@@ -423,6 +435,10 @@ void Simulation::CheckEverything() {
   for (const uint64_t number : whole) CheckEntries(node(number));
   if (world_.failed()) return;
   CheckReceipts(node(*whole.begin()));
+  CheckHistory();
+}
+
+void Simulation::CheckHistory() {
   Coverage general;
   const std::string wrong = history_.Check(checker_.ledger().entries(), &general);
   if (!wrong.empty()) return world_.Violate(wrong);

@@ -57,6 +57,8 @@ class Simulation {
   bool HasHonestQuorum() const;
   bool AwaitHonestQuorum();
   void FindRot();
+  void AwaitAgreement();
+  void CheckHistory();
   bool IsHonestMember(uint64_t number) const;
   bool FollowHonestLeader(const std::set<uint64_t>& nodes) const;
   // Linearizable reads of one node, until any of those who share `answered` has an answer.

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "tests/simulation/dishonest_member.h"
 #include "tests/simulation/options.h"
 
 namespace symbolon::simulation {
@@ -22,6 +23,22 @@ TEST(Simulation, OneSeedIsOneHistory) {
 
 TEST(Simulation, AnotherSeedIsAnotherHistory) {
   EXPECT_NE(Simulation::Run(Plan::Draw(1)).digest, Simulation::Run(Plan::Draw(2)).digest);
+}
+
+// What the threat model concedes. It also shows that the check of I-16 can fail.
+TEST(Simulation, OneLiarForksThreeVoters) {
+  std::string violation;
+  for (uint64_t seed = 0; seed < 300 && violation.empty(); ++seed) {
+    Plan plan = Plan::Draw(seed);
+    Edits edits;
+    edits.dishonest = true;
+    edits.settings = {{"voters", "3"}, {"dishonest", "1"}, {"lies", std::to_string(kAllLies)}};
+    ASSERT_TRUE(plan.Apply(edits).ok());
+    std::erase_if(plan.operations,
+                  [](const Operation& each) { return each.kind != OperationKind::kPublish; });
+    violation = Simulation::Run(plan).violation;
+  }
+  EXPECT_THAT(violation, testing::HasSubstr("heads of two histories can be final"));
 }
 
 TEST(Plan, KeepsWhatItIsToldTo) {
