@@ -12,6 +12,7 @@
 
 #include <memory>
 #include <mutex>
+#include <shared_mutex>
 #include <utility>
 
 #include "ledger/state/state.h"
@@ -30,6 +31,7 @@ class SharedState {
   template <typename F>
   auto Read(F&& f) const {
     const absl::ReaderMutexLock lock(&mutex_);
+    const std::shared_lock seen(seen_);
     return std::forward<F>(f)(state_, view_);
   }
 
@@ -37,6 +39,7 @@ class SharedState {
   template <typename F>
   void Write(F&& f) {
     const absl::MutexLock lock(&mutex_);
+    const std::lock_guard seen(seen_);
     std::forward<F>(f)(state_, view_);
     const std::lock_guard shown_lock(shown_mutex_);
     shown_ = view_;
@@ -49,6 +52,19 @@ class SharedState {
   }
 
  private:
+  // The thread sanitizer does not see a mutex of Debian's Abseil. So it is shown a second one, which never has to wait.
+#ifdef __SANITIZE_THREAD__
+  using Seen = std::shared_mutex;
+#else
+  struct Seen {
+    void lock() {}
+    void unlock() {}
+    void lock_shared() {}
+    void unlock_shared() {}
+  };
+#endif
+
+  mutable Seen seen_;
   mutable absl::Mutex mutex_;  // std::shared_mutex lets readers in for as long as there are readers
   ledger::State state_ ABSL_GUARDED_BY(mutex_);
   ReadViewPtr view_ ABSL_GUARDED_BY(mutex_);
