@@ -271,7 +271,13 @@ void Agreement::DistrustLeader() {
 
 absl::StatusOr<std::unique_ptr<api::Peer>> Agreement::Connect(const ledger::Member& member) {
   api::PeerOptions options = PeerOptionsFor(member, context_->files);
-  options.introduction = [this] { return applying_->membership()->headers; };
+  // Also what is committed and under no final head yet: that head may need a voter who lags, and does not know who signs by now.
+  options.introduction = [this] {
+    std::unique_lock lock(mutex_);
+    const std::vector<Bytes> later = members_committed_;
+    lock.unlock();
+    return IntroductionOf(*applying_->membership(), later);
+  };
   return context_->options.make_peer(std::move(options));
 }
 
@@ -407,6 +413,7 @@ void Agreement::OnTick(consensus::Raft& raft) {
   {
     const std::lock_guard lock(mutex_);
     std::swap(view, view_);
+    members_committed_ = proposing_->tail().MembershipUpTo(raft.commit());
   }
   if (view.standing != raft.standing() && raft.standing() == consensus::Standing::kMember) {
     context_->log->Info("recovered", {{"last_index", raft.last().index.value()}});

@@ -21,6 +21,18 @@ std::optional<api::Caller> NodeWith(const ledger::Registry& registry, const Dige
 
 }  // namespace
 
+std::vector<Bytes> IntroductionOf(const MembershipView& view, const std::vector<Bytes>& later) {
+  std::vector<Bytes> headers = view.headers;
+  ledger::Membership membership = view.membership;
+  for (const Bytes& header : later) {
+    auto next = ledger::Follow(membership, header);
+    if (!next.ok()) continue;  // it is refused, or `view` has it already
+    membership = *std::move(next);
+    headers.push_back(header);
+  }
+  return headers;
+}
+
 std::optional<api::Caller> Callers::Find(const MembershipView& view, const Digest& spki) const {
   if (const auto client = view.registry().FindClient(spki)) {
     return api::Caller{client->agency->id, static_cast<api::Role>(client->role), 0};

@@ -78,6 +78,9 @@ class LogTail {
   // The last sequence of the key that is in the log and not applied yet.
   std::optional<uint64_t> LastSequence(const std::string& issuer, uint32_t key_id) const;
 
+  // The headers of the decisions and configurations up to `index` that are not applied yet.
+  std::vector<Bytes> MembershipUpTo(consensus::Index index) const;
+
  private:
   using Key = std::pair<std::string, uint32_t>;
 
@@ -96,8 +99,6 @@ class LogTail {
 
   // Null for what is applied or past the end.
   const Item* Find(consensus::Index index) const;
-  // The headers of the decisions and configurations up to `index` that are not applied yet.
-  std::vector<Bytes> MembershipUpTo(consensus::Index index) const;
   Item Describe(const consensus::Entry& entry) const;
   void PopBack();
   void Forget(const Item& item);

@@ -57,6 +57,15 @@ TEST_F(CallersTest, LV29WhoShowsTheDecisionsIsLetIn) {
   EXPECT_FALSE(callers_.Find(genesis_, KeyOf("NEW-4")).has_value());
 }
 
+TEST_F(CallersTest, AnIntroductionHasEachLaterHeaderOnceAndNoneThatIsRefused) {
+  Do(Add(4, kVoter));
+  const MembershipView shown = View();
+  Do(ledger::RemoveNode{1});
+  std::vector<Bytes> later = History();
+  later.insert(later.begin(), "refused");
+  EXPECT_EQ(IntroductionOf(shown, later), History());
+}
+
 TEST_F(CallersTest, WhatIsAppliedHereIsSkipped) {
   Do(Add(4));
   const MembershipView here = View();

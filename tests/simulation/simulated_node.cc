@@ -115,6 +115,7 @@ node::NodeOptions SimulatedNode::MakeOptions() {
     return consensus::CreateTraced(core_trace_, std::move(raft), state, log);
   };
   options.make_peer = [this](const api::PeerOptions& peer) {
+    introduction_ = peer.introduction;
     return network_->MakePeer(number(), peer, is_twin_);
   };
   options.make_server = [this](const api::ServerOptions&, api::Backend*) {
@@ -140,6 +141,7 @@ void SimulatedNode::Start() {
   auto parts = Begin();
   if (!parts.ok()) {
     ++life_;
+    introduction_ = nullptr;
     disk_.KillProcess();
     serving_ = false;
     return OnStartFailed(parts.status());
@@ -262,6 +264,7 @@ void SimulatedNode::Die() {
   disk_.KillProcess();
   const auto calls = std::move(calls_);  // first: the last words of a dying process reach nobody
   calls_.clear();
+  introduction_ = nullptr;
   parts_.reset();
   process_.reset();
   for (const auto& [id, call] : calls) call.lost();

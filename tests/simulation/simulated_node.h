@@ -85,7 +85,7 @@ class SimulatedNode final : public Host {
   uint64_t BeginCall(std::string what, Time within, std::function<void()> lost) override;
   bool EndCall(uint64_t call) override;
   std::vector<Bytes> Introduction() override {
-    return parts_ ? parts_->applying().view()->membership->headers : std::vector<Bytes>();
+    return introduction_ ? introduction_() : std::vector<Bytes>();
   }
   void OnSend(const consensus::Message& message) override { checker_->OnSend(number(), message); }
   void OnArrival(const consensus::Message& message) override;
@@ -94,6 +94,8 @@ class SimulatedNode final : public Host {
   void CheckDuties();
 
  private:
+  std::function<std::vector<Bytes>()> introduction_;  // as the running process has told its peers
+
   struct Call {
     std::string what;
     Time begun = 0;  // of the machine's awake time
