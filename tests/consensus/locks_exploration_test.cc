@@ -2,6 +2,7 @@
 // voter keeps these rules. This shows that the code keeps them.
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -43,7 +44,7 @@ class LyingLeader {
     const Position certified = EndOf(logs_[move % 2 == 0 ? 0 : 2]);
     if (move < 10) return voter_.Ask(term, {.certificate = CertificateOf(certified)});
     // And all commit proofs are of one.
-    if (move < 12 && proved_ == Digest()) proved_ = certified.root;
+    if (move < 12 && !proved_) proved_ = certified.root;
     if (move < 12)
       return proved_ == certified.root ? voter_.Ask(term, {.proof = ProofOf(certified)}) : absl::OkStatus();
     voter_.node.Restart();
@@ -77,7 +78,7 @@ class LyingLeader {
                                                  {MakeEntry(1, 1), MakeEntry(2, 1, "b")},
                                                  {MakeEntry(1, 1), MakeEntry(2, 2, "c")}};
   LockedNode voter_;
-  Digest proved_ = {};
+  std::optional<Digest> proved_;
   std::map<Term, Digest> signed_in_;
   size_t signatures_ = 0;
 };
