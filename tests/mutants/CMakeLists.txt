@@ -26,5 +26,6 @@ foreach(bug IN LISTS SYMBOLON_MUTANTS)
   add_library(bug-${bug} OBJECT EXCLUDE_FROM_ALL ${files})
   target_link_libraries(bug-${bug} PRIVATE symbolon_node)
   set_target_properties(bug-${bug} PROPERTIES UNITY_BUILD OFF)
+  target_compile_options(bug-${bug} PRIVATE -w)  # a bug may leave a variable unused
   add_programs(${bug} $<TARGET_OBJECTS:bug-${bug}>)
 endforeach()
