@@ -85,7 +85,6 @@ Agreement::Agreement(Context* context, storage::Store* store, Applying* applying
       proposing_(proposing),
       guard_(MessageGuard::Options{
           .election_ticks = static_cast<uint64_t>(context->config.consensus.election_ticks),
-          .members = [applying] { return applying->membership()->membership; },
           .was_removed = [this] { return WasRemoved(); }}),
       peers_(
           context->self, context->runtime,
@@ -274,7 +273,7 @@ absl::StatusOr<std::unique_ptr<api::Peer>> Agreement::Connect(const ledger::Memb
   // Also what is committed and under no final head yet: that head may need a voter who lags, and does not know who signs by now.
   options.introduction = [this] {
     std::unique_lock lock(mutex_);
-    const std::vector<Bytes> later = members_committed_;
+    const std::map<uint64_t, Bytes> later = steps_committed_;
     lock.unlock();
     return IntroductionOf(*applying_->membership(), later);
   };
@@ -413,7 +412,7 @@ void Agreement::OnTick(consensus::Raft& raft) {
   {
     const std::lock_guard lock(mutex_);
     std::swap(view, view_);
-    members_committed_ = proposing_->tail().MembershipUpTo(raft.commit());
+    steps_committed_ = proposing_->tail().StepsUpTo(raft.commit());
   }
   if (view.standing != raft.standing() && raft.standing() == consensus::Standing::kMember) {
     context_->log->Info("recovered", {{"last_index", raft.last().index.value()}});

@@ -148,7 +148,7 @@ class Agreement final : public Others, private LoopListener {
   mutable std::mutex mutex_;
   ConsensusView view_ ABSL_GUARDED_BY(mutex_);
   std::map<consensus::NodeId, uint32_t> rules_known_by_ ABSL_GUARDED_BY(mutex_);  // as other nodes say
-  std::vector<Bytes> members_committed_ ABSL_GUARDED_BY(mutex_);  // headers that readers do not see yet
+  std::map<uint64_t, Bytes> steps_committed_ ABSL_GUARDED_BY(mutex_);  // that readers do not see yet
   std::function<void()> handed_over_ ABSL_GUARDED_BY(mutex_);
 };
 

@@ -21,14 +21,11 @@ std::optional<api::Caller> NodeWith(const ledger::Registry& registry, const Dige
 
 }  // namespace
 
-std::vector<Bytes> IntroductionOf(const MembershipView& view, const std::vector<Bytes>& later) {
+std::vector<Bytes> IntroductionOf(const MembershipView& view, const std::map<uint64_t, Bytes>& later) {
   std::vector<Bytes> headers = view.headers;
-  ledger::Membership membership = view.membership;
-  for (const Bytes& header : later) {
-    auto next = ledger::Follow(membership, header);
-    if (!next.ok()) continue;  // it is refused, or `view` has it already
-    membership = *std::move(next);
-    headers.push_back(header);
+  const auto& history = view.membership.history;
+  for (const auto& [index, header] : later) {
+    if (history.empty() || index > history.back()) headers.push_back(header);
   }
   return headers;
 }

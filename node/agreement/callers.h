@@ -75,7 +75,7 @@ class Callers {
   std::map<uint64_t, MonotonicTime> asked_at_ ABSL_GUARDED_BY(mutex_);
 };
 
-// What a node shows to introduce itself: the headers of `view`, and those of `later` that are accepted after them.
-std::vector<Bytes> IntroductionOf(const MembershipView& view, const std::vector<Bytes>& later);
+// What a node shows to introduce itself: the headers of `view`, and those of `later` (by index) that come after them.
+std::vector<Bytes> IntroductionOf(const MembershipView& view, const std::map<uint64_t, Bytes>& later);
 
 }  // namespace symbolon::node

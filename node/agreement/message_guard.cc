@@ -92,7 +92,7 @@ absl::StatusOr<size_t> MessageGuard::CheckAppend(const Raft& raft, const LogTail
     return absl::InvalidArgumentError(fmt::format(
         "it has another log up to entry {}, which this node cannot replace: a leader has lied", parting->at));
   }
-  RETURN_IF_ERROR(tail.CheckFollows(append, options_.members));
+  RETURN_IF_ERROR(tail.CheckFollows(append));
   return tail.CountOf(raft.term()) > kMostOfTerm ? 0 : append.entries.size();
 }
 

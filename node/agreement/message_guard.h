@@ -19,7 +19,6 @@ class MessageGuard {
  public:
   struct Options {
     uint64_t election_ticks = 10;
-    LogTail::Members members;
     // Whether the decisions that this node has applied or was shown say that it was removed.
     std::function<bool()> was_removed;
   };

@@ -52,8 +52,7 @@ absl::StatusOr<uint64_t> ApplyLoop::LastKnownCommitted() const {
   return tree.Root() == head.ledger_root ? head.size : committed;
 }
 
-absl::Status ApplyLoop::ApplyBeforeStart() {
-  ASSIGN_OR_RETURN(const uint64_t last, LastKnownCommitted());
+absl::Status ApplyLoop::ApplyBeforeStart(uint64_t last) {
   while (applied() < last) {
     RETURN_IF_ERROR(ApplyRange(last));
     RETURN_IF_ERROR(Store(pending_.size(), nullptr));

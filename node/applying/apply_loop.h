@@ -103,9 +103,9 @@ class ApplyLoop {
   // The last entry that can be applied before a leader is heard. Where there is a final head it is the last one that this
   // covers, because the node can prove no later state alone.
   absl::StatusOr<uint64_t> LastKnownCommitted() const;
-  // Before Start, once. Applies the entries up to there, without the memory that a start needs for each entry that is not
+  // Before Start, once. Applies the entries up to that one, without the memory that a start needs for each entry that is not
   // applied (LV-19). Then shows the stored head, if it is that of the state.
-  absl::Status ApplyBeforeStart();
+  absl::Status ApplyBeforeStart(uint64_t last);
   void Start();
   // Finishes the turn under way.
   void Stop();

@@ -36,7 +36,7 @@ absl::StatusOr<std::unique_ptr<Applying>> Applying::Open(Context* context, stora
   const uint64_t applied = applying->view()->applied_index;
   ASSIGN_OR_RETURN(const uint64_t last, applying->loop_.LastKnownCommitted());
   if (last > applied) context->log->Info("applying_again", {{"from", applied + 1}, {"to", last}});
-  RETURN_IF_ERROR(applying->loop_.ApplyBeforeStart());
+  RETURN_IF_ERROR(applying->loop_.ApplyBeforeStart(last));
   applying->applied_ = applying->view()->applied_index;
   return applying;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/status_macros.h"
 
@@ -29,9 +30,7 @@ LogTail::Item LogTail::Describe(const consensus::Entry& entry) const {
   const auto header = ledger::DecodeEntryHeader(entry.data->header);
   item.place = header.ok() ? ledger::After(place(), *header) : ledger::AfterMalformed(place());
   if (!header.ok() || header->kind == ledger::Kind::kNoOp) return item;
-  if (header->kind == ledger::Kind::kGovernance || header->kind == ledger::Kind::kConfiguration) {
-    item.membership = entry.data->header;
-  }
+  item.membership = header->kind == ledger::Kind::kGovernance || header->kind == ledger::Kind::kConfiguration;
   const ledger::DecodedPayload payload = ledger::DecodePayload(*header, {});
   if (payload.configuration() != nullptr) item.configuration = *payload.configuration();
   if (const auto sequence = ledger::SequencePlaceOf(payload)) {
@@ -55,7 +54,14 @@ void LogTail::Append(const consensus::Entry& entry) {
     sequences_[*item.key].push_back(item.sequence);
     by_digest_.emplace(item.signed_digest, entry.position());
   }
-  if (!item.membership.empty()) ++membership_entries_;
+  if (item.membership) {
+    ++membership_entries_;
+    // Judged here once, because a lying leader can fill the log with refused decisions and repeated configurations.
+    const ledger::Membership before = MembersAfter(Before(entry.index));
+    auto after = ledger::Follow(before, entry.data->header);
+    if (after.ok() && after->history.size() > before.history.size())
+      steps_[index] = {entry.data->header, *std::move(after)};
+  }
   items_.push_back(std::move(item));
 }
 
@@ -99,17 +105,20 @@ const LogTail::Item* LogTail::Find(consensus::Index index) const {
   return &items_[index.value() - items_.front().place.index];
 }
 
-std::vector<Bytes> LogTail::MembershipUpTo(consensus::Index index) const {
-  std::vector<Bytes> headers;
-  if (membership_entries_ == 0) return headers;
-  for (const Item& item : items_) {
-    if (item.place.index > index.value()) break;
-    if (!item.membership.empty()) headers.push_back(item.membership);
+ledger::Membership LogTail::MembersAfter(consensus::Index index) const {
+  const auto later = steps_.upper_bound(index.value());
+  return later == steps_.begin() ? applied_members_() : std::prev(later)->second.after;
+}
+
+std::map<uint64_t, Bytes> LogTail::StepsUpTo(consensus::Index index) const {
+  std::map<uint64_t, Bytes> headers;
+  for (const auto& [at, step] : steps_) {
+    if (at <= index.value()) headers.emplace(at, step.header);
   }
   return headers;
 }
 
-absl::Status LogTail::CheckFollows(const consensus::AppendRequest& append, const Members& applied) const {
+absl::Status LogTail::CheckFollows(const consensus::AppendRequest& append) const {
   const std::vector<consensus::Entry>& entries = append.entries;
   const std::optional<Parting> parting = FindParting(append);
   if (parting && parting->at <= append.prev.index) return absl::OkStatus();
@@ -120,8 +129,6 @@ absl::Status LogTail::CheckFollows(const consensus::AppendRequest& append, const
   const consensus::Index last = Before(entries[i].index);
   const Item* last_item = Find(last);
   ledger::Place place = last_item == nullptr ? base_ : last_item->place;
-  // Not to wait until these are applied: they may become final only together with the entries that come now.
-  std::vector<Bytes> before = MembershipUpTo(last);
   std::optional<ledger::Membership> members;
   for (; i < entries.size(); ++i) {
     const consensus::Entry& entry = entries[i];
@@ -137,16 +144,13 @@ absl::Status LogTail::CheckFollows(const consensus::AppendRequest& append, const
     const bool begins_rules = header->rules > std::max(place.rules, ledger::kLastRulesThatBeginByThemselves);
     if (begins_rules && ledger::DecodePayload(*header, {}).rules != header->rules)
       return False(entry, "it begins rules that nobody has decided");
-    if (header->kind == ledger::Kind::kGovernance && !begins_rules) before.push_back(entry.data->header);
-    if (header->kind == ledger::Kind::kConfiguration || begins_rules) {
-      if (!members) members = applied();
-      for (const Bytes& earlier : std::exchange(before, {})) {
-        auto next = ledger::Follow(*members, earlier);
-        if (next.ok()) members = *std::move(next);  // else it is refused when it is applied, too
-      }
+    const bool must_follow = header->kind == ledger::Kind::kConfiguration || begins_rules;
+    if (must_follow || header->kind == ledger::Kind::kGovernance) {
+      // Not to wait until earlier steps are applied: they may become final only together with the entries that come now.
+      if (!members) members = MembersAfter(last);
       auto next = ledger::Follow(*members, entry.data->header);
-      if (!next.ok()) return False(entry, std::string(next.status().message()));
-      members = *std::move(next);
+      if (!next.ok() && must_follow) return False(entry, std::string(next.status().message()));
+      if (next.ok()) members = *std::move(next);  // else it is refused when it is applied, too
     }
     place = ledger::After(place, *header);
   }
@@ -154,7 +158,10 @@ absl::Status LogTail::CheckFollows(const consensus::AppendRequest& append, const
 }
 
 void LogTail::Forget(const Item& item) {
-  if (!item.membership.empty()) --membership_entries_;
+  if (item.membership) {
+    --membership_entries_;
+    steps_.erase(item.place.index);
+  }
   if (!item.key) return;
   const auto found = by_digest_.find(item.signed_digest);
   if (found != by_digest_.end() && found->second.index.value() == item.place.index) by_digest_.erase(found);

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -28,9 +29,12 @@ namespace symbolon::node {
 // Not thread-safe: belongs to the event loop.
 class LogTail {
  public:
+  // The members after what is applied by now. Asked only for decisions and configurations.
+  using Members = std::function<ledger::Membership()>;
+
   // `applied`: the place after the last entry that readers see, and the ledger's tree up to there.
-  explicit LogTail(ledger::Place applied, ledger::CompactRange tree = {})
-      : base_(applied), base_tree_(std::move(tree)) {}
+  LogTail(ledger::Place applied, Members members, ledger::CompactRange tree = {})
+      : base_(applied), base_tree_(std::move(tree)), applied_members_(std::move(members)) {}
 
   // The log is cut at the entry's index, if it has another one there, and grows by this. Nothing happens for
   // an entry that is here already.
@@ -47,9 +51,6 @@ class LogTail {
   bool HasMembershipEntry() const { return membership_entries_ != 0; }
   // The newest configuration in the log that is not applied yet; null when there is none.
   const ledger::Configuration* NewestConfiguration() const;
-
-  // The members after what is applied.
-  using Members = std::function<ledger::Membership()>;
 
   // The ledger's root up to there. nullopt: past the end, or before what is applied.
   // `more` are taken to follow.
@@ -71,15 +72,15 @@ class LogTail {
   // Whether the append's entries may follow this log. Each header must fit its place, and each configuration the decisions before
   // it, applied or not. InvalidArgument: an entry is false, which no honest leader's is. Gaps and other branches are left to
   // Raft.
-  absl::Status CheckFollows(const consensus::AppendRequest& append, const Members& applied) const;
+  absl::Status CheckFollows(const consensus::AppendRequest& append) const;
 
   // Where the transaction with these signed bytes stands, if it is in the log and not applied yet.
   std::optional<consensus::LogPosition> Find(const Digest& signed_digest) const;
   // The last sequence of the key that is in the log and not applied yet.
   std::optional<uint64_t> LastSequence(const std::string& issuer, uint32_t key_id) const;
 
-  // The headers of the decisions and configurations up to `index` that are not applied yet.
-  std::vector<Bytes> MembershipUpTo(consensus::Index index) const;
+  // By index, the headers of the entries up to `index` that change the members and are not applied yet.
+  std::map<uint64_t, Bytes> StepsUpTo(consensus::Index index) const;
 
  private:
   using Key = std::pair<std::string, uint32_t>;
@@ -89,7 +90,7 @@ class LogTail {
     Digest leaf{};              // the entry's in the ledger's tree
     ledger::CompactRange tree;  // up to this entry
     ledger::Place place;        // after this entry
-    Bytes membership;           // the header of a decision or a configuration, else empty
+    bool membership = false;    // a decision or a configuration
     std::optional<ledger::Configuration> configuration;
     // Of a transaction:
     std::optional<Key> key;
@@ -97,6 +98,13 @@ class LogTail {
     Digest signed_digest{};
   };
 
+  // An accepted decision, or a configuration that changes something.
+  struct Step {
+    Bytes header;
+    ledger::Membership after;
+  };
+
+  ledger::Membership MembersAfter(consensus::Index index) const;
   // Null for what is applied or past the end.
   const Item* Find(consensus::Index index) const;
   Item Describe(const consensus::Entry& entry) const;
@@ -105,7 +113,9 @@ class LogTail {
 
   ledger::Place base_;
   ledger::CompactRange base_tree_;
+  Members applied_members_;
   std::deque<Item> items_;
+  std::map<uint64_t, Step> steps_;  // of items_, by index
   absl::flat_hash_map<Digest, consensus::LogPosition> by_digest_;
   absl::flat_hash_map<Key, std::deque<uint64_t>> sequences_;  // of items_, in order of the log
   size_t membership_entries_ = 0;

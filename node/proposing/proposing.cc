@@ -8,9 +8,10 @@ namespace symbolon::node {
 namespace {
 
 // A leader's next entry continues its whole log, not only what it had applied when it was stopped.
-absl::StatusOr<LogTail> LoadTail(const SharedState& applied, const storage::RaftLog& log) {
-  LogTail tail = applied.Read([](const ledger::State& state, const ReadViewPtr&) {
-    return LogTail(state.place(), state.ledger_range());
+absl::StatusOr<LogTail> LoadTail(Applying* applying, const storage::RaftLog& log) {
+  const auto members = [applying] { return applying->membership()->membership; };
+  LogTail tail = applying->state().Read([&](const ledger::State& state, const ReadViewPtr&) {
+    return LogTail(state.place(), members, state.ledger_range());
   });
   const consensus::Index last = log.LastIndex();
   for (consensus::Index next(tail.applied_index() + 1); next <= last;) {
@@ -26,7 +27,7 @@ absl::StatusOr<LogTail> LoadTail(const SharedState& applied, const storage::Raft
 absl::StatusOr<std::unique_ptr<Proposing>> Proposing::Open(Context* context, Applying* applying,
                                                            const storage::RaftLog& log,
                                                            ProposalGate::Post post) {
-  ASSIGN_OR_RETURN(LogTail tail, LoadTail(applying->state(), log));
+  ASSIGN_OR_RETURN(LogTail tail, LoadTail(applying, log));
   return std::unique_ptr<Proposing>(new Proposing(context, applying, std::move(tail), std::move(post)));
 }
 

@@ -68,7 +68,7 @@ class ApplyLoopTest : public testing::Test {
             .signing_stopped = [](const absl::Status&) {},
             .failed = [this](const absl::Status&) { ++failures_; }});
     loop_->SetLogEnd(log_->LastIndex().value());
-    ASSERT_TRUE(loop_->ApplyBeforeStart().ok());
+    ASSERT_TRUE(loop_->ApplyBeforeStart(loop_->LastKnownCommitted().value()).ok());
     Run();
   }
   void Stop() {

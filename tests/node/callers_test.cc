@@ -57,12 +57,12 @@ TEST_F(CallersTest, LV29WhoShowsTheDecisionsIsLetIn) {
   EXPECT_FALSE(callers_.Find(genesis_, KeyOf("NEW-4")).has_value());
 }
 
-TEST_F(CallersTest, AnIntroductionHasEachLaterHeaderOnceAndNoneThatIsRefused) {
+TEST_F(CallersTest, AnIntroductionHasEachLaterHeaderOnce) {
   Do(Add(4, kVoter));
   const MembershipView shown = View();
   Do(ledger::RemoveNode{1});
-  std::vector<Bytes> later = History();
-  later.insert(later.begin(), "refused");
+  std::map<uint64_t, Bytes> later;
+  for (uint64_t index : now().history) later[index] = ledger_.entries()[index - 1].header;
   EXPECT_EQ(IntroductionOf(shown, later), History());
 }
 

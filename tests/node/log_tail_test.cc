@@ -5,6 +5,7 @@
 #include "base/sha256.h"
 #include "ledger/entries/batch.h"
 #include "node/agreement/entry_kind.h"
+#include "tests/ledger/membership_fixture.h"
 
 namespace symbolon::node {
 namespace {
@@ -12,6 +13,12 @@ namespace {
 MATCHER_P(Refused, why, "") {
   *result_listener << arg;
   return absl::IsInvalidArgument(arg) && arg.message().find(why) != std::string::npos;
+}
+
+ledger::Membership NoMembers() {
+  ledger::Membership now;
+  now.registry = std::make_shared<const ledger::Registry>();
+  return now;
 }
 
 // An entry with a batch of `count` attestations; the signature is none, as the tail judges nothing.
@@ -58,7 +65,7 @@ consensus::Entry ConfigurationEntry(uint64_t index, uint64_t term, uint64_t deci
 
 // RB-38: the configuration is a function of the log; what is cut never was.
 TEST(LogTail, RB38KnowsTheNewestConfigurationAndForgetsWhatIsCut) {
-  LogTail tail({});
+  LogTail tail({}, NoMembers);
   EXPECT_EQ(tail.NewestConfiguration(), nullptr);
   EXPECT_FALSE(tail.HasMembershipEntry());
   tail.Append(ConfigurationEntry(1, 1, 7));
@@ -75,7 +82,7 @@ TEST(LogTail, RB38KnowsTheNewestConfigurationAndForgetsWhatIsCut) {
 }
 
 TEST(LogTail, ADecisionTakesARegistryVersion) {
-  LogTail tail({});
+  LogTail tail({}, NoMembers);
   const Bytes proposal = ledger::EncodeProposal({{}, 4, ledger::WithdrawChange{}});
   const ledger::StewardSignature signature{"AAA-REG", 1, {}};
   tail.Append(
@@ -87,7 +94,7 @@ TEST(LogTail, ADecisionTakesARegistryVersion) {
 }
 
 TEST(LogTail, PredictsFromTheLogAndNotFromWhatIsApplied) {
-  LogTail tail({.index = 10, .time_ms = 500, .attestation_count = 100});
+  LogTail tail({.index = 10, .time_ms = 500, .attestation_count = 100}, NoMembers);
   EXPECT_EQ(tail.place().attestation_count, 100u);
   tail.Append(BatchEntry(11, 2, 100, 7, 4, 900));
   tail.Append(BatchEntry(12, 2, 107, 5, 5, 800));  // its leader's clock went back
@@ -99,7 +106,7 @@ TEST(LogTail, PredictsFromTheLogAndNotFromWhatIsApplied) {
 }
 
 TEST(LogTail, ConflictingAppendCutsTheTailAndAllThatWasPredictedFromIt) {
-  LogTail tail({.index = 10, .time_ms = 0, .attestation_count = 0});
+  LogTail tail({.index = 10, .time_ms = 0, .attestation_count = 0}, NoMembers);
   tail.Append(BatchEntry(11, 2, 0, 7, 1));
   tail.Append(BatchEntry(12, 2, 7, 5, 2));
   tail.Append(ConfigurationEntry(13, 2, 7));
@@ -113,7 +120,7 @@ TEST(LogTail, ConflictingAppendCutsTheTailAndAllThatWasPredictedFromIt) {
 }
 
 TEST(LogTail, FindsATransactionInFlightByItsSignedBytes) {
-  LogTail tail({});
+  LogTail tail({}, NoMembers);
   const consensus::Entry entry = BatchEntry(1, 1, 0, 3, 1);
   const auto header = ledger::DecodeEntryHeader(entry.data->header);
   ASSERT_TRUE(header.ok());
@@ -128,7 +135,7 @@ TEST(LogTail, FindsATransactionInFlightByItsSignedBytes) {
 }
 
 TEST(LogTail, AppliedEntriesLeaveTheirCountAndTime) {
-  LogTail tail({.index = 0, .time_ms = 0, .attestation_count = 0});
+  LogTail tail({.index = 0, .time_ms = 0, .attestation_count = 0}, NoMembers);
   for (uint64_t i = 0; i < 10; ++i) tail.Append(BatchEntry(i + 1, 1, i * 4, 4, i + 1, 1000 + i));
   tail.DropThrough(10);
   EXPECT_TRUE(tail.empty());
@@ -148,10 +155,10 @@ consensus::AppendRequest Append(std::vector<consensus::Entry> entries) {
 
 // One false entry could end the ledger: a follower stores none.
 TEST(LogTail, OnlyEntriesThatFollowAreTaken) {
-  LogTail tail({.index = 10, .time_ms = 500, .attestation_count = 100});
+  LogTail tail({.index = 10, .time_ms = 500, .attestation_count = 100}, NoMembers);
   tail.Append(BatchEntry(11, 2, 100, 7, 4, 900));
   const auto follows = [&](std::vector<consensus::Entry> entries) {
-    return tail.CheckFollows(Append(std::move(entries)), nullptr);
+    return tail.CheckFollows(Append(std::move(entries)));
   };
   EXPECT_THAT(follows({BatchEntry(12, 3, 107, 5, 5, 900), BatchEntry(13, 3, 112, 5, 6, 2000)}),
               absl::OkStatus());
@@ -161,7 +168,7 @@ TEST(LogTail, OnlyEntriesThatFollowAreTaken) {
 
   consensus::AppendRequest elsewhere = Append({BatchEntry(12, 3, 300, 1, 9)});
   elsewhere.prev = {consensus::Index(11), consensus::Term(3)};
-  EXPECT_THAT(tail.CheckFollows(elsewhere, nullptr), absl::OkStatus()) << "the end here is of another branch";
+  EXPECT_THAT(tail.CheckFollows(elsewhere), absl::OkStatus()) << "the end here is of another branch";
 
   EXPECT_THAT(follows({BatchEntry(12, 3, 108, 5, 5)}), Refused("first attestation number"));
   EXPECT_THAT(follows({BatchEntry(12, 3, 107, 5, 5, 899)}), Refused("time is before"));
@@ -175,13 +182,33 @@ TEST(LogTail, OnlyEntriesThatFollowAreTaken) {
 }
 
 TEST(LogTail, AConfigurationThatNobodyHasDecidedIsFalse) {
-  LogTail tail({});
-  const auto members = [] {
-    ledger::Membership now;
-    now.registry = std::make_shared<const ledger::Registry>();
-    return now;
-  };
-  EXPECT_THAT(tail.CheckFollows(Append({ConfigurationEntry(1, 1, 7)}), members), Refused("does not follow"));
+  LogTail tail({}, NoMembers);
+  EXPECT_THAT(tail.CheckFollows(Append({ConfigurationEntry(1, 1, 7)})), Refused("does not follow"));
+}
+
+using LogTailMembers = ledger::fixtures::MembershipFixture;
+
+// A lying leader can write any number of the others, and an introduction has a limit.
+TEST_F(LogTailMembers, OnlyWhatChangesTheMembersIsAStep) {
+  LogTail tail(ledger_.state().place(), [genesis = now()] { return genesis; });
+  Do(ledger::fixtures::Add(4));
+  const uint64_t added = ledger_.entries().size();
+  ledger_.AppendDecision(ledger::fixtures::Add(4));
+  ledger_.Append({ledger::Kind::kConfiguration, ledger::EncodeConfiguration(now().in_force), "", 0});
+  Do(ledger::RemoveNode{4});
+  uint64_t index = 0;
+  for (const auto& entry : ledger_.entries()) {
+    auto data = std::make_shared<consensus::EntryData>();
+    data->header = entry.header;
+    tail.Append({consensus::Index(++index), consensus::Term(1), consensus::EntryKind::kNormal, data});
+  }
+  using testing::ElementsAre, testing::Key;
+  const consensus::Index end(index);
+  EXPECT_THAT(tail.StepsUpTo(end), ElementsAre(Key(added - 1), Key(added), Key(added + 3), Key(added + 4)));
+  EXPECT_THAT(tail.StepsUpTo(Before(end)), ElementsAre(Key(added - 1), Key(added), Key(added + 3)));
+  tail.DropThrough(added - 1);
+  tail.Append(BatchEntry(added + 3, 2, 0, 1, 1));
+  EXPECT_THAT(tail.StepsUpTo(end), ElementsAre(Key(added)));
 }
 
 }  // namespace

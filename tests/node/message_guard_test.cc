@@ -9,9 +9,9 @@ namespace {
 
 TEST(MessageGuardTest, ARemovalIsBelievedOnlyWithTheDecision) {
   bool decided = false;
-  MessageGuard guard({.members = nullptr, .was_removed = [&decided] { return decided; }});
+  MessageGuard guard({.was_removed = [&decided] { return decided; }});
   consensus::TestNode node;
-  const LogTail tail{ledger::Place()};
+  const LogTail tail(ledger::Place(), nullptr);
   const consensus::Message message =
       consensus::Msg(2, 1, 0, consensus::Removed{.position = consensus::At(5, 1)});
   EXPECT_FALSE(guard.Admit(node.raft(), tail, message).ok());
@@ -25,12 +25,12 @@ TEST(MessageGuardTest, WithLocksNoEntriesFollowAFalseRootOfWhatIsCommitted) {
   const std::vector log = {consensus::MakeEntry(1, 1)};
   ASSERT_TRUE(one.Append(1, log).ok());
   ASSERT_TRUE(one.Ask(1, {.proof = ProofOf(EndOf(log))}).ok());
-  LogTail tail{ledger::Place()};
+  LogTail tail(ledger::Place(), nullptr);
   tail.Append(log.front());
   const auto admits = [&](const Digest& root, std::vector<consensus::Entry> entries) {
     consensus::Message message = consensus::AppendFrom(2, 1, consensus::At(1, 1), std::move(entries));
     std::get<consensus::AppendRequest>(message.body).root = root;
-    return MessageGuard({.members = nullptr, .was_removed = nullptr}).Admit(one.raft(), tail, message).ok();
+    return MessageGuard({.was_removed = nullptr}).Admit(one.raft(), tail, message).ok();
   };
   EXPECT_TRUE(admits(tail.RootAt(consensus::Index(1)).value(), {}));
   EXPECT_FALSE(admits(Digest{1}, {consensus::MakeEntry(2, 1, "no header")}));
@@ -41,14 +41,12 @@ TEST(MessageGuardTest, WithoutLocksALogThatPartsWithinATermIsRefusedAndOnlyItsAu
   consensus::TestNode node;
   const consensus::Entry entry = consensus::MakeEntry(1, 1);
   ASSERT_TRUE(node.Step(consensus::AppendFrom(2, 1, consensus::At(0, 0), {entry})).ok());
-  LogTail tail{ledger::Place()};
+  LogTail tail(ledger::Place(), nullptr);
   tail.Append(entry);
   const auto admit = [&](uint64_t leader, uint64_t term) {
     consensus::Message message = consensus::AppendFrom(leader, term, consensus::At(1, 1), {});
     std::get<consensus::AppendRequest>(message.body).root = Digest{1};
-    return MessageGuard({.members = nullptr, .was_removed = nullptr})
-        .Admit(node.raft(), tail, message)
-        .status();
+    return MessageGuard({.was_removed = nullptr}).Admit(node.raft(), tail, message).status();
   };
   EXPECT_TRUE(consensus::IsTwoLogs(admit(2, 1)));
   EXPECT_FALSE(admit(3, 2).ok());
