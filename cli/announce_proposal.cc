@@ -40,7 +40,7 @@ absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string
   SayProposal(console, shown);
   const size_t voters = now.trust.registry().voters().size() + 1;
   const Tolerance tolerance = ToleranceOf(voters, now.trust.registry().liars);
-  console.Line(fmt::format("  afterwards {} voters withstand {} failed and {} lying", voters,
+  console.Line(fmt::format("  afterwards {} voters withstand {} failed; {} of those may lie instead", voters,
                            tolerance.failed, now.trust.registry().liars));
   for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
   if (!now.trust.membership().IsCarriedOut()) {

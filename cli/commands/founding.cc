@@ -99,12 +99,12 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
                            members.agencies_renew_keys ? "renews" : "cannot renew"));
   console.Line(fmt::format("issue times    multiples of {} seconds", members.issue_time_granularity_s));
   console.Line("agreement      " + (agreement.empty() ? "none" : "SHA-256 " + agreement));
-  console.Line(fmt::format("voters         {}, which withstand {} failed and {} lying", voters,
-                           tolerance.failed, members.liars));
+  console.Line(fmt::format("voters         {}, which withstand {} failed; {} of those may lie instead",
+                           voters, tolerance.failed, members.liars));
   const std::string advice =
       "Four or six voters are recommended: four withstand one failed node, six two, and with both one lying "
       "node cannot fork the ledger";
-  console.Line("               " + advice);
+  if (voters != 4 && voters != 6) console.Line("               " + advice);
   const std::vector<std::string> costs =
       newcomer.empty() ? CostsOfTolerance(members, 1) : std::vector<std::string>();
   if (!costs.empty()) console.Line("first decision " + ledger::DescribeAction(ledger::ChangeTolerance{1}));

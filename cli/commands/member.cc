@@ -284,6 +284,7 @@ absl::StatusOr<ExitCode> List(const Console& console, const std::string& profile
                      {"decided", decided},
                      {"in_force", in_force}});
   }
+  console.Line(fmt::format("{} of the voters may lie", members.in_force.liars));
   console.Line(
       fmt::format("{} of these {} stewards decide", registry.steward_threshold, registry.stewards.size()));
   for (const ledger::Steward& steward : registry.stewards) {
@@ -308,6 +309,7 @@ absl::StatusOr<ExitCode> List(const Console& console, const std::string& profile
                   {"waits_for", now.state.waits_for},
                   {"agencies", agencies},
                   {"nodes", nodes},
+                  {"liars_tolerable", members.in_force.liars},
                   {"steward_threshold", registry.steward_threshold},
                   {"stewards", stewards},
                   {"agreement", agreed}});

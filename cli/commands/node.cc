@@ -212,11 +212,14 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
                                  ? fmt::format("{} more may fail", s.failures_tolerable)
                                  : fmt::format("NO QUORUM: {} must come back", -s.failures_tolerable)));
   if (s.liars_tolerable > 0) {
-    console.Line(fmt::format("  may lie       {} of the voters", s.liars_tolerable));
-  } else if (s.voters >= 4) {
+    console.Line(
+        fmt::format("  may lie       {} of the voters; a liar also counts as failed", s.liars_tolerable));
+  } else if (s.voters > 0 && s.voters < 4) {
+    console.Line("  may lie       none: withstanding a liar needs four voters");
+  } else if (s.voters >= 4 && s.head_size != 0) {  // before its first head a node does not know f
     console.Line(fmt::format("  may lie       none: one liar can {} the network. Have the stewards decide:",
                              s.voters % 2 == 0 ? "halt" : "halt or fork"));
-    console.Line("                symbolon member propose tolerance 1");
+    console.Line("                symbolon member propose tolerance 1 --out tolerance.proposal");
   }
   if (s.head_size != 0) {
     const uint64_t now_ms = NowMs();

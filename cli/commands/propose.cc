@@ -120,7 +120,7 @@ void AddNodeProposals(CLI::App* propose, Context& context, const std::shared_ptr
               MakeWithdraw);
   AddProposal(propose, context, "tolerance", "Set how many lying voters the network withstands", o,
               MakeTolerance)
-      ->add_option("LIARS", o->liars, "1 needs four voters, and 2 needs seven")
+      ->add_option("LIARS", o->liars, "1 needs four voters, and 2 needs seven. There is no way back to 0")
       ->required()
       ->check(CLI::Range(1, static_cast<int>(ledger::kMaxMembers - 1) / 3));
 }

@@ -92,6 +92,9 @@ void TellWho(const Audited& audit, Page& page) {
                           member ? "" : fmt::format(" ({})", ledger::StandingName(agency.standing)),
                           DescribeIssued(audit.report, agency.id)));
   }
+  page.Blank();
+  page.Paragraph(fmt::format("The network withstands {}.",
+                             Count(audit.report.registry->liars, "node that lies", "nodes that lie")));
 }
 
 // What the nodes have signed, and how much of it was checked.
@@ -202,7 +205,8 @@ void TellLimits(const Audited& audit, Page& page) {
   page.Item("The exact time. Times are those of the nodes' clocks.");
   page.Item("Anything that happened after the last entry.");
   page.Item(
-      "That nobody was shown another ledger. More than half of the nodes together could sign two. Then two "
+      "That nobody was shown another ledger. Nodes that lie could sign two, if they are more than the "
+      "network withstands. Then two "
       "auditors would have different ledger roots for the same number of entries: compare them.");
   if (audit.own_genesis) {
     page.Item(

@@ -49,6 +49,11 @@ std::string WarnOfMinority(const Policy& then) {
       then.steward_threshold, all, MajorityOf(all));
 }
 
+std::string WarnOfTooFewVoters(const ledger::Registry& now, const ledger::Registry& then) {
+  if (now.voters().size() < 4 || then.voters().size() >= 4) return "";
+  return "Three voters remain. One liar can then fork the ledger, and withstanding one needs four";
+}
+
 // An agency's named clients count as long as the steward does who signed their list.
 void WarnOfNamedClients(const Policy& now, const Action& action, std::vector<std::string>& warnings) {
   const auto* const change = std::get_if<ledger::ChangePolicy>(&action);
@@ -83,7 +88,9 @@ std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t li
                   "least {} voters",
                   may_fail(liars), voters, may_fail(now.liars), liars, now.liars, 3 * liars + 1)};
   if (now.liars > 0) return costs;
-  costs.emplace_back("This cannot be undone. Each receipt takes one more round trip between the nodes");
+  costs.emplace_back(
+      "One liar can then neither halt nor fork the network. This cannot be undone. Each receipt takes one "
+      "more round trip between the nodes");
   costs.emplace_back(
       "Version 0.1.0 then refuses all papers, also older ones, online and with any newer trust bundle. "
       "Upgrade all verifiers, desks, mirrors, learners and auditors first");
@@ -100,6 +107,7 @@ std::vector<std::string> WarningsOf(const Membership& now, const Action& action)
   const Membership then = After(now, action);
   warnings.push_back(WarnOfLostKeys(*now.registry, *then.registry, when));
   warnings.push_back(WarnOfMinority(*then.registry));
+  warnings.push_back(WarnOfTooFewVoters(*now.registry, *then.registry));
   WarnOfNamedClients(*now.registry, action, warnings);
   if (const auto* const change = std::get_if<ledger::ChangeTolerance>(&action))
     std::ranges::move(CostsOfTolerance(*now.registry, change->liars), std::back_inserter(warnings));
@@ -116,8 +124,12 @@ std::string WhyNot(const Membership& now, const Action& action, Verdict verdict)
         std::ranges::find_if(nodes, [&](const auto& n) { return n.agency->id == leaving->agency; });
     return fmt::format("{} symbolon member propose remove {}", sentence, own->node->name);
   }
-  if (verdict != Verdict::kRegistryNotWellFormed) return sentence;
+  if (verdict != Verdict::kRegistryNotWellFormed && verdict != Verdict::kTooFewVoters) return sentence;
   const Membership then = After(now, action);
+  if (verdict == Verdict::kTooFewVoters) {
+    return fmt::format("{} It would have {} of {}: add a voter first.", sentence,
+                       then.registry->voters().size(), 3 * then.registry->liars + 1);
+  }
   const size_t stewards = then.registry->stewards.size();
   if (stewards > 0 && stewards < then.registry->steward_threshold) {
     const bool is_policy = std::holds_alternative<ledger::ChangePolicy>(action);

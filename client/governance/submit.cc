@@ -1,5 +1,10 @@
 #include "client/governance/submit.h"
 
+#include <fmt/format.h>
+
+#include <variant>
+#include <vector>
+
 #include "base/status_macros.h"
 #include "client/patience.h"
 #include "client/profile.h"
@@ -18,11 +23,41 @@ absl::StatusOr<api::Submitted> Submit(api::Client& client, const Bytes& decision
   }
 }
 
+// Empty also when the node does not say.
+std::string VotersThatDelayNewRules(api::Client& client) {
+  const auto state = client.State();
+  if (!state.ok() || state->rules > ledger::kLastRulesThatBeginByThemselves) return "";
+  std::vector<std::string> voters;
+  for (const api::PeerState& peer : state->peers) {
+    if (peer.kind != "voter" || (peer.reachable && !peer.outdated)) continue;
+    voters.push_back(peer.name + (peer.reachable ? " (needs a newer version)" : " (cannot be reached)"));
+  }
+  return fmt::format("{}", fmt::join(voters, ", "));
+}
+
+// The leader would refuse, but its answer passes for an outage of every node that is asked.
+absl::Status WaitForAllVoters(api::Client& client, int timeout_ms,
+                              const std::function<void(const std::string&)>& on_wait) {
+  Patience patience(timeout_ms);
+  std::string told;
+  while (true) {
+    const std::string voters = VotersThatDelayNewRules(client);
+    if (voters.empty()) return absl::OkStatus();
+    if (voters != told) on_wait(told = voters);
+    if (!patience.Wait())
+      return absl::UnavailableError(
+          fmt::format("nothing was decided: this decision needs every voter, also {}", voters));
+  }
+}
+
 }  // namespace
 
 absl::StatusOr<DecisionResult> SubmitDecision(api::Client& client, ledger::Trust& trust,
                                               const Bytes& decision, int timeout_ms,
                                               const std::function<void(const std::string&)>& on_wait) {
+  const auto decoded = ledger::DecodeDecision(decision);
+  if (decoded.ok() && std::holds_alternative<ledger::ChangeTolerance>(decoded->proposal.action))
+    RETURN_IF_ERROR(WaitForAllVoters(client, timeout_ms, on_wait));
   ASSIGN_OR_RETURN(const api::Submitted submitted, Submit(client, decision, timeout_ms));
   DecisionResult result;
   const auto followed = FollowMembers(client, trust);
@@ -32,7 +67,6 @@ absl::StatusOr<DecisionResult> SubmitDecision(api::Client& client, ledger::Trust
   ASSIGN_OR_RETURN(const ledger::EntryHeader entry, CheckReceipt(submitted, decision, client, trust));
   result.entry_index = entry.index;
   result.existing = submitted.existing;
-  const auto decoded = ledger::DecodeDecision(decision);
   const bool takes_effect_at_once = decoded.ok() && !ledger::IsAboutNodes(decoded->proposal.action);
   Patience patience(timeout_ms);
   std::string told;

@@ -137,6 +137,9 @@ std::string Expectations(const Context& context, const api::NodeState& state, co
                        : more == 0 ? "When one more fails, the network stands still."
                        : more == 1 ? "The network can do without one more."
                                    : fmt::format("The network can do without {} more.", more));
+    out += state.liars_tolerable == 0
+               ? "It withstands no voter that lies.\n"
+               : fmt::format("Of the voters that fail, {} may lie.\n", state.liars_tolerable);
   }
   const auto days = DaysUntilDiskIsFull(history);
   out += fmt::format("<li>The disk has {} left. {}\n", Size(context.free_disk_bytes),

@@ -25,7 +25,7 @@ PAGE = plant.HERE / "README.md"
 BEGIN, END = "<!-- table: scripts/mutants --table -->", "<!-- end of table -->"
 PRODUCT = "product"  # stands for no bug at all
 BUILT_TOGETHER = 16
-QUICKEST_FIRST = ["proof tests", "scenarios", "lock tests", "node tests", "storage tests", "simulator", "model", "model of nodes",
+QUICKEST_FIRST = ["proof tests", "scenarios", "lock tests", "node tests", "simulator", "storage tests", "model", "model of nodes",
                   "core simulation", "explorer"]
 
 

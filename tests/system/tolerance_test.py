@@ -16,6 +16,18 @@ class Tolerance(unittest.TestCase):
         self.assertEqual(done.code, 0, done.out + done.err)
         return self.net.present('THA-DOPA', f'98{self.published:010}')
 
+    def submit_with_a_voter_down(self):
+        net, proposal = self.net, self.net.folder / 'early'
+        operator = ('--profile', net.profile('THA-DOPA', 'operator'))
+        net.must('member', 'propose', 'tolerance', 1, '--out', proposal, *operator)
+        for agency in AGENCIES:
+            net.must('member', 'sign', proposal, '--yes', '--steward', net.path / agency / 'steward' / 'steward.toml')
+        net.kill('KEN-CRS')
+        wait_until(lambda: net.status('THA-DOPA')['voters_reachable'] == 3, 'the voter is missed')
+        refused = symbolon('member', 'submit', proposal, '--timeout', 1, *operator)
+        self.assertIn('nothing was decided: this decision needs every voter, also KEN-CRS-1', refused.out + refused.err)
+        net.must('network', 'up', net.path)
+
     def test_from_the_decision_to_a_new_node(self):
         self.net = net = self.enterContext(Network(FOUR_NODES, up=False))
         mirror = self.enterContext(Mirror(net, 'FIRST', open_web_port(net)))
@@ -24,9 +36,12 @@ class Tolerance(unittest.TestCase):
         operator = ('--profile', net.profile('THA-DOPA', 'operator'), '--out', net.folder / 'refused')
         too_few = 'more than three voters for each one that may lie'
         refused = symbolon('member', 'propose', 'tolerance', 2, *operator)
-        self.assertIn(too_few, refused.out + refused.err)
+        self.assertIn(f'{too_few}. It would have 4 of 7', refused.out + refused.err)
+        warnings = net.must('member', 'propose', 'remove', 'KEN-CRS-1', *operator[:3], net.folder / 'three')['warnings']
+        self.assertIn('Three voters remain', ' '.join(warnings))
         self.assertEqual([net.status('THA-DOPA')[field] for field in ('rules', 'liars_tolerable')], [1, 0])
 
+        self.submit_with_a_voter_down()
         warnings = ' '.join(decide(net.path, 'tolerance', 1)['warnings'])
         for cost in ('1 of the 4 voters may be down', 'cannot be undone', 'Upgrade all verifiers'):
             self.assertIn(cost, warnings)
@@ -35,6 +50,7 @@ class Tolerance(unittest.TestCase):
         for agency in AGENCIES:
             status = net.status(agency)
             self.assertEqual([status[field] for field in ('rules', 'liars_tolerable', 'failures_tolerable')], [2, 1, 1])
+        self.assertEqual(net.must('member', 'list', *operator[:2])['liars_tolerable'], 1)
         refused = symbolon('member', 'propose', 'remove', 'KEN-CRS-1', *operator)
         self.assertIn(too_few, refused.out + refused.err)
 

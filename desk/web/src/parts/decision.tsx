@@ -102,6 +102,7 @@ export function Decision() {
           <>
             <h3>{changeInWords(says.action)}</h3>
             {says.action.details && <InEnglish text={says.action.details} />}
+            {says.action.kind === 'tolerance' && says.warnings.length > 0 && <InEnglish text={`${says.warnings.join('. ')}.`} />}
             <Signatures proposal={proposal} />
             {says.agencies_losing_their_vote.map((agency: string) => (
               <p class="trouble" key={agency}>
