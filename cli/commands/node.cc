@@ -216,7 +216,7 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
         fmt::format("  may lie       {} of the voters; a liar also counts as failed", s.liars_tolerable));
   } else if (s.voters > 0 && s.voters < 4) {
     console.Line("  may lie       none: withstanding a liar needs four voters");
-  } else if (s.voters >= 4 && s.head_size != 0) {  // before its first head a node does not know f
+  } else if (s.voters >= 4 && s.head_size != 0 && s.change_under_way.empty()) {
     console.Line(fmt::format("  may lie       none: one liar can {} the network. Have the stewards decide:",
                              s.voters % 2 == 0 ? "halt" : "halt or fork"));
     console.Line("                symbolon member propose tolerance 1 --out tolerance.proposal");

@@ -512,7 +512,7 @@ api::NodeState Answering::State() {
   out.commit_index = consensus.commit_index;
   out.standing = StandingName(consensus.standing);
   FillMembers(consensus, &out);
-  out.warnings = FindWarnings(*context_, out, applying_->applied());
+  out.warnings = FindWarnings(*context_, out, consensus.configuration.Majority(), applying_->applied());
   for (const CertificateExpiry& certificate : CertificateExpiries(*context_)) {
     out.certificates.push_back({.name = std::string(certificate.name),
                                 .time_ms = static_cast<uint64_t>(certificate.expiry_s) * 1000});

@@ -32,11 +32,7 @@ class Warnings {
   std::vector<api::Warning> found_;
 };
 
-bool ReachesQuorum(const api::NodeState& state) {
-  return 2 * state.voters_reachable > state.voters + state.liars_tolerable;
-}
-
-void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
+void CheckNetwork(const api::NodeState& state, bool has_quorum, uint64_t now_ms, Warnings& out) {
   std::vector<std::string> away;
   for (const api::PeerState& peer : state.peers) {
     if (peer.kind == "voter" && !peer.reachable) away.push_back(peer.name);
@@ -48,7 +44,7 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
           "None of the sources gives what this mirror can believe. Its proofs grow old.",
           "The log says why, at source_left. Look at the network of this machine, or name more sources.");
     }
-  } else if (state.failures_tolerable < 0 && !ReachesQuorum(state)) {
+  } else if (state.failures_tolerable < 0 && !has_quorum) {
     out.Urgent(fmt::format("Only {} of {} voters can be reached. Nothing new gets into the ledger.",
                            state.voters_reachable, state.voters),
                fmt::format("Bring back {}. If they are well, look at the network of this machine.", names));
@@ -77,9 +73,10 @@ void CheckNetwork(const api::NodeState& state, uint64_t now_ms, Warnings& out) {
   }
 }
 
-void CheckCatchingUp(const Context& context, const api::NodeState& state, uint64_t applied, Warnings& out) {
+void CheckCatchingUp(const Context& context, const api::NodeState& state, bool has_quorum, uint64_t applied,
+                     Warnings& out) {
   const auto catching_up = context.catching_up.Get();
-  const bool waits = state.failures_tolerable < 0 && ReachesQuorum(state);
+  const bool waits = state.failures_tolerable < 0 && has_quorum;
   const std::string consequence =
       waits ? "Until then nothing new gets into the ledger."
             : fmt::format("Until then {} more may fail.", std::max(state.failures_tolerable, 0));
@@ -150,7 +147,7 @@ void CheckCertificates(const Context& context, const api::NodeState& state, uint
 
 }  // namespace
 
-std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state,
+std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state, size_t quorum,
                                        uint64_t applied) {
   Warnings out;
   if (state.kind == "removed") {
@@ -159,8 +156,9 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
     return out.Take();
   }
   const uint64_t now_ms = context.runtime->WallMilliseconds();
-  CheckNetwork(state, now_ms, out);
-  CheckCatchingUp(context, state, applied, out);
+  const bool has_quorum = state.voters_reachable >= quorum;
+  CheckNetwork(state, has_quorum, now_ms, out);
+  CheckCatchingUp(context, state, has_quorum, applied, out);
   CheckDisk(context, state, out);
   CheckCertificates(context, state, now_ms, out);
   if (context.signing_stopped) {

@@ -9,7 +9,9 @@
 namespace symbolon::node {
 
 // `state` is complete but for its warnings. The urgent ones come first.
+// `quorum`: the voters that consensus needs now, also while a change of f is not in force yet.
 // `applied`: entries, shown or not. A node that catches up shows an older state.
-std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state, uint64_t applied);
+std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state, size_t quorum,
+                                       uint64_t applied);
 
 }  // namespace symbolon::node
