@@ -310,11 +310,14 @@ bool Simulation::AllIdle() const {
                                          [](const auto& registrar) { return registrar->idle(); });
 }
 
+// A liar's vote can elect a leader whose lock is below an honest voter's. That one must give way (rule 8), so it does not count.
 bool Simulation::FollowHonestLeader(const std::set<uint64_t>& nodes) const {
   return std::all_of(nodes.begin(), nodes.end(), [this](uint64_t number) {
     node::RunningNode* const parts = nodes_[number - 1]->parts();
     const auto leader = parts == nullptr ? std::nullopt : parts->raft().leader();
-    return leader && !plan_.IsDishonest(leader->value());
+    if (!leader || plan_.IsDishonest(leader->value())) return false;
+    node::RunningNode* const leading = nodes_[leader->value() - 1]->parts();
+    return leading == nullptr || !IsAbove(parts->raft().locks().lock, leading->raft().locks().lock);
   });
 }
 
