@@ -82,6 +82,7 @@ DishonestMember::DishonestMember(World* world, const Plan* plan, const Founders*
       network_(network),
       self_(number),
       may_tell_(plan->lies),
+      has_twin_(plan->twins && plan->dishonest == number),
       files_(founders->FilesOf(number)),
       signing_(node::VoteSigning(founders->network(), &files_.log_key, nullptr)),
       chance_(world->Chance(number == plan->dishonest ? "dishonest member" : "accomplice")) {}
@@ -154,6 +155,8 @@ void DishonestMember::Say(Message message) {
   message.incarnation = incarnation_ =
       std::max(incarnation_, message.incarnation);  // twins must not differ in it
   Learn(message);
+  if (const auto* request = std::get_if<consensus::SignRequest>(&message.body))
+    proved_ = std::max(proved_, PositionOf(request->proof).index);
   if (mute_ || (silent_to_.contains(message.to.value()) && Tells(Lie::kSilence, 1))) return;
   if (std::holds_alternative<consensus::ApplicationMessage>(message.body) && !ChangeHeads(message)) return;
   if (auto* append = std::get_if<AppendRequest>(&message.body)) ChangeAppend(message, *append);
@@ -163,6 +166,8 @@ void DishonestMember::Say(Message message) {
   if (auto* read = std::get_if<consensus::ReadReply>(&message.body); read && Tells(Lie::kOldReads, 0.5)) {
     *read = {read->id, true, Index(chance_.Below(read->index.value() + 1))};
     misled_at_[message.to.value()] = world_->now();
+  } else if (read != nullptr && read->confirmed && read->index < proved_ && has_twin_) {
+    misled_at_[message.to.value()] = world_->now();  // the same lie, by the twin that lags
   }
   network_->Transmit(message);
 }

@@ -119,6 +119,7 @@ class DishonestMember {
   Network* const network_;
   const consensus::NodeId self_;
   const uint64_t may_tell_;
+  const bool has_twin_;
   const node::NodeFiles files_;
   const consensus::Signing signing_;
   Random chance_;
@@ -133,6 +134,7 @@ class DishonestMember {
   uint64_t incarnation_ = 0;
   consensus::Term term_;
   consensus::Index last_;
+  consensus::Index proved_;  // the highest commit proof that it has shown as leader
   std::vector<std::shared_ptr<const consensus::VoteProof>> proofs_;
   std::vector<consensus::ApplicationMessage> about_heads_;               // said by its node
   std::vector<consensus::CertificatePtr> certificates_, commit_proofs_;  // the newest ones
