@@ -19,6 +19,9 @@ constexpr uint64_t kUnprovenTerms = 1000;
 // others, whose time begins anew with each vote, can stand for election, too.
 constexpr int kMostInVain = 3;
 
+// Fewer requests for the proof of one term are usually lost messages.
+constexpr int kDoubtsUntilHelp = 3;
+
 // The sender's own term: of a request for pre-votes the one before (thesis 9.6).
 Term OwnTerm(const Message& message) {
   return std::holds_alternative<PreVoteRequest>(message.body) ? Term(message.term.value() - 1) : message.term;
@@ -142,9 +145,23 @@ absl::Status VoteProofs::Collect(const Message& message, Ballots& ballots) {
   return absl::OkStatus();
 }
 
+// This node may have lost the proof of its term, or hold one that the others do not accept. If the quorum needs it, they could then
+// never reach its term, and it could never return to theirs. The signature is no vote, and begins no term that has not begun here.
+void VoteProofs::HelpToCatchUp(const Raft& raft, const Message& request) {
+  if (request.term > raft.term() || HearsLeader(raft, election_ticks_)) return;
+  if (doubts_.term != raft.term() || doubts_.of[request.from] < kDoubtsUntilHelp) return;
+  // Not during the term's own election, or a liar could get a proof for itself, win each term, and never lead.
+  if (ticks_ - doubts_.since < 2 * election_ticks_) return;
+  Message reply{raft.id(), request.from, request.term, PreVoteReply{true}};
+  reply.signature = signing_.sign(
+      {Ballot::Kind::kPreVote, request.term, request.from, std::get<PreVoteRequest>(request.body).last});
+  send_(reply);
+}
+
 // A node can vote in the term after its own alone. If the candidate is ahead, this one enters its term first, as it would
 // after a refusal, unless it hears a leader.
 absl::Status VoteProofs::AdmitPreVoteRequest(Raft& raft, const Message& message) {
+  HelpToCatchUp(raft, message);
   const Term theirs = OwnTerm(message);
   const auto granted = granted_.find(message.from);
   if (granted != granted_.end() && granted->second.term != message.term &&
@@ -209,7 +226,11 @@ absl::Status VoteProofs::AdmitTimeoutNow(const Raft& raft, const Message& messag
 
 absl::Status VoteProofs::Admit(Raft& raft, Message& message) {
   Update(raft);
-  if (std::holds_alternative<ProofRequest>(message.body)) shown_.erase(message.from);
+  if (std::holds_alternative<ProofRequest>(message.body)) {
+    shown_.erase(message.from);
+    if (doubts_.term != raft.term()) doubts_ = {raft.term(), ticks_, {}};
+    doubts_.of[message.from] = std::min(doubts_.of[message.from] + 1, kDoubtsUntilHelp);
+  }
   if (message.term == Term(0)) return absl::OkStatus();  // claims no term
   RETURN_IF_ERROR(CheckProof(raft, message));
   if (const auto* reply = std::get_if<PreVoteReply>(&message.body); reply && reply->granted) {

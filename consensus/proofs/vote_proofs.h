@@ -32,11 +32,13 @@ namespace symbolon::consensus {
 //   member could win each election and never lead.
 // - Who has voted signs no pre-vote for half an election timeout. Otherwise a quick member could collect the proof of the
 //   next term before the new leader is heard, and depose each leader with it.
+// - A node that hears no leader, and is asked for the proof of its term again and again for two election timeouts, also signs
+//   the asker's pre-votes up to that term. So nodes in different terms meet again without that proof.
 //
 // Not thread-safe: belongs to whoever owns the Raft.
 class VoteProofs {
  public:
-  // `stored`: HardState::proof as the process found it. `send` takes messages that claim nothing.
+  // `stored`: HardState::proof as the process found it. `send` takes messages that need nothing on the disk.
   VoteProofs(Signing signing, uint64_t election_ticks, std::shared_ptr<const VoteProof> stored,
              std::function<void(const Message&)> send);
 
@@ -67,6 +69,12 @@ class VoteProofs {
     std::set<NodeId> proven;
   };
 
+  struct Doubts {
+    Term term;
+    uint64_t since = 0;        // the tick of the first
+    std::map<NodeId, int> of;  // how often each has asked for its proof
+  };
+
   void Update(const Raft& raft);
   void SetProof(std::shared_ptr<const VoteProof> proof);
   std::shared_ptr<const VoteProof> Seal(const Raft& raft, Ballots ballots) const;
@@ -74,6 +82,7 @@ class VoteProofs {
   absl::Status Check(const Message& message, const std::function<absl::Status()>& check);
   absl::Status CheckSignature(const Message& message, const Ballot& ballot);
   absl::Status Collect(const Message& message, Ballots& ballots);
+  void HelpToCatchUp(const Raft& raft, const Message& request);
   absl::Status AdmitPreVoteRequest(Raft& raft, const Message& message);
   absl::Status AdmitCandidate(const Raft& raft, const Message& message);
   absl::Status AdmitTimeoutNow(const Raft& raft, const Message& message);
@@ -93,6 +102,7 @@ class VoteProofs {
   std::shared_ptr<const VoteProof> offered_;    // holds, and came with the last message
   std::shared_ptr<const VoteProof> hand_over_;  // by the leader, for this node
   Ballots pre_votes_, votes_;
+  Doubts doubts_;
   Term lacking_;           // its leader is elected, and lacks what is committed here
   Candidates candidates_;  // those with a proof of their own, in the last term for which votes were asked
   std::map<std::pair<NodeId, Ballot::Kind>, Ballot> asked_;  // the last requests of each candidate

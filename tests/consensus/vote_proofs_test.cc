@@ -255,6 +255,28 @@ TEST(VoteProofs, ARestartedNodeStillHasItsProofAndCanLiftOthers) {
   EXPECT_EQ(behind.raft().term(), T(6));
 }
 
+// The third voter is down, and the disk of the first has kept its term without the proof.
+TEST(VoteProofs, NodesInDifferentTermsElectALeaderWithoutTheProofOfTheLaterOne) {
+  ProvenNode ahead({.id = 1, .term = 3}), behind({.id = 2});
+  EXPECT_OK(behind.Hear(With(Proof(Kind::kPreVote, 1, 3, {2, 3}), Msg(3, 2, 1, HeartbeatReply{}))));
+  for (int tick = 0; tick < 300 && !(ahead.raft().leader() && behind.raft().leader()); ++tick) {
+    ahead.Pass(1);
+    Talk({&ahead, &behind});
+    behind.Pass(1);
+    Talk({&ahead, &behind});
+  }
+  EXPECT_NE(ahead.raft().leader(), std::nullopt);
+  EXPECT_EQ(behind.raft().leader(), ahead.raft().leader());
+}
+
+TEST(VoteProofs, NobodyGetsASecondProofOfATermWhileItsElectionRuns) {
+  ProvenNode node;
+  Enter(node, 1);
+  for (int i = 0; i < 5; ++i) EXPECT_OK(node.Hear(Msg(2, 1, 0, ProofRequest{})));
+  EXPECT_OK(node.Hear(Msg(2, 1, 1, PreVoteRequest{})));
+  EXPECT_THAT(node.asked, IsEmpty());
+}
+
 TEST(VoteProofs, WhoHasShownAFalseProofCostsNoMoreChecksInThatTick) {
   ProvenNode node;
   auto proof = std::make_shared<VoteProof>(*Proof(Kind::kPreVote, 5, 2, {2, 3}));

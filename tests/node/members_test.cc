@@ -148,11 +148,9 @@ TEST_F(Members, ComeAndGoUnderLoad) {
   ExpectVerifies(third, seventh, last);
   EXPECT_TRUE(Eventually([&] {
     const api::NodeState state = net_->backend(follower).State();
-    return state.voters == 5u && state.voters_reachable == 5u;
+    return state.voters == 5u && state.voters_reachable == 5u && state.failures_tolerable == 2;
   }));
-  const api::NodeState state = net_->backend(follower).State();
-  EXPECT_EQ(state.failures_tolerable, 2);
-  EXPECT_EQ(state.registry_version, 5u);
+  EXPECT_EQ(net_->backend(follower).State().registry_version, 5u);
 }
 
 TEST_F(Members, TheOnlyNodeIsReplaced) {
