@@ -117,7 +117,7 @@ absl::Status CheckVoteProof(const VoteProof& proof, const Signing& signing, cons
     return static_cast<size_t>(count) >= members.Majority();
   };
   // A term may last for years, while members come and go: those of the time of the election count.
-  std::vector<Configuration> members = signing.configurations(raft.configuration(), proof.ballot.last.index);
+  std::vector<Configuration> members = signing.configurations(raft.configuration());
   members.push_back(raft.ConfigurationAt(proof.ballot.last.index));
   // With locks, a change counts only once the candidate knows that it is committed.
   const Configuration& before = raft.ConfigurationBefore(proof.ballot.last.index);

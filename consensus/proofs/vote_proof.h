@@ -61,9 +61,9 @@ struct Signing {
 
   std::function<Signature(const Ballot&)> sign;
   std::function<Check(NodeId voter, const Ballot&, const Signature&)> check;
-  // The sets of members that may have been in force where the log ended at `last`, beside what this node's own log says, of
+  // The sets of members that may have been in force at an election, beside what this node's own log says, of
   // which `newest` is the newest: a candidate may be a step ahead, or this node may lag behind.
-  std::function<std::vector<Configuration>(const Configuration& newest, Index last)> configurations;
+  std::function<std::vector<Configuration>(const Configuration& newest)> configurations;
 };
 
 // OK when the proof holds. InvalidArgument: it is false. FailedPrecondition: those who signed are no majority of

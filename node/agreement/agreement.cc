@@ -119,7 +119,7 @@ consensus::Options Agreement::MakeOptions(const storage::RaftLog& log) {
   options.committed = log.committed();
   options.announces_commit = false;  // the size that is named for a head says it
   options.certifying = MakeCertifying(
-      context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); }, &callers_,
+      context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); },
       &proposing_->tail(), applying_->ledger());
   root_at_ = [root = options.certifying.root](consensus::Index last) { return root(last, {}); };
   log_end_ = log.LastIndex();
@@ -159,7 +159,7 @@ absl::Status Agreement::PrepareProofs(const storage::RaftLog& log) {
 
 KnownMembers Agreement::KnownMembersNow() const {
   const MembershipViewPtr applied = applying_->membership();
-  return {applied, callers_.Shown(*applied)};
+  return {applied, callers_.Shown(*applied), &callers_};
 }
 
 bool Agreement::WasRemoved() const {

@@ -104,7 +104,9 @@ std::vector<ledger::Configuration> Callers::ConfigurationsAhead(const Membership
   std::vector<ledger::Configuration> ahead;
   for (const auto& [node, shown] : shown_by_) {
     if (!IsNewer(shown->membership, view.membership)) continue;
-    for (const auto& [index, configuration] : shown->configurations) ahead.push_back(configuration);
+    for (const auto& [index, configuration] : shown->configurations) {
+      if (index >= view.membership.in_force_at) ahead.push_back(configuration);
+    }
   }
   return ahead;
 }

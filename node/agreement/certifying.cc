@@ -48,8 +48,8 @@ Signature SignClaim(const Digest& network, const consensus::Claim& claim, const 
 }
 
 consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* log_key,
-                                     const std::function<KnownMembers()>& known, const Callers* callers,
-                                     const LogTail* tail, const storage::LedgerStore* store) {
+                                     const std::function<KnownMembers()>& known, const LogTail* tail,
+                                     const storage::LedgerStore* store) {
   consensus::Certifying out;
   out.sign = [network, log_key](const consensus::Claim& claim) {
     return SignClaim(network, claim, *log_key);
@@ -58,12 +58,7 @@ consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* lo
                                const Signature& signature) {
     return known().Check(voter, BytesOfClaim(network, claim), signature);
   };
-  out.configurations_ahead = [known, callers] {
-    std::vector<consensus::Configuration> ahead;
-    for (const ledger::Configuration& shown : callers->ConfigurationsAhead(*known().applied))
-      ahead.push_back(ToRaft(shown));
-    return ahead;
-  };
+  out.configurations_ahead = [known] { return known().Ahead(); };
   out.root = [tail, store](consensus::Index last, std::span<const consensus::Entry> more) {
     if (last.value() >= tail->applied_index()) return tail->RootAt(last, more);
     return more.empty() ? IfReadable(store->RootAt(last.value())) : std::nullopt;

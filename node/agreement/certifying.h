@@ -15,7 +15,7 @@ Signature SignClaim(const Digest& network, const consensus::Claim& claim, const 
 
 // For the turns of consensus. All pointers must outlive it. `known` is called for each check.
 consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* log_key,
-                                     const std::function<KnownMembers()>& known, const Callers* callers,
-                                     const LogTail* tail, const storage::LedgerStore* store);
+                                     const std::function<KnownMembers()>& known, const LogTail* tail,
+                                     const storage::LedgerStore* store);
 
 }  // namespace symbolon::node

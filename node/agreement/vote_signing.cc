@@ -1,6 +1,5 @@
 #include "node/agreement/vote_signing.h"
 
-#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -54,21 +53,26 @@ Signing::Check KnownMembers::Check(NodeId node, ByteView bytes, const Signature&
                                                                  : Signing::Check::kWrong;
 }
 
+std::vector<Configuration> KnownMembers::Ahead() const {
+  std::vector<Configuration> ahead;
+  if (callers == nullptr) return ahead;
+  for (const ledger::Configuration& each : callers->ConfigurationsAhead(*applied))
+    ahead.push_back(ToRaft(each));
+  return ahead;
+}
+
 Signing VoteSigning(const Digest& network, const SigningKey* log_key, std::function<KnownMembers()> known) {
   const auto check = [network, known](NodeId voter, const Ballot& ballot, const Signature& signature) {
     return known().Check(voter, SignedBytes(network, ballot), signature);
   };
-  const auto configurations = [known](const Configuration& newest, consensus::Index last) {
+  const auto configurations = [known](const Configuration& newest) {
     const KnownMembers members = known();
     const Configuration decided = ToRaft(ledger::MembersOf(*members.newest().registry));
-    std::vector<Configuration> out;
+    // Any of them, wherever the candidate's log ended: whoever shows a step can make up its index.
+    std::vector<Configuration> out = members.Ahead();
+    out.push_back(ToRaft(members.applied->membership.in_force));
     AddSteps(newest, decided, &out);
     AddSteps(ToRaft(members.newest().in_force), decided, &out);
-    if (members.shown == nullptr) return out;
-    const auto& shown = members.shown->configurations;
-    if (const auto after = shown.upper_bound(last.value()); after != shown.begin()) {
-      out.push_back(ToRaft(std::prev(after)->second));
-    }
     return out;
   };
   return {.sign = [network,

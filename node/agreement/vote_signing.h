@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <vector>
 
 #include "base/bytes.h"
 #include "base/ed25519.h"
@@ -11,12 +12,15 @@
 
 namespace symbolon::node {
 
-// What this node knows of the members: as applied, and as others have shown them. `shown` may be null.
+// What this node knows of the members: as applied, and as others have shown them. `shown` and `callers` may be null.
 struct KnownMembers {
   MembershipViewPtr applied;
   std::shared_ptr<const Callers::ShownMembers> shown;
+  const Callers* callers = nullptr;
 
   const ledger::Membership& newest() const { return shown ? shown->membership : applied->membership; }
+  // The configurations that any node has shown beyond what is applied.
+  std::vector<consensus::Configuration> Ahead() const;
   // By the log key of that node.
   consensus::Signing::Check Check(consensus::NodeId node, ByteView bytes, const Signature& signature) const;
 };

@@ -31,8 +31,7 @@ inline Signing FakeSigning(
                 return signature == FakeSignature(voter, ballot) ? Signing::Check::kGood
                                                                  : Signing::Check::kWrong;
               },
-          .configurations = [configurations = std::move(configurations)](
-                                const Configuration& newest, Index) { return configurations(newest); }};
+          .configurations = std::move(configurations)};
 }
 
 // `voters` in ascending order.

@@ -12,7 +12,7 @@ TEST(VoteProof, NeedsAMajorityOfDifferentVoters) {
   const Signing signing = {
       .sign = {},
       .check = [](NodeId, const Ballot&, const Signature&) { return Signing::Check::kGood; },
-      .configurations = [](const Configuration&, Index) { return std::vector<Configuration>(); }};
+      .configurations = [](const Configuration&) { return std::vector<Configuration>(); }};
   const auto holds = [&](const std::vector<uint64_t>& voters) {
     VoteProof proof{.ballot = {Ballot::Kind::kVote, T(1), N(2), {}}, .signatures = {}, .leader = nullptr};
     for (const uint64_t voter : voters) proof.signatures.push_back({N(voter), {}});

@@ -92,7 +92,8 @@ def locks(programs, bug):
 
 
 def nodes(programs, bug):
-    return each_test(programs / f"node_test-{bug}", UNIT_SECONDS, lambda name: name, "--gtest_filter=ApplyLoopTest.*:MessageGuardTest.*")
+    return each_test(programs / f"node_test-{bug}", UNIT_SECONDS, lambda name: name,
+                     "--gtest_filter=ApplyLoopTest.*:MessageGuardTest.*:CallersTest.*")
 
 
 def explorer(programs, bug):

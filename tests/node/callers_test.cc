@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "node/agreement/vote_signing.h"
 #include "tests/ledger/membership_fixture.h"
 
 namespace symbolon::node {
@@ -100,6 +101,29 @@ TEST_F(CallersTest, ALongerChainOfOneNodeHidesNoConfigurationOfAnother) {
   EXPECT_TRUE(callers_.Introduce(genesis_, TestNetwork::TlsKey(1), shorter).ok());
   EXPECT_EQ(std::ranges::count(callers_.ConfigurationsAhead(genesis_), first), 2);
   EXPECT_TRUE(callers_.ConfigurationsAhead(View()).empty());
+}
+
+// A leader may have been elected before the last step in its log counted, and a liar can shift the indexes that it shows.
+TEST_F(CallersTest, ANodeThatLagsCountsVotesByEachStepFromItsOwnOn) {
+  Accept(Add(4, kVoter));
+  const auto applied = std::make_shared<const MembershipView>(View());
+  ledger_.CarryOut();
+  const ledger::Configuration between = now().in_force;
+  Do(ledger::RemoveNode{2});
+  ASSERT_TRUE(callers_.Introduce(*applied, KeyOf("NEW-4"), History()).ok());
+  const auto known = [&] { return KnownMembers{applied, callers_.Shown(*applied), &callers_}; };
+  const auto counted = VoteSigning({}, nullptr, known).configurations({});
+  EXPECT_GT(std::ranges::count(counted, ToRaft(applied->membership.in_force)), 0);
+  EXPECT_GT(std::ranges::count(counted, ToRaft(between)), 0);
+}
+
+TEST_F(CallersTest, WhatWasShownAndIsPastCountsNoMore) {
+  Do(Add(4, kVoter));
+  const MembershipView applied = View();
+  Do(Add(5));
+  ASSERT_TRUE(callers_.Introduce(genesis_, KeyOf("NEW-5"), History()).ok());
+  EXPECT_EQ(callers_.ConfigurationsAhead(applied),
+            (std::vector{applied.membership.in_force, now().in_force}));
 }
 
 TEST_F(CallersTest, NobodyElseIsLetIn) {

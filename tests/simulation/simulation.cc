@@ -177,7 +177,7 @@ std::set<uint64_t> Simulation::PickHealthy() {
   for (size_t i = order.size(); i > 1; --i) std::swap(order[i - 1], order[dice.Below(i)]);
   std::set<uint64_t> healthy;
   // A change that is under way will be carried out: one voter more than a majority is still one after it.
-  const bool changing = !stewards_.idle() || !checker_.ledger().trust().membership().IsCarriedOut();
+  const bool changing = IsChanging();
   for (const consensus::Configuration& configuration : checker_.Configurations()) {
     // A liar may leave no voter to spare.
     if (changing && (configuration.voters().size() < 3 || !dishonest_.empty()))
@@ -200,14 +200,23 @@ void Simulation::KeepAsking(uint64_t number, const std::shared_ptr<bool>& answer
   });
 }
 
+bool Simulation::IsChanging() const {
+  return !stewards_.idle() || !checker_.ledger().trust().membership().IsCarriedOut();
+}
+
+// A removed node is never repaired, and nobody needs it.
+bool Simulation::IsDamagedMember(const SimulatedNode& node) const {
+  return node.damaged() && (IsChanging() ? !plan_.IsDishonest(node.number()) : IsHonestMember(node.number()));
+}
+
 // A voter whose disk has lost writes counts as down (docs/threat-model.md). During a change no voter may be to spare.
 bool Simulation::HasHonestQuorum() const {
   std::set<consensus::NodeId> down;
   for (const auto& each : nodes_) {
-    if (each->damaged() && !plan_.IsDishonest(each->number())) down.emplace(each->number());
+    if (IsDamagedMember(*each)) down.emplace(each->number());
   }
   if (plan_.liars == 0 || down.empty()) return true;
-  if (!stewards_.idle() || !checker_.ledger().trust().membership().IsCarriedOut()) return false;
+  if (IsChanging()) return false;
   for (const auto& member : dishonest_) down.emplace(member->number());
   return std::ranges::all_of(checker_.Configurations(), [&](const consensus::Configuration& members) {
     const auto is_up = [&](consensus::NodeId voter) { return !down.contains(voter); };
@@ -234,7 +243,7 @@ bool Simulation::AwaitHonestQuorum() {
     if (HasHonestQuorum()) return true;
   }
   const auto is_down = [this](const auto& each) {
-    return each->damaged() && checker_.LacksWhatItPromised(each->number());
+    return IsDamagedMember(*each) && checker_.LacksWhatItPromised(each->number());
   };
   if (dishonest_.empty() || std::ranges::none_of(nodes_, is_down)) {
     world_.Violate("I-12: a damaged node has all that it promised, and does not catch up");

@@ -60,6 +60,8 @@ class Simulation {
   void AwaitAgreement();
   void CheckHistory();
   bool IsHonestMember(uint64_t number) const;
+  bool IsDamagedMember(const SimulatedNode& node) const;
+  bool IsChanging() const;
   bool FollowHonestLeader(const std::set<uint64_t>& nodes) const;
   // Linearizable reads of one node, until any of those who share `answered` has an answer.
   void KeepAsking(uint64_t number, const std::shared_ptr<bool>& answered);
