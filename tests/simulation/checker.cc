@@ -352,7 +352,13 @@ void Checker::OnSend(uint64_t node, const consensus::Message& message) {
   const auto* reply = std::get_if<consensus::AppendReply>(&message.body);
   if (may_fork_ && reply != nullptr && reply->recovering)
     invariants_.AllowMatchToFall(NodeId(node), message.term);
-  invariants_.OnSend(views_[node - 1], message);
+  // A leader with two logs can have entries cut while their acknowledgement waits for the disk. With locks only signatures commit.
+  const bool answers_liar = reply != nullptr && seen(node).forked && ignored_.contains(message.to.value());
+  if (answers_liar && reply->accepted && reply->last > seen(node).durable.LastIndex()) {
+    world_->Count("acknowledgements of entries that their lying leader has cut");
+  } else {
+    invariants_.OnSend(views_[node - 1], message);
+  }
   PassOn();
 }
 
