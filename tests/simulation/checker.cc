@@ -320,6 +320,12 @@ void Checker::OnHarm(uint64_t node) {
   seen(node).harmed = true;
 }
 
+void Checker::OnFork(uint64_t node, Index from) {
+  Seen& s = seen(node);
+  s.forked = true;
+  s.cuts.emplace(s.parts->raft().term(), from);
+}
+
 void Checker::OnEnd(uint64_t node, bool write_under_way) {
   if (ignored_.contains(node) || only_history_) return;
   Seen& s = seen(node);
@@ -353,12 +359,17 @@ void Checker::OnSend(uint64_t node, const consensus::Message& message) {
   if (may_fork_ && reply != nullptr && reply->recovering)
     invariants_.AllowMatchToFall(NodeId(node), message.term);
   // A leader with two logs can have entries cut while their acknowledgement waits for the disk. With locks only signatures commit.
-  const bool answers_liar = reply != nullptr && seen(node).forked && ignored_.contains(message.to.value());
-  if (answers_liar && reply->accepted && reply->last > seen(node).durable.LastIndex()) {
+  const Index end = seen(node).durable.LastIndex();
+  const auto cuts_them = [&](const auto& cut) {
+    return cut.first == message.term && cut.second <= consensus::Next(end);
+  };
+  consensus::Message judged = message;
+  if (reply != nullptr && reply->accepted && reply->last > end && ignored_.contains(message.to.value()) &&
+      std::ranges::any_of(seen(node).cuts, cuts_them)) {
     world_->Count("acknowledgements of entries that their lying leader has cut");
-  } else {
-    invariants_.OnSend(views_[node - 1], message);
+    std::get<consensus::AppendReply>(judged.body).last = end;
   }
+  invariants_.OnSend(views_[node - 1], judged);
   PassOn();
 }
 

@@ -43,8 +43,8 @@ class Checker {
   void OnStart(uint64_t node, const node::RunningNode& parts);
   // The disk has lost something.
   void OnHarm(uint64_t node);
-  // Its log has other entries than that of another node, of the same terms.
-  void OnFork(uint64_t node) { seen(node).forked = true; }
+  // It cuts its log beside a liar. So it may have had other entries than another node, of the same terms.
+  void OnFork(uint64_t node, consensus::Index from);
   // `write_under_way`: a write was cut short; the disk may hold it or not.
   void OnEnd(uint64_t node, bool write_under_way);
   void OnSend(uint64_t node, const consensus::Message& message);
@@ -75,6 +75,7 @@ class Checker {
     consensus::Index configuration_index;  // of the newest configuration in its log
     uint64_t applied = 0;
     bool forked = false;
+    std::set<std::pair<consensus::Term, consensus::Index>> cuts;  // beside a liar: in which term, from where
     bool harmed = false;                       // since its last start, or it has not met all of it yet
     std::optional<consensus::MemoryLog> lost;  // as its log was before it lost something of it
     consensus::Standing standing = consensus::Standing::kMember;

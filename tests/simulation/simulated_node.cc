@@ -227,7 +227,10 @@ void SimulatedNode::OnLogLine(const std::string& line) {
       event += line.find("\"done\":true") != std::string::npos ? " done" : " given up";
     }
     world_->Count("logged: " + event);
-    if (event == "entries_cut" && plan_->liars > 0) checker_->OnFork(number());
+    if (event == "entries_cut" && plan_->liars > 0) {
+      constexpr std::string_view kFrom = "\"from\":";
+      checker_->OnFork(number(), consensus::Index(std::stoull(line.substr(line.find(kFrom) + kFrom.size()))));
+    }
     CheckEvent(event, line);
   }
   if (world_->tracing()) world_->Trace(fmt::format("node {} logs {}", number(), line));
