@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <span>
 
 #include "node/agreement/vote_signing.h"
 #include "tests/ledger/membership_fixture.h"
@@ -103,7 +104,7 @@ TEST_F(CallersTest, ALongerChainOfOneNodeHidesNoConfigurationOfAnother) {
   EXPECT_TRUE(callers_.ConfigurationsAhead(View()).empty());
 }
 
-// A leader may have been elected before the last step in its log counted, and a liar can shift the indexes that it shows.
+// A leader may have been elected before the last step in its log counted.
 TEST_F(CallersTest, ANodeThatLagsCountsVotesByEachStepFromItsOwnOn) {
   Accept(Add(4, kVoter));
   const auto applied = std::make_shared<const MembershipView>(View());
@@ -115,6 +116,23 @@ TEST_F(CallersTest, ANodeThatLagsCountsVotesByEachStepFromItsOwnOn) {
   const auto counted = VoteSigning({}, nullptr, known).configurations({});
   EXPECT_GT(std::ranges::count(counted, ToRaft(applied->membership.in_force)), 0);
   EXPECT_GT(std::ranges::count(counted, ToRaft(between)), 0);
+}
+
+TEST_F(CallersTest, AStepCountsWhateverIndexALiarShowsItWith) {
+  Do(Add(4, kVoter));
+  std::vector<Bytes> shown = History();
+  ASSERT_EQ(shown.size(), 3u);  // the decision, a learner, a voter
+  const auto as_learner = ledger::Follow(ledger::Follow(genesis_.membership, shown[0]).value(), shown[1]);
+  for (Bytes& step : std::span(shown).subspan(1)) {
+    ledger::EntryHeader header = ledger::DecodeEntryHeader(step).value();
+    header.index += uint64_t{1} << 60;
+    step = ledger::EncodeEntryHeader(header);
+  }
+  ASSERT_TRUE(callers_.Introduce(genesis_, TestNetwork::TlsKey(2), shown).ok());
+  const auto applied = std::make_shared<const MembershipView>(genesis_);
+  const auto known = [&] { return KnownMembers{applied, callers_.Shown(*applied), &callers_}; };
+  const auto counted = VoteSigning({}, nullptr, known).configurations({});
+  EXPECT_GT(std::ranges::count(counted, ToRaft(as_learner.value().in_force)), 0);
 }
 
 TEST_F(CallersTest, WhatWasShownAndIsPastCountsNoMore) {
