@@ -121,8 +121,8 @@ TEST_F(CallersTest, ANodeThatLagsCountsVotesByEachStepFromItsOwnOn) {
 TEST_F(CallersTest, AStepCountsWhateverIndexALiarShowsItWith) {
   Do(Add(4, kVoter));
   std::vector<Bytes> shown = History();
-  ASSERT_EQ(shown.size(), 3u);  // the decision, a learner, a voter
-  const auto as_learner = ledger::Follow(ledger::Follow(genesis_.membership, shown[0]).value(), shown[1]);
+  ASSERT_EQ(shown.size(), 4u);  // the decision and its steps
+  const auto first_step = ledger::Follow(ledger::Follow(genesis_.membership, shown[0]).value(), shown[1]);
   for (Bytes& step : std::span(shown).subspan(1)) {
     ledger::EntryHeader header = ledger::DecodeEntryHeader(step).value();
     header.index += uint64_t{1} << 60;
@@ -132,7 +132,7 @@ TEST_F(CallersTest, AStepCountsWhateverIndexALiarShowsItWith) {
   const auto applied = std::make_shared<const MembershipView>(genesis_);
   const auto known = [&] { return KnownMembers{applied, callers_.Shown(*applied), &callers_}; };
   const auto counted = VoteSigning({}, nullptr, known).configurations({});
-  EXPECT_GT(std::ranges::count(counted, ToRaft(as_learner.value().in_force)), 0);
+  EXPECT_GT(std::ranges::count(counted, ToRaft(first_step.value().in_force)), 0);
 }
 
 TEST_F(CallersTest, WhatWasShownAndIsPastCountsNoMore) {

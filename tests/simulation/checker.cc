@@ -323,7 +323,7 @@ void Checker::OnHarm(uint64_t node) {
 void Checker::OnFork(uint64_t node, Index from) {
   Seen& s = seen(node);
   s.forked = true;
-  s.cuts.emplace(s.parts->raft().term(), from);
+  if (s.parts != nullptr) s.cuts.emplace(s.parts->raft().term(), from);  // a liar is not watched
 }
 
 void Checker::OnEnd(uint64_t node, bool write_under_way) {
