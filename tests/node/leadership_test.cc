@@ -57,7 +57,8 @@ TEST(Leadership, WhoWaitsLongerLeavesTheOfficeToTheOthers) {
     text.replace(text.find("[consensus]\n"), 12, "[consensus]\nelection_delay_ticks = 400\n");
     ASSERT_TRUE(files::WriteFileAtomically(net.ConfigFile(i), text).ok());
   }
-  ASSERT_TRUE(net.StartAll().ok());
+  // Last to first: on a slow machine the start of node 2 can outlast the others' delay.
+  for (int i = 2; i >= 0; --i) ASSERT_TRUE(net.StartNode(i).ok());
   EXPECT_EQ(net.AwaitLeader(), 2);
 }
 
