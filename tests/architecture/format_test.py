@@ -4,7 +4,7 @@ import subprocess
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-ROOMS = "base files consensus ledger identity lookup storage api http node client office desk cli proto tests".split()
+ROOMS = "core consensus storage api node agency proto tests".split()
 
 
 def main() -> int:

@@ -13,7 +13,7 @@ GTEST = re.compile(r'\b(?:TYPED_)?TEST(?:_F|_P)?\(\s*(\w+)\s*,\s*(\w+)\s*\)')
 CODE = re.compile(r'`([^`]+)`')
 LINK = re.compile(r'\]\(([^)#]+)[^)]*\)')
 REASONS = ('*Cannot',)
-PRODUCT = ('base', 'consensus', 'ledger', 'storage', 'api', 'node')
+PRODUCT = ('core/base', 'consensus', 'core/ledger', 'storage', 'api', 'node')
 
 
 class Tree:

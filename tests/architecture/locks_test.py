@@ -10,7 +10,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 ROOMS = ('api', 'storage', 'node')
 # Only libc++ says of std::mutex that it is a lock.
 CLANG = ['clang++', '-std=c++20', '-stdlib=libc++', '-D_LIBCPP_ENABLE_THREAD_SAFETY_ANNOTATIONS', '-fsyntax-only',
-         '-DBOOST_ASIO_HAS_STD_INVOKE_RESULT', '-w', '-Wthread-safety', '-Werror=thread-safety', '-I', str(ROOT)]
+         '-DBOOST_ASIO_HAS_STD_INVOKE_RESULT', '-w', '-Wthread-safety', '-Werror=thread-safety', '-I', str(ROOT),
+         '-I', str(ROOT / 'core')]
 
 
 def check(room, folder, generated):

@@ -51,10 +51,11 @@ INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 
 def violations(root):
     for room, allowed in MAY_INCLUDE.items():
-        for path in sorted((root / room).rglob('*')):
+        parent = next(folder for folder in (root / 'core', root / 'agency', root) if (folder / room).is_dir())
+        for path in sorted((parent / room).rglob('*')):
             if path.suffix not in ('.h', '.cc', '.ts', '.tsx') or 'node_modules' in path.parts:
                 continue
-            file = path.relative_to(root).as_posix()
+            file = path.relative_to(parent).as_posix()
             text = path.read_text(encoding='utf-8')
             code = re.sub(r'//.*', '', text)
             if file.startswith(PURE) and CLOCK.search(text):

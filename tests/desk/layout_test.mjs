@@ -22,7 +22,7 @@ const desks = {
 };
 
 function wordsIn(language) {
-  const folder = new URL('../../desk/web/src/languages/', import.meta.url);
+  const folder = new URL('../../agency/desk/web/src/languages/', import.meta.url);
   return Object.assign({}, ...readdirSync(folder).map((area) => JSON.parse(readFileSync(new URL(`${area}/${language}.json`, folder), 'utf8'))));
 }
 

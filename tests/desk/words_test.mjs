@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 const LANGUAGES = ['ar', 'bn', 'en', 'es', 'fr', 'pt', 'th'];
-const folder = new URL('../../desk/web/src/languages/', import.meta.url);
+const folder = new URL('../../agency/desk/web/src/languages/', import.meta.url);
 const areas = readdirSync(folder);
 const wordsOf = (area, language) => JSON.parse(readFileSync(new URL(`${area}/${language}.json`, folder), 'utf8'));
 const placeholdersIn = (text) => [...new Set(text.match(/\{\w+\}/g))].sort();

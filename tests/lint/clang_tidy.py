@@ -45,7 +45,7 @@ def units(root, files):
     for file in files:
         parts = file.split('/')
         alone = file.endswith('.c') or ENTRY_POINT.search((root / file).read_bytes())
-        joined[file if alone else '/'.join(parts[:2 if parts[0] == 'tests' else 1])].append(file)
+        joined[file if alone else '/'.join(parts[:2 if parts[0] in ('tests', 'core', 'agency') else 1])].append(file)
     return sorted(joined.values(), key=lambda unit: -sum((root / file).stat().st_size for file in unit))
 
 

@@ -49,7 +49,7 @@ def tsc(root, build, files):
         projects[next(filter(os.path.exists, configs), None)].append(str(root / file))
     found = []
     for nearest, members in projects.items():
-        config = {'extends': str(nearest or PROJECT / 'desk/web/tsconfig.json'), 'files': members,
+        config = {'extends': str(nearest or PROJECT / 'agency/desk/web/tsconfig.json'), 'files': members,
                   'include': [f'{nearest.parent}/**/*.d.ts'] if nearest else [], 'compilerOptions': {'noEmit': True}}
         if nearest:
             config['compilerOptions']['typeRoots'] = [f'{nearest.parent}/node_modules/@types']

@@ -24,7 +24,7 @@ class LibraryTest(unittest.TestCase):
         folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix='symbolon-partner-')))
         output('cmake', '--install', BIN.parent, '--prefix', folder / 'usr')
         # The examples of releases are programs that were written against them.
-        for example in [*ROOT.glob('tests/compatibility/releases/*/examples/*'), ROOT / 'examples/verify']:
+        for example in [*ROOT.glob('tests/compatibility/releases/*/examples/*'), ROOT / 'samples/examples/verify']:
             for old in ('source', 'build'):
                 shutil.rmtree(folder / old, ignore_errors=True)
             shutil.copytree(example, folder / 'source')
@@ -32,7 +32,7 @@ class LibraryTest(unittest.TestCase):
             output('cmake', '--build', folder / 'build')
         cls.example, cls.library = folder / 'build/verify', next(folder.glob('usr/**/libsymbolon.so'))
 
-        source, cls.strict = folder / 'source' / next(ROOT.glob('examples/verify/*.cc')).name, cls.example
+        source, cls.strict = folder / 'source' / next(ROOT.glob('samples/examples/verify/*.cc')).name, cls.example
         cls.example = shutil.copy(cls.example, folder / 'verify')
         before, after = source.read_text().split('symbolon::Verifier verifier')
         source.write_text(f'#include <fstream>\n{before}{STRICT}symbolon::Verifier verifier{after}')

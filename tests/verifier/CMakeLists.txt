@@ -1,4 +1,4 @@
-# The TypeScript package of verifier/.
+# The TypeScript package of agency/verifier/.
 add_executable(verifier-oracle oracle.cc)
 target_link_libraries(verifier-oracle PRIVATE symbolon_client)
 target_compile_options(verifier-oracle PRIVATE -O0)

@@ -1,8 +1,8 @@
 // The TypeScript and C++ verifiers give the same verdicts. SYMBOLON_SEEDS=100..200 tries other networks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readSnapshot, readTrust, SymbolonError, verify } from '../../verifier/build/index.js';
-import { VERDICTS } from '../../verifier/build/verdicts.js';
+import { readSnapshot, readTrust, SymbolonError, verify } from '../../agency/verifier/build/index.js';
+import { VERDICTS } from '../../agency/verifier/build/verdicts.js';
 import { CHANGES } from './changes.mjs';
 import { askOracle } from './oracle.mjs';
 import { scenesOf } from './scenes.mjs';

@@ -1,8 +1,8 @@
 // What the package does beyond the verdicts that agreement_test.mjs compares.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { RECORD_TYPES } from '../../verifier/build/catalogue.js';
-import { present, readHolding, readSnapshot, readTrust, verify } from '../../verifier/build/index.js';
+import { RECORD_TYPES } from '../../agency/verifier/build/catalogue.js';
+import { present, readHolding, readSnapshot, readTrust, verify } from '../../agency/verifier/build/index.js';
 import { askOracle } from './oracle.mjs';
 import { Random } from './random.mjs';
 import { asCode } from './scenes.mjs';

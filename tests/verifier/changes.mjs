@@ -1,5 +1,5 @@
 // Random member headers. Most are what stewards and leaders would write; the others break a rule, under good signatures.
-import { decidedMembers } from '../../verifier/build/configuration.js';
+import { decidedMembers } from '../../agency/verifier/build/configuration.js';
 import { BAD_KEYS, LOOKUP_KEYS, ODD_SIGNERS } from './odd_keys.mjs';
 import { newAgency, newBatchKey, newNode, newSteward } from './world.mjs';
 import * as write from './write.mjs';

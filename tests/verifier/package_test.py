@@ -10,7 +10,7 @@ import unittest
 from network import BIN, ONE_NODE, ROOT, Network
 
 AGENCY, RECORD = 'THA-DOPA', '910-2567-00002'
-SOURCE = ROOT / 'verifier'
+SOURCE = ROOT / 'agency/verifier'
 QUIET = ('--no-audit', '--no-fund', '--loglevel=error')
 EXAMPLES = re.findall(r'(?ms)^```js\n// (\S+)\n(.*?)^```', (SOURCE / 'README.md').read_text(encoding='utf-8'))
 TYPED = '''import { type Answer, readTrust, verify } from '@symbolon/verifier';

@@ -1,6 +1,6 @@
 // Seeded inputs. A scene is a post, with its files, clock and options, and the texts that are shown to it.
-import { RECORD_TYPES } from '../../verifier/build/catalogue.js';
-import { toBase45 } from '../../verifier/build/text.js';
+import { RECORD_TYPES } from '../../agency/verifier/build/catalogue.js';
+import { toBase45 } from '../../agency/verifier/build/text.js';
 import { agencyFaults, nodeFaults, policyFaults, randomChange, signedDecision } from './changes.mjs';
 import { ODD_SIGNERS } from './odd_keys.mjs';
 import { Random } from './random.mjs';

@@ -2,15 +2,15 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Malformed, Reader, toHex } from '../../verifier/build/bytes.js';
-import { RECORD_TYPES } from '../../verifier/build/catalogue.js';
-import { isSignedBy } from '../../verifier/build/ed25519.js';
-import { encodeHead } from '../../verifier/build/head.js';
-import { leafHash, rootOf, rootOfPath } from '../../verifier/build/merkle.js';
-import { climb, saltOf } from '../../verifier/build/record.js';
-import { isLookupKey } from '../../verifier/build/registry_rules.js';
-import { readRuns } from '../../verifier/build/runs.js';
-import { STATUSES, Statuses, statusIn } from '../../verifier/build/statuses.js';
+import { Malformed, Reader, toHex } from '../../agency/verifier/build/bytes.js';
+import { RECORD_TYPES } from '../../agency/verifier/build/catalogue.js';
+import { isSignedBy } from '../../agency/verifier/build/ed25519.js';
+import { encodeHead } from '../../agency/verifier/build/head.js';
+import { leafHash, rootOf, rootOfPath } from '../../agency/verifier/build/merkle.js';
+import { climb, saltOf } from '../../agency/verifier/build/record.js';
+import { isLookupKey } from '../../agency/verifier/build/registry_rules.js';
+import { readRuns } from '../../agency/verifier/build/runs.js';
+import { STATUSES, Statuses, statusIn } from '../../agency/verifier/build/statuses.js';
 import { hex, join, u64 } from './write.mjs';
 
 const read = (file) => readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8');

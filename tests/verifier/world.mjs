@@ -1,9 +1,9 @@
 // A network without nodes: a ledger, and the keys of everybody, who sign whatever they are given.
 // It keeps the members by the package's own rules. Where those are wrong, the C++ verifier refuses the bundle or the heads.
-import { RECORD_TYPES } from '../../verifier/build/catalogue.js';
-import { Malformed } from '../../verifier/build/bytes.js';
-import { follow, readGenesis } from '../../verifier/build/membership.js';
-import { saltOf } from '../../verifier/build/record.js';
+import { RECORD_TYPES } from '../../agency/verifier/build/catalogue.js';
+import { Malformed } from '../../agency/verifier/build/bytes.js';
+import { follow, readGenesis } from '../../agency/verifier/build/membership.js';
+import { saltOf } from '../../agency/verifier/build/record.js';
 import * as write from './write.mjs';
 import { join, keyOf, label, leaf, signBy, Tree, u16, u32, u64, u8, vec16, vec32, vec8 } from './write.mjs';
 

@@ -1,5 +1,5 @@
 // Which attributes the records of each type have (docs/records.md).
-import catalogue from '../../../../samples/catalogue.json';
+import catalogue from '../../../../../samples/catalogue.json';
 import { day, hasWords, readableName, word } from '../words';
 
 export interface Slot {

@@ -2,12 +2,12 @@
 find_program(NPM npm REQUIRED)
 set(web ${CMAKE_CURRENT_SOURCE_DIR}/web)
 set(pages ${CMAKE_CURRENT_BINARY_DIR}/pages)
-file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/* ${CMAKE_SOURCE_DIR}/verifier/src/*)
+file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${web}/src/* ${CMAKE_SOURCE_DIR}/agency/verifier/src/*)
 add_custom_command(
   OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/pages.cc
   COMMAND ${web}/build ${pages} ${CMAKE_CURRENT_BINARY_DIR}/pages.cc
   DEPENDS ${page_sources} ${web}/build ${web}/build.mjs ${web}/package-lock.json ${web}/tsconfig.json
-          ${CMAKE_SOURCE_DIR}/samples/catalogue.json ${CMAKE_SOURCE_DIR}/verifier/package-lock.json
+          ${CMAKE_SOURCE_DIR}/samples/catalogue.json ${CMAKE_SOURCE_DIR}/agency/verifier/package-lock.json
   VERBATIM)
 symbolon_room(desk DEPENDS symbolon_office)
 target_sources(symbolon_desk PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/pages.cc)

@@ -19,7 +19,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND memory_mib GREATER 15000)
 endif()
 
 add_library(symbolon_flags INTERFACE)
-target_include_directories(symbolon_flags INTERFACE ${CMAKE_SOURCE_DIR})
+target_include_directories(symbolon_flags INTERFACE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/core ${CMAKE_SOURCE_DIR}/agency)
 target_compile_options(symbolon_flags INTERFACE
   -Wall -Wextra -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wimplicit-fallthrough -Werror
   # In a unity build g++ takes .cc files for headers.
