@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 #include <pthread.h>
 #include <signal.h>
-#include <sodium.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -12,6 +11,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/libsodium.h"
 #include "base/version.h"
 #include "node/config.h"
 #include "node/log.h"
@@ -88,9 +88,8 @@ void AllowManyFiles() {
 
 // For people: in words, not as lines of the log.
 int CheckConfig(const std::string& file) {
-  const absl::Status status = sodium_init() < 0
-                                  ? absl::InternalError("libsodium does not work on this machine")
-                                  : Node::CheckConfig(file);
+  absl::Status status = CheckLibsodium();
+  if (status.ok()) status = Node::CheckConfig(file);
   if (!status.ok()) {
     std::fputs(fmt::format("symbolond: {}\n", std::string(status.message())).c_str(), stderr);
     return kBadConfiguration;
@@ -110,8 +109,8 @@ int Run(const Arguments& arguments) {
   signal(SIGPIPE, SIG_IGN);
 
   Logger start_log("", LogLevel::kInfo);
-  if (sodium_init() < 0) {
-    start_log.Error("start_failed", {{"reason", "libsodium does not work on this machine"}});
+  if (const absl::Status library = CheckLibsodium(); !library.ok()) {
+    start_log.Error("start_failed", {{"reason", library.message()}});
     return kFatal;
   }
   auto config = LoadConfig(arguments.config);

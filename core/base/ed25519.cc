@@ -4,51 +4,10 @@
 #include <sodium.h>
 
 #include <cstring>
-#include <map>
 #include <mutex>
 #include <utility>
 
-#include "base/verifying_table.h"
-
 namespace symbolon {
-namespace {
-
-// Tables for the keys that sign often: a node checks the same few all day. Only good signatures count. Thread-safe.
-class FrequentKeys {
- public:
-  std::shared_ptr<const VerifyingTable> Find(const PublicKey& key) {
-    const std::lock_guard lock(mutex_);
-    const auto found = keys_.find(key);
-    return found == keys_.end() ? nullptr : found->second.table;
-  }
-
-  void Count(const PublicKey& key) {
-    {
-      const std::lock_guard lock(mutex_);
-      if (keys_.size() >= kMaxKeys && !keys_.contains(key)) keys_.clear();
-      if (++keys_[key].signatures != kWorthATable) return;
-    }
-    std::optional<VerifyingTable> table = VerifyingTable::For(key);
-    const std::lock_guard lock(mutex_);
-    const auto found = keys_.find(key);
-    if (table && found != keys_.end())
-      found->second.table = std::make_shared<VerifyingTable>(*std::move(table));
-  }
-
- private:
-  static constexpr size_t kMaxKeys = 256;  // 24 MiB of tables
-  static constexpr uint64_t kWorthATable = 16;
-
-  struct Key {
-    uint64_t signatures = 0;
-    std::shared_ptr<const VerifyingTable> table;
-  };
-
-  std::mutex mutex_;
-  std::map<PublicKey, Key> keys_ ABSL_GUARDED_BY(mutex_);
-};
-
-}  // namespace
 
 struct SigningKey::Outside {
   std::mutex mutex;
@@ -99,14 +58,8 @@ Secret<32> SigningKey::Seed() const {
 }
 
 bool VerifySignature(const PublicKey& key, ByteView message, ByteView signature) {
-  static FrequentKeys& frequent = *new FrequentKeys();
-  if (signature.size() != crypto_sign_BYTES) return false;
-  // Only libsodium refuses. So a fault of a table could cost time, but not set this node against the others.
-  if (const auto table = frequent.Find(key); table && table->Accepts(message, signature)) return true;
-  if (crypto_sign_verify_detached(Data(signature), Data(message), message.size(), key.data()) != 0)
-    return false;
-  frequent.Count(key);
-  return true;
+  return signature.size() == crypto_sign_BYTES &&
+         crypto_sign_verify_detached(Data(signature), Data(message), message.size(), key.data()) == 0;
 }
 
 bool IsRegistrable(const PublicKey& key) {

@@ -40,34 +40,22 @@ constexpr auto kBase45Digits = [] {
   return digits;
 }();
 
-int HexValue(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  return -1;
-}
-
 }  // namespace
 
 std::string ToHex(ByteView bytes) {
-  static constexpr char kDigits[] = "0123456789abcdef";
-  std::string out;
-  out.reserve(bytes.size() * 2);
-  for (char c : bytes) {
-    out.push_back(kDigits[static_cast<uint8_t>(c) >> 4]);
-    out.push_back(kDigits[c & 15]);
-  }
+  std::string out(bytes.size() * 2 + 1, '\0');
+  sodium_bin2hex(out.data(), out.size(), Data(bytes), bytes.size());
+  out.pop_back();  // libsodium's terminating NUL
   return out;
 }
 
 absl::StatusOr<Bytes> FromHex(std::string_view hex) {
   if (hex.size() % 2 != 0) return absl::InvalidArgumentError("hexadecimal text has an odd length");
-  Bytes out;
-  out.reserve(hex.size() / 2);
-  for (size_t i = 0; i < hex.size(); i += 2) {
-    int hi = HexValue(hex[i]), lo = HexValue(hex[i + 1]);
-    if (hi < 0 || lo < 0) return absl::InvalidArgumentError("not lower-case hexadecimal");
-    out.push_back(static_cast<char>(hi << 4 | lo));
-  }
+  Bytes out(hex.size() / 2, '\0');
+  const bool ok = sodium_hex2bin(reinterpret_cast<unsigned char*>(out.data()), out.size(), hex.data(),
+                                 hex.size(), nullptr, nullptr, nullptr) == 0;
+  // libsodium takes upper case, too.
+  if (!ok || ToHex(out) != hex) return absl::InvalidArgumentError("not lower-case hexadecimal");
   return out;
 }
 

@@ -8,7 +8,6 @@
 #include <cstring>
 
 #include "base/encoding.h"
-#include "base/hash_lanes.h"
 #include "base/labels.h"
 #include "ledger/merkle/hash.h"
 
@@ -74,13 +73,6 @@ void WriteLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView name,
   value->copy(out, value->size());
 }
 
-// What SaltDeriver gives for each slot, all at once.
-void DeriveSalts(const RecordSecret& secret, TypeId type, std::span<Digest, kSlotCount> salts) {
-  Writer prefix;
-  prefix.Label(labels::kSalt).U16(type.type).U8(type.version);
-  HmacSha512Series(secret.view(), prefix.bytes(), salts);
-}
-
 }  // namespace
 
 void AppendAttributeLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView name,
@@ -90,37 +82,28 @@ void AppendAttributeLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView
   WriteLeaf(type, slot, salt, name, value, out.data() + start);
 }
 
-// The inputs of a level are those of ledger::LeafHash() or ledger::NodeHash(). They are hashed side by side.
 absl::StatusOr<RecordTree> RecordTree::Build(const Record& record, const RecordSecret& secret) {
-  std::array<size_t, kSlotCount + 1> starts{};
+  size_t size = 0;
   for (const Slot& slot : record.type->slots) {
     const std::optional<Bytes>& value = record.values[slot.number];
     if (absl::Status status = CheckValue(slot, value); !status.ok()) return status;
-    starts[slot.number + 1] = starts[slot.number] + 1 + LeafSize(slot.name, value);
+    size += LeafSize(slot.name, value);
   }
-  const TypeId type = TypeIdOf(*record.type);
-  Bytes leaves(starts.back(), '\0');
+  Bytes leaves;
+  leaves.reserve(size);  // growing would leave salts in freed memory
   const WipeOnExit wipe(leaves);
-  std::array<ByteView, kSlotCount> inputs;
-  std::array<Digest, kSlotCount> salts;
-  DeriveSalts(secret, type, salts);
-  for (const Slot& slot : record.type->slots) {
-    const uint8_t i = slot.number;
-    WriteLeaf(type, i, salts[i], slot.name, record.values[i], &leaves[starts[i] + 1]);
-    inputs[i] = {&leaves[starts[i]], starts[i + 1] - starts[i]};
-  }
-  sodium_memzero(salts.data(), sizeof salts);
+  const TypeId type = TypeIdOf(*record.type);
+  const SaltDeriver salts(secret, type);
   RecordTree tree;
-  const std::span<Digest> nodes(tree.nodes_);
-  Sha256Each(inputs, nodes.subspan(kSlotCount));
-  std::array<std::array<uint8_t, 1 + 2 * sizeof(Digest)>, kSlotCount / 2> children;
-  for (size_t width = kSlotCount / 2; width > 0; width /= 2) {
-    for (size_t i = 0; i < width; ++i) {
-      children[i][0] = 1;
-      std::memcpy(&children[i][1], &nodes[2 * (width + i)], 2 * sizeof(Digest));
-      inputs[i] = View(children[i]);
-    }
-    Sha256Each(std::span(inputs).first(width), nodes.subspan(width, width));
+  for (const Slot& slot : record.type->slots) {
+    const size_t start = leaves.size();
+    Digest salt = salts.Salt(slot.number);
+    AppendAttributeLeaf(type, slot.number, salt, slot.name, record.values[slot.number], leaves);
+    sodium_memzero(salt.data(), salt.size());
+    tree.nodes_[kSlotCount + slot.number] = ledger::LeafHash(ByteView(leaves).substr(start));
+  }
+  for (size_t node = kSlotCount - 1; node > 0; --node) {
+    tree.nodes_[node] = ledger::NodeHash(tree.nodes_[2 * node], tree.nodes_[2 * node + 1]);
   }
   return tree;
 }

@@ -40,8 +40,11 @@ TEST(Ed25519, ChangedMessageSignatureOrKeyIsRefused) {
   Signature s = key.Sign("m");
   EXPECT_FALSE(VerifySignature(key.public_key(), "n", s));
   EXPECT_FALSE(VerifySignature(SigningKey::Generate().public_key(), "m", s));
-  s[0] ^= 1;
-  EXPECT_FALSE(VerifySignature(key.public_key(), "m", s));
+  for (size_t bit = 0; bit < 8 * s.size(); ++bit) {
+    Signature changed = s;
+    changed[bit / 8] ^= 1 << bit % 8;
+    EXPECT_FALSE(VerifySignature(key.public_key(), "m", changed)) << bit;
+  }
   EXPECT_FALSE(VerifySignature(key.public_key(), "m", ByteView("short")));
 }
 
@@ -93,6 +96,19 @@ TEST(Ed25519, SmallOrderKeysAreNeverRegistrableNorVerify) {
     // Small order R under an honest key.
     EXPECT_FALSE(VerifySignature(SigningKey::Generate().public_key(), "m", zero_s)) << p;
   }
+}
+
+// Only a key's owner can make it. The secret scalar is 1 here, and the nonce 0, so S = k.
+TEST(Ed25519, ASignatureWhoseRIsTheNeutralPointIsRefused) {
+  const std::array<uint8_t, 32> one = {1};
+  PublicKey key;
+  ASSERT_EQ(crypto_scalarmult_ed25519_base_noclamp(key.data(), one.data()), 0);
+  const Bytes hashed = Bytes(View(one)) + Bytes(View(key)) + "m";
+  std::array<uint8_t, 64> k;
+  crypto_hash_sha512(k.data(), Data(hashed), hashed.size());
+  Signature signature = {1};
+  crypto_core_ed25519_scalar_reduce(&signature[32], k.data());
+  EXPECT_FALSE(VerifySignature(key, "m", signature));
 }
 
 TEST(Ed25519, HonestKeysAreRegistrableAndMixedOrderKeysAreNot) {

@@ -4,7 +4,7 @@
 #include <array>
 #include <span>
 
-#include "base/hash_lanes.h"
+#include "base/sha256.h"
 #include "tests/bench/process_stats.h"
 
 namespace symbolon::bench {
@@ -47,14 +47,7 @@ double AuditFloor::Run() {
   const double start = ThreadCpuSeconds();
   for (const auto& [size, count] : hashes_) {
     const Bytes input(size, '\x5a');
-    std::array<ByteView, 64> inputs;
-    inputs.fill(input);
-    std::array<Digest, inputs.size()> digests;
-    for (uint64_t left = count; left > 0;) {
-      const size_t some = std::min<uint64_t>(left, inputs.size());
-      Sha256Each(std::span(inputs).first(some), std::span(digests).first(some));
-      left -= some;
-    }
+    for (uint64_t i = 0; i < count; ++i) Sha256(input);
   }
   for (const Signed& s : signatures_) valid_ += VerifySignature(s.key, s.message, s.signature) ? 1 : 0;
   return ThreadCpuSeconds() - start;

@@ -14,7 +14,7 @@ class AuditFloor {
  public:
   // One more entry. `registry`: has the issuers' keys.
   void Count(const ledger::DecodedEntry& entry, size_t header_size, const ledger::Registry& registry);
-  // Does all of it: as many SHA-256 of the same sizes, side by side, each tree node once, and the same Ed25519 verifications. Processor
+  // Does all of it: as many SHA-256 of the same sizes, each tree node once, and the same Ed25519 verifications. Processor
   // seconds of this thread.
   double Run();
 

@@ -52,7 +52,7 @@ absl::Status CheckDates(const Json& payload, int64_t now_s) {
 
 }  // namespace
 
-absl::StatusOr<Jwt> ParseJwt(ByteView token, std::string_view typ) {
+absl::StatusOr<Jwt> ReadJwt(ByteView token, std::string_view alg) {
   const size_t first = token.find('.');
   const size_t last = token.rfind('.');
   if (first == last || token.find('.', first + 1) != last) return JwtRefused("it has not three parts");
@@ -63,11 +63,17 @@ absl::StatusOr<Jwt> ParseJwt(ByteView token, std::string_view typ) {
   const absl::StatusOr<Bytes> signature = FromBase64Url(token.substr(last + 1));
   if (!signature.ok()) return JwtRefused("the signature is not base64url");
   jwt.signature = *signature;
+  const std::string* algorithm = FindString(jwt.header, "alg");
+  if (algorithm == nullptr || *algorithm != alg)
+    return JwtRefused(fmt::format("its algorithm (alg) is not {}", alg));
+  if (jwt.header.contains("crit")) return JwtRefused("it has extensions that are unknown here (crit)");
+  return jwt;
+}
+
+absl::StatusOr<Jwt> ParseJwt(ByteView token, std::string_view typ) {
+  ASSIGN_OR_RETURN(Jwt jwt, ReadJwt(token, "ES256"));
   const std::string* type = FindString(jwt.header, "typ");
   if (type == nullptr || *type != typ) return JwtRefused(fmt::format("its type (typ) is not {}", typ));
-  const std::string* algorithm = FindString(jwt.header, "alg");
-  if (algorithm == nullptr || *algorithm != "ES256") return JwtRefused("its algorithm (alg) is not ES256");
-  if (jwt.header.contains("crit")) return JwtRefused("it has extensions that are unknown here (crit)");
   return jwt;
 }
 

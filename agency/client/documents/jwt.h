@@ -1,5 +1,5 @@
 #pragma once
-// JSON Web Tokens (RFC 7515, RFC 7519) that an agency's document signer signs. Always ES256, with the signer's
+// JSON Web Tokens (RFC 7515, RFC 7519). Those of an agency's document signer are always ES256, with the signer's
 // certificate in the header.
 
 #include <absl/status/statusor.h>
@@ -20,7 +20,9 @@ struct Jwt {
   Bytes signature;
 };
 
-// InvalidArgument unless it is a token of type `typ` with the algorithm ES256 and without critical extensions.
+// InvalidArgument unless it is a token with the algorithm `alg` and without critical extensions.
+absl::StatusOr<Jwt> ReadJwt(ByteView token, std::string_view alg);
+// The same for ES256, and it must be of type `typ`.
 absl::StatusOr<Jwt> ParseJwt(ByteView token, std::string_view typ);
 
 absl::StatusOr<std::string> SignJwt(const DocumentSigner& signer, std::string_view typ, const Json& payload);

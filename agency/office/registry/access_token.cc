@@ -6,8 +6,7 @@
 #include <algorithm>
 
 #include "base/openssl.h"
-#include "base/status_macros.h"
-#include "base/text_encoding.h"
+#include "client/documents/jwt.h"
 
 namespace symbolon::office {
 namespace {
@@ -20,14 +19,6 @@ constexpr int64_t kClockSkewS = 60;
 
 absl::Status TokenRefused(const char* why) {
   return absl::UnauthenticatedError(std::string("access token: ") + why);
-}
-
-absl::StatusOr<documents::Json> ReadTokenPart(std::string_view part) {
-  const absl::StatusOr<Bytes> text = FromBase64Url(part);
-  if (!text.ok()) return TokenRefused("it is not base64url");
-  const absl::StatusOr<documents::Json> json = documents::ReadJson(*text, "access token");
-  if (!json.ok()) return TokenRefused("it is not JSON");
-  return *json;
 }
 
 // One text, or a list with it.
@@ -60,17 +51,11 @@ bool AuthKey::Verify(ByteView message, ByteView signature) const {
 
 absl::StatusOr<documents::Json> AuthKey::Check(std::string_view authorization, int64_t now_s) const {
   if (!authorization.starts_with(kBearer)) return TokenRefused("the request has none");
-  const std::string_view token = authorization.substr(kBearer.size());
-  const size_t first = token.find('.');
-  const size_t last = token.rfind('.');
-  if (first == last) return TokenRefused("it has not three parts");
-  ASSIGN_OR_RETURN(const documents::Json header, ReadTokenPart(token.substr(0, first)));
-  const std::string* algorithm = documents::FindString(header, "alg");
-  if (algorithm == nullptr || *algorithm != "RS256") return TokenRefused("its algorithm is not RS256");
-  const absl::StatusOr<Bytes> signature = FromBase64Url(token.substr(last + 1));
-  if (!signature.ok() || !Verify(token.substr(0, last), *signature))
-    return TokenRefused("its signature is wrong");
-  ASSIGN_OR_RETURN(documents::Json claims, ReadTokenPart(token.substr(first + 1, last - first - 1)));
+  const absl::StatusOr<documents::Jwt> jwt =
+      documents::ReadJwt(authorization.substr(kBearer.size()), "RS256");
+  if (!jwt.ok()) return absl::UnauthenticatedError(jwt.status().message());
+  if (!Verify(jwt->signed_part, jwt->signature)) return TokenRefused("its signature is wrong");
+  const documents::Json& claims = jwt->payload;
   const std::string* issuer = documents::FindString(claims, "iss");
   if (issuer == nullptr || *issuer != kAuthService) return TokenRefused("another service has issued it");
   if (!IsFor(claims, kCountryConfiguration)) return TokenRefused("it is for another service");

@@ -5,7 +5,6 @@
 #include <cstring>
 
 #include "base/encoding.h"
-#include "base/hash_lanes.h"
 #include "base/labels.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
@@ -55,23 +54,8 @@ const char* FaultOfTags(std::span<const LookupTag> tags) {
 
 // Pairs neighbours, in place, until one hash is left. The last one of an odd number moves up as it is.
 Digest RootOf(std::span<Digest> hashes) {
-  constexpr size_t kAtOnce = kBatchGroupSize / 2;
-  std::array<std::array<char, 1 + 2 * sizeof(Digest)>, kAtOnce> nodes;  // as NodeHash hashes them
-  std::array<ByteView, kAtOnce> inputs;
-  size_t size = hashes.size();
-  for (; size > 1; size = (size + 1) / 2) {
-    for (size_t first = 0; first < size / 2; first += kAtOnce) {
-      const size_t count = std::min(kAtOnce, size / 2 - first);
-      for (size_t i = 0; i < count; ++i) {
-        nodes[i][0] = 1;
-        std::memcpy(&nodes[i][1], &hashes[2 * (first + i)], 2 * sizeof(Digest));
-        inputs[i] = {nodes[i].data(), nodes[i].size()};
-      }
-      Sha256Each(std::span(inputs).first(count), hashes.subspan(first, count));
-    }
-    if (size % 2 != 0) hashes[size / 2] = hashes[size - 1];
-  }
-  return size == 0 ? EmptyRoot() : hashes[0];
+  while (hashes.size() > 1) hashes = HashLevel(hashes);
+  return hashes.empty() ? EmptyRoot() : hashes[0];
 }
 
 // Hashes the leaves group by group, so that a batch's thousands of leaf hashes never leave the processor's cache.
@@ -79,13 +63,11 @@ template <typename Leaf, typename Fill>
 std::vector<Digest> GroupRootsOf(size_t leaves, Fill fill) {
   std::vector<Digest> roots;
   roots.reserve((leaves + kBatchGroupSize - 1) / kBatchGroupSize);
-  std::array<Leaf, kBatchGroupSize> buffers;
-  std::array<ByteView, kBatchGroupSize> inputs;
+  Leaf leaf;
   std::array<Digest, kBatchGroupSize> group;
   for (size_t first = 0; first < leaves; first += kBatchGroupSize) {
     const size_t size = std::min<size_t>(kBatchGroupSize, leaves - first);
-    for (size_t i = 0; i < size; ++i) inputs[i] = fill(static_cast<uint32_t>(first + i), buffers[i]);
-    Sha256Each(std::span(inputs).first(size), std::span(group).first(size));
+    for (size_t i = 0; i < size; ++i) group[i] = Sha256(fill(static_cast<uint32_t>(first + i), leaf));
     roots.push_back(RootOf(std::span(group).first(size)));
   }
   return roots;

@@ -3,6 +3,7 @@
 // prefixes, so that neither can pass for the other. Pure, thread-safe, no allocation.
 
 #include <cstring>
+#include <span>
 
 #include "base/bytes.h"
 #include "base/sha256.h"
@@ -22,6 +23,14 @@ inline Digest NodeHash(const Digest& left, const Digest& right) {
   std::memcpy(input + 1, left.data(), sizeof(Digest));
   std::memcpy(input + 1 + sizeof(Digest), right.data(), sizeof(Digest));
   return Sha256(ByteView(input, sizeof input));
+}
+
+// Overwrites the start of `level` with the level above it, and returns that part. The last of an odd number moves up as it is.
+inline std::span<Digest> HashLevel(std::span<Digest> level) {
+  const size_t pairs = level.size() / 2;
+  for (size_t i = 0; i < pairs; ++i) level[i] = NodeHash(level[2 * i], level[2 * i + 1]);
+  if (level.size() % 2 != 0) level[pairs] = level.back();
+  return level.first(level.size() - pairs);
 }
 
 // The root of the tree without leaves: H("").

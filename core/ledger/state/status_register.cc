@@ -6,7 +6,6 @@
 #include <cassert>
 #include <cstring>
 
-#include "base/hash_lanes.h"
 #include "base/labels.h"
 #include "ledger/merkle/hash.h"
 
@@ -42,36 +41,16 @@ StatusLeaf MakeStatusLeaf(uint64_t chunk_number, const StatusChunk& chunk) {
 // The tree within a group of chunks is not kept. It would double the memory, and takes microseconds to hash.
 constexpr size_t kChunksInGroup = 16;
 
-// Replaces the first `count` nodes by the level above them, and returns its size.
-size_t HashLevel(std::span<Digest> nodes, size_t count) {
-  std::array<std::array<char, 1 + 2 * sizeof(Digest)>, kChunksInGroup / 2> pairs;
-  std::array<ByteView, kChunksInGroup / 2> views;
-  for (size_t i = 0; i < count / 2; ++i) {
-    pairs[i][0] = 1;  // as in NodeHash
-    std::memcpy(&pairs[i][1], &nodes[2 * i], 2 * sizeof(Digest));
-    views[i] = ByteView(pairs[i].data(), pairs[i].size());
-  }
-  Sha256Each(std::span(views).first(count / 2), nodes.first(count / 2));
-  if (count % 2 != 0) nodes[count / 2] = nodes[count - 1];
-  return (count + 1) / 2;
-}
-
 // The root of the group that has this chunk. `path` gets the chunk's way there, unless it is null.
 Digest GroupRoot(const std::vector<StatusChunk>& chunks, uint64_t chunk_number,
                  std::vector<Digest>* path = nullptr) {
   size_t index = chunk_number % kChunksInGroup;
   const uint64_t first = chunk_number - index;
-  size_t count = std::min<uint64_t>(kChunksInGroup, chunks.size() - first);
-  std::array<StatusLeaf, kChunksInGroup> leaves;
-  std::array<ByteView, kChunksInGroup> views;
-  for (size_t i = 0; i < count; ++i) {
-    leaves[i] = MakeStatusLeaf(first + i, chunks[first + i]);
-    views[i] = ByteView(leaves[i].data(), leaves[i].size());
-  }
   std::array<Digest, kChunksInGroup> nodes;
-  Sha256Each(std::span(views).first(count), std::span(nodes).first(count));
-  for (; count > 1; count = HashLevel(nodes, count), index /= 2) {
-    if (path != nullptr && (index ^ 1) < count) path->push_back(nodes[index ^ 1]);
+  std::span<Digest> level = std::span(nodes).first(std::min<uint64_t>(kChunksInGroup, chunks.size() - first));
+  for (size_t i = 0; i < level.size(); ++i) level[i] = StatusLeafHash(first + i, chunks[first + i]);
+  for (; level.size() > 1; level = HashLevel(level), index /= 2) {
+    if (path != nullptr && (index ^ 1) < level.size()) path->push_back(level[index ^ 1]);
   }
   return nodes[0];
 }
