@@ -247,10 +247,11 @@ class AnyNode final : public api::Client {
   template <typename Question, typename Claim = ProvesItself>
   auto Ask(const Question& question, const Claim& claim = {})
       -> decltype(question(std::declval<api::Client&>())) {
+    using Answer = decltype(AskOne(0, question));
     struct Said {
       size_t node;
       std::string claim;
-      decltype(AskOne(0, question)) answer;
+      Answer answer;
     };
     std::vector<Said> unconfirmed;
     const size_t first = current_, known = Count();

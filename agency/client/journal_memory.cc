@@ -9,7 +9,7 @@
 namespace symbolon {
 namespace {
 
-constexpr size_t kMaxHeadBytes = 4096;
+constexpr size_t kMaxJournalHeadBytes = 4096;
 
 uint32_t DayOf(const ledger::JournalHead& head) {
   return static_cast<uint32_t>(head.time_s * 1000 / ledger::kMsOfDay);
@@ -26,7 +26,7 @@ JournalWitness::JournalWitness(const ClientProfile& profile, const ledger::Genes
       before_(Remembered()) {}
 
 std::optional<ledger::JournalHead> JournalWitness::Remembered() const {
-  const auto note = files::ReadWholeFile(file_, kMaxHeadBytes);
+  const auto note = files::ReadWholeFile(file_, kMaxJournalHeadBytes);
   const auto head = note.ok() ? ledger::VerifyJournalHead(*note, genesis_, node_) : note.status();
   return head.ok() ? std::optional(*head) : std::nullopt;
 }

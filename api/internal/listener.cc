@@ -170,7 +170,7 @@ void Listener::End(const std::string& peer) {
 
 bool Listener::HasShare(const Peer& peer) {
   const size_t most = MaxConnections();
-  const auto has_share = [&] {
+  const auto has_share = [&]() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
     const auto same = std::count_if(peers_.begin(), peers_.end(),
                                     [&](const auto& item) { return item.second.host == peer.host; });
     return peers_.size() < most && static_cast<size_t>(same) < most / 2;

@@ -272,9 +272,11 @@ absl::StatusOr<std::unique_ptr<api::Peer>> Agreement::Connect(const ledger::Memb
   api::PeerOptions options = PeerOptionsFor(member, context_->files);
   // Also what is committed and under no final head yet: that head may need a voter who lags, and does not know who signs by now.
   options.introduction = [this] {
-    std::unique_lock lock(mutex_);
-    const std::map<uint64_t, Bytes> later = steps_committed_;
-    lock.unlock();
+    std::map<uint64_t, Bytes> later;
+    {
+      const std::lock_guard lock(mutex_);
+      later = steps_committed_;
+    }
     return IntroductionOf(*applying_->membership(), later);
   };
   return context_->options.make_peer(std::move(options));

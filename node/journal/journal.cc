@@ -59,9 +59,10 @@ absl::Status Journal::ReadNewestDay() {
     const size_t first_line = lines.find('\n') + 1;
     RETURN_IF_ERROR(Annotate(reader.Read(ByteView(lines).substr(0, first_line)), path));
     tree_ = std::make_shared<RecentTree>(reader.place().tree);
+    RecentTree& tree = *tree_;
     const auto on_line = [&](const ledger::JournalLine& line) {
       today.Count(line);
-      tree_->Append(reader.place().last);
+      tree.Append(reader.place().last);
     };
     RETURN_IF_ERROR(Annotate(reader.Read(ByteView(lines).substr(first_line), on_line), path));
     RETURN_IF_ERROR(Annotate(reader.End(), path));
