@@ -129,7 +129,9 @@ class GrpcServer final : public Server {
   std::vector<std::unique_ptr<grpc::Service>> services_;
   std::unique_ptr<internal::Listener> listener_;
   std::unique_ptr<grpc::Server> server_;
+#ifdef SYMBOLON_SPARE_THREADS
   internal::SpareThreads spare_threads_;
+#endif
   std::mutex shutdown_mutex_;
   bool stopped_ ABSL_GUARDED_BY(shutdown_mutex_) = false;
 };

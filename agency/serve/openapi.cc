@@ -34,8 +34,8 @@ class Schemas {
       return {{"type", "string"}, {"format", "date-time"}};
     if (message.full_name() == "google.protobuf.Struct")
       return {{"type", "object"}, {"additionalProperties", true}};
-    const std::string name =
-        (message.containing_type() ? message.containing_type()->name() : "") + message.name();
+    const std::string name = std::string(message.containing_type() ? message.containing_type()->name() : "")
+                                 .append(message.name());
     Json properties = Json::object();
     for (int i = 0; i < message.field_count(); ++i)
       properties[message.field(i)->json_name()] = Of(*message.field(i));
@@ -53,9 +53,10 @@ class Schemas {
     Json names = Json::array();
     for (int i = 0; i < choice.value_count(); ++i) {
       names.push_back(choice.value(i)->name());
-      description += "\n- `" + choice.value(i)->name() + "` " + CommentOf(*choice.value(i));
+      description += "\n- `" + std::string(choice.value(i)->name()) + "` " + CommentOf(*choice.value(i));
     }
-    return Named(choice.name(), {{"type", "string"}, {"description", description}, {"enum", names}});
+    return Named(std::string(choice.name()),
+                 {{"type", "string"}, {"description", description}, {"enum", names}});
   }
 
   Json OfOne(const FieldDescriptor& field) {

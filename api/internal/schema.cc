@@ -29,7 +29,7 @@ void Describe(const google::protobuf::FileDescriptor& file, reflection::Files& f
 
 Schema::Schema(const std::vector<const google::protobuf::ServiceDescriptor*>& services) {
   for (const google::protobuf::ServiceDescriptor* service : services) {
-    services_.insert(service->full_name());
+    services_.emplace(service->full_name());
     Add(*service->file());
   }
 }

@@ -4,6 +4,7 @@
 #include <grpc/grpc_security.h>
 #include <grpc/slice.h>
 
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -31,29 +32,49 @@ std::string_view CertificateOf(const grpc_auth_context* context) {
   return {certificate->value, certificate->value_length};
 }
 
-// gRPC's C library can renew the certificate of a running server. Its C++ library cannot, so this stands in for its class.
-class RenewableCredentials final : public grpc::ServerCredentials {
- public:
-  RenewableCredentials(LiveIdentity identity, LiveAuthorities authorities, const Authorizer* authorizer,
-                       Calls* calls)
-      : identity_(std::move(identity)),
-        authorities_(std::move(authorities)),
-        authorizer_(authorizer),
-        calls_(calls),
-        credentials_(grpc_ssl_server_credentials_create_with_options(
-            grpc_ssl_server_credentials_create_options_using_config_fetcher(
-                GRPC_SSL_REQUEST_AND_REQUIRE_CLIENT_CERTIFICATE_AND_VERIFY, &FetchRenewed, this))) {
-    grpc_server_credentials_set_auth_metadata_processor(credentials_, {&Process, nullptr, this});
-  }
-  ~RenewableCredentials() override { grpc_server_credentials_release(credentials_); }
+// Makes credentials of gRPC's C library those of its C++ library, and owns them.
+template <typename Base>
+class OwnedCredentials : public Base {
+ protected:
+  explicit OwnedCredentials(grpc_server_credentials* credentials) : Base(credentials) {}
+};
 
+// In gRPC 1.51 the base class cannot hold them, and a private method must hand them over.
+template <typename Base>
+requires std::is_abstract_v<Base>
+class OwnedCredentials<Base> : public Base {
+ public:
+  ~OwnedCredentials() override { grpc_server_credentials_release(credentials_); }
   void SetAuthMetadataProcessor(const std::shared_ptr<grpc::AuthMetadataProcessor>&) override {}
+
+ protected:
+  explicit OwnedCredentials(grpc_server_credentials* credentials) : credentials_(credentials) {}
+  grpc_server_credentials* c_creds() const { return credentials_; }
 
  private:
   int AddPortToServer(const std::string& address, grpc_server* server) override {
     return grpc_server_add_http2_port(server, address.c_str(), credentials_);
   }
 
+  grpc_server_credentials* const credentials_;
+};
+
+// gRPC's C library can renew the certificate of a running server. Its C++ library cannot, so this stands in for its class.
+class RenewableCredentials final : public OwnedCredentials<grpc::ServerCredentials> {
+ public:
+  RenewableCredentials(LiveIdentity identity, LiveAuthorities authorities, const Authorizer* authorizer,
+                       Calls* calls)
+      : OwnedCredentials(grpc_ssl_server_credentials_create_with_options(
+            grpc_ssl_server_credentials_create_options_using_config_fetcher(
+                GRPC_SSL_REQUEST_AND_REQUIRE_CLIENT_CERTIFICATE_AND_VERIFY, &FetchRenewed, this))),
+        identity_(std::move(identity)),
+        authorities_(std::move(authorities)),
+        authorizer_(authorizer),
+        calls_(calls) {
+    grpc_server_credentials_set_auth_metadata_processor(c_creds(), {&Process, nullptr, this});
+  }
+
+ private:
   // Before each handshake. gRPC 1.51 replaces the certificate without regard to handshakes that begin on other threads. Here
   // all begin on the thread of the listener.
   static grpc_ssl_certificate_config_reload_status FetchRenewed(void* self,
@@ -94,7 +115,6 @@ class RenewableCredentials final : public grpc::ServerCredentials {
   Calls* const calls_;
   std::shared_ptr<const TlsIdentity> shown_;
   std::shared_ptr<const std::string> trusted_;
-  grpc_server_credentials* const credentials_;
 };
 
 }  // namespace

@@ -2,9 +2,16 @@
 // this file. The partners' library does not.
 
 #include <absl/synchronization/mutex.h>
-#include <google/protobuf/stubs/logging.h>
+#include <google/protobuf/stubs/common.h>
 #include <grpc/support/log.h>
 #include <grpcpp/health_check_service_interface.h>
+#include <grpcpp/version_info.h>
+// Later versions of both libraries log through Abseil.
+#if GOOGLE_PROTOBUF_VERSION < 4022000
+#include <google/protobuf/stubs/logging.h>
+#else
+#include <absl/log/globals.h>
+#endif
 
 #include <cstdlib>
 
@@ -16,10 +23,17 @@ namespace {
   absl::SetMutexDeadlockDetectionMode(absl::OnDeadlockCycle::kIgnore);
   grpc::EnableDefaultHealthCheckService(true);
   // Both would write a line to standard error for whatever a stranger sends. Callers get the errors.
+#if GOOGLE_PROTOBUF_VERSION < 4022000
   google::protobuf::SetLogHandler(nullptr);
+#endif
   // Who sets gRPC's own variables wants to see everything, as gRPC prints it.
   if (std::getenv("GRPC_VERBOSITY") == nullptr && std::getenv("GRPC_TRACE") == nullptr) {
+#if GRPC_CPP_VERSION_MINOR < 65
     gpr_set_log_function([](gpr_log_func_args*) {});
+#endif
+#if GOOGLE_PROTOBUF_VERSION >= 4022000
+    absl::SetMinLogLevel(absl::LogSeverityAtLeast::kFatal);
+#endif
   }
 }
 

@@ -3,6 +3,7 @@
 // keeps the configurations (log/configuration_history.h): the newest is in force as soon as it is appended.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "base/status_macros.h"
 #include "consensus/protocol/protocol.h"

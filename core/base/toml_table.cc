@@ -21,6 +21,23 @@ namespace {
 constexpr size_t kMaxBytes = size_t{1} << 20;
 constexpr int kMaxDepth = 64;
 
+#if TOML11_VERSION_MAJOR >= 4
+size_t LineOf(const toml::source_location& place) {
+  return place.first_line_number();
+}
+size_t LineOf(const toml::syntax_error& error) {
+  const auto& errors = error.errors();
+  return errors.empty() || errors[0].locations().empty() ? 1 : LineOf(errors[0].locations()[0].first);
+}
+#else
+size_t LineOf(const toml::source_location& place) {
+  return place.line();
+}
+size_t LineOf(const toml::syntax_error& error) {
+  return LineOf(error.location());
+}
+#endif
+
 // The position after the string that begins at `i`, a quotation mark.
 size_t SkipString(const std::string& text, size_t i) {
   const char quote = text[i];
@@ -69,9 +86,8 @@ absl::StatusOr<TomlTable> TomlTable::Parse(const std::string& text, const std::s
     return TomlTable(std::make_shared<Node>(Node{toml::parse(in, name), name, ""}));
   } catch (const toml::syntax_error& e) {
     // The library's message quotes the text around the error; only the line number is passed on.
-    return absl::InvalidArgumentError(
-        fmt::format("{}, line {}: not valid TOML; is a quotation mark missing, or not a straight one?", name,
-                    e.location().line()));
+    return absl::InvalidArgumentError(fmt::format(
+        "{}, line {}: not valid TOML; is a quotation mark missing, or not a straight one?", name, LineOf(e)));
   } catch (const std::exception&) {
     return absl::InvalidArgumentError(fmt::format("{}: not valid TOML", name));
   }
@@ -92,7 +108,7 @@ std::vector<std::string> TomlTable::Keys() const {
 absl::Status TomlTable::Error(const std::string& key, const std::string& why) const {
   const auto& table = node_->value.as_table();
   const auto found = table.find(key);
-  const auto line = (found == table.end() ? node_->value : found->second).location().line();
+  const auto line = LineOf((found == table.end() ? node_->value : found->second).location());
   return absl::InvalidArgumentError(
       fmt::format("{}, line {}, field {}{}: {}", node_->file, line, node_->path, key, why));
 }
@@ -101,7 +117,7 @@ absl::StatusOr<std::string> TomlTable::String(const std::string& key) const {
   if (!Has(key)) return Error(key, "is missing");
   const toml::value& v = node_->value.as_table().at(key);
   if (!v.is_string()) return Error(key, "must be a text in quotes");
-  return v.as_string().str;
+  return toml::get<std::string>(v);
 }
 
 absl::StatusOr<std::string> TomlTable::StringOr(const std::string& key, const std::string& otherwise) const {
@@ -136,7 +152,7 @@ absl::StatusOr<std::vector<std::string>> TomlTable::Strings(const std::string& k
   if (!v.is_array()) return Error(key, "must be a list of texts");
   for (const toml::value& item : v.as_array()) {
     if (!item.is_string()) return Error(key, "must be a list of texts");
-    out.push_back(item.as_string().str);
+    out.push_back(toml::get<std::string>(item));
   }
   return out;
 }

@@ -1,13 +1,17 @@
-# Everything comes from Debian stable; scripts/setup installs it.
+# Everything comes from Debian 12 or 13; scripts/setup installs it.
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
-find_package(Protobuf REQUIRED)
-find_package(gRPC CONFIG REQUIRED)
+# Only its own package knows that a later Protocol Buffers needs Abseil. Debian has none.
+find_package(Protobuf CONFIG QUIET)
+if(NOT Protobuf_FOUND)
+  find_package(Protobuf REQUIRED)
+endif()
+find_package(gRPC 1.51 CONFIG REQUIRED)
 find_package(absl CONFIG REQUIRED)
 find_package(RocksDB CONFIG REQUIRED)
 find_package(spdlog CONFIG REQUIRED)
 find_package(fmt CONFIG REQUIRED)
-find_package(Boost 1.74 REQUIRED COMPONENTS locale)
+find_package(Boost 1.74 CONFIG REQUIRED COMPONENTS locale)
 find_package(prometheus-cpp CONFIG REQUIRED)
 find_package(ICU REQUIRED COMPONENTS uc i18n)
 find_package(PkgConfig REQUIRED)

@@ -1,6 +1,7 @@
 #include "office/import/mapping.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "base/status_macros.h"
 #include "base/toml_table.h"

@@ -27,7 +27,11 @@ int HttpStatusOf(absl::StatusCode code) {
 // False values are printed, too, so that no caller has to know a default.
 http::Response JsonResponse(int status, const Method::Message& message) {
   google::protobuf::util::JsonPrintOptions options;
+#if GOOGLE_PROTOBUF_VERSION >= 5026000
+  options.always_print_fields_with_no_presence = true;
+#else
   options.always_print_primitive_fields = true;
+#endif
   http::Response response{.status = status, .type = kJsonType};
   if (!google::protobuf::util::MessageToJsonString(message, &response.body, options).ok())
     return {.status = 500,
@@ -69,7 +73,7 @@ absl::Status ReadJsonBody(std::string_view body, Method::Message& request) {
   const auto read = google::protobuf::util::JsonStringToMessage({body.data(), body.size()}, &request);
   if (read.ok()) return absl::OkStatus();
   return absl::InvalidArgumentError(fmt::format("the body is no {}: {}", request.GetDescriptor()->name(),
-                                                read.message().ToString().substr(0, kLongestQuote)));
+                                                std::string(read.message()).substr(0, kLongestQuote)));
 }
 
 class HttpRoutes {

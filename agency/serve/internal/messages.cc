@@ -72,7 +72,7 @@ absl::Status FillFromJson(const Json& json, google::protobuf::Message& message) 
   options.ignore_unknown_fields = true;
   if (google::protobuf::util::JsonStringToMessage(DumpAnyBytes(json), &message, options).ok())
     return absl::OkStatus();
-  return absl::InternalError("the answer does not fit " + message.GetTypeName());
+  return absl::InternalError("the answer does not fit " + std::string(message.GetTypeName()));
 }
 
 void Fill(uint64_t time_ms, google::protobuf::Timestamp& out) {

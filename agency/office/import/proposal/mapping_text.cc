@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -54,7 +55,7 @@ std::string CommentFor(const std::vector<const Question*>& questions) {
     if (question->open)
       text += (text.empty() ? "   " + std::string(kOpenQuestion) : " ") + question->Sentence(true);
   }
-  std::erase_if(text, [](char c) { return c >= 0 && c < ' '; });
+  std::erase_if(text, [](unsigned char c) { return c < ' '; });
   return text;
 }
 
