@@ -1,14 +1,15 @@
 cmake_minimum_required(VERSION 3.25)
-project(symbolon VERSION 0.2.0 LANGUAGES CXX C)
+project(symbolon VERSION 0.3.0 LANGUAGES CXX C)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 option(SYMBOLON_TESTS "Build the tests" ON)
+option(SYMBOLON_WERROR "Treat compiler warnings as errors, as CI does" OFF)
 set(SYMBOLON_SANITIZE "" CACHE STRING "Value of -fsanitize= for everything (empty: none)")
 
 include(scripts/cmake/Dependencies.cmake)
@@ -34,6 +35,8 @@ add_subdirectory(agency/office)
 add_subdirectory(agency/desk)
 add_subdirectory(agency/serve)
 add_subdirectory(agency/cli)
+
+install(TARGETS symbolon symbolond)
 
 if(SYMBOLON_TESTS)
   enable_testing()

@@ -1,9 +1,16 @@
-# One image for the nodes and their clients, from the packages that scripts/package makes. Their folder is the build's context.
+# One image for the nodes and their clients. The build's context is a clone, or a folder of packages that scripts/package made.
 ARG BASE=debian:12-slim
+
+FROM ${BASE} AS packages
+WORKDIR /source
+COPY . .
+RUN mkdir /packages && if [ -e scripts/package ]; then scripts/package && cd build/packages; fi && cp ./*.deb /packages
+
 FROM ${BASE}
 # The user's number is fixed, so that folders on the host can be prepared for it.
-RUN --mount=type=bind,target=/packages \
-    adduser --system --uid 410 --group --no-create-home --home /var/lib/symbolon symbolon && \
+RUN --mount=type=bind,from=packages,source=/packages,target=/packages \
+    groupadd --system --gid 410 symbolon && \
+    useradd --system --uid 410 --gid 410 --home-dir /var/lib/symbolon --shell /usr/sbin/nologin symbolon && \
     apt-get update -q && \
     apt-get install -q -y --no-install-recommends wget /packages/symbolon-node_*.deb /packages/symbolon_*.deb && \
     rm -rf /var/lib/apt/lists/*

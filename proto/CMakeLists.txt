@@ -15,6 +15,14 @@ foreach(proto ${protos})
   list(APPEND sources ${out}.pb.cc ${out}.grpc.pb.cc)
 endforeach()
 add_library(symbolon_proto STATIC ${sources})
-set_target_properties(symbolon_proto PROPERTIES UNITY_BUILD OFF)  # the generated files repeat names
+# Each generated file has two static arrays of the same names. To share a translation unit, they get a suffix for each file.
+set_target_properties(symbolon_proto PROPERTIES UNITY_BUILD_UNIQUE_ID PROTO_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
+#include <google/protobuf/generated_message_reflection.h>
+#define PROTO_JOIN(name, file) name##file
+#define PROTO_NAME(name, file) PROTO_JOIN(name, file)
+#define schemas PROTO_NAME(schemas_, PROTO_FILE)
+#define file_default_instances PROTO_NAME(instances_, PROTO_FILE)]])
+target_compile_options(symbolon_proto PRIVATE ${SYMBOLON_COLD})
 target_include_directories(symbolon_proto SYSTEM PUBLIC ${generated})
 target_link_libraries(symbolon_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)
+symbolon_generates(symbolon_proto ${sources})

@@ -2,22 +2,57 @@ find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 include(GoogleTest)
 
-# In a unity build each target of the tests is one translation unit: most of a compiler's time goes into the same headers and templates.
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+# The three tiers of docs/testing.md. A test belongs to scripts/test, unless one of these functions adds it.
+#
+# symbolon_check(name command...): for .ci/run.
+function(symbolon_check name)
+  add_test(NAME ${name} CONFIGURATIONS checks COMMAND ${ARGN})
+  set_tests_properties(${name} PROPERTIES LABELS checks TIMEOUT 3000)
+endfunction()
+# symbolon_long_test(part name command...): the test long.<name>, for this part of scripts/long-tests.
+function(symbolon_long_test part name)
+  add_test(NAME long.${name} CONFIGURATIONS long COMMAND ${ARGN})
+  set_tests_properties(long.${name} PROPERTIES LABELS long.${part} TIMEOUT 3600
+    ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SYMBOLON_LONG_TESTS=1")
+endfunction()
 
-# symbolon_tests(name [OPTIMISED] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
-# current folder; each test of it is a test of ctest. Optimising the tests' own code takes longer than it saves, unless they simulate.
+# Optimising the tests' own code takes longer than it saves, unless it simulates.
+symbolon_precompiled(symbolon_test_headers <fstream> <random> <gmock/gmock.h> <gtest/gtest.h>)
+target_link_libraries(symbolon_test_headers PRIVATE GTest::gmock)
+target_compile_options(symbolon_test_headers PRIVATE -O0)
+function(symbolon_unoptimised target)
+  target_compile_options(${target} PRIVATE -O0)
+  target_precompile_headers(${target} REUSE_FROM symbolon_test_headers)
+  target_link_libraries(${target} PRIVATE GTest::gmock)
+endfunction()
+function(symbolon_simulates)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE ${SYMBOLON_COLD})
+    target_precompile_headers(${target} REUSE_FROM symbolon_headers)
+  endforeach()
+endfunction()
+
+# symbolon_tests(name [SIMULATES regex] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
+# current folder; each test of it is a test of ctest. The files that match the regex are optimised.
 function(symbolon_tests name)
-  cmake_parse_arguments(T "OPTIMISED" "" "DEPENDS;LABELS" ${ARGN})
+  cmake_parse_arguments(T "" "SIMULATES" "DEPENDS;LABELS" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS *.cc)
-  if(NOT sources)
-    return()
+  add_executable(${name}_test)
+  if(T_SIMULATES)
+    # The optimised files come first for the linker, so that it keeps their copies of inline functions.
+    set(rest ${sources})
+    list(FILTER sources INCLUDE REGEX "${T_SIMULATES}")
+    list(REMOVE_ITEM rest ${sources})
+    add_library(${name}_test_rest OBJECT ${rest})
+    target_link_libraries(${name}_test_rest PRIVATE ${T_DEPENDS})
+    list(PREPEND T_DEPENDS ${name}_test_rest)
+    symbolon_unoptimised(${name}_test_rest)
+    symbolon_simulates(${name}_test)
+  else()
+    symbolon_unoptimised(${name}_test)
   endif()
-  add_executable(${name}_test ${sources})
+  target_sources(${name}_test PRIVATE ${sources})
   target_link_libraries(${name}_test PRIVATE ${T_DEPENDS} GTest::gmock GTest::gtest_main)
-  if(NOT T_OPTIMISED)
-    target_compile_options(${name}_test PRIVATE -O0)
-  endif()
   if(NOT T_LABELS)
     set(T_LABELS unit)
   endif()
@@ -39,20 +74,17 @@ if(SYMBOLON_MUTANTS)
   add_subdirectory(mutants)
 endif()
 
-add_test(NAME architecture.rooms COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/rooms_test.py)
-add_test(NAME architecture.format COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/format_test.py)
-add_test(NAME architecture.data_protection COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/data_protection_test.py)
-add_test(NAME architecture.hazards COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/hazards_test.py)
-add_test(NAME architecture.manual COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/manual_test.py)
-add_test(NAME architecture.locks COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture/locks_test.py
-  ${CMAKE_BINARY_DIR}/generated)
+set(architecture ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture)
+foreach(name rooms data_protection hazards manual)
+  add_test(NAME architecture.${name} COMMAND ${architecture}/${name}_test.py)
+endforeach()
+symbolon_check(architecture.locks ${architecture}/locks_test.py ${CMAKE_BINARY_DIR})
+symbolon_check(architecture.format ${architecture}/format_test.py)
+symbolon_check(architecture.planted ${architecture}/planted_test.py)
 add_test(NAME mutants.fit_the_code COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
 add_test(NAME mutants.leave_no_trace COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py
   ${CMAKE_BINARY_DIR}/build.ninja bin/symbolond bin/symbolon)
 add_test(NAME alerts.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/alerts/rules_test.py)
-
-# A first run knows no durations. Long tests begin before the short ones, so that no core is idle at the end.
-set_tests_properties(architecture.locks PROPERTIES COST 60)
 
 # The second opinion: a model of Raft that shares no code with the core replays its traces.
 add_test(NAME model.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/model_test.py)

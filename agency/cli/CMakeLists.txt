@@ -1,3 +1,27 @@
-symbolon_room(cli DEPENDS symbolon_desk symbolon_serve symbolon_storage)
+# Apart is what includes CLI11.
+symbolon_room(cli APART "^(commands/|(office|office_sync|waiting)\\.cc)" DEPENDS symbolon_desk symbolon_serve symbolon_storage)
+target_compile_options(symbolon_cli PRIVATE ${SYMBOLON_COLD})
+
+# The demo's tables are part of the program (demo/samples.h).
+file(GLOB samples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/samples/*.csv ${CMAKE_SOURCE_DIR}/samples/*.mapping.toml)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${samples})
+set(rows)
+foreach(sample IN LISTS samples)
+  get_filename_component(name ${sample} NAME)
+  file(READ ${sample} bytes HEX)
+  string(REGEX REPLACE ".." "\\\\x\\0" bytes ${bytes})
+  string(APPEND rows "{\"${name}\", \"${bytes}\"sv},\n")
+endforeach()
+file(CONFIGURE OUTPUT samples.cc @ONLY CONTENT [[
+#include "cli/demo/samples.h"
+std::span<const symbolon::cli::SampleFile> symbolon::cli::SampleFiles() {
+  using std::literals::operator""sv;
+  static constexpr SampleFile kFiles[] = {@rows@};
+  return kFiles;
+}
+]])
+target_sources(symbolon_cli PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/samples.cc)
+
 add_executable(symbolon main.cc)
 target_link_libraries(symbolon PRIVATE symbolon_cli symbolon_version)
+target_precompile_headers(symbolon REUSE_FROM symbolon_headers)

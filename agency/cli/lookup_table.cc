@@ -1,6 +1,7 @@
 #include "cli/lookup_table.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <map>
 #include <sstream>

@@ -1,7 +1,7 @@
 #include <sodium.h>
 
 #include "base/version.h"
-#include "cli/commands/command.h"
+#include "cli/commands/program.h"
 
 int main(int argc, char** argv) {
   if (sodium_init() < 0) return symbolon::cli::kBadInput;

@@ -1,4 +1,5 @@
-symbolon_room(office DEPENDS symbolon_client PkgConfig::sqlite3 PkgConfig::qrencode PkgConfig::zip PkgConfig::expat
+symbolon_room(office APART ^import/ COLD "^(certificate|registry|travellers|waiting)/"
+              DEPENDS symbolon_client PkgConfig::sqlite3 PkgConfig::qrencode PkgConfig::zip PkgConfig::expat
               PkgConfig::uchardet Boost::locale ${CMAKE_DL_LIBS})
 # These are loaded when they are needed (certificate/drawing_libraries.h).
 target_include_directories(symbolon_office SYSTEM PUBLIC ${rsvg_INCLUDE_DIRS} ${pangocairo_INCLUDE_DIRS})

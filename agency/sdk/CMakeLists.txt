@@ -7,6 +7,7 @@ target_include_directories(symbolon_sdk PUBLIC
   $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include> $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
 target_compile_features(symbolon_sdk INTERFACE cxx_std_17)
 target_link_libraries(symbolon_sdk PRIVATE symbolon_client symbolon_version)
+target_precompile_headers(symbolon_sdk REUSE_FROM symbolon_headers)
 target_link_options(symbolon_sdk PRIVATE LINKER:--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map LINKER:--as-needed)
 if(NOT SYMBOLON_SANITIZE)
   target_link_options(symbolon_sdk PRIVATE LINKER:--no-undefined)

@@ -76,6 +76,13 @@ class Manual(unittest.TestCase):
         listed = set(re.findall(r'\(docs/([\w-]+\.md)\)', section('README.md', 'Manual')))
         self.assertEqual(listed, {page.name for page in (ROOT / 'docs').glob('*.md')})
 
+    def test_the_architecture_page_draws_the_folders_at_the_top(self):
+        drawn = set(re.findall(r'^[├└]── ([\w.]+)/', section('docs/architecture.md', 'Folders'), re.M))
+        with_code = {file.relative_to(ROOT).parts[0] for file in files({'.cc', '.h', '.proto', '.py', '.ts'}) if file.parent != ROOT}
+        self.assertEqual(with_code - drawn, set())
+        self.assertEqual([name for name in drawn if not (ROOT / name).is_dir()], [])
+        self.assertLessEqual(len(drawn), 16)
+
     def test_the_figures_of_the_readme_are_those_of_the_performance_page(self):
         measured = {name: values for name, *values in rows(read('docs/performance.md'))}
         quoted = {name: values for name, *values in rows(section('README.md', 'Figures'))}

@@ -26,7 +26,7 @@ MAY_INCLUDE = {
 }
 # Third-party headers that belong to some rooms, or folders of them.
 ONLY_IN = {
-    'grpc': {'api', 'serve/internal'}, 'google/': {'api', 'serve/internal'}, 'rocksdb': {'storage'}, 'unicode/': {'identity', 'office/import'},
+    'grpc': {'api', 'serve/internal'}, 'google/': {'api', 'serve/internal'}, 'rocksdb': {'storage'}, 'unicode/': {'base', 'identity', 'office/import'},
     'qrencode': {'office'}, 'sqlite3': {'office'}, 'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'},
     'zip.h': {'office/import'}, 'expat.h': {'office/import'}, 'uchardet': {'office/import'}, 'curl/': {'http'},
     'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve'}, 'spdlog': {'node'},
@@ -59,16 +59,18 @@ def violations(root):
             text = path.read_text(encoding='utf-8')
             code = re.sub(r'//.*', '', text)
             if file.startswith(PURE) and CLOCK.search(text):
-                yield f'{file}: reads a clock, but must be pure'
+                yield f'{path.relative_to(root)}: reads a clock, but must be pure'
             if not file.startswith(PROGRAMS) and TERMINAL.search(code):
-                yield f'{file}: uses the terminal; a library tells its caller (client/observer.h)'
+                yield f'{path.relative_to(root)}: uses the terminal; a library tells its caller (client/observer.h)'
             if file not in MAY_READ_MESSAGES and READS_MESSAGE.search(code):
-                yield f'{file}: searches the text of an error; decide by its code or reason'
+                yield f'{path.relative_to(root)}: searches the text of an error; decide by its code or reason'
             for quote, name in INCLUDE.findall(text):
                 where = f'{path.relative_to(root)}: #include {name}'
                 first = name.split('/')[0]
                 if quote == '"' and first in MAY_INCLUDE | {'proto': 0} and first != room and first not in allowed:
                     yield f'{where}: {room}/ may not see {first}/'
+                if first in ('core', 'agency'):
+                    yield f'{where}: name the header without core/ or agency/'
                 if quote == '"' and first == 'tests':
                     yield f'{where}: product code may not see tests/'
                 for prefix, rooms in ONLY_IN.items():

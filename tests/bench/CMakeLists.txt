@@ -1,5 +1,5 @@
-# symbolon-bench: measures this project beside etcd and plain gRPC on one machine (scripts/bench). The suite runs each stage
-# in a tiny size, and judges no time.
+# symbolon-bench: measures this project beside etcd and plain gRPC on one machine (scripts/bench). scripts/long-tests runs each
+# stage in a tiny size, and judges no time.
 get_target_property(PROTOC_BINARY protobuf::protoc IMPORTED_LOCATION)
 set(bench_generated ${CMAKE_CURRENT_BINARY_DIR}/generated)
 set(bench_sources)
@@ -14,13 +14,14 @@ foreach(stem etcd_kv echo)
   set_source_files_properties(${out}.pb.cc ${out}.grpc.pb.cc PROPERTIES UNITY_GROUP ${stem})
   list(APPEND bench_sources ${out}.pb.cc ${out}.grpc.pb.cc)
 endforeach()
-add_library(symbolon_bench_proto STATIC ${bench_sources})
+add_library(symbolon_bench_proto STATIC EXCLUDE_FROM_ALL ${bench_sources})
 set_target_properties(symbolon_bench_proto PROPERTIES UNITY_BUILD_MODE GROUP)
 target_include_directories(symbolon_bench_proto SYSTEM PUBLIC ${bench_generated})
 target_link_libraries(symbolon_bench_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)
+symbolon_generates(symbolon_bench_proto ${bench_sources})
 
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
-add_executable(symbolon-bench ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
+add_executable(symbolon-bench EXCLUDE_FROM_ALL ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 # In a unity build the files of a group share a translation unit. Those of different groups may use the same names.
 set_target_properties(symbolon-bench PROPERTIES UNITY_BUILD_MODE GROUP)
 function(bench_unit group regex)
@@ -41,12 +42,12 @@ file(READ main.cc main)
 string(REGEX MATCHALL "\"[a-z]+\", &Measure" stages "${main}")
 list(TRANSFORM stages REPLACE "\"([a-z]+)\".*" "\\1")
 foreach(stage IN LISTS stages)
-  # These programs stand in for the released ones, which the suite does not build.
-  add_test(NAME bench.${stage} COMMAND ${CMAKE_SOURCE_DIR}/tests/system/own_ports $<TARGET_FILE:symbolon-bench>
+  # These programs stand in for the released ones.
+  symbolon_long_test(bench bench.${stage} ${CMAKE_SOURCE_DIR}/tests/system/own_ports $<TARGET_FILE:symbolon-bench>
     --tiny --only ${stage} --released ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  set_tests_properties(bench.${stage} PROPERTIES LABELS system COST 10 TIMEOUT 300 SKIP_REGULAR_EXPRESSION "\nskipped +${stage}")
+  set_tests_properties(long.bench.${stage} PROPERTIES SKIP_REGULAR_EXPRESSION "\nskipped +${stage}")
 endforeach()
 # npm reaches no registry from a test's own loopback interface, so the browser's driver is installed before.
-add_test(NAME bench.desk_packages COMMAND ${CMAKE_SOURCE_DIR}/tests/desk/run --script /dev/null)
-set_tests_properties(bench.desk_packages PROPERTIES LABELS system COST 10 FIXTURES_SETUP desk_packages)
-set_tests_properties(bench.desk PROPERTIES FIXTURES_REQUIRED desk_packages)
+symbolon_long_test(bench bench.desk_packages ${CMAKE_SOURCE_DIR}/tests/desk/run --script /dev/null)
+set_tests_properties(long.bench.desk_packages PROPERTIES FIXTURES_SETUP desk_packages)
+set_tests_properties(long.bench.desk PROPERTIES FIXTURES_REQUIRED desk_packages)

@@ -5,7 +5,7 @@
 #include <chrono>
 
 #include "base/status_macros.h"
-#include "cli/commands/command.h"
+#include "cli/commands/program.h"
 #include "client/verify/paper_checker.h"
 #include "files/atomic_file.h"
 #include "tests/bench/symbolon_network.h"

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "cli/commands/command.h"
+#include "cli/commands/program.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "tests/ledger/fixtures.h"

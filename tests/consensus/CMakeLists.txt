@@ -1,1 +1,2 @@
-symbolon_tests(consensus OPTIMISED DEPENDS symbolon_test_support LABELS tsan)
+symbolon_tests(consensus SIMULATES "/(invariants|network[a-z_]*|plan|locks_exploration_test)\\.cc$"
+  DEPENDS symbolon_test_support LABELS tsan)

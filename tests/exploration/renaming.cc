@@ -1,6 +1,7 @@
 #include "tests/exploration/renaming.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>

@@ -1,7 +1,7 @@
 """Runs clang-tidy on many files cheaply.
 
-Most of its time goes into the headers of libraries. So the files of a module are joined into one translation unit, and a
-unit's findings are kept until a file that it includes changes.
+Most of its time goes into the headers of libraries. So the files of a module are joined into one translation unit, as are
+small modules, and a unit's findings are kept until a file that it includes changes.
 """
 import collections
 import concurrent.futures
@@ -14,13 +14,19 @@ import shlex
 import subprocess
 
 CONFIG = pathlib.Path(__file__).resolve().parents[2] / '.clang-tidy'
+# The first version whose checks do not walk through system headers.
+VERSION = 22
+PROGRAM = f'clang-tidy-{VERSION}'
+# Huge pages save clang most of its page faults.
+ENVIRONMENT = {'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ}
 # The analyzer gives up on a function after this many steps. Its default is 225,000, which most tests exhaust.
 ANALYZER_NODES = 10000
 # Boost 1.74 does not know that clang has them.
 ASIO_COROUTINES = ['-DBOOST_ASIO_HAS_CO_AWAIT', '-DBOOST_ASIO_HAS_STD_COROUTINE']
 FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
 COMPILE_ERROR = '[clang-diagnostic-error]'
-ENTRY_POINT = re.compile(rb'\b(main|LLVMFuzzerTestOneInput)\(')
+MAIN = re.compile(rb'\bint main\(')
+SMALL_MODULE_BYTES = 80_000
 
 
 def flags_of_build(build):
@@ -41,12 +47,20 @@ def flags_of_build(build):
 
 def units(root, files):
     """The files that are checked together, the largest unit first."""
-    joined = collections.defaultdict(list)
+    def size(unit):
+        return sum((root / file).stat().st_size for file in unit)
+
+    modules, joined = collections.defaultdict(list), collections.defaultdict(list)
     for file in files:
-        parts = file.split('/')
-        alone = file.endswith('.c') or ENTRY_POINT.search((root / file).read_bytes())
-        joined[file if alone else '/'.join(parts[:2 if parts[0] in ('tests', 'core', 'agency') else 1])].append(file)
-    return sorted(joined.values(), key=lambda unit: -sum((root / file).stat().st_size for file in unit))
+        parts = tuple(file.split('/'))
+        if file.endswith('.c') or MAIN.search((root / file).read_bytes()):
+            joined[file].append(file)
+        else:
+            modules[parts[:2 if parts[0] in ('tests', 'core', 'agency') else 1]].append(file)
+    for module, members in modules.items():
+        small_ones = module[0] if module[0] in ('tests', 'agency') else 'others'
+        joined[small_ones if size(members) < SMALL_MODULE_BYTES else module] += members
+    return sorted(joined.values(), key=size, reverse=True)
 
 
 def split_findings(output):
@@ -62,7 +76,7 @@ class ClangTidy:
         self.cache = build / 'lint' / 'clang-tidy'
         self.cache.mkdir(parents=True, exist_ok=True)
         self.flags = flags_of_build(build)
-        self.version = subprocess.run(['clang-tidy', '--version'], check=True, capture_output=True, text=True).stdout
+        self.version = subprocess.run([PROGRAM, '--version'], check=True, capture_output=True, text=True).stdout
         self.checked = {str(root / file) for file in files}
         self.digests = {}
         for path in self.checked:  # now, so that an edit during the run is checked next time
@@ -75,7 +89,7 @@ class ClangTidy:
 
     def output(self, unit):
         is_c = unit[0].endswith('.c')
-        flags = [*self.flags, '-std=gnu17' if is_c else '-std=c++20',
+        flags = [*self.flags, '-w', '-std=gnu17' if is_c else '-std=c++20',
                  '-Xclang', '-analyzer-config', '-Xclang', f'max-nodes={ANALYZER_NODES}']
         key = hashlib.sha256(repr((unit, flags, self.version, self.digest(str(CONFIG)))).encode()).hexdigest()[:20]
         # The analyzer looks into included source files only if the main file has this name.
@@ -86,10 +100,11 @@ class ClangTidy:
             if all(self.digest(path) == digest for path, digest in kept['inputs'].items()):
                 return kept['output']
 
-        source.write_text(''.join(f'#include "{self.root / file}"\n' for file in unit), encoding='utf-8')
+        source.write_text(''.join(f'#define LLVMFuzzerTestOneInput Fuzzer{i}\n#include "{self.root / file}"\n'
+                                  for i, file in enumerate(unit)), encoding='utf-8')
         depfile.unlink(missing_ok=True)
-        done = subprocess.run(['clang-tidy', '--quiet', f'--config-file={CONFIG}', source, '--', *flags, f'-Wp,-MD,{depfile}'],
-                              check=False, capture_output=True, text=True, errors='replace')
+        done = subprocess.run([PROGRAM, '--quiet', f'--config-file={CONFIG}', source, '--', *flags, f'-Wp,-MD,{depfile}'],
+                              check=False, capture_output=True, text=True, errors='replace', env=ENVIRONMENT)
         if done.returncode != 0 and COMPILE_ERROR not in done.stdout:
             raise RuntimeError(f'clang-tidy failed on {" ".join(unit)}:\n{done.stdout}{done.stderr}')
         if depfile.exists():  # not if a header is missing
@@ -102,6 +117,7 @@ class ClangTidy:
     def findings(self, unit):
         output = self.output(unit)
         if COMPILE_ERROR in output and len(unit) > 1:  # two files may use the same name
+            print('clang-tidy: checking in halves, which is slower, because of', *re.findall('.*error: .*', output)[:1])
             return self.findings(unit[:len(unit) // 2]) + self.findings(unit[len(unit) // 2:])
         return [text for path, text in split_findings(output) if path in self.checked or COMPILE_ERROR in text]
 

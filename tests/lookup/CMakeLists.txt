@@ -4,6 +4,7 @@ target_compile_definitions(lookup_test PRIVATE SYMBOLON_SOURCE_DIR="${CMAKE_SOUR
 # Another implementation takes the other role.
 add_executable(voprf_peer peer/voprf_peer.cc)
 target_link_libraries(voprf_peer PRIVATE symbolon_lookup)
+symbolon_unoptimised(voprf_peer)
 find_program(NODE node REQUIRED)
 add_test(NAME lookup.other_implementation COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/voprf_test.mjs
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -6,6 +6,7 @@ target_compile_definitions(office_test PRIVATE SYMBOLON_SOURCE_DIR="${CMAKE_SOUR
 # Other programs read our documents, and we refuse theirs if need be.
 add_executable(document_samples samples/document_samples.cc)
 target_link_libraries(document_samples PRIVATE symbolon_office)
+symbolon_unoptimised(document_samples)
 find_program(NODE node REQUIRED)
 add_test(NAME office.documents_test COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/documents_test.mjs
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -5,3 +5,8 @@ if(NOT SYMBOLON_SANITIZE)
   set_tests_properties(package.library PROPERTIES LABELS system COST 30 TIMEOUT 600
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system")
 endif()
+add_test(NAME package.setup COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/setup_test.py)
+
+symbolon_long_test(packages packages sh -c "scripts/package && tests/package/try_packages")
+# It builds, so nothing may run the programs meanwhile.
+set_tests_properties(long.packages PROPERTIES WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} RUN_SERIAL ON)

@@ -23,6 +23,7 @@ class LibraryTest(unittest.TestCase):
     def setUpClass(cls):
         folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix='symbolon-partner-')))
         output('cmake', '--install', BIN.parent, '--prefix', folder / 'usr')
+        cls.programs = folder / 'usr/bin'
         # The examples of releases are programs that were written against them.
         for example in [*ROOT.glob('tests/compatibility/releases/*/examples/*'), ROOT / 'samples/examples/verify']:
             for old in ('source', 'build'):
@@ -65,6 +66,10 @@ class LibraryTest(unittest.TestCase):
             self.assertRegex(self.check(profile, '', code), '^not accepted online: UNAVAILABLE')
             self.assertRegex(self.check(profile, bundle, code), '^not accepted offline: revoked', 'as it has seen online')
             self.assertRegex(self.check(profile, bundle, code, self.strict), '(?m)^not accepted online: UNAVAILABLE')
+
+    def test_the_programs_are_installed_with_it(self):
+        for name in ('symbolon', 'symbolond'):
+            self.assertEqual(output(self.programs / name, '--version'), output(BIN / name, '--version'))
 
     def test_it_has_no_database(self):
         everything = output('ldd', self.example) + output('nm', '--demangle', self.library)

@@ -1,5 +1,6 @@
-# The pure modules and the parsers, compiled once more under AddressSanitizer and UBSan.
+# The pure modules and the parsers, compiled once more under AddressSanitizer and UBSan. Only the target `sanitized` builds them.
 
+add_custom_target(sanitized)
 add_library(sanitizers INTERFACE)
 target_compile_options(sanitizers INTERFACE -fsanitize=address,undefined -fno-sanitize-recover=all -D_GLIBCXX_ASSERTIONS -w)
 # The runtime of g++ 12 crashes now and then in a position-independent program, if the kernel randomises 32 bits of addresses.
@@ -9,7 +10,12 @@ target_link_options(sanitizers INTERFACE -fsanitize=address,undefined -no-pie)
 function(sanitize target regex)
   get_target_property(directory ${target} SOURCE_DIR)
   get_target_property(sources ${target} SOURCES)
-  list(TRANSFORM sources PREPEND ${directory}/ REGEX "^[^/$]")
+  if(TARGET ${target}_cold)
+    get_target_property(cold ${target}_cold SOURCES)
+    list(APPEND sources ${cold})
+  endif()
+  list(FILTER sources INCLUDE REGEX "\\.cc$")
+  list(TRANSFORM sources PREPEND ${directory}/ REGEX "^[^/]")
   set(chosen)
   foreach(source IN LISTS sources)
     string(REPLACE "${CMAKE_SOURCE_DIR}/" "" name ${source})
@@ -19,7 +25,7 @@ function(sanitize target regex)
       set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ${alone})
     endif()
   endforeach()
-  add_library(${target}_sanitized OBJECT ${chosen})
+  add_library(${target}_sanitized OBJECT EXCLUDE_FROM_ALL ${chosen})
   target_include_directories(${target}_sanitized PRIVATE $<TARGET_PROPERTY:${target},INCLUDE_DIRECTORIES>)
   target_compile_definitions(${target}_sanitized PRIVATE $<TARGET_PROPERTY:${target},COMPILE_DEFINITIONS>)
   target_compile_options(${target}_sanitized PRIVATE ${ARGN})
@@ -39,15 +45,16 @@ function(sanitized_tests name)
   endif()
   list(TRANSFORM T_WITH APPEND _sanitized)
   get_target_property(libraries ${T_PROGRAM} LINK_LIBRARIES)
-  add_executable(sanitized_${name}_test)
+  add_executable(sanitized_${name}_test EXCLUDE_FROM_ALL)
+  add_dependencies(sanitized sanitized_${name}_test)
   target_link_libraries(sanitized_${name}_test PRIVATE sanitizers ${T_WITH} ${tests} ${libraries})
   add_dependencies(sanitized_${name}_test ${T_PROGRAM})
   # The ordinary libraries supply the rest. The objects stand before them, so their definitions win.
   target_link_options(sanitized_${name}_test PRIVATE -Wl,--allow-multiple-definition)
   list(JOIN T_EXCEPT : except)
-  add_test(NAME sanitized.${name} COMMAND sanitized_${name}_test --gtest_brief=1 --gtest_filter=-${except})
+  symbolon_check(sanitized.${name} sanitized_${name}_test --gtest_brief=1 --gtest_filter=-${except})
   # LeakSanitizer needs ptrace, which many containers forbid.
-  set_tests_properties(sanitized.${name} PROPERTIES LABELS sanitized COST 20 TIMEOUT 600
+  set_tests_properties(sanitized.${name} PROPERTIES
     FAIL_REGULAR_EXPRESSION "\\] 0 tests from" ENVIRONMENT "ASAN_OPTIONS=detect_leaks=0;UBSAN_OPTIONS=print_stacktrace=1")
 endfunction()
 

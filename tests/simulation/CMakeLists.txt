@@ -14,6 +14,7 @@ target_link_libraries(symbolon-sim PRIVATE symbolon_simulation)
 
 add_executable(simulation_test ${tests} cheap_crypto.cc)
 target_link_libraries(simulation_test PRIVATE symbolon_simulation GTest::gmock GTest::gtest_main)
+symbolon_simulates(symbolon_simulation symbolon-sim simulation_test)
 gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 300)
 
@@ -25,8 +26,7 @@ add_test(NAME simulation.two_liars COMMAND symbolon-sim --liars 2 --seeds 0..15)
 set_tests_properties(simulation.one_liar simulation.two_liars PROPERTIES LABELS simulation COST 30 TIMEOUT 1200)
 # scripts/long-tests: two halves, one for each core of a small machine.
 foreach(seeds 0..1000 1000..2000)
-  add_test(NAME long.seeds_${seeds} CONFIGURATIONS long COMMAND symbolon-sim --seeds ${seeds})
-  set_tests_properties(long.seeds_${seeds} PROPERTIES LABELS long TIMEOUT 1200)
+  symbolon_long_test(seeds seeds_${seeds} symbolon-sim --seeds ${seeds})
 endforeach()
 # Two processes: addresses, and with them hash orders, differ between them.
 add_test(NAME simulation.one_seed_is_one_history

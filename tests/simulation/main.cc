@@ -1,6 +1,7 @@
 // symbolon-sim: simulated networks of whole nodes, seed by seed. Exit codes: 0 no violation, 1 a violation or
 // a run that never met what it should have met, 2 wrong usage.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <signal.h>
 #include <sodium.h>
 #include <unistd.h>

@@ -1,6 +1,7 @@
 #include "tests/support/traced_raft.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <optional>

@@ -1,6 +1,9 @@
 # Real processes. Each file is one test; each has ports of its own, so several can run at a time.
 add_library(tls_tap MODULE tls_tap.c)
 target_link_libraries(tls_tap PRIVATE ${CMAKE_DL_LIBS})
+add_library(lenient_libsodium MODULE lenient_libsodium.c)
+target_link_libraries(lenient_libsodium PRIVATE ${CMAKE_DL_LIBS})
+set_target_properties(lenient_libsodium PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
 # The next version: the same programs, but for the rules that they know. Its file stands on the linker's line before the
 # libraries, so their own is not taken.
@@ -14,6 +17,7 @@ endforeach()
 
 add_executable(symbolon-client-probe client_probe.cc)
 target_link_libraries(symbolon-client-probe PRIVATE symbolon_api)
+symbolon_unoptimised(symbolon-client-probe)
 
 add_subdirectory(nemesis)
 add_subdirectory(attacker)

@@ -1,7 +1,11 @@
 """The demo is the product's promise to a newcomer: every step of the story holds."""
+import os
+import pathlib
+import shutil
+import tempfile
 import unittest
 
-from network import symbolon
+from network import BIN, symbolon
 
 STEPS = {'network_init', 'network_up', 'publish', 'publish_again', 'verify', 'lookup_permitted', 'lookup', 'lookup_other',
          'certificate', 'tamper_value', 'tamper_salt', 'tamper_receipt', 'tamper_proof', 'revoke', 'revoked_everywhere',
@@ -10,8 +14,10 @@ STEPS = {'network_init', 'network_up', 'publish', 'publish_again', 'verify', 'lo
 
 
 class Demo(unittest.TestCase):
-    def test_every_step_holds(self):
-        result = symbolon('demo', '--records', 6000)
+    def test_every_step_holds_with_a_copy_of_the_program(self):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copy(BIN / 'symbolon', folder)
+        result = symbolon('demo', '--records', 6000, programs=folder, env={'PATH': f'{BIN}:{os.environ["PATH"]}'})
         self.assertEqual([o for o in result.objects if not o['ok']], [], result.err)
         self.assertEqual(result.code, 0, result.err)
         self.assertEqual({o['step'] for o in result.objects}, STEPS)

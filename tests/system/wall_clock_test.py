@@ -1,5 +1,5 @@
 """When the wall clocks are put back, nodes must still notice broken connections and restore them (LV-17): waits go by the
-monotonic clock, also those of gRPC (api/internal/monotonic_waits.h). One slow clock must not hold up the others."""
+monotonic clock, also those of gRPC (api/process/monotonic_waits.cc). One slow clock must not hold up the others."""
 import pathlib
 import sys
 import tempfile

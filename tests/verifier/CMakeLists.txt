@@ -1,7 +1,7 @@
 # The TypeScript package of agency/verifier/.
 add_executable(verifier-oracle oracle.cc)
 target_link_libraries(verifier-oracle PRIVATE symbolon_client)
-target_compile_options(verifier-oracle PRIVATE -O0)
+symbolon_unoptimised(verifier-oracle)
 target_link_options(verifier-oracle PRIVATE LINKER:--wrap=crypto_core_ed25519_is_valid_point,--wrap=crypto_sign_verify_detached)
 
 set(run ${CMAKE_CURRENT_SOURCE_DIR}/run)

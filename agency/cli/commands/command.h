@@ -6,26 +6,11 @@
 #include <CLI/CLI.hpp>
 #include <functional>
 
+#include "cli/commands/program.h"
 #include "cli/console.h"
 #include "cli/exit_codes.h"
 
 namespace symbolon::cli {
-
-class KeptChecker;
-
-// What all commands share; lives as long as the parser.
-struct Context {
-  std::string version = {};
-  bool json = false;
-  std::function<void(const Json&)> take = {};   // instead of printing
-  KeptChecker* kept_checker = nullptr;          // if connections outlive the command
-  const office::DeskUser* desk_user = nullptr;  // with `take`
-  int exit_code = kOk;
-};
-
-// Runs the program with these arguments, which do not begin with its name. Returns the exit code. Thread-safe if `context`
-// takes the objects.
-int RunProgram(std::vector<std::string> arguments, Context context);
 
 // Runs `body` when `command` was chosen. Its value is the exit code; an error is printed and gives the code
 // that goes with it (exit_codes.h).

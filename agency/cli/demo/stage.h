@@ -53,7 +53,4 @@ absl::Status TellOfflinePost(Stage& stage);
 absl::Status TellAudit(Stage& stage);
 absl::Status TellDamage(Stage& stage);
 
-// Where samples/ lies: beside the program, in its share folder, or in a folder above it (a source tree).
-absl::StatusOr<Path> FindSamples();
-
 }  // namespace symbolon::cli

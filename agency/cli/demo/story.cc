@@ -1,8 +1,10 @@
 #include "cli/demo/story.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "base/status_macros.h"
+#include "cli/demo/samples.h"
 #include "cli/demo/stage.h"
 #include "cli/network/init.h"
 #include "cli/network/plan.h"
@@ -30,18 +32,6 @@ absl::Status TellAll(Stage& stage, uint64_t records) {
 
 }  // namespace
 
-absl::StatusOr<Path> FindSamples() {
-  std::error_code error;
-  const Path self = std::filesystem::read_symlink("/proc/self/exe", error);
-  for (Path folder = self.parent_path(); folder.has_relative_path(); folder = folder.parent_path()) {
-    for (const Path& candidate : {folder / "samples", folder / "share" / "symbolon" / "samples"}) {
-      if (files::FileExists((candidate / "births_tha.csv").string())) return candidate;
-    }
-  }
-  return absl::NotFoundError(
-      "the sample files (samples/) are not beside this program nor in a folder above it");
-}
-
 absl::Status TellSetUp(Stage& stage) {
   stage.tell.Chapter("Five agencies found a network, each with a node of its own");
   const std::string plan_text = TrainingPlan();
@@ -62,8 +52,11 @@ absl::StatusOr<bool> TellStory(const Console& console, const DemoOptions& option
   Teller teller(console);
   Stage stage{console, teller, options.folder / "network", options.folder / "work", {}, {}, {}};
   stage.certificate = options.certificate.empty() ? stage.work / "certificate.pdf" : options.certificate;
-  ASSIGN_OR_RETURN(stage.samples, FindSamples());
-  RETURN_IF_ERROR(files::CreateDirectories(stage.work.string(), 0750));
+  stage.samples = stage.work / "samples";
+  RETURN_IF_ERROR(files::CreateDirectories(stage.samples.string(), 0750));
+  for (const SampleFile& file : SampleFiles()) {
+    RETURN_IF_ERROR(files::WriteFileAtomically(stage.samples / file.name, file.content, 0640));
+  }
   const absl::Status told = TellAll(stage, options.records);
   if (files::FileExists(GenesisFile(stage.network).string()) && !options.keep_running) {
     RETURN_IF_ERROR(NetworkDown(stage.network));

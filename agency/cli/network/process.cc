@@ -1,5 +1,6 @@
 #include "cli/network/process.h"
 
+#include <absl/strings/str_split.h>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <signal.h>
@@ -71,11 +72,14 @@ absl::StatusOr<Path> Sibling(const std::string& program) {
   const Path self = std::filesystem::read_symlink("/proc/self/exe", error);
   if (error) return absl::InternalError("cannot find the path of this program");
   const Path found = self.parent_path() / program;
-  if (access(found.c_str(), X_OK) != 0) {
-    return absl::NotFoundError(fmt::format("{} is missing: build or install it beside {}", found.string(),
-                                           self.filename().string()));
+  if (access(found.c_str(), X_OK) == 0) return found;
+  const char* const path = std::getenv("PATH");
+  for (const absl::string_view folder : absl::StrSplit(path == nullptr ? "" : path, ':')) {
+    const Path installed = Path(std::string(folder)) / program;
+    if (installed.is_absolute() && access(installed.c_str(), X_OK) == 0) return installed;
   }
-  return found;
+  return absl::NotFoundError(fmt::format("{} is missing: build or install it beside {}, or on the PATH",
+                                         found.string(), self.filename().string()));
 }
 
 absl::StatusOr<pid_t> SpawnDetached(const std::vector<std::string>& arguments, const Path& log) {

@@ -11,7 +11,7 @@
 
 namespace symbolon::cli {
 
-// A program beside this one, e.g. Sibling("symbolond").
+// A program beside this one or else on the PATH, e.g. Sibling("symbolond").
 absl::StatusOr<Path> Sibling(const std::string& program);
 
 // Starts a process in a session of its own, with no standard input and both outputs appended to `log`.

@@ -1,6 +1,7 @@
 #include "client/governance/submit.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <variant>
 #include <vector>

@@ -26,7 +26,7 @@ constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // also Excel needs
 
 constexpr char kReasonsHeading[] = "⚠ What is wrong";
 
-std::string Why(std::string_view reason) {
+std::string SentenceFor(std::string_view reason) {
   if (reason == kReasonOtherPerson) {
     return "This number already belongs to another person's record. Is a part of the number missing, such as "
            "the year or the book?";
@@ -76,7 +76,7 @@ void NoteBadRow(const RecordReader& records, const RowInWork& row, const std::st
     add(AsRefused(r));
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
-  if (!other.empty()) add({row.line, "", other, Why(other)});
+  if (!other.empty()) add({row.line, "", other, SentenceFor(other)});
   survey.bad_rows.push_back(std::move(bad));
 }
 
@@ -99,7 +99,8 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
     const bool is_birth = field->slot->type == identity::ValueType::kBirthDate;
     if (is_birth && row.record->values[field->slot->number]) continue;  // it was corrected by hand
     const char* const reason = is_birth ? kNoBirthDate : kNoFamilyName;
-    Note(records, row, {row.line, field->ReportedColumn(), reason, Why(reason)}, survey.warnings, survey.odd);
+    Note(records, row, {row.line, field->ReportedColumn(), reason, SentenceFor(reason)}, survey.warnings,
+         survey.odd);
   }
   if (!survey.seen) survey.seen.emplace(*mapping.type);
   NoteAttributes(*row.record, *survey.seen);

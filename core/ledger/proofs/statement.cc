@@ -6,7 +6,7 @@
 namespace symbolon::ledger {
 namespace {
 
-void WriteFields(const Statement& statement, Writer& out) {
+void WriteStatementFields(const Statement& statement, Writer& out) {
   out.U64(statement.attestation_number)
       .Vec8(statement.issuer)
       .U16(statement.record_type)
@@ -33,7 +33,7 @@ void ReadFields(Reader& in, Statement& statement) {
 Bytes EncodeStatement(const Digest& network, const Statement& statement) {
   Writer out;
   out.Label(labels::kStatement).Fixed(network).Fixed(statement.commitment);
-  WriteFields(statement, out);
+  WriteStatementFields(statement, out);
   return out.Take();
 }
 
@@ -57,7 +57,7 @@ absl::StatusOr<SignedStatement> DecodeSignedStatement(ByteView bytes, const Dige
 }
 
 void WriteShortStatement(const SignedStatement& signed_statement, Writer& out) {
-  WriteFields(signed_statement.statement, out);
+  WriteStatementFields(signed_statement.statement, out);
   WriteSignatures(signed_statement.signatures, out);
 }
 

@@ -1,6 +1,7 @@
 // Random records are written in random supported ways. A proposal and the importer read the same records back.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <chrono>

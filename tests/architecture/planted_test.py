@@ -1,0 +1,111 @@
+"""Each check of this folder can fail: it names a fault that is planted in a copy of the tree."""
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+LEFT_OUT = shutil.ignore_patterns('.git', '.cache', 'build', 'node_modules', '__pycache__')
+UNGUARDED_WRITE = '''#include <absl/base/thread_annotations.h>
+#include <mutex>
+struct Counter {
+  void Good() { const std::lock_guard lock(mutex); locked = 1; }
+  void Bad() { unlocked = 1; }
+  std::mutex mutex;
+  int locked ABSL_GUARDED_BY(mutex), unlocked ABSL_GUARDED_BY(mutex);
+};
+'''
+
+
+class Planted(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / 'tree'
+        shutil.copytree(ROOT, self.root, ignore=LEFT_OUT)
+
+    def append(self, name, text):
+        with (self.root / name).open('a', encoding='utf-8') as file:
+            file.write(text + '\n')
+
+    def replace(self, name, old, new):
+        file = self.root / name
+        file.write_text(file.read_text(encoding='utf-8').replace(old, new), encoding='utf-8')
+
+    def empty_sources(self):
+        """So that a check which parses them is quick."""
+        for file in [*self.root.rglob('*.cc'), *self.root.rglob('*.h')]:
+            if file.parent.name != 'architecture':
+                file.write_text('')
+
+    def assert_finds(self, check, findings, *arguments):
+        done = subprocess.run([sys.executable, self.root / f'tests/architecture/{check}_test.py', *arguments],
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+        self.assertEqual(done.returncode, 1, done.stdout)
+        for finding in findings:
+            self.assertRegex(done.stdout, finding)
+        return done.stdout
+
+    def test_planted(self):
+        """Every check has a test here."""
+        checks = [file.name.removesuffix('_test.py') for file in self.root.glob('tests/architecture/*_test.py')]
+        self.assertEqual([check for check in checks if not hasattr(self, f'test_{check}')], [])
+
+    def test_locks(self):
+        self.empty_sources()
+        files = ['node/planted.cc', 'core/base/planted.cc', 'agency/serve/internal/planted.cc']
+        for file in files:
+            self.append(file, UNGUARDED_WRITE)
+        self.append('storage/planted.h', UNGUARDED_WRITE.replace('{ unlocked = 1; }', ';'))
+        self.append('api/planted.cc', '#include "storage/planted.h"\nvoid Counter::Bad() { unlocked = 1; }')
+        self.append('compile_commands.json', '[]')
+        output = self.assert_finds('locks', [f"{file}.*writing variable 'unlocked'" for file in [*files, 'api/planted.cc']], self.root)
+        self.assertNotIn("'locked'", output)
+
+    def test_format(self):
+        self.empty_sources()
+        files = ['core/base/planted.h', 'agency/serve/planted.cc', 'node/planted.cc']
+        for file in files:
+            self.append(file, 'int   x ;')
+        self.assert_finds('format', files)
+
+    def test_rooms(self):
+        faults = {
+            'node/a.cc': ('#include "identity/record.h"', 'may not see identity/'),
+            'node/b.cc': ('#include "agency/client/json.h"', 'without core/ or agency/'),
+            'node/c.cc': ('#include "tests/support/any.h"', 'may not see tests/'),
+            'core/ledger/a.cc': ('auto now = std::chrono::system_clock::now();', 'reads a clock'),
+            'consensus/a.cc': ('#include <thread>', 'must be pure'),
+            'agency/client/a.cc': ('puts("");', 'uses the terminal'),
+            'agency/office/a.cc': ('status.message().find("gone");', 'text of an error'),
+            'agency/cli/a.cc': ('#include <sqlite3.h>', 'belongs to office'),
+            'agency/sdk/include/a.h': ('#include <absl/status/status.h>', 'only the standard library'),
+            'api/a.h': ('#include <grpcpp/grpcpp.h>', 'keep gRPC out'),
+        }
+        for file, (text, _) in faults.items():
+            self.append(file, text)
+        self.assert_finds('rooms', [f'{file}: .*{words}' for file, (_, words) in faults.items()])
+
+    def test_data_protection(self):
+        self.replace('proto/publishing.proto', 'message SubmitBatchRequest {', 'message SubmitBatchRequest {\n  string birth_date = 99;')
+        self.assert_finds('data_protection', ['FAIL: test_the_assessment_lists', 'FAIL: test_no_message_has'])
+
+    def test_hazards(self):
+        self.replace('tests/hazards.md', '| RB-01 |', '| RB-99 |')
+        self.append('tests/hazards.md', '| RB-02 | again | untested |\n`consensus:No.SuchTest` [page](gone.md)')
+        self.replace('docs/consensus.md', 'I-14', '')
+        self.assert_finds('hazards', ['RB-01 is missing', 'RB-99 is no id', 'RB-02 for the second time', 'RB-02 has neither',
+                                      'no consensus:No.SuchTest', 'links to gone.md', 'I-14 is missing'])
+
+    def test_manual(self):
+        self.append(pathlib.Path('docs', 'unlisted.md'), '[a link](glossary.md#no-such-heading)')
+        self.append('node/planted.cc', f'// {pathlib.Path("docs", "gone.md")}\n"symbolon_unlisted_total"')
+        self.replace('README.md', ' attestations/s', '0 attestations/s')
+        (self.root / 'undrawn').mkdir()
+        self.append('undrawn/a.cc', '')
+        self.assert_finds('manual', ['no-such-heading', 'planted.cc: gone.md', 'FAIL: test_the_readme_lists_every_page',
+                                     'FAIL: test_the_figures', 'symbolon_unlisted_total', 'undrawn'])
+
+
+if __name__ == '__main__':
+    unittest.main()
