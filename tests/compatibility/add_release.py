@@ -7,6 +7,7 @@ import tempfile
 
 import interface
 import questions
+import tour_federation
 from stored import Stored, pack
 from tour import Tour
 
@@ -14,7 +15,7 @@ from network import BIN
 
 
 def not_toured(tour, source):
-    """What the release has, and the tour has not shown. Settings and metrics are found in its sources."""
+    """What the release has, and the tour has not shown. Settings, metrics and routes are found in its sources."""
     ran = {re.split(r' \(|:', fact.removeprefix('json symbolon '))[0] for fact in tour.facts if fact.startswith('json symbolon ')}
     groups = {command.rpartition(' ')[0] for command in tour.commands}
     yield from (f'command {command}' for command in sorted(tour.commands - ran - groups))
@@ -24,6 +25,10 @@ def not_toured(tour, source):
     for kind, names in (('setting', settings), ('metric', set(re.findall(r'"((?:symbolon|process)_\w+)"', code)))):
         shown = {word for fact in tour.facts if fact.startswith(kind) for word in re.findall(r'\w+', fact)}
         yield from (f'{kind} {name}' for name in sorted(names - shown))
+    protos = ''.join(file.read_text(encoding='utf-8') for file in source.glob('proto/**/*.proto'))
+    routes = re.findall(r'(?:path [=!]=|Path\[\] =|option \((?:get|post)\) =) "(/(?!grpc\.|symbolon\.)[^"]*)"', code + protos)
+    asked = {fact.split()[3].rstrip(':') for fact in tour.facts if fact.startswith('route ')}
+    yield from (f'route {route}' for route in sorted(set(routes) - asked))
 
 
 def keep(source, folder):
@@ -32,17 +37,19 @@ def keep(source, folder):
         gaps = list(not_toured(tour, source))
         if gaps:
             sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
+        (folder / 'interface.txt').write_text('\n'.join(interface.listed(tour.facts)) + '\n', encoding='utf-8')
+        tour_federation.fill(tour)
         pack(folder / 'data.tar.xz', tour.addresses[0].partition(':')[0])
-    (folder / 'interface.txt').write_text('\n'.join(interface.listed(tour.facts)) + '\n', encoding='utf-8')
     with Stored(BIN, folder) as stored:
         (folder / 'answers.jsonl').write_text('\n'.join(questions.answers(stored)) + '\n', encoding='utf-8')
     with Stored(BIN, folder) as stored:
-        unstable = list(stored.differences())
+        unstable = list(stored.differences(join=True))
     if unstable:
         sys.exit('the release does not repeat its own answers; see MOVING in questions.py:\n  ' + '\n  '.join(unstable))
     # Programs that use the installed headers must go on compiling.
-    if (source / 'examples').is_dir():
-        shutil.copytree(source / 'examples', folder / 'examples')
+    for examples in (source / 'samples/examples', source / 'examples'):  # the second until release 0.2.0
+        if examples.is_dir():
+            shutil.copytree(examples, folder / 'examples')
 
 
 if __name__ == '__main__':

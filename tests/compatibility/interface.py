@@ -10,9 +10,10 @@ RELEASES = sorted(pathlib.Path(__file__).resolve().parent.glob('releases/*'))
 # The keys of these objects and tables are data, and no names of the interface.
 KEYED_BY_DATA = {'attributes', 'examples[]', 'before', 'after', 'attestations_by_issuer', 'revoked_by_issuer',
                  'suspended_by_issuer', 'rejected_entries', 'lookups', 'days',
-                 'provinces', 'fields', 'values', 'places', 'countries'}
+                 'provinces', 'fields', 'values', 'places', 'countries', 'place_fields', 'unknown_if'}
 # Programs decide by the values of these fields.
-CODES = {'answer', 'reason', 'found', 'code', 'check', 'step', 'standing', 'status', 'value', 'verdict', 'kind', 'as'}
+CODES = {'answer', 'reason', 'found', 'code', 'check', 'step', 'standing', 'status', 'value', 'verdict', 'kind', 'as',
+         'outcome', 'act', 'actor_kind', 'ground'}
 TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', list: 'list', dict: 'object'}
 
 
@@ -72,6 +73,12 @@ def of_metrics(text):
             yield f'metric {name} by {label}' + (f'={value}' if label in ('kind', 'queue', 'outcome', 'certificate') else '')
 
 
+def of_openapi(document):
+    for path, methods in document['paths'].items():
+        yield from (f'openapi service: {method.upper()} {path} is {said["operationId"]}' for method, said in methods.items())
+    yield from (f'openapi service: schema {name}' for name in document['components']['schemas'])
+
+
 def of_help(programs):
     """Commands and flags, as --help shows them."""
     def ask(command):
@@ -103,9 +110,9 @@ def flags_in(command, text):
 
 
 def descriptors(source):
-    """protoc's view of proto/*.proto, as nested {field: [values]}."""
+    """protoc's view of the files in proto/, as nested {field: [values]}."""
     with tempfile.NamedTemporaryFile() as compiled:
-        subprocess.run(['protoc', '-I', source, '-o', compiled.name, *sorted(source.glob('proto/*.proto'))], check=True)
+        subprocess.run(['protoc', '-I', source, '-o', compiled.name, *sorted(source.glob('proto/**/*.proto'))], check=True)
         text = subprocess.run(['protoc', '--decode=google.protobuf.FileDescriptorSet', 'google/protobuf/descriptor.proto'],
                               stdin=compiled, capture_output=True, text=True, check=True).stdout
     open_messages = [{}]

@@ -2,18 +2,22 @@
 import glob
 import json
 import re
+import shlex
 
+from tour_federation import FEDERATION, LARGE, LARGE_ROWS, LARGE_TABLE, STATES
 from tour_members import OPERATOR
+from tour_offices import AGENCY, BRANCH, BRANCH_BIRTHS, BRANCH_TABLE, clerk
 from tour_records import AUDITOR, BIRTHS, KAN, LOOK_UP, NAMESAKE, REGISTRAR, TABLES, VERIFIER, table
 from tour_servers import MIRROR, OFFICE
-from workplace import PHL, THA, UNHCR, VOTERS, profile, steward
+from tour_service import SERVE
+from workplace import PHL, THA, UNHCR, VOTERS, profile, read, steward
 
-# Wording and advice are not promised. Nor is how old something is at the moment.
+# Wording and advice are not promised. Nor is how old something is at the moment, or the version of the program.
 NOT_KEPT = {'sentence', 'part', 'message', 'says', 'details', 'detail', 'decision', 'who_must_sign', 'warnings', 'odd',
-            'age_seconds'}
+            'age_seconds', 'version', 'received_bytes', 'unsearchable', 'follows', 'not_confirmed'}
 # Elections add entries and make clients send again, so these differ from run to run once the nodes have started.
 MOVING = {'entries', 'accepted_entries', 'newest_entries', 'root', 'head', 'head_size', 'signed_by', 'entry_index', 'as_of_index',
-          'decided_at', 'in_force_at', 'bytes', 'heads', 'existing'}
+          'decided_at', 'in_force_at', 'bytes', 'heads', 'existing', 'checkpoint_size'}
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 
 
@@ -21,18 +25,19 @@ class Interview:
     def __init__(self, stored):
         self.stored, self.lines, self.left_out = stored, [], NOT_KEPT
 
-    def stable(self, value):
+    def stable(self, value, left_out):
         if isinstance(value, list):
-            return [self.stable(inner) for inner in value]
+            return [self.stable(inner, left_out) for inner in value]
         if not isinstance(value, dict):
             return value
-        return {key: self.stable(inner) for key, inner in value.items()
-                if key not in self.left_out and not (TIME.fullmatch(str(inner)) and inner >= self.stored.began)}
+        return {key: self.stable(inner, left_out) for key, inner in value.items()
+                if key not in left_out and not (TIME.fullmatch(str(inner)) and inner >= self.stored.began)}
 
-    def ask(self, question, codes=(0,)):
+    def ask(self, question, codes=(0,), without=()):
         result = self.stored.ask(question)
         assert result.code in codes, f'{question}: exit {result.code}\n{result.out}{result.err}'
-        self.lines.append(json.dumps({'ask': question, 'exit': result.code, 'said': self.stable(result.objects)},
+        said = self.stable(result.objects, self.left_out.union(without))
+        self.lines.append(json.dumps({'ask': question, 'exit': result.code, 'said': said},
                                      ensure_ascii=False, separators=(',', ':')))
         return result.json if result.objects else None
 
@@ -54,10 +59,12 @@ def without_nodes(ask):
         ask(f'export --node {node} --out {folder}')
         ask(f'files {folder}/tile')
         ask(f'audit --bundle {folder} --trust trust.json')
+    of_further_offices = min(record['attestation_number'] for record in ask(f'records find Family {BRANCH}')['records'])
     for entry in reversed(audit['newest_entries']):
         if 'record_type' in entry and entry['agency'] in (THA, PHL):
             for number in range(entry['first_attestation'], entry['first_attestation'] + entry['count']):
-                ask(f'records find --attestation {number} {registrar(entry["agency"])}', (0, 2))
+                if number < of_further_offices:
+                    ask(f'records find --attestation {number} {registrar(entry["agency"])}', (0, 2))
     for paper in papers():
         ask(f'verify {paper} --offline --trust network/{PHL}/verifier/trust.json', range(5))
     for credential in sorted(glob.glob('papers/*.credential')):
@@ -76,6 +83,35 @@ def without_nodes(ask):
     ask(f'await status 0 --profile network/{THA}/verifier/mirror.toml')
     ask(f'{statuses} --profile network/{THA}/verifier/mirror.toml')
     return statuses
+
+
+def snapshot(ask):
+    """Each paper was valid when its code was made."""
+    for paper in ('valid', 'suspended', 'revoked', 'of-second-office'):
+        ask(f'verify papers/{paper} --offline --trust snapshot/trust.json', (0, 1))
+    ask('sync --from snapshot --out new/snapshot')
+
+
+def vault_with_clerks(ask):
+    """Returns the request that waits for an approval."""
+    for command in ('clerk list', 'log show', 'records letterhead', 'records find Rakthai'):
+        ask(f'{command} {BRANCH}')
+    ask('log check branch/log.jsonl')
+    ask(f'records find 401 --profile network/{THA}/closed-south/client.toml')
+    (waiting,) = ask(f'clerk requests {BRANCH}')['requests']
+    return waiting['request']
+
+
+def federation_without_nodes(ask):
+    for agency in STATES:
+        ask(f'export --node {FEDERATION}/{agency}/node/node.toml --out new/{agency}')
+    ask(f'audit --bundle new/{STATES[-1]} --trust large/snapshot/trust.json')
+    for paper in ('before-tolerance', 'valid', 'revoked'):
+        ask(f'verify large/{paper} --offline --trust large/snapshot/trust.json', (0, 1))
+    # By number, personal number and names.
+    for words in (1, LARGE_ROWS, 705000, 'Kilo Muna', 'Corrected', 'Jaidee'):
+        ask(f'records find {words} {LARGE}')
+    ask(f'records find 7000 {LARGE}', (2,))
 
 
 def with_nodes(ask, statuses):
@@ -129,11 +165,59 @@ def going_on(ask):
     ask(f'audit {AUDITOR} --since report.json')
 
 
+def second_office(ask, request):
+    ask(f'network list-offices {AGENCY}')
+    ask(f'client list {AGENCY}', without=['nodes'])
+    ask('await status 0 --profile post/client.toml')
+    ask(f'status 0 --profile network/{THA}/clients/profiles/lost/client.toml', (3,))
+    ask(f'await status 0 --linearizable {BRANCH}')
+    (refused, *_) = ask(f'records waiting {BRANCH}')['refused']
+    ask(f'records waiting --refused {refused["id"]} --out new/refused {BRANCH}')
+    ask(f'publish {BRANCH_TABLE} {BRANCH}')
+    ask(f'{LOOK_UP} registration {NAMESAKE} birth_date=2023-01-15')
+    ask(f'clerk approve {request} --yes {clerk("ben")}')
+    ask(f'records show {BRANCH_BIRTHS["to revoke"]} {BRANCH}')
+    ask(f'records revoke {BRANCH_BIRTHS["valid"]} --yes {clerk("ana")}', range(1, 4))
+    ask(f'log export --out new/log.jsonl {BRANCH}')
+    ask('log check new/log.jsonl --since branch/log.jsonl')
+    ask(f'sync {VERIFIER} --out snapshot')
+
+
+def stored_replies(ask):
+    ask(f'start {SERVE}')
+    for route, body in json.loads(read('branch/requests.json')):
+        # A certificate's code is signed anew.
+        said = ask(f'post /v1/{route} {shlex.quote(json.dumps(body))}', (200,), without=['code', 'statusAgeSeconds'])
+        assert said['repeated'], said
+    assert ask('post /v1/find \'{"recordType": "birth", "number": "601"}\'', (200,))['status'] == 'STATUS_VALID'
+
+
+def federation(ask):
+    ask(f'network up {FEDERATION}')
+    assert ask(f'member list {profile(THA, "operator", FEDERATION)}')['liars_tolerable'] == 1
+    ask(f'member show {FEDERATION}/admission {profile(THA, "operator", FEDERATION)}', (0, 1))
+    # Every row is found in the large vault, and is unchanged.
+    assert ask(f'publish {LARGE_TABLE} {LARGE}')['attested'] == 0
+    ask(f'publish tables/later/births.csv --mapping tables/later/births.mapping.toml {LARGE}')
+    ask(f'records find 980000000021 {LARGE}')
+    ask(f'records suspend {LARGE_ROWS} --yes {LARGE}')
+    for agency, paper in zip(STATES[1:], ('before-tolerance', 'valid', 'revoked')):
+        ask(f'verify large/{paper} --linearizable {profile(agency, "verifier", FEDERATION)}', (0, 1))
+    ask(f'audit {profile(THA, "auditor", FEDERATION)} --since large/report.json')
+    ask(f'kill {FEDERATION}')
+
+
 def answers(stored):
     interview = Interview(stored)
     statuses = without_nodes(interview.ask)
+    snapshot(interview.ask)
+    request = vault_with_clerks(interview.ask)
+    federation_without_nodes(interview.ask)
     interview.left_out = NOT_KEPT | MOVING
+    federation(interview.ask)
     interview.ask('network up network')
     with_nodes(interview.ask, statuses)
+    second_office(interview.ask, request)
+    stored_replies(interview.ask)
     going_on(interview.ask)
     return interview.lines

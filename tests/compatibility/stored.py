@@ -2,6 +2,7 @@
 import datetime
 import errno
 import hashlib
+import itertools
 import json
 import pathlib
 import re
@@ -11,7 +12,7 @@ import struct
 import subprocess
 import time
 
-from workplace import Workplace, read, write
+from workplace import TOKEN, Workplace, fetch, read, write
 
 from network import BIN, Result, wait_until
 from opencrvs import OpenCrvs
@@ -33,7 +34,7 @@ class Stored(Workplace):
 
     def __init__(self, programs, release):
         super().__init__(programs)
-        self.release = release
+        self.release, self.server = release, None
 
     def __enter__(self):
         super().__enter__()
@@ -49,7 +50,7 @@ class Stored(Workplace):
         pathlib.Path('new').mkdir()
         about = json.loads(read('about.json'))
         self.reserve(about['host'])
-        self.callback(self.run, ['network', 'down', 'network'])
+        self.callback(self.kill_nodes, '.')  # before the addresses are given up
 
         assert WALL_CLOCK.exists(), f'{WALL_CLOCK} is missing: build the target wall_clock'
         start = (about['made'] // HOUR + 2) * HOUR
@@ -80,10 +81,18 @@ class Stored(Workplace):
             start PROGRAM ARGUMENTS   runs until the end
             await ARGUMENTS           is repeated until it succeeds
             files FOLDER              their SHA-256 digests
+            post PATH BODY            to the service that was started last; the exit code is the HTTP status
+            kill FOLDER               ends the nodes in it
         """
         first, *rest = words = shlex.split(question)
         if first == 'start':
-            self.start(f'new/{rest[0]}.log', *rest)
+            self.server = self.start(f'new/{rest[0]}-{time.monotonic_ns()}.log', *rest)
+            return Result(0, '', '')
+        if first == 'post':
+            status, _, text = fetch(self.server.first_with('http')['http'].split('/')[2], rest[0], rest[1].encode(), TOKEN)
+            return Result(status, text.replace('\n', ''), '')
+        if first == 'kill':
+            self.kill_nodes(*rest)
             return Result(0, '', '')
         if first == 'await':
             wait_until(lambda: self.run(rest).code == 0, question)
@@ -94,18 +103,33 @@ class Stored(Workplace):
         result = self.run(words)
         if words[:2] == ['network', 'up']:
             assert result.code == 0, result.out + result.err
-            self.settle()
+            self.settle(words[2])
         return result
 
-    def differences(self):
-        """Between the release's answers and those of these programs."""
-        for line in read(self.release / 'answers.jsonl').splitlines():
-            kept = json.loads(line)
+    def differences(self, join=False):
+        """Between the release's answers and those of these programs. Those of release 0.1.0 cannot `join` searches."""
+        answers = map(json.loads, read(self.release / 'answers.jsonl').splitlines())
+        for kept in with_searches_joined(answers) if join else answers:
             result = self.ask(kept['ask'])
             if result.code != kept['exit']:
                 yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
             else:
                 yield from (f'{kept["ask"]}: {what}' for what in missing(kept['said'], result.objects, 'output'))
+
+
+def with_searches_joined(answers):
+    """Successive searches for single records of one vault become one search for all, which saves a process for each."""
+    def vault(kept):
+        search = re.fullmatch(r'records find --attestation \d+ (--profile \S+)', kept['ask'])
+        return search[1] if search and kept['exit'] == 0 else None
+
+    for whose, group in itertools.groupby(answers, vault):
+        if whose is None:
+            yield from group
+        else:
+            records = [record for kept in group for record in kept['said'][0]['records']]
+            numbers = ' '.join(f'--attestation {record["attestation_number"]}' for record in records)
+            yield {'ask': f'records find {numbers} {whose}', 'exit': 0, 'said': [{'ok': True, 'records': records}]}
 
 
 def missing(kept, now, path):

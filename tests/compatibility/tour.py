@@ -11,12 +11,20 @@ import socket
 import tempfile
 
 import interface
+import tour_federation
 import tour_members
+import tour_offices
 import tour_records
 import tour_servers
+import tour_service
 from workplace import Workplace, read
 
-PORTS = 10
+PORTS = 19
+STEPS = (tour_members.found, tour_servers.two_ledgers, tour_records.publish, tour_records.hand_out, tour_records.change,
+         tour_records.verify, tour_records.look_up, tour_members.change_agencies, tour_servers.office, tour_servers.desk,
+         tour_offices.offices, tour_offices.daily_work, tour_offices.clerks, tour_offices.clients, tour_service.serve,
+         tour_servers.desk_with_clerks, tour_members.change_nodes, tour_records.keep, tour_servers.web, tour_servers.grpc,
+         tour_members.stop, tour_federation.found)
 
 
 def own_addresses():
@@ -80,10 +88,7 @@ class Tour(Workplace):
     def walk(self):
         with concurrent.futures.ThreadPoolExecutor(1) as beside:
             demo = beside.submit(self.demo)  # it mostly waits
-            for step in (tour_members.found, tour_servers.two_ledgers, tour_records.publish, tour_records.hand_out,
-                         tour_records.change, tour_records.verify, tour_records.look_up, tour_members.change_agencies,
-                         tour_servers.office, tour_servers.desk, tour_members.change_nodes, tour_records.keep,
-                         tour_servers.web, tour_servers.grpc, tour_members.stop):
+            for step in STEPS:
                 step(self)
             # Why a forged proof is refused depends on the size of the ledger at that moment.
             steps = [said | {'reason': ''} if 'reason' in said else said for said in demo.result().objects]

@@ -23,11 +23,12 @@ inbox_mib = 16
 tick_ms = 50
 election_ticks = 20
 election_delay_ticks = 0
-heartbeat_ticks = 2
+heartbeat_ticks = 5
 max_append_kib = 1024
 max_inflight_kib = 8192
 max_uncommitted_kib = 65536
 learner_kib_per_s = 4096
+needs_proofs = false
 
 [limits]
 max_submissions_in_flight = 1024
@@ -119,6 +120,7 @@ def change_agencies(t):
     client = t.must(f'network add-key network --agency {THA} --role verifier')['directory']
     decide(t, f'agency {THA} --add-client verifier={client}/tls.crt', 'change-agency')
     t.must(f'network renew network/{THA}/verifier/tls.crt')
+    t.must(f'network renew --request network/{THA}/verifier/tls.crt', 'request')
     decide(t, 'policy --agencies-renew-keys yes --threshold 3', 'policy', VOTERS)
     decide(t, 'policy --threshold 2', 'policy', VOTERS)
     t.must(f'member renew-key {profile(UNHCR, "registrar")} {steward(UNHCR)}')
@@ -147,6 +149,7 @@ def change_nodes(t):
     sign(t, 'remove', [THA])  # it waits for the second steward
     t.wrote('proposal', 'proposals/remove')
     t.must(f'member list {OPERATOR}')
+    t.must(f'node list {OPERATOR}')
 
 
 def stop(t):
@@ -154,14 +157,20 @@ def stop(t):
     def status(agency):
         return t.run(f'node status {profile(agency, "operator")}'.split())
 
+    def history():
+        return t.run(f'node status --history {OPERATOR}'.split()).json['history']
+
     def warns():
         answer = status(THA)
         if answer.code == 1:
-            t.note('symbolon node status (warning)', answer.code, [{'warnings': answer.json['warnings']}])
+            # Which warning comes first depends on time.
+            warnings = [said | {'reason': ''} if 'reason' in said else said for said in answer.json['warnings']]
+            t.note('symbolon node status (warning)', answer.code, [{'warnings': warnings}])
         return answer.code == 1
 
     t.settle()
     t.note('symbolon node status', None, [status(agency).json | {'warnings': []} for agency in VOTERS])
+    t.note('symbolon node status (history)', None, [{'history': wait_until(history, 'the node has a history')}])
     t.net.kill(UNHCR)
     wait_until(warns, 'node status ends with 1')
     t.must('network down network')

@@ -20,6 +20,7 @@ LOOK_UP = f'lookup --issuer {THA} --type birth --by no_place --linearizable {VER
 KAN = 'family_name=Jaidee given_name=Kan birth_date=2024-01-12 sex=M'
 # What all rows of write_births have in common.
 NAMESAKE = 'family_name=Family given_name=Given sex=F'
+ZONE = 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10\n'
 
 
 def table(name):
@@ -43,8 +44,10 @@ def publish(t):
 
     # The settings that no sample has.
     rare = [line for line in read('tables/travel_documents_vnm.mapping.toml').splitlines() if 'hash' not in line]
-    write('tables/chips.mapping.toml', 'ef_sod = "chip"\n' + '\n'.join(rare).replace(
-        '"ngay_sinh",', '"ngay_sinh", drop_below_year_if = ["noi_sinh", "?"],').replace('"ho" }', '"ho", lang = "vi" }'))
+    mapping = 'ef_sod = "chip"\nsheet = "Passports"\n' + '\n'.join(rare)
+    mapping = mapping.replace('"ngay_sinh",', '"ngay_sinh", drop_below_year_if = ["noi_sinh", "?"],')
+    mapping = mapping.replace('"ho" }', '"ho", lang = "vi", placeholders = ["?"] }').replace('const = "td3"', 'from = "mrz"')
+    write('tables/chips.mapping.toml', mapping)
     with open('tables/travel_documents_vnm.csv', encoding='utf-8', newline='') as source:
         header, first, *_ = csv.reader(source)
     write('tables/chips.csv', f'{",".join(header)},chip\n{",".join(first)},\n')
@@ -89,7 +92,9 @@ def change(t):
     t.case('no such record', f'records show 0 {REGISTRAR}')
     t.must(f'records show {BIRTHS["corrected"]} {REGISTRAR}')
     t.must(f'records find {BIRTHS["corrected"]} {REGISTRAR}')
-    t.must(f'status {" ".join(str(said["attestation_number"]) for said in changed)} --linearizable {VERIFIER}')
+    t.settle()
+    known = t.must(f'status {" ".join(str(said["attestation_number"]) for said in changed)} --linearizable {VERIFIER}')
+    t.must(f'audit {AUDITOR} --before {known["as_of_index"]}', 'before')
     t.case('no such attestation', f'status 100000 --linearizable {VERIFIER}')
 
     # The next export has a changed row, a bad one, and two people who seem to be registered twice.
@@ -122,7 +127,7 @@ def verify(t):
     t.case('forged', f'verify scratch/forged {offline}')
     write('scratch/text', 'no paper\n')
     t.case('unreadable', f'verify scratch/text {offline}')
-    write('scratch/zone', 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10\n')
+    write('scratch/zone', ZONE)
     t.case('zone', f'verify scratch/zone --purpose border {VERIFIER}')
     t.case('zone offline', f'verify scratch/zone {offline}')
     dg1 = b'\x61\x5b\x5f\x1f\x58' + read('scratch/zone').replace('\n', '').encode()
@@ -184,6 +189,8 @@ def keep(t):
     t.settle()
     t.must(f'member trust {VERIFIER} --out trust.json')
     shutil.copy('trust.json', f'network/{PHL}/verifier')  # beside the status lists that it has fetched
+    t.must(f'sync {VERIFIER} --out snapshot')
+    t.must('site --from snapshot --out scratch/site')
     t.must(f'export {AUDITOR} --out export')
     t.must(f'audit {AUDITOR} --number 0 --number 1 --report report.json')
     t.wrote('audit report', 'report.json')

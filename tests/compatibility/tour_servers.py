@@ -1,7 +1,6 @@
 """The tour's steps for all that listens: nodes, a mirror, the office and the desk."""
 import functools
 import glob
-import http.client
 import json
 import pathlib
 import re
@@ -11,14 +10,31 @@ import subprocess
 
 import interface
 from tour_members import agency_plan, check_config, symbolond
-from tour_records import BIRTHS, REGISTRAR
-from workplace import PHL, THA, VOTERS, profile, read, write
+from tour_offices import BRANCH
+from tour_records import BIRTHS, REGISTRAR, VERIFIER
+from workplace import THA, VOTERS, fetch, profile, read, write
 
 from network import SAMPLES, wait_until, write_births
 from opencrvs import CLIENT, PATHS, SECRET, OpenCrvs
 
 MIRROR = f'network/{THA}/THA-DOPA-MIRROR/mirror.toml'
 OFFICE = ('symbolon', '--json', 'office', *REGISTRAR.split(), '--config', 'office/office.toml')
+STANDARD_METHODS = ['/grpc.health.v1.Health/Check', '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo',
+                    '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo']
+FORMS = '''suspend_actions = ["REVOKE_REGISTRATION"]
+reinstate_actions = ["REINSTATE_REVOKE_REGISTRATION"]
+[opencrvs.birth]
+event = "birth"
+place_kind = "child.placeOfBirth"
+place_fields = { HEALTH_FACILITY = "child.birthLocation" }
+unknown_if = { mother = "mother.detailsNotAvailable" }
+fields = { sex = "child.gender", given_name = ["child.name/firstname", "child.name/middlename"] }
+values = { birth_type = { TWIN = "twin" } }
+[opencrvs.death]
+event = "death"
+[countries]
+FAR = ""
+'''
 
 
 class Port:
@@ -28,17 +44,7 @@ class Port:
         self.tour, self.name, self.address, self.tls = tour, name, address, tls
 
     def fetch(self, path, body=None, token=None):
-        connection = (http.client.HTTPSConnection(self.address, context=self.tls, timeout=120) if self.tls
-                      else http.client.HTTPConnection(self.address, timeout=120))
-        try:
-            connection.request('GET' if body is None else 'POST', path, body if not isinstance(body, dict) else json.dumps(body),
-                               {'Authorization': f'Bearer {token}'} if token else {})
-            answer = connection.getresponse()
-            return answer.status, answer.headers.get_content_type(), answer.read().decode(errors='replace')
-        except ConnectionError:
-            return 0, '', ''
-        finally:
-            connection.close()
+        return fetch(self.address, path, body, token, self.tls)
 
     def ask(self, path, body=None, token=None, route=None, case='', until=None):
         """`route` stands for a path with data in it. `until` is the status to wait for, if the server needs time."""
@@ -67,7 +73,6 @@ def two_ledgers(t):
     other, witness = Port(t, 'node', t.addresses[8]), Port(t, 'node', t.addresses[3])
 
     def begin(folder, first_row):
-        t.callback(t.run, ['network', 'down', folder])
         t.must(f'network up {folder}')
         table, mapping = write_births(pathlib.Path('scratch'), 1, first_row)
         t.must(f'publish {table} --mapping {mapping} {profile(THA, "registrar", folder)}')
@@ -115,7 +120,9 @@ def two_ledgers(t):
 def ledger_routes(port):
     for path in ('/ready', '/health', '/', '/checkpoint', '/genesis', '/head', '/keys', '/membership'):
         port.ask(path, until=200)
-    port.ask('/status/snapshot')
+    index = wait_until(lambda: port.ask('/clients/index', until=200), 'a client list').encode(errors='surrogateescape')
+    port.ask(f'/clients/{index[-32:].hex()}', route='/clients/DIGEST', until=200)
+    port.ask('/status/snapshot', until=200)
     port.ask('/status/segment/0', route='/status/segment/NUMBER')
     port.ask('/status/update/0', route='/status/update/SIZE')
     port.ask('/tile/0/000.p/1', route='/tile/LEVEL/INDEX')
@@ -151,24 +158,28 @@ def web(t):
     t.note('symbolond (stopped)', server.end(), [])
 
 
-def grpc(t):
+def note_served(t, package, url, options):
     """A method may be in a .proto file, and yet not be served. Each gets an empty message."""
-    client = f'network/{THA}/verifier'
     pathlib.Path('scratch/empty').write_bytes(bytes(5))
 
     def status_of(method):
         answer = subprocess.run(
-            ['curl', '-s', '--http2', '--noproxy', '*', '--max-time', '120', '--cacert', f'network/{THA}/authority/ca.crt',
-             '--cert', f'{client}/tls.crt', '--key', f'{client}/tls.key', '--connect-to', f'::{t.addresses[0]}',
-             '-H', 'Content-Type: application/grpc', '-H', 'TE: trailers', '--data-binary', '@scratch/empty', '-D', '-',
-             '-o', 'scratch/reply', f'https://{THA.lower()}-1.node.symbolon{method}'],
+            ['curl', '-s', '--noproxy', '*', '--max-time', '120', *options, '-H', 'Content-Type: application/grpc',
+             '-H', 'TE: trailers', '--data-binary', '@scratch/empty', '-D', '-', '-o', 'scratch/reply', url + method],
             capture_output=True, text=True, check=False)
         return re.search(r'^grpc-status: (\d+)', answer.stdout, re.M)
 
-    for method in [fact.split()[1] for fact in t.facts if fact.startswith('rpc ')]:
+    for method in [fact.split()[1] for fact in t.facts if fact.startswith(f'rpc /{package}.')] + STANDARD_METHODS:
         # curl drops an answer that comes before its request has ended, so it may have to ask again.
         if wait_until(functools.partial(status_of, method), f'an answer to {method}')[1] != '12':  # UNIMPLEMENTED
-            t.facts.add(f'served {method}')
+            t.facts.add(f'served {method}' + f' beside {package}' * (method in STANDARD_METHODS))
+
+
+def grpc(t):
+    client = f'network/{THA}/verifier'
+    note_served(t, 'symbolon.v1', f'https://{THA.lower()}-1.node.symbolon',
+                ['--http2', '--cacert', f'network/{THA}/authority/ca.crt', '--cert', f'{client}/tls.crt',
+                 '--key', f'{client}/tls.key', '--connect-to', f'::{t.addresses[0]}'])
 
 
 def office(t):
@@ -193,7 +204,7 @@ client_secret_file = "opencrvs.secret"
 public_key = "opencrvs.pem"
 keep_years = 100
 time_zone = "Asia/Dhaka"
-[watch]
+{FORMS}[watch]
 folder = "inbox"
 mapping = "births.mapping.toml"
 [places]
@@ -225,17 +236,27 @@ mapping = "births.mapping.toml"
     write('papers/of-opencrvs.sd-jwt', port.ask('/credentials/paper', request, crvs.token()))
     port.ask(trigger, {}, crvs.token(eventId=events[1]['id']), PATHS[0].format('TYPE', 'ACTION'))
     port.ask('/', case='an event waits', until=503)
+    gone = '00000000-0000-4000-8000-000000000000'
+    port.ask(trigger, {}, crvs.token(eventId=gone), PATHS[0].format('TYPE', 'ACTION'))
     server.end()
+    t.must(f'office forget {gone} {REGISTRAR}')
+    crvs.trouble.clear()
+    t.case('check', f'office sync --config office/office.toml --check {REGISTRAR}')
     t.case('nothing to do', f'office {REGISTRAR}')
 
 
-def desk(t):
-    server = t.start('desk.log', 'symbolon', '--json', 'desk', '--no-browser', '--listen', '127.0.0.1:0',
-                     *profile(PHL, 'verifier').split())
+def open_desk(t, whose):
+    server = t.start('desk.log', 'symbolon', '--json', 'desk', '--no-browser', '--listen', '127.0.0.1:0', *whose.split())
     said = server.first_with('address')
     t.note('symbolon desk', None, [said])
     address, key = re.match(r'http://(.*)/#([0-9a-f]+)', said['address']).groups()
     port = Port(t, 'desk', address)
+    server.wait_for(lambda: json.loads(port.fetch('/api/about', {}, key)[2])['link']['snapshot_as_of'], 'the first sync')
+    return server, port, key
+
+
+def desk(t):
+    server, port, key = open_desk(t, VERIFIER)
     port.ask('/')
     port.ask('/hello/1234', route='/hello/NONCE')
     port.ask('/api/about', {}, case='no key')
@@ -253,4 +274,22 @@ def desk(t):
     port.ask('/api/language', {'language': 'th'}, key)
     port.ask('/api/words', {'record_type': 'birth', 'attributes': {'sex': 'F'}, 'language': 'th'}, key)
     port.ask('/api/provinces', {'country': 'BD', 'language': 'en'}, key)
+    port.ask('/api/agencies', {}, key)
+    status, kind, _ = port.fetch('/api/labels', {'language': 'th'}, key)  # its keys are wording
+    t.facts.add(f'route desk POST /api/labels: {status} {kind}')
+
+    def stick():
+        t.must(f'sync {VERIFIER} --out scratch/stick')
+        return {part: port.ask('/api/file/bin', pathlib.Path('scratch/stick', name).read_bytes(), key, '/api/file/ENDING')['file']
+                for part, name in (('trust', 'trust.json'), ('snapshot', 'status.snapshot'))}
+    port.ask('/api/import', stick, key, until=200)  # the desk may have synced a newer state meanwhile
+    server.end()
+
+
+def desk_with_clerks(t):
+    server, port, key = open_desk(t, BRANCH)
+    port.ask('/api/jobs', {}, key, case='not logged in')
+    token = port.ask('/api/login', {'name': 'ana', 'passphrase': read('branch/ana').strip()}, key)['token']
+    port.ask('/api/about', {}, f'{key}.{token}', case='logged in')
+    port.ask('/api/logout', {}, f'{key}.{token}')
     server.end()

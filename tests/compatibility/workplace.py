@@ -1,25 +1,30 @@
 """A folder in which one version's programs are run, with relative paths, so that it can be packed and used elsewhere."""
 import contextlib
+import http.client
 import json
 import os
 import pathlib
+import re
+import sqlite3
 import subprocess
 import sys
+import tomllib
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'system'))
 
-from network import Network, symbolon, wait_until  # noqa: E402
+from network import WAIT, Network, kill, running_nodes, symbolon, wait_until  # noqa: E402
 
 THA, PHL, UNHCR, KEN = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG', 'KEN-CRS'
 VOTERS = (THA, PHL, UNHCR)
+TOKEN = 'a-token-that-protects-nothing'  # of `symbolon serve`, also in stored data
 
 
 def profile(agency, role, network='network'):
     return f'--profile {network}/{agency}/{role}/client.toml'
 
 
-def steward(agency):
-    return f'--steward network/{agency}/steward/steward.toml'
+def steward(agency, network='network'):
+    return f'--steward {network}/{agency}/steward/steward.toml'
 
 
 def write(file, text, mode=0o644):
@@ -31,6 +36,26 @@ def write(file, text, mode=0o644):
 
 def read(file):
     return pathlib.Path(file).read_text(encoding='utf-8')
+
+
+def vault_version(folder):
+    with contextlib.closing(sqlite3.connect(f'{folder}/records.vault')) as vault:
+        return vault.execute('PRAGMA user_version').fetchone()[0]
+
+
+def fetch(address, path, body=None, token=None, tls=None):
+    """Status, type and text of the answer. The status is 0 without one."""
+    connection = (http.client.HTTPSConnection(address, context=tls, timeout=WAIT) if tls
+                  else http.client.HTTPConnection(address, timeout=WAIT))
+    try:
+        connection.request('GET' if body is None else 'POST', path, body if not isinstance(body, dict) else json.dumps(body),
+                           {'Authorization': f'Bearer {token}'} if token else {})
+        answer = connection.getresponse()
+        return answer.status, answer.headers.get_content_type(), answer.read().decode(errors='surrogateescape')
+    except ConnectionError:
+        return 0, '', ''
+    finally:
+        connection.close()
 
 
 class Server:
@@ -76,13 +101,18 @@ class Workplace(contextlib.ExitStack):
     def run(self, words):
         return symbolon(*words, programs=self.programs, env=self.env)
 
-    def settle(self):
-        """Waits until every voter shows all that was acknowledged."""
+    def settle(self, network='network'):
+        """Waits until every voter shows all that was acknowledged. It reads their metrics, which costs no process."""
+        ports = [tomllib.loads(read(file))['http']['listen'] for file in pathlib.Path(network).glob('*/node/node.toml')]
+
         def settled():
-            states = [self.run(f'node status {profile(agency, "operator")}'.split()).json for agency in VOTERS]
-            sizes = {state.get(field) for state in states for field in ('head_size', 'last_index')}
-            return len(sizes) == 1 and None not in sizes
-        wait_until(settled, 'all voters have a head with all entries')
+            metrics = ''.join(fetch(port, '/metrics')[2] for port in ports)
+            sizes = re.findall(r'^symbolon_(?:head|log)_entries (\S+)', metrics, re.M)
+            return len(sizes) == 2 * len(ports) and len(set(sizes)) == 1
+        wait_until(settled, f'all voters of {network} have a head with all entries')
+
+    def kill_nodes(self, folder):
+        kill([pid for pid, config in running_nodes().items() if config.is_relative_to(pathlib.Path(folder).resolve())])
 
     def start(self, log, program, *words):
         server = Server([self.programs / program, *words], log, self.env)
