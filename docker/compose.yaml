@@ -36,7 +36,7 @@ services:
     networks: {default: {aliases: [unhcr-reg-1.node.symbolon]}}
 
   prometheus:
-    image: prom/prometheus:v2.53.0
+    image: prom/prometheus:v3.5.0
     command: [--config.file=/etc/prometheus/prometheus.yaml]
     volumes: ["./prometheus:/etc/prometheus:ro", "network:/symbolon:ro", "prometheus:/prometheus"]
     depends_on: {network: {condition: service_completed_successfully}}

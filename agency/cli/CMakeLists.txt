@@ -1,6 +1,6 @@
 # Apart is what includes CLI11.
 symbolon_room(cli APART "^(commands/|(office|office_sync|waiting)\\.cc)" DEPENDS symbolon_desk symbolon_serve symbolon_storage)
-target_compile_options(symbolon_cli PRIVATE ${SYMBOLON_COLD})
+symbolon_cold(symbolon_cli)
 
 # The demo's tables are part of the program (demo/samples.h).
 file(GLOB samples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/samples/*.csv ${CMAKE_SOURCE_DIR}/samples/*.mapping.toml)

@@ -10,6 +10,6 @@ add_custom_command(
           ${CMAKE_SOURCE_DIR}/samples/catalogue.json ${CMAKE_SOURCE_DIR}/agency/verifier/package-lock.json
   VERBATIM)
 symbolon_room(desk DEPENDS symbolon_office)
-target_compile_options(symbolon_desk PRIVATE ${SYMBOLON_COLD})
+symbolon_cold(symbolon_desk)
 target_sources(symbolon_desk PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/pages.cc)
 symbolon_generates(symbolon_desk ${CMAKE_CURRENT_BINARY_DIR}/pages.cc)

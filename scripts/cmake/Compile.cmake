@@ -77,8 +77,17 @@ function(symbolon_generates target)
   add_dependencies(generated_headers ${target}_generated)
 endfunction()
 
-# For code whose speed nobody notices. Not -O0: the linker keeps one copy of each inline function, for all callers.
+# symbolon_cold(targets...): optimises them less, because nobody notices their speed. Not -O0: the linker keeps one copy of each
+# inline function, for all callers.
 set(SYMBOLON_COLD $<$<CONFIG:Release>:-O1>)
+symbolon_precompiled(symbolon_cold_headers)
+target_compile_options(symbolon_cold_headers PRIVATE ${SYMBOLON_COLD})
+function(symbolon_cold)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE ${SYMBOLON_COLD})
+    target_precompile_headers(${target} REUSE_FROM symbolon_cold_headers)
+  endforeach()
+endfunction()
 
 # symbolon_room(name [APART regex] [COLD regex] [DEPENDS targets...]): a static library of every .cc below the current folder
 # (main.cc excepted). In a unity build the files that match APART are a second translation unit, and those that match COLD a
@@ -97,8 +106,7 @@ function(symbolon_room name)
     target_link_libraries(${room}_cold PRIVATE symbolon_flags ${ROOM_DEPENDS})
     target_include_directories(${room}_cold SYSTEM PRIVATE $<TARGET_PROPERTY:${room},INTERFACE_SYSTEM_INCLUDE_DIRECTORIES>)
     target_compile_definitions(${room}_cold PRIVATE $<TARGET_PROPERTY:${room},COMPILE_DEFINITIONS>)
-    target_compile_options(${room}_cold PRIVATE ${SYMBOLON_COLD})
-    target_precompile_headers(${room}_cold REUSE_FROM symbolon_headers)
+    symbolon_cold(${room}_cold)
     target_sources(${room} PRIVATE $<TARGET_OBJECTS:${room}_cold>)
   endif()
   foreach(source IN LISTS sources)

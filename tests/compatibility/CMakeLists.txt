@@ -5,3 +5,10 @@ foreach(name interface stored_data)
   set_tests_properties(compatibility.${name} PROPERTIES
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}" LABELS system COST 100 TIMEOUT 900)
 endforeach()
+
+# It builds each release.
+file(GLOB releases RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/releases CONFIGURE_DEPENDS releases/*)
+foreach(release IN LISTS releases)
+  symbolon_long_test(versions mixed_versions.${release} ${PROJECT_SOURCE_DIR}/scripts/mixed-versions ${release})
+  set_tests_properties(long.mixed_versions.${release} PROPERTIES RUN_SERIAL ON)
+endforeach()

@@ -14,7 +14,7 @@ target_link_libraries(symbolon-sim PRIVATE symbolon_simulation)
 
 add_executable(simulation_test ${tests} cheap_crypto.cc)
 target_link_libraries(simulation_test PRIVATE symbolon_simulation GTest::gmock GTest::gtest_main)
-symbolon_simulates(symbolon_simulation symbolon-sim simulation_test)
+symbolon_cold(symbolon_simulation symbolon-sim simulation_test)
 gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
   PROPERTIES LABELS unit TIMEOUT 300)
 

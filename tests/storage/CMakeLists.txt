@@ -2,6 +2,6 @@
 add_library(symbolon_simulated_disk STATIC
   support/simulated_database.cc support/simulated_disk.cc support/simulated_rows.cc)
 target_link_libraries(symbolon_simulated_disk PUBLIC symbolon_storage)
-symbolon_simulates(symbolon_simulated_disk)
+symbolon_cold(symbolon_simulated_disk)
 
 symbolon_tests(storage DEPENDS symbolon_simulated_disk)

@@ -2,4 +2,4 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 add_library(symbolon_test_support STATIC ${sources})
 target_link_libraries(symbolon_test_support PUBLIC symbolon_consensus)
-symbolon_simulates(symbolon_test_support)
+symbolon_cold(symbolon_test_support)
