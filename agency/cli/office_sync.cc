@@ -63,6 +63,7 @@ void PrintSync(const Console& console, const office::SyncSummary& s, const absl:
   }
   if (!s.other_actions.empty()) {
     std::vector<std::string> actions;
+    actions.reserve(s.other_actions.size());
     for (const auto& [name, events] : s.other_actions)
       actions.push_back(fmt::format("{} ({})", name, events));
     console.Doubtful(
@@ -139,7 +140,7 @@ absl::StatusOr<ExitCode> SyncRegister(const Console& console, const OfficeOption
   };
   office::OpenCrvsClient client(settings);
   office::SyncSummary summary;
-  const absl::Status status = office::SyncWithOpenCrvs(*office.vault, *events, client, options, summary);
+  absl::Status status = office::SyncWithOpenCrvs(*office.vault, *events, client, options, summary);
   progress.reset();
   // Even if nothing has changed: an earlier program may have been ended before it signed them.
   const absl::Status lists = o.check ? absl::OkStatus()

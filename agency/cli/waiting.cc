@@ -185,7 +185,7 @@ struct MendOptions {
 
 absl::StatusOr<office::MendedCells> ReadMendedCells(const std::string& file) {
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxCellsBytes));
-  const absl::Status wrong = absl::InvalidArgumentError(
+  absl::Status wrong = absl::InvalidArgumentError(
       file + R"(: write new texts by line and by column from 0, such as {"17": {"3": "28.02.2024"}})");
   const Json lines = ParseJson(text);
   if (!lines.is_object()) return wrong;

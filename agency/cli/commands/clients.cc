@@ -94,7 +94,7 @@ Path OwnProfileDir(const ClientAdmin& admin, const std::string& name) {
 // Into a folder from which they are handed out, and into the profiles that were made here.
 absl::StatusOr<Path> WriteClientCertificates(const ClientAdmin& admin, const ClientArguments& a,
                                              const std::vector<NamedClient>& clients) {
-  const Path folder = a.out.empty() ? admin.folder / "certificates" : Path(a.out);
+  Path folder = a.out.empty() ? admin.folder / "certificates" : Path(a.out);
   const auto write = [&](const NamedClient& client) -> absl::Status {
     RETURN_IF_ERROR(files::CreateDirectories(folder, 0750));
     RETURN_IF_ERROR(files::WriteFileAtomically(folder / (client.name + ".crt"), client.certificate));

@@ -102,7 +102,7 @@ absl::StatusOr<Path> MakeClientRequest(const Path& folder, const Path& genesis, 
     request += fmt::format("{}: {}\n", what, value);
   }
   // By its name, so that the requests of many posts can lie in one folder.
-  const Path file = folder / (wish.name + ".csr");
+  Path file = folder / (wish.name + ".csr");
   RETURN_IF_ERROR(files::WriteFileAtomically(file, request + made.request));
   return file;
 }

@@ -83,6 +83,7 @@ std::string StartNewNode(const Path& network, const Path& node_dir) {
     return fmt::format("next: {}. Then: {}", todo, start);
   }
   const bool has_systemd = files::FileExists("/run/systemd/system");  // as sd_booted(3) says
+  // NOLINTNEXTLINE(bugprone-command-processor): the command is a constant
   return is_service && has_systemd && std::system(kStart) == 0 ? "it runs: systemctl status symbolon-node"
                                                                : "next: " + start;
 }

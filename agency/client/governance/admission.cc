@@ -158,7 +158,7 @@ absl::Status WriteAdmissionFile(const std::string& file, const Admission& admiss
 }
 
 absl::StatusOr<AdmissionCourse> CourseOf(const Admission& admission, const ledger::Genesis& genesis) {
-  const absl::Status is_other = absl::InvalidArgumentError(
+  absl::Status is_other = absl::InvalidArgumentError(
       "the steps of this proposal do not admit one agency with its steward and its node: let it be proposed "
       "again");
   AdmissionCourse course;

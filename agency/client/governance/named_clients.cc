@@ -233,7 +233,7 @@ absl::StatusOr<NamedClient> AddOneClient(ClientRoll& roll, const ClientCertifier
                                          const NewClient& wanted, bool may_exist) {
   ASSIGN_OR_RETURN(ClientBook::Entry entry, certifier.Certify(wanted.pem, wanted.role));
   if (!wanted.name.empty()) entry.client.name = wanted.name;
-  const NamedClient client = entry.client;
+  NamedClient client = entry.client;
   if (client.name.empty()) return absl::InvalidArgumentError("it has no common name: give the client a name");
   RETURN_IF_ERROR(CheckClientName(client.name));
   const auto registered = roll.trust().registry().FindClient(client.key);

@@ -189,6 +189,7 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
     const size_t count =
         std::min<size_t>(all.size() - done, way.left_today.value_or(way.may_be_short ? 1 : way.per_day));
     std::vector<Bytes> inputs;
+    inputs.reserve(count);
     for (size_t i = 0; i < count; ++i) inputs.push_back(InputOf(way, *all[done + i]->passport));
     absl::StatusOr<OfficeReply> reply =
         count == 0 ? absl::PermissionDeniedError("") : ask(*way.office, key, inputs);

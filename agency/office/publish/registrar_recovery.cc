@@ -46,7 +46,7 @@ absl::StatusOr<Lost> Registrar::FindLost() {
   lost.transactions = made - known;
   // A node lets only a few offices of an agency read the ledger at once.
   for (Patience patience(options_.retry_for_ms); lost.transactions > 0;) {
-    const absl::Status read = ReadLost(first_entry, lost);
+    absl::Status read = ReadLost(first_entry, lost);
     if (read.ok()) break;
     if (!absl::IsResourceExhausted(read) || !patience.Wait()) return read;
     lost.batches.clear();

@@ -246,6 +246,7 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
   RETURN_IF_ERROR(PermitGiven(vault, intent.Finish(Digest{}, 0), records, outcomes));
   for (auto& [type, batch] : batches) {
     std::vector<HeldRecord> copies;
+    copies.reserve(batch.records.size());
     for (const HeldRecord& held : batch.records)
       copies.push_back({held.number, held.record, {}, {}, held.standing});
     RETURN_IF_ERROR(registrar.Attest(std::move(copies), KeepUntilMs(keep_years)).status());

@@ -57,7 +57,7 @@ absl::Status ReadOne(GrpcCall& call, google::protobuf::Message& request) {
 absl::StatusOr<std::string> AnswerUnary(GrpcCall& call, Methods& methods) {
   const Method* const method = methods.Find(call.path());
   const std::unique_ptr<Method::Message> request(method ? method->request->New() : nullptr);
-  const absl::Status read =
+  absl::Status read =
       method ? ReadOne(call, *request) : absl::UnimplementedError("the service has no such method");
   if (method == nullptr || !read.ok()) {
     methods.CountRefusal(read.code());

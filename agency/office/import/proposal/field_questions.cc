@@ -19,6 +19,7 @@ bool IsSettled(const ProposedField& field, const ProposalOptions& options) {
 // The texts of the first row that has the most of the columns.
 std::vector<std::string> CellsToJoin(const ProposedField& field, const TableSample& table) {
   std::vector<size_t> positions;
+  positions.reserve(field.columns.size());
   for (const std::string& name : field.columns)
     positions.push_back(std::ranges::find(table.columns, name, &SampleColumn::name) - table.columns.begin());
   std::vector<std::string> best(positions.size());

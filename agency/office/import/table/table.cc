@@ -170,10 +170,9 @@ absl::StatusOr<std::unique_ptr<Table>> Table::Open(const TableFile& file, const 
                                                    const HeaderScore& score) {
   std::unique_ptr<Table> table(new Table());
   ASSIGN_OR_RETURN(std::string start, StartOf(file));
-  const absl::Status opened = start.starts_with(kZipStart) ? table->OpenWorkbook(file, settings, score)
-                              : IsBinaryFile(start)
-                                  ? Rejected(identity::RejectCode::kOtherFileType)
-                                  : table->OpenText(file, std::move(start), settings, score);
+  absl::Status opened = start.starts_with(kZipStart) ? table->OpenWorkbook(file, settings, score)
+                        : IsBinaryFile(start)        ? Rejected(identity::RejectCode::kOtherFileType)
+                                              : table->OpenText(file, std::move(start), settings, score);
   if (opened.ok()) return table;
   table->header_.line = 1;
   table->header_.problem = RejectOf(opened);

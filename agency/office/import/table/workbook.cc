@@ -192,7 +192,7 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
 
   absl::StatusOr<bool> Next(TableRow& row) override {
     while (ready_.empty() && more_) {
-      const absl::Status fed = Feed();
+      absl::Status fed = Feed();
       if (fed.ok()) continue;
       more_ = false;
       TableRow& last = ready_.emplace_back();
