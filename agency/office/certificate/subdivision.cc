@@ -2,6 +2,7 @@
 
 #include <boost/locale/generator.hpp>
 #include <boost/locale/message.hpp>
+#include <boost/version.hpp>
 #include <fstream>
 #include <locale>
 #include <map>
@@ -31,7 +32,11 @@ const std::locale& TranslatorFor(std::string_view language) {
   const auto found = translators.find(language);
   if (found != translators.end()) return found->second;
   boost::locale::generator generator;
+#if BOOST_VERSION >= 108100
+  generator.categories(boost::locale::category_t::message);
+#else
   generator.categories(boost::locale::message_facet);
+#endif
   generator.add_messages_path("/usr/share/locale");
   generator.add_messages_domain("iso_3166-2");
   return translators.emplace(language, generator(std::string(language) + ".UTF-8")).first->second;
