@@ -2,12 +2,18 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { after, afterEach } from 'node:test';
+import { after, afterEach, test } from 'node:test';
 import { chromium } from 'playwright-core';
 
 const BROWSER = '/usr/bin/chromium-headless-shell';
 const WAIT_MS = 120_000; // a bound for a broken product, not a measurement
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const LONG = 'SYMBOLON_LONG_TESTS' in process.env;
+// Messages between the browser's processes take much of its time.
+const FLAGS = ['--disable-gpu', '--in-process-gpu', '--enable-features=NetworkServiceInProcess2'];
+
+/** A test that only scripts/long-tests runs. */
+export const longTest = LONG ? test : test.skip;
 
 /** Runs in each page before its own scripts. */
 function defineRest() {
@@ -78,7 +84,7 @@ after(() => Promise.all([...browsers.values()].map(async (browser) => (await bro
 /** A page at this address, until the test is over. Errors in its scripts, and requests to others, fail the test. */
 export async function open(address, { args = [], ...settings } = {}) {
   const key = args.join(' ');
-  if (!browsers.has(key)) browsers.set(key, chromium.launch({ executablePath: BROWSER, args: ['--disable-gpu', ...args] }));
+  if (!browsers.has(key)) browsers.set(key, chromium.launch({ executablePath: BROWSER, args: [...FLAGS, ...args] }));
   const context = await (await browsers.get(key)).newContext({ locale: 'en-GB', ...settings });
   contexts.push(context);
   context.setDefaultTimeout(WAIT_MS);
@@ -94,12 +100,12 @@ export async function open(address, { args = [], ...settings } = {}) {
   return page;
 }
 
-/** axe-core finds no problem, at the width of a desk and of a phone. `working`: the test keeps the page from its rest. */
+/** axe-core finds no problem, at the width of a phone, and in the long tests of a desk. `working`: the test keeps the page from its rest. */
 export async function checkAccess(page, { working = false } = {}) {
   // The pages allow no scripts but their own, so the test brings this one as the browser's own.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(`${axe}; undefined`);
   const size = page.viewportSize();
-  for (const width of [1280, 390]) {
+  for (const width of LONG ? [1280, 390] : [390]) {
     await page.setViewportSize({ width, height: 900 });
     if (!working) await rest(page);
     const found = await page.evaluate(async () => {

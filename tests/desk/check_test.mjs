@@ -9,7 +9,7 @@ import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
 import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 
-const network = startNetwork();
+const network = startNetwork('THA-DOPA', 'PHL-PSA', 'VNM-XNC');
 network.publish('THA-DOPA', 'births_tha');
 const registrar = network.profile('THA-DOPA', 'registrar');
 const officer = await startDesk(network.profile('VNM-XNC', 'verifier'));

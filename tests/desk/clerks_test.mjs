@@ -20,7 +20,7 @@ async function changeTo(page, name) {
   await logIn(page, name);
 }
 
-const network = startNetwork();
+const network = startNetwork('THA-DOPA');
 const profile = network.profile('THA-DOPA', 'registrar');
 
 test('a revocation waits for a second clerk, and the auditor sees both', async () => {

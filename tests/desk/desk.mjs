@@ -1,14 +1,14 @@
-// What the tests of the pages share: a network of five agencies, desks, and a browser.
+// What the tests of the pages share: a network, desks, and a browser.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-export { checkAccess, open } from './browser.mjs';
+export { checkAccess, longTest, open } from './browser.mjs';
 
 export const samples = fileURLToPath(new URL('../../samples/', import.meta.url));
 const programs = process.env.SYMBOLON_BIN;
@@ -21,7 +21,8 @@ export function symbolon(...args) {
   const registrar = args.find((arg) => arg.endsWith('/registrar/client.toml'));
   if (registrar && !args.some((arg) => ['show', 'export', 'certificate'].includes(arg))) {
     const net = join(registrar, '../../..');
-    const operators = readdirSync(net).map((agency) => join(net, agency, 'operator', 'client.toml'));
+    const others = readdirSync(net).filter((agency) => !registrar.startsWith(join(net, agency, '/')));
+    const operators = others.map((agency) => join(net, agency, 'operator', 'client.toml'));
     for (const operator of operators.filter(existsSync)) run('status', '0', '--linearizable', '--profile', operator);
   }
   return said;
@@ -41,11 +42,20 @@ function killIn(folder, signal = 'SIGKILL') {
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) process.kill(Number(pid), signal);
 }
 
-/** Runs until the tests of the file are over. */
-export function startNetwork() {
+/** Writes the training network's plan with only these agencies, and returns its file. */
+function planOf(agencies, folder) {
+  symbolon('network', 'init', '--out', folder);
+  const plan = join(folder, 'network.toml');
+  const [head, ...members] = readFileSync(plan, 'utf8').split(/^(?=\[\[agency]])/m);
+  writeFileSync(plan, head + members.filter((text) => agencies.some((id) => text.includes(`"${id}"`))).join(''));
+  return plan;
+}
+
+/** These agencies of the training network, or all five. Runs until the tests of the file are over. */
+export function startNetwork(...agencies) {
   const folder = mkdtempSync(join(tmpdir(), 'symbolon-desk-'));
   const net = join(folder, 'net');
-  symbolon('network', 'init', '--out', net);
+  symbolon('network', 'init', '--out', net, ...(agencies.length > 0 ? ['--config', planOf(agencies, join(folder, 'plan'))] : []));
   after(() => {
     killIn(net);
     rmSync(folder, { recursive: true, maxRetries: 10 });

@@ -18,6 +18,10 @@ def output(*command):
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
+def contents(folder):
+    return {file.name: file.read_bytes() for file in folder.iterdir()}
+
+
 class LibraryTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -25,7 +29,9 @@ class LibraryTest(unittest.TestCase):
         output('cmake', '--install', BIN.parent, '--prefix', folder / 'usr')
         cls.programs = folder / 'usr/bin'
         # The examples of releases are programs that were written against them.
-        for example in [*ROOT.glob('tests/compatibility/releases/*/examples/*'), ROOT / 'samples/examples/verify']:
+        current = ROOT / 'samples/examples/verify'
+        released = ROOT.glob('tests/compatibility/releases/*/examples/*')
+        for example in [*(one for one in released if contents(one) != contents(current)), current]:
             for old in ('source', 'build'):
                 shutil.rmtree(folder / old, ignore_errors=True)
             shutil.copytree(example, folder / 'source')

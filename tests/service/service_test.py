@@ -14,7 +14,7 @@ import unittest
 
 from grpcurl import path_with_grpcurl
 from lookup_test import permit, zone
-from network import BIN, SAMPLES, THREE_NODES, WAIT, Network, symbolon, wait_until, write_births
+from network import BIN, SAMPLES, THREE_NODES, WAIT, Network, long_test, symbolon, wait_until, write_births
 from readme_test import blocks
 from served import AUTH, OTHER_TOKEN, TOKEN, Served, read_until
 
@@ -149,6 +149,7 @@ class Service(unittest.TestCase):
         self.assertEqual(self.net.records('THA-DOPA', 'revoke', '77-3', '--yes').code, 0)
         self.assertEqual(self.office.call('find', {'recordType': 'birth', 'number': '77-3'})['status'], 'STATUS_REVOKED')
 
+    @long_test
     def test_nothing_is_published_twice_whenever_it_is_killed(self):
         before, rounds, chance = self.attested(), 8, random.Random(39)
         start = time.monotonic()
@@ -211,6 +212,7 @@ class Service(unittest.TestCase):
         self.assertEqual(self.office.call('find', {'recordType': 'birth', 'number': '77-9'})['status'], 'STATUS_REVOKED')
         self.assertEqual(self.reason(record['code']), 'revoked')
 
+    @long_test
     def test_it_goes_on_when_the_nodes_are_silent(self):
         gone = self.publish(birth(7))
         self.office.call('revoke', {'attestationNumber': gone['attestationNumber']})

@@ -25,21 +25,27 @@ add_subdirectory(attacker)
 set(environment SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>)
 set(python ${CMAKE_CURRENT_SOURCE_DIR}/own_ports ${Python3_EXECUTABLE})
 file(GLOB scripts CONFIGURE_DEPENDS *_test.py)
+set(only_long growth_test nemesis_test workbook_test)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
-  add_test(NAME system.${name} COMMAND ${python} ${script})
-  # COST: they begin before the short tests, so that no core is idle at the end.
-  set_tests_properties(system.${name} PROPERTIES ENVIRONMENT "${environment}" LABELS system COST 30 TIMEOUT 900)
+  if(NOT name IN_LIST only_long)
+    add_test(NAME system.${name} COMMAND ${python} ${script})
+    # COST: they begin before the short tests, so that no core is idle at the end.
+    set_tests_properties(system.${name} PROPERTIES ENVIRONMENT "${environment}" LABELS system COST 30 TIMEOUT 900)
+  endif()
+  # A file with long cases or sizes runs whole in scripts/long-tests.
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})
+  file(STRINGS ${script} long_cases REGEX "long_test|LONG")
+  if(long_cases OR name IN_LIST only_long)
+    set(part system)
+    if(name MATCHES "attack|nemesis")
+      set(part attacks)
+    endif()
+    symbolon_long_test(${part} ${name} ${python} ${script})
+    set_property(TEST long.${name} APPEND PROPERTY ENVIRONMENT ${environment})
+  endif()
 endforeach()
-set_tests_properties(system.governance_attack_test system.opencrvs_test PROPERTIES COST 100)
-# It judges how long commits stall, under a load that takes all cores.
-set_property(TEST system.nemesis_test PROPERTY RUN_SERIAL ON)
-
-# scripts/long-tests. These limit times, so they run alone.
-foreach(name attack_test nemesis_test)
-  add_test(NAME long.${name} CONFIGURATIONS long COMMAND ${python} ${CMAKE_CURRENT_SOURCE_DIR}/${name}.py)
-  set_tests_properties(long.${name} PROPERTIES
-    ENVIRONMENT "${environment};SYMBOLON_LONG_TESTS=1" LABELS long RUN_SERIAL ON TIMEOUT 1800)
-endforeach()
-# Where namespaces cannot be had, the suite says so.
-set_property(TEST system.nemesis_test long.nemesis_test PROPERTY SKIP_RETURN_CODE 77)
+# These limit times, so they run alone.
+set_property(TEST long.attack_test long.nemesis_test PROPERTY RUN_SERIAL ON)
+# Where namespaces cannot be had, ctest says so.
+set_property(TEST long.nemesis_test PROPERTY SKIP_RETURN_CODE 77)

@@ -15,14 +15,13 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
 from lying import is_elected, leader, silence, start_lying  # noqa: E402
-from network import LONG, WAIT, decide, symbolon, wait_until, write_births  # noqa: E402
+from network import LONG, WAIT, decide, long_test, symbolon, wait_until, write_births  # noqa: E402
 
 AGENCIES = [(agency, 'birth') for agency, _ in beds.AGENCIES]
 # Ten election timeouts are enough, but for a machine that has other work.
 GOES_ON_WITHIN = 30 * beds.ELECTION_TIMEOUT
 NO_HEADS_WITHIN = 120 * beds.ELECTION_TIMEOUT
 ASKS_ANOTHER = ': asking '  # says a client whose node does not answer
-long_test = unittest.skipUnless(LONG, 'scripts/long-tests')
 
 
 class Attacks(unittest.TestCase):
@@ -250,13 +249,16 @@ class OneOfThree(Attacks):
     def test_forged_terms_heads_and_removals(self):
         self.assert_deaf('terms', 'depose', 'removed', 'forged-head')
 
+    @long_test
     def test_a_false_header_and_a_false_commit(self):
         self.assert_well(self.await_silence(self.lead('lead', 'header-term', 'commit')))
 
+    @long_test
     def test_rubbish_of_a_leader(self):
         self.assert_well(self.await_silence(self.lead('rubbish-as-leader')))
 
 
+@long_test
 class OneOfFour(Attacks):
     """The liar contradicts itself. Among an odd number of voters that can split the others (docs/threat-model.md)."""
     members = 4
@@ -275,6 +277,7 @@ class OneOfFour(Attacks):
             self.assertIn('leader_lies', node.log.read_text())
 
 
+@long_test
 class TwoHistoriesAmongFour(Attacks):
     """With f = 0 the lie does harm. But one history alone gets final heads."""
     members = 4
@@ -295,6 +298,7 @@ class OneOfFiveWithLocks(Attacks):
     """Without the stewards' decision these lies can split five voters, or stall them."""
     members, liars = 5, 1
 
+    @long_test
     def test_a_certificate_that_one_node_alone_has_seen(self):
         self.assert_well(self.await_silence(self.lead('lock-alone')))
 

@@ -7,7 +7,7 @@ import subprocess
 import unittest
 
 from mirror_test import Mirror
-from network import BIN, THREE_NODES, WAIT, Network, symbolon, wait_until
+from network import BIN, LONG, THREE_NODES, WAIT, Network, long_test, symbolon, wait_until
 from web_test import open_web_port
 
 THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
@@ -83,17 +83,18 @@ class NamedClients(unittest.TestCase):
         self.net.must('member', 'trust', '--out', file, '--profile', self.net.profile(THA, 'operator'))
         return {name: value for name, value in json.loads(file.read_text()).items() if name != 'head'}
 
-    def test_one_of_5000_is_revoked_everywhere_and_the_ledger_knows_nothing_of_it(self):
+    def test_one_of_many_is_revoked_everywhere_and_the_ledger_knows_nothing_of_it(self):
         net = self.net
         pending, bundle = self.propose('agency', PHL, '--name', 'PSA'), self.bundle()
         issued = net.folder / 'issued'
         issued.mkdir()
-        subprocess.run([PROBE, 'issue', net.path / THA / 'authority', issued, '4998'], check=True, timeout=WAIT)
+        many = 5000 if LONG else 50
+        subprocess.run([PROBE, 'issue', net.path / THA / 'authority', issued, str(many - 2)], check=True, timeout=WAIT)
         before = self.must('list')['admitted']
         self.must('add', issued, '--role', 'verifier')
         stolen, neighbour = self.add('Mae Sot laptop'), self.add('Mae Sot desk')
         listed = self.must('list')
-        self.assertEqual(listed['admitted'] - before, 5000)
+        self.assertEqual(listed['admitted'] - before, many)
         self.assertEqual([node['has_list'] for node in listed['nodes']], [True] * 3)
         self.wait_for('OK', stolen)
         self.wait_for('OK', neighbour)
@@ -126,6 +127,7 @@ class NamedClients(unittest.TestCase):
                                  capture_output=True, check=True)
         self.assertNotIn(b'Mae Sot', subject.stdout)
 
+    @long_test
     def test_a_node_and_a_mirror_that_were_down_never_admit_whom_the_others_have_revoked(self):
         net, lost = self.net, self.add('lost')
         self.wait_for('OK', lost)
@@ -221,6 +223,7 @@ class NamedClients(unittest.TestCase):
         self.must('revoke', 'wanted')
         self.assertIn(f'{THA} {REVOKED}', self.says('ask', wanted, PHL))
 
+    @long_test
     def test_no_old_folder_or_change_of_stewards_brings_a_key_back(self):
         net, book = self.net, self.net.path / UNHCR / 'clients' / 'clients.json'
         early, late = self.add('early', agency=UNHCR), self.add('late', agency=UNHCR)

@@ -13,7 +13,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
 import damage  # noqa: E402
-from network import WAIT, symbolon, wait_for_text, wait_until, write_births  # noqa: E402
+from network import WAIT, long_test, symbolon, wait_for_text, wait_until, write_births  # noqa: E402
 from watcher import Watcher  # noqa: E402
 
 PUBLISHER, VICTIM = 0, 1
@@ -108,11 +108,13 @@ class Damage(ThreeNodes):
             self.assertEqual(report.code, 0, report.out + report.err)
             self.assertEqual(report.json['attestations'], self.published)
 
+    @long_test
     def test_a_damaged_entry_header(self):
         def harm(node):
             overwrite(table_of('headers', node), 0.3, 0.2, byte=0)
         self.expect_back(harm, True, ['is damaged', '"event":"recovered"'])
 
+    @long_test
     def test_a_flipped_bit_in_every_table_file(self):
         def harm(node):
             for file in node.data.glob('*/*.sst'):
@@ -124,6 +126,7 @@ class Damage(ThreeNodes):
             overwrite(table_of('bodies', node), 0.3, 0.2, byte=0)
         self.expect_back(harm, True, ['is damaged', '"event":"recovered"'])
 
+    @long_test
     def test_a_damaged_tile_of_the_tree(self):
         def harm(node):
             overwrite(table_of('tiles', node), 0.2, 0.3, byte=0)

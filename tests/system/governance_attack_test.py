@@ -9,7 +9,7 @@ import unittest
 
 from by_hand import REVOKED, VALID, VOID, Agency, Issuer, Ledger, Record, decision, new_key, proposal, public_key, sha256, u32, u64, vec8
 from lying import is_elected, leader, start_lying
-from network import BIN, Network, symbolon, wait_until
+from network import BIN, Network, long_test, symbolon, wait_until
 
 HONEST, DISHONEST, ROBBED, REMOVED = AGENCIES = ('THA-DOPA', 'PHL-PSA', 'BGD-ORG', 'KEN-CRS')  # three of their four stewards decide
 NODES = {agency: number for number, agency in enumerate(AGENCIES, 1)}
@@ -149,6 +149,7 @@ class GovernanceAttacks(Bed):
     def new_keys(self, *ids):
         return [(i, public_key(new_key(net.folder / f'{i}.key'))) for i in ids]
 
+    @long_test
     def test_one_steward_changes_the_batch_keys_and_clients_of_its_agency_and_nothing_else(self):
         def renew(*new, agency=DISHONEST, **more):
             return self.change(agency, [DISHONEST], batch_keys=[*self.terms(agency).batch_keys, *new], **more)
@@ -160,6 +161,7 @@ class GovernanceAttacks(Bed):
         self.assertIn('too_few_stewards', renew(*self.new_keys(3), agency=HONEST))
         self.assertIn('registry_not_well_formed', renew((3, others.batch_keys[0][1])))
 
+    @long_test
     def test_a_suspended_agency_does_nothing_alone(self):
         others = [agency for agency in AGENCIES if agency != DISHONEST]
         self.assertEqual(self.change(DISHONEST, others, standing=SUSPENDED), '')
@@ -170,6 +172,7 @@ class GovernanceAttacks(Bed):
         self.assertIn('too_few_stewards', self.change(DISHONEST, [DISHONEST], clients=[]))
         self.assertEqual(self.change(DISHONEST, others, standing=MEMBER), '')  # it may hand in what the others have signed
 
+    @long_test
     def test_nobody_is_locked_out_by_a_policy(self):
         def policy(keys, *by, threshold=3, granularity=3600):
             stewards = b''.join(vec8(a.encode()) + u32(1) + keys[a] for a in sorted(keys))
@@ -181,6 +184,7 @@ class GovernanceAttacks(Bed):
         self.assertIn('too_few_new_stewards', policy({**nobodys, DISHONEST: now[DISHONEST]}, *AGENCIES))
         self.assertEqual(policy(now, *AGENCIES, granularity=1800), '')
 
+    @long_test
     def test_a_decision_counts_in_one_network_and_once(self):
         def name():
             return {a['id']: a['name'] for a in self.members()['agencies']}[HONEST]
@@ -219,6 +223,7 @@ class GovernanceAttacks(Bed):
         self.sequences[DISHONEST] += 1
         self.assertEqual((self.statuses()[number], self.statuses()[ledger.find(own)[1]]), (VALID, REVOKED))
 
+    @long_test
     def test_what_a_stolen_key_signs_after_its_end_is_believed_nowhere(self):
         stolen = self.issuer(ROBBED)
         stolen.key_file = shutil.copy(stolen.key_file, net.folder / 'stolen.key')
@@ -252,6 +257,7 @@ class GovernanceAttacks(Bed):
         self.assertGreater(len(json.loads(members.read_text())['membership']), len(json.loads(before).get('membership', [])))
 
 
+@long_test
 class RemovedNode(Bed):
     """Runs last: the network has a voter less afterwards."""
 

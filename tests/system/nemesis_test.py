@@ -1,15 +1,12 @@
-"""The nemesis with every fault once, each for a moment. The long tests go on to mixes of faults, and so does
-scripts/nemesis --minutes 60."""
+"""The nemesis with every fault once, and then with mixes of faults. scripts/nemesis --minutes 60 goes on longer."""
 import pathlib
 import subprocess
 import sys
 import unittest
 
-from network import LONG
-
 NEMESIS = pathlib.Path(__file__).resolve().parent / 'nemesis' / 'nemesis.py'
 SEED = 5
-LENGTH = ('--minutes', '2', '--longest', '2.5') if LONG else ('--minutes', '0', '--longest', '1.5')
+LENGTH = ('--minutes', '2', '--longest', '2.5')
 SKIPPED = 77  # as ctest is told
 
 

@@ -8,12 +8,14 @@ import signal
 import subprocess
 import tempfile
 import time
+import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ['SYMBOLON_BIN'])
 SAMPLES = ROOT / 'samples'
 WAIT = 120  # seconds; a bound for a broken product, not a measurement
 LONG = 'SYMBOLON_LONG_TESTS' in os.environ  # scripts/long-tests
+long_test = unittest.skipUnless(LONG, 'scripts/long-tests')
 
 
 class Result:
@@ -46,7 +48,7 @@ def wait_until(condition, what):
         if time.monotonic() > deadline:
             raise AssertionError(f'gave up waiting: {what() if callable(what) else what}')
         time.sleep(pause)
-        pause = min(1.2 * pause, 0.2)  # most conditions start a process
+        pause = min(1.5 * pause, 0.5)  # most conditions start a process
     return value
 
 

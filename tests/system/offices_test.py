@@ -6,7 +6,7 @@ import shutil
 import unittest
 import urllib.request
 
-from network import ONE_NODE, THREE_NODES, Network, Result, start, symbolon, write_births
+from network import ONE_NODE, THREE_NODES, Network, Result, long_test, start, symbolon, write_births
 from web_test import open_web_port, part
 
 AGENCY = 'THA-DOPA'
@@ -62,6 +62,7 @@ class Offices(unittest.TestCase):
         self.assertNotEqual(done.code, 0, done.out)
         self.assertIn(words, done.json['error']['message'])
 
+    @long_test
     def test_200_are_registered_20_publish_at_once_and_one_loses_its_vault(self):
         self.begin(THREE_NODES)
         names = self.net.folder / 'names'

@@ -10,7 +10,7 @@ import time
 import unittest
 
 from leak_test import forms
-from network import BIN, ONE_NODE, SAMPLES, Network, symbolon, wait_for_text, wait_until, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, long_test, symbolon, wait_for_text, wait_until, write_births
 from opencrvs import CLIENT, REINSTATE, REVOKE, SCOPES, SECRET, Conflict, OpenCrvs, post
 from web_test import free_port, open_web_port
 
@@ -248,6 +248,7 @@ time_zone = "Asia/Dhaka"
         self.assertEqual(paper(plain)[0], 200)
         wait_until(lambda: self.printed(code) == 'accepted', 'new status lists')
 
+    @long_test
     def test_what_a_kill_or_a_failure_left_undone_is_made_up_for(self):
         self.registrar.write_text(self.registrar.read_text().replace('https://registry.example/status', open_web_port(self.net) + '/statuslists'))
         self.restart_with('')

@@ -1,15 +1,17 @@
 """Publishing: bad files are refused before anything is sent, and an interrupted run ends well when run again."""
+import contextlib
 import os
 import pathlib
 import random
 import shutil
 import signal
+import sqlite3
 import subprocess
 import tempfile
 import time
 import unittest
 
-from network import BIN, MAPPING, ONE_NODE, SAMPLES, THREE_NODES, Network, start, symbolon, wait_until, write_births
+from network import BIN, MAPPING, ONE_NODE, SAMPLES, THREE_NODES, Network, long_test, start, symbolon, wait_until, write_births
 
 
 def attestations(network):
@@ -153,6 +155,14 @@ class BadFiles(unittest.TestCase):
         self.assertEqual((checked.json['unchanged'], checked.json['corrections']), (checked.json['rows'], []), checked.out)
 
 
+def has_batch(vault):
+    try:
+        with contextlib.closing(sqlite3.connect(f'file:{vault}?mode=ro', uri=True)) as rows:
+            return rows.execute('SELECT count(*) FROM batches').fetchone()[0] > 0
+    except sqlite3.OperationalError:
+        return False
+
+
 class Interrupted(unittest.TestCase):
     ROWS = 12000  # so that the vault gets the indexes of a large one
 
@@ -163,6 +173,11 @@ class Interrupted(unittest.TestCase):
             csv, mapping = write_births(network.folder, rows)
             arguments = ['publish', csv, '--mapping', mapping, '--profile', network.profile('THA-DOPA', 'registrar'),
                          '--batch-size', 300]
+            with start(*arguments) as p:  # first at a known moment, then by chance
+                vault = network.profile('THA-DOPA', 'registrar').with_name('records.vault')
+                wait_until(lambda: p.poll() is not None or has_batch(vault), 'a batch in the vault')
+                p.send_signal(sign)
+                p.communicate()
             interruptions = 0
             while interruptions < 6:
                 p = start(*arguments)
@@ -176,19 +191,21 @@ class Interrupted(unittest.TestCase):
                     interruptions += 1
             last = symbolon(*arguments)
             self.assertEqual(last.code, 0, last.out + last.err)
-            self.assertEqual(attestations(network), rows)
+            self.assertEqual((attestations(network), last.json['attested'] + last.json['unchanged']), (rows, rows))
             again = symbolon(*arguments)
             self.assertEqual((again.json['attested'], again.json['unchanged']), (0, rows))
             for number in rng.sample(range(1, rows + 1), 5):
                 shown = network.present('THA-DOPA', f'98{number:010}', 'birth_year,family_name')
                 network.must('verify', shown, '--profile', network.profile('PHL-PSA', 'verifier'), '--linearizable')
 
+    @long_test
     def test_by_ctrl_c(self):
         self.run_again_and_again(signal.SIGINT, 1)
 
     def test_by_sigkill(self):
         self.run_again_and_again(signal.SIGKILL, 2)
 
+    @long_test
     def test_when_the_node_was_without_power(self):
         rows = 300
         with Network(ONE_NODE) as network:

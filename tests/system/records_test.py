@@ -96,12 +96,6 @@ class Records(unittest.TestCase):
         (found,) = self.do('find', '980000000002')['records']
         self.assertEqual(found['attributes']['birth_year'], '2022')
 
-    def test_who_lost_the_certificate_gets_another(self):
-        old = self.net.present(ISSUER, '980000000003')
-        self.do('reissue', '980000000003', '--yes')
-        self.assertEqual(self.answer(old), 'replaced')
-        self.assertEqual(self.answer(self.net.present(ISSUER, '980000000003')), 'accepted')
-
     def test_a_second_office_with_the_same_key_is_warned_before_it_revokes(self):
         folder = self.registrar.parent.with_name('second')
         shutil.copytree(self.registrar.parent, folder, ignore=shutil.ignore_patterns('records.vault*'))

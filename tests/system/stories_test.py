@@ -1,10 +1,8 @@
 """User stories, as the people in them would do it: five agencies, and nothing but the command line."""
-import signal
-import sqlite3
 import subprocess
 import unittest
 
-from network import SAMPLES, Network, start, symbolon, wait_until
+from network import Network, symbolon
 
 TRAVELLER = '910-2567-00002'  # Kan Jaidee, in the Thai sample
 
@@ -56,29 +54,6 @@ class Stories(unittest.TestCase):
         self.net.must('member', 'trust', '--profile', self.net.profile('PHL-PSA', 'verifier'), '--out', file)
         return file
 
-    def test_the_power_goes_while_the_births_of_the_day_are_published(self):
-        registrar = self.net.profile('VNM-XNC', 'registrar')
-        arguments = ('publish', SAMPLES / 'travel_documents_vnm.csv', '--mapping', SAMPLES / 'travel_documents_vnm.mapping.toml',
-                     '--profile', registrar)
-        vault = registrar.parent / 'records.vault'
-        publishing = start(*arguments)
-
-        def kept():
-            try:
-                with sqlite3.connect(f'file:{vault}?mode=ro', uri=True) as rows:
-                    return rows.execute('SELECT count(*) FROM batches').fetchone()[0] > 0
-            except sqlite3.OperationalError:
-                return False
-
-        wait_until(lambda: publishing.poll() is not None or kept(), 'the batch is in the vault')
-        publishing.send_signal(signal.SIGKILL)
-        publishing.communicate()
-        again = symbolon(*arguments)
-        self.assertEqual((again.code, again.json['attested'] + again.json['unchanged']), (0, 10), again.out)
-        self.assertEqual(symbolon(*arguments).json['unchanged'], 10)
-        shown = self.net.present('VNM-XNC', 'X9007001', 'family_name_latin')
-        self.assertEqual(self.at_desk(shown).json['answer'], 'verified')
-
     def test_a_court_corrects_a_name(self):
         old = self.net.present('BGD-ORG', '20239913999000001', 'given_name_latin')
         self.do('BGD-ORG', 'correct', '20239913999000001', '--set', 'given_name_latin=TANVIR', '--yes')
@@ -115,7 +90,8 @@ class Stories(unittest.TestCase):
         old = self.net.present('THA-DOPA', number, 'birth_date')
         self.do('THA-DOPA', 'reissue', number, '--yes')
         self.assertEqual(self.at_desk(old).json['reason'], 'replaced')
-        self.assertEqual(self.at_desk(self.net.present('THA-DOPA', number, 'birth_date')).code, 0)
+        new = self.at_desk(self.net.present('THA-DOPA', number, 'birth_date'))
+        self.assertEqual((new.code, new.json['answer'], new.json['reason']), (0, 'verified', 'accepted'))
         # The holder may know everything that is kept, and when it changed.
         own = self.net.credential('THA-DOPA', number)
         report = ('holder', 'report', own, '--profile', self.net.profile('THA-DOPA', 'verifier'))

@@ -9,7 +9,7 @@ import unittest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / 'nemesis'))
 
 import bed as beds  # noqa: E402
-from network import wait_for_text, wait_until  # noqa: E402
+from network import long_test, wait_for_text, wait_until  # noqa: E402
 from watcher import Watcher  # noqa: E402
 
 DAY = 86_400
@@ -43,6 +43,7 @@ class WallClock(unittest.TestCase):
         follower.start()
         self.await_all_agree()
 
+    @long_test
     def test_a_leader_whose_slow_clock_makes_proofs_look_old_hands_over(self):
         leader = self.bed.node(wait_until(self.watcher.leader, 'a leader'))
         for node in [n for n in self.bed.nodes if n is not leader][:2]:

@@ -10,3 +10,4 @@ add_test(NAME verifier.api COMMAND ${run} node --test api_test.mjs vectors_test.
 add_test(NAME verifier.package COMMAND ${run} ../system/own_ports ${Python3_EXECUTABLE} package_test.py)
 set_tests_properties(verifier.agreement verifier.api verifier.package PROPERTIES LABELS system COST 30 TIMEOUT 600
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system")
+symbolon_long_test(seeds verifier_agreement ${run} node --test agreement_test.mjs)

@@ -7,7 +7,8 @@ import { CHANGES } from './changes.mjs';
 import { askOracle } from './oracle.mjs';
 import { scenesOf } from './scenes.mjs';
 
-const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? '0..12').split('..').map(Number);
+const FULL = 12; // seeds that reach every reason
+const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? `0..${process.env.SYMBOLON_LONG_TESTS ? FULL : 2}`).split('..').map(Number);
 
 function attempt(action) {
   try {
@@ -57,7 +58,7 @@ function compare(scene, expected, where, count) {
   });
 }
 
-test('both verifiers agree on 20,000 genuine and altered inputs, which reach every reason', (t) => {
+test('both verifiers agree on genuine and altered inputs', (t) => {
   const counts = {};
   const count = (what) => void (counts[what] = (counts[what] ?? 0) + 1);
   for (let seed = FIRST; seed < END; seed++) {
@@ -68,11 +69,13 @@ test('both verifiers agree on 20,000 genuine and altered inputs, which reach eve
   t.diagnostic(JSON.stringify(Object.fromEntries(Object.entries(counts).sort())));
 
   const atLeast = (least, names) => assert.deepEqual(names.filter((name) => !(counts[name] >= least)), [], `fewer than ${least}`);
+  assert.ok(counts.malformed_presentation < counts.inputs / 3);
+  atLeast(10, ['accepted', 'bad_head_signature', 'revoked', 'too_old', 'bundle refused', 'snapshot refused']);
+  if (END - FIRST < FULL) return;
   atLeast(20_000, ['inputs']);
   atLeast(1000, ['accepted', 'bad_head_signature']);
   atLeast(100, ['revoked', 'suspended', 'too_old', 'bundle refused', 'snapshot refused', 'accepted by snapshot', 'revoked by snapshot']);
   atLeast(100, ['birth', 'death', 'marriage', 'identity_document', 'travel_document', 'protection_status']);
   atLeast(5, [...Object.keys(VERDICTS).filter((reason) => reason !== 'not_supported'), 'issuer left']);
   atLeast(5, CHANGES.flatMap((change) => [`${change}: followed`, `${change}: refused`]));
-  assert.ok(counts.malformed_presentation < counts.inputs / 3);
 });
