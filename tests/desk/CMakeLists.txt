@@ -5,5 +5,6 @@ foreach(test ${desk_tests})
   add_test(NAME desk.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${test})
   set_tests_properties(desk.${name} PROPERTIES LABELS system COST 30 TIMEOUT 900
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  symbolon_long_test(browser desk.${name} ${CMAKE_CURRENT_SOURCE_DIR}/run ${test})
 endforeach()
 set_tests_properties(desk.layout_test desk.site_test PROPERTIES COST 100)

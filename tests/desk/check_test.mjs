@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
-import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 
 const network = startNetwork('THA-DOPA', 'PHL-PSA', 'VNM-XNC');
 network.publish('THA-DOPA', 'births_tha');
@@ -44,7 +44,7 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
   await page.getByText('The office that issued it has revoked it.').waitFor();
 });
 
-test('nobody takes a death certificate for proof of who somebody is', async () => {
+longTest('nobody takes a death certificate for proof of who somebody is', async () => {
   const file = (name) => join(network.folder, name);
   writeFileSync(file('deaths.csv'), 'number,registered,name,given,sex,died\n77-1,2024-03-02,Jaidee,Somying,F,2024-02-29\n');
   writeFileSync(
@@ -88,7 +88,7 @@ test('a hand scanner types, also when nothing has the focus', async () => {
   await page.getByText('Not readable').waitFor();
 });
 
-test('a camera reads a printed certificate', async () => {
+longTest('a camera reads a printed certificate', async () => {
   symbolon('records', 'certificate', '910-2567-00008', '--out', join(network.folder, 'c.png'), '--profile', registrar);
   const video = join(network.folder, 'paper.mjpeg');
   await film(join(network.folder, 'c.png'), video);
@@ -220,7 +220,7 @@ test('a Digital Travel Credential is checked with the state and the ledger, and 
   assert.equal((await colourAt(2))[3], 255); // drawn
 });
 
-test('a file that is empty or cut is not taken for a bad picture', async () => {
+longTest('a file that is empty or cut is not taken for a bad picture', async () => {
   const page = await open(officer.address);
   const whole = readFileSync(pdf);
   for (const [name, mimeType, buffer, why] of [
@@ -234,7 +234,7 @@ test('a file that is empty or cut is not taken for a bad picture', async () => {
   }
 });
 
-test('a long sync shows how far it has come', async () => {
+longTest('a long sync shows how far it has come', async () => {
   const page = await open(officer.address);
   // This network's snapshot has one segment.
   await page.route('**/api/about', async (route) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 
 const NUMBER = '910-2567-00002';
 const REASON = '<b>Registered</b> twice';
@@ -67,7 +67,7 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await checkAccess(page);
 });
 
-test('a new record waits for a second clerk, and a request that is overtaken leaves the list', async () => {
+longTest('a new record waits for a second clerk, and a request that is overtaken leaves the list', async () => {
   const as = (name) => ['--clerk', name, '--clerk-passphrase-file', join(network.folder, name), '--profile', profile];
   symbolon('clerk', 'rule', 'publish', '--profile', profile);
   const requests = () => JSON.parse(symbolon('--json', 'clerk', 'requests', '--profile', profile)).requests;

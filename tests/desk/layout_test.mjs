@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { open, startDesk } from './desk.mjs';
+import { longTest, open, startDesk } from './desk.mjs';
 import { faultsOf, WIDTHS } from './layout.mjs';
 import { CLERK, LONG_AGENCY, LONG_RECORD, passphraseOf, startUsedNetwork } from './layout_network.mjs';
 
@@ -225,7 +225,7 @@ async function logIn({ page, field, press }, name, passphrase = passphraseOf(nam
 for (const language of ['en', 'ar']) {
   const worked = new Set();
   const withoutFaults = (title, desk, work) =>
-    test(`${title}, in ${language}`, async () => {
+    (language === 'en' ? test : longTest)(`${title}, in ${language}`, async () => {
       const visitor = await visit(desk, language);
       await work(visitor);
       assert.deepEqual(visitor.faults, []);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
 const THAILAND = 'Department of Provincial Administration';
@@ -48,7 +48,7 @@ function hasRed(chart) {
   });
 }
 
-test('an auditor reads each entry as a sentence, page by page, and sees an unusual day', async () => {
+longTest('an auditor reads each entry as a sentence, page by page, and sees an unusual day', async () => {
   // More entries than an audit hands over.
   const [header, row] = readFileSync(join(samples, 'births_tha.csv'), 'utf8').split(/\r?\n/);
   const table = join(network.folder, 'many.csv');

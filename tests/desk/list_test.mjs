@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 
-const network = startNetwork();
+const network = startNetwork('THA-DOPA', 'VNM-XNC');
 network.publish('THA-DOPA', 'births_tha');
 const registrar = network.profile('THA-DOPA', 'registrar');
 const desk = await startDesk(network.profile('VNM-XNC', 'verifier'));
@@ -101,7 +101,7 @@ test('a passenger list costs what was said, and only after a click', async () =>
   assert.deepEqual(await answers(), ['Not valid', 'Not checked']);
 });
 
-test('a PDF file is counted by its pages, and names have no filler signs', async () => {
+longTest('a PDF file is counted by its pages, and names have no filler signs', async () => {
   const pdf = join(network.folder, 'passports.pdf');
   symbolon('records', 'certificate', 'X9007001', 'X9021003', '--out', pdf, '--profile', xnc);
   const page = await open(desk.address);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
 const network = startNetwork();
@@ -84,7 +84,7 @@ test('a child without papers is found as the officer hears the name', async () =
   await answerOf(page, 'Bangladesh', 'one valid record').getByText('Found by: one of two family names').waitFor();
 });
 
-test('a registrar hears which searches a table without provinces makes impossible', async () => {
+longTest('a registrar hears which searches a table without provinces makes impossible', async () => {
   const table = join(network.folder, 'no-province.csv');
   writeFileSync(table, 'registration number,registration date,family name,given name,sex,date of birth\n1,2024-05-26,Peña Cruz,Lucía,F,2024-05-20\n');
   const page = await open((await startDesk(network.profile('PHL-PSA', 'registrar'))).address);
@@ -131,7 +131,7 @@ test('a steward permits look-ups on a page, and older records are found', async 
   assert.throws(find);
 });
 
-test('somebody whose birthday nobody knows is found where that is permitted', async () => {
+longTest('somebody whose birthday nobody knows is found where that is permitted', async () => {
   permit('THA-DOPA', ['PHL-PSA:birth:birth_year_only:registration:5'], '--add', 'birth:birth_year_only');
   network.publish('THA-DOPA', 'births_tha');
   const desk = await startDesk(network.profile('PHL-PSA', 'registrar'));

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
 const network = startNetwork();
@@ -38,7 +38,7 @@ test('a node that is away is shown, also when it is the own one, and comes back'
   await heading(page, 'The network works');
 });
 
-test('a desk that starts after the trouble shows it, and nothing of the time before the nodes ran', async () => {
+longTest('a desk that starts after the trouble shows it, and nothing of the time before the nodes ran', async () => {
   const page = await open((await startDesk(operator)).address);
   // The own node has restarted since, so it is the others who remember.
   for (const node of ['VNM-XNC-1', 'THA-DOPA-1']) await page.getByRole('img', { name: new RegExp(`^${node}: .*Away: \\d+ `) }).waitFor();
@@ -47,7 +47,7 @@ test('a desk that starts after the trouble shows it, and nothing of the time bef
   assert.match(await page.getByRole('img', { name: /^BGD-ORG-1: / }).getAttribute('aria-label'), /Not known: 23 hours$/);
 });
 
-test('another node tells the state while the own one hangs', async () => {
+longTest('another node tells the state while the own one hangs', async () => {
   network.kill('THA-DOPA', 'SIGSTOP');
   try {
     const page = await open(desk.address);

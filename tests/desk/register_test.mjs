@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
 const network = startNetwork();
@@ -119,7 +119,7 @@ test('nothing is published before each question is answered', async () => {
   await button(page, 'Choose another file').click();
 });
 
-test('a question goes when its cells are corrected, and another language does not discard that unasked', async () => {
+longTest('a question goes when its cells are corrected, and another language does not discard that unasked', async () => {
   const page = await start();
   const rows = [['F', 'TH-10'], ['zz', 'TH-10'], ['M', 'XX-57'], ['M', 'TH-10']].map(([sex, province], i) => `C${i},2024-04-25,Roa,Kim,${sex},2024-04-1${i},${province}`);
   const text = ['registration_number,registration_date,family_name,given_name,sex,birth_date,birth_subdivision', ...rows, ''].join('\n');
@@ -162,7 +162,7 @@ test('the same number of somebody else is no correction', async () => {
   await heading(page, '1 record is attested').waitFor();
 });
 
-test('a page that is loaded anew shows the publication again', async () => {
+longTest('a page that is loaded anew shows the publication again', async () => {
   const page = await start();
   const many = Array.from({ length: 8_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;Ana;Mujer;14.01.2024;Ibarra`);
   await choose(page, table(many, 'many.csv'));
@@ -244,7 +244,7 @@ test('a record is found, corrected, suspended and revoked', async () => {
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0002/24', '--profile', profile)).status, 'revoked');
 });
 
-test('two desks work at once', async () => {
+longTest('two desks work at once', async () => {
   const second = await startDesk(profile);
   const pages = await Promise.all([start(), start(second.address)]);
   await Promise.all(
@@ -302,7 +302,7 @@ test('one form and one confirmation register a birth and print its certificate',
   await download(page, () => button(page, 'Register and print the certificate').click());
 });
 
-test('a new desk shows what the command line has left, and leads to it', async () => {
+longTest('a new desk shows what the command line has left, and leads to it', async () => {
   const [csv, mapping, words] = ['left.csv', 'left.toml', 'words'].map((name) => join(network.folder, name));
   const wrong = ['0005/24;08.02.2024;Quispe;Luis;Varón;31.02.2024;Otavalo', '0006/24;08.02.2024;Yupanqui;Inti;Varón;32.01.2024;Otavalo'];
   writeFileSync(csv, [HEADER, ...ROWS, ...wrong, ''].join('\n'));
@@ -380,7 +380,7 @@ test('a wrong cell of a workbook is corrected on the page', async () => {
   assert.match(list.toString(), /"Line","Column","Old","New"\r\n"5",Fecha de nacimiento,31\.02\.2024,13\.02\.2024\r\n$/);
 });
 
-test('a vault with a passphrase is opened once', async () => {
+longTest('a vault with a passphrase is opened once', async () => {
   const page = await open(desk.address);
   const file = join(network.folder, 'passphrase');
   writeFileSync(file, 'correct horse battery\n');
@@ -398,7 +398,7 @@ test('a vault with a passphrase is opened once', async () => {
   await heading(page, 'Belén Muñoz').waitFor();
 });
 
-test('a birth that an outage has left half registered waits on the start page, and is sent again', async () => {
+longTest('a birth that an outage has left half registered waits on the start page, and is sent again', async () => {
   const dhaka = network.profile('BGD-ORG', 'registrar');
   const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', dhaka));
   const waiting = () => JSON.parse(execFileSync(program, ['--json', 'records', 'waiting', '--profile', dhaka])); // needs no leader

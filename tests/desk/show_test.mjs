@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 
-const network = startNetwork();
+const network = startNetwork('THA-DOPA', 'PHL-PSA', 'VNM-XNC');
 network.publish('PHL-PSA', 'identity_documents_phl');
 const registrar = network.profile('PHL-PSA', 'registrar');
 const credential = join(network.folder, 'maria.json');
@@ -51,7 +51,7 @@ test('she shows only that she is of age, and then her name alone', async () => {
   assert.deepEqual(Object.keys(await shownBy(page)), ['given_name', 'given_name_latin']);
 });
 
-test('the code of a printed certificate is enough to show less than it does', async () => {
+longTest('the code of a printed certificate is enough to show less than it does', async () => {
   const paper = join(network.folder, 'paper.pdf');
   symbolon('records', 'certificate', '9999-0001-2258-0037', '--out', paper, '--profile', registrar);
   const page = await openPage(paper);

@@ -6,11 +6,11 @@ import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, sta
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 import { serve } from './web_server.mjs';
 
-const network = startNetwork();
+const network = startNetwork('THA-DOPA', 'VNM-XNC');
 network.publish('THA-DOPA', 'births_tha');
 const file = (...names) => join(network.folder, ...names);
 const registrar = ['--profile', network.profile('THA-DOPA', 'registrar')];
@@ -125,7 +125,7 @@ test('the camera tells valid, revoked and altered apart, online and offline, and
   }
 });
 
-test('the desk and the page pass over the code with the address, and ask for the large one', async () => {
+longTest('the desk and the page pass over the code with the address, and ask for the large one', async () => {
   await film(valid, file('turned.jpg'), 'top:-60px;width:1500px;transform:rotate(182deg)');
   await film(valid, file('small.jpg'), 'bottom:-60px;left:-700px;width:1500px');
   for (const address of [(await publishSite('codes')).address, desk.address]) {
@@ -149,7 +149,7 @@ test('the desk and the page pass over the code with the address, and ask for the
   assert.deepEqual(await page.locator('.answers strong').allInnerTexts(), ['Not readable', 'Valid']);
 });
 
-test('pictures, PDF files and credential files are checked, and what cannot be is not called forged', async () => {
+longTest('pictures, PDF files and credential files are checked, and what cannot be is not called forged', async () => {
   const server = await publishSite('files');
   const page = await visit(server);
   await checkAccess(page);
@@ -185,7 +185,7 @@ test('pictures, PDF files and credential files are checked, and what cannot be i
   await page.getByRole('alert').getByText('not on this device yet').waitFor();
 });
 
-test('a sync brings a revocation, and older, altered or foreign lists do not take it back', async () => {
+longTest('a sync brings a revocation, and older, altered or foreign lists do not take it back', async () => {
   const paper = written('later.txt', codeIn(print('00008', 'later.png')));
   const server = await publishSite('lists');
   cpSync(file('lists'), file('old'), { recursive: true });
@@ -233,7 +233,7 @@ test('a sync brings a revocation, and older, altered or foreign lists do not tak
   assert(foreign.reason === 'other_network' && foreign.message.startsWith(file('new', 'trust.json')), foreign.message);
 });
 
-test('a newer page replaces the kept one, and an old status is not green', async () => {
+longTest('a newer page replaces the kept one, and an old status is not green', async () => {
   const server = await publishSite('renewed');
   const page = await visit(server);
   assert.match(output('site', '--out', file('renewed'), '--max-age', '0', ...verifier), /seldom or never say "Valid"/);
@@ -300,7 +300,7 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   assert.equal(await kept.count(), 0);
 });
 
-test('the page says a record in the words of the desk, and loads one language', async () => {
+longTest('the page says a record in the words of the desk, and loads one language', async () => {
   const server = await publishSite('words');
   for (const locale of ['ar', 'th']) {
     server.asked.length = 0;
@@ -318,7 +318,7 @@ test('the page says a record in the words of the desk, and loads one language', 
   }
 });
 
-test('without HTTPS the page says what is missing, and still checks a picture', async () => {
+longTest('without HTTPS the page says what is missing, and still checks a picture', async () => {
   const server = await publishSite('plain');
   const page = await open(server.address.replace('127.0.0.1', 'plain.example'), { args: ['--host-resolver-rules=MAP plain.example 127.0.0.1'] });
   await page.getByText('not on HTTPS').waitFor();

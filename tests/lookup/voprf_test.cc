@@ -46,8 +46,8 @@ KeyPair KeyOf(const json& vectors) {
 TEST(Voprf, VectorsOfTheRfc) {
   const json vectors = Vectors("voprf_ristretto255_sha512.json");
   const KeyPair key = KeyOf(vectors);
-  EXPECT_EQ(ToHex(key.secret_key.view()), vectors["sk"]);
-  EXPECT_EQ(ToHex(key.public_key), vectors["pk"]);
+  EXPECT_EQ(ToHex(key.secret_key.view()), vectors["sk"].get<std::string>());
+  EXPECT_EQ(ToHex(key.public_key), vectors["pk"].get<std::string>());
   const ChosenScalars chosen;
   for (const json& c : vectors["cases"]) {
     std::vector<Bytes> inputs;
@@ -63,7 +63,7 @@ TEST(Voprf, VectorsOfTheRfc) {
     const Evaluation evaluation = BlindEvaluate(key, blinded.elements).value();
     EXPECT_EQ(evaluation.elements, DigestsOf(c["evaluation_element"]));
     ASSERT_EQ(evaluation.proofs.size(), 1u);
-    EXPECT_EQ(ToHex(View(evaluation.proofs[0])), c["proof"]);
+    EXPECT_EQ(ToHex(View(evaluation.proofs[0])), c["proof"].get<std::string>());
     EXPECT_EQ(Finalize(blinded, evaluation, key.public_key).value(), tags);
     for (size_t i = 0; i < inputs.size(); ++i) EXPECT_EQ(TagOf(key, inputs[i]).value(), tags[i]);
   }

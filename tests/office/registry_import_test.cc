@@ -37,7 +37,7 @@ void ExpectFoundAs(const std::string& where, const Record& record) {
     for (const auto& [profile, expected] : person["profiles"].items()) {
       const auto inputs = identity::LookupInputs(*identity::FindLookupProfile(profile), record);
       ASSERT_EQ(inputs.size(), 1u) << where << " " << profile;
-      EXPECT_EQ(ToHex(inputs[0]), expected["input_hex"]) << where << " " << profile;
+      EXPECT_EQ(ToHex(inputs[0]), expected["input_hex"].get<std::string>()) << where << " " << profile;
     }
   }
   EXPECT_TRUE(known) << where;

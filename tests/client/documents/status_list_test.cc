@@ -95,7 +95,8 @@ TEST(SdJwt, DigestsAreThoseOfTheStandard) {
   ASSERT_EQ(vectors["disclosures"].size(), 3u);
   for (const Json& disclosure : vectors["disclosures"]) {
     if (!disclosure.contains("digest")) continue;
-    EXPECT_EQ(DisclosureDigest(disclosure["disclosure"].get<std::string>()), disclosure["digest"]);
+    EXPECT_EQ(DisclosureDigest(disclosure["disclosure"].get<std::string>()),
+              disclosure["digest"].get<std::string>());
   }
 }
 
