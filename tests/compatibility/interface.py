@@ -97,6 +97,7 @@ def of_help(programs):
 
 
 def flags_in(command, text):
+    text = re.sub(r'(?m)^( +-\S+(?: \S+)+?) \[(\S+)\] ', r'\1=\2', text)  # a default, as CLI11 2.4 shows it
     for names, rest in re.findall(r'^ {2,4}(-[\w,-]+)((?: \S+)*)', text.partition('\nSubcommands:')[0], re.M):
         takes_value = re.match(r' (TEXT|U?INT|FLOAT|ENUM|FILE)\b', rest)
         for flag in (f'{command} {name}' for name in names.split(',')):

@@ -120,7 +120,7 @@ void AddLookup(CLI::App& app, Context& context) {
   auto o = std::make_shared<LookupArguments>();
   CLI::App* lookup =
       app.add_subcommand("lookup", "Blind look-up: find the record of a person without documents");
-  auto* said = lookup->add_option("ATTRIBUTE=VALUE", o->said,
+  auto* said = lookup->add_option("ATTRIBUTES", o->said,
                                   "Known attributes, such as birth_date=2018-02-09. Omit them to be "
                                   "prompted, which keeps them out of the process list");
   lookup

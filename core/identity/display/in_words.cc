@@ -21,6 +21,8 @@ constexpr std::pair<std::string_view, const char*> kOtherCodes[] = {
     {"RKS", "XK"}, {"UNK", "XK"}, {"EUE", "EU"}, {"UNO", "UN"}, {"UNA", "UN"}};
 
 icu::Locale LocaleOf(std::string_view language) {
+  // Versions of ICU differ in the digits that they choose for Arabic.
+  if (language == "ar") return icu::Locale("ar@numbers=arab");
   return icu::Locale(language == "en" ? "en-GB" : std::string(language).c_str());
 }
 
