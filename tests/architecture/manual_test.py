@@ -78,7 +78,8 @@ class Manual(unittest.TestCase):
 
     def test_the_architecture_page_draws_the_folders_at_the_top(self):
         drawn = set(re.findall(r'^[├└]── ([\w.]+)/', section('docs/architecture.md', 'Folders'), re.M))
-        with_code = {file.relative_to(ROOT).parts[0] for file in files({'.cc', '.h', '.proto', '.py', '.ts'}) if file.parent != ROOT}
+        with_code = {file.relative_to(ROOT).parts[0] for file in files({'.cc', '.h', '.proto', '.py', '.ts'})
+                     if file.parent != ROOT}
         self.assertEqual(with_code - drawn, set())
         self.assertEqual([name for name in drawn if not (ROOT / name).is_dir()], [])
         self.assertLessEqual(len(drawn), 16)

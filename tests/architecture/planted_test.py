@@ -59,7 +59,8 @@ class Planted(unittest.TestCase):
         self.append('storage/planted.h', UNGUARDED_WRITE.replace('{ unlocked = 1; }', ';'))
         self.append('api/planted.cc', '#include "storage/planted.h"\nvoid Counter::Bad() { unlocked = 1; }')
         self.append('compile_commands.json', '[]')
-        output = self.assert_finds('locks', [f"{file}.*writing variable 'unlocked'" for file in [*files, 'api/planted.cc']], self.root)
+        findings = [f"{file}.*writing variable 'unlocked'" for file in [*files, 'api/planted.cc']]
+        output = self.assert_finds('locks', findings, self.root)
         self.assertNotIn("'locked'", output)
 
     def test_format(self):
@@ -87,7 +88,7 @@ class Planted(unittest.TestCase):
         self.assert_finds('rooms', [f'{file}: .*{words}' for file, (_, words) in faults.items()])
 
     def test_data_protection(self):
-        self.replace('proto/publishing.proto', 'message SubmitBatchRequest {', 'message SubmitBatchRequest {\n  string birth_date = 99;')
+        self.replace('proto/publishing.proto', 'BatchRequest {', 'BatchRequest {\n  string birth_date = 99;')
         self.assert_finds('data_protection', ['FAIL: test_the_assessment_lists', 'FAIL: test_no_message_has'])
 
     def test_hazards(self):
