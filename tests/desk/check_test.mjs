@@ -9,7 +9,7 @@ import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
 import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 
-const network = startNetwork('THA-DOPA', 'PHL-PSA', 'VNM-XNC');
+const network = startNetwork(); // what fits into a code depends on the number of voters
 network.publish('THA-DOPA', 'births_tha');
 const registrar = network.profile('THA-DOPA', 'registrar');
 const officer = await startDesk(network.profile('VNM-XNC', 'verifier'));

@@ -31,11 +31,7 @@ class DamageTest : public StoreTest {
       ASSERT_OK(node->ApplyTo(entries_.size() - 1));
     }
     if (!closed) {
-      for (Database* const database :
-           {&node->store->log(), &node->store->ledger()}) {  // no file vanishes under the copy
-        ASSERT_TRUE(static_cast<RocksDatabase*>(database)->db()->DisableFileDeletions().ok());
-      }
-      fs::copy(original_, original_ + "-crashed", fs::copy_options::recursive);
+      CopyRunningStore(*node->store, original_, original_ + "-crashed");
       original_ += "-crashed";
     } else {
       ASSERT_OK(node->store->Close());

@@ -65,13 +65,7 @@ void DamagedStore::Kill(TestNode& node) {
   if (!real()) return simulated_.KillProcess();
   // A copy of what lies on the disk now takes the place of what a clean stop leaves.
   const std::string dir = MakeOptions().dir;
-  const auto rocks = [](Database& database) { return static_cast<RocksDatabase&>(database).db(); };
-  const auto databases = {rocks(node.store->log()), rocks(node.store->ledger())};
-  // No file may come or vanish under the copy: its manifest would name a table that it lacks.
-  for (rocksdb::DB* const db : databases)
-    ASSERT_TRUE(db->PauseBackgroundWork().ok() && db->DisableFileDeletions().ok());
-  fs::copy(dir, dir + ".killed", fs::copy_options::recursive);
-  for (rocksdb::DB* const db : databases) ASSERT_TRUE(db->ContinueBackgroundWork().ok());
+  CopyRunningStore(*node.store, dir, dir + ".killed");
   node = TestNode();
   fs::remove_all(dir);
   fs::rename(dir + ".killed", dir);

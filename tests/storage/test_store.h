@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <string>
 
+#include "storage/disk/rocks_database.h"
 #include "storage/store.h"
 #include "tests/storage/support/simulated_disk.h"
 
@@ -58,6 +59,17 @@ inline Options TestOptions(const std::string& dir, Disk* disk) {
   options.write_buffer_bytes = size_t{4} << 20;
   options.reserve_bytes = 0;  // a small disk is no matter here
   return options;
+}
+
+// What a kill would leave of a store on the real disk.
+inline void CopyRunningStore(Store& store, const std::string& from, const std::string& to) {
+  const auto databases = {static_cast<RocksDatabase&>(store.log()).db(),
+                          static_cast<RocksDatabase&>(store.ledger()).db()};
+  // No file may come or vanish under the copy: its manifest would name a table that it lacks.
+  for (rocksdb::DB* const db : databases)
+    ASSERT_TRUE(db->PauseBackgroundWork().ok() && db->DisableFileDeletions().ok());
+  std::filesystem::copy(from, to, std::filesystem::copy_options::recursive);
+  for (rocksdb::DB* const db : databases) ASSERT_TRUE(db->ContinueBackgroundWork().ok());
 }
 
 // Real files.

@@ -40,11 +40,10 @@ class PackageTest(unittest.TestCase):
         # `run` has compiled it, and other tests are reading the result.
         packed = cls.output('npm', 'pack', '--ignore-scripts', '--pack-destination', cls.folder, *QUIET, cwd=SOURCE).strip()
         # This test reaches no registry. What the package asks for comes from what its lock file has installed.
-        noble = list((SOURCE / 'node_modules/@noble').iterdir())
+        noble = [SOURCE / 'node_modules' / name for name in json.loads((SOURCE / 'package.json').read_text())['dependencies']]
         files = cls.output('npm', 'pack', '--ignore-scripts', *QUIET, *noble).split()
-        overrides = {f'@noble/{package.name}': f'file:{cls.folder / file}' for package, file in zip(noble, files)}
-        (cls.folder / 'package.json').write_text(json.dumps({'private': True, 'overrides': overrides}))
-        cls.output('npm', 'install', '--offline', '--ignore-scripts', *QUIET, packed)
+        (cls.folder / 'package.json').write_text(json.dumps({'private': True}))
+        cls.output('npm', 'install', '--offline', '--ignore-scripts', *QUIET, packed, *files)
         for name, text in [*EXAMPLES, ('typed.mts', TYPED), ('all.mjs', VERIFY_ALL)]:
             (cls.folder / name).write_text(text, encoding='utf-8')
 
