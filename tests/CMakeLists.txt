@@ -74,6 +74,7 @@ foreach(name rooms data_protection hazards manual)
 endforeach()
 symbolon_check(architecture.locks ${architecture}/locks_test.py ${CMAKE_BINARY_DIR})
 symbolon_check(architecture.format ${architecture}/format_test.py)
+set_property(TEST architecture.format PROPERTY SKIP_RETURN_CODE 77)
 symbolon_check(architecture.planted ${architecture}/planted_test.py)
 add_test(NAME mutants.fit_the_code COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
 add_test(NAME mutants.leave_no_trace COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py

@@ -54,8 +54,8 @@ class Planted(unittest.TestCase):
     def test_locks(self):
         self.empty_sources()
         files = ['node/planted.cc', 'core/base/planted.cc', 'agency/serve/internal/planted.cc']
-        for file in files:
-            self.append(file, UNGUARDED_WRITE)
+        for i, file in enumerate(files):
+            self.append(file, UNGUARDED_WRITE.replace('Counter', f'Counter{i}'))
         self.append('storage/planted.h', UNGUARDED_WRITE.replace('{ unlocked = 1; }', ';'))
         self.append('api/planted.cc', '#include "storage/planted.h"\nvoid Counter::Bad() { unlocked = 1; }')
         self.append('compile_commands.json', '[]')
@@ -63,6 +63,7 @@ class Planted(unittest.TestCase):
         output = self.assert_finds('locks', findings, self.root)
         self.assertNotIn("'locked'", output)
 
+    @unittest.skipUnless(shutil.which('clang-format-14'), 'the check needs this version')
     def test_format(self):
         self.empty_sources()
         files = ['core/base/planted.h', 'agency/serve/planted.cc', 'node/planted.cc']

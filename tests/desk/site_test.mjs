@@ -185,7 +185,7 @@ longTest('pictures, PDF files and credential files are checked, and what cannot 
   await page.getByRole('alert').getByText('not on this device yet').waitFor();
 });
 
-longTest('a sync brings a revocation, and older, altered or foreign lists do not take it back', async () => {
+test('a sync brings a revocation, and older, altered or foreign lists do not take it back', async () => {
   const paper = written('later.txt', codeIn(print('00008', 'later.png')));
   const server = await publishSite('lists');
   cpSync(file('lists'), file('old'), { recursive: true });
@@ -233,7 +233,7 @@ longTest('a sync brings a revocation, and older, altered or foreign lists do not
   assert(foreign.reason === 'other_network' && foreign.message.startsWith(file('new', 'trust.json')), foreign.message);
 });
 
-longTest('a newer page replaces the kept one, and an old status is not green', async () => {
+test('a newer page replaces the kept one, and an old status is not green', async () => {
   const server = await publishSite('renewed');
   const page = await visit(server);
   assert.match(output('site', '--out', file('renewed'), '--max-age', '0', ...verifier), /seldom or never say "Valid"/);

@@ -9,7 +9,7 @@ import unittest
 
 from certificate_test import shown_at
 from mirror_test import Mirror
-from network import BIN, THREE_NODES, Network, long_test, symbolon, wait_until, write_births
+from network import BIN, THREE_NODES, Network, symbolon, wait_until, write_births
 from web_test import free_port
 
 THA, PHL, UNHCR, KEN = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG', 'KEN-CRS'
@@ -82,7 +82,6 @@ class AuthorityTest(unittest.TestCase):
         self.net.must('signer', 'lists', '--profile', registrar)
         return file
 
-    @long_test
     def test_agencies_change_their_authorities_under_load(self):
         net = self.net
         registrar = net.profile(THA, 'registrar')

@@ -30,12 +30,14 @@ std::vector<std::string> Aboard(const std::string& text, const Answers& answers 
   std::vector<std::string> all;
   for (const Question& question : list->questions) {
     std::vector<std::string> choices;
+    choices.reserve(question.choices.size());
     for (const Question::Choice& choice : question.choices) choices.push_back(choice.answer);
     if (question.open) all.push_back(question.id + "? " + absl::StrJoin(choices, "|"));
   }
   if (!all.empty()) return all;
   for (const Traveller& one : list->travellers) {
     std::vector<std::string> documents;
+    documents.reserve(one.documents.size());
     for (const ListedDocument& d : one.documents) {
       documents.push_back(d.kind == ListedDocument::Kind::kPassport
                               ? fmt::format("{}{} {}", d.state_assumed ? "~" : "",
@@ -297,6 +299,7 @@ TEST(TravellerTable, AnExpiryDateIsItsLatestReading) {
       *ListOf({"Name,Passport,Issuing state,Expiry\nA,X1,VN,12-Mar-24\nB,X2,VN,30/01/24\n"
                "C,X3,VN,43831\nD,X4,VN,soon\n"});
   std::vector<std::string> days;
+  days.reserve(list.travellers.size());
   for (const Traveller& one : list.travellers) days.push_back(one.documents.at(0).expiry);
   EXPECT_THAT(days, ElementsAre("2024-03-12", "2030-01-24", "2024-01-02", ""));
   EXPECT_EQ(list.remarks.at(0).sentence, "Expiry dates that cannot be read, and are not checked: 1.");
