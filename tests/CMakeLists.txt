@@ -1,6 +1,5 @@
 find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-include(GoogleTest)
 
 # The three tiers of docs/testing.md. A test belongs to scripts/test, unless one of these functions adds it.
 #
@@ -15,6 +14,17 @@ function(symbolon_long_test part name)
   set_tests_properties(long.${name} PROPERTIES LABELS long.${part} TIMEOUT 3600
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SYMBOLON_LONG_TESTS=1")
 endfunction()
+# symbolon_unit_tests(name labels...): runs <name>_test as unit.<name>. One process for each case would cost more than most cases.
+function(symbolon_unit_tests name)
+  add_test(NAME unit.${name} COMMAND ${name}_test)
+  set_tests_properties(unit.${name} PROPERTIES LABELS "unit;${ARGN}" TIMEOUT 3000)
+  symbolon_long_test(seeds unit.${name} ${name}_test)
+endfunction()
+
+# The linker keeps the first copy of each inline function, which should be a library's optimised one. Only mold allows this order.
+if(MOLD)
+  string(REGEX REPLACE "<OBJECTS> (.*)" "\\1 <OBJECTS>" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+endif()
 
 # Optimising the tests' own code takes longer than it saves, unless it simulates.
 symbolon_precompiled(symbolon_test_headers <fstream> <random> <gmock/gmock.h> <gtest/gtest.h>)
@@ -27,7 +37,7 @@ function(symbolon_unoptimised target)
 endfunction()
 
 # symbolon_tests(name [SIMULATES regex] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
-# current folder; each test of it is a test of ctest. The files that match the regex are optimised.
+# current folder. The files that match the regex are optimised.
 function(symbolon_tests name)
   cmake_parse_arguments(T "" "SIMULATES" "DEPENDS;LABELS" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS *.cc)
@@ -47,11 +57,7 @@ function(symbolon_tests name)
   endif()
   target_sources(${name}_test PRIVATE ${sources})
   target_link_libraries(${name}_test PRIVATE ${T_DEPENDS} GTest::gmock GTest::gtest_main)
-  if(NOT T_LABELS)
-    set(T_LABELS unit)
-  endif()
-  gtest_discover_tests(${name}_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
-    PROPERTIES LABELS "${T_LABELS}" TIMEOUT 300)
+  symbolon_unit_tests(${name} ${T_LABELS})
 endfunction()
 
 foreach(room support base consensus scenarios exploration conformance/etcd ledger identity lookup storage api http node simulation client office cli desk service verifier system package compatibility bench lint)
@@ -87,5 +93,9 @@ add_test(NAME model.replay_traces COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_
 set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit COST 20 TIMEOUT 300
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-add_test(NAME model.agreement COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py)
+add_test(NAME model.agreement COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py
+  four HEADS_ARE_LOCKS)
 set_tests_properties(model.agreement PROPERTIES LABELS unit COST 20 TIMEOUT 300)
+symbolon_long_test(seeds model.agreement ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py)
+symbolon_long_test(seeds model.replay_traces env SYMBOLON_SIM_SEEDS=4
+  ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)

@@ -7,6 +7,7 @@
 #include <cstdlib>
 
 #include "tests/consensus/network.h"
+#include "tests/support/sizes.h"
 
 namespace symbolon::consensus {
 namespace {
@@ -18,7 +19,7 @@ uint64_t FromEnvironment(const char* name, uint64_t otherwise) {
 
 TEST(Simulation, EverySeedKeepsTheInvariants) {
   const uint64_t first = FromEnvironment("SYMBOLON_SIM_FIRST", 1);
-  const uint64_t seeds = FromEnvironment("SYMBOLON_SIM_SEEDS", 300);
+  const uint64_t seeds = FromEnvironment("SYMBOLON_SIM_SEEDS", QuickOrFull(100, 300));
   const bool trace = FromEnvironment("SYMBOLON_SIM_TRACE", 0) != 0;
   Coverage total;
   for (uint64_t seed = first; seed < first + seeds; ++seed) {

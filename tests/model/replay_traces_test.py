@@ -2,7 +2,7 @@
 """The model accepts every step of the core in all scenarios and in a few simulated histories, of the core alone and of
 whole nodes, and refuses them once one line says something else.
 
-SYMBOLON_BIN names the folder of the programs; SYMBOLON_SIM_SEEDS, how many histories of each simulation (4).
+SYMBOLON_BIN names the folder of the programs; SYMBOLON_SIM_SEEDS, how many histories of each simulation (1).
 """
 
 import json
@@ -14,7 +14,7 @@ import unittest
 
 from replay import files_of, replay
 
-SEEDS = os.environ.get("SYMBOLON_SIM_SEEDS", "4")
+SEEDS = os.environ.get("SYMBOLON_SIM_SEEDS", "1")
 
 
 class ReplayTracesTest(unittest.TestCase):

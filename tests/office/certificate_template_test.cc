@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "tests/office/certificates.h"
+#include "tests/support/sizes.h"
 
 namespace symbolon::office {
 namespace {
@@ -185,7 +186,7 @@ TEST_F(CertificateTemplate, ManyPagesKeepTheirOrderAndLookAsOneAloneDoes) {
 
 // Each script has a font of its own, and Cairo wants to keep only ten open.
 TEST_F(CertificateTemplate, ManyPagesInManyScriptsPrint) {
-  constexpr size_t kPages = 150;
+  const size_t kPages = QuickOrFull(20, 150);
   std::string texts;
   for (int i = 0; i < 8; ++i) {
     texts += "<text x=\"9\" y=\"9\" font-size=\"" + std::to_string(3 + i) +

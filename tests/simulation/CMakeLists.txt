@@ -15,19 +15,18 @@ target_link_libraries(symbolon-sim PRIVATE symbolon_simulation)
 add_executable(simulation_test ${tests} cheap_crypto.cc)
 target_link_libraries(simulation_test PRIVATE symbolon_simulation GTest::gmock GTest::gtest_main)
 symbolon_cold(symbolon_simulation symbolon-sim simulation_test)
-gtest_discover_tests(simulation_test DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
-  PROPERTIES LABELS unit TIMEOUT 300)
+symbolon_unit_tests(simulation)
 
-# 500 seeds must meet every kind of fault (must_see.cc).
-add_test(NAME simulation.seeds_0..500 COMMAND symbolon-sim --seeds 0..500)
-set_tests_properties(simulation.seeds_0..500 PROPERTIES LABELS simulation COST 100 TIMEOUT 1200)
-add_test(NAME simulation.one_liar COMMAND symbolon-sim --liars 1 --seeds 0..120)
+add_test(NAME simulation.seeds_0..100 COMMAND symbolon-sim --seeds 0..100)
+set_tests_properties(simulation.seeds_0..100 PROPERTIES LABELS simulation COST 30 TIMEOUT 1200)
+add_test(NAME simulation.one_liar COMMAND symbolon-sim --liars 1 --seeds 0..30)
 add_test(NAME simulation.two_liars COMMAND symbolon-sim --liars 2 --seeds 0..15)
 set_tests_properties(simulation.one_liar simulation.two_liars PROPERTIES LABELS simulation COST 30 TIMEOUT 1200)
-# scripts/long-tests: two halves, one for each core of a small machine.
+# scripts/long-tests: two halves, one for each core of a small machine. Each must meet every kind of fault (must_see.cc).
 foreach(seeds 0..1000 1000..2000)
   symbolon_long_test(seeds seeds_${seeds} symbolon-sim --seeds ${seeds})
 endforeach()
+symbolon_long_test(seeds one_liar symbolon-sim --liars 1 --seeds 0..120)
 # Two processes: addresses, and with them hash orders, differ between them.
 add_test(NAME simulation.one_seed_is_one_history
   COMMAND bash -c "diff <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour) <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour)")

@@ -5,3 +5,4 @@ target_link_libraries(symbolon_simulated_disk PUBLIC symbolon_storage)
 symbolon_cold(symbolon_simulated_disk)
 
 symbolon_tests(storage DEPENDS symbolon_simulated_disk)
+set_property(TEST unit.storage PROPERTY COST 100)

@@ -14,6 +14,7 @@
 #include "tests/storage/crash_script.h"
 #include "tests/storage/fault_injector.h"
 #include "tests/storage/test_store.h"
+#include "tests/support/sizes.h"
 
 namespace symbolon::storage {
 namespace {
@@ -86,7 +87,7 @@ Acknowledged RunAndKill(
 TEST(CrashTest, KilledAtAnyMoment) {
   std::mt19937_64 random(1);
   CrashScript script;
-  for (int store = 0; store < 5; ++store) {
+  for (int store = 0; store < QuickOrFull(2, 5); ++store) {
     TemporaryFolder folder;
     Acknowledged acknowledged;
     for (int round = 0; round < 10; ++round) {

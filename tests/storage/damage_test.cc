@@ -9,6 +9,7 @@
 #include "storage/disk/rocks_database.h"
 #include "tests/storage/test_ledger.h"
 #include "tests/storage/test_store.h"
+#include "tests/support/sizes.h"
 
 namespace symbolon::storage {
 namespace {
@@ -126,7 +127,8 @@ TEST_F(DamageTest, NoFlippedBitInTheLogLosesAnythingSilently) {
   MakeStore(false);
   const size_t size = fs::file_size(OnlyLog(original_));
   int damaged = 0, whole = 0;
-  for (size_t offset = 0; offset < size; offset += offset < 64 || offset + 64 > size ? 1 : 151) {
+  for (size_t offset = 0; offset < size;
+       offset += offset < 64 || offset + 64 > size ? QuickOrFull(3, 1) : QuickOrFull(601, 151)) {
     SCOPED_TRACE(offset);
     const Options options = Copy();
     Flip(OnlyLog(options.dir), offset);

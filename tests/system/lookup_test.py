@@ -327,8 +327,9 @@ class NewKeys(unittest.TestCase):
             self.assertNotIn(old, (agency / 'registrar' / 'lookup.seed').read_bytes())
             self.assertEqual(found(), 0)
             self.assertEqual(os.stat(agency / 'registrar' / 'lookup.seed').st_mode & 0o777, 0o600)
-            # A hundred namesakes for each day, more than a node shows.
+            # A hundred namesakes of one day, more than a node shows.
             table, mapping = write_births(net.folder, 2800, first=10)
+            table.write_text(''.join(table.read_text().splitlines(keepends=True)[::28]))
             self.assertEqual(net.publish('THA-DOPA', table, mapping).code, 0)
             self.assertEqual(net.records('THA-DOPA', 'tag').json['tagged'], 0)
 

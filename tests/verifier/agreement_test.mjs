@@ -8,7 +8,7 @@ import { askOracle } from './oracle.mjs';
 import { scenesOf } from './scenes.mjs';
 
 const FULL = 12; // seeds that reach every reason
-const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? `0..${process.env.SYMBOLON_LONG_TESTS ? FULL : 2}`).split('..').map(Number);
+const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? `0..${process.env.SYMBOLON_LONG_TESTS ? FULL : 1}`).split('..').map(Number);
 
 function attempt(action) {
   try {
