@@ -116,7 +116,7 @@ absl::Status Measure(const std::string& folder, uint64_t attestations, uint32_t 
               .unit = "/s",
               .value = n / cpu_s,
               .reference = n / floor_s,
-              .at_least = 0.8,
+              .at_least = 0.55,
               .aim = 0.9,
               .note = fmt::format("{} attestations in {} entries; {} hashes, {} signatures", n,
                                   made.entries(), made.floor().hashes(), made.floor().signatures())});

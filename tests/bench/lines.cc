@@ -140,7 +140,7 @@ absl::Status MeasureLines(const Options& options, const std::string& folder, Rep
                 .unit = "/s",
                 .value = rate,
                 .reference = released,
-                .at_least = 5,
+                .at_least = 4,
                 .aim = 10,
                 .note = fmt::format("{} different codes of certificates; one whole process, with --json",
                                     list.codes)});

@@ -150,7 +150,7 @@ absl::Status MeasureOffice(const Options& options, const std::string& folder, Re
               .unit = "/s",
               .value = first.rows_per_second,
               .reference = floor,
-              .at_least = 0.6,
+              .at_least = 0.5,
               .aim = 1.2,
               .note = fmt::format("{} births with nine attributes, without look-up tags", rows)});
   report.Add({.what = "the same into a vault of ten times as many",

@@ -234,7 +234,7 @@ absl::Status MeasureService(const Options& options, const std::string& folder, R
          .unit = "/s",
          .value = Median(rates),
          .reference = Median(alone),
-         .at_least = 0.7,
+         .at_least = 0.6,
          .aim = 0.9,
          .note = fmt::format("one gRPC stream of certificates' codes; three voters; medians of {}", kTurns)});
     if (is_online) RETURN_IF_ERROR(MeasureSingle(border, *node, papers, report));

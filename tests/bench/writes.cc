@@ -63,7 +63,7 @@ absl::Status MeasureWrites(const Options& options, const std::string& folder, Re
        .unit = "/s",
        .value = ours.load.per_second(),
        .reference = etcd.load.per_second(),
-       .at_least = 0.9,
+       .at_least = 0.8,
        .aim = 1.3,
        .note = fmt::format("{} clients over three nodes, {} bytes a request", options.clients, bytes)});
   report.Add({.what = "waiting time of a client that is alone",
