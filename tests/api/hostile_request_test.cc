@@ -21,11 +21,12 @@
 #include "tests/api/hostile_bytes.h"
 #include "tests/api/raw_call.h"
 #include "tests/api/test_network.h"
+#include "tests/support/sizes.h"
 
 namespace symbolon::api {
 namespace {
 
-constexpr int kCasesPerMethod = 2000;
+const int kCasesPerMethod = QuickOrFull(500, 2000);
 constexpr int kWindow = 64;
 
 // How many calls run, and how they ended.
@@ -172,7 +173,7 @@ TEST(HostileRequestTest, EveryMethodOutlivesBrokenMessages) {
       EXPECT_NE(code, grpc::StatusCode::DEADLINE_EXCEEDED) << method << ": " << count << " calls hung";
     }
   }
-  EXPECT_GE(cases, 30'000);
+  EXPECT_GE(cases, 15 * kCasesPerMethod);
   EXPECT_TRUE(network.ClientAs(Role::kVerifier)->Verify(1, {}).ok()) << "still serving";
   EXPECT_TRUE(Eventually([&] {
     const InFlight now = network.server().in_flight();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tests/exploration/explorer.h"
+#include "tests/support/sizes.h"
 
 namespace symbolon::consensus::exploration {
 namespace {
@@ -13,7 +14,8 @@ namespace {
 std::vector<World> Suite() {
   std::vector<World> suite;
   for (const World& world : Worlds()) {
-    if (world.in_suite) suite.push_back(world);
+    if (world.in_suite && world.states <= QuickOrFull<uint64_t>(1'000'000, UINT64_MAX))
+      suite.push_back(world);
   }
   return suite;
 }
@@ -56,7 +58,7 @@ World Everything(uint64_t voters) {
 
 // Exchanging node numbers must neither lose a state nor take two for one.
 TEST(Symmetry, StandsForExactlyTheStatesThatDifferInNumbersOnly) {
-  for (uint64_t voters : {2u, 3u}) {
+  for (uint64_t voters = 2; voters <= QuickOrFull(2u, 3u); ++voters) {
     const World world = Everything(voters);
     const Findings by_one = Explore(world, {.symmetric = true});
     const Findings each = Explore(world, {.symmetric = false});
