@@ -132,7 +132,10 @@ class Asker {
       return;
     }
     ++(found == Found::kOne ? summary_.one : summary_.other);
-    const auto& records = findings[0].records;
+    auto records = findings[0].records;
+    // A correction leaves the old version behind.
+    if (found == Found::kOne)
+      std::erase_if(records, [](const auto& one) { return one.reason != ledger::Verdict::kAccepted; });
     const bool names_it = records.size() == 1 && records[0].facts;
     answers_.Add(line, FoundName(found),
                  names_it ? std::to_string(*records[0].facts->attestation_number) : "");

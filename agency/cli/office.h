@@ -7,8 +7,8 @@
 #include <string>
 
 #include "cli/console.h"
-#include "client/documents/signer.h"
 #include "client/profile.h"
+#include "office/publish/publish_lists.h"
 #include "office/publish/registrar.h"
 #include "office/vault/act.h"
 #include "office/vault/vault.h"
@@ -52,9 +52,6 @@ absl::Status LogInToVault(const Console& console, const OfficeOptions& options, 
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs);
 // For an office that was opened without one.
 absl::Status AddRegistrar(const Console& console, Office& office);
-
-// signer.key and signer.crt beside the registrar's profile, as `symbolon signer new` makes them.
-absl::StatusOr<documents::DocumentSigner> LoadSigner(const std::string& profile);
 
 // The value as people read it, and which values differ between two versions of a record, on standard error.
 std::string Shown(const identity::Slot& slot, const std::optional<Bytes>& value);

@@ -143,9 +143,8 @@ absl::StatusOr<ExitCode> SyncRegister(const Console& console, const OfficeOption
   absl::Status status = office::SyncWithOpenCrvs(*office.vault, *events, client, options, summary);
   progress.reset();
   // Even if nothing has changed: an earlier program may have been ended before it signed them.
-  const absl::Status lists = o.check ? absl::OkStatus()
-                                     : SignStatusListsAnew(office_options.profile, office.profile,
-                                                           *office.vault, options.open_registrar);
+  const absl::Status lists =
+      o.check ? absl::OkStatus() : SignStatusListsAnew(office.profile, *office.vault, options.open_registrar);
   if (!status.ok() && (o.check || summary.records.changes() == 0)) return status;
   if (!status.ok())
     return Annotate(status, fmt::format("stopped after {}; run it again", ChangesText(summary.records)));
@@ -180,16 +179,12 @@ Json ChangesJson(const office::Reconciled& done) {
           {"reinstated", done.reinstated}};
 }
 
-absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientProfile& profile,
-                                 office::Vault& vault, const office::OpenRegistrar& open_registrar) {
+absl::Status SignStatusListsAnew(const ClientProfile& profile, office::Vault& vault,
+                                 const office::OpenRegistrar& open_registrar) {
   if (profile.status_lists_url.empty()) return absl::OkStatus();
   const auto sign = [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(profile_file));
     ASSIGN_OR_RETURN(const std::unique_ptr<office::Registrar> registrar, open_registrar());
-    RETURN_IF_ERROR(office::BeginPublishing(*registrar, vault).status());
-    const auto now_s = static_cast<int64_t>(NowMs() / 1000);
-    return office::PublishStatusLists(vault, registrar->client(), signer, office::ListsOf(profile), now_s)
-        .status();
+    return office::PublishStatusLists(*registrar, vault).status();
   };
   const absl::Status status = sign();
   return status.ok() ? status

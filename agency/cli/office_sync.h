@@ -20,7 +20,7 @@ Json ChangesJson(const office::Reconciled& done);
 
 // Paper credentials are checked against status lists, so these must follow each suspension and reinstatement. The registrar
 // keeps others from changing a status meanwhile. FailedPrecondition if the vault lacks records: its lists would be wrong.
-absl::Status SignStatusListsAnew(const std::string& profile_file, const ClientProfile& profile,
-                                 office::Vault& vault, const office::OpenRegistrar& open_registrar);
+absl::Status SignStatusListsAnew(const ClientProfile& profile, office::Vault& vault,
+                                 const office::OpenRegistrar& open_registrar);
 
 }  // namespace symbolon::cli

@@ -15,6 +15,7 @@ struct PostPolicy {
   uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / 1000;
   std::vector<std::string> distrusted;
   bool by_snapshot = false;
+  bool accepts_expired = false;
 };
 
 inline void AddPostPolicy(CLI::App& command, PostPolicy& policy) {
@@ -30,6 +31,8 @@ inline void AddPostPolicy(CLI::App& command, PostPolicy& policy) {
       .add_option("--distrust", policy.distrusted,
                   "A former voter whose signatures in a code do not count; repeatable")
       ->allow_extra_args(false);
+  command.add_flag("--accept-expired", policy.accepts_expired,
+                   "A code or passport that is genuine, but expired, counts as verified");
   command.add_flag("--by-snapshot", policy.by_snapshot,
                    "Judge by a synced snapshot also online, so that no node learns what is checked");
 }
@@ -39,6 +42,7 @@ inline std::vector<std::string> ArgumentsOf(const PostPolicy& policy) {
   std::vector<std::string> arguments = {"--max-age=" + std::to_string(policy.max_age_seconds)};
   for (const std::string& node : policy.distrusted) arguments.push_back("--distrust=" + node);
   if (policy.by_snapshot) arguments.emplace_back("--by-snapshot");
+  if (policy.accepts_expired) arguments.emplace_back("--accept-expired");
   return arguments;
 }
 

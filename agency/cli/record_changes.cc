@@ -56,7 +56,8 @@ office::AskAboutChange AskBeforeChange(const Console& console, office::Act act,
   return [&console, act, &records, yes](const office::ChangeOutcome& outcome, const identity::Record* next) {
     if (IsPersonThere(console)) {
       if (next != nullptr && !records.empty()) PrintDifferences(console, records[0].held.record, *next);
-      for (const FoundRecord& found : records) console.Note(Title(found.held));
+      for (const FoundRecord& found : records)
+        console.Note(found.version.undecided ? found.held.number : Title(found.held));
     }
     return yes ? absl::OkStatus() : Confirm(console, WhatWillHappen(act, outcome), "add --yes");
   };
@@ -86,8 +87,7 @@ Json SayChanged(const Console& console, const Office& office, office::Act act,
     }
     json.update({{"erased", act == office::Act::kErase}, {"attestation_numbers", outcome.attestations}});
   }
-  if (!office.profile.status_lists_url.empty())
-    console.Line("  Wallets and other programs learn it from the next status lists: symbolon signer lists");
+  if (office::HasDueLists(office.profile, *office.vault).value_or(true)) json["lists_due"] = true;
   return json;
 }
 

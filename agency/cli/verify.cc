@@ -5,6 +5,7 @@
 
 #include "client/files.h"
 #include "client/verify/unconfirmed.h"
+#include "client/verify/validity.h"
 #include "office/certificate/words.h"
 
 namespace symbolon::cli {
@@ -42,7 +43,7 @@ void PrintUnconfirmed(const Console& console, const identity::PresentationFacts&
   for (const UnconfirmedLine& line : UnconfirmedLines(facts)) {
     (line.confirmed == Confirmed::kLatin ? latin : others).push_back(line);
   }
-  console.Line("  A paper does not prove who holds it.");
+  console.Line("  A paper does not prove who holds it, nor that the person is alive.");
   PrintLines(console, "Not confirmed, if the paper has these lines:", others);
   PrintLines(console, "Confirmed only in Latin letters:", latin);
   console.Line("  Confirmed:");
@@ -70,14 +71,19 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
   switch (result.answer()) {
     case Answer::kVerified: {
       const uint64_t age_ms = result.facts->age_ms;
+      const std::string_view end = is_paper ? ValidityWords(ValidityOf(*result.facts, NowMs())) : "";
+      const std::string headline = end.empty() ? "VERIFIED" : fmt::format("VERIFIED, but {}", end);
       console.Good(age_ms < kFreshMs
-                       ? "VERIFIED"
-                       : fmt::format("VERIFIED: it was valid {} ago. A later revocation is not known here",
-                                     AgeText(age_ms)));
+                       ? headline
+                       : fmt::format("{}: it was valid {} ago. A later revocation is not known here",
+                                     headline, AgeText(age_ms)));
       break;
     }
     case Answer::kStatusUnknown:
-      console.Doubtful("GENUINE, BUT NOT KNOWN TO BE VALID NOW: " + Why(result));
+      console.Doubtful((result.reason == ledger::Verdict::kRecordExpired
+                            ? "GENUINE, BUT EXPIRED: "
+                            : "GENUINE, BUT NOT KNOWN TO BE VALID NOW: ") +
+                       Why(result));
       break;
     case Answer::kNotChecked:
       console.Doubtful("CANNOT BE CHECKED HERE: " + Why(result));

@@ -21,7 +21,8 @@ void PrintPassportVerdict(const Console& console, const identity::PresentationRe
   };
   switch (result.reason) {
     case Verdict::kAccepted:
-      return console.Good("VERIFIED: the whole zone matches a valid record");
+      return console.Good(fmt::format("VERIFIED{}: the whole zone matches a valid record",
+                                      finding.expired ? ", but EXPIRED" : ""));
     case Verdict::kRevoked:
     case Verdict::kSuspended:
       return console.Bad(fmt::format("NOT VERIFIED: the office has {0} the document with this {1} ({0})",

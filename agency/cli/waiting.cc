@@ -6,11 +6,15 @@
 #include <filesystem>
 
 #include "base/status_macros.h"
+#include "cli/confirm.h"
 #include "cli/office.h"
+#include "cli/recovery.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/publish/apply.h"
 #include "office/publish/survey.h"
 #include "office/vault/approvals.h"
+#include "office/vault/recovery_notes.h"
 #include "office/waiting/mended_table.h"
 #include "office/waiting/waiting.h"
 
@@ -26,6 +30,7 @@ struct WaitingOptions {
   OfficeOptions office;
   std::vector<std::string> dismiss;
   bool send = false;
+  bool yes = false;
   uint64_t refused = 0;
   std::string out;
   std::string mapping_out;
@@ -69,6 +74,8 @@ absl::Status ListUnsent(const Console& console, office::Vault& vault, Json& json
     }
   }
   ASSIGN_OR_RETURN(std::vector<office::DueChange> due, vault.Due(kMostCountedChanges + 1));
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> suspensions, vault.DueSuspensions());
+  due.resize(std::min(due.size() + suspensions.size(), kMostCountedChanges + 1));
   if (count == 0 && due.empty()) return absl::OkStatus();
   const bool has_more = CutWaiting(due, kMostCountedChanges);
   json["unsent"] = {{"count", count}, {"records", records}, {"changes", due.size()}, {"more", has_more}};
@@ -139,6 +146,46 @@ absl::StatusOr<ExitCode> WriteRefused(const Console& console, office::Waiting& w
   return kOk;
 }
 
+absl::Status ListFailures(const Console& console, const Office& office, Json& json) {
+  ASSIGN_OR_RETURN(const auto lapsed, office::Approvals(*office.vault, NowMs()).Lapsed());
+  json["lapsed"] = Json::array();
+  for (const office::LapsedRequest& one : lapsed) {
+    const std::string item = fmt::format("request-{}", one.number), time = TimeText(one.time_ms);
+    console.Line(fmt::format("{}  {}  {}, by {}, has ended without an approval: {}", item, time, one.counts,
+                             one.asker, one.why));
+    json["lapsed"].push_back(
+        {{"item", item}, {"request", one.number}, {"time", time}, {"clerk", one.asker}, {"why", one.why}});
+  }
+  ASSIGN_OR_RETURN(json["lists_due"], office::HasDueLists(office.profile, *office.vault));
+  if (json["lists_due"]) console.Doubtful("the status lists lack a change; --send signs them");
+  ASSIGN_OR_RETURN(const Bytes failure, office.vault->BackupFailure());
+  json["backup_failure"] = failure;
+  if (!failure.empty()) console.Bad("the scheduled backup has failed: " + failure);
+  return absl::OkStatus();
+}
+
+// It may make revoked records valid, so it counts as reinstating them.
+absl::Status ReleaseRows(const Console& console, Office& office, const std::string& item, bool yes) {
+  ASSIGN_OR_RETURN(const std::vector<office::RowHold> holds, office::RecoveryNotes(*office.vault).Holds());
+  for (const office::RowHold& hold : holds) {
+    if (item != fmt::format("lost-{}", hold.entry_index)) continue;
+    if (!yes)
+      RETURN_IF_ERROR(Confirm(console,
+                              "Rows that you have not decided will be published as valid, also those that "
+                              "were revoked, suspended or erased.",
+                              "add --yes"));
+    if (!office.registrar) RETURN_IF_ERROR(AddRegistrar(console, office));
+    RETURN_IF_ERROR(office.registrar->Finish().status());
+    const office::Intent intent{office::Act::kReinstate,
+                                {{office::Act::kReinstate, hold.not_valid}},
+                                {},
+                                {item + ": its rows wait no more"}};
+    return office::Apply(*office.registrar, *office.vault, intent, {.holds_to_release = {hold.entry_index}})
+        .status();
+  }
+  return absl::NotFoundError(item + " is not on the list");
+}
+
 absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions& o) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
   Json json = {{"ok", true},
@@ -155,11 +202,14 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
     return kOk;
   }
   const OfficeNeeds needs = o.send ? OfficeNeeds::kRegistrar : OfficeNeeds::kVault;
-  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, needs));
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, needs));
   if (o.send) RETURN_IF_ERROR(office.registrar->Finish().status());
   ASSIGN_OR_RETURN(office::Waiting waiting, office::Waiting::Open(*office.vault, NowMs()));
-  for (const std::string& item : o.dismiss) RETURN_IF_ERROR(waiting.Dismiss(item));
+  for (const std::string& item : o.dismiss)
+    RETURN_IF_ERROR(item.starts_with("lost-") ? ReleaseRows(console, office, item, o.yes)
+                                              : waiting.Dismiss(item));
   if (o.refused != 0) return WriteRefused(console, waiting, o);
+  RETURN_IF_ERROR(ListUndecided(console, *office.vault, json));
   RETURN_IF_ERROR(ListUnsent(console, *office.vault, json));
   for (const auto list : {ListRefused, ListDuplicates, ListToPrint})
     RETURN_IF_ERROR(list(console, waiting, json));
@@ -172,6 +222,7 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
   ASSIGN_OR_RETURN(const std::optional<uint64_t> backup_ms, waiting.LastBackUpMs());
   if (backup_ms) json["last_backup"] = TimeText(*backup_ms);
   console.Line("last backup: " + (backup_ms ? TimeText(*backup_ms) : "none is known"));
+  RETURN_IF_ERROR(ListFailures(console, office, json));
   console.Object(json);
   return kOk;
 }
@@ -226,6 +277,7 @@ void AddWaiting(CLI::App& records, Context& context) {
   CLI::App* command = records.add_subcommand(
       "waiting", "List refused rows, possible duplicates, unprinted certificates and the last backup");
   command->add_option("--dismiss", o->dismiss, "Take an item off the list, such as refused-3");
+  command->add_flag("--yes", o->yes, "Do not ask before a lost batch is dismissed");
   command->add_flag("--send", o->send, "First send again what the ledger has not confirmed");
   auto* out = command->add_option("--out", o->out, "File for the refused rows (CSV) or record (JSON)");
   auto* refused = command->add_option("--refused", o->refused, "Write what was refused, such as 3");

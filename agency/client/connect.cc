@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <atomic>
 #include <charconv>
+#include <future>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -136,6 +137,36 @@ absl::Status CheckAndLearn(const ClientProfile& profile, api::Client& node, Head
   return is_stranger ? memory.Check(node) : checked;
 }
 
+// 0: it has none that the trust bears out.
+uint64_t TimeOfHead(api::Client& node, ledger::Trust trust) {
+  const auto newest = node.Head();
+  if (!newest.ok() || !FollowMembers(node, trust).ok()) return 0;
+  const auto head = ledger::DecodeSignedHead(newest->head, trust.network());
+  if (!head.ok()) return 0;
+  const auto facts = trust.VerifyHead(*head);
+  return facts.ok() ? facts->time_ms : 0;
+}
+
+// A mirror that has lost its source knows no later revocation. It still answers if no voter is ahead of it, or none can be reached.
+absl::Status CheckNotStalled(const ClientProfile& profile, api::Client& mirror, const ledger::Trust& trust) {
+  constexpr uint64_t kStalledMs = 60'000;
+  constexpr int kVoterTimeoutMs = 2000;
+  const uint64_t own_ms = TimeOfHead(mirror, trust);
+  if (own_ms == 0 || own_ms + kStalledMs > NowMs()) return absl::OkStatus();
+  std::vector<std::future<uint64_t>> times;
+  for (const ledger::Member& voter : NodesToAsk(profile, trust)) {
+    times.push_back(std::async(std::launch::async, [&, voter] {
+      const auto client = DialNode(profile, voter, kVoterTimeoutMs);
+      return client.ok() ? TimeOfHead(**client, trust) : 0;
+    }));
+  }
+  const bool is_behind =
+      std::ranges::any_of(times, [&](std::future<uint64_t>& time) { return time.get() > own_ms; });
+  return is_behind
+             ? absl::UnavailableError(fmt::format("the mirror has heard nothing since {}", TimeText(own_ms)))
+             : absl::OkStatus();
+}
+
 // Whether the proof bears out what the node says. That it is about the paper at hand is for the caller to check.
 absl::Status CheckProof(const api::Verified& answer, uint64_t number, api::Client& node,
                         ledger::Trust trust) {
@@ -212,7 +243,9 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
     return now.ok() ? *std::move(now) : std::vector<std::unique_ptr<api::Client>>();
   };
   const auto check = [memory, profile, mirror, timeout_ms](api::Client& node) {
-    return CheckAndLearn(profile, node, *memory, *mirror, timeout_ms);
+    RETURN_IF_ERROR(CheckAndLearn(profile, node, *memory, *mirror, timeout_ms));
+    const bool is_mirror = !profile.mirror.empty() && node.NodeName() == profile.node;
+    return is_mirror ? CheckNotStalled(profile, node, memory->trust()) : absl::OkStatus();
   };
   return AskAny(std::move(nodes), check, find, DoubtsOf(profile, memory), profile.note);
 }

@@ -8,6 +8,7 @@
 #include "client/files.h"
 #include "client/profile.h"
 #include "client/revocation.h"
+#include "ledger/members/offices.h"
 #include "ledger/proofs/tag_proof.h"
 
 namespace symbolon {
@@ -31,6 +32,7 @@ PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts pr
   facts.record_type = identity::FindRecordType(proved.batch.record_type, proved.batch.version);
   if (facts.record_type == nullptr) return {Verdict::kUnknownRecordType, "entry of the batch", {}};
   facts.issuer = proved.batch.issuer;
+  facts.office = ledger::OfficeOfKey(proved.batch.key_id);
   facts.attestation_number = proved.attestation_number;
   facts.attested_at_ms = proved.entry.time_ms;
   facts.head = std::move(proved.head);

@@ -13,6 +13,7 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "client/profile.h"
+#include "client/training.h"
 #include "desk/file_folder.h"
 #include "desk/pages.h"
 #include "desk/requests.h"
@@ -285,6 +286,7 @@ class LocalDesk final : public Desk {
     Json about = {{"agency", profile_.agency},
                   {"role", profile_.role},
                   {"issues_documents", !profile_.status_lists_url.empty()},
+                  {"training", IsTrainingNetwork(profile_.genesis_file)},
                   {"has_steward", !steward_file_.empty()},
                   {"trust", files::FileExists(trust_file_)},
                   {"link", LinkJson(link_->state(), max_age_seconds_)},

@@ -17,6 +17,8 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
+#include "client/profile.h"
+#include "client/training.h"
 #include "desk/file_folder.h"
 #include "desk/pages.h"
 #include "desk/site_words.h"
@@ -162,8 +164,11 @@ absl::StatusOr<offline::Synced> WriteSite(const Site& site, uint64_t max_age_sec
     return files::WriteFileAtomically((Path(site.folder) / kSiteWorker).string(), BuiltFile(kSiteWorker));
   };
   ASSIGN_OR_RETURN(const offline::Synced synced, RenewSiteData(site, sync, mark));
+  const absl::StatusOr<ClientProfile> profile = LoadProfile(site.profile);
   RETURN_IF_ERROR(
-      WriteSitePage(site.folder, {{"network", ToHex(synced.network)}, {"max_age_seconds", max_age_seconds}}));
+      WriteSitePage(site.folder, {{"network", ToHex(synced.network)},
+                                  {"max_age_seconds", max_age_seconds},
+                                  {"training", profile.ok() && IsTrainingNetwork(profile->genesis_file)}}));
   return synced;
 }
 

@@ -15,10 +15,6 @@ namespace symbolon {
 inline namespace abi0 {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
-// A new head is signed as often, so a suspension of an issuer shows no later than a revocation.
-constexpr std::chrono::seconds kTrustHolds{10};
 constexpr std::chrono::seconds kLongestAge = std::chrono::years(100);
 
 uint64_t AgeMs(const std::optional<std::chrono::seconds>& age, uint64_t otherwise) {
@@ -82,14 +78,10 @@ const char* LibraryVersion() {
 struct Verifier::State {
   PaperChecker checker;
   CheckOptions options = {};
-  Clock::time_point refresh_at = {};
 
   absl::StatusOr<CheckedPaper> Check(std::string_view code) {
     if (sodium_init() < 0) return absl::InternalError("libsodium cannot start");
-    if (checker.trust() == nullptr || Clock::now() >= refresh_at) {
-      RETURN_IF_ERROR(checker.Refresh());
-      refresh_at = Clock::now() + kTrustHolds;
-    }
+    RETURN_IF_ERROR(checker.RefreshIfDue());
     return checker.Check(code, options);
   }
 };
@@ -116,6 +108,10 @@ Verifier::Verifier(VerifierOptions options) {
 Verifier::Verifier(Verifier&&) noexcept = default;
 Verifier& Verifier::operator=(Verifier&&) noexcept = default;
 Verifier::~Verifier() = default;
+
+void Verifier::AcceptExpired(bool accepts) {
+  state_->options.accepts_expired = accepts;
+}
 
 Verdict Verifier::Check(std::string_view code, const Chip& chip) {
   state_->options.chip = {chip.dg1, chip.sod, chip.csca, chip.crl};

@@ -122,6 +122,8 @@ Answer PresentationResult::answer() const {
     case Verdict::kTooOld:
     case Verdict::kIssuerSuspended:
     case Verdict::kPassportExpired:
+    case Verdict::kRecordExpired:
+    case Verdict::kOfficesDisagree:
       return Answer::kStatusUnknown;
     case Verdict::kVotersUnknown:
     case Verdict::kTrustOutdated:

@@ -45,6 +45,8 @@ struct PresentationFacts {
   // Of documents only: what no attribute says, by the document's own names.
   std::vector<std::pair<std::string, std::string>> other_claims = {};
   bool holder_silent = false;  // it is bound to a key of its holder, which has not signed for this verifier
+  bool expiry_is_checked = false;  // a document names its end beside its claims, and is refused after it
+  uint32_t office = 0;             // of the issuer; known only of what a look-up has found
 };
 
 enum class Answer : uint8_t {

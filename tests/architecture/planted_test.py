@@ -80,6 +80,8 @@ class Planted(unittest.TestCase):
             'consensus/a.cc': ('#include <thread>', 'must be pure'),
             'agency/client/a.cc': ('puts("");', 'uses the terminal'),
             'agency/office/a.cc': ('status.message().find("gone");', 'text of an error'),
+            'agency/serve/a.cc': ('vault_->Decide(id, Standing::kValid);', 'make a plan for Apply'),
+            'agency/office/rules/a.cc': ('void Decide(Vault& vault);', 'as an argument'),
             'agency/cli/a.cc': ('#include <sqlite3.h>', 'belongs to office'),
             'agency/sdk/include/a.h': ('#include <absl/status/status.h>', 'only the standard library'),
             'api/a.h': ('#include <grpcpp/grpcpp.h>', 'keep gRPC out'),

@@ -41,11 +41,16 @@ READS_MESSAGE = re.compile(r'\bmessage(\(\)\)?)?\.(find|starts_with|ends_with|in
 # Here the words of gRPC and of released nodes become codes.
 MAY_READ_MESSAGES = ('api/refusal.cc', 'api/internal/connection.cc')
 # Pure rooms: no clock, thread, file, socket or generator of their own.
-PURE = ('identity/', 'ledger/', 'consensus/', 'office/import/')
+PURE = ('identity/', 'ledger/', 'consensus/', 'office/import/', 'office/rules/')
 IMPURE = re.compile(r'^(thread|mutex|shared_mutex|condition_variable|future|ctime|time\.h|random|fstream|iostream|'
                     r'filesystem|unistd\.h|fcntl\.h|sys/.*|netinet/.*|pthread\.h)$')
 # <chrono> has calendars, which are pure, and clocks, which are not.
-CLOCK = re.compile(r'\b(system|steady|high_resolution|utc)_clock\b')
+CLOCK = re.compile(r'\b(system|steady|high_resolution|utc)_clock\b|\bNowMs\(')
+# Records change only through Apply (office/publish/apply.h). The vault and the registrar work for it.
+MAY_CHANGE_RECORDS = ('office/vault/', 'office/publish/apply.cc', 'office/publish/registrar')
+CHANGES_RECORDS = re.compile(r'(\.|->)(AttestReady|TellDecisions|RevokeLost|DecideErasure|DecideSuspension|SetSuspended|SetToSuspend|SetDone|'
+                             r'EraseEnded|AddLost|SetStandingInRegister|SetStatusInFormat0|NoteUndecided|ReleaseHold|EndNumbers|Permit)\(|'
+                             r'vault\w*(\.|->)(Add|Confirm|Forget|Decide|EraseExpired)\(|(INTO|UPDATE|DELETE FROM) (records|batches)\b')
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 
 
@@ -64,6 +69,10 @@ def violations(root):
                 yield f'{path.relative_to(root)}: uses the terminal; a library tells its caller (client/observer.h)'
             if file not in MAY_READ_MESSAGES and READS_MESSAGE.search(code):
                 yield f'{path.relative_to(root)}: searches the text of an error; decide by its code or reason'
+            if parent.name == 'agency' and not file.startswith(MAY_CHANGE_RECORDS) and CHANGES_RECORDS.search(code):
+                yield f'{path.relative_to(root)}: changes records; make a plan for Apply'
+            if file.startswith('office/rules/') and re.search(r'\b(Vault|Registrar)[&*]', code):
+                yield f'{path.relative_to(root)}: rules get what is stored as an argument'
             for quote, name in INCLUDE.findall(text):
                 where = f'{path.relative_to(root)}: #include {name}'
                 first = name.split('/')[0]

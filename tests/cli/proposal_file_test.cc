@@ -210,7 +210,8 @@ TEST_F(ConsequencesTest, StewardsReadWhatChangesAndNothingElse) {
   ledger::Agency terms = TermsOf(*now().registry->FindAgency("CCC-REG"));
   terms.standing = ledger::Standing::kSuspended;
   EXPECT_EQ(says(ledger::ChangeAgency{terms}),
-            "CCC-REG: it is suspended, and can issue nothing until it is reinstated. Nothing else changes");
+            "CCC-REG: it is suspended. Until it is reinstated, it can issue nothing, and none of its papers "
+            "is shown as valid. Nothing else changes");
   terms.standing = ledger::Standing::kMember;
   terms.ca_certificate += "x";
   EXPECT_THAT(says(ledger::ChangeAgency{terms}),

@@ -142,7 +142,7 @@ TEST_F(OfflinePost, ARunningCheckerTakesInANewSnapshotAlsoBesideADamagedBundle) 
   world_.Set(1, Status::kRevoked);
   Sync(post_);
   ASSERT_TRUE(files::WriteFileAtomically(post_.bundle, "{").ok());
-  ASSERT_EQ(checker.ReadFilesAgain(), absl::OkStatus());
+  ASSERT_EQ(checker.Refresh(), absl::OkStatus());
   EXPECT_EQ(checker.Check(OldPaper(1), {})->result.reason, Verdict::kRevoked);
 }
 

@@ -39,7 +39,7 @@ class StoredData(unittest.TestCase):
         known = net.must('status', *range(10), '--profile', net.profile(THA, 'verifier'))['statuses']
         self.assertEqual(sorted(said['status'] for said in known), ['revoked'] + ['valid'] * 9)
         # The office begins with an empty vault, and is told so.
-        published = net.publish(THA, *write_births(net.folder, 5, first=11), '--revoke-lost', '--yes')
+        published = net.publish(THA, *write_births(net.folder, 5, first=11), '--revoke-lost', '--decide', 'valid', '--yes')
         self.assertEqual(published.code, 0, published.out)
         self.assertEqual(net.audit().json['attestations'], 15)
         self.check_the_nodes_have_read_their_state(net.folder)

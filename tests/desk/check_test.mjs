@@ -26,14 +26,14 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
   await page.getByRole('alert').getByText('This browser may not use a camera').waitFor();
   await page.setInputFiles('input[type=file]', pdf);
   assert.equal(await answer(page), 'Valid');
-  await page.getByText('Thailand', { exact: true }).waitFor();
+  await page.getByText('Thailand', { exact: true }).first().waitFor();
   assert.match(
     await page.locator('main').innerText(),
-    /Birth certificate[^]*Provincial Administration[^]*JAIDEE[^]*12 January 2024[^]*Mother[^]*SOMYING[^]*Father[^]*SOMCHAI/,
+    /Training network[^]*Birth certificate[^]*Provincial Administration[^]*JAIDEE[^]*12 January 2024[^]*Mother[^]*SOMYING[^]*Father[^]*SOMCHAI/,
   );
   assert.match(
-    await page.locator('.verdict + .limits').innerText(),
-    /does not prove who holds it[^]*Not confirmed.*\s+Child: Place of birth \(in part\)\s· Nationality[^]*only in Latin letters\s+Mother: Family name/,
+    await page.locator('.attributes ~ .limits').innerText(),
+    /does not prove who holds it[^]*Not confirmed.*\s+Child: Place of birth \(in part\)(?!\s· Nationality)[^]*only in Latin letters[^]*Mother: Family name/,
   );
   await checkAccess(page);
   await page.getByRole('button', { name: 'Next person' }).click();
@@ -139,7 +139,7 @@ test('the chip of a passport is compared with its record', async () => {
   copyFileSync(file('VN.crt'), join(csca, 'VN.crt'));
   await page.getByLabel('Choose the files of the chip').setInputFiles([chip(lines), sod]);
   await page.getByText('Certified by a state').waitFor();
-  assert.equal(await answer(page), 'Valid');
+  assert.equal(await answer(page), 'Valid, expiry not shown');
   assert.match(await findings(), /Vietnam\s+Is the signer revoked\?\s+Not checked/);
 
   await page.getByRole('button', { name: 'Next person' }).click();

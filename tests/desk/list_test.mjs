@@ -9,7 +9,7 @@ import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from '
 const network = startNetwork('THA-DOPA', 'VNM-XNC');
 network.publish('THA-DOPA', 'births_tha');
 const registrar = network.profile('THA-DOPA', 'registrar');
-const desk = await startDesk(network.profile('VNM-XNC', 'verifier'));
+const desk = await startDesk(network.profile('VNM-XNC', 'verifier'), {}, '--accept-expired'); // the sample passports will expire
 
 function codeOf(number) {
   const file = join(network.folder, number);
@@ -86,7 +86,7 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await page.getByRole('heading', { name: 'Problems: 2 of 6. Not checked: 2' }).waitFor();
   const answers = () => page.locator('tbody strong').allTextContents();
   assert.deepEqual(await answers(), ['Not valid', 'Not found', 'Not checked', 'Not checked', 'Number matches', 'Number matches']);
-  await page.getByText('A match proves only that the issuing state has a valid passport with this number.').waitFor();
+  await page.getByText('A match proves only that the issuing state has a valid record with this number.').waitFor();
   await checkAccess(page);
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the report' }).click()]);
   assert.match(readFileSync(await download.path(), 'utf8').split('\r\n')[2], /^"Not found",".*","'=A1",.*"VNM","X9999999","Immigration Department","line 13"$/);

@@ -278,7 +278,7 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   await page.locator('.attributes').first().waitFor();
   await page.pdf({ path: file('part.pdf'), format: 'Letter' });
   const [sheet, ...more] = execFileSync('pdftotext', [file('part.pdf'), '-'], { encoding: 'utf8' }).trim().split('\f');
-  assert(sheet.startsWith('Birth certificate') && sheet.includes(server.address) && more.length === 0, sheet);
+  assert(/^Training network.*\s+Birth certificate/.test(sheet) && sheet.includes(server.address) && more.length === 0, sheet);
   await page.reload();
   await kept.getByRole('button', { name: 'Show a part' }).click();
   await page.getByRole('checkbox', { name: /Date of birth/ }).check();

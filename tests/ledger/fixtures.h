@@ -227,6 +227,7 @@ class TestLedger {
   const std::vector<Entry>& entries() const { return entries_; }
   const MemoryAttestations& attestations() const { return attestations_; }
   uint64_t now_ms() const { return now_ms_; }
+  void Wait(uint64_t ms) { now_ms_ += ms; }
 
   // The header that the leader would make next.
   EntryHeader Next(const TestTransaction& transaction) const {

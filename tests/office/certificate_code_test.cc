@@ -80,7 +80,7 @@ std::string ShownOf(const identity::Record& record) {
 TEST(CertificateCode, ConfirmsTheParentsOfAChildAndTheDateOfADeathOrMarriage) {
   EXPECT_EQ(
       ShownOf(SampleRecords("births_tha")[1]),
-      "family_name given_name family_name_latin given_name_latin birth_date sex birth_country "
+      "family_name_latin given_name_latin birth_date sex birth_country nationality "
       "mother_family_name_latin mother_given_name_latin father_family_name_latin father_given_name_latin ");
   // "Ama" says no more than AMA, so there is room for more.
   EXPECT_EQ(ShownOf(identity::RecordWith("death", {{"family_name", "Kouassi"},
@@ -96,8 +96,9 @@ TEST(CertificateCode, ConfirmsTheParentsOfAChildAndTheDateOfADeathOrMarriage) {
             "family_name_latin given_name_latin birth_date sex death_date "
             "spouse_family_name_latin spouse_given_name_latin ");
   EXPECT_EQ(ShownOf(SampleMarriage()),
-            "party_1_family_name_latin party_1_given_name_latin party_1_birth_date "
-            "party_2_family_name_latin party_2_given_name_latin party_2_birth_date marriage_date ");
+            "party_1_family_name_latin party_1_given_name_latin "
+            "party_2_family_name_latin party_2_given_name_latin party_2_birth_date marriage_date "
+            "dissolution_date dissolution_kind ");
 }
 
 TEST(CertificateCode, AnUnreadableOneIsRefused) {

@@ -64,10 +64,11 @@ TEST(ListReport, NoCellIsAFormula) {
   const TravellerList list = ListWithRows("=1+1,P,@X1,VNM\n");
   const std::string csv =
       ListReportCsv(list, SortFindings(list, {{.outcome = Outcome::kNumberOnly, .office = "VNM-XNC"}}));
-  EXPECT_THAT(csv,
-              testing::EndsWith(
-                  "\r\n\"number_matches\",number_only,A valid passport has this number. The name and the "
-                  "holder were not checked.,'=1+1,,,no,VNM,'@X1,,VNM-XNC,list.csv,2\r\n"));
+  EXPECT_THAT(
+      csv,
+      testing::EndsWith(
+          "\r\n\"number_matches\",number_only,\"A valid record has this number. The name, the expiry and the "
+          "holder were not checked.\",'=1+1,,,no,VNM,'@X1,,VNM-XNC,list.csv,2\r\n"));
 }
 
 }  // namespace

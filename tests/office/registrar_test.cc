@@ -13,6 +13,7 @@
 #include "files/key_file.h"
 #include "identity/record_tree.h"
 #include "ledger/entries/batch.h"
+#include "office/publish/apply.h"
 #include "office/publish/by_hand.h"
 #include "office/publish/correct.h"
 #include "office/publish/known.h"
@@ -89,7 +90,11 @@ class RegistrarTest : public testing::Test {
     std::vector<HeldRecord> records;
     records.push_back(
         {"1", identity::RecordWith("birth", {{"given_name", "Somchai"}}), {}, {}, Standing::kValid});
-    return registrar_->Attest(std::move(records), UINT32_MAX).status();
+    return Attest(std::move(records));
+  }
+  absl::Status Attest(std::vector<HeldRecord> records) {
+    return Apply(*registrar_, *vault_, {}, {.to_attest = std::move(records), .keep_until_ms = UINT32_MAX})
+        .status();
   }
 
   static HeldRecord Held(const std::string& number, const std::string& name, const std::string& born,
@@ -130,7 +135,7 @@ TEST_F(RegistrarTest, PositionsTellNothingOfTheOrderInTheRegister) {
   std::vector<Bytes> given, kept;
   for (int i = 10; i < 60; ++i)
     records.push_back(Held(given.emplace_back(std::to_string(i)), "Mora", "2020-01-01"));
-  registrar_->Attest(std::move(records), UINT32_MAX).IgnoreError();  // it stays pending
+  Attest(std::move(records)).IgnoreError();  // it stays pending
   const VaultBatch batch = vault_->PendingBatch(1).value();
   std::vector<Digest> commitments;
   for (const HeldRecord& held : batch.records) {

@@ -30,8 +30,8 @@ def birth(number, **changes):
         'given_name': 'Dara', 'sex': 'F', 'birth_date': f'2023-01-{1 + number % 28:02}', 'birth_subdivision': 'TH-10', **changes}}
 
 
-def passport(number):
-    lines = zone(number, state='THA')
+def passport(number, days=400):
+    lines = zone(number, state='THA', days=days)
     return {'type': 'travel_document', 'attributes': {
         'mrz': lines, 'mrz_format': 'td3', 'document_code': 'P', 'issuing_state': 'THA', 'document_number': number, 'sex': 'F',
         'family_name': 'Doe', 'expiry_date': f'20{lines[66:68]}-{lines[68:70]}-{lines[70:72]}'}}

@@ -29,12 +29,18 @@ class Desk:
         connection.close()
         return answer
 
-    def scan(self, code):
-        asked = {'command': 'verify', 'words': [self.post('file/txt', code)['file']], 'options': {'or-offline': True}}
-        job = self.post('run', json.dumps(asked))
+    def run(self, command, *words, **options):
+        job = self.post('run', json.dumps({'command': command, 'words': words, 'options': options}))
         while not job['done']:
             job = self.post('job', json.dumps({'job': job['job'], 'seen': job['progress']}))
-        return job['objects'][-1]['reason'], job['objects'][-1].get('offline', False)
+        return job['objects'][-1]
+
+    def verdict(self, code):
+        return self.run('verify', self.post('file/txt', code)['file'], **{'or-offline': True})
+
+    def scan(self, code):
+        said = self.verdict(code)
+        return said['reason'], said.get('offline', False)
 
     def connections_to(self, port):
         """The sockets of the desk that are connected with this port."""

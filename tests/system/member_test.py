@@ -187,9 +187,10 @@ class Members(unittest.TestCase):
         for i in (2, 3):
             net.must('records', 'reinstate', f'98{i:010}', '--yes', '--profile', registrar)
         self.assertEqual(answers(), ['revoked', 'accepted', 'accepted'])
+        net.must('records', 'reissue', f'98{1:010}', '--yes', '--profile', registrar)
         # The thief has a copy of the vault, too.
         reissue = ('records', 'reissue', '--all', '--yes', '--profile', registrar)
-        self.assertEqual([net.must(*reissue)['reissued'] for _ in range(2)], [3, 0])
+        self.assertEqual([net.must(*reissue)['reissued'] for _ in range(2)], [2, 0])
         self.assertEqual(answers(), ['revoked', 'replaced', 'replaced'])
         statuses = net.must('status', *range(9), '--linearizable', '--profile', registrar)['statuses']
         self.assertEqual([s['status'] for s in statuses], ['revoked'] * 5 + ['valid'] * 4)

@@ -107,6 +107,22 @@ def altered(where):
 
 
 class MirrorTest(unittest.TestCase):
+    def test_a_voter_is_asked_when_the_mirror_has_stalled(self):
+        with Network(ONE_NODE, up=False) as network:
+            cut = threading.Event()
+            with liar(open_web_port(network), lambda _, body: None if cut.is_set() else body) as source, Mirror(network, 'FIRST', source) as mirror:
+                network.publish_sample('THA-DOPA', 'births_tha')
+                verify = ('verify', network.present('THA-DOPA', '910-2567-00002'), '--profile', mirror.profile('verifier'))
+                wait_until(lambda: mirror.get('ready') and mirror.size() == network.status('THA-DOPA')['head_size'], 'the mirror has it')
+                cut.set()
+                network.records('THA-DOPA', 'revoke', '910-2567-00002', '--yes')
+                self.assertEqual(symbolon(*verify).json['reason'], 'accepted')
+                mirror.put_clock_forward(90)
+                later = {'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(mirror.clock)}
+                self.assertEqual(symbolon(*verify, env=later).json['reason'], 'revoked')
+                network.kill('THA-DOPA')
+                self.assertEqual(symbolon(*verify, env=later).json['reason'], 'accepted', 'the mirror is all that is left')
+
     def test_an_agency_works_with_its_mirror(self):
         with Network(ONE_NODE, up=False) as network:
             node = open_web_port(network)

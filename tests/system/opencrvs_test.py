@@ -56,7 +56,7 @@ class Office(unittest.TestCase):
         wait_until(lambda: all(self.standing(n)[:1] == ['published'] for n in numbers), f'{numbers} on the ledger')
 
 
-class Registry(Office):
+class WithRegistry(Office):
     def setUp(self):
         super().setUp()
         self.port = free_port()
@@ -124,6 +124,8 @@ time_zone = "Asia/Dhaka"
         shutil.rmtree(verifier.with_name('statuslists'), ignore_errors=True)
         return symbolon('verify', code, '--profile', verifier).json['reason']
 
+
+class Registry(WithRegistry):
     def test_every_event_ends_as_it_should(self):
         self.register(1, 2, 3)
         self.published(NUMBER(1), NUMBER(2), NUMBER(3))

@@ -150,7 +150,7 @@ class Records(unittest.TestCase):
         # Nobody can show the three new ones, so they must not stay valid. All three people get new certificates.
         self.assertIn('--revoke-lost', self.publish(code=2)['error']['message'])
         self.assertIn('--revoke-lost', self.net.records(ISSUER, 'reissue', '980000000007', '--yes').out)
-        self.assertEqual(self.counts('--revoke-lost', '--yes'), (3, 17, 1))
+        self.assertEqual(self.counts('--revoke-lost', '--decide', 'valid', '--yes'), (3, 17, 1))
         lost = self.net.must('status', 20, 21, 22, '--linearizable', '--profile', self.registrar)['statuses']
         self.assertEqual({s['status'] for s in lost}, {'revoked'})
         for number in ('980000000005', '980000000006', '1'):

@@ -11,11 +11,11 @@
 #include "cli/office.h"
 #include "cli/print_certificates.h"
 #include "client/files.h"
+#include "client/training.h"
 #include "files/atomic_file.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/certificate/emblem.h"
 #include "office/certificate/printer.h"
-#include "office/certificate/specimen.h"
 #include "office/certificate/templates.h"
 
 namespace symbolon::cli {
@@ -159,7 +159,7 @@ absl::StatusOr<ExitCode> RunLetterhead(const Console& console, const LetterheadO
   if (saves) {
     ASSIGN_OR_RETURN(letterhead, office::KeptLetterhead(*opened.vault).Change(change));
   }
-  ShowLetterhead(console, letterhead, saves, office::IsTrainingNetwork(profile.genesis_file));
+  ShowLetterhead(console, letterhead, saves, IsTrainingNetwork(profile.genesis_file));
   return kOk;
 }
 

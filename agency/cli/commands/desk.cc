@@ -12,6 +12,7 @@
 #include "cli/kept_checker.h"
 #include "cli/passphrase.h"
 #include "cli/post_policy.h"
+#include "cli/recovery.h"
 #include "client/governance/proposal_file.h"
 #include "client/offline/post_link.h"
 #include "client/profile.h"
@@ -24,6 +25,7 @@ struct DeskArguments {
   std::string passphrase_file;
   bool stay_closed = false;
   PostPolicy policy;
+  BackupArguments backups;
 };
 
 // The system's own way to open a file. Nobody is told when there is no screen: the address is printed anyway.
@@ -43,6 +45,7 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   RETURN_IF_ERROR(LoadProfile(o.desk.profile).status());  // before files are made beside it
   if (!o.desk.steward_file.empty()) RETURN_IF_ERROR(ReadStewardFile(o.desk.steward_file).status());
+  ASSIGN_OR_RETURN(const auto backups, StartBackups(console, {o.desk.profile, o.passphrase_file}, o.backups));
   offline::PostLink link(offline::PostOf(o.desk.profile));
   KeptChecker kept(&link);
   const auto run = [&kept](std::vector<std::string> arguments, const office::DeskUser& user,
@@ -86,6 +89,7 @@ void AddDesk(CLI::App& app, Context& context) {
                    "File whose first line is the vault's passphrase, so that no page asks for it");
   desk->add_option("--steward", o->desk.steward_file,
                    "steward.toml of the agency, so that a registrar's desk can permit look-ups");
+  AddBackupSchedule(*desk, o->backups);
   AddPostPolicy(*desk, o->policy);
   desk->add_flag("--no-browser", o->stay_closed, "Only print the URL");
   OnRun(desk, context, [=](const Console& console) { return Serve(console, *o); });

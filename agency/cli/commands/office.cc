@@ -14,6 +14,7 @@
 #include "cli/commands/command.h"
 #include "cli/office_sync.h"
 #include "cli/passphrase.h"
+#include "cli/recovery.h"
 #include "client/connect.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
@@ -35,6 +36,7 @@ constexpr char kFolderPart[] = "watched folder";
 
 struct ServiceOptions {
   OfficeOptions office;
+  BackupArguments backups;
   std::string config;
   office::WatchSettings watch;
 };
@@ -124,7 +126,7 @@ class OfficeService {
       parts.event_types.insert(form.event);
     parts.status_lists = office::ListsOf(profile_);
     if (!parts.status_lists.url.empty()) {
-      ASSIGN_OR_RETURN(parts.signer, LoadSigner(options_.office.profile));
+      ASSIGN_OR_RETURN(parts.signer, office::LoadSigner(profile_));
     }
     front_.emplace(std::move(parts), health_);
     http::Options http{.listen_address = settings.listen,
@@ -151,7 +153,6 @@ class OfficeService {
       console_.Bad(fmt::format("event {} of OpenCRVS waits: {}", event, problem));
       console_.Object({{"ok", false}, {"event", event}, {"problem", problem}});
     }
-    lists_are_due_ |= done.records.lists_are_due;
     if (done.records.changes() == 0) return status;
     console_.Good("records of OpenCRVS: " + ChangesText(done.records));
     console_.Object(ChangesJson(done.records));
@@ -159,9 +160,9 @@ class OfficeService {
   }
 
   absl::Status WorkOnLists() {
-    if (!lists_are_due_) return absl::OkStatus();
-    RETURN_IF_ERROR(SignStatusListsAnew(options_.office.profile, profile_, *vault_,
-                                        [this] { return OpenRegistrar(kListsPart); }));
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault_->DueLists());
+    if (!lists_are_due_ && due.empty()) return absl::OkStatus();
+    RETURN_IF_ERROR(SignStatusListsAnew(profile_, *vault_, [this] { return OpenRegistrar(kListsPart); }));
     lists_are_due_ = false;
     return absl::OkStatus();
   }
@@ -223,6 +224,7 @@ class OfficeService {
 absl::StatusOr<ExitCode> Serve(const Console& console, const ServiceOptions& o) {
   OfficeService service(console, o);
   RETURN_IF_ERROR(service.Start());
+  ASSIGN_OR_RETURN(const auto backups, StartBackups(console, o.office, o.backups));
   service.WorkForEver();
   return kOk;
 }
@@ -240,6 +242,7 @@ void AddOffice(CLI::App& app, Context& context) {
   auto* mapping = office->add_option("--mapping", o->watch.mapping_file, "Mapping file (TOML) for them");
   watch->needs(mapping);
   mapping->needs(watch);
+  AddBackupSchedule(*office, o->backups);
   office->require_subcommand(0, 1);
   AddOfficeSync(*office, context, o->office, o->config);
   OnRun(office, context, [o, office, &context](const Console& console) -> absl::StatusOr<ExitCode> {

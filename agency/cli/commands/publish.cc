@@ -282,16 +282,19 @@ ledger::LookupRules KnownLookupRules(const std::string& profile_file) {
   return trust.ok() ? office::LookupRulesOf(*trust, profile->agency) : ledger::LookupRules();
 }
 
-// With --correct, also compares with what was published before, if anything was.
+// Also compares with what was published before, if anything was. Only with --correct does it insist on a profile and a passphrase.
 absl::StatusOr<office::PublishSummary> Check(const Console& console, PublishArguments& o) {
   std::optional<Progress> checking;
   ShowChecking(console, checking, o.publish);
   const ledger::LookupRules lookups = KnownLookupRules(o.office.profile);
-  if (!o.publish.correct) return office::CheckFile(o.publish, nullptr, lookups);
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile, Remark));
-  if (!files::FileExists(profile.vault_file)) return office::CheckFile(o.publish, nullptr, lookups);
-  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
-  return office::CheckFile(o.publish, office.vault.get(), lookups);
+  const absl::StatusOr<ClientProfile> profile = LoadProfile(o.office.profile, Remark);
+  if (o.publish.correct) RETURN_IF_ERROR(profile.status());
+  if (!profile.ok() || !files::FileExists(profile->vault_file))
+    return office::CheckFile(o.publish, nullptr, lookups);
+  const absl::StatusOr<Office> office = OpenOffice(console, o.office, OfficeNeeds::kVault);
+  if (o.publish.correct) RETURN_IF_ERROR(office.status());
+  if (!office.ok()) Remark("not compared with the vault: " + std::string(office.status().message()));
+  return office::CheckFile(o.publish, office.ok() ? office->vault.get() : nullptr, lookups);
 }
 
 absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
@@ -330,6 +333,10 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
   }
   if (o.check_only) {
     PrintWarnings(console, s);
+    if (s.ended > 0)
+      console.Line(fmt::format("  {} revoked or erased before", Rows(s.ended, "row was", "rows were")));
+    if (o.publish.correct)
+      console.Line(fmt::format("  {} would be replaced", Rows(s.corrected, "record", "records")));
     console.Good(Rows(s.rows, "row is good", "rows are good"));
   } else {
     PrintResult(console, s);
@@ -374,6 +381,15 @@ void AddPublish(CLI::App& app, Context& context) {
   publish->add_flag("--correct", o->publish.correct,
                     "Rows that have changed since they were published replace the old version");
   publish->add_flag("--again", o->publish.again, "Attest also what was revoked or erased before");
+  const auto decide = [o](const std::string& status) {
+    o->publish.decision = status == "valid"     ? ledger::Status::kValid
+                          : status == "revoked" ? ledger::Status::kRevoked
+                                                : ledger::Status::kSuspended;
+  };
+  publish
+      ->add_option_function<std::string>(
+          "--decide", decide, "The status of this file's rows that wait for a decision (needs_decision)")
+      ->check(CLI::IsMember({"valid", "suspended", "revoked"}));
   publish->add_flag("--revoke-lost", o->revoke_lost,
                     "When the vault was lost, or the key stolen: list what the vault does not know, and "
                     "revoke it for ever. "

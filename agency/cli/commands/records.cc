@@ -9,6 +9,7 @@
 #include "cli/find_records.h"
 #include "cli/office.h"
 #include "cli/record_changes.h"
+#include "cli/recovery.h"
 #include "cli/reissue_all.h"
 #include "cli/waiting.h"
 #include "client/connect.h"
@@ -40,7 +41,8 @@ struct RecordsOptions {
   std::string out;
   std::string as = "credential";
   std::string holder_key;
-  bool all = false;  // reissue
+  std::optional<uint64_t> survivor;  // revoke
+  bool all = false;                  // reissue
   bool yes = false;
 };
 
@@ -67,11 +69,17 @@ absl::StatusOr<ExitCode> Find(const Console& console, const RecordsOptions& o) {
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   ASSIGN_OR_RETURN(const std::vector<FoundRecord> all, FindRecords(*office.vault, o.choice));
   Json list = Json::array();
+  absl::Status hidden;
   for (const FoundRecord& found : all) {
+    if (const absl::Status may = office.vault->CheckMayShow(found.version.id); !may.ok()) {
+      hidden = may;
+      continue;
+    }
     console.Line(fmt::format("  {}  ({} {})", Title(found.held), StandingName(found.version),
                              TimeText(found.version.time_ms).substr(0, 10)));
     list.push_back(ToJson(found));
   }
+  if (list.empty()) RETURN_IF_ERROR(hidden);
   if (all.size() == kMostFound) console.Line(fmt::format("  (the newest {} are shown)", kMostFound));
   console.Object({{"ok", true}, {"records", list}});
   return kOk;
@@ -80,6 +88,7 @@ absl::StatusOr<ExitCode> Find(const Console& console, const RecordsOptions& o) {
 absl::StatusOr<ExitCode> ShowRecord(const Console& console, const RecordsOptions& o) {
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   ASSIGN_OR_RETURN(const FoundRecord found, FindOne(console, *office.vault, o.choice));
+  RETURN_IF_ERROR(office.vault->CheckMayShow(found.version.id));
   console.Line(Title(found.held));
   const Json attributes = AttributesJson(found.held.record);
   for (const auto& [name, value] : attributes.items()) {
@@ -96,6 +105,14 @@ absl::StatusOr<ExitCode> ShowRecord(const Console& console, const RecordsOptions
   }
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, TimeText(found.version.time_ms),
                            found.version.id));
+  ASSIGN_OR_RETURN(const auto requests, office::Approvals(*office.vault, NowMs()).Requests());
+  json["requests"] = Json::array();
+  for (const office::ApprovalRequest& request : requests) {
+    if (!request.intent.records.Has(found.version.id)) continue;
+    const std::string_view act = ActName(request.intent.act);
+    console.Doubtful(fmt::format("request {} of {} waits: {}", request.number, request.asker.name, act));
+    json["requests"].push_back({{"request", request.number}, {"clerk", request.asker.name}, {"act", act}});
+  }
   console.Object(json);
   return kOk;
 }
@@ -124,18 +141,29 @@ absl::StatusOr<std::string> AsDocument(const RecordsOptions& o, const Office& of
   if (documents::ExpiryOf(found.held.record).value_or(INT64_MAX) <= now_s)
     return absl::FailedPreconditionError(
         "this document has expired, so nobody would accept it in another form");
-  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(o.office.profile));
+  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, office::LoadSigner(office.profile));
   const documents::StatusReference status =
       office::StatusOfRecord(*office.vault, found.version.id, office::ListsOf(office.profile));
   if (o.as == "vds-nc") return documents::IssueVdsNc(found.held.record, signer, status);
   return documents::IssueSdJwtVc(found.held.record, signer, {now_s, status, o.holder_key});
 }
 
+// Verifiers want a list of the last day.
+absl::Status RenewListOf(const Console& console, Office& office, uint64_t id) {
+  constexpr uint64_t kHourMs = 3'600'000;
+  RETURN_IF_ERROR(office.vault->MarkListDue(id, NowMs() - kHourMs));
+  ASSIGN_OR_RETURN(const bool is_due, office::HasDueLists(office.profile, *office.vault));
+  if (!is_due) return absl::OkStatus();
+  RETURN_IF_ERROR(AddRegistrar(console, office));
+  return office.registrar->Finish().status();
+}
+
 absl::StatusOr<ExitCode> ExportRecord(const Console& console, const RecordsOptions& o) {
   if (o.out.ends_with(".png") || o.out.ends_with(".pdf"))
     return absl::InvalidArgumentError("a code is written as .svg, and everything else as text");
-  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   ASSIGN_OR_RETURN(const FoundRecord found, FindOne(console, *office.vault, o.choice));
+  RETURN_IF_ERROR(office.vault->CheckMayShow(found.version.id));
   if (found.version.standing != Standing::kValid)
     return absl::FailedPreconditionError("this record was revoked");
   ASSIGN_OR_RETURN(std::string text, o.as == "credential" ? AsCredential(console, office, found)
@@ -144,8 +172,28 @@ absl::StatusOr<ExitCode> ExportRecord(const Console& console, const RecordsOptio
   RETURN_IF_ERROR(office::HandOut(*office.vault, Act::kExport, {found.version.id}, o.as, o.holder_key));
   RETURN_IF_ERROR(o.out.ends_with(".svg") ? office::WriteCodePicture(o.out, text)
                                           : files::WriteFileAtomically(o.out, text, 0600));
+  if (const absl::Status listed =
+          o.as == "credential" ? absl::OkStatus() : RenewListOf(console, office, found.version.id);
+      !listed.ok())
+    Remark("warning: nobody can check it until its status list is signed (symbolon signer lists): " +
+           std::string(listed.message()));
   console.Good(fmt::format("{} in {}. It is for the holder alone: delete it here afterwards", o.as, o.out));
   console.Object({{"ok", true}, {"as", o.as}, {"file", o.out}});
+  return kOk;
+}
+
+// The ledger judges the survivor, which may be another office's.
+absl::StatusOr<ExitCode> EndDuplicates(const Console& console, const Office& office,
+                                       const std::vector<FoundRecord>& records, const RecordsOptions& o) {
+  office::ChangeOutcome outcome;
+  std::vector<ledger::StatusChange> changes;
+  for (const FoundRecord& found : records) {
+    outcome.attestations.push_back(found.version.attestation.value_or(UINT64_MAX));
+    changes.push_back({outcome.attestations.back(), ledger::Status::kRevoked, o.survivor});
+  }
+  RETURN_IF_ERROR(AskBeforeChange(console, Act::kRevoke, records, o.yes)(outcome, nullptr));
+  RETURN_IF_ERROR(office::SetStatus(*office.registrar, *office.vault, changes).status());
+  console.Object(SayChanged(console, office, Act::kRevoke, outcome));
   return kOk;
 }
 
@@ -160,6 +208,7 @@ absl::StatusOr<ExitCode> ChangeChosen(const Console& console, const RecordsOptio
     ASSIGN_OR_RETURN(FoundRecord found, FindOne(console, *office.vault, o.choice));
     records.push_back(std::move(found));
   }
+  if (o.survivor) return EndDuplicates(console, office, records, o);
   office::RecordChange change{act, {}, o.settings};
   for (const FoundRecord& found : records) change.ids.push_back(found.version.id);
   ASSIGN_OR_RETURN(const office::ChangeOutcome outcome,
@@ -173,6 +222,7 @@ struct AddOptions {
   OfficeOptions office;
   std::string file;
   std::string type;
+  std::string decision;
   uint64_t keep_years = 0;
   bool check_only = false;
   bool yes = false;
@@ -186,7 +236,7 @@ absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddOptions& o) {
       !std::all_of(attributes.begin(), attributes.end(), [](const Json& one) { return one.is_string(); })) {
     return absl::InvalidArgumentError(o.file + R"(: write a JSON object of texts, such as {"sex": "F"})");
   }
-  return office::GivenRecord{o.type, attributes.get<office::GivenAttributes>()};
+  return office::GivenRecord{o.type, attributes.get<office::GivenAttributes>(), !o.decision.empty()};
 }
 
 ExitCode SayAdded(const Console& console, const office::CheckedRecord& checked, uint64_t keep_years) {
@@ -253,6 +303,8 @@ void AddAddRecord(CLI::App& records, Context& context) {
   command->add_option("--type", o->type, "Record type, such as birth")->required();
   command->add_option("--keep-years", o->keep_years, "Retention period; it is remembered for the type")
       ->check(CLI::Range(1, 200));
+  command->add_option("--decide", o->decision, "If it waits for a decision (needs_decision)")
+      ->check(CLI::IsMember({"valid"}));
   command->add_flag("--check", o->check_only, "Dry run: validate the record and send nothing");
   command->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
   AddOfficeOptions(*command, o->office);
@@ -308,12 +360,15 @@ void AddRecords(CLI::App& app, Context& context) {
       ->excludes("--id");
   change("suspend", "Suspend a certificate until it is reinstated", Act::kSuspend);
   change("reinstate", "Make a suspended certificate valid again", Act::kReinstate);
-  change("revoke", "Revoke the certificates of one or several records permanently", Act::kRevoke);
+  change("revoke", "Revoke the certificates of one or several records permanently", Act::kRevoke)
+      ->add_option("--survivor", o->survivor,
+                   "Of a duplicate: the attestation that stays valid, in any office of the agency");
   change("erase", "Revoke certificates and destroy their records", Act::kErase);
   AddAddRecord(*records, context);
   AddWaiting(*records, context);
   AddMend(*records, context);
   AddCertificate(*records, context);
+  AddRevived(*records, context);
   AddVault(*records, context);
   AddTag(*records, context);
   AddImport(*records, context);

@@ -11,6 +11,7 @@
 #include "cli/commands/command.h"
 #include "cli/office.h"
 #include "cli/post_policy.h"
+#include "cli/recovery.h"
 #include "serve/service.h"
 
 namespace symbolon::cli {
@@ -20,6 +21,7 @@ struct ServiceArguments {
   serve::ServiceOptions service;
   OfficeOptions office;
   PostPolicy policy;
+  BackupArguments backups;
   bool openapi = false;
 };
 
@@ -43,6 +45,7 @@ absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArgumen
   options.note = Remark;
   options.check.limits.max_status_age_ms = o.policy.max_age_seconds * 1000;
   options.check.distrusted = o.policy.distrusted;
+  options.check.accepts_expired = o.policy.accepts_expired;
   options.by_snapshot = o.policy.by_snapshot;
   RETURN_IF_ERROR(serve::CheckServiceOptions(options));
   ASSIGN_OR_RETURN(std::unique_ptr<office::Vault> vault, VaultToServe(console, o));
@@ -51,6 +54,7 @@ absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArgumen
   sigemptyset(&ends);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
+  ASSIGN_OR_RETURN(const auto backups, StartBackups(console, o.office, o.backups));
   ASSIGN_OR_RETURN(const auto service, serve::Service::Start(options, std::move(vault)));
   const std::string grpc = service->grpc_address(), address = service->http_address();
   const std::string url =
@@ -92,6 +96,7 @@ void AddServe(CLI::App& app, Context& context) {
   command->add_option("--rate", s.calls_per_second, "Calls that each caller may make in a second")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
+  AddBackupSchedule(*command, o->backups);
   AddPostPolicy(*command, o->policy);
   auto* csca =
       command

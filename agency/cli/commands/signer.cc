@@ -177,12 +177,7 @@ absl::StatusOr<ExitCode> PublishLists(const Console& console, const OfficeOption
         ": add the address under which everybody can read the lists, for example "
         "status_lists = \"https://id.example/statuslists\"");
   }
-  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(o.profile));
-  // An old copy of the vault would call a document valid by the record that has taken its place.
-  RETURN_IF_ERROR(office::CheckNothingLost(*office.registrar, *office.vault));
-  ASSIGN_OR_RETURN(const uint64_t count, office::PublishStatusLists(*office.vault, office.registrar->client(),
-                                                                    signer, office::ListsOf(office.profile),
-                                                                    static_cast<int64_t>(NowMs() / 1000)));
+  ASSIGN_OR_RETURN(const uint64_t count, office::PublishStatusLists(*office.registrar, *office.vault));
   console.Good(fmt::format("{} {} at {}; they can be used for a week: sign them anew every day", count,
                            count == 1 ? "list" : "lists", office.profile.status_lists_url));
   console.Object({{"ok", true}, {"lists", count}});
@@ -190,11 +185,6 @@ absl::StatusOr<ExitCode> PublishLists(const Console& console, const OfficeOption
 }
 
 }  // namespace
-
-absl::StatusOr<documents::DocumentSigner> LoadSigner(const std::string& profile) {
-  const Path folder = Path(profile).parent_path();
-  return documents::DocumentSigner::Load((folder / "signer.key").string(), (folder / "signer.crt").string());
-}
 
 void AddSigner(CLI::App& app, Context& context) {
   CLI::App* signer = app.add_subcommand("signer", "Manage the document signer for SD-JWT VC and VDS-NC");

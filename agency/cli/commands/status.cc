@@ -7,7 +7,7 @@
 #include "client/files.h"
 #include "client/status_change.h"
 #include "files/atomic_file.h"
-#include "office/publish/set_status.h"
+#include "office/publish/change_records.h"
 
 namespace symbolon::cli {
 namespace {

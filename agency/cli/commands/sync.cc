@@ -30,6 +30,7 @@ struct PostSyncArguments {
   std::string profile;
   std::string out;
   std::string from;
+  std::vector<std::string> lists;
   uint32_t every_s = 0;
 };
 
@@ -90,6 +91,12 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
                          : "what was here still counts, and the next sync resumes");
   }
   RETURN_IF_ERROR(synced.status());
+  if (!is_site) {
+    const bool imports = !o.from.empty() && o.from.find("://") == std::string::npos;
+    const absl::Status lists =
+        imports ? offline::ImportLists(Path(o.from) / "trust.json", post) : offline::SyncLists(post, o.lists);
+    if (!lists.ok()) Remark("warning: a status list is not renewed: " + std::string(lists.message()));
+  }
   console.Object(TellSynced(console, post, *synced));
   return kOk;
 }
@@ -149,6 +156,10 @@ void AddSync(CLI::App& app, Context& context) {
   command->add_option(
       "--from", o->from,
       "Import a directory that sync has written, or read the web port of a node or mirror (a URL)");
+  command
+      ->add_option("--status-list", o->lists,
+                   "URL of a status list of documents, to be kept from now on; repeatable")
+      ->allow_extra_args(false);
   command->add_option("--every", o->every_s, "Go on, and sync again after this many seconds")
       ->check(CLI::Range(1, 86400));
   OnRun(command, context, [=](const Console& console) { return RunSync(console, *o); });
@@ -167,7 +178,7 @@ void AddSite(CLI::App& app, Context& context) {
                       "As for sync: a directory, or the web port of a node or mirror (a URL)");
   AddPostPolicy(*command, *policy);
   // Of a post's policy, the page has only the age.
-  for (const char* const name : {"--distrust", "--by-snapshot"})
+  for (const char* const name : {"--distrust", "--by-snapshot", "--accept-expired"})
     command->remove_option(command->get_option(name));
   OnRun(command, context,
         [=](const Console& console) { return RunSite(console, *o, policy->max_age_seconds); });

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <filesystem>
+#include <map>
+#include <tuple>
 
 #include "base/secret.h"
 #include "base/status_macros.h"
@@ -10,10 +12,13 @@
 #include "cli/confirm.h"
 #include "cli/office.h"
 #include "cli/passphrase.h"
+#include "cli/recovery.h"
 #include "client/files.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 #include "office/publish/known.h"
 #include "office/vault/office_log.h"
+#include "office/vault/recovery_notes.h"
 #include "office/vault/staff.h"
 
 namespace symbolon::cli {
@@ -82,9 +87,36 @@ absl::Status CopyIntoPlace(const Console& console, const VaultOptions& o, const 
       return opened;
     }
   }
+  RETURN_IF_ERROR(office::MergeErasures(office::ErasuresIn(Path(o.backup).parent_path()),
+                                        office::ErasuresFile(profile.vault_file)));
+  // SQLite would apply what the former vault has left in its write-ahead log.
+  for (const char* const ending : {"-wal", "-shm"})
+    std::filesystem::rename(profile.vault_file + ending, profile.vault_file + ".former" + ending, error);
   std::filesystem::rename(unfinished, profile.vault_file, error);
   if (error) return absl::InternalError(fmt::format("renaming {}: {}", unfinished, error.message()));
   return files::SyncDirectory(std::filesystem::absolute(profile.vault_file).parent_path().string());
+}
+
+// In the order of the ledger.
+Json ListHappened(const Console& console, const office::Lost& lost) {
+  std::multimap<uint64_t, std::tuple<uint64_t, office::IdRanges, std::string_view>> events;
+  for (const office::LostBatch& b : lost.batches)
+    events.insert(
+        {b.entry_index, {b.time_ms, office::IdRanges::Span(b.first_attestation, b.count), "published"}});
+  for (const office::LostChange& c : lost.latest) {
+    const std::string_view what = c.successor                          ? "replaced"
+                                  : c.status == ledger::Status::kValid ? "reinstated"
+                                                                       : ledger::StatusName(c.status);
+    events.insert({c.entry_index, {c.time_ms, office::IdRanges::Span(c.attestation, 1), what}});
+  }
+  if (!events.empty()) console.Line("  Signed with your key since the backup:");
+  Json all = Json::array();
+  for (const auto& [entry, event] : events) {
+    const auto& [time_ms, numbers, what] = event;
+    console.Line(fmt::format("    {}  {:<10}  attestation {}", TimeText(time_ms), what, numbers.Text()));
+    all.push_back({{"time", TimeText(time_ms)}, {"change", what}, {"attestations", numbers.Text()}});
+  }
+  return all;
 }
 
 absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) {
@@ -92,11 +124,11 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
   RETURN_IF_ERROR(CopyIntoPlace(console, o, profile));
   // The ledger knows what has happened since the backup was made.
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kRegistrar));
-  RETURN_IF_ERROR(office.registrar->Finish().status());
-  // Others have decided it, and their lines are lost.
-  office::OfficeLog& log = office.vault->log();
-  log.ActAs({office::Actor::Kind::kConnector, fmt::format("ledger (restore by {})", log.actor().name)});
-  ASSIGN_OR_RETURN(const office::Registrar::CaughtUp since, office.registrar->CatchUp());
+  const absl::Status finished = office.registrar->Finish().status();
+  if (IsAway(finished))
+    return Annotate(finished, "the backup is in place; to finish, run `symbolon records waiting --send`");
+  RETURN_IF_ERROR(finished);
+  const office::Registrar::CaughtUp& since = office.registrar->caught_up();
   // The vault is whole by now. The next publication searches again.
   const absl::StatusOr<office::Lost> found = office.registrar->FindLost();
   if (!absl::IsUnavailable(found.status())) RETURN_IF_ERROR(found.status());
@@ -107,9 +139,10 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
   console.Line(
       "  Its log, clerks and rules are those of the backup's day: see `symbolon clerk list`, and tell your "
       "auditor.");
+  Json json = {{"ok", true}, {"happened", ListHappened(console, lost)}};
   if (since.erased > 0) {
     console.Line(
-        fmt::format("  {} revoked or erased since the backup: destroyed here, too",
+        fmt::format("  {} erased since the backup: destroyed here, too",
                     since.erased == 1 ? "1 record was" : fmt::format("{} records were", since.erased)));
   }
   if (count > 0) {
@@ -127,12 +160,14 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
     console.Line(
         "        with the whole register as it is today. Everybody whom it attests anew needs a new "
         "certificate.");
+    console.Line("        Records that were entered one by one are in no table: enter them again.");
   }
-  console.Object({{"ok", true},
-                  {"vault", profile.vault_file},
-                  {"erased", since.erased},
-                  {"replaced", since.replaced},
-                  {"lost", found.ok() ? Json(count) : Json()}});
+  RETURN_IF_ERROR(ListUndecided(console, *office.vault, json));
+  json.update({{"vault", profile.vault_file},
+               {"erased", since.erased},
+               {"replaced", since.replaced},
+               {"lost", found.ok() ? Json(count) : Json()}});
+  console.Object(json);
   return kOk;
 }
 

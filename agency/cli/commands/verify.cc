@@ -3,7 +3,6 @@
 #include <termios.h>
 #include <unistd.h>
 
-#include <chrono>
 #include <utility>
 
 #include "base/status_macros.h"
@@ -25,7 +24,6 @@ namespace {
 
 constexpr uint64_t kMsPerSecond = 1000;
 constexpr uint64_t kMsPerDay = 86400 * kMsPerSecond;
-constexpr std::chrono::seconds kScansShareTrust{10};
 constexpr uint64_t kMaxAgeDays = uint64_t{100} * 365;
 
 struct VerifyArguments {
@@ -54,6 +52,8 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
     return "this does not show a forgery: inspect the passport itself, and get the state's current "
            "certificates";
   }
+  if (result.reason == ledger::Verdict::kRecordExpired) return "ask for a current document";
+  if (result.reason == ledger::Verdict::kOfficesDisagree) return "ask the issuing state before you accept it";
   if (result.reason == ledger::Verdict::kBadZone) return "read the zone again, with all its lines";
   if (result.reason >= ledger::Verdict::kNumberOnly && result.reason < ledger::Verdict::kBadZone)
     return "";  // PrintPassport says it
@@ -78,7 +78,8 @@ CheckOptions CheckOptionsOf(const VerifyArguments& o) {
       .linearizable = o.linearizable,
       .chip = o.chip,
       .distrusted = o.policy.distrusted,
-      .purpose = o.purpose};
+      .purpose = o.purpose,
+      .accepts_expired = o.policy.accepts_expired};
 }
 
 ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper) {
@@ -94,6 +95,7 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   if (paper.issuer_has_left)
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
   if (paper.fell_back) console.Line("  No node has answered: this was checked offline.");
+  if (paper.is_training) console.Line("  TRAINING NETWORK: none of its papers is real.");
   if (paper.by_snapshot) console.Line("  The status is that of the snapshot.");
   if (console.json()) console.Object(PaperJson(paper));
   if (const std::string next = NextStep(result, o.offline || o.policy.by_snapshot || paper.fell_back);
@@ -180,18 +182,10 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
   std::optional<ExitCode> worst;
   std::optional<ExitCode> of_address;  // counts only if no paper comes
   Scanner scanner;
-  using Clock = std::chrono::steady_clock;
-  Clock::time_point refreshed = Clock::now();
   passports::ZoneJoiner joiner;
   for (bool more = true; more;) {
     std::optional<std::string> line = scanner.Next();
     more = line.has_value();
-    // A sync may have brought a newer snapshot.
-    if (Clock::now() >= refreshed + kScansShareTrust) {
-      (o.policy.by_snapshot ? checker.Refresh() : checker.ReadFilesAgain())
-          .IgnoreError();  // the check tries again
-      refreshed = Clock::now();
-    }
     for (const std::string& text : line ? joiner.Add(*std::move(line)) : joiner.Finish()) {
       const auto checked = CheckOne(console, o, checker, text);
       if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier

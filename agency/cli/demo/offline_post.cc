@@ -13,6 +13,7 @@
 #include "client/statements.h"
 #include "client/verify/paper_checker.h"
 #include "office/certificate/code_text.h"
+#include "office/publish/change_records.h"
 
 namespace symbolon::cli {
 namespace {
@@ -36,8 +37,8 @@ absl::Status RevokeBirth(const Stage& stage) {
   ASSIGN_OR_RETURN(const Office office, stage.OfficeOf(kPrintingOffice));
   ASSIGN_OR_RETURN(const std::optional<uint64_t> id, office.vault->FindValid(kWrongBirth));
   if (!id) return absl::NotFoundError("the birth was not published");
-  RETURN_IF_ERROR(office.vault->Decide(*id, office::Standing::kToRevoke));
-  RETURN_IF_ERROR(office.registrar->TellDecisions());
+  RETURN_IF_ERROR(
+      office::ChangeRecords(*office.registrar, *office.vault, {office::Act::kRevoke, {*id}}).status());
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> node, stage.ClientOf(kPostAgency, "verifier"));
   api::AsOf as_of;
   return node->GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, &as_of).status();

@@ -4,6 +4,7 @@
 
 #include "base/status_macros.h"
 #include "cli/demo/stage.h"
+#include "office/publish/change_records.h"
 
 namespace symbolon::cli {
 
@@ -14,8 +15,8 @@ absl::Status TellRevocation(Stage& stage) {
   if (found.empty()) return absl::NotFoundError("the passport was not published");
   ASSIGN_OR_RETURN(const office::Version stolen, office.vault->Get(found[0]));
   const uint64_t number = stolen.attestation.value_or(0);
-  RETURN_IF_ERROR(office.vault->Decide(stolen.id, office::Standing::kToRevoke));
-  RETURN_IF_ERROR(office.registrar->TellDecisions());
+  RETURN_IF_ERROR(
+      office::ChangeRecords(*office.registrar, *office.vault, {office::Act::kRevoke, {stolen.id}}).status());
   stage.tell.Step("revoke", true, fmt::format("VNM-XNC revoked attestation {}", number),
                   {{"attestation_number", number}});
   for (const std::string& agency : stage.agencies) {

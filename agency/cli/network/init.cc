@@ -7,9 +7,9 @@
 #include "cli/network/node_folder.h"
 #include "cli/network/prepare.h"
 #include "client/files.h"
+#include "client/training.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
-#include "office/certificate/specimen.h"
 
 namespace symbolon::cli {
 namespace {
@@ -65,7 +65,7 @@ absl::Status InitNetwork(const NetworkPlan& plan, const std::string& plan_text, 
       RETURN_IF_ERROR(CreateStore(NodeData(network, agency.id), ledger::NetworkId(bytes), node.number));
     }
   }
-  RETURN_IF_ERROR(office::MarkAsTraining(GenesisFile(network).string(), bytes));
+  RETURN_IF_ERROR(MarkAsTraining(GenesisFile(network).string(), bytes));
   // Last: a folder with a genesis is a complete network.
   return WriteText(GenesisFile(network), bytes);
 }

@@ -97,7 +97,7 @@ bool IsDocument(ByteView text) {
 }
 
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options) {
+                                           const identity::VerifyOptions& options, bool linearizable) {
   text = WithoutMargin(text);
   const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
   const Issuers issuers(trust);
@@ -112,10 +112,12 @@ identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& t
     }
     return {WhyRefused(text, reference.status()), std::string(reference.status().message()), std::nullopt};
   }
+  facts.expiry_is_checked = true;
   identity::AddIssuer(trust, facts);
   const auto max_age_s = static_cast<int64_t>(options.max_status_age_ms / 1000);
-  const absl::Status known = ReadStatus(
-      *reference, lists.Get(facts.issuer, reference->uri, issuers, now_s, max_age_s), options.now_ms, facts);
+  const absl::Status known =
+      ReadStatus(*reference, lists.Get(facts.issuer, reference->uri, issuers, now_s, max_age_s, linearizable),
+                 options.now_ms, facts);
   const std::string part = known.ok() ? "" : "its status list: " + std::string(known.message());
   return {identity::JudgeStatus(facts, options), part, std::move(facts)};
 }

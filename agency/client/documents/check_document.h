@@ -13,6 +13,6 @@ bool IsDocument(ByteView text);
 
 // Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork.
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options);
+                                           const identity::VerifyOptions& options, bool linearizable = false);
 
 }  // namespace symbolon::documents

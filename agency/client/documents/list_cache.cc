@@ -9,6 +9,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/documents/jwt.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
 
@@ -27,7 +28,52 @@ absl::StatusOr<Bytes> Download(const std::string& uri) {
   return std::move(answer.body);
 }
 
+// As it says itself.
+std::string AddressOfList(ByteView token) {
+  const auto jwt = ParseJwt(token.substr(0, token.find_first_of(" \t\r\n")), "statuslist+jwt");
+  const std::string* const subject = jwt.ok() ? FindString(jwt->payload, "sub") : nullptr;
+  return subject != nullptr ? *subject : "";
+}
+
 }  // namespace
+
+std::string ListsBeside(const std::string& file) {
+  return (std::filesystem::path(file).parent_path() / "statuslists").string();
+}
+
+std::vector<Bytes> ListCache::Tokens() const {
+  std::vector<Bytes> tokens;
+  std::error_code error;
+  for (std::filesystem::directory_iterator file(folder_, error), end; !error && file != end;
+       file.increment(error)) {
+    if (file->path().extension() == ".jwt")
+      tokens.push_back(files::ReadWholeFile(file->path(), kMaxListFile).value_or(""));
+  }
+  return tokens;
+}
+
+absl::Status ListCache::Take(const Bytes& token, const Issuers& issuers, int64_t now_s) {
+  const std::string uri = AddressOfList(token);
+  ASSIGN_OR_RETURN(const StatusList list, StatusList::Read(token, uri, issuers, now_s));
+  Kept& kept = Find(uri, now_s);
+  const absl::StatusOr<StatusList> known = StatusList::Read(kept.token, uri, issuers, now_s);
+  if (known.ok() && (known->agency() != list.agency() || known->issued_s() > list.issued_s()))
+    return absl::OkStatus();
+  kept.token = token;
+  RETURN_IF_ERROR(files::CreateDirectories(folder_));
+  return files::WriteFileAtomically(FileOf(uri), token);
+}
+
+absl::Status ListCache::Renew(std::set<std::string> more, const Issuers& issuers, int64_t now_s) {
+  for (const Bytes& token : Tokens()) more.insert(AddressOfList(token));
+  more.erase("");
+  absl::Status first;
+  for (const std::string& uri : more) {
+    const absl::StatusOr<Bytes> token = Download(uri);
+    first.Update(Annotate(token.ok() ? Take(*token, issuers, now_s) : token.status(), uri));
+  }
+  return first;
+}
 
 std::string ListCache::FileOf(const std::string& uri) const {
   return (std::filesystem::path(folder_) / (ToHex(Sha256(uri)) + ".jwt")).string();
@@ -48,7 +94,8 @@ ListCache::Kept& ListCache::Find(const std::string& uri, int64_t now_s) {
 }
 
 absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::string& uri,
-                                          const Issuers& issuers, int64_t now_s, int64_t max_age_s) {
+                                          const Issuers& issuers, int64_t now_s, int64_t max_age_s,
+                                          bool linearizable) {
   const auto read = [&](ByteView token) -> absl::StatusOr<StatusList> {
     ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, issuers, now_s));
     if (list.agency() != agency) return absl::InvalidArgumentError("another agency has signed it");
@@ -60,12 +107,12 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
   const bool good = known.ok() && now_s - known->issued_s() <= max_age_s;
   // A clock that was set back must not keep it from asking.
   const bool just_asked = std::abs(now_s - kept.asked_s) < (good ? known->ttl_s() : kAskAgainS);
-  if (!online_ || just_asked) return known;
+  if (!online_ || (just_asked && !linearizable)) return known;
 
   kept.asked_s = now_s;
   absl::StatusOr<Bytes> token = Download(uri);
   absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
-  if (!newest.ok()) return known.ok() ? known : newest;
+  if (!newest.ok()) return known.ok() && !linearizable ? known : newest;
   // Somebody on the way may show an old list again.
   if (known.ok() && newest->issued_s() < known->issued_s()) return known;
   kept.token = *std::move(token);

@@ -5,12 +5,17 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "client/documents/issuers.h"
 #include "client/documents/status_list.h"
 
 namespace symbolon::documents {
+
+// With profile and trust bundle in one folder, what was asked for online also serves offline.
+std::string ListsBeside(const std::string& file);
 
 // Not thread-safe.
 class ListCache {
@@ -20,9 +25,16 @@ class ListCache {
 
   // The newest list that is known of this agency at this address. Its server is asked for another one when the list says so
   // (ttl), and at most once a minute when there is no good one: none that was signed in the last `max_age_s` seconds. Errors
-  // say why there is none.
+  // say why there is none. If `linearizable`, the server must answer now.
   absl::StatusOr<StatusList> Get(const std::string& agency, const std::string& uri, const Issuers& issuers,
-                                 int64_t now_s, int64_t max_age_s);
+                                 int64_t now_s, int64_t max_age_s, bool linearizable = false);
+
+  // Keeps a list that comes from elsewhere, unless a newer one is known.
+  absl::Status Take(const Bytes& token, const Issuers& issuers, int64_t now_s);
+  // All that the folder has.
+  std::vector<Bytes> Tokens() const;
+  // Asks for each of these anew, and for those at `more`. The error is the first.
+  absl::Status Renew(std::set<std::string> more, const Issuers& issuers, int64_t now_s);
 
  private:
   struct Kept {

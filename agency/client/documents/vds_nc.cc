@@ -15,6 +15,9 @@ namespace {
 
 constexpr size_t kMaxName = 39;  // of the MRZ of a passport
 constexpr std::string_view kPrivateType = "symbolon.";
+// The members of `end`, and their attributes. They are empty while the marriage lasts.
+constexpr std::pair<const char*, const char*> kEndOfMarriage[] = {{"d", "dissolution_date"},
+                                                                  {"k", "dissolution_kind"}};
 
 absl::Status SealRefused(const std::string& why) {
   return absl::InvalidArgumentError("seal: " + why);
@@ -36,7 +39,10 @@ Json PersonOf(const identity::Record& record, const std::string& prefix) {
 Json MessageOf(const identity::Record& record, const StatusReference& status) {
   const bool marriage = identity::FindSlot(*record.type, "party_1_sex") != nullptr;
   Json message = {{"pid", PersonOf(record, marriage ? "party_1_" : "")}, {"status", StatusClaim(status)}};
-  if (marriage) message["pid2"] = PersonOf(record, "party_2_");
+  if (marriage) {
+    message["pid2"] = PersonOf(record, "party_2_");
+    for (const auto& [member, slot] : kEndOfMarriage) message["end"][member] = record.Get(slot);
+  }
   const std::string_view key = record.type->slots[record.type->key_slot].name;
   if (const ByteView code = record.Get("document_code"); !code.empty()) {
     message["pid"]["dt"] = code;
@@ -133,6 +139,13 @@ absl::StatusOr<std::string> IssueVdsNc(const identity::Record& record, const Doc
 void ReadMessage(const Json& message, identity::PresentationFacts& facts) {
   ReadPerson(message, "pid", message.contains("pid2") ? "party_1_" : "", facts);
   ReadPerson(message, "pid2", "party_2_", facts);
+  const Json* const end = FindObject(message, "end");
+  for (const auto& [member, name] : kEndOfMarriage) {
+    const std::string* const said = end != nullptr ? FindString(*end, member) : nullptr;
+    const identity::Slot* const slot = identity::FindSlot(*facts.record_type, name);
+    if (said != nullptr && slot != nullptr)
+      facts.attributes.push_back({slot, said->empty() ? std::nullopt : std::optional(*said)});
+  }
   std::sort(facts.attributes.begin(), facts.attributes.end(),
             [](const auto& a, const auto& b) { return a.slot->number < b.slot->number; });
 }

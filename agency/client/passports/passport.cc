@@ -55,7 +55,8 @@ std::string_view WhyName(Why why) {
                                          "status_in_doubt",
                                          "no_zone",
                                          "zone_differs",
-                                         "zone_revoked"};
+                                         "zone_revoked",
+                                         "offices_disagree"};
   return kNames[static_cast<size_t>(why)];
 }
 
@@ -76,6 +77,13 @@ Json FindingJson(const Finding& finding) {
       {"zone_matches", finding.zone_matches},    {"expired", finding.expired},  {"office", finding.office}};
   if (!finding.other_purposes.empty()) json["other_purposes"] = finding.other_purposes;
   if (finding.left_today) json["left_today"] = *finding.left_today;
+  if (!finding.contrary) return json;
+  for (const identity::PresentationFacts* const facts : {&*finding.record->facts, &*finding.contrary}) {
+    json["records"].push_back({{"issuer", facts->issuer},
+                               {"office", facts->office},
+                               {"attestation_number", *facts->attestation_number},
+                               {"status", ledger::StatusName(*facts->status)}});
+  }
   return json;
 }
 

@@ -42,18 +42,19 @@ std::string_view OutcomeName(Outcome outcome);
 enum class Why : uint8_t {
   kNone,
   kOffline,
-  kBadInput,       // state or number is missing, or is none
-  kNoOffice,       // the state is a member, but none of its agencies issues travel documents
-  kNoKey,          // the office has not set up this look-up
-  kNotPermitted,   // not to this agency, or not for this purpose
-  kBudgetUsedUp,   // until midnight UTC
-  kNoOwnNode,      // another agency's node could learn who is here, so it is not asked
-  kNoAnswer,       // of the office's node
-  kBadAnswer,      // a node does not prove what it says
-  kStatusInDoubt,  // a record matches, but its issuer is suspended or its status too old
-  kNoZone,         // only the number was given
-  kZoneDiffers,    // the office has this number with another zone, or has not yet tagged the record
-  kZoneRevoked,    // this zone's record is revoked, and a valid one has the number with another zone
+  kBadInput,         // state or number is missing, or is none
+  kNoOffice,         // the state is a member, but none of its agencies issues travel documents
+  kNoKey,            // the office has not set up this look-up
+  kNotPermitted,     // not to this agency, or not for this purpose
+  kBudgetUsedUp,     // until midnight UTC
+  kNoOwnNode,        // another agency's node could learn who is here, so it is not asked
+  kNoAnswer,         // of the office's node
+  kBadAnswer,        // a node does not prove what it says
+  kStatusInDoubt,    // a record matches, but its issuer is suspended or its status too old
+  kNoZone,           // only the number was given
+  kZoneDiffers,      // the office has this number with another zone, or has not yet tagged the record
+  kZoneRevoked,      // this zone's record is revoked, and a valid one has the number with another zone
+  kOfficesDisagree,  // one has a valid record, and another has revoked or suspended its own
 };
 // "", "offline", "bad_input", "no_office", ...
 std::string_view WhyName(Why why);
@@ -69,6 +70,8 @@ struct Finding {
   std::optional<identity::PresentationResult> record = {};
   std::vector<std::string> other_purposes = {};  // with kNotPermitted: those that the office permits
   std::optional<uint32_t> left_today = {};       // of the office's budget, where the fewest are left
+  std::optional<identity::PresentationFacts> contrary =
+      {};  // with kOfficesDisagree: the record that is not valid
 };
 
 // The finding as the verdict on a paper. Only a zone that matches gives attributes.

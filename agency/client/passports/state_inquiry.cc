@@ -82,9 +82,10 @@ struct Matches {
     }
     return best;
   }
-  bool IsValid() const {
-    return std::ranges::find(records, ledger::Verdict::kAccepted, &PresentationResult::reason) !=
-           records.end();
+  bool IsValidAt(const ledger::Agency& agency) const {
+    return std::ranges::any_of(records, [&](const PresentationResult& record) {
+      return record.reason == ledger::Verdict::kAccepted && record.facts->issuer == agency.id;
+    });
   }
 
   std::vector<PresentationResult> records;
@@ -137,12 +138,39 @@ Finding NumberOnly(const Open& open, const PresentationResult& record) {
   return finding;
 }
 
+// An office that has a valid record itself has taken its own revocation back. A successor says that it was a duplicate.
+Finding UnlessDisputed(const Matches& matches, Finding finding) {
+  if (finding.outcome == Outcome::kNotAsked) return finding;
+  for (const PresentationResult& other : matches.records) {
+    if (other.reason != ledger::Verdict::kRevoked && other.reason != ledger::Verdict::kSuspended) continue;
+    const auto takes_it_back = [&](const PresentationResult& own) {
+      return own.facts && own.facts->issuer == other.facts->issuer &&
+             own.facts->office == other.facts->office &&
+             (own.facts->status == Status::kValid ||
+              own.facts->attestation_number > other.facts->attestation_number);
+    };
+    if (std::ranges::any_of(matches.records, takes_it_back)) continue;
+    const auto words = [](const identity::PresentationFacts& of) {
+      return fmt::format("attestation {} of {}, office {}, is {}", *of.attestation_number, of.issuer,
+                         of.office, ledger::StatusName(*of.status));
+    };
+    Explain({Why::kOfficesDisagree, "", words(*finding.record->facts) + "; " + words(*other.facts)}, finding);
+    finding.outcome = Outcome::kNotAsked;
+    finding.record->reason = ledger::Verdict::kOfficesDisagree;
+    finding.contrary = other.facts;
+    break;
+  }
+  return finding;
+}
+
 // A correction leaves a revoked record behind, so a revoked match counts last.
 Finding Conclude(const Open& open) {
-  if (const auto* record = open.zone.With(Status::kValid)) return Matched(Outcome::kValid, *record, true);
+  if (const auto* record = open.zone.With(Status::kValid))
+    return UnlessDisputed(open.zone, Matched(Outcome::kValid, *record, true));
   if (const auto* record = open.zone.With(Status::kSuspended))
     return Matched(Outcome::kSuspended, *record, true);
-  if (const auto* record = open.number.With(Status::kValid)) return NumberOnly(open, *record);
+  if (const auto* record = open.number.With(Status::kValid))
+    return UnlessDisputed(open.number, NumberOnly(open, *record));
   if (const auto* record = open.zone.With(Status::kRevoked)) return Matched(Outcome::kRevoked, *record, true);
   if (const auto* record = open.number.With(Status::kSuspended))
     return Matched(Outcome::kSuspended, *record, false);
@@ -220,9 +248,9 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
 
 // Each query costs budget, so none is made that could not change the finding.
 bool IsWorthAsking(const Way& way, const Open& open) {
-  if (way.by->name == kByZone) return !open.passport->mrz.empty() && !open.zone.IsValid();
+  if (way.by->name == kByZone) return !open.passport->mrz.empty() && !open.zone.IsValidAt(*way.office);
   return !IsVisa(*open.passport) && open.zone.With(Status::kValid) == nullptr &&
-         open.zone.With(Status::kSuspended) == nullptr && !open.number.IsValid();
+         open.zone.With(Status::kSuspended) == nullptr && !open.number.IsValidAt(*way.office);
 }
 
 void AskInOneWay(const AskOffice& ask, std::vector<Open>& all, Way& way) {

@@ -80,6 +80,8 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
     alone.reason = is_void       ? Verdict::kAttestationVoid
                    : alone.facts ? Verdict::kStatusUnknown
                                  : Verdict::kUnknownAttestation;
+    if (alone.reason == Verdict::kUnknownAttestation)
+      alone.part = "the paper is altered, or of another network";
     return alone;
   }
   ASSIGN_OR_RETURN(ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));

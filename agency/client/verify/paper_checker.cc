@@ -11,8 +11,8 @@
 #include "client/connect.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
-#include "client/offline/post_link.h"
 #include "client/patience.h"
+#include "client/training.h"
 #include "client/verify/online.h"
 #include "client/verify/result_json.h"
 #include "client/verify/unconfirmed.h"
@@ -22,11 +22,6 @@ namespace {
 
 // Long enough to get past one node that is down.
 constexpr std::chrono::seconds kWaitForNodes{3};
-
-// With profile and trust bundle in one folder, what was asked for online also serves offline.
-std::string ListsBeside(const std::string& file) {
-  return (Path(file).parent_path() / "statuslists").string();
-}
 
 absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
   std::string without_address;
@@ -73,6 +68,8 @@ Json PaperJson(const CheckedPaper& paper) {
   if (paper.chip) json["chip"] = paper.chip->json;
   if (paper.passport) json["passport"] = passports::FindingJson(*paper.passport);
   if (paper.zone) json["passport"]["zone"] = passports::ZoneJson(*paper.zone);
+  if (!paper.validity.empty()) json["validity"] = paper.validity;
+  if (paper.is_training) json["training"] = true;
   if (paper.issuer_has_left) json["issuer_has_left"] = true;
   if (paper.fell_back) json["offline"] = true;
   if (paper.by_snapshot) json["by_snapshot"] = true;
@@ -96,7 +93,8 @@ absl::StatusOr<PaperChecker::Connection> PaperChecker::Reach(const TrustSources&
   ASSIGN_OR_RETURN(std::shared_ptr<api::Client> client, Connect(profile));
   std::string first = client->NodeName();
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
-  return Connection{std::move(client), std::move(first), std::move(trust)};
+  return Connection{std::move(client), std::move(first), std::move(trust),
+                    IsTrainingNetwork(profile.genesis_file)};
 }
 
 absl::Status PaperChecker::Take(absl::StatusOr<Connection> reached) {
@@ -109,23 +107,37 @@ absl::Status PaperChecker::Take(absl::StatusOr<Connection> reached) {
   client_ = std::move(reached->client);
   first_node_ = std::move(reached->first_node);
   trust_ = std::move(reached->trust);
-  lists_.emplace(ListsBeside(sources_.profile), /*online=*/true);
+  is_training_ |= reached->is_training;
+  lists_.emplace(documents::ListsBeside(sources_.profile), /*online=*/true);
   if (!sources_.bundle.empty()) statuses_.emplace(sources_.bundle, *trust_, note_);
   return absl::OkStatus();
 }
 
 absl::Status PaperChecker::Refresh() {
   trust_.reset();
-  if (sources_.profile.empty()) return ReadBundle();
-  if (sources_.link != nullptr) return RefreshInTime();
-  return Take(Reach(sources_, note_, std::move(client_), first_node_));
+  if (sources_.link != nullptr) link_state_ = sources_.link->state();
+  absl::Status status = sources_.profile.empty() ? ReadBundle()
+                        : sources_.link != nullptr
+                            ? RefreshInTime()
+                            : Take(Reach(sources_, note_, std::move(client_), first_node_));
+  refreshed_ = std::chrono::steady_clock::now();
+  return status;
 }
 
-absl::Status PaperChecker::ReadFilesAgain() {
-  if (sources_.bundle.empty() || !trust_) return absl::OkStatus();
-  if (!client_) return ReadBundle();
-  statuses_.emplace(sources_.bundle, *trust_, note_);
-  return absl::OkStatus();
+// A refresh reads the snapshot, so it is too slow for each paper. A new head is signed every ten seconds, too, so the suspension
+// of an issuer shows no later than a revocation.
+bool PaperChecker::IsDue() const {
+  constexpr std::chrono::seconds kTrustHolds{10}, kBetweenReconnects{1};
+  const auto age = std::chrono::steady_clock::now() - refreshed_;
+  if (!trust_ || age >= kTrustHolds) return true;
+  if (sources_.link == nullptr) return false;
+  const offline::LinkState now = sources_.link->state();
+  return now.offline != link_state_.offline || now.contact_ms != link_state_.contact_ms ||
+         now.snapshot_ms != link_state_.snapshot_ms || (!now.offline && !client_ && age > kBetweenReconnects);
+}
+
+absl::Status PaperChecker::RefreshIfDue() {
+  return IsDue() ? Refresh() : absl::OkStatus();
 }
 
 absl::Status PaperChecker::RefreshInTime() {
@@ -153,7 +165,8 @@ absl::Status PaperChecker::ReadBundle() {
   trust_.reset();
   if (sources_.bundle.empty()) return absl::InvalidArgumentError("name a profile or a trust bundle");
   ASSIGN_OR_RETURN(trust_, ReadNewestTrustFile(sources_.bundle, note_));
-  lists_.emplace(ListsBeside(sources_.bundle), /*online=*/false);
+  is_training_ |= IsTrainingGenesis(trust_->genesis());
+  lists_.emplace(documents::ListsBeside(sources_.bundle), /*online=*/false);
   statuses_.emplace(sources_.bundle, *trust_, note_);
   return absl::OkStatus();
 }
@@ -172,7 +185,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
   limits.now_ms = NowMs();
   CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
   if (documents::IsDocument(text)) {
-    paper.result = documents::CheckDocument(text, *trust_, *lists_, limits);
+    paper.result = documents::CheckDocument(text, *trust_, *lists_, limits, options.linearizable);
     return paper;
   }
   const auto& presentation = prepared.presentation;
@@ -240,7 +253,7 @@ std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vect
   constexpr size_t kManyHashes = 1024, kManySignatures = 64;
   std::vector<Prepared> prepared(texts.size());
   OnAllCores(texts.size(), kManyHashes, [&](size_t i) { prepared[i].presentation = DecodeShown(texts[i]); });
-  absl::Status ready = trust_ ? absl::OkStatus() : Refresh();
+  absl::Status ready = RefreshIfDue();
   if (asks()) AskInTime(prepared, options);
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
@@ -261,8 +274,21 @@ std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vect
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options,
                                                  Prepared& prepared) {
-  if (passports::LooksLikeZone(text) || (text.empty() && options.chip.any())) return CheckZone(text, options);
-  if (!trust_) RETURN_IF_ERROR(Refresh());
+  const bool is_zone = passports::LooksLikeZone(text) || (text.empty() && options.chip.any());
+  ASSIGN_OR_RETURN(CheckedPaper paper,
+                   is_zone ? CheckZone(text, options) : CheckShown(text, options, prepared));
+  paper.is_training = is_training_;
+  if (paper.passport && paper.passport->expired) paper.validity = kHasExpired;
+  if (!is_zone && paper.result.facts) paper.validity = ValidityOf(*paper.result.facts, NowMs());
+  if (paper.validity == kHasExpired && paper.result.reason == ledger::Verdict::kAccepted &&
+      !options.accepts_expired)
+    paper.result.reason = ledger::Verdict::kRecordExpired;
+  return paper;
+}
+
+absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, const CheckOptions& options,
+                                                      Prepared& prepared) {
+  RETURN_IF_ERROR(RefreshIfDue());
   absl::StatusOr<CheckedPaper> judged = Judge(text, options, prepared);
   const auto is_open = [](identity::Answer answer) {
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;

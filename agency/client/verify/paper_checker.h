@@ -4,6 +4,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <chrono>
 #include <future>
 #include <memory>
 #include <optional>
@@ -16,14 +17,12 @@
 #include "client/documents/list_cache.h"
 #include "client/observer.h"
 #include "client/offline/known_statuses.h"
+#include "client/offline/post_link.h"
 #include "client/passports/passport_checker.h"
 #include "client/verify/chip_report.h"
+#include "client/verify/validity.h"
 
 namespace symbolon {
-
-namespace offline {
-class PostLink;
-}
 
 // By what papers are judged. With both files, the trust bundle counts when no node answers. So does the status
 // snapshot beside it (docs/offline.md).
@@ -46,6 +45,7 @@ struct CheckOptions {
   std::vector<std::string> distrusted = {};          // nodes whose signatures in a code do not count
   std::string purpose = passports::kDefaultPurpose;  // for which a passport's office is asked
   bool waits_for_nodes = false;  // CheckAll gives a slow node its time, also with a PostLink
+  bool accepts_expired = false;  // what is genuine, but expired, counts as verified
 };
 
 struct CheckedPaper {
@@ -57,6 +57,8 @@ struct CheckedPaper {
   // Both are set if the text is a machine-readable zone that can be read.
   std::optional<passports::Zone> zone = {};
   std::optional<passports::Finding> passport = {};
+  std::string_view validity = {};  // ValidityOf
+  bool is_training = false;        // the network is
 };
 
 // The verdict on what could not even be read as a text.
@@ -74,15 +76,12 @@ class PaperChecker {
 
   // Learns who the members are now. The connection stays open from one call to the next while the first node answers.
   absl::Status Refresh();
-  // Takes in a newer bundle or snapshot, and asks nobody.
-  absl::Status ReadFilesAgain();
+  // Every check does this first. It refreshes what is older than ten seconds, and what the link has news about.
+  absl::Status RefreshIfDue();
   // By what the last Refresh has learned. Null before it, or when it has failed.
   const ledger::Trust* trust() const { return trust_ ? &*trust_ : nullptr; }
 
-  // Whether it asks a node, or goes by the files.
-  bool is_online() const { return client_ != nullptr; }
-
-  // Calls Refresh if nothing is trusted yet. A text that is no paper is unreadable: that is a verdict, too. An error means that
+  // A text that is no paper is unreadable: that is a verdict, too. An error means that
   // nothing is known about the paper.
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
 
@@ -90,7 +89,7 @@ class PaperChecker {
   std::vector<absl::StatusOr<CheckedPaper>> CheckAll(const std::vector<std::string_view>& texts,
                                                      const CheckOptions& options);
 
-  // As PassportChecker's Check and Count. They call Refresh, too.
+  // As PassportChecker's Check and Count.
   absl::StatusOr<std::vector<passports::Finding>> CheckPassports(const std::vector<passports::Passport>& all,
                                                                  const passports::AskOptions& options);
   absl::StatusOr<std::vector<passports::Queries>> CountQueries(const std::vector<passports::Passport>& all,
@@ -101,6 +100,7 @@ class PaperChecker {
     std::shared_ptr<api::Client> client;
     std::string first_node;
     ledger::Trust trust;
+    bool is_training = false;
   };
 
   // Whether a node is asked, and how many changes of the members are known.
@@ -120,6 +120,9 @@ class PaperChecker {
                                           std::shared_ptr<api::Client> open, const std::string& first_node);
   absl::Status Take(absl::StatusOr<Connection> reached);
   absl::Status RefreshInTime();
+  bool IsDue() const;
+  absl::StatusOr<CheckedPaper> CheckShown(std::string_view text, const CheckOptions& options,
+                                          Prepared& prepared);
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
   absl::Status ReadBundle();
   bool asks() const { return client_ && !sources_.by_snapshot; }
@@ -135,6 +138,9 @@ class PaperChecker {
   std::shared_ptr<api::Client> client_;  // none without a network
   std::string first_node_;
   std::optional<ledger::Trust> trust_;
+  std::chrono::steady_clock::time_point refreshed_;
+  offline::LinkState link_state_;  // at that time
+  bool is_training_ = false;
   std::optional<documents::ListCache> lists_;
   std::optional<offline::KnownStatuses> statuses_;    // with a bundle
   std::future<absl::StatusOr<Connection>> reaching_;  // with a link: an attempt that took too long

@@ -28,7 +28,7 @@ absl::Status LearnOfficesRules(api::Client& node, bool linearizable, ledger::Tru
 absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
     const std::vector<passports::Passport>& all, const passports::AskOptions& options) {
   // Only the first node finds passports, so it gets a new chance.
-  if (!trust_ || (client_ && client_->NodeName() != first_node_)) {
+  if (IsDue() || (client_ && client_->NodeName() != first_node_)) {
     const absl::Status refreshed = Refresh();
     if (IsAway(refreshed)) {  // and there is no bundle
       ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile));
@@ -48,7 +48,7 @@ absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
 
 absl::StatusOr<std::vector<passports::Queries>> PaperChecker::CountQueries(
     const std::vector<passports::Passport>& all, const std::string& purpose) {
-  if (!trust_) RETURN_IF_ERROR(Refresh());
+  RETURN_IF_ERROR(RefreshIfDue());
   return passports_.Count(all, purpose, *trust_);
 }
 
@@ -74,6 +74,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckZone(std::string_view text, cons
              .zone = *std::move(zone),
              .passport = std::move(found[0])};
   }
+  if (options.accepts_expired && paper.result.reason == ledger::Verdict::kPassportExpired)
+    paper.result.reason = ledger::Verdict::kAccepted;
   if (chip) paper.chip = chip->Join(paper.result);
   return paper;
 }

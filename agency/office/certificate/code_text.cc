@@ -22,10 +22,10 @@ constexpr size_t kMostCharacters = 1540;
 // every desk can read them.
 constexpr std::pair<std::string_view, const char*> kByImportance[] = {
     {"birth",
-     "family_name_latin given_name_latin, birth_date, sex, "
+     "family_name_latin given_name_latin, birth_date, sex, nationality, "
      "mother_family_name_latin mother_given_name_latin, "
      "father_family_name_latin father_given_name_latin, "
-     "family_name given_name, birth_country, nationality"},
+     "family_name given_name, birth_country"},
     {"death",
      "family_name_latin given_name_latin, death_date, birth_date, sex, family_name given_name, "
      "spouse_family_name_latin spouse_given_name_latin, birth_country"},
@@ -36,13 +36,13 @@ constexpr std::pair<std::string_view, const char*> kByImportance[] = {
      "party_1_family_name party_1_given_name, party_2_family_name party_2_given_name"},
     {"identity_document",
      "family_name_latin given_name_latin, document_number, birth_date, sex, "
-     "family_name given_name, expiry_date, nationality, document_kind, issuing_country"},
+     "family_name given_name, nationality, document_kind, issuing_country"},
     {"travel_document",
      "family_name_latin given_name_latin, document_number, birth_date, sex, "
-     "expiry_date, family_name given_name, nationality, issuing_state"},
+     "family_name given_name, nationality, issuing_state"},
     {"protection_status",
      "family_name_latin given_name_latin, status_kind, individual_number, birth_date, sex, "
-     "expiry_date, family_name given_name, nationality, granting_country"},
+     "family_name given_name, nationality, granting_country"},
 };
 constexpr std::string_view kLatin = "_latin";
 
@@ -79,6 +79,10 @@ absl::StatusOr<std::string> CodeText(const identity::Credential& credential) {
   const auto* const groups =
       std::ranges::find(kByImportance, type.name, [](const auto& of_type) { return of_type.first; });
   std::vector<std::string> names;
+  // Also when the record has none: a line on the paper can be covered.
+  for (const char* const end : {"expiry_date", "dissolution_date", "dissolution_kind"}) {
+    if (identity::FindSlot(type, end) != nullptr) names.emplace_back(end);
+  }
   std::string text;
   for (const absl::string_view group : absl::StrSplit(groups->second, ", ")) {
     const size_t before = names.size();

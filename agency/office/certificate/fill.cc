@@ -342,8 +342,10 @@ absl::StatusOr<std::string> FillTemplate(const SvgNode& svg, const CertificatePa
   }
   const auto [left, top, width] = numbers;
   Part mark;
-  if (page.is_specimen) {
-    ASSIGN_OR_RETURN(const SvgNode words, ParseSvg(SpecimenMark(*FindLanguage(page.language), left, top)));
+  if (page.is_specimen || page.is_suspended) {
+    ASSIGN_OR_RETURN(
+        const SvgNode words,
+        ParseSvg(SpecimenMark(*FindLanguage(page.language), page.is_specimen, page.is_suspended, left, top)));
     ASSIGN_OR_RETURN(mark, Filler(page, width, words).Fill(words, {}));
   }
   ASSIGN_OR_RETURN(Part part, Filler(page, width, svg, std::move(mark.svg)).Fill(svg, {}));

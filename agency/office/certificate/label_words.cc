@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 72> kAllLabel = {{
+constexpr std::array<Meaning, 73> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -233,6 +233,9 @@ constexpr std::array<Meaning, 72> kAllLabel = {{
     {"signature",
      {{"Signature", "ลายมือชื่อ", "স্বাক্ষর", "التوقيع", "Chữ ký", "Lagda", "Signature", "Firma", "Assinatura"}}},
     {"seal", {{"Seal", "ตราประทับ", "সিলমোহর", "الختم", "Con dấu", "Selyo", "Sceau", "Sello", "Selo"}}},
+    {"suspended_mark",
+     {{"SUSPENDED", "ถูกระงับ", "স্থগিত", "معلّقة", "TẠM ĐÌNH CHỈ", "SUSPENDIDO", "SUSPENDU", "SUSPENDIDO",
+       "SUSPENSO"}}},
     // On the sheets of a training network.
     {"specimen",
      {{"SPECIMEN", "ตัวอย่าง", "নমুনা", "نموذج", "BẢN MẪU", "HALIMBAWA", "SPÉCIMEN", "ESPÉCIMEN", "ESPÉCIME"}}},

@@ -23,6 +23,7 @@ struct CertificatePage {
   bool check_at_code = false;  // `check_at` is a small QR code too, if the template has a square for it
   const Letterhead* letterhead = nullptr;  // must live as long as the page
   bool is_specimen = false;
+  bool is_suspended = false;
 };
 
 // InvalidArgument unless all values have their canonical form: no control characters, no endless texts. Names

@@ -8,10 +8,10 @@
 #include "client/check_address.h"
 #include "client/files.h"
 #include "client/statements.h"
+#include "client/training.h"
 #include "identity/canonical/value.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/fill.h"
-#include "office/certificate/specimen.h"
 #include "office/certificate/words.h"
 #include "office/vault/approvals.h"
 
@@ -145,6 +145,7 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
   ASSIGN_OR_RETURN(const std::string code, CodeText(credential));
   RETURN_IF_ERROR(NoteMissingSquares(*credential.record.type));
   const ledger::SignedStatement& said = credential.statement;
+  ASSIGN_OR_RETURN(const bool is_suspended, vault_->IsSuspended(said.statement.attestation_number));
   return print({.record = credential.record,
                 .language = options_.language,
                 .issuer = issuer_,
@@ -156,7 +157,8 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
                 .number = held.number,
                 .check_at_code = has_address_code_,
                 .letterhead = &letterhead_,
-                .is_specimen = is_specimen_});
+                .is_specimen = is_specimen_,
+                .is_suspended = is_suspended || said.statement.status == ledger::Status::kSuspended});
 }
 
 absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {

@@ -8,6 +8,7 @@
 #include "identity/canonical/number.h"
 #include "identity/same_person.h"
 #include "office/import/sum_row.h"
+#include "office/rules/record_rules.h"
 
 namespace symbolon::office {
 namespace {
@@ -264,16 +265,9 @@ absl::Status RecordReader::FindRepeated(RowInWork& row) {
 
 void RefuseFutureDates(const Mapping& mapping, const std::string& today, const identity::Record& record,
                        ImportedRow& row) {
-  if (today.empty()) return;
-  for (const identity::Slot& slot : mapping.type->slots) {
-    const bool has_happened =
-        HoldsDate(slot) && slot.presence != identity::Presence::kDerived && slot.name != "expiry_date";
-    const std::optional<Bytes>& date = record.values[slot.number];
-    if (!has_happened || !date) continue;
-    const ByteView known = ByteView(*date).substr(0, date->find('X'));
-    if (known <= ByteView(today).substr(0, known.size())) continue;
-    const FieldMapping* const field = mapping.Find(slot);
-    row.refusals.push_back({row.line, field != nullptr ? field->ReportedColumn() : std::string(slot.name),
+  for (const identity::Slot* const slot : FutureDates(record, today)) {
+    const FieldMapping* const field = mapping.Find(*slot);
+    row.refusals.push_back({row.line, field != nullptr ? field->ReportedColumn() : std::string(slot->name),
                             identity::RejectCode::kInFuture});
   }
 }

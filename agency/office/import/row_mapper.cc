@@ -14,6 +14,7 @@
 #include "office/import/proposal/vocabulary.h"
 #include "office/import/written_date.h"
 #include "office/import/zone_check.h"
+#include "office/rules/record_rules.h"
 
 namespace symbolon::office {
 namespace {
@@ -174,6 +175,7 @@ class RowMapper::Row {
     for (const identity::Finding& warning : findings.warnings) {
       if (!refused_[warning.slot->number]) Warn(Reported(*warning.slot), warning.reason);
     }
+    for (const identity::Finding& odd : Implausibilities(record_)) Warn(Reported(*odd.slot), odd.reason);
     CheckZone();
   }
 
@@ -404,6 +406,10 @@ class RowMapper::Row {
     const identity::Canonical<identity::PersonName> name = identity::CanonicalPersonName(family, given, lang);
     if (name.ok()) {
       if (!IsRefused(person)) SetName(person, *name);
+      const bool has_two_names = person.family != nullptr && person.given != nullptr &&
+                                 !ValueOf(*person.family).empty() && !ValueOf(*person.given).empty();
+      if (has_two_names && family.empty())
+        Warn(Reported(*person.family_latin), identity::RejectCode::kNoLatinFamilyName);
       return;
     }
     for (const auto& [slot, raw] : {std::pair(person.family_latin, &family), {person.given_latin, &given}}) {

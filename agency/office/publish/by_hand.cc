@@ -46,4 +46,9 @@ bool KeepByHand(const HeldRecord& held, identity::Record& record) {
   return true;
 }
 
+void KeepNotesByHand(const HeldRecord& held, HeldRecord& next) {
+  next.by_hand = held.by_hand;
+  if (held.by_hand->before.contains(held.record.type->key_slot)) next.number = held.number;
+}
+
 }  // namespace symbolon::office

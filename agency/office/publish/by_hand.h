@@ -12,4 +12,7 @@ void NoteByHand(const HeldRecord& before, uint64_t now_ms, HeldRecord& after);
 // Whether the register's `record` still has the old values of what was corrected by hand. Then they become those of `held`.
 bool KeepByHand(const HeldRecord& held, identity::Record& record);
 
+// For the next version of a record whose correction was kept. That may have been one of its number.
+void KeepNotesByHand(const HeldRecord& held, HeldRecord& next);
+
 }  // namespace symbolon::office

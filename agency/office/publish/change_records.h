@@ -10,22 +10,10 @@
 #include <vector>
 
 #include "office/publish/registrar.h"
+#include "office/rules/decide.h"
 #include "office/vault/act.h"
 
 namespace symbolon::office {
-
-struct RecordChange {
-  Act act = Act::kRevoke;
-  std::vector<uint64_t> ids{};          // one; to revoke or erase, also several
-  std::vector<std::string> settings{};  // of a correction (SetAttributes)
-};
-
-struct ChangeOutcome {
-  std::vector<uint64_t> attestations{};  // of the versions that were named
-  std::optional<uint64_t> successor{};   // the attestation of the new version
-  bool suspended = false;                // afterwards
-  bool revoked_in_register = false;
-};
 
 // Asked when nothing but a rule stands against the change. `next` is the new version, or null. The outcome has no successor yet.
 using AskAboutChange =
@@ -36,10 +24,15 @@ absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act);
 
 // Obeys the office's rules (Approvals::Permit). If one of the records cannot be changed, none is.
 absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, const RecordChange& change,
-                                            const AskAboutChange& ask);
+                                            const AskAboutChange& ask = nullptr);
 
 // Approves a request of ChangeRecords as the vault's actor, and carries it out in the name of the clerk who has asked.
 absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, uint64_t request,
-                                            const AskAboutChange& ask);
+                                            const AskAboutChange& ask = nullptr);
+
+// One transaction, whether or not the vault has the records: the ledger takes all changes or none. After a kill the same call
+// brings the vault up to the ledger, also if the ledger refuses the repetition.
+absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
+                                         const std::vector<ledger::StatusChange>& changes);
 
 }  // namespace symbolon::office

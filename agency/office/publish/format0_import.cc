@@ -8,8 +8,10 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/publish/apply.h"
 #include "office/publish/known.h"
 #include "office/vault/approvals.h"
+#include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -18,6 +20,7 @@ struct InVault {
   bool known = false;
   std::optional<uint64_t> valid;  // the attestation, if it has not ended
   bool is_equal = false;          // that version has the same values
+  uint64_t id = 0;
 };
 
 // Without their slots: a table now makes a single name the family name, and format 0 did not.
@@ -37,7 +40,7 @@ absl::StatusOr<InVault> LookInVault(Vault& vault, const Format0File& file, const
     ASSIGN_OR_RETURN(const HeldRecord held, vault.Record(id));
     if (held.record.type != file.type || held.record.values[file.type->key_slot] != file.number) continue;
     const bool is_valid = held.standing == Standing::kValid;
-    if (!IsSamePerson(held.record, record)) {
+    if (!MayBeSamePerson(held.record, record)) {
       if (!is_valid || held.number != file.number || file.status == ledger::Status::kRevoked) continue;
       return absl::FailedPreconditionError(file.path +
                                            ": in the vault, its number belongs to another person");
@@ -45,23 +48,25 @@ absl::StatusOr<InVault> LookInVault(Vault& vault, const Format0File& file, const
     found.known = true;
     if (!is_valid) continue;
     ASSIGN_OR_RETURN(const Version version, vault.Get(id));
-    return InVault{true, version.attestation, ValuesInOrder(held.record) == ValuesInOrder(record)};
+    return InVault{true, version.attestation, ValuesInOrder(held.record) == ValuesInOrder(record), id};
   }
   if (!found.known) {
     ASSIGN_OR_RETURN(found.known, vault.HasErased(*file.type, file.number));
+    ASSIGN_OR_RETURN(const std::vector<Candidate> spelled, CandidatesFor(vault, *file.type, file.number));
+    found.known |= std::ranges::any_of(spelled, [](const Candidate& one) { return !one.stored.held; });
   }
   return found;
 }
 
 // The files have one type and one status.
-absl::Status ImportAlike(Registrar& registrar, Vault& vault, std::span<const Format0File> alike,
+absl::Status ImportAlike(const ApplyStep& step, Vault& vault, std::span<const Format0File> alike,
                          uint64_t keep_until_ms, Format0Imported& done) {
   const ledger::Status status = alike[0].status;
   const bool is_revoked = status == ledger::Status::kRevoked;
   const bool is_suspended = status == ledger::Status::kSuspended;
   std::vector<Bytes> numbers;
   std::vector<HeldRecord> fresh;
-  std::vector<ledger::StatusChange> suspensions;
+  std::vector<uint64_t> suspensions;
   for (const Format0File& file : alike) {
     ASSIGN_OR_RETURN(identity::Format0Credential old, ReadFormat0File(file.path));
     if (old.attestation_number != file.attestation)
@@ -71,7 +76,7 @@ absl::Status ImportAlike(Registrar& registrar, Vault& vault, std::span<const For
     numbers.push_back(file.number);
     // Once it is noted, the office's own decisions count: a second run does not undo a reinstatement.
     if (here.valid && noted != status && (is_suspended || (is_revoked && here.is_equal))) {
-      suspensions.push_back({*here.valid, ledger::Status::kSuspended, std::nullopt});
+      suspensions.push_back(here.id);
       if (is_suspended) ++done.suspended;
     }
     if (is_revoked) {
@@ -83,14 +88,14 @@ absl::Status ImportAlike(Registrar& registrar, Vault& vault, std::span<const For
       fresh.push_back({file.number, std::move(old.record), {}, {}, Standing::kValid});
     }
   }
-  if (!suspensions.empty()) RETURN_IF_ERROR(registrar.ChangeStatus(std::move(suspensions)));
-  RETURN_IF_ERROR(vault.SetStatusInFormat0(*alike[0].type, numbers, status));
-  if (fresh.empty()) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const PublishedBatch batch,
-                   registrar.Attest(std::move(fresh), keep_until_ms, is_suspended));
-  done.attested += batch.count;
-  if (is_suspended) done.suspended += batch.count;
-  return registrar.TellDecisions();
+  ASSIGN_OR_RETURN(const Applied applied, step({.to_suspend = std::move(suspensions),
+                                                .format0 = {{alike[0].type, std::move(numbers), status}},
+                                                .to_attest = std::move(fresh),
+                                                .keep_until_ms = keep_until_ms,
+                                                .attests_suspended = is_suspended}));
+  done.attested += applied.batch.count;
+  if (is_suspended) done.suspended += applied.batch.count;
+  return absl::OkStatus();
 }
 
 // Counts every file: what the vault has already shows only when they are read.
@@ -116,19 +121,28 @@ absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault
                                               std::vector<Format0File> all, uint64_t keep_years,
                                               const std::function<void(uint64_t)>& on_progress) {
   RETURN_IF_ERROR(BeginPublishing(registrar, vault).status());
-  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(IntentToImport(all)));
+  ASSIGN_OR_RETURN(const std::vector<RowHold> holds, RecoveryNotes(vault).Holds());
+  if (!holds.empty())
+    return absl::FailedPreconditionError(
+        "lost records wait for a decision: finish that first (symbolon records waiting)");
+  const Intent intent = IntentToImport(all);
   // The valid ones come last. If the run ends early, a table can then no longer make the others valid.
   const auto kind = [](const Format0File& file) { return std::pair(file.status, file.type->type); };
   std::stable_sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return kind(a) > kind(b); });
-  const uint64_t keep_until_ms = KeepUntilMs(keep_years);
+  const uint64_t keep_until_ms = KeepUntilMs(registrar, keep_years);
   Format0Imported done;
-  for (size_t first = 0, end = 0; first < all.size(); first = end) {
-    while (end < all.size() && end - first < ledger::kMaxStatusChanges && kind(all[end]) == kind(all[first]))
-      ++end;
-    RETURN_IF_ERROR(
-        ImportAlike(registrar, vault, std::span(all).subspan(first, end - first), keep_until_ms, done));
-    on_progress(end);
-  }
+  const absl::Status applied = ApplyInSteps(registrar, vault, intent, [&](const ApplyStep& step) -> absl::Status {
+    for (size_t first = 0, end = 0; first < all.size(); first = end) {
+      while (end < all.size() && end - first < ledger::kMaxStatusChanges &&
+             kind(all[end]) == kind(all[first]))
+        ++end;
+      RETURN_IF_ERROR(
+          ImportAlike(step, vault, std::span(all).subspan(first, end - first), keep_until_ms, done));
+      on_progress(end);
+    }
+    return absl::OkStatus();
+  });
+  RETURN_IF_ERROR(applied);
   return done;
 }
 

@@ -7,52 +7,14 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/publish/by_hand.h"
+#include "office/publish/apply.h"
+#include "office/rules/record_rules.h"
 #include "office/vault/approvals.h"
+#include "office/vault/number_shape.h"
+#include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
-
-using identity::ValueType;
-
-enum class Same : uint8_t { kNo, kYes, kUnknown };
-
-Same HaveSameDate(const identity::Record& a, const identity::Record& b, ValueType type) {
-  Same same = Same::kUnknown;
-  for (const identity::Slot& slot : a.type->slots) {
-    const std::optional<Bytes>& date = a.values[slot.number];
-    if (slot.type != type || !date || !b.values[slot.number]) continue;
-    if (date == b.values[slot.number]) return Same::kYes;
-    same = Same::kNo;
-  }
-  return same;
-}
-
-// Format 0 left a single name in the slot of the given name. A table now makes it the family name, which is no correction.
-bool HasSameValues(identity::Record held, const identity::Record& record) {
-  if (held.values == record.values) return true;
-  for (const identity::Slot& slot : held.type->slots.first(identity::kSlotCount - 1)) {
-    const size_t family = slot.number, given = family + 1;
-    const bool is_pair = slot.name.find("family_name") != std::string_view::npos &&
-                         held.type->slots[given].name.find("given_name") != std::string_view::npos;
-    if (is_pair && !held.values[family] && !record.values[given])
-      held.values[family].swap(held.values[given]);
-  }
-  return held.values == record.values;
-}
-
-// None if the record that is held is about somebody else.
-std::optional<Comparison> CompareWith(HeldRecord held, uint64_t id, identity::Record& record) {
-  if (held.standing == Standing::kValid && held.record.values == record.values)
-    return Comparison{Known::kUnchanged, id, std::move(held)};
-  identity::Record kept = record;
-  const bool kept_by_hand = KeepByHand(held, kept);
-  if (!IsSamePerson(held.record, kept)) return std::nullopt;
-  if (held.standing != Standing::kValid) return Comparison{Known::kEnded, id, {}};
-  record = std::move(kept);
-  const Known known = HasSameValues(held.record, record) ? Known::kUnchanged : Known::kChanged;
-  return Comparison{known, id, std::move(held), kept_by_hand};
-}
 
 constexpr size_t kMostListed = 10;
 
@@ -97,46 +59,63 @@ Intent IntentToRevoke(const Lost& lost) {
   return intent;
 }
 
-// A spreadsheet may have removed zeros, so 0012 and 12 are the same record if they are about the same person. Otherwise they
-// are two, since some registers count that way.
 absl::StatusOr<Comparison> CompareByNumber(Vault& vault, identity::Record& record, ByteView number) {
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.WithNumber(*record.type, number));
-  std::vector<std::pair<uint64_t, HeldRecord>> other_zeros;
-  Comparison otherwise;
-  for (const uint64_t id : ids) {
-    absl::StatusOr<HeldRecord> held = vault.Record(id);
-    if (absl::IsNotFound(held.status())) {  // erased: nobody knows whose it was
-      if (otherwise.known == Known::kNew) otherwise = {Known::kEnded, id, {}};
-      continue;
-    }
-    RETURN_IF_ERROR(held.status());
-    if (held->number != number) {
-      other_zeros.emplace_back(id, *std::move(held));
-      continue;
-    }
-    const bool valid = held->standing == Standing::kValid;
-    std::optional<Comparison> found = CompareWith(*std::move(held), id, record);
-    if (found) return *std::move(found);
-    if (valid) otherwise = {Known::kOtherPerson, id, {}};
-  }
-  for (auto& [id, held] : other_zeros) {
-    std::optional<Comparison> found = CompareWith(std::move(held), id, record);
-    if (found) return *std::move(found);
-  }
-  return otherwise;
+  ASSIGN_OR_RETURN(std::vector<Candidate> candidates, CandidatesFor(vault, *record.type, number));
+  return Match(record, number, std::move(candidates));
+}
+
+// A credential of format 0 has its number without the parts. What was not valid there, and is not in the vault, has ended.
+absl::StatusOr<Comparison> CompareWithAllFormats(Vault& vault, identity::Record& record, ByteView number) {
+  ASSIGN_OR_RETURN(Comparison found, CompareByNumber(vault, record, number));
+  if (found.known != Known::kNew) return found;
+  const Bytes canonical = record.values[record.type->key_slot].value_or("");
+  ASSIGN_OR_RETURN(const std::optional<ledger::Status> old, vault.StatusInFormat0(*record.type, canonical));
+  if (!old) return found;
+  ASSIGN_OR_RETURN(found, CompareByNumber(vault, record, canonical));
+  if (found.known == Known::kOtherPerson) return Comparison();
+  if (found.known == Known::kNew && old != ledger::Status::kValid) found.known = Known::kEnded;
+  return found;
 }
 
 }  // namespace
 
-uint64_t KeepUntilMs(uint64_t keep_years) {
-  return keep_years == 0 ? INT64_MAX : NowMs() + keep_years * kMsPerYear;  // SQLite's integers have a sign
+absl::StatusOr<StoredVersion> ReadStored(Vault& vault, uint64_t id) {
+  StoredVersion stored;
+  ASSIGN_OR_RETURN(stored.version, vault.Get(id));
+  ASSIGN_OR_RETURN(stored.keep_until_ms, vault.KeepUntil(id));
+  ASSIGN_OR_RETURN(stored.suspended, vault.IsSuspended(stored.version.attestation.value_or(UINT64_MAX)));
+  if (stored.version.erased) return stored;
+  ASSIGN_OR_RETURN(stored.held, vault.Record(id));
+  ASSIGN_OR_RETURN(stored.in_register,
+                   vault.StandingInRegister(*stored.held->record.type, stored.held->number));
+  return stored;
 }
 
-// Where dates of birth are unknown, those of the registration tell.
-bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
-  if (NameWords(a) == NameWords(b)) return true;
-  const Same born = HaveSameDate(a, b, ValueType::kBirthDate);
-  return (born == Same::kUnknown ? HaveSameDate(a, b, ValueType::kDate) : born) == Same::kYes;
+absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identity::RecordType& type,
+                                                     ByteView number) {
+  ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault.NumberShapes(type));
+  std::vector<Bytes> spellings = OtherSpellings(number, shapes);
+  spellings.emplace(spellings.begin(), number);
+  std::vector<Candidate> candidates;
+  for (const Bytes& spelling : spellings) {
+    const uint64_t key = vault.NumberKey(type, spelling);
+    const bool is_close = SeparatorsAgree(number, spelling);
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, vault.WithNumberKey(key));
+    for (const uint64_t id : ids) {
+      ASSIGN_OR_RETURN(const uint64_t newest, vault.NewestVersionOf(id));
+      if (newest != id && std::ranges::count(ids, newest) > 0) continue;
+      ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, newest));
+      candidates.push_back({std::move(stored), is_close && newest == id});
+    }
+    ASSIGN_OR_RETURN(const bool has_ended, RecoveryNotes(vault).HasEnded(key));
+    if (has_ended) candidates.push_back({{}, is_close});
+  }
+  return candidates;
+}
+
+uint64_t KeepUntilMs(const Registrar& registrar, uint64_t keep_years) {
+  return keep_years == 0 ? INT64_MAX
+                         : registrar.Now() + keep_years * kMsPerYear;  // SQLite's integers have a sign
 }
 
 std::string WhenSigned(const Lost& lost) {
@@ -167,7 +146,8 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
 
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const AskAboutLost& revoke_lost) {
   Begun begun;
-  ASSIGN_OR_RETURN(begun.expired, vault.EraseExpired(NowMs()));
+  RETURN_IF_ERROR(registrar.CheckClock());
+  ASSIGN_OR_RETURN(begun.expired, registrar.EraseExpired());
   ASSIGN_OR_RETURN(begun.batches, registrar.Finish());
   if (revoke_lost) {
     ASSIGN_OR_RETURN(const Lost lost, registrar.FindLost());
@@ -178,24 +158,21 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
             fmt::format(" {} What is not in your vault will be revoked. This is final.", kSecondOffice);
       if (!lost.changes.empty()) question += " The list says how to repair what was changed.";
       RETURN_IF_ERROR(revoke_lost(lost, question));
-      RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(IntentToRevoke(lost)));
-      RETURN_IF_ERROR(registrar.RevokeLost(lost));
+      RETURN_IF_ERROR(Apply(registrar, vault, IntentToRevoke(lost), {.lost_to_revoke = &lost}).status());
     }
   }
   RETURN_IF_ERROR(CheckNothingLost(registrar, vault));
   return begun;
 }
 
-// A credential of format 0 has its number without the parts. What was not valid there, and is not in the vault, has ended.
 absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number) {
-  ASSIGN_OR_RETURN(Comparison found, CompareByNumber(vault, record, number));
+  ASSIGN_OR_RETURN(Comparison found, CompareWithAllFormats(vault, record, number));
   if (found.known != Known::kNew) return found;
-  const Bytes canonical = record.values[record.type->key_slot].value_or("");
-  ASSIGN_OR_RETURN(const std::optional<ledger::Status> old, vault.StatusInFormat0(*record.type, canonical));
-  if (!old) return found;
-  ASSIGN_OR_RETURN(found, CompareByNumber(vault, record, canonical));
-  if (found.known == Known::kOtherPerson) return Comparison();
-  if (found.known == Known::kNew && old != ledger::Status::kValid) found.known = Known::kEnded;
+  ASSIGN_OR_RETURN(const std::vector<RowHold> holds, RecoveryNotes(vault).Holds());
+  for (const RowHold& hold : holds) {
+    if (hold.record_type == record.type->type && MayHaveExistedAt(record, hold.time_ms))
+      found.known = Known::kUndecided;
+  }
   return found;
 }
 

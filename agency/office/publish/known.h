@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "office/publish/registrar.h"
+#include "office/rules/match.h"
 
 namespace symbolon::office {
 
@@ -16,7 +17,7 @@ namespace symbolon::office {
 inline constexpr uint64_t kMsPerYear = uint64_t{31'556'952} * 1000;
 
 // When the records that are published now will be erased. With 0 years, never.
-uint64_t KeepUntilMs(uint64_t keep_years);
+uint64_t KeepUntilMs(const Registrar& registrar, uint64_t keep_years);
 
 struct Begun {
   uint64_t expired = 0;                 // records that were erased because their time is over
@@ -44,29 +45,12 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault);
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault,
                                       const AskAboutLost& revoke_lost = nullptr);
 
-// What a record of the registry is to the vault.
-enum class Known : uint8_t {
-  kNew,
-  kUnchanged,
-  kChanged,
-  kEnded,
-  kOtherPerson,  // the number belongs to the valid record of somebody else, so this is no correction of it
-  kRevokedInRegister,  // OpenCRVS has revoked it, so no row may give it a new version
-};
+// What the rules need to know of the vault.
+absl::StatusOr<StoredVersion> ReadStored(Vault& vault, uint64_t id);
+absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identity::RecordType& type,
+                                                     ByteView number);
 
-struct Comparison {
-  Known known = Known::kNew;
-  std::optional<uint64_t> newest;    // the vault's newest version
-  std::optional<HeldRecord> before;  // the same, if it is valid
-  bool kept_by_hand = false;         // the register still has what was corrected here
-  bool is_stranger = false;          // nor has the vault the same person under another number
-};
-
-// A name or a date of birth may be corrected, but who has neither in common is somebody else.
-bool IsSamePerson(const identity::Record& a, const identity::Record& b);
-
-// `number` is that of the record, with its parts. What was corrected by hand since the register was written stays, also in
-// `record`.
+// Match, with all that the vault knows.
 absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number);
 
 // The same for a row of a table, which does not say whether its register has revoked it.

@@ -7,12 +7,19 @@
 
 #include "api/status_list_numbers.h"
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "client/offices/ownership.h"
+#include "files/atomic_file.h"
+#include "office/publish/known.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr size_t kAskedAtOnce = 1000;
+
+std::string BesideProfile(const ClientProfile& profile, const char* name) {
+  return Path(profile.members_file).replace_filename(name).string();
+}
 
 std::string AddressOf(const OfficeLists& lists, uint64_t list) {
   return fmt::format("{}/{}", lists.url, api::FirstListOf(lists.office) + list);
@@ -35,14 +42,42 @@ documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const
   return {AddressOf(lists, place.list), place.index};
 }
 
-absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
-                                            const documents::DocumentSigner& signer, const OfficeLists& lists,
-                                            int64_t now_s) {
+absl::StatusOr<documents::DocumentSigner> LoadSigner(const ClientProfile& profile) {
+  return documents::DocumentSigner::Load(BesideProfile(profile, "signer.key"),
+                                         BesideProfile(profile, "signer.crt"));
+}
+
+absl::StatusOr<bool> HasDueLists(const ClientProfile& profile, Vault& vault) {
+  if (profile.status_lists_url.empty() || !files::FileExists(BesideProfile(profile, "signer.crt")))
+    return false;
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault.DueLists());
+  return !due.empty();
+}
+
+absl::StatusOr<uint64_t> PublishStatusLists(Registrar& registrar, Vault& vault) {
+  RETURN_IF_ERROR(LoadSigner(registrar.profile()).status());
+  RETURN_IF_ERROR(registrar.Finish().status());
   ASSIGN_OR_RETURN(const uint64_t next, vault.NextId());
-  const uint64_t count = (next + documents::kRecordsPerList - 1) / documents::kRecordsPerList;
+  for (uint64_t id = 0; id < next; id += documents::kRecordsPerList) RETURN_IF_ERROR(vault.MarkListDue(id));
+  RETURN_IF_ERROR(PublishDueLists(registrar, vault));
+  return (next + documents::kRecordsPerList - 1) / documents::kRecordsPerList;
+}
+
+absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
+  ASSIGN_OR_RETURN(const bool has_due, HasDueLists(registrar.profile(), vault));
+  if (!has_due) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, LoadSigner(registrar.profile()));
+  RETURN_IF_ERROR(registrar.CheckClock());
+  // An old copy of the vault would call a document valid by the record that has taken its place.
+  RETURN_IF_ERROR(CheckNothingLost(registrar, vault));
+  api::Client& client = registrar.client();
+  const OfficeLists lists = ListsOf(registrar.profile());
+  const auto now_s = static_cast<int64_t>(registrar.Now() / 1000);
+  ASSIGN_OR_RETURN(const uint64_t next, vault.NextId());
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault.DueLists());
   const Secret<32> secret = vault.key().StatusListSecret();
-  for (uint64_t list = 0; list < count; ++list) {
-    if (list == api::MaxListsOf(lists.office)) {
+  for (const uint64_t list : due) {
+    if (list >= api::MaxListsOf(lists.office)) {
       return absl::OutOfRangeError(
           fmt::format("an office has at most {} status lists, so documents of its newer records cannot be "
                       "checked: publish "
@@ -52,7 +87,8 @@ absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
     const uint64_t first = list * documents::kRecordsPerList;
     // What the vault has lost is revoked.
     std::vector<documents::DocumentStatus> statuses(
-        std::min<uint64_t>(documents::kRecordsPerList, next - first), documents::DocumentStatus::kRevoked);
+        std::min<uint64_t>(documents::kRecordsPerList, next - std::min(first, next)),
+        documents::DocumentStatus::kRevoked);
     if (first == 0) statuses[0] = documents::DocumentStatus::kValid;  // ids begin with 1
     for (uint64_t last = first == 0 ? 0 : first - 1;;) {
       ASSIGN_OR_RETURN(const std::vector<DueChange> versions, vault.Attested(last, kAskedAtOnce));
@@ -72,8 +108,9 @@ absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
         const std::string token,
         documents::SignStatusList(signer, secret, list, AddressOf(lists, list), statuses, now_s));
     RETURN_IF_ERROR(client.PutStatusList(api::FirstListOf(lists.office) + list, token));
+    RETURN_IF_ERROR(vault.MarkListSigned(list, registrar.Now()));
   }
-  return count;
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::office

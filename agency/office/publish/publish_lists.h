@@ -10,6 +10,7 @@
 #include "client/documents/signer.h"
 #include "client/documents/status_list.h"
 #include "client/profile.h"
+#include "office/publish/registrar.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -24,9 +25,14 @@ OfficeLists ListsOf(const ClientProfile& profile);
 // Where the status of a version of a record can be looked up.
 documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const OfficeLists& lists);
 
+// signer.key and signer.crt beside the registrar's profile, as `symbolon signer new` makes them.
+absl::StatusOr<documents::DocumentSigner> LoadSigner(const ClientProfile& profile);
+
 // Signs all status lists of the vault anew, and hands them to the agency's node. Returns how many there are.
-absl::StatusOr<uint64_t> PublishStatusLists(Vault& vault, api::Client& client,
-                                            const documents::DocumentSigner& signer, const OfficeLists& lists,
-                                            int64_t now_s);
+absl::StatusOr<uint64_t> PublishStatusLists(Registrar& registrar, Vault& vault);
+
+// The same for those that are due. Nothing in an office without a signer or an address for lists.
+absl::Status PublishDueLists(Registrar& registrar, Vault& vault);
+absl::StatusOr<bool> HasDueLists(const ClientProfile& profile, Vault& vault);
 
 }  // namespace symbolon::office

@@ -1,5 +1,6 @@
 #include "office/publish/publisher.h"
 
+#include <absl/container/flat_hash_set.h>
 #include <absl/strings/match.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -12,6 +13,8 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/publish/apply.h"
+#include "office/publish/by_hand.h"
 #include "office/publish/credential_folder.h"
 #include "office/publish/file_source.h"
 #include "office/publish/known.h"
@@ -20,22 +23,21 @@
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/vault/approvals.h"
+#include "office/vault/number_shape.h"
 
 namespace symbolon::office {
 namespace {
 
-absl::Status NoteCorrection(Vault& vault, const ImportedRow& row, Comparison& found,
+absl::Status NoteCorrection(Vault& vault, const ImportedRow& row, const Comparison& found,
                             PublishSummary& summary) {
   ++summary.corrected;
   ASSIGN_OR_RETURN(const Version version, vault.Get(found.newest.value_or(0)));
   ASSIGN_OR_RETURN(const bool suspended, vault.IsSuspended(version.attestation.value_or(UINT64_MAX)));
   if (suspended) ++summary.still_suspended;
   if (summary.corrections.size() == kMaxShown) return absl::OkStatus();
-  HeldRecord& before = *found.before;
-  summary.corrections.push_back({row.line,
-                                 {before.number, std::move(before.record)},
-                                 {row.key, *row.record},
-                                 before.replaces.has_value()});
+  const HeldRecord& before = *found.before;
+  summary.corrections.push_back(
+      {row.line, {before.number, before.record}, {row.key, *row.record}, before.replaces.has_value()});
   return absl::OkStatus();
 }
 
@@ -49,6 +51,9 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
   std::optional<Bytes> other;
   if (found.known == Known::kNew && !found.is_stranger) {
     ASSIGN_OR_RETURN(other, vault.SamePerson(*row.record, row.key));
+    ASSIGN_OR_RETURN(const std::optional<Bytes> revoked,
+                     vault.SamePerson(*row.record, row.key, Standing::kEnded));
+    if (revoked) row.warnings.push_back({row.line, "", identity::RejectCode::kPersonWasRevoked});
   }
   if (found.known != Known::kNew || other) {
     std::erase_if(row.warnings,
@@ -57,6 +62,26 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
   if (other && summary.twice.size() < kMaxShown)
     summary.twice.push_back({row.line, {row.key, *row.record}, *std::move(other)});
   return absl::OkStatus();
+}
+
+RowPolicy PolicyOf(const PublishOptions& options) {
+  return {options.correct, options.again, options.decision};
+}
+
+// All that a dry run does with a row.
+absl::StatusOr<RowDecision> JudgeRow(Vault* vault, const PublishOptions& options, ImportedRow& row,
+                                     const Comparison& found, PublishSummary& summary) {
+  const RowDecision decision = Decide(*row.record, row.warnings, found, PolicyOf(options));
+  if (vault == nullptr || decision.action == RowDecision::kRefuse) return decision;
+  NoteKept(row, found, summary);
+  RETURN_IF_ERROR(NoteTwice(*vault, row, found, summary));
+  if (found.known == Known::kChanged) RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
+  return decision;
+}
+
+std::string LinesText(std::span<const uint64_t> lines) {
+  const size_t shown = std::min<size_t>(lines.size(), 20);
+  return fmt::format("lines {}{}", fmt::join(lines.first(shown), ", "), shown < lines.size() ? ", ..." : "");
 }
 
 void PrepareComparison(const RowComparer& comparer, SurveyedRow& row) {
@@ -101,7 +126,7 @@ class Publisher {
     const auto check = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
       ASSIGN_OR_RETURN(Comparison found, comparer_.Compare(*row.record, row.key, row.keys, row.stored));
       ASSIGN_OR_RETURN(std::string reason, Check(row, found));
-      if (reason.empty()) RETURN_IF_ERROR(Plan(row.place, found));
+      if (reason.empty()) RETURN_IF_ERROR(PlanRow(row.place, found));
       return reason;
     };
     return SurveyFile(options_.file, mapping, check, hooks);
@@ -109,33 +134,24 @@ class Publisher {
 
   // The survey's question about each good row: a reason to refuse it, or "".
   absl::StatusOr<std::string> Check(ImportedRow& row, Comparison& found) {
-    if (found.known == Known::kEnded && options_.again) brought_back_.push_back(row.line);
-    if (found.known == Known::kOtherPerson) return kReasonOtherPerson;
-    NoteKept(row, found, summary_);
-    RETURN_IF_ERROR(NoteTwice(vault_, row, found, summary_));
-    if (intent_ && (found.known == Known::kNew || (found.known == Known::kEnded && options_.again)))
-      intent_->AddNew(*row.record);
-    if (found.known != Known::kChanged) return "";
-    if (!options_.correct) {
-      const size_t number = row.record->type->key_slot;
-      const bool same_number = found.before->record.values[number] == row.record->values[number];
-      return same_number ? kChangedSincePublished : kOtherZeros;
-    }
-    if (intent_) intent_->AddCorrection(*found.newest, found.before->record, *row.record);
-    RETURN_IF_ERROR(NoteCorrection(vault_, row, found, summary_));
+    ASSIGN_OR_RETURN(const RowDecision decision, JudgeRow(&vault_, options_, row, found, summary_));
+    if (decision.action == RowDecision::kRefuse) return std::string(decision.reason);
+    if (found.known == Known::kUndecided) decided_.push_back(row.line);
+    if (!decision.attests()) return "";
+    if (found.known == Known::kEnded) brought_back_.push_back(row.line);
+    if (intent_ && found.before) intent_->AddCorrection(*found.newest, found.before->record, *row.record);
+    if (intent_ && !found.before) intent_->AddNew(*row.record);
     return "";
   }
 
   absl::Status Ask() {
     if (!brought_back_.empty()) {
-      const size_t shown = std::min<size_t>(brought_back_.size(), 20);
-      const std::span<const uint64_t> lines(brought_back_.data(), shown);
       RETURN_IF_ERROR(options_.ask(
           summary_,
-          fmt::format(
-              "{} of the records were revoked or erased before, and will be attested again: lines {}{}.",
-              brought_back_.size(), fmt::join(lines, ", "), shown < brought_back_.size() ? ", ..." : "")));
+          fmt::format("{} of the records were revoked or erased before, and will be attested again: {}.",
+                      brought_back_.size(), LinesText(brought_back_))));
     }
+    if (!decided_.empty()) RETURN_IF_ERROR(options_.ask(summary_, DecisionText()));
     if (summary_.corrected == 0) return absl::OkStatus();
     return options_.ask(summary_, fmt::format("{} {} corrected. Certificates of the old {} will be refused.",
                                               summary_.corrected,
@@ -143,23 +159,36 @@ class Publisher {
                                               summary_.corrected == 1 ? "version" : "versions"));
   }
 
-  absl::Status Permit(const Survey& survey) {
-    const uint64_t exported = options_.out.empty() ? 0 : survey.good;
-    return Approvals(vault_, NowMs()).Permit(intent_ ? intent_->Finish(survey.digest, exported) : Intent());
-  }
-
   absl::Status PublishRows(const Mapping& mapping, const Survey& survey) {
-    keep_until_ms_ = KeepUntilMs(mapping.keep_years);
+    keep_until_ms_ = KeepUntilMs(registrar_, mapping.keep_years);
     summary_.unchanged = unchanged_;
-    if (planned_ > 0) RETURN_IF_ERROR(PublishPlanned(mapping, survey));
-    RETURN_IF_ERROR(registrar_.TellDecisions());
+    RETURN_IF_ERROR(ApplyInSteps(registrar_, vault_, IntentOf(survey), [&](const ApplyStep& step) {
+      step_ = step;
+      return planned_ > 0 ? PublishPlanned(mapping, survey) : absl::OkStatus();
+    }));
     if (options_.out.empty()) return absl::OkStatus();
     return WriteCredentialFolder(registrar_.profile(), vault_, ids_, options_.out);
   }
 
  private:
+  std::string DecisionText() const {
+    return fmt::format(
+        "{} of the rows may be records that were revoked, suspended or corrected. They will be {}: {}.",
+        decided_.size(), ledger::StatusName(*options_.decision), LinesText(decided_));
+  }
+
+  Intent IntentOf(const Survey& survey) const {
+    if (!intent_) return {};
+    Intent intent = intent_->Finish(survey.digest, options_.out.empty() ? 0 : survey.good);
+    if (!brought_back_.empty()) intent.counts[Act::kReinstate] = brought_back_.size();
+    if (decided_.empty()) return intent;
+    intent.counts[ActOf(*options_.decision)] += decided_.size();
+    intent.shown.push_back(DecisionText());
+    return intent;
+  }
+
   // An unchanged row is not read again, unless its credential is wanted.
-  absl::Status Plan(uint64_t place, const Comparison& found) {
+  absl::Status PlanRow(uint64_t place, const Comparison& found) {
     if (found.known == Known::kUnchanged && options_.out.empty()) {
       ASSIGN_OR_RETURN(const bool counted, WasFinishedNow(*found.newest));
       if (!counted) ++unchanged_;
@@ -193,7 +222,9 @@ class Publisher {
         RETURN_IF_ERROR(row.ready.status());
         if (is_stranger_[row.place]) row.ready->keys.not_before = first_unsurveyed_;
         RETURN_IF_ERROR(Take(*row.ready));
-        if (gathered_.size() == options_.batch_size) RETURN_IF_ERROR(PublishGathered());
+        const size_t most = std::min<size_t>(options_.batch_size,
+                                             plan_.attests_suspended ? ledger::kMaxStatusChanges : SIZE_MAX);
+        if (plan_.ready.size() + plan_.rows_to_end.size() >= most) RETURN_IF_ERROR(PublishGathered());
         options_.on_progress(done++, planned_);
       }
       comparer_.Pause();
@@ -201,13 +232,14 @@ class Publisher {
     };
     RETURN_IF_ERROR(pipeline.Run(*records));
     if (source->Finish() != survey.digest) return FileChanged(options_.file);
-    return gathered_.empty() ? absl::OkStatus() : PublishGathered();
+    return PublishGathered();
   }
 
   // A table can take hours. But what others decide meanwhile must not be undone by rows that are older: with `correct` and
   // `again` they wait until the end.
   absl::Status LetOthersWork() {
-    return options_.correct || options_.again ? absl::OkStatus() : registrar_.LetOthersWork();
+    return options_.correct || options_.again || options_.decision ? absl::OkStatus()
+                                                                   : registrar_.LetOthersWork();
   }
 
   // Rows of batches that this run found pending are counted as attested.
@@ -219,37 +251,66 @@ class Publisher {
     });
   }
 
+  // Two rows may be one record. The second is then compared with the first, once that is in the vault.
+  bool FitsBatch(const HeldRecord& row, const RowDecision& decision) {
+    const bool suspends = decision.action == RowDecision::kAttestSuspended;
+    if (plan_.ready.empty()) plan_.attests_suspended = suspends;
+    return plan_.attests_suspended == suspends &&
+           gathered_numbers_.insert(WithoutSpelling(row.number)).second &&
+           (!decision.version || replaced_.insert(*decision.version).second);
+  }
+
   absl::Status Take(ReadyRecord& ready) {
     ASSIGN_OR_RETURN(const Comparison found,
                      comparer_.Compare(ready.held->record, ready.held->number, ready.keys));
-    const Known known = found.known;
-    const bool ended = known == Known::kRevokedInRegister || (known == Known::kEnded && !options_.again);
-    const bool left_out =
-        ended || known == Known::kOtherPerson || (known == Known::kChanged && !options_.correct);
-    if (known == Known::kUnchanged) {
+    const RowDecision decision = Decide(ready.held->record, {}, found, PolicyOf(options_));
+    if (found.kept_by_hand && decision.attests()) {  // so it has other values now
+      KeepNotesByHand(*found.before, *ready.held);
+      ASSIGN_OR_RETURN(ready, MakeReady(vault_, std::move(ready.held)));
+    }
+    if (!decision.attests()) return LeaveOut(std::move(*ready.held), found, decision);
+    if (!FitsBatch(*ready.held, decision)) {
+      RETURN_IF_ERROR(PublishGathered());
+      return Take(ready);
+    }
+    ready.held->replaces = decision.version;
+    // Nobody else adds records before this batch is in the vault.
+    if (found.is_stranger) ready.keys.not_before = UINT64_MAX;
+    plan_.ready.reserve(options_.batch_size);
+    plan_.ready.push_back(std::move(ready));
+    return absl::OkStatus();
+  }
+
+  absl::Status LeaveOut(HeldRecord row, const Comparison& found, const RowDecision& decision) {
+    if (decision.action ==
+        RowDecision::kRefuse) {  // by an earlier row, or by what others have done since the survey
+      auto sum = std::ranges::find(summary_.warnings, decision.reason, &ReasonSum::reason);
+      if (sum == summary_.warnings.end())
+        summary_.warnings.push_back({"", std::string(decision.reason),
+                                     "Some rows were left out. Publish the file again to see which."});
+      return absl::OkStatus();
+    }
+    if (decision.action == RowDecision::kKeep) {
       ASSIGN_OR_RETURN(const bool counted, WasFinishedNow(*found.newest));
       if (!counted) ++summary_.unchanged;
       if (!options_.out.empty()) ids_.push_back(*found.newest);
+      return absl::OkStatus();
     }
-    if (ended) ++summary_.ended;
-    if (known == Known::kUnchanged || left_out) return absl::OkStatus();
-    if (known == Known::kChanged) ready.held->replaces = found.newest;
-    if (found.kept_by_hand) {  // so it has other values now
-      ready.held->by_hand = found.before->by_hand;
-      ASSIGN_OR_RETURN(ready, MakeReady(vault_, std::move(ready.held)));
-    }
-    // Nobody else adds records before this batch is in the vault.
-    if (found.is_stranger) ready.keys.not_before = UINT64_MAX;
-    gathered_.reserve(options_.batch_size);
-    gathered_.push_back(std::move(ready));
+    ++summary_.ended;
+    if (decision.action != RowDecision::kEnd) return absl::OkStatus();
+    decision.version ? plan_.to_revoke.push_back(*decision.version)
+                     : plan_.rows_to_end.push_back(std::move(row));
     return absl::OkStatus();
   }
 
   absl::Status PublishGathered() {
     comparer_.Pause();
-    ASSIGN_OR_RETURN(const PublishedBatch batch,
-                     registrar_.AttestReady(std::exchange(gathered_, {}), keep_until_ms_));
-    if (summary_.still_suspended > 0) RETURN_IF_ERROR(registrar_.TellDecisions());  // not hours later
+    gathered_numbers_.erase(gathered_numbers_.begin(), gathered_numbers_.end());  // keeps its memory
+    replaced_.clear();
+    plan_.keep_until_ms = keep_until_ms_;
+    ASSIGN_OR_RETURN(const Applied applied, step_(std::exchange(plan_, {})));
+    const PublishedBatch& batch = applied.batch;
+    if (batch.count == 0) return absl::OkStatus();
     summary_.attested += batch.count;
     summary_.batches.push_back(batch);
     if (!options_.out.empty()) {
@@ -274,7 +335,11 @@ class Publisher {
   std::vector<uint64_t> ids_;             // of the rows, if their credentials are wanted
   std::optional<TableIntent> intent_;     // if the office has rules
   uint64_t keep_until_ms_ = 0;
-  std::vector<ReadyRecord> gathered_;  // for the next batch
+  std::vector<uint64_t> decided_;  // lines of rows that waited for a decision
+  ApplyStep step_;
+  Plan plan_;  // of the next batch
+  absl::flat_hash_set<Bytes> gathered_numbers_;
+  absl::flat_hash_set<uint64_t> replaced_;
   PublishSummary summary_;
 };
 
@@ -321,15 +386,12 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     return absl::OkStatus();
   };
   const auto compare = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
-    if (!comparer) return "";
-    ASSIGN_OR_RETURN(Comparison found, comparer->Compare(*row.record, row.key, row.keys, row.stored));
-    if (found.known == Known::kOtherPerson) return kReasonOtherPerson;
-    NoteKept(row, found, summary);
-    RETURN_IF_ERROR(NoteTwice(*vault, row, found, summary));
+    ASSIGN_OR_RETURN(const Comparison found,
+                     comparer ? comparer->Compare(*row.record, row.key, row.keys, row.stored) : Comparison());
+    ASSIGN_OR_RETURN(const RowDecision decision, JudgeRow(vault, options, row, found, summary));
     summary.unchanged += found.known == Known::kUnchanged ? 1 : 0;
     summary.ended += found.known == Known::kEnded || found.known == Known::kRevokedInRegister ? 1 : 0;
-    if (found.known == Known::kChanged) RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
-    return "";
+    return std::string(decision.reason);
   };
   ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare, hooks));
   Report(survey, mapping, lookups, summary);
@@ -355,7 +417,6 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   }
   RETURN_IF_ERROR(options.on_checked(summary));
   RETURN_IF_ERROR(publisher.Ask());
-  RETURN_IF_ERROR(publisher.Permit(survey));
   RETURN_IF_ERROR(publisher.PublishRows(mapping, survey));
   return std::move(summary);
 }

@@ -19,6 +19,7 @@
 #include "office/import/importer.h"
 #include "office/publish/registrar.h"
 #include "office/publish/unsearchable.h"
+#include "office/rules/decide.h"
 
 namespace symbolon::office {
 
@@ -112,6 +113,7 @@ struct PublishOptions {
   bool skip_bad = false;  // publish the good rows; bad ones go to refused-<file>.csv beside the file
   bool correct = false;   // rows that have changed replace what was published; otherwise they are bad
   bool again = false;     // publish also what was revoked or erased
+  std::optional<ledger::Status> decision{};  // about the rows that wait for one; otherwise they are bad
   // Whether to revoke the attestations that the vault does not have. Without it they are an error.
   AskAboutLost revoke_lost = nullptr;
   // Asked before records are corrected. The summary has the corrections.

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "api/refusal.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/files.h"
@@ -24,10 +25,14 @@
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
 #include "office/publish/lookup_tags.h"
+#include "office/publish/publish_lists.h"
 #include "office/vault/random_bytes.h"
+#include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
+
+constexpr char kWithdrawn[] = "withdrawn";
 
 bool IsEndedKey(const absl::Status& status) {
   return api::IsRejectedAs(status, ledger::Verdict::kKeyNotValid);
@@ -159,7 +164,7 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
   }
   ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), in_order));
 
-  batch.time_ms = NowMs();
+  batch.time_ms = Now();
   ledger::BatchHeader header;
   header.network = trust_->network();
   header.issuer = profile_.agency;
@@ -176,12 +181,6 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
   RETURN_IF_ERROR(key_->Failure());
   batch.body = ledger::EncodeBatchBody(body);
   return batch;
-}
-
-absl::StatusOr<PublishedBatch> Registrar::Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms,
-                                                 bool to_suspend) {
-  ASSIGN_OR_RETURN(std::vector<ReadyRecord> ready, MakeAllReady(vault_, std::move(records)));
-  return AttestReady(std::move(ready), keep_until_ms, to_suspend);
 }
 
 absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> records,
@@ -202,6 +201,12 @@ absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> r
 // The node may lie, and bring the first batch into the ledger as well. Without its secrets nobody can show its records, not
 // even after they were revoked in the second batch.
 absl::Status Registrar::MakeAnew(VaultBatch& batch, uint64_t sequence) {
+  // The vault that was lost has made it anew already, and may have revoked its records since.
+  ASSIGN_OR_RETURN(const bool is_restoring, RecoveryNotes(vault_).IsRestoring());
+  if (is_restoring) {
+    RETURN_IF_ERROR(vault_.Forget(batch.first));
+    return WithReason(absl::AbortedError("a batch of the backup has never reached the ledger"), kWithdrawn);
+  }
   const uint64_t old = batch.first;
   const uint64_t keep_until_ms = batch.keep_until_ms;
   const bool to_suspend = batch.to_suspend;
@@ -220,6 +225,11 @@ absl::StatusOr<api::Submitted> Registrar::Send(VaultBatch& batch) {
   while (true) {
     ASSIGN_OR_RETURN(const ledger::SignedBatch header, ledger::DecodeSignedBatch(batch.signed_batch));
     const uint64_t sequence = header.header.sequence;
+    // The nodes would let it wait until that time, and all later transactions of the key with it.
+    if (head_ms_ != 0 && header.header.issue_time_s * 1000 > Now() + 2 * ledger::kClocksDifferMs) {
+      RETURN_IF_ERROR(MakeAnew(batch, sequence));
+      continue;
+    }
     absl::StatusOr<api::Submitted> answer = client_->SubmitBatch(batch.signed_batch, batch.body);
     if (api::IsRejected(answer.status())) {
       if (IsEndedKey(answer.status())) {
@@ -275,6 +285,7 @@ absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
   RETURN_IF_ERROR(CheckVaultIsOurs());
   std::vector<PublishedBatch> finished;
   ASSIGN_OR_RETURN(const std::vector<uint64_t> pending, vault_.Pending());
+  if (!pending.empty() && head_ms_ == 0) ReadClock().IgnoreError();  // sending waits for the network
   for (const uint64_t first : pending) {
     ASSIGN_OR_RETURN(VaultBatch batch, vault_.PendingBatch(first));
     ASSIGN_OR_RETURN(const ledger::SignedBatch header, ledger::DecodeSignedBatch(batch.signed_batch));
@@ -289,35 +300,52 @@ absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
       return absl::FailedPreconditionError(fmt::format(
           "{} is not this office's vault; move it away: it is that of office {}", vault_.file(), office));
     }
-    ASSIGN_OR_RETURN(finished.emplace_back(), SendAndConfirm(batch));
+    const absl::StatusOr<PublishedBatch> sent = SendAndConfirm(batch);
+    if (ReasonOf(sent.status()) == kWithdrawn) continue;
+    ASSIGN_OR_RETURN(finished.emplace_back(), sent);
   }
+  RETURN_IF_ERROR(CatchUp());
   RETURN_IF_ERROR(TellDecisions());
+  SignDueLists();
   return finished;
 }
 
-absl::Status Registrar::ChangeStatus(std::vector<ledger::StatusChange> changes) {
+absl::StatusOr<std::vector<api::AttestationStatus>> Registrar::StatusesNow(
+    const std::vector<uint64_t>& numbers) {
+  if (numbers.empty()) return std::vector<api::AttestationStatus>();
+  api::AsOf as_of;
+  return AskPatiently(options_.retry_for_ms, [&] {
+    return client_->GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, &as_of);
+  });
+}
+
+// What a thief has revoked must not make the ledger refuse the transaction: it would be tried again for ever.
+absl::StatusOr<std::vector<uint64_t>> Registrar::ChangeStatus(std::vector<ledger::StatusChange> changes) {
+  constexpr auto kRevoked = api::AttestationStatus::kRevoked;
+  std::vector<uint64_t> numbers, successors;
   for (const ledger::StatusChange& change : changes) {
-    if (change.status == ledger::Status::kRevoked) continue;
-    RETURN_IF_ERROR(
-        vault_.SetSuspended(change.attestation_number, change.status == ledger::Status::kSuspended));
+    numbers.push_back(change.attestation_number);
+    if (change.successor) successors.push_back(*change.successor);
   }
   Patience patience(options_.retry_for_ms);
   while (true) {
-    std::vector<uint64_t> numbers;
-    for (const ledger::StatusChange& change : changes) numbers.push_back(change.attestation_number);
-    api::AsOf as_of;
-    const auto now = AskPatiently(options_.retry_for_ms, [&] {
-      return client_->GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, &as_of);
-    });
-    RETURN_IF_ERROR(now.status());
+    ASSIGN_OR_RETURN(const auto now, StatusesNow(numbers));
+    ASSIGN_OR_RETURN(const auto of_successors, StatusesNow(successors));
     std::vector<ledger::StatusChange> missing;
-    for (size_t i = 0; i < changes.size(); ++i) {
-      if ((*now)[i] != static_cast<api::AttestationStatus>(changes[i].status)) missing.push_back(changes[i]);
+    std::vector<uint64_t> revoked;
+    for (size_t i = 0, next = 0; i < changes.size(); ++i) {
+      ledger::StatusChange change = changes[i];
+      if (change.successor && of_successors[next++] == kRevoked) change.successor.reset();
+      if (now[i] == static_cast<api::AttestationStatus>(change.status)) continue;
+      now[i] == kRevoked ? revoked.push_back(numbers[i]) : missing.push_back(change);
     }
-    if (missing.empty()) return absl::OkStatus();
+    if (missing.empty()) return revoked;
     const absl::Status sent =
         SubmitStatusChange(profile_, *client_, *trust_, std::move(missing), options_.retry_for_ms).status();
-    if (sent.ok()) return vault_.CountTransaction();
+    if (sent.ok()) {
+      RETURN_IF_ERROR(vault_.CountTransaction());
+      return revoked;
+    }
     if (const uint32_t refused = profile_.batch_key_id; IsEndedKey(sent)) {
       RETURN_IF_ERROR(FollowKeys(api::Freshness::Mode::kLinearizable).status());
       if (profile_.batch_key_id != refused) continue;
@@ -331,15 +359,48 @@ absl::Status Registrar::SuspendBatches() {
     ASSIGN_OR_RETURN(const std::optional<AttestedBatch> batch, vault_.NextToSuspend());
     if (!batch) return absl::OkStatus();
     std::vector<ledger::StatusChange> changes;
-    for (uint32_t i = 0; i < batch->count; ++i)
+    for (uint32_t i = 0; i < batch->count; ++i) {
       changes.push_back({batch->first_attestation + i, ledger::Status::kSuspended, std::nullopt});
-    RETURN_IF_ERROR(ChangeStatus(std::move(changes)));
+      RETURN_IF_ERROR(vault_.SetSuspended(batch->first_attestation + i, true));
+    }
+    RETURN_IF_ERROR(ChangeStatus(std::move(changes)).status());
     RETURN_IF_ERROR(vault_.SetToSuspend(batch->first, false));
+  }
+}
+
+absl::Status Registrar::TellSuspensions() {
+  while (true) {
+    ASSIGN_OR_RETURN(std::vector<uint64_t> due, vault_.DueSuspensions());
+    if (due.empty()) return absl::OkStatus();
+    due.resize(std::min<size_t>(due.size(), ledger::kMaxStatusChanges));
+    std::vector<ledger::StatusChange> changes;
+    for (const uint64_t attestation : due) {
+      ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestation));
+      changes.push_back(
+          {attestation, suspended ? ledger::Status::kSuspended : ledger::Status::kValid, std::nullopt});
+    }
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> revoked, ChangeStatus(changes));
+    for (const uint64_t attestation : revoked) {
+      ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault_.ByAttestation(attestation));
+      if (id) RETURN_IF_ERROR(NoteChangeByOthers(*id, attestation, ledger::Status::kRevoked));
+    }
+    RETURN_IF_ERROR(vault_.SetSuspensionsDone(changes));
+  }
+}
+
+void Registrar::SignDueLists() {
+  const absl::Status status = PublishDueLists(*this, vault_);
+  if (!status.ok()) {
+    profile_.note(
+        fmt::format("warning: wallets and seals keep their old status until the status lists are signed "
+                    "(symbolon signer lists): {}",
+                    std::string(status.message())));
   }
 }
 
 absl::Status Registrar::TellDecisions() {
   RETURN_IF_ERROR(SuspendBatches());
+  RETURN_IF_ERROR(TellSuspensions());
   while (true) {
     ASSIGN_OR_RETURN(const std::vector<DueChange> due, vault_.Due(ledger::kMaxStatusChanges));
     if (due.empty()) return absl::OkStatus();
@@ -347,7 +408,7 @@ absl::Status Registrar::TellDecisions() {
     for (const DueChange& change : due) {
       changes.push_back({change.attestation, ledger::Status::kRevoked, change.successor});
     }
-    RETURN_IF_ERROR(ChangeStatus(std::move(changes)));
+    RETURN_IF_ERROR(ChangeStatus(std::move(changes)).status());
     RETURN_IF_ERROR(vault_.SetDone(due));
   }
 }

@@ -16,6 +16,7 @@
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/proofs/trust.h"
+#include "office/rules/plan.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -40,6 +41,8 @@ struct LostBatch {
   uint32_t count = 0;
   uint64_t time_ms = 0;
   Bytes signed_batch;
+  uint16_t record_type = 0;
+  uint64_t not_valid = 0;  // of its attestations, at any time
 };
 
 // A record in the vault that has another status on the ledger than the office has decided.
@@ -48,26 +51,23 @@ struct LostChange {
   uint64_t attestation = 0;
   ledger::Status status = ledger::Status::kValid;  // on the ledger
   uint64_t time_ms = 0;
+  std::optional<uint64_t> successor{};
+  uint64_t entry_index = 0;
 };
 
 // What the office's keys have signed, and its vault does not know: it is an old copy, or somebody else has a key.
 struct Lost {
   std::vector<LostBatch> batches;
   std::vector<LostChange> changes;
-  uint64_t transactions = 0;  // so many
-  uint64_t checked = 0;       // up to this entry
+  uint64_t transactions = 0;       // so many
+  uint64_t checked = 0;            // up to this entry
+  std::vector<LostChange> latest;  // every change in the last so many transactions, in order and without ids
   bool empty() const { return batches.empty() && changes.empty(); }
 };
 
 // Asked before the attestations in it are revoked.
 using AskAboutLost = std::function<absl::Status(const Lost& lost, const std::string& question)>;
 
-// A record with a new secret, and with the hashes that take most of the time of publishing it.
-struct ReadyRecord {
-  std::unique_ptr<HeldRecord> held;
-  Digest commitment{};
-  RecordKeys keys;
-};
 // Thread-safe.
 absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, std::unique_ptr<HeldRecord> held);
 
@@ -84,33 +84,36 @@ class Registrar {
   // Sends what earlier programs had begun: batches without a receipt, then decisions that the ledger does not know.
   absl::StatusOr<std::vector<PublishedBatch>> Finish();
 
-  // Attests 1..4096 records of one type. Each gets a new secret. The version that a record replaces is ended.
+  // Attests 1..4096 records of one type. The version that a record replaces is ended.
   // With `to_suspend` there are at most ledger::kMaxStatusChanges, and the next TellDecisions of any program suspends them.
-  absl::StatusOr<PublishedBatch> Attest(std::vector<HeldRecord> records, uint64_t keep_until_ms,
-                                        bool to_suspend = false);
   absl::StatusOr<PublishedBatch> AttestReady(std::vector<ReadyRecord> records, uint64_t keep_until_ms,
                                              bool to_suspend = false);
 
   // Tells the ledger what the office has decided (Vault::Decide).
   absl::Status TellDecisions();
 
-  // Changes the status of attestations, whether or not the vault has their records. Those that have it already are left out.
-  // FailedPrecondition for another office's.
-  absl::Status ChangeStatus(std::vector<ledger::StatusChange> changes);
+  // Those that Vault::DueLists names, if the office has a signer. A failure is a note, and they stay due.
+  void SignDueLists();
+
+  // Reads the ledger's clock. FailedPrecondition (`wrong_clock`) if this computer's is off by more than any time zone.
+  absl::Status CheckClock();
+  // By the ledger's clock, once that was read.
+  uint64_t Now() const;
+  // Destroys the records whose time is over by that clock, and returns how many.
+  absl::StatusOr<uint64_t> EraseExpired();
 
   absl::StatusOr<Lost> FindLost();
-  // Revokes the attestations, so that the records can be published again. What else was changed is for people to decide; it is not
-  // found again.
+  // Revokes the attestations, so that the records can be published again. What else was changed, and the rows of
+  // attestations that were not valid, wait for a decision.
   absl::Status RevokeLost(const Lost& lost);
   // Attestations with smaller numbers were signed with keys that are valid no more.
   uint64_t FirstOfThisKey() const;
-  // Brings an older copy of the vault up to what the ledger says. What was revoked since is destroyed: it may have been erased.
-  // What was replaced since is forgotten, so that it can be published again.
+  // What Finish has found when it compared a restored vault with the ledger.
   struct CaughtUp {
-    uint64_t erased = 0;
-    uint64_t replaced = 0;
+    uint64_t erased = 0;    // again
+    uint64_t replaced = 0;  // they wait for a decision
   };
-  absl::StatusOr<CaughtUp> CatchUp();
+  const CaughtUp& caught_up() const { return caught_up_; }
 
   // With the newest batch key, which may have been made since the program read its profile.
   const ClientProfile& profile() const { return profile_; }
@@ -126,6 +129,14 @@ class Registrar {
   absl::StatusOr<uint64_t> FollowKeys(api::Freshness::Mode mode);
   absl::Status CheckVaultIsOurs();
   absl::Status ReadLost(uint64_t first_entry, Lost& lost);
+  absl::Status ReadClock();
+  absl::Status CatchUp();
+  absl::Status NoteChangeByOthers(uint64_t id, uint64_t attestation, ledger::Status status);
+  // Leaves out those that have the status already, or are revoked. Returns the revoked ones that should not be.
+  // FailedPrecondition for another office's.
+  absl::StatusOr<std::vector<uint64_t>> ChangeStatus(std::vector<ledger::StatusChange> changes);
+  absl::StatusOr<std::vector<api::AttestationStatus>> StatusesNow(const std::vector<uint64_t>& numbers);
+  absl::Status TellSuspensions();
   absl::Status SuspendBatches();
   // `records` in the order of the commitments.
   absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments,
@@ -143,6 +154,9 @@ class Registrar {
   std::unique_ptr<api::Client> client_;
   std::optional<ledger::Trust> trust_;
   bool vault_is_ours_ = false;
+  uint64_t head_ms_ = 0;  // a time that the voters have signed; 0: none is known
+  int64_t clock_error_ms_ = 0;
+  CaughtUp caught_up_;
   bool told_of_tags_ = false;
 };
 

@@ -12,14 +12,39 @@
 #include "ledger/entries/entry_header.h"
 #include "ledger/entries/status_change.h"
 #include "office/publish/registrar.h"
+#include "office/vault/office_log.h"
+#include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
+namespace {
+
+// While it lives, the log's lines are not the actor's: others have decided, and their own lines are lost.
+class AsLedger {
+ public:
+  explicit AsLedger(OfficeLog& log) : log_(log), actor_(log.actor()) {
+    log_.ActAs({Actor::Kind::kConnector, "ledger (restore by " + actor_.name + ")"});
+  }
+  ~AsLedger() { log_.ActAs(std::move(actor_)); }
+  AsLedger(const AsLedger&) = delete;
+  AsLedger& operator=(const AsLedger&) = delete;
+
+ private:
+  OfficeLog& log_;
+  Actor actor_;
+};
+
+}  // namespace
 
 // With another office's vault, all of our own records would look lost.
 absl::Status Registrar::CheckVaultIsOurs() {
   if (vault_is_ours_) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::optional<AttestedBatch> batch, vault_.NextBatch(0));
   if (!batch) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Bytes sent, vault_.SignedBatchAt(batch->first));
+  if (const auto first = ledger::DecodeSignedBatch(sent);
+      first.ok() && first->header.network != trust_->network())
+    return absl::FailedPreconditionError(
+        vault_.file() + " belongs to another network, where its numbers mean other records: move it away");
   absl::Status own = CheckOwnAttestations(profile_, *client_, trust_->registry(), {batch->first_attestation});
   const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency);
   vault_is_ours_ = own.ok() && agency != nullptr && HasOffices(*agency);  // else nothing was asked
@@ -60,7 +85,10 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
     return signed_part.issuer == profile_.agency &&
            ledger::OfficeOfKey(signed_part.key_id) == OfficeOf(profile_);
   };
-  std::map<uint64_t, LostChange> newest;  // by attestation
+  std::map<uint64_t, LostChange> newest;   // by attestation
+  std::vector<uint64_t> entries;           // with our batches and changes
+  std::map<uint64_t, bool> was_suspended;  // before any revocation
+  lost.latest.clear();
   ASSIGN_OR_RETURN(const uint64_t checked, vault_.CheckedEntry());
   first_entry = std::max(first_entry, checked + 1);
   RETURN_IF_ERROR(client_->ReadEntries(first_entry, 0, [&](const api::LedgerEntry& entry) -> absl::Status {
@@ -69,25 +97,50 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
     if (header->kind == ledger::Kind::kBatch) {
       const auto batch = ledger::DecodeSignedBatch(header->payload);
       if (!batch.ok() || !is_ours(batch->header)) return absl::OkStatus();
+      entries.push_back(header->index);
       ASSIGN_OR_RETURN(const bool known, vault_.KnowsBatchIn(header->index));
       if (known) return absl::OkStatus();
       lost.batches.push_back({header->index, header->first_attestation_number, batch->header.count,
-                              header->time_ms, Bytes(header->payload)});
+                              header->time_ms, Bytes(header->payload), batch->header.record_type});
     }
     if (header->kind == ledger::Kind::kStatus) {
       const auto signed_changes = ledger::DecodeSignedStatusTransaction(header->payload);
       if (!signed_changes.ok() || !is_ours(signed_changes->transaction)) return absl::OkStatus();
+      entries.push_back(header->index);
       for (const ledger::StatusChange& change : signed_changes->transaction.changes) {
-        newest[change.attestation_number] = {0, change.attestation_number, change.status, header->time_ms};
+        lost.latest.push_back(
+            {0, change.attestation_number, change.status, header->time_ms, change.successor, header->index});
+        newest[change.attestation_number] = lost.latest.back();
+        if (change.status != ledger::Status::kRevoked)
+          was_suspended[change.attestation_number] = change.status == ledger::Status::kSuspended;
       }
     }
     return absl::OkStatus();
   }));
+  if (entries.size() > lost.transactions) {
+    const uint64_t first = entries[entries.size() - lost.transactions];
+    std::erase_if(lost.latest, [&](const LostChange& change) { return change.entry_index < first; });
+  }
+  for (LostBatch& batch : lost.batches)
+    batch.not_valid = std::distance(newest.lower_bound(batch.first_attestation),
+                                    newest.lower_bound(batch.first_attestation + batch.count));
   for (auto& [attestation, change] : newest) {
     ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault_.ByAttestation(attestation));
     if (!id) continue;
     ASSIGN_OR_RETURN(const Version version, vault_.Get(*id));
-    if (version.standing != Standing::kValid || version.erased) continue;
+    // Who undoes a revocation does not mean to lift a suspension before it.
+    if (change.status == ledger::Status::kRevoked &&
+        (version.undecided || version.standing == Standing::kValid)) {
+      bool stays_suspended = false;
+      for (auto at = newest.find(attestation); at != newest.end();
+           at = newest.find(at->second.successor.value_or(UINT64_MAX))) {
+        if (was_suspended.contains(at->first)) stays_suspended = was_suspended[at->first];
+      }
+      const AsLedger as_ledger(vault_.log());
+      if (stays_suspended) RETURN_IF_ERROR(vault_.SetSuspended(attestation, true));
+    }
+    if (version.standing != Standing::kValid || version.erased || version.undecided == change.status)
+      continue;
     ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestation));
     if (change.status == (suspended ? ledger::Status::kSuspended : ledger::Status::kValid)) continue;
     change.id = *id;
@@ -97,13 +150,19 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
 }
 
 absl::Status Registrar::RevokeLost(const Lost& lost) {
+  // First, because afterwards the ledger calls them all revoked.
+  for (const LostChange& change : lost.changes)
+    RETURN_IF_ERROR(NoteChangeByOthers(change.id, change.attestation, change.status));
+  for (const LostBatch& batch : lost.batches)
+    RETURN_IF_ERROR(RecoveryNotes(vault_).AddHold(
+        {batch.entry_index, batch.record_type, batch.time_ms, batch.not_valid}));
   for (const LostBatch& batch : lost.batches) {
     for (uint32_t i = 0; i < batch.count; i += ledger::kMaxStatusChanges) {
       std::vector<ledger::StatusChange> changes;
       for (uint32_t j = i; j < std::min<uint32_t>(batch.count, i + ledger::kMaxStatusChanges); ++j) {
         changes.push_back({batch.first_attestation + j, ledger::Status::kRevoked, std::nullopt});
       }
-      RETURN_IF_ERROR(ChangeStatus(std::move(changes)));
+      RETURN_IF_ERROR(ChangeStatus(std::move(changes)).status());
     }
     RETURN_IF_ERROR(vault_.AddLost(batch.signed_batch, batch.count, batch.entry_index,
                                    batch.first_attestation, batch.time_ms));
@@ -126,37 +185,53 @@ uint64_t Registrar::FirstOfThisKey() const {
   return 0;
 }
 
-absl::StatusOr<Registrar::CaughtUp> Registrar::CatchUp() {
-  CaughtUp done;
+// Only a suspension is taken over: it makes nothing valid, and destroys nothing.
+absl::Status Registrar::NoteChangeByOthers(uint64_t id, uint64_t attestation, ledger::Status status) {
+  ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestation));
+  if (status == (suspended ? ledger::Status::kSuspended : ledger::Status::kValid)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Version version, vault_.Get(id));
+  if (version.standing != Standing::kValid || version.erased) return absl::OkStatus();
+  const AsLedger as_ledger(vault_.log());
+  const bool has_ended = status == ledger::Status::kRevoked;
+  for (uint64_t last = attestation; status == ledger::Status::kRevoked;) {
+    ASSIGN_OR_RETURN(const api::Verified answer,
+                     client_->Verify(last, {api::Freshness::Mode::kLinearizable, 0}));
+    status = static_cast<ledger::Status>(answer.status);
+    const auto revocation = ReadRevocation(answer.revocation, *trust_, profile_.agency, last);
+    if (!revocation || !revocation->successor) break;
+    if (std::exchange(last, *revocation->successor) == attestation) ++caught_up_.replaced;
+  }
+  if (status == ledger::Status::kSuspended) RETURN_IF_ERROR(vault_.SetSuspended(attestation, true));
+  if (status == ledger::Status::kSuspended && !has_ended) return absl::OkStatus();
+  return RecoveryNotes(vault_).NoteUndecided(id, has_ended, status);
+}
+
+absl::Status Registrar::CatchUp() {
+  RecoveryNotes notes(vault_);
+  ASSIGN_OR_RETURN(const bool is_restoring, notes.IsRestoring());
+  if (!is_restoring) return absl::OkStatus();
+  RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
+  ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
+  RETURN_IF_ERROR(notes.EndErasedNumbers(erasures));
   for (uint64_t last = 0;;) {
-    ASSIGN_OR_RETURN(const std::vector<DueChange> valid, vault_.Valid(last, ledger::kMaxStatusChanges));
-    if (valid.empty()) return done;
-    last = valid.back().id;
-    std::vector<uint64_t> numbers;
-    numbers.reserve(valid.size());
-    for (const DueChange& version : valid) numbers.push_back(version.attestation);
-    api::AsOf as_of;
-    const api::Freshness fresh{api::Freshness::Mode::kLinearizable, 0};
-    ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now,
-                     client_->GetStatus(numbers, fresh, &as_of));
-    std::vector<DueChange> revoked;
-    for (size_t i = 0; i < valid.size(); ++i) {
-      if (now[i] != api::AttestationStatus::kRevoked) {
-        RETURN_IF_ERROR(vault_.SetSuspended(numbers[i], now[i] == api::AttestationStatus::kSuspended));
-        continue;
+    ASSIGN_OR_RETURN(const std::vector<DueChange> some, vault_.Attested(last, ledger::kMaxStatusChanges));
+    if (some.empty()) return notes.EndRestoring();
+    last = some.back().id;
+    std::vector<uint64_t> numbers, erased;
+    numbers.reserve(some.size());
+    for (const DueChange& version : some) numbers.push_back(version.attestation);
+    ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now, StatusesNow(numbers));
+    for (size_t i = 0; i < some.size(); ++i) {
+      if (erasures.contains(notes.ErasureMark(numbers[i]))) {
+        ASSIGN_OR_RETURN(const Version version, vault_.Get(some[i].id));
+        if (!version.erased) erased.push_back(version.id);
+      } else if (now[i] <= api::AttestationStatus::kSuspended) {
+        RETURN_IF_ERROR(NoteChangeByOthers(some[i].id, numbers[i], static_cast<ledger::Status>(now[i])));
       }
-      ASSIGN_OR_RETURN(const api::Verified answer, client_->Verify(numbers[i], fresh));
-      const auto revocation = ReadRevocation(answer.revocation, *trust_, profile_.agency, numbers[i]);
-      if (revocation && revocation->successor) {
-        RETURN_IF_ERROR(vault_.Drop(valid[i].id));
-        ++done.replaced;
-        continue;
-      }
-      RETURN_IF_ERROR(vault_.Decide(valid[i].id, Standing::kToErase));
-      revoked.push_back(valid[i]);
     }
-    RETURN_IF_ERROR(vault_.SetDone(revoked));
-    done.erased += revoked.size();
+    const AsLedger as_ledger(vault_.log());
+    RETURN_IF_ERROR(vault_.DecideErasure(erased));
+    caught_up_.erased += erased.size();
   }
 }
 

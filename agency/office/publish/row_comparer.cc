@@ -5,6 +5,7 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "office/vault/number_shape.h"
 
 namespace symbolon::office {
 namespace {
@@ -81,10 +82,16 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
   ++not_in_windows_;
   if (!reading_) {
     ASSIGN_OR_RETURN(reading_, vault_.BeginReading());
+    ASSIGN_OR_RETURN(shapes_, vault_.NumberShapes(*record.type));
   }
   RecordKeys asked{keys.number, keys.person, {}, keys.not_before};
   if (!asked.person) asked.person = vault_.PersonKey(record);
-  ASSIGN_OR_RETURN(const bool may_know, reading_->MayKnow(asked));
+  ASSIGN_OR_RETURN(bool may_know, reading_->MayKnow(asked));
+  for (const Bytes& spelling : OtherSpellings(number, shapes_)) {
+    if (may_know) break;
+    ASSIGN_OR_RETURN(may_know,
+                     reading_->MayKnow({vault_.NumberKey(*record.type, spelling), {}, {}, keys.not_before}));
+  }
   if (!may_know) return Comparison{Known::kNew, {}, {}, false, /*is_stranger=*/true};
   ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number));
   if (reads_ahead && found.known == Known::kUnchanged && found.newest) {

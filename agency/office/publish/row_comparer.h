@@ -47,6 +47,7 @@ class RowComparer {
 
   Vault& vault_;
   std::optional<Vault::Reading> reading_;
+  std::vector<Bytes> shapes_;     // of the numbers in that reading
   std::deque<Window> windows_;    // the newest first
   uint64_t missed_ = UINT64_MAX;  // the window of the last unchanged row that was in none
   uint64_t credit_ = 0;

@@ -1,14 +1,12 @@
 #include "office/publish/survey.h"
 
-#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sodium.h>
 
-#include <ctime>
-
 #include "base/status_macros.h"
 #include "client/documents/chip/chip_slots.h"
+#include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/import/damaged_letters.h"
 #include "office/import/table/spreadsheet_text.h"
@@ -16,29 +14,18 @@
 #include "office/publish/keys_on_disk.h"
 #include "office/publish/row_pipeline.h"
 #include "office/publish/unsearchable.h"
+#include "office/rules/record_rules.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr uint64_t kLinesInSum = 5;
-constexpr std::time_t kFirstToday = 14 * 3600;               // where days begin first, it is UTC+14
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";  // also Excel needs it
 
 constexpr char kReasonsHeading[] = "⚠ What is wrong";
 
 std::string SentenceFor(std::string_view reason) {
-  if (reason == kReasonOtherPerson) {
-    return "This number already belongs to another person's record. Is a part of the number missing, such as "
-           "the year or the book?";
-  }
-  if (reason == kOtherZeros) {
-    return "The record was published before, and its number had other zeros in front. Spreadsheets remove "
-           "them: export the table again, and do not save it in a spreadsheet.";
-  }
-  if (reason == kChangedSincePublished) {
-    return "The record was published before and is different now. With --correct the file's version "
-           "replaces it.";
-  }
+  if (const std::string_view sentence = RowSentence(reason); !sentence.empty()) return std::string(sentence);
   if (reason == kNoBirthDate) return "These rows have no date of birth. They will be published without it.";
   return "These rows have no family name. They will be published without it.";
 }
@@ -163,7 +150,7 @@ absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options) {
 }
 
 std::string LatestToday() {
-  return fmt::format("{:%Y-%m-%d}", fmt::gmtime(std::time(nullptr) + kFirstToday));
+  return LatestDay(NowMs());
 }
 
 absl::StatusOr<std::unique_ptr<RecordReader>> OpenRecords(FileSource& source, const Mapping& mapping,

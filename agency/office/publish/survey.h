@@ -14,13 +14,6 @@
 
 namespace symbolon::office {
 
-// The record was published, and its attributes are others now. Correcting it is a decision.
-inline constexpr char kChangedSincePublished[] = "changed_since_published";
-// The same, and its number had other zeros in front.
-inline constexpr char kOtherZeros[] = "other_zeros";
-// The number belongs to a published record, but that is about somebody else.
-inline constexpr char kReasonOtherPerson[] = "other_person";
-
 // Warnings: other rows have a date of birth or a family name, and these have none.
 inline constexpr char kNoBirthDate[] = "no_birth_date";
 inline constexpr char kNoFamilyName[] = "no_family_name";

@@ -5,6 +5,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/publish/apply.h"
 
 namespace symbolon::office {
 namespace {
@@ -79,7 +80,7 @@ absl::Status EventWorker::NoteRevocationsOffline() {
     const absl::StatusOr<RegisteredEvent> found = Read(event.id);
     if (ConcernsAllEvents(found.status())) break;
     if (found.ok() && found->state == RegisteredEvent::State::kRevoked)
-      RETURN_IF_ERROR(NoteRevocation(vault_, *found));
+      RETURN_IF_ERROR(NoteRevocation(vault_, *found->type, found->row.key));
     const bool may_say_more =
         found.ok() && found->revocation_undecided && NowMs() < event.since_ms + kOneHourMs;
     if (!may_say_more) read_offline_[event.id] = event.told;

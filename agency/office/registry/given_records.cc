@@ -12,12 +12,14 @@
 #include "client/json.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/number.h"
+#include "office/publish/apply.h"
 #include "office/publish/change_records.h"
 #include "office/publish/correct.h"
 #include "office/publish/known.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/registry/json_records.h"
+#include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/waiting/waiting.h"
 
@@ -94,6 +96,7 @@ std::optional<RecordProblem> WhyNotAgain(Known known) {
       return RecordProblem{
           "", "revoked",
           "This record was revoked or erased. Only `symbolon publish --again` brings it back."};
+    case Known::kUndecided:
     case Known::kNew:
     case Known::kUnchanged:
       break;
@@ -101,20 +104,38 @@ std::optional<RecordProblem> WhyNotAgain(Known known) {
   return std::nullopt;
 }
 
+RowDecision DecideGiven(const GivenRecord& given, const ImportedRow& row, const identity::Record& record,
+                        const Comparison& found, RecordOutcome& outcome) {
+  RowPolicy policy;
+  if (given.is_decided_valid && !found.newest) policy.decision = ledger::Status::kValid;
+  const RowDecision decision = Decide(record, row.warnings, found, policy);
+  if (decision.attests() || decision.action == RowDecision::kKeep) return decision;
+  RecordProblem problem{"", std::string(decision.reason), std::string(RowSentence(decision.reason))};
+  if (const auto same = std::ranges::find(outcome.warnings, problem.reason, &RecordProblem::reason);
+      same != outcome.warnings.end()) {
+    problem = *same;
+    outcome.warnings.erase(same);
+  }
+  outcome.refusals.push_back(WhyNotAgain(found.known).value_or(problem));
+  return decision;
+}
+
 // Whether the record is new to the vault. Otherwise the outcome is final.
-absl::StatusOr<bool> CompareGiven(Vault& vault, ImportedRow& row, identity::Record& record,
-                                  RecordOutcome& outcome) {
+absl::StatusOr<bool> CompareGiven(Vault& vault, const GivenRecord& given, ImportedRow& row,
+                                  identity::Record& record, RecordOutcome& outcome) {
   ASSIGN_OR_RETURN(const Comparison found, CompareWithVault(vault, record, row.key));
   if (found.newest) {
     ASSIGN_OR_RETURN(const Version version, vault.Get(*found.newest));
     outcome.attestation = version.attestation;
   }
-  if (std::optional<RecordProblem> problem = WhyNotAgain(found.known))
-    outcome.refusals.push_back(*std::move(problem));
+  const RowDecision decision = DecideGiven(given, row, record, found, outcome);
   if (found.kept_by_hand)
     outcome.warnings.push_back(
         {"", "corrected_since", "The record was corrected since, and keeps its new values."});
-  return found.known == Known::kNew;
+  if (!decision.attests()) return false;
+  ASSIGN_OR_RETURN(const std::optional<Bytes> revoked, vault.SamePerson(record, row.key, Standing::kEnded));
+  if (revoked) outcome.warnings.push_back(ProblemOf({0, "", identity::RejectCode::kPersonWasRevoked}));
+  return true;
 }
 
 absl::Status NoteAttested(Vault& vault, const HeldRecord& held, RecordOutcome& outcome) {
@@ -159,11 +180,10 @@ absl::Status KeepGiven(Waiting& waiting, const GivenRecord& given, const std::st
   return waiting.NoteRecord(*type, number.ok() ? *number : Bytes(), kept, reason);
 }
 
-absl::Status PermitGiven(Vault& vault, const Intent& intent, const std::vector<GivenRecord>& records,
-                         const std::vector<RecordOutcome>& outcomes) {
+// Those that wait for an approval, and those that a connector could not publish.
+absl::Status KeepUnpublished(Vault& vault, bool is_asked, const std::vector<GivenRecord>& records,
+                             const std::vector<RecordOutcome>& outcomes) {
   const bool is_connector = vault.log().actor().kind == Actor::Kind::kConnector;
-  absl::Status permitted = Approvals(vault, NowMs()).Permit(intent);
-  const bool is_asked = ReasonOf(permitted) == "approval_needed";
   std::optional<Waiting> waiting;
   for (size_t i = 0; i < records.size(); ++i) {
     const std::vector<RecordProblem>& refusals = outcomes[i].refusals;
@@ -174,7 +194,7 @@ absl::Status PermitGiven(Vault& vault, const Intent& intent, const std::vector<G
     RETURN_IF_ERROR(
         KeepGiven(*waiting, records[i], refusals.empty() ? "approval_needed" : refusals[0].reason));
   }
-  return permitted;
+  return absl::OkStatus();
 }
 
 Json AllRememberedYears(const std::string& profile_file) {
@@ -201,8 +221,11 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
   ImportedRow row = ReadGiven(given, checked.outcome);
   if (!row.record || !row.ok()) return checked;
   checked.record = *row.record;
-  if (vault == nullptr) return checked;
-  ASSIGN_OR_RETURN(const bool is_new, CompareGiven(*vault, row, *checked.record, checked.outcome));
+  if (vault == nullptr) {
+    DecideGiven(given, row, *row.record, {}, checked.outcome);
+    return checked;
+  }
+  ASSIGN_OR_RETURN(const bool is_new, CompareGiven(*vault, given, row, *checked.record, checked.outcome));
   if (is_new) {
     ASSIGN_OR_RETURN(checked.same_person, vault->SamePerson(*checked.record, row.key));
   }
@@ -231,10 +254,18 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
           {"", "record_type_not_allowed", "This agency may not issue such records."});
       continue;
     }
-    ASSIGN_OR_RETURN(const bool is_new, CompareGiven(vault, row, record, outcomes[i]));
+    ASSIGN_OR_RETURN(const bool is_new, CompareGiven(vault, records[i], row, record, outcomes[i]));
     if (!is_new) continue;
     Batch& batch = batches[record.type->type];
-    if (!batch.numbers.insert(identity::WithoutZerosInFront(row.key)).second) {
+    const auto is_same = [&](const HeldRecord& earlier) {
+      if (WithoutSpelling(earlier.number) != WithoutSpelling(row.key)) return false;
+      std::vector<Candidate> one;
+      one.push_back(
+          {{.held = HeldRecord{earlier.number, earlier.record}}, SeparatorsAgree(earlier.number, row.key)});
+      return Match(record, row.key, std::move(one)).known != Known::kNew;
+    };
+    if (!batch.numbers.insert(identity::WithoutZerosInFront(row.key)).second ||
+        std::ranges::any_of(batch.records, is_same)) {
       outcomes[i].refusals.push_back(
           {"", "duplicate_key", "An earlier record of this request has the same number."});
       continue;
@@ -243,16 +274,26 @@ absl::StatusOr<std::vector<RecordOutcome>> PublishGiven(Registrar& registrar, Va
     batch.places.push_back(i);
     batch.records.push_back({std::move(row.key), std::move(record), {}, {}, Standing::kValid});
   }
-  RETURN_IF_ERROR(PermitGiven(vault, intent.Finish(Digest{}, 0), records, outcomes));
-  for (auto& [type, batch] : batches) {
-    std::vector<HeldRecord> copies;
-    copies.reserve(batch.records.size());
-    for (const HeldRecord& held : batch.records)
-      copies.push_back({held.number, held.record, {}, {}, held.standing});
-    RETURN_IF_ERROR(registrar.Attest(std::move(copies), KeepUntilMs(keep_years)).status());
-    for (size_t i = 0; i < batch.places.size(); ++i)
-      RETURN_IF_ERROR(NoteAttested(vault, batch.records[i], outcomes[batch.places[i]]));
-  }
+  Intent whole = intent.Finish(Digest{}, 0);
+  if (const auto decided = std::ranges::count(records, true, &GivenRecord::is_decided_valid))
+    whole.counts[Act::kReinstate] = decided;
+  const absl::Status applied =
+      ApplyInSteps(registrar, vault, whole, [&](const ApplyStep& step) -> absl::Status {
+        for (auto& [type, batch] : batches) {
+          std::vector<HeldRecord> copies;
+          copies.reserve(batch.records.size());
+          for (const HeldRecord& held : batch.records)
+            copies.push_back({held.number, held.record, {}, {}, held.standing});
+          RETURN_IF_ERROR(
+              step({.to_attest = std::move(copies), .keep_until_ms = KeepUntilMs(registrar, keep_years)})
+                  .status());
+          for (size_t i = 0; i < batch.places.size(); ++i)
+            RETURN_IF_ERROR(NoteAttested(vault, batch.records[i], outcomes[batch.places[i]]));
+        }
+        return absl::OkStatus();
+      });
+  RETURN_IF_ERROR(KeepUnpublished(vault, ReasonOf(applied) == "approval_needed", records, outcomes));
+  RETURN_IF_ERROR(applied);
   return outcomes;
 }
 
@@ -273,10 +314,7 @@ absl::StatusOr<RecordOutcome> ChangeGiven(Registrar& registrar, Vault& vault, Ac
   if (act == Act::kRevoke && status == ledger::Status::kRevoked) return RecordOutcome{attestation};
   if (status == ledger::Status::kRevoked) return Revoked();
   // A suspension is sent even if the vault has it: the ledger may not.
-  ASSIGN_OR_RETURN(const ChangeOutcome outcome,
-                   ChangeRecords(registrar, vault, change, [](const ChangeOutcome&, const identity::Record*) {
-                     return absl::OkStatus();
-                   }));
+  ASSIGN_OR_RETURN(const ChangeOutcome outcome, ChangeRecords(registrar, vault, change));
   const bool keeps_version = act == Act::kSuspend || act == Act::kReinstate;
   return RecordOutcome{outcome.successor.value_or(attestation),
                        !keeps_version || outcome.suspended != (status == ledger::Status::kSuspended)};

@@ -21,6 +21,7 @@ using GivenAttributes = std::map<std::string, std::string>;
 struct GivenRecord {
   std::string type;
   GivenAttributes attributes;
+  bool is_decided_valid = false;  // by a person, if it waits for a decision
 };
 
 // It never quotes a value.

@@ -7,6 +7,9 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/publish/apply.h"
+#include "office/publish/by_hand.h"
+#include "office/rules/record_rules.h"
 
 namespace symbolon::office {
 namespace {
@@ -15,6 +18,8 @@ using EventState = RegisteredEvent::State;
 
 constexpr char kNumberOfAnother[] =
     "its registration number is that of somebody else, in the vault or in another event: compare the two";
+constexpr char kEventNeedsDecision[] =
+    "it may be a record that was revoked, suspended or corrected: see `symbolon records waiting`";
 constexpr char kCorrectionWaits[] =
     "it was corrected, but this office has suspended the record: "
     "`symbolon records reinstate`, then `symbolon office sync`";
@@ -51,22 +56,6 @@ absl::StatusOr<std::optional<Version>> FindRegistration(Vault& vault, const iden
   return held.number == number ? std::optional(version) : std::nullopt;
 }
 
-absl::Status NoteRevocation(Vault& vault, const RegisteredEvent& found) {
-  ASSIGN_OR_RETURN(const InRegister noted, vault.StandingInRegister(*found.type, found.row.key));
-  if (noted != InRegister::kValid) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.Newest(*found.type, found.row.key));
-  bool suspended_here = false;
-  if (id) {
-    ASSIGN_OR_RETURN(const Version version, vault.Get(*id));
-    if (IsLive(version)) {
-      ASSIGN_OR_RETURN(suspended_here, vault.IsSuspended(*version.attestation));
-    }
-  }
-  return vault.SetStandingInRegister(
-      *found.type, found.row.key,
-      suspended_here ? InRegister::kRevokedAndSuspendedHere : InRegister::kRevoked);
-}
-
 absl::Status Reconciler::Begin() {
   if (registrar_ == nullptr) return absl::OkStatus();
   RETURN_IF_ERROR(BeginPublishing(*registrar_, vault_).status());
@@ -85,6 +74,9 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
     ASSIGN_OR_RETURN(known, CompareWithVersions(vault_, *found.row.record, found.row.key));
     if (known.newest) {
       ASSIGN_OR_RETURN(version, vault_.Get(*known.newest));
+    } else if (!found.corrected.empty()) {  // perhaps beyond recognition, after the office has ended it
+      ASSIGN_OR_RETURN(version, FindRegistration(vault_, *found.type, found.row.key));
+      if (version) known.known = Known::kEnded;
     }
   } else if (!found.row.key.empty()) {
     ASSIGN_OR_RETURN(version, FindRegistration(vault_, *found.type, found.row.key));
@@ -102,7 +94,11 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
 
   ASSIGN_OR_RETURN(const bool suspended_here, Reinstate(found, version));
   if (!version && !publish_new) return absl::OkStatus();
-  if (!version && known.known == Known::kEnded) {  // in format 0
+  if (known.known == Known::kUndecided) {
+    problems_[event] = kEventNeedsDecision;
+    return absl::OkStatus();
+  }
+  if (!version && known.known == Known::kEnded) {  // in format 0, or in a lost vault
     ++done_.ended_here;
     return absl::OkStatus();
   }
@@ -137,29 +133,28 @@ absl::StatusOr<bool> Reconciler::IsCorrection(const RegisteredEvent& found, cons
 }
 
 absl::Status Reconciler::End(const RegisteredEvent& found, const std::optional<Version>& version) {
-  if (version) done_.lists_are_due = true;
   if (found.state == EventState::kEnded) {
     if (!IsLive(version)) return absl::OkStatus();
     ++done_.revoked;
-    return registrar_ == nullptr ? absl::OkStatus() : vault_.Decide(version->id, Standing::kToRevoke);
+    plan_.to_revoke.push_back(version->id);
+    return absl::OkStatus();
   }
-  if (registrar_ != nullptr) RETURN_IF_ERROR(NoteRevocation(vault_, found));
+  if (registrar_ != nullptr) RETURN_IF_ERROR(NoteRevocation(vault_, *found.type, found.row.key));
   if (IsLive(version)) to_suspend_.push_back(*version->attestation);
   return absl::OkStatus();
 }
 
-// Returns whether the record stays suspended. The note goes last: without it, a suspension is the office's own.
+// Returns whether the record stays suspended.
 absl::StatusOr<bool> Reconciler::Reinstate(const RegisteredEvent& found,
                                            const std::optional<Version>& version) {
   ASSIGN_OR_RETURN(const InRegister noted, vault_.StandingInRegister(*found.type, found.row.key));
   const bool lift = noted == InRegister::kRevoked && IsLive(version);
   if (lift) {
-    done_.lists_are_due = true;
     ASSIGN_OR_RETURN(const uint64_t changed, SetStatus({*version->attestation}, ledger::Status::kValid));
     done_.reinstated += changed;
   }
-  if (noted != InRegister::kValid && registrar_ != nullptr)
-    RETURN_IF_ERROR(vault_.SetStandingInRegister(*found.type, found.row.key, InRegister::kValid));
+  if (noted != InRegister::kValid)
+    plan_.register_notes.push_back({found.type, found.row.key, InRegister::kValid});
   if (lift || !IsLive(version)) return false;
   return vault_.IsSuspended(*version->attestation);
 }
@@ -172,15 +167,17 @@ absl::StatusOr<uint64_t> Reconciler::SetStatus(const std::vector<uint64_t>& atte
   api::AsOf as_of;
   ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now,
                    ledger_.GetStatus(attestations, {api::Freshness::Mode::kLinearizable, 0}, &as_of));
-  std::vector<ledger::StatusChange> changes;
   for (size_t i = 0; i < attestations.size(); ++i) {
     if (now[i] == api::AttestationStatus::kRevoked)
       continue;  // with a stolen key; the ledger would refuse them all
-    if (now[i] != static_cast<api::AttestationStatus>(status)) ++changed;
-    changes.push_back({attestations[i], status, std::nullopt});
+    const bool differs = now[i] != static_cast<api::AttestationStatus>(status),
+               suspends = status == ledger::Status::kSuspended;
+    if (differs) ++changed;
+    ASSIGN_OR_RETURN(const bool suspended, vault_.IsSuspended(attestations[i]));
+    if (!differs && suspended == suspends) continue;
+    ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault_.ByAttestation(attestations[i]));
+    (suspends ? plan_.to_suspend : plan_.to_reinstate).push_back(id.value_or(0));
   }
-  if (!changes.empty() && registrar_ != nullptr)
-    RETURN_IF_ERROR(registrar_->ChangeStatus(std::move(changes)));
   return changed;
 }
 
@@ -192,8 +189,17 @@ void Reconciler::Gather(const std::string& event, RegisteredEvent found, const C
     problems_[event] = kNumberOfAnother;
     return;
   }
+  std::vector<Refusal>& refusals = found.row.refusals;
+  for (const auto [slot, reason] : FaultsOfNewVersion(*found.row.record, NowMs()))
+    refusals.push_back({0, std::string(slot->name), reason});
+  if (refusals.empty())
+    std::ranges::copy_if(found.row.warnings, std::back_inserter(refusals), BarsNewVersion, &Refusal::reason);
+  if (!refusals.empty()) {
+    problems_[event] = WhyNotPublished(found);
+    return;
+  }
   HeldRecord held{std::move(found.row.key), *std::move(found.row.record), {}, known.newest, Standing::kValid};
-  if (known.kept_by_hand) held.by_hand = known.before->by_hand;
+  if (known.kept_by_hand) KeepNotesByHand(*known.before, held);
   waiting_.push_back({event, std::move(held)});
 }
 
@@ -203,12 +209,16 @@ absl::Status Reconciler::Finish() {
   to_suspend_.erase(std::unique(to_suspend_.begin(), to_suspend_.end()), to_suspend_.end());
   ASSIGN_OR_RETURN(const uint64_t suspended, SetStatus(to_suspend_, ledger::Status::kSuspended));
   done_.suspended += suspended;
-  RETURN_IF_ERROR(PublishGathered());
-  return registrar_ == nullptr ? absl::OkStatus() : registrar_->TellDecisions();
+  if (registrar_ == nullptr) return PublishGathered([](const Plan&) { return Applied(); });
+  return ApplyInSteps(*registrar_, vault_, {}, [&](const ApplyStep& step) {
+    RETURN_IF_ERROR(step(std::exchange(plan_, {})).status());
+    return PublishGathered(step);
+  });
 }
 
-absl::Status Reconciler::PublishGathered() {
-  const uint64_t keep_until_ms = NowMs() + events_.settings().keep_years * kMsPerYear;
+absl::Status Reconciler::PublishGathered(const ApplyStep& step) {
+  const uint64_t keep_until_ms =
+      registrar_ == nullptr ? 0 : KeepUntilMs(*registrar_, events_.settings().keep_years);
   // One batch has records of one type.
   for (const EventForm& form : events_.settings().forms) {
     std::vector<std::string> events;
@@ -220,8 +230,9 @@ absl::Status Reconciler::PublishGathered() {
       events.push_back(std::exchange(waiting.event, ""));
       records.push_back(std::move(waiting.record));
     }
-    if (!records.empty() && registrar_ != nullptr) {
-      absl::Status attested = registrar_->Attest(std::move(records), keep_until_ms).status();
+    if (!records.empty()) {
+      absl::Status attested =
+          step({.to_attest = std::move(records), .keep_until_ms = keep_until_ms}).status();
       if (!attested.ok()) {
         for (const std::string& event : events) problems_[event] = std::string(attested.message());
         return attested;

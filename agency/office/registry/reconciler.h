@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "office/publish/apply.h"
 #include "office/publish/known.h"
 #include "office/registry/opencrvs_event.h"
 
@@ -31,8 +32,6 @@ struct Reconciled {
   // These are left as they are.
   uint64_t different = 0;   // not by a correction
   uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
-  // Status lists may be out of date. Also when nothing was changed now: an attempt that failed may have reached the ledger.
-  bool lists_are_due = false;
 
   uint64_t changes() const { return published + corrected + suspended + reinstated + revoked; }
 };
@@ -43,9 +42,6 @@ using EventProblems = std::map<std::string, std::string>;
 // The newest version with exactly this number, or one that was erased and may have had it.
 absl::StatusOr<std::optional<Version>> FindRegistration(Vault& vault, const identity::RecordType& type,
                                                         ByteView number);
-
-// Needs no network. From now on the registration gets no paper credential, and tables do not publish it.
-absl::Status NoteRevocation(Vault& vault, const RegisteredEvent& found);
 
 // For one round of at most 1,000 events. Read them while the registrar is open: else another program may act on a later state
 // first. Not thread-safe.
@@ -76,7 +72,7 @@ class Reconciler {
   absl::StatusOr<bool> Reinstate(const RegisteredEvent& found, const std::optional<Version>& version);
   absl::StatusOr<uint64_t> SetStatus(const std::vector<uint64_t>& attestations, ledger::Status status);
   void Gather(const std::string& event, RegisteredEvent found, const Comparison& known);
-  absl::Status PublishGathered();
+  absl::Status PublishGathered(const ApplyStep& step);
 
   Vault& vault_;
   const OpenCrvsEvents& events_;
@@ -85,6 +81,7 @@ class Reconciler {
   Reconciled& done_;
   std::vector<Waiting> waiting_;      // to be attested
   std::vector<uint64_t> to_suspend_;  // attestations
+  Plan plan_;                         // all but new versions
   EventProblems problems_;
 };
 

@@ -132,7 +132,7 @@ absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::str
 
 bool CheckedTraveller::has_problem() const {
   return answer < ListAnswer::kNotChecked || std::ranges::any_of(documents, [](const CheckedDocument& one) {
-           return one.shared || one.finding.expired;
+           return one.shared || one.finding.expired || one.finding.contrary;
          });
 }
 

@@ -18,7 +18,8 @@ std::string ReasonOnList(const CheckedDocument& checked) {
       {"not_registered",
        "The issuer has registered no passport with this number. That does not show a forgery."},
       {"expired", "The number matches."},
-      {"number_only", "A valid passport has this number. The name and the holder were not checked."},
+      {"number_only",
+       "A valid record has this number. The name, the expiry and the holder were not checked."},
       {"no_member", "The issuing state is no member."},
       {"no_document", "The list names no document."},
       {"no_passport", "The list names a document that is no passport."},
@@ -26,6 +27,7 @@ std::string ReasonOnList(const CheckedDocument& checked) {
       {"no_state", "The list names no issuing state."},
       {"unknown_state", "The issuing state on the list is not known."},
       {"bad_row", "The row has more cells than the header, or is damaged."}};
+  if (checked.finding.contrary) return fmt::format("Two offices disagree: {}.", checked.finding.detail);
   const auto found = sentences.find(checked.reason);
   return found != sentences.end() ? std::string(found->second)
                                   : fmt::format("The office could not be asked: {}.", checked.finding.detail);

@@ -11,9 +11,8 @@
 namespace symbolon::office {
 
 inline constexpr char kWhatAMatchProves[] =
-    "A match proves only that the issuing state has a valid passport with this number. The name, the birth "
-    "date and "
-    "the holder were not checked.";
+    "A match proves only that the issuing state has a valid record with this number. The expiry, the name, "
+    "the birth date and the holder were not checked.";
 
 // "not_valid", "not_found", "expired", "not_checked", "number_matches"
 std::string_view ListAnswerName(ListAnswer answer);

@@ -18,8 +18,9 @@ constexpr auto kActNames = std::to_array<std::string_view>(
     {"publish",      "correct",        "reissue",   "suspend",    "reinstate", "revoke",   "erase",
      "print",        "export",         "submit",    "withdraw",   "expire",    "drop",     "back_up",
      "restore",      "change_lock",    "begin_log", "export_log", "log_in",    "lock_out", "add_clerk",
-     "remove_clerk", "set_passphrase", "set_rule",  "request",    "approve",   "reject",   "set_letterhead"});
-static_assert(kActNames.size() == static_cast<size_t>(Act::kSetLetterhead) + 1);
+     "remove_clerk", "set_passphrase", "set_rule",  "request",    "approve",   "reject",   "set_letterhead",
+     "lapse",        "hold",           "release"});
+static_assert(kActNames.size() == static_cast<size_t>(Act::kRelease) + 1);
 
 }  // namespace
 

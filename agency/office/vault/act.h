@@ -43,6 +43,9 @@ enum class Act : uint8_t {
   kApprove,
   kReject,
   kSetLetterhead,
+  kLapse,    // a request has ended without being carried out or rejected
+  kHold,     // a change that this vault has not made waits for a decision
+  kRelease,  // the rows of a lost batch wait no more
 };
 
 std::string_view ActName(Act act);

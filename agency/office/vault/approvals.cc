@@ -74,9 +74,23 @@ absl::StatusOr<bool> IsStale(Vault& vault, const Intent& intent) {
     const absl::StatusOr<Version> version = vault.Get(id);
     if (absl::IsNotFound(version.status())) return true;
     RETURN_IF_ERROR(version.status());
-    if (version->erased || (version->standing == Standing::kEnded && intent.act != Act::kErase)) return true;
+    if (version->erased ||
+        (version->standing == Standing::kEnded && !version->undecided && intent.act != Act::kErase))
+      return true;
   }
   return false;
+}
+
+// A request to change a record is about whichever version it has now. An approval is not.
+absl::Status FollowVersions(Vault& vault, ApprovalRequest& request) {
+  if (!request.intent.is_whole) return absl::OkStatus();
+  std::vector<uint64_t> ids = request.intent.records.First(SIZE_MAX);
+  for (uint64_t& id : ids) {
+    ASSIGN_OR_RETURN(const uint64_t newest, vault.NewestVersionOf(id));
+    if (std::exchange(id, newest) != newest) request.approver = {};
+  }
+  request.intent.records = IdRanges::Of(std::move(ids));
+  return absl::OkStatus();
 }
 
 }  // namespace
@@ -139,7 +153,12 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Load() {
     if (plain.empty()) continue;  // what was tampered with permits nothing
     ASSIGN_OR_RETURN(ApprovalRequest request, DecodeRequest(get.Integer(0), plain));
     if (!is_here(request.approver)) request.approver = {};
-    if (is_here(request.asker)) all.push_back(std::move(request));
+    RETURN_IF_ERROR(FollowVersions(vault_, request));
+    if (is_here(request.asker)) {
+      all.push_back(std::move(request));
+    } else {
+      RETURN_IF_ERROR(vault_.log().EndRequest(request.number, "asker_gone"));
+    }
   }
 }
 
@@ -231,7 +250,8 @@ absl::Status Approvals::Permit(const Intent& intent) {
   const std::string approver = same == all.end() ? "" : same->approver.name;
   ASSIGN_OR_RETURN(const std::string broken, BrokenRule(intent));
   if (!approver.empty() || broken.empty()) {
-    if (same != all.end()) RETURN_IF_ERROR(Delete(same->number));
+    if (same != all.end())
+      RETURN_IF_ERROR(approver.empty() ? log.EndRequest(same->number, "not_needed") : Delete(same->number));
     if (approver.empty()) RETURN_IF_ERROR(Count(intent));
     log.SetApprover(approver);
     return transaction.Commit();
@@ -262,13 +282,25 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
   for (ApprovalRequest& request : all) {
     ASSIGN_OR_RETURN(const bool is_stale, IsStale(vault_, request.intent));
     if (is_stale) {
-      RETURN_IF_ERROR(Delete(request.number));
+      RETURN_IF_ERROR(vault_.log().EndRequest(request.number, "record_ended"));
     } else {
       waiting.push_back(std::move(request));
     }
   }
   RETURN_IF_ERROR(transaction.Commit());
   return waiting;
+}
+
+absl::StatusOr<std::vector<LapsedRequest>> Approvals::Lapsed() {
+  ASSIGN_OR_RETURN(Statement get,
+                   vault_.database_->Use("SELECT line, time, why FROM lapsed ORDER BY line DESC LIMIT 100"));
+  for (std::vector<LapsedRequest> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    ASSIGN_OR_RETURN(const std::vector<LogLine> asked, vault_.log().Read(get.Integer(0), get.Integer(0)));
+    all.push_back(
+        {get.Integer(0), get.Integer(1), asked[0].actor, asked[0].detail, std::string(get.Blob(2))});
+  }
 }
 
 absl::StatusOr<ApprovalRequest> Approvals::Find(uint64_t number) {
@@ -301,6 +333,7 @@ absl::Status Approvals::Reject(uint64_t number) {
 
 absl::Status HandOut(Vault& vault, Act act, const std::vector<uint64_t>& ids, const std::string& form,
                      ByteView content) {
+  for (const uint64_t id : ids) RETURN_IF_ERROR(vault.CheckMayShow(id));
   Intent intent = Intent::Of(act, ids);
   intent.shown = {form};
   intent.content = content;

@@ -48,6 +48,15 @@ struct ApprovalRequest {
   Actor approver{};  // without a name: it waits
 };
 
+// One that has ended without an approval or a rejection.
+struct LapsedRequest {
+  uint64_t number = 0;
+  uint64_t time_ms = 0;
+  std::string asker;
+  std::string counts;  // Intent::CountsText
+  std::string why;     // too_old, record_ended, asker_gone, vault_restored or not_needed
+};
+
 class Approvals {
  public:
   Approvals(Vault& vault, uint64_t now_ms) : vault_(vault), now_ms_(now_ms) {}
@@ -63,6 +72,8 @@ class Approvals {
 
   // The oldest first.
   absl::StatusOr<std::vector<ApprovalRequest>> Requests();
+  // The newest first, and at most 100.
+  absl::StatusOr<std::vector<LapsedRequest>> Lapsed();
   // NotFound if it does not wait any more.
   absl::StatusOr<ApprovalRequest> Find(uint64_t number);
   // By any clerk but the one who has asked (`own_request`).

@@ -115,7 +115,8 @@ absl::Status OfficeLog::KeepReason(const LogLine& line, const IdRanges& records)
 }
 
 absl::StatusOr<uint64_t> OfficeLog::Append(const Deed& deed) {
-  if (deed.act != Act::kExportLog && deed.act != Act::kLogIn) RETURN_IF_ERROR(CheckMayChange());
+  if (deed.act != Act::kExportLog && deed.act != Act::kLogIn && deed.act != Act::kLapse)
+    RETURN_IF_ERROR(CheckMayChange());
   const bool is_explained = deed.is_explained && (MayNeedApproval(deed.act) || deed.act == Act::kSubmit ||
                                                   deed.act >= Act::kRequest);
   ASSIGN_OR_RETURN(LogHead head, Head());
@@ -160,11 +161,30 @@ absl::Status OfficeLog::Tie(uint64_t line, const IdRanges& records) {
   return absl::OkStatus();
 }
 
+absl::Status OfficeLog::EndRequest(uint64_t number, std::string_view why) {
+  ASSIGN_OR_RETURN(Statement remove, database_.Use("DELETE FROM requests WHERE line = ?"));
+  RETURN_IF_ERROR(remove.Bind(0, number).Run());
+  ASSIGN_OR_RETURN(Statement add, database_.Use("INSERT OR REPLACE INTO lapsed VALUES (?, ?, ?)"));
+  RETURN_IF_ERROR(add.Bind(0, number).Bind(1, NowMs()).Bind(2, why).Run());
+  return Append({Act::kLapse, {}, fmt::format("request {}: {}", number, why), {}, /*is_explained=*/false})
+      .status();
+}
+
+absl::Status OfficeLog::EndRequests(Statement& numbers, std::string_view why) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> all, numbers.Integers());
+  for (const uint64_t number : all) RETURN_IF_ERROR(EndRequest(number, why));
+  return absl::OkStatus();
+}
+
 absl::Status OfficeLog::DestroyTexts(const IdRanges& records) {
   for (const auto& [first, last] : records.ranges()) {
+    ASSIGN_OR_RETURN(
+        Statement about,
+        database_.Use(
+            "SELECT DISTINCT line FROM requests JOIN ties USING (line) WHERE last >= ? AND first <= ?"));
+    RETURN_IF_ERROR(EndRequests(about.Bind(0, first).Bind(1, last), "record_ended"));
     for (const char* const sql :
          {"DELETE FROM reasons WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)",
-          "DELETE FROM requests WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)",
           "DELETE FROM ties WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)"}) {
       ASSIGN_OR_RETURN(Statement remove, database_.Use(sql));
       RETURN_IF_ERROR(remove.Bind(0, first).Bind(1, last).Run());

@@ -79,6 +79,9 @@ class OfficeLog {
   absl::Status Tie(uint64_t line, const IdRanges& records);
   // Within a transaction: destroys the reasons and requests that are about any of these.
   absl::Status DestroyTexts(const IdRanges& records);
+  // Within a transaction: destroys the requests whose numbers the statement gives, and logs for each why, as a code.
+  absl::Status EndRequests(Statement& numbers, std::string_view why);
+  absl::Status EndRequest(uint64_t number, std::string_view why);
 
   absl::StatusOr<LogHead> Head();
   // The lines from `first` to `last`, which the log must have had. Those that were tampered with come as damaged.

@@ -67,6 +67,14 @@ absl::StatusOr<bool> Statement::Step() {
   return ErrorOf(sqlite3_db_handle(statement_.get()));
 }
 
+absl::StatusOr<std::vector<uint64_t>> Statement::Integers() {
+  for (std::vector<uint64_t> all;;) {
+    ASSIGN_OR_RETURN(const bool more, Step());
+    if (!more) return all;
+    all.push_back(Integer(0));
+  }
+}
+
 uint64_t Statement::Integer(int column) const {
   return static_cast<uint64_t>(sqlite3_column_int64(statement_.get(), column));
 }

@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/bytes.h"
 
@@ -29,6 +30,9 @@ class Statement {
   absl::StatusOr<bool> Step();
   // Runs a statement that gives no rows.
   absl::Status Run() { return Step().status(); }
+
+  // The first column of all rows.
+  absl::StatusOr<std::vector<uint64_t>> Integers();
 
   uint64_t Integer(int column) const;
   std::optional<uint64_t> MaybeInteger(int column) const;  // nullopt: the value is NULL

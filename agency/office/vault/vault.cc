@@ -3,15 +3,18 @@
 #include <absl/container/flat_hash_map.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/receipt.h"
 #include "office/vault/office_log.h"
+#include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
 
@@ -40,13 +43,14 @@ absl::StatusOr<Vault::BatchRow> Vault::BatchOf(uint64_t id) {
 }
 
 absl::StatusOr<Version> Vault::Get(uint64_t id) {
-  ASSIGN_OR_RETURN(Statement get,
-                   database_->Use("SELECT standing, sealed IS NULL, replaces FROM records WHERE id = ?"));
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT standing, sealed IS NULL, replaces, status FROM "
+                                                 "records LEFT JOIN undecided USING (id) WHERE id = ?"));
   ASSIGN_OR_RETURN(const bool found, get.Bind(0, id).Step());
   if (!found) return absl::NotFoundError(fmt::format("{} has no record {}", file(), id));
   ASSIGN_OR_RETURN(const BatchRow batch, BatchOf(id));
   Version version{
       id, static_cast<Standing>(get.Integer(0)), get.Integer(1) != 0, get.MaybeInteger(2), {}, batch.time_ms};
+  if (const auto status = get.MaybeInteger(3)) version.undecided = static_cast<ledger::Status>(*status);
   if (batch.first_attestation) version.attestation = *batch.first_attestation + id - batch.first;
   return version;
 }
@@ -113,6 +117,24 @@ absl::StatusOr<std::vector<uint64_t>> Vault::AllVersions(uint64_t id) {
     }
   }
   return ids;
+}
+
+absl::StatusOr<uint64_t> Vault::NewestVersionOf(uint64_t id) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, AllVersions(id));
+  return std::ranges::max(ids);
+}
+
+absl::Status Vault::CheckMayShow(uint64_t id) {
+  ASSIGN_OR_RETURN(const Version version, Get(id));
+  ASSIGN_OR_RETURN(const bool is_restoring, RecoveryNotes(*this).IsRestoring());
+  if (!is_restoring && !version.undecided) return absl::OkStatus();
+  return WithReason(absl::FailedPreconditionError(
+                        is_restoring ? "this vault was restored, and has yet to be compared with the ledger: "
+                                       "symbolon records waiting --send"
+                                     : fmt::format("attestation {} was changed without this vault, and waits "
+                                                   "for your decision: symbolon records waiting",
+                                                   version.attestation.value_or(0))),
+                    "needs_decision");
 }
 
 absl::StatusOr<uint64_t> Vault::KeepUntil(uint64_t id) {
@@ -218,6 +240,7 @@ absl::Status Vault::Add(VaultBatch& batch, std::optional<uint64_t> instead_of) {
     RETURN_IF_ERROR(add.Bind(4, ByteView(batch.signed_batch)).Bind(5, ByteView(batch.body)).Run());
   }
   RETURN_IF_ERROR(AddRecords(batch));
+  RETURN_IF_ERROR(LearnShapes(&batch));
   if (batch.to_suspend) RETURN_IF_ERROR(SetToSuspend(batch.first, true));
   if (!is_logged) RETURN_IF_ERROR(LogBatch(batch));
   return transaction.Commit();
@@ -226,12 +249,7 @@ absl::Status Vault::Add(VaultBatch& batch, std::optional<uint64_t> instead_of) {
 absl::StatusOr<std::vector<uint64_t>> Vault::Pending() {
   ASSIGN_OR_RETURN(Statement get,
                    database_->Use("SELECT first FROM batches WHERE receipt IS NULL ORDER BY first"));
-  std::vector<uint64_t> found;
-  while (true) {
-    ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) return found;
-    found.push_back(get.Integer(0));
-  }
+  return get.Integers();
 }
 
 absl::StatusOr<VaultBatch> Vault::PendingBatch(uint64_t first) {
@@ -289,8 +307,9 @@ absl::Status Vault::Remove(uint64_t first) {
   ASSIGN_OR_RETURN(const VaultBatch batch, PendingBatch(first));
   std::vector<uint64_t> ids;
   for (size_t i = 0; i < batch.records.size(); ++i) {
-    if (batch.records[i].replaces)
-      RETURN_IF_ERROR(SetStanding(*batch.records[i].replaces, Standing::kValid).status());
+    if (const std::optional<uint64_t> replaced = batch.records[i].replaces) {
+      RETURN_IF_ERROR(SetStanding(*replaced, Standing::kValid).status());
+    }
     RETURN_IF_ERROR(SetToSuspend(first + i, false));
     ids.push_back(first + i);
   }
@@ -322,6 +341,12 @@ absl::StatusOr<std::optional<AttestedBatch>> Vault::NextBatch(uint64_t after) {
   ASSIGN_OR_RETURN(const bool found, get.Bind(0, after).Step());
   if (!found) return std::nullopt;
   return AttestedBatch{get.Integer(0), static_cast<uint32_t>(get.Integer(1)), get.Integer(2)};
+}
+
+absl::StatusOr<Bytes> Vault::SignedBatchAt(uint64_t first) {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT signed FROM batches WHERE first = ?"));
+  RETURN_IF_ERROR(get.Bind(0, first).Step().status());
+  return Bytes(get.Blob(0));
 }
 
 absl::StatusOr<uint64_t> Vault::NextId() {
@@ -391,6 +416,7 @@ absl::Status Vault::AddLost(ByteView signed_batch, uint32_t count, uint64_t entr
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   ASSIGN_OR_RETURN(const uint64_t first, NextId());
   RETURN_IF_ERROR(Log({Act::kRevoke, IdRanges::Span(first, count), "not in the vault"}));
+  for (const uint64_t id : {first, first + count - 1}) RETURN_IF_ERROR(MarkListDue(id));
   {
     ASSIGN_OR_RETURN(Statement add,
                      database_->Use("INSERT INTO batches SELECT coalesce(max(first + count), 1), ?, ?, "

@@ -38,6 +38,8 @@ struct Version {
   std::optional<uint64_t> replaces;     // the id of the version before it
   std::optional<uint64_t> attestation;  // its number on the ledger; none while it is on its way
   uint64_t time_ms = 0;                 // when it was published
+  // Set while a change that this vault has not made waits for a decision: the status of the record's last version on the ledger.
+  std::optional<ledger::Status> undecided{};
 };
 
 // A batch. Its records are in the order of their positions.
@@ -91,8 +93,11 @@ class Vault {
   // The same for the one record that is meant: if there are several, the one whose number has the same zeros.
   absl::StatusOr<std::optional<uint64_t>> Newest(const identity::RecordType& type, ByteView number);
 
-  // The number of another valid record that looks like the same person's (identity::PersonMark).
-  absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number);
+  // The number of another record of its type, with this standing, that looks like the same person's (identity::PersonMark).
+  absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number,
+                                                  Standing standing = Standing::kValid);
+  // Of all numbers that the vault has or had (number_shape.h).
+  absl::StatusOr<std::vector<Bytes>> NumberShapes(const identity::RecordType& type);
 
   // The keyed hashes by which a record is found. All three are thread-safe.
   RecordKeys KeysOf(const identity::Record& record, ByteView number, bool with_words) const;
@@ -110,7 +115,7 @@ class Vault {
    private:
     friend class Vault;
     RecordIndex::Hold hold_;
-    bool has_other_numbers_ = false;  // without a record: of format 0, or revoked in the register
+    bool has_other_numbers_ = false;  // without a record: of format 0, revoked in the register, or lost
   };
   absl::StatusOr<Reading> BeginReading();
   // The valid versions among these ids, as they are stored.
@@ -136,6 +141,9 @@ class Vault {
 
   // The ids of this version and of those before and after it.
   absl::StatusOr<std::vector<uint64_t>> AllVersions(uint64_t id);
+  absl::StatusOr<uint64_t> NewestVersionOf(uint64_t id);
+  // FailedPrecondition (`needs_decision`) for what may have been erased since the backup that this vault is.
+  absl::Status CheckMayShow(uint64_t id);
 
   // Until when the office may keep it.
   absl::StatusOr<uint64_t> KeepUntil(uint64_t id);
@@ -154,8 +162,8 @@ class Vault {
   // The office decides to end versions, or takes that back with kValid.
   absl::Status Decide(const std::vector<uint64_t>& ids, Standing standing);
   absl::Status Decide(uint64_t id, Standing standing) { return Decide(std::vector{id}, standing); }
-  // Forgets a version, as if it had never been published.
-  absl::Status Drop(uint64_t id);
+  // Decide, or EraseEnded for those that have ended.
+  absl::Status DecideErasure(const std::vector<uint64_t>& ids);
   // Destroys versions that have ended.
   absl::Status EraseEnded(const std::vector<uint64_t>& ids);
   absl::StatusOr<std::vector<DueChange>> Due(size_t most);
@@ -172,6 +180,8 @@ class Vault {
   }
   // The first batch after this id of which the vault has the records.
   absl::StatusOr<std::optional<AttestedBatch>> NextBatch(uint64_t after);
+  // Of the batch with this id.
+  absl::StatusOr<Bytes> SignedBatchAt(uint64_t first);
   // The next version gets at least this id.
   absl::StatusOr<uint64_t> NextId();
 
@@ -195,6 +205,9 @@ class Vault {
   absl::Status SetSuspended(uint64_t attestation, bool suspended);
   // The same by the ids of attested versions, and always logged.
   absl::Status DecideSuspension(const std::vector<uint64_t>& ids, bool suspended);
+  // The attestations of such decisions, until the ledger has them.
+  absl::StatusOr<std::vector<uint64_t>> DueSuspensions();
+  absl::Status SetSuspensionsDone(const std::vector<ledger::StatusChange>& changes);
   // By the number with its parts, whether or not the vault has the record.
   absl::StatusOr<InRegister> StandingInRegister(const identity::RecordType& type, ByteView number);
   absl::Status SetStandingInRegister(const identity::RecordType& type, ByteView number, InRegister standing);
@@ -217,8 +230,20 @@ class Vault {
   absl::StatusOr<std::optional<AttestedBatch>> NextToSuspend();
   absl::Status SetToSuspend(uint64_t first, bool due);
 
+  // The status list of this version must be signed anew. Every change of a status does this.
+  absl::Status MarkListDue(uint64_t id, uint64_t unless_signed_after_ms = INT64_MAX);
+  absl::StatusOr<std::vector<uint64_t>> DueLists();
+  absl::Status MarkListSigned(uint64_t list, uint64_t now_ms);
+
   // Writes a copy that opens with the passphrase.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
+  // Why the last scheduled backup has failed. Empty: it has not.
+  absl::StatusOr<Bytes> BackupFailure() {
+    return SealedSetting("backup failure", VaultKey::Sealed::kBackupFailure);
+  }
+  absl::Status SetBackupFailure(ByteView why) {
+    return SetSealedSetting("backup failure", VaultKey::Sealed::kBackupFailure, why);
+  }
   // From now on the vault opens with this passphrase; if it is empty, with the key file.
   absl::Status ChangeLock(ByteView passphrase, const std::string& key_file);
 
@@ -232,6 +257,7 @@ class Vault {
  private:
   friend class Approvals;
   friend class KeptLetterhead;
+  friend class RecoveryNotes;
   friend class Staff;
   struct BatchRow;
 
@@ -256,8 +282,13 @@ class Vault {
   absl::StatusOr<HeldRecord> Unsealed(uint64_t id, ByteView sealed) const;
   absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(uint64_t first, uint64_t count);
   absl::StatusOr<std::optional<Bytes>> FindTwin(const identity::Record& record, ByteView number,
-                                                const RecordKeys& keys, std::optional<uint64_t> not_indexed);
-  uint64_t RevokedHash(const identity::RecordType& type, ByteView number) const;
+                                                const RecordKeys& keys, std::optional<uint64_t> not_indexed,
+                                                Standing standing = Standing::kValid);
+  absl::Status NoteShape(uint64_t type, ByteView shape);
+  absl::Status NoteShapes(std::span<const HeldRecord> records);
+  absl::Status LearnShapes(const VaultBatch* added = nullptr);
+  absl::Status Settle(uint64_t id);
+  absl::StatusOr<uint64_t> RevokedHash(const identity::RecordType& type, ByteView number);
   uint64_t Format0Hash(const identity::RecordType& type, ByteView number) const;
   absl::StatusOr<bool> IsToSuspend(uint64_t first);
   absl::StatusOr<BatchRow> BatchOf(uint64_t id);

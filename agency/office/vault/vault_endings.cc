@@ -50,14 +50,25 @@ absl::Status Vault::EraseWithReasons(const std::vector<uint64_t>& ids) {
 }
 
 absl::StatusOr<bool> Vault::SetStanding(uint64_t id, Standing standing) {
-  // What has ended stays ended, and who wants a record erased wants nothing less.
+  RETURN_IF_ERROR(MarkListDue(id));
+  // What has ended stays ended, and who wants a record erased wants nothing less. What others have ended can be decided on, and
+  // is ended again if that decision is taken back.
   ASSIGN_OR_RETURN(
       Statement set,
-      database_->Use("UPDATE records SET standing = ? WHERE id = ? AND standing < 3 RETURNING id"));
+      database_->Use("WITH others AS (SELECT 1 FROM undecided WHERE id = ?2 AND has_ended) "
+                     "UPDATE records SET standing = iif(?1 = 0 AND EXISTS (SELECT 1 FROM others), 4, ?1) "
+                     "WHERE id = ?2 AND (standing < 3 OR (standing = 4 AND EXISTS (SELECT 1 FROM others))) "
+                     "RETURNING id"));
   return set.Bind(0, static_cast<uint64_t>(standing)).Bind(1, id).Step();
 }
 
+absl::Status Vault::Settle(uint64_t id) {
+  ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM undecided WHERE id = ?"));
+  return remove.Bind(0, id).Run();
+}
+
 absl::Status Vault::Decide(const std::vector<uint64_t>& ids, Standing standing) {
+  if (ids.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   std::vector<uint64_t> decided;
   for (const uint64_t id : ids) {
@@ -71,12 +82,14 @@ absl::Status Vault::Decide(const std::vector<uint64_t>& ids, Standing standing) 
   return transaction.Commit();
 }
 
-absl::Status Vault::Drop(uint64_t id) {
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  RETURN_IF_ERROR(Log({Act::kDrop, IdRanges::Span(id, 1)}));
-  RETURN_IF_ERROR(EraseWithReasons({id}));
-  RETURN_IF_ERROR(Delete(id, 1));
-  return transaction.Commit();
+absl::Status Vault::DecideErasure(const std::vector<uint64_t>& ids) {
+  std::vector<uint64_t> valid, ended;
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Version version, Get(id));
+    (version.standing == Standing::kEnded ? ended : valid).push_back(id);
+  }
+  RETURN_IF_ERROR(Decide(valid, Standing::kToErase));
+  return EraseEnded(ended);
 }
 
 absl::Status Vault::EraseEnded(const std::vector<uint64_t>& ids) {
@@ -118,6 +131,8 @@ absl::Status Vault::SetDone(const std::vector<DueChange>& changes) {
     ids[version.standing].push_back(change.id);
     ASSIGN_OR_RETURN(Statement end, database_->Use("UPDATE records SET standing = 4 WHERE id = ?"));
     RETURN_IF_ERROR(end.Bind(0, change.id).Run());
+    RETURN_IF_ERROR(Settle(change.id));
+    RETURN_IF_ERROR(MarkListDue(change.id));
   }
   // The others were logged when they were decided.
   if (ids.contains(Standing::kValid))
@@ -131,11 +146,12 @@ absl::Status Vault::SetDone(const std::vector<DueChange>& changes) {
 }
 
 absl::Status Vault::DestroyOldRequests(uint64_t now_ms) {
-  ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM requests WHERE until <= ?"));
-  return remove.Bind(0, now_ms).Run();
+  ASSIGN_OR_RETURN(Statement old, database_->Use("SELECT line FROM requests WHERE until <= ?"));
+  return log_->EndRequests(old.Bind(0, now_ms), "too_old");
 }
 
 absl::StatusOr<uint64_t> Vault::EraseExpired(uint64_t now_ms) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   RETURN_IF_ERROR(DestroyOldRequests(now_ms));
   for (const char* const sql : kForgetOldWaiting) {
     ASSIGN_OR_RETURN(Statement forget, database_->Use(sql));
@@ -147,15 +163,12 @@ absl::StatusOr<uint64_t> Vault::EraseExpired(uint64_t now_ms) {
         Statement get,
         database_->Use("SELECT id FROM batches JOIN records ON id >= first AND id < first + count "
                        "WHERE keep_until <= ? AND receipt IS NOT NULL AND sealed IS NOT NULL"));
-    get.Bind(0, now_ms);
-    while (true) {
-      ASSIGN_OR_RETURN(const bool more, get.Step());
-      if (!more) break;
-      expired.push_back(get.Integer(0));
-    }
+    ASSIGN_OR_RETURN(expired, get.Bind(0, now_ms).Integers());
   }
-  if (expired.empty()) return 0;
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  if (expired.empty()) {
+    RETURN_IF_ERROR(transaction.Commit());
+    return 0;
+  }
   RETURN_IF_ERROR(Log({Act::kExpire, IdRanges::Of(expired)}));
   RETURN_IF_ERROR(EraseWithReasons(expired));
   RETURN_IF_ERROR(transaction.Commit());

@@ -35,6 +35,7 @@ CREATE TABLE IF NOT EXISTS log (line INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS reasons (line INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS requests (line INTEGER PRIMARY KEY, until INTEGER NOT NULL, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS ties (line INTEGER, first INTEGER, last INTEGER NOT NULL, PRIMARY KEY (line, first)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS lapsed (line INTEGER PRIMARY KEY, time INTEGER NOT NULL, why BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS tally (act BLOB NOT NULL, until INTEGER NOT NULL, count INTEGER NOT NULL);
 )";
 // For office/waiting. `number`, `one` and `other` are as `number` in `records`. Triggers also run in releases that know nothing
@@ -58,6 +59,16 @@ CREATE TRIGGER IF NOT EXISTS ended AFTER UPDATE ON records WHEN new.standing = 4
 CREATE TRIGGER IF NOT EXISTS erased AFTER UPDATE OF sealed ON records
   WHEN new.sealed IS NULL AND NOT EXISTS (SELECT 1 FROM records WHERE replaces = new.id AND number = new.number)
   BEGIN DELETE FROM refused WHERE number = new.number; DELETE FROM twins WHERE one = new.number OR other = new.number; END;
+)";
+// What the ledger and the status lists have yet to hear, and what recovery_notes.h and number_shape.h keep.
+constexpr char kRecoverySchema[] = R"(
+CREATE TABLE IF NOT EXISTS due_suspensions (attestation INTEGER PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS status_lists (list INTEGER PRIMARY KEY, time INTEGER NOT NULL);
+CREATE TABLE IF NOT EXISTS number_shapes (type INTEGER, shape BLOB, PRIMARY KEY (type, shape)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS undecided (id INTEGER PRIMARY KEY, status INTEGER NOT NULL, has_ended INTEGER NOT NULL);
+CREATE TABLE IF NOT EXISTS holds (entry INTEGER PRIMARY KEY, type INTEGER NOT NULL, time INTEGER NOT NULL, not_valid INTEGER NOT NULL);
+CREATE TABLE IF NOT EXISTS ended_numbers (number INTEGER PRIMARY KEY);
+CREATE TRIGGER IF NOT EXISTS settled AFTER UPDATE OF sealed ON records BEGIN DELETE FROM undecided WHERE id = new.id; END;
 )";
 
 absl::Status NoteBackUp(Sqlite& database, uint64_t time_ms) {
@@ -135,6 +146,8 @@ absl::Status Vault::BeginLog() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   RETURN_IF_ERROR(database_->Execute(kLogSchema));
   RETURN_IF_ERROR(database_->Execute(kWaitingSchema));
+  RETURN_IF_ERROR(database_->Execute(kRecoverySchema));
+  RETURN_IF_ERROR(LearnShapes());
   // With a damaged head the records can still be read.
   if (const absl::StatusOr<LogHead> head = log_->Head(); head.ok() && head->lines == 0) {
     ASSIGN_OR_RETURN(const uint64_t next, NextId());
@@ -173,8 +186,10 @@ absl::Status Vault::SetSealedSetting(std::string_view name, VaultKey::Sealed wha
 
 absl::Status Vault::NoteRestored() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  RETURN_IF_ERROR(database_->Execute("DELETE FROM requests"));
+  RETURN_IF_ERROR(database_->Execute("INSERT OR REPLACE INTO settings VALUES ('restoring', x'')"));
   RETURN_IF_ERROR(Log({Act::kRestore}));
+  ASSIGN_OR_RETURN(Statement all, database_->Use("SELECT line FROM requests"));
+  RETURN_IF_ERROR(log_->EndRequests(all, "vault_restored"));
   return transaction.Commit();
 }
 
@@ -192,6 +207,7 @@ absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
     ASSIGN_OR_RETURN(const std::unique_ptr<Sqlite> copy, Sqlite::Open(unfinished, false));
     RETURN_IF_ERROR(SetLock(*copy, locked));
     RETURN_IF_ERROR(NoteBackUp(*copy, time_ms));
+    RETURN_IF_ERROR(copy->Execute("DELETE FROM settings WHERE name = 'backup failure'"));
     RETURN_IF_ERROR(copy->Execute("PRAGMA journal_mode = DELETE"));  // one file, with all in it
   }
   if (std::rename(unfinished.c_str(), file.c_str()) != 0)

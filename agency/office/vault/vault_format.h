@@ -20,9 +20,10 @@ absl::StatusOr<uint64_t> FormatOf(Sqlite& database);
 // Leaves a higher format as it is.
 absl::Status RaiseFormat(Sqlite& database, uint64_t format);
 
-// Refused rows stay for 30 days, and possible duplicates for 90. The parameter is the time.
+// Refused rows and lapsed requests stay for 30 days, and possible duplicates for 90. The parameter is the time.
 inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 30 * 86400000)",
+    "DELETE FROM lapsed WHERE time <= ? - 30 * 86400000",
     "DELETE FROM twins WHERE time <= ? - 90 * 86400000"};
 
 }  // namespace symbolon::office

@@ -46,7 +46,8 @@ class VaultKey {
     kStaff = 4,
     kRules = 5,
     kRequest = 6,
-    kLetterhead = 7  // 8 and 9 are those of office/waiting
+    kLetterhead = 7,  // 8 and 9 are those of office/waiting
+    kBackupFailure = 20
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
   std::optional<Bytes> Unseal(Sealed what, uint64_t number, ByteView sealed) const;

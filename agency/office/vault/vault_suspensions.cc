@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/vault/vault.h"
 
@@ -30,6 +31,7 @@ absl::Status Vault::SetSuspended(uint64_t attestation, bool suspended) {
   Deed deed{suspended ? Act::kSuspend : Act::kReinstate};
   if (id) {
     deed.records = IdRanges::Span(*id, 1);
+    RETURN_IF_ERROR(MarkListDue(*id));
     // Any later command may be the one that tells the ledger.
     ASSIGN_OR_RETURN(const bool inherited, InheritsSuspension(*id));
     if (inherited) deed.detail = "as the version before";
@@ -44,19 +46,49 @@ absl::Status Vault::DecideSuspension(const std::vector<uint64_t>& ids, bool susp
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   for (const uint64_t id : ids) {
     ASSIGN_OR_RETURN(const Version version, Get(id));
-    if (version.attestation) RETURN_IF_ERROR(MarkSuspended(*version.attestation, suspended));
+    if (!version.attestation) continue;
+    RETURN_IF_ERROR(MarkSuspended(*version.attestation, suspended));
+    RETURN_IF_ERROR(MarkListDue(id));
+    if (version.standing == Standing::kValid) RETURN_IF_ERROR(Settle(id));
+    ASSIGN_OR_RETURN(Statement due, database_->Use("INSERT OR IGNORE INTO due_suspensions VALUES (?)"));
+    RETURN_IF_ERROR(due.Bind(0, *version.attestation).Run());
   }
   RETURN_IF_ERROR(Log({suspended ? Act::kSuspend : Act::kReinstate, IdRanges::Of(ids)}));
   return transaction.Commit();
 }
 
-uint64_t Vault::RevokedHash(const identity::RecordType& type, ByteView number) const {
-  return key_.NumberHash(fmt::format("revoked {}:{}", type.name, number));
+absl::StatusOr<std::vector<uint64_t>> Vault::DueSuspensions() {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_->Use("SELECT attestation FROM due_suspensions ORDER BY attestation"));
+  return get.Integers();
+}
+
+absl::Status Vault::SetSuspensionsDone(const std::vector<ledger::StatusChange>& changes) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  ASSIGN_OR_RETURN(Statement remove, database_->Use("DELETE FROM due_suspensions WHERE attestation = ?"));
+  for (const ledger::StatusChange& change : changes)
+    RETURN_IF_ERROR(remove.Restart().Bind(0, change.attestation_number).Run());
+  return transaction.Commit();
+}
+
+// A table may have written the number with other separators than the register.
+absl::StatusOr<uint64_t> Vault::RevokedHash(const identity::RecordType& type, ByteView number) {
+  const auto hash = [&](ByteView spelling) {
+    return key_.NumberHash(fmt::format("revoked {}:{}", type.name, spelling));
+  };
+  ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, NumberShapes(type));
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT 1 FROM settings WHERE name = 'revoked ' || ?"));
+  for (const Bytes& spelling : OtherSpellings(number, shapes)) {
+    ASSIGN_OR_RETURN(const bool is_noted, get.Restart().Bind(0, hash(spelling)).Step());
+    if (is_noted && SeparatorsAgree(number, spelling)) return hash(spelling);
+  }
+  return hash(number);
 }
 
 absl::StatusOr<InRegister> Vault::StandingInRegister(const identity::RecordType& type, ByteView number) {
   ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT value FROM settings WHERE name = 'revoked ' || ?"));
-  ASSIGN_OR_RETURN(const bool found, get.Bind(0, RevokedHash(type, number)).Step());
+  ASSIGN_OR_RETURN(const uint64_t hash, RevokedHash(type, number));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, hash).Step());
   return found ? static_cast<InRegister>(get.Integer(0)) : InRegister::kValid;
 }
 
@@ -67,7 +99,10 @@ absl::Status Vault::SetStandingInRegister(const identity::RecordType& type, Byte
                    database_->Use(valid ? "DELETE FROM settings WHERE name = 'revoked ' || ?"
                                         : "INSERT OR REPLACE INTO settings VALUES ('revoked ' || ?, ?)"));
   if (!valid) set.Bind(1, static_cast<uint64_t>(standing));
-  return set.Bind(0, RevokedHash(type, number)).Run();
+  const HeldRecord row{Bytes(number), identity::Record(type)};
+  RETURN_IF_ERROR(NoteShapes({&row, 1}));
+  ASSIGN_OR_RETURN(const uint64_t hash, RevokedHash(type, number));
+  return set.Bind(0, hash).Run();
 }
 
 absl::Status Vault::InheritSuspension(uint64_t id, uint64_t replaced) {

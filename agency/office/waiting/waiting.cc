@@ -257,6 +257,7 @@ absl::StatusOr<std::optional<uint64_t>> Waiting::LastBackUpMs() {
 absl::Status Waiting::Dismiss(const std::string& item) {
   const std::map<std::string, const char*> ways = {{"refused", kDeleteRefusal},
                                                    {"duplicate", kDeletePair},
+                                                   {"request", "DELETE FROM lapsed WHERE line = ?"},
                                                    {"print", "DELETE FROM unprinted WHERE id <= ?"}};
   const size_t dash = item.find('-');
   const auto way = ways.find(item.substr(0, dash));

@@ -4,7 +4,6 @@
 #include <absl/base/thread_annotations.h>
 #include <absl/synchronization/mutex.h>
 
-#include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
@@ -29,18 +28,13 @@ class Checkers {
   absl::Status With(const std::function<absl::Status(PaperChecker&)>& work);
 
  private:
-  struct Kept {
-    PaperChecker checker;
-    offline::LinkState link;  // when it last learned something
-    std::chrono::steady_clock::time_point refreshed;
-  };
-  std::unique_ptr<Kept> Take();
+  std::unique_ptr<PaperChecker> Take();
 
   const TrustSources sources_;
   const Note note_;
   Turns turns_;
   absl::Mutex mutex_;
-  std::vector<std::unique_ptr<Kept>> idle_ ABSL_GUARDED_BY(mutex_);
+  std::vector<std::unique_ptr<PaperChecker>> idle_ ABSL_GUARDED_BY(mutex_);
 };
 
 }  // namespace symbolon::serve::internal

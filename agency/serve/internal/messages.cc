@@ -47,8 +47,6 @@ void FillFacts(const identity::PresentationFacts& facts, pb::Verdict& out) {
     }
   }
   for (const auto& [name, value] : facts.other_claims) attributes.insert({AsUtf8(name), AsUtf8(value)});
-  if (const auto expiry = attributes.find("expiry_date"); expiry != attributes.end())
-    out.set_expired(expiry->second < TimeText(NowMs()).substr(0, expiry->second.size()));
   out.set_issuer(AsUtf8(facts.issuer));
   out.set_issuer_name(AsUtf8(facts.issuer_name));
   out.set_holder_unproved(facts.holder_silent);
@@ -104,6 +102,9 @@ absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
   out.set_sentence(std::string(ledger::VerdictSentence(result.reason)));
   out.set_part(AsUtf8(result.part));
   out.set_issuer_has_left(paper.issuer_has_left);
+  out.set_expired(paper.validity == kHasExpired);
+  out.set_validity(std::string(paper.validity));
+  out.set_training(paper.is_training);
   out.set_offline(paper.fell_back);
   out.set_by_snapshot(paper.by_snapshot);
   if (result.facts) FillFacts(*result.facts, out);

@@ -45,6 +45,7 @@ function votersIn(history: Membership[]): Voters[] {
 /** Its checks throw a Refusal. `signatures` raises the number that they need above a majority. */
 export class Members implements Trust {
   readonly network: string;
+  readonly training: boolean;
   readonly registry: Registry;
   readonly registryVersion: number;
   readonly agencies: Trust['agencies'];
@@ -58,6 +59,7 @@ export class Members implements Trust {
   ) {
     const newest = history[history.length - 1];
     this.network = newest.network;
+    this.training = origin === 'training.symbolon.example' && nodesOf(history[0].registry).every(({ address }) => address.startsWith('127.0.0.1:'));
     this.registry = newest.registry;
     this.registryVersion = Number(newest.registryVersion);
     this.agencies = newest.registry.agencies.map(({ id, displayName, standing }) => ({ id, name: fromUtf8(fromLatin1(displayName)), standing }));

@@ -13,6 +13,8 @@ export interface Trust {
   readonly network: string;
   /** The name of the network. Anybody can choose any name: compare `network`. */
   readonly origin: string;
+  /** The network is for training, so none of its papers is real. */
+  readonly training: boolean;
   /** When the voters dated the bundle. null: nothing dates it, so former voters could deceive it. */
   readonly asOf: Date | null;
   /** How many decisions of the stewards it has followed. */
@@ -46,6 +48,8 @@ export interface VerifyOptions {
   signatures?: number | undefined;
   /** Names of nodes. A code that needs one of their signatures gives `signer_distrusted`. */
   distrust?: readonly string[] | undefined;
+  /** What is genuine, but expired, counts as verified. Default: it gives `record_expired`. */
+  acceptExpired?: boolean | undefined;
 }
 
 /** A line of the printed certificate that the code does not confirm. */
@@ -74,6 +78,8 @@ export interface Facts {
   proves_holder: false;
   /** Nobody can revoke the record any more. */
   issuer_has_left?: true;
+  /** The last two are of marriages. Absent: the paper shows that it has not ended, or is of a kind that does not. */
+  validity?: 'expired' | 'expiry_not_disclosed' | 'ended' | 'end_not_disclosed';
 }
 
 /** The verdict. The fields of `Facts` are there, all together, only for a genuine record. */
@@ -90,6 +96,8 @@ export interface Result extends Partial<Facts> {
   part: string;
   /** The status is that of the snapshot. */
   by_snapshot?: true;
+  /** As in `Trust`. */
+  training?: true;
 }
 
 /** What a holder can choose from. Nothing of it is verified. */

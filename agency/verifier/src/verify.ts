@@ -11,6 +11,7 @@ import { fromUtf8, timeText } from './text.js';
 import { type Members, membersOf, type Vouched } from './trust.js';
 import type { Facts, Result, Status, VerifyOptions } from './types.js';
 import { unconfirmedLines } from './unconfirmed.js';
+import { validityOf } from './validity.js';
 import { type Reason, Refusal, VERDICTS } from './verdicts.js';
 
 const DAY_SECONDS = 86400;
@@ -33,13 +34,15 @@ function findNode(trust: Members, which: string): Node {
 
 function readOptions(options: VerifyOptions) {
   const trust = membersOf(options?.trust);
-  needOptions(options, ['trust', 'snapshot', 'now', 'maxAgeSeconds', 'maxTrustAgeSeconds', 'signatures', 'distrust']);
+  needOptions(options, ['trust', 'snapshot', 'now', 'maxAgeSeconds', 'maxTrustAgeSeconds', 'signatures', 'distrust', 'acceptExpired']);
   const { snapshot, now, maxAgeSeconds = DAY_SECONDS, maxTrustAgeSeconds = 30 * DAY_SECONDS, signatures = 0, distrust = [] } = options;
   needArgument(snapshot === undefined || snapshot instanceof SignedStatuses, 'snapshot must come from readSnapshot');
   needArgument(Array.isArray(distrust) && [...distrust].every((which) => typeof which === 'string'), 'distrust must be a list of names');
+  needArgument(typeof (options.acceptExpired ?? false) === 'boolean', 'acceptExpired must be true or false');
   return {
     trust,
     snapshot,
+    acceptExpired: options.acceptExpired,
     now: wholeNumber(now instanceof Date ? now.getTime() : now, 'now'),
     maxAge: wholeNumber(maxAgeSeconds, 'maxAgeSeconds') * 1000n,
     maxTrustAge: wholeNumber(maxTrustAgeSeconds, 'maxTrustAgeSeconds') * 1000n,
@@ -101,7 +104,9 @@ function factsOf(record: Proved, shown: Presentation, { trust, now }: Post): Fac
   const attributes = attributesOf(record.type, shown.disclosures);
   const issuer = fromUtf8(fromLatin1(record.issuer));
   const agency = issuerOf(record, trust); // the voters may know one that this trust does not know yet
+  const validity = validityOf(record.type.name, attributes, now);
   return {
+    ...(validity && { validity }),
     record_type: record.type.name,
     attributes,
     issuer,
@@ -126,9 +131,11 @@ function judge(shown: Presentation, post: Post): Result {
   const paper = prove(shown, post.trust, post.signatures);
   const amended = amend(paper, post);
   const record = amended ?? paper;
-  const reason = judgeStatus(record, post);
+  const facts = factsOf(record, shown, post);
+  const byStatus = judgeStatus(record, post);
+  const reason = byStatus === 'accepted' && facts.validity === 'expired' && !post.acceptExpired ? 'record_expired' : byStatus;
   const names = record.status === 'valid' ? neededDistrusted(shown, post) : [];
-  const result = names.length > 0 ? verdict('signer_distrusted', names.join(', ')) : { ...verdict(reason), ...factsOf(record, shown, post) };
+  const result = names.length > 0 ? verdict('signer_distrusted', names.join(', ')) : { ...verdict(reason), ...facts };
   return amended ? { ...result, by_snapshot: true } : result;
 }
 
@@ -139,7 +146,10 @@ function judge(shown: Presentation, post: Post): Result {
 export function verify(scanned: string, options: VerifyOptions): Result {
   needArgument(typeof scanned === 'string', 'the text must be a string');
   const post = readOptions(options);
-  const text = withoutAddresses(scanned);
+  return { ...judgeText(withoutAddresses(scanned), post), ...(post.trust.training && { training: true }) };
+}
+
+function judgeText(text: string, post: Post): Result {
   const other = otherDocument(withoutMargin(text));
   if (other) return verdict('not_supported', other);
   try {

@@ -123,6 +123,16 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "The machine-readable zone does not have this name. Is it the zone of a relative?"},
     {RejectCode::kIncompleteNumber, "incomplete_number",
      "One of the columns that make up the number is empty."},
+    {RejectCode::kAfterRegistration, "after_registration",
+     "The death or marriage is later than its registration. Compare both dates with the register."},
+    {RejectCode::kNoLatinFamilyName, "no_latin_family_name",
+     "Only the given name is there in Latin letters, and would be taken for the family name. Give both in "
+     "Latin letters, or neither."},
+    {RejectCode::kUnlikelyAge, "unlikely_age",
+     "By this date of birth, the person was over 125 years old, or married under 12."},
+    {RejectCode::kSameParties, "same_parties", "Both parties have the same names and date of birth."},
+    {RejectCode::kPersonWasRevoked, "person_was_revoked",
+     "A revoked record with another number seems to be about the same person."},
     {RejectCode::kYearAsDay, "year_as_day",
      "A spreadsheet shows a year that is typed into a date cell as a day of 1905. Compare it with the "
      "register."},

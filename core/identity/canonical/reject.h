@@ -55,6 +55,11 @@ enum class RejectCode : uint8_t {
   kNameNotInMrz,      // a warning: one of the two names is not in the zone
   kIncompleteNumber,  // a warning: one of the columns of the record's number is empty
   kYearAsDay,         // a warning: 1987 in a date cell is 9 June 1905
+  kAfterRegistration,  // a death or a marriage
+  kNoLatinFamilyName,  // the given name would take its place
+  kUnlikelyAge,        // a warning
+  kSameParties,        // a warning
+  kPersonWasRevoked,   // a warning: under another number
   // A file.
   kUnknownValue,      // not in the mapping's table of values
   kChangedNumber,     // a spreadsheet has made it 1.20034E+08 or 12.0

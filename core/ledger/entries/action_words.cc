@@ -94,9 +94,9 @@ std::string ChangesOf(const Agency& now, const Agency& next) {
   std::vector<std::string> changes;
   const auto add = [&](std::string change) { changes.push_back(std::move(change)); };
   if (next.standing != now.standing) {
-    add(next.standing == Standing::kSuspended
-            ? "it is suspended, and can issue nothing until it is reinstated"
-            : "it is reinstated, and can issue again");
+    add(next.standing == Standing::kSuspended ? "it is suspended. Until it is reinstated, it can issue "
+                                                "nothing, and none of its papers is shown as valid"
+                                              : "it is reinstated, and can issue again");
   }
   if (next.display_name != now.display_name) {
     add(fmt::format("its name is {}, no longer {}", next.display_name, now.display_name));

@@ -105,7 +105,7 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kSignerNoLongerVoter, "signer_no_longer_voter",
      "A signature is by a node that was not a voter any more."},
     {Verdict::kBadHeadSignature, "bad_head_signature",
-     "A node's signature does not fit: the proof was changed, or is a forgery."},
+     "A node's signature does not fit: it is altered, or of another network."},
     {Verdict::kTooFewSignatures, "too_few_signatures", "Fewer voters have signed than are needed."},
     {Verdict::kRegistryDiffers, "registry_differs",
      "The proof states other members and keys than the trust bundle proves."},
@@ -118,8 +118,7 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kTrustTooOld, "trust_too_old",
      "The record is genuine and was valid, but the trust bundle is too old: get a newer one."},
     {Verdict::kNotThisRecord, "not_this_record",
-     "The disclosed values do not lead to the attested record: a value was changed, or the proof is of "
-     "another record."},
+     "The disclosed values fit no attested record: the paper is altered, or of another network."},
     {Verdict::kOtherAttestation, "other_attestation", "The node's proof is about another attestation."},
     {Verdict::kRevoked, "revoked", "The record is genuine, but its issuer has revoked it."},
     {Verdict::kSuspended, "suspended", "The record is genuine, but its issuer has suspended it."},
@@ -144,6 +143,9 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kStateNoMember, "state_no_member", "The issuing state is no member of the network."},
     {Verdict::kOfficeNotAsked, "office_not_asked", "The office of the issuing state could not be asked."},
     {Verdict::kBadZone, "bad_zone", "This machine-readable zone is incomplete, or was misread."},
+    {Verdict::kOfficesDisagree, "offices_disagree",
+     "One office has a valid record of this document, but another has revoked or suspended it."},
+    {Verdict::kRecordExpired, "record_expired", "The record is genuine, but its last day is over."},
 });
 
 const VerdictInfo* Find(Verdict verdict) {

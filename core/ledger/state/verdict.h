@@ -134,6 +134,9 @@ enum class Verdict : uint16_t {
   kStateNoMember = 258,
   kOfficeNotAsked = 259,
   kBadZone = 260,
+  kOfficesDisagree = 261,
+
+  kRecordExpired = 270,
 };
 
 struct VerdictInfo {

@@ -23,7 +23,8 @@ class VdsNcTest : public ::testing::Test {
     facts.record_type = seal.type;
     ReadMessage(seal.message, facts);
     std::string all;
-    for (const auto& a : facts.attributes) all += fmt::format("{}={} ", a.slot->name, *a.value);
+    for (const auto& a : facts.attributes)
+      all += fmt::format("{}={} ", a.slot->name, a.value.value_or("none"));
     for (const auto& [name, value] : facts.other_claims) all += fmt::format("{}={} ", name, value);
     return all;
   }
@@ -72,7 +73,7 @@ TEST_F(VdsNcTest, AMarriageHasTwoPeople) {
   EXPECT_EQ(message["pid2"], Json({{"n", "MALI"}, {"sex", "F"}}));
   EXPECT_EQ(AttributesIn(seal),
             "party_1_family_name_latin=JAIDEE party_1_sex=M party_2_family_name_latin=MALI "
-            "party_2_sex=F registration_number=M77 ");
+            "party_2_sex=F registration_number=M77 dissolution_date=none dissolution_kind=none ");
 }
 
 TEST_F(VdsNcTest, ANameThatWasCutIsNotTheRecords) {

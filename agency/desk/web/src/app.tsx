@@ -113,6 +113,7 @@ function Desk() {
       <div class="frame">
         {page && <Menu names={pages.map(({ name }) => name)} current={page.name} open={menuIsOpen} onChosen={() => setMenuIsOpen(false)} />}
         <main id="main" tabIndex={-1}>
+          {me?.training && <p class="training">{t('training')}</p>}
           {error && <Trouble error={error} />}
           {me?.login_needed && <Login onDone={() => about().then(setMe)} />}
           {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}

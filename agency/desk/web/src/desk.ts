@@ -26,6 +26,7 @@ export interface About {
   agency: string;
   role: 'registrar' | 'verifier' | 'auditor' | 'operator';
   issues_documents: boolean;
+  training: boolean;
   has_steward: boolean;
   trust: boolean;
   link: Link;

@@ -60,6 +60,9 @@ class Verifier {
   // A node learns only the attestation number. With an empty `code`, the chip is checked by itself.
   [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
 
+  // As `symbolon verify --accept-expired`. Off at first.
+  void AcceptExpired(bool accepts);
+
  private:
   struct State;
   std::unique_ptr<State> state_;

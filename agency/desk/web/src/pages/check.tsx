@@ -67,10 +67,10 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
         {result.chip && answer === 'verified' && <p>{t('chip.fits')}</p>}
         {result.chip?.attributes && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
       </Verdict>
-      {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} />}
       {portrait}
       {result.chip && <ChipFindings of={result.chip} />}
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
+      {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} />}
       {result.issuer && <Origin result={result} />}
       {result.record_type === 'travel_document' && askForChip}
       <button type="button" onClick={onNext}>

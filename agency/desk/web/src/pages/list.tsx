@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, type Json, saveAs, send } from '../desk';
-import { ADDRESS_ONLY, documentOf, UNREADABLE, unreadable, why } from '../parts/answer';
+import { ADDRESS_ONLY, documentOf, headline, UNREADABLE, unreadable, why } from '../parts/answer';
 import { BadFile } from '../parts/bad_file';
 import { whose } from '../parts/catalogue';
 import { codesInFile, countPages, isAddress } from '../parts/codes';
@@ -50,7 +50,7 @@ const holderOf = ({ result }: Line) => whose(result.attributes ?? result.passpor
 function report(lines: Line[]): Blob {
   const headings: Key[] = ['list.result', 'list.why', 'list.whose', 'issuer', 'attestation', 'list.where'];
   const rows = lines.map((line) => [
-    t(`answer.${line.answer}` as Key),
+    headline(line.result),
     why(line.result),
     holderOf(line),
     line.result.issuer_name ?? '',
@@ -90,7 +90,7 @@ function Results({ lines, onNext }: { lines: Line[]; onNext: () => void }) {
           {lines.map((line) => (
             <tr key={line.from} class={line.answer}>
               <td>
-                <strong>{t(`answer.${line.answer}` as Key)}</strong> {why(line.result) || documentOf(line.result)}
+                <strong>{headline(line.result)}</strong> {why(line.result) || documentOf(line.result)}
               </td>
               <td dir="auto">{holderOf(line)}</td>
               <td dir="auto" class="hint breakable">

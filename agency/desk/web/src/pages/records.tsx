@@ -24,6 +24,7 @@ interface Found {
   attestation_number: number | null;
   attributes: Record<string, string>;
   follows: string[]; // Latin forms of names that nobody needs to type
+  requests?: { request: number; clerk: string; act: string }[];
   status?: 'valid' | 'suspended' | 'revoked' | 'superseded';
 }
 
@@ -169,6 +170,11 @@ function Details({ about, record, onAsk, onSave, done }: DetailsProps) {
         {valid && record.status !== 'suspended' && (
           <Print label={t('records.print')} attestations={[String(record.attestation_number)]} name={nameOf(record)} />
         )}
+        {record.requests?.map(({ request, clerk, act }) => (
+          <p key={request} class="notice">
+            <a href="#approvals">{t('act.request')}</a>: {word('act', act)} (<bdi>{clerk}</bdi>)
+          </p>
+        ))}
         <Attributes type={record.record_type} of={typed} />
         {valid && (
           <div class="choices">

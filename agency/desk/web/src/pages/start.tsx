@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { About, DeskError } from '../desk';
+import { AlarmList, type Alarms } from '../parts/alarms';
 import { useAttempt } from '../parts/attempt';
 import { Busy } from '../parts/busy';
 import { shown, whose } from '../parts/catalogue';
@@ -28,7 +29,7 @@ interface Duplicate {
   records: { record_type: string; number: string; attestation_number: number | null; attributes: Record<string, string> }[];
 }
 /** As `records waiting` gives it. */
-interface Waiting {
+interface Waiting extends Alarms {
   has_vault: boolean;
   refused: Refused[];
   more_refused?: boolean;
@@ -238,6 +239,7 @@ export function Start({ about }: { about: About }) {
       {error && !isLocked && <Trouble error={error} />}
       {waiting && (
         <>
+          <AlarmList of={waiting} me={about.user?.name} onDismiss={dismiss} />
           {waiting.unsent && <Unsent unsent={waiting.unsent} busy={busy} onSend={() => load(runWithVault, { send: true })} />}
           <Task title={t('start.refused')} tag={amount(waiting.refused.length, waiting.more_refused)}>
             {waiting.refused.length > 0 && <p class="hint">{t('start.refused_kept')}</p>}

@@ -21,7 +21,9 @@ const SAME: Record<string, string> = {
   extra_hash: 'altered',
   missing_hash: 'altered',
   not_this_record: 'altered',
+  unknown_attestation: 'altered',
   attestation_void: 'unknown_attestation',
+  record_expired: 'expired',
   unknown_key: 'unknown_issuer',
   key_not_valid: 'unknown_issuer',
   trust_outdated: 'trust_too_old',
@@ -31,10 +33,18 @@ const SAME: Record<string, string> = {
 };
 const reasonOf = ({ reason }: Json): string => SAME[reason] ?? reason;
 
+/** The answer in a few words. Green also says what the paper shows of its end. */
+export function headline(result: Json): string {
+  if (['record_expired', 'passport_expired'].includes(result.reason)) return t('answer.expired');
+  return word('answer', (result.answer === 'verified' && result.validity) || result.answer);
+}
+
 /** Why it is not valid: a sentence, or nothing. */
 export function why(result: Json): string {
   if (result.answer === 'verified') return '';
   if (result.traveller_list) return t('travellers.is_list');
+  // Only a node can tell whether there is a successor.
+  if (result.reason === 'revoked' && !result.revoked_at) return t('reason.revoked_or_replaced');
   const key = [result.bad_file ? 'trouble' : 'reason', 'passport.means'].map((prefix) => `${prefix}.${reasonOf(result)}`).find(hasWords);
   // The other reasons are faults of a proof, which only its maker can tell apart.
   return key ? t(key) : language === 'en' && result.sentence ? result.sentence : t('reason.bad_proof');

@@ -29,6 +29,7 @@ export interface Passport {
   office: string;
   other_purposes?: string[];
   left_today?: number;
+  records?: { issuer: string; office: number; attestation_number: number; status: string }[];
   zone: Zone;
 }
 
@@ -46,7 +47,7 @@ function wordsOf(result: Json, passport: Passport): { heading: string; says: str
   ];
   const amber = result.reason === 'number_only' ? 'passport.next.number' : 'passport.next.amber';
   const step = isRed ? 'passport.next.red' : result.answer === 'verified' ? 'passport.next.green' : amber;
-  return { heading: t(key), says, step: t(step) };
+  return { heading: t(result.verified && passport.expired ? 'answer.expired' : key), says, step: t(step) };
 }
 
 function Line({ label, children }: { label: string; children: ComponentChildren }) {
@@ -120,7 +121,12 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
       {office && (
         <dl class="origin">
           <Line label={t('passport.office')}>{result.issuer_name ?? agencyName(office)}</Line>
-          {result.status && !result.revoked_at && (
+          {passport.records?.map((one) => (
+            <Line key={one.attestation_number} label={`${t('attestation')} ${one.attestation_number}`}>
+              {word('status', one.status)} · {agencyName(one.issuer)} · {t('passport.office')} {one.office}
+            </Line>
+          ))}
+          {result.status && !result.revoked_at && !passport.records && (
             <Line label={t('status')}>
               {t('status.known', { status: word('status', result.status.value), age: duration(result.status.age_seconds) })}
             </Line>

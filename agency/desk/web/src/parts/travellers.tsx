@@ -22,6 +22,7 @@ const answerOf = ({ answer }: { answer: string }) => t(`travellers.answer.${answ
 
 function reasonOf(document: ListedDocument): string {
   const key = `travellers.reason.${SAME_REASON[document.reason] ?? document.reason}`;
+  if (document.reason === 'offices_disagree') return t('reason.offices_disagree');
   if (!hasWords(key) && document.answer === 'not_checked') return t('passport.means.office_not_asked');
   return [
     hasWords(key) && t(key),

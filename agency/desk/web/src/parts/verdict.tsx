@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
 import { duration, type Key, t, time } from '../words';
-import { documentOf, next, why } from './answer';
+import { documentOf, headline, next, why } from './answer';
 import { useCountryOf } from './attributes';
 import { Heading } from './heading';
 
@@ -20,7 +20,7 @@ function Issuer({ id, name }: { id: string; name: string }) {
 export function Verdict({ result, of, children }: { result: Json; of: unknown; children?: ComponentChildren }) {
   return (
     <div class="verdict">
-      <Heading of={of}>{t(`answer.${result.answer}` as Key)}</Heading>
+      <Heading of={of}>{headline(result)}</Heading>
       {result.record_type && <p class="document">{documentOf(result)}</p>}
       {result.issuer && <Issuer id={result.issuer} name={result.issuer_name} />}
       {result.answer !== 'verified' && <p>{why(result)}</p>}

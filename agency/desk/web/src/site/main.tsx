@@ -12,6 +12,7 @@ import { Holder } from './holder';
 import { Known, Warnings } from './known';
 import { useKnowledge } from './lists';
 import { CHECK, go, HOLDER, usePlace } from './place';
+import { settings } from './settings';
 import { inWords, type Tables } from './wording';
 
 /** The reader is loaded at once, so that no request tells whether a visitor checks anything. */
@@ -56,6 +57,7 @@ function Site() {
         <LanguageChoice before={(code) => assetBytes(`${code}.json`)} onError={setError} />
       </header>
       <main>
+        {(settings.training || knowledge.lists?.trust.training) && <p class="training">{t('training')}</p>}
         {error && <Trouble error={error} />}
         <Warnings knowledge={knowledge} />
         {isHolder ? <Holder place={place} lists={knowledge.lists} /> : <Check codes={place.codes} knowledge={knowledge} />}

@@ -2,6 +2,7 @@
 
 interface Settings {
   network: string;
+  training: boolean;
   max_age_seconds: number;
   /** The address of each file, such as "assets/HASH-site.js". */
   assets: Record<string, string>;

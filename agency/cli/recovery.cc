@@ -1,0 +1,134 @@
+#include "cli/recovery.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "base/status_macros.h"
+#include "cli/passphrase.h"
+#include "client/files.h"
+#include "office/publish/revived.h"
+#include "office/vault/recovery_notes.h"
+
+namespace symbolon::cli {
+namespace {
+
+// By its number alone: the rest may have been erased.
+absl::StatusOr<Json> NameVersion(const Console& console, office::Vault& vault, uint64_t id,
+                                 const std::string& said) {
+  ASSIGN_OR_RETURN(const office::Version version, vault.Get(id));
+  ASSIGN_OR_RETURN(const office::HeldRecord held, vault.Record(id));
+  const uint64_t attestation = version.attestation.value_or(0);
+  console.Line(
+      fmt::format("  attestation {}, {} {}: {}", attestation, held.record.type->name, held.number, said));
+  return Json{
+      {"attestation_number", attestation}, {"record_type", held.record.type->name}, {"number", held.number}};
+}
+
+absl::StatusOr<ExitCode> ListRevived(const Console& console, const OfficeOptions& options) {
+  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, options, OfficeNeeds::kVault));
+  ASSIGN_OR_RETURN(const std::vector<office::Revived> all, office::FindRevived(*office.vault));
+  Json records = Json::array();
+  for (const auto& [id, earlier] : all) {
+    ASSIGN_OR_RETURN(
+        Json one,
+        NameVersion(
+            console, *office.vault, id,
+            earlier
+                ? fmt::format("attestation {} has its number in another spelling, and is not valid", *earlier)
+                : "published after a recovery"));
+    one["earlier"] = earlier ? Json(*earlier) : Json();
+    records.push_back(std::move(one));
+  }
+  all.empty()
+      ? console.Good("no record seems to have been revived")
+      : console.Doubtful("compare these with the register, and revoke those that should not be valid");
+  console.Object({{"ok", true}, {"records", records}});
+  return kOk;
+}
+
+}  // namespace
+
+absl::Status ListUndecided(const Console& console, office::Vault& vault, Json& json) {
+  office::RecoveryNotes notes(vault);
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, notes.Undecided());
+  ASSIGN_OR_RETURN(const std::vector<office::RowHold> holds, notes.Holds());
+  ASSIGN_OR_RETURN(json["restoring"], notes.IsRestoring());
+  if (json["restoring"])
+    console.Doubtful(
+        "the restore is not finished, so no record is shown; --send compares the vault with the ledger");
+  json["undecided"] = json["held"] = Json::array();
+  if (!ids.empty()) console.Doubtful("Changed without this vault, and hidden until you decide:");
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const office::Version version, vault.Get(id));
+    const std::string change = version.standing == office::Standing::kValid    ? "reinstated"
+                               : version.undecided == ledger::Status::kRevoked ? "revoked"
+                                                                               : "replaced";
+    const char* const advice = change == "reinstated" ? "`reinstate` confirms that, `suspend` undoes it"
+                               : change == "revoked"
+                                   ? "`revoke` or `erase` confirms that, `reissue` undoes it"
+                                   : "the new version is lost: `correct` or `reissue` it";
+    ASSIGN_OR_RETURN(Json one, NameVersion(console, vault, id, fmt::format("{}; {}", change, advice)));
+    one["change"] = change;
+    json["undecided"].push_back(std::move(one));
+  }
+  if (!ids.empty()) console.Line("  next: symbolon records COMMAND --attestation NUMBER");
+  for (const office::RowHold& hold : holds) {
+    const std::string item = fmt::format("lost-{}", hold.entry_index), time = TimeText(hold.time_ms);
+    console.Doubtful(fmt::format(
+        "{}  {}  lost attestations that were not valid: {}. New rows up to that day need `publish --decide`",
+        item, time, hold.not_valid));
+    json["held"].push_back({{"item", item}, {"time", time}, {"not_valid", hold.not_valid}});
+  }
+  return absl::OkStatus();
+}
+
+absl::Status WarnOfUndecided(office::Vault& vault) {
+  office::RecoveryNotes notes(vault);
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, notes.Undecided());
+  ASSIGN_OR_RETURN(const std::vector<office::RowHold> holds, notes.Holds());
+  if (!ids.empty() || !holds.empty())
+    Remark("warning: a recovery waits for your decisions: symbolon records waiting");
+  return absl::OkStatus();
+}
+
+void AddRevived(CLI::App& records, Context& context) {
+  auto o = std::make_shared<OfficeOptions>();
+  CLI::App* command =
+      records.add_subcommand("revived", "List records that releases before 0.3.0 may have made valid again");
+  AddOfficeOptions(*command, *o);
+  OnRun(command, context, [=](const Console& console) { return ListRevived(console, *o); });
+}
+
+void AddBackupSchedule(CLI::App& command, BackupArguments& arguments) {
+  office::BackupSchedule& schedule = arguments.schedule;
+  auto* to = command.add_option("--backup-to", schedule.folder,
+                                "Directory on another disk or computer, for scheduled backups of the vault");
+  to->needs(command
+                .add_option("--backup-passphrase-file", arguments.passphrase_file,
+                            "File whose first line is their passphrase")
+                ->needs(to));
+  command.add_option("--backup-hours", schedule.every_hours, "Hours between them")
+      ->check(CLI::Range(1, 720))
+      ->capture_default_str()
+      ->needs(to);
+  command.add_option("--backup-keep", schedule.keep, "How many are kept")
+      ->check(CLI::Range(1, 1000))
+      ->capture_default_str()
+      ->needs(to);
+}
+
+absl::StatusOr<std::unique_ptr<office::ScheduledBackups>> StartBackups(const Console& console,
+                                                                       const OfficeOptions& options,
+                                                                       const BackupArguments& arguments) {
+  office::BackupSchedule schedule = arguments.schedule;
+  if (schedule.folder.empty()) return nullptr;
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options.profile));
+  if (profile.batch_key_id == 0)
+    return absl::InvalidArgumentError("--backup-to needs a registrar's profile: no other has a vault");
+  ASSIGN_OR_RETURN(schedule.passphrase, NewPassphrase(console, "backup", arguments.passphrase_file));
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, options, OfficeNeeds::kAnyVault));
+  return std::make_unique<office::ScheduledBackups>(std::move(office.vault), std::move(schedule), Remark);
+}
+
+}  // namespace symbolon::cli

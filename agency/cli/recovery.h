@@ -1,0 +1,30 @@
+#pragma once
+// What commands say about a recovery, and the options for scheduled backups (docs/recovery.md).
+
+#include <memory>
+#include <string>
+
+#include "cli/commands/command.h"
+#include "cli/office.h"
+#include "office/vault/scheduled_backups.h"
+
+namespace symbolon::cli {
+
+// Lists what waits for a decision, as lines and as the fields `undecided` and `held`.
+absl::Status ListUndecided(const Console& console, office::Vault& vault, Json& json);
+// One line on standard error, if anything does.
+absl::Status WarnOfUndecided(office::Vault& vault);
+
+void AddRevived(CLI::App& records, Context& context);
+
+struct BackupArguments {
+  office::BackupSchedule schedule;
+  std::string passphrase_file;
+};
+void AddBackupSchedule(CLI::App& command, BackupArguments& arguments);
+// Null without --backup-to.
+absl::StatusOr<std::unique_ptr<office::ScheduledBackups>> StartBackups(const Console& console,
+                                                                       const OfficeOptions& options,
+                                                                       const BackupArguments& arguments);
+
+}  // namespace symbolon::cli

@@ -1,0 +1,128 @@
+#include "office/publish/apply.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "client/status_change.h"
+#include "office/publish/known.h"
+#include "office/vault/office_log.h"
+#include "office/vault/recovery_notes.h"
+
+namespace symbolon::office {
+namespace {
+
+// A revocation in the register is noted first and lifted last: without the note, a suspension is the office's own.
+absl::Status StoreSuspensions(Vault& vault, Plan& plan) {
+  for (const RegisterNote& note : plan.register_notes) {
+    if (note.standing == InRegister::kValid) continue;
+    if (std::erase(plan.to_reinstate, note.id) > 0)
+      RETURN_IF_ERROR(
+          vault.log().Note({Act::kReinstate, IdRanges::Span(note.id, 1), "revoked in the register"}));
+    RETURN_IF_ERROR(vault.SetStandingInRegister(*note.type, note.number, note.standing));
+  }
+  RETURN_IF_ERROR(vault.DecideSuspension(plan.to_suspend, true));
+  RETURN_IF_ERROR(vault.DecideSuspension(plan.to_reinstate, false));
+  for (const RegisterNote& note : plan.register_notes) {
+    if (note.standing == InRegister::kValid)
+      RETURN_IF_ERROR(vault.SetStandingInRegister(*note.type, note.number, note.standing));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status StoreDecisions(Vault& vault, Plan& plan) {
+  RecoveryNotes notes(vault);
+  RETURN_IF_ERROR(StoreSuspensions(vault, plan));
+  RETURN_IF_ERROR(vault.Decide(plan.to_revoke, Standing::kToRevoke));
+  RETURN_IF_ERROR(notes.NoteErasures(plan.to_erase));
+  RETURN_IF_ERROR(vault.DecideErasure(plan.to_erase));
+  RETURN_IF_ERROR(notes.EndNumbers(plan.rows_to_end));
+  for (const uint64_t entry : plan.holds_to_release) RETURN_IF_ERROR(notes.ReleaseHold(entry));
+  if (!plan.format0) return absl::OkStatus();
+  return vault.SetStatusInFormat0(*plan.format0->type, plan.format0->numbers, plan.format0->status);
+}
+
+// Leaves the changes in the plan that the ledger has, whoever has sent them.
+absl::Status KeepThoseOnLedger(Registrar& registrar, Vault& vault, Plan& plan) {
+  std::vector<uint64_t> numbers;
+  numbers.reserve(plan.transaction.size());
+  for (const ledger::StatusChange& change : plan.transaction) numbers.push_back(change.attestation_number);
+  ASSIGN_OR_RETURN(const auto now,
+                   registrar.client().GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, nullptr));
+  for (size_t i = 0; i < numbers.size(); ++i) {
+    ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault.ByAttestation(numbers[i]));
+    if (!id || now[i] == static_cast<api::AttestationStatus>(plan.transaction[i].status)) continue;
+    for (auto* const ids : {&plan.to_suspend, &plan.to_reinstate, &plan.to_revoke}) std::erase(*ids, *id);
+    std::erase_if(plan.register_notes, [&](const RegisterNote& note) { return note.id == id; });
+  }
+  return absl::OkStatus();
+}
+
+// The ledger first: a decision in the vault would be carried out later, even if this transaction is refused. The line comes
+// before it, so that no kill hides it.
+absl::StatusOr<Applied> SendTransaction(Registrar& registrar, Vault& vault, const Intent& intent,
+                                        Plan& plan) {
+  RETURN_IF_ERROR(vault.log().Note({Act::kSubmit, intent.records, intent.CountsText()}));
+  const auto sent =
+      SubmitStatusChange(registrar.profile(), registrar.client(), registrar.trust(), plan.transaction);
+  if (!sent.ok() && !KeepThoseOnLedger(registrar, vault, plan).ok()) return sent.status();
+  RETURN_IF_ERROR(StoreDecisions(vault, plan));
+  if (sent.ok()) RETURN_IF_ERROR(vault.CountTransaction());
+  RETURN_IF_ERROR(registrar.TellDecisions());
+  RETURN_IF_ERROR(sent.status());
+  return Applied{.transaction = *sent};
+}
+
+// What ends a certificate goes first: it must not wait for a record that the ledger refuses.
+absl::StatusOr<Applied> CarryOut(Registrar& registrar, Vault& vault, const Intent& intent, Plan plan) {
+  if (!plan.transaction.empty()) return SendTransaction(registrar, vault, intent, plan);
+  if (plan.lost_to_revoke != nullptr) RETURN_IF_ERROR(registrar.RevokeLost(*plan.lost_to_revoke));
+  RETURN_IF_ERROR(StoreDecisions(vault, plan));
+  const absl::Status told = registrar.TellDecisions();
+  // The network does not let this office in, and may never do so again: nothing was revoked.
+  if (absl::IsPermissionDenied(told)) RETURN_IF_ERROR(vault.Decide(plan.to_revoke, Standing::kValid));
+  RETURN_IF_ERROR(told);
+  for (HeldRecord& held : plan.to_attest) {
+    ASSIGN_OR_RETURN(plan.ready.emplace_back(),
+                     MakeReady(vault, std::make_unique<HeldRecord>(std::move(held))));
+  }
+  if (plan.ready.empty()) return Applied();
+  ASSIGN_OR_RETURN(const PublishedBatch batch,
+                   registrar.AttestReady(std::move(plan.ready), plan.keep_until_ms, plan.attests_suspended));
+  RETURN_IF_ERROR(registrar.TellDecisions());
+  return Applied{batch};
+}
+
+}  // namespace
+
+absl::Status ApplyInSteps(Registrar& registrar, Vault& vault, const Intent& intent,
+                          const std::function<absl::Status(const ApplyStep&)>& steps) {
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(intent));
+  RETURN_IF_ERROR(steps([&](Plan plan) { return CarryOut(registrar, vault, intent, std::move(plan)); }));
+  registrar.SignDueLists();
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Applied> Apply(Registrar& registrar, Vault& vault, const Intent& intent, Plan plan) {
+  absl::StatusOr<Applied> applied;
+  RETURN_IF_ERROR(ApplyInSteps(registrar, vault, intent, [&](const ApplyStep& step) {
+    applied = step(std::move(plan));
+    return applied.status();
+  }));
+  return applied;
+}
+
+absl::Status NoteRevocation(Vault& vault, const identity::RecordType& type, ByteView number) {
+  ASSIGN_OR_RETURN(const InRegister noted, vault.StandingInRegister(type, number));
+  if (noted != InRegister::kValid) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<Candidate> all, CandidatesFor(vault, type, number));
+  const bool suspended_here = std::ranges::any_of(all, [](const Candidate& one) {
+    return one.stored.suspended &&
+           (one.stored.version.standing == Standing::kValid || one.stored.version.undecided);
+  });
+  return vault.SetStandingInRegister(
+      type, number, suspended_here ? InRegister::kRevokedAndSuspendedHere : InRegister::kRevoked);
+}
+
+}  // namespace symbolon::office

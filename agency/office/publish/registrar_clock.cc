@@ -1,0 +1,57 @@
+// The part of Registrar that tells the time. After a power cut an office's clock may show any date.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "client/patience.h"
+#include "office/publish/registrar.h"
+
+namespace symbolon::office {
+
+// An old head may also come from a node that is cut off, or has just started. A linearizable read tells these apart.
+absl::Status Registrar::ReadClock() {
+  for (const bool is_second : {false, true}) {
+    if (is_second) RETURN_IF_ERROR(client_->Verify(0, {api::Freshness::Mode::kLinearizable, 0}).status());
+    ASSIGN_OR_RETURN(const api::NewestHead newest, client_->Head());
+    RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
+    RETURN_IF_ERROR(SetDate(newest.head, client_->NodeName(), *trust_));
+    const auto error = static_cast<int64_t>(NowMs() - trust_->date()->time_ms);
+    const bool agrees = std::abs(error) <= static_cast<int64_t>(ledger::kClocksDifferMs);
+    if (!agrees && !is_second) continue;
+    head_ms_ = trust_->date()->time_ms;
+    clock_error_ms_ = agrees ? 0 : error;
+    break;
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Registrar::CheckClock() {
+  constexpr int64_t kFarthestZoneMs = int64_t{15} * 3600 * 1000;
+  constexpr int kUntilNextHeadMs = 3000;
+  for (Patience patience(std::min(options_.retry_for_ms, kUntilNextHeadMs));;) {
+    const absl::Status read = ReadClock();
+    if (read.ok() && std::abs(clock_error_ms_) <= kFarthestZoneMs) return absl::OkStatus();
+    if (patience.Wait()) continue;
+    RETURN_IF_ERROR(read);
+    return WithReason(
+        absl::FailedPreconditionError(fmt::format("this computer's clock says {}, but the ledger's says {}: "
+                                                  "set the clock. Nothing was published or destroyed",
+                                                  TimeText(NowMs()), TimeText(head_ms_))),
+        "wrong_clock");
+  }
+}
+
+uint64_t Registrar::Now() const {
+  return NowMs() - clock_error_ms_;
+}
+
+absl::StatusOr<uint64_t> Registrar::EraseExpired() {
+  return vault_.EraseExpired(std::min(head_ms_, Now()));
+}
+
+}  // namespace symbolon::office

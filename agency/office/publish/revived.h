@@ -1,0 +1,23 @@
+#pragma once
+// Valid records that releases before 0.3.0 may have brought back after a revocation, a suspension or an erasure.
+
+#include <absl/status/statusor.h>
+
+#include <optional>
+#include <vector>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+struct Revived {
+  uint64_t id = 0;
+  // The attestation that is not valid, and has its number in another spelling. None: it was published after a recovery, and is old
+  // enough to be one of the lost records.
+  std::optional<uint64_t> earlier;
+};
+
+// Reads all records, and changes nothing.
+absl::StatusOr<std::vector<Revived>> FindRevived(Vault& vault);
+
+}  // namespace symbolon::office

@@ -1,0 +1,224 @@
+#include "office/rules/decide.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "office/publish/by_hand.h"
+#include "office/publish/correct.h"
+#include "office/rules/record_rules.h"
+
+namespace symbolon::office {
+namespace {
+
+absl::Status NotAllowed(std::string_view reason, const std::string& sentence) {
+  return WithReason(absl::FailedPreconditionError(sentence), reason);
+}
+
+absl::Status DecideEnd(const std::vector<StoredVersion>& named, Decided& decided) {
+  const bool erase = decided.intent.act == Act::kErase;
+  uint64_t& revoked = decided.intent.counts[Act::kRevoke] = 0;  // erasing revokes, too
+  for (const StoredVersion& one : named) {
+    const Version& version = one.version;
+    const bool has_ended = version.standing == Standing::kEnded && !version.undecided;
+    if (has_ended && (!erase || version.erased)) {
+      return NotAllowed("revoked",
+                        named.size() == 1
+                            ? "this record is revoked already"
+                            : fmt::format("the record with attestation {} is revoked already; nothing "
+                                          "was changed. Reject any request for it",
+                                          version.attestation.value_or(0)));
+    }
+    if (!has_ended) ++revoked;
+    (erase ? decided.plan.to_erase : decided.plan.to_revoke).push_back(version.id);
+  }
+  return absl::OkStatus();
+}
+
+// The office and the register each lift only their own suspension.
+absl::Status DecideSuspend(const StoredVersion& one, Decided& decided) {
+  if (!one.version.attestation || one.version.standing != Standing::kValid)
+    return NotAllowed("revoked", "this record is revoked");
+  if (!one.held) return absl::NotFoundError("this record was erased");
+  const bool suspend = decided.intent.act == Act::kSuspend;
+  if (!suspend && one.in_register == InRegister::kRevoked)
+    return NotAllowed("revoked_in_register", "OpenCRVS has revoked this registration: reinstate it there");
+  const bool revoked_there = decided.outcome.revoked_in_register = one.in_register != InRegister::kValid;
+  decided.outcome.suspended = suspend || revoked_there;
+  if (revoked_there) {
+    decided.plan.register_notes.push_back(
+        {one.held->record.type, one.held->number,
+         suspend ? InRegister::kRevokedAndSuspendedHere : InRegister::kRevoked, one.version.id});
+  }
+  (suspend ? decided.plan.to_suspend : decided.plan.to_reinstate).push_back(one.version.id);
+  return absl::OkStatus();
+}
+
+absl::Status CheckNumberIsFree(const HeldRecord& next, std::vector<Candidate> others) {
+  for (Candidate& other : others) {
+    const Version version = other.stored.version;
+    if (version.id == next.replaces || version.standing != Standing::kValid || !other.stored.held) continue;
+    const HeldRecord& held = *other.stored.held;
+    if (held.number != next.number && !(other.is_close && IsSamePerson(held.record, next.record))) continue;
+    return NotAllowed("number_taken", fmt::format("the record with attestation {} has this number already",
+                                                  version.attestation.value_or(0)));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status DecideReplacement(const RecordChange& change, ChangeState state, uint64_t now_ms,
+                               Decided& decided) {
+  const StoredVersion& one = state.named[0];
+  if (one.version.standing != Standing::kValid && !one.version.undecided)
+    return NotAllowed("revoked", "this record was revoked: publish it from the register with --again");
+  if (!one.held) return absl::NotFoundError("this record was erased");
+  if (one.in_register != InRegister::kValid)
+    return NotAllowed("revoked_in_register",
+                      "OpenCRVS has revoked this registration: reinstate it there first");
+  const HeldRecord& held = *one.held;
+  HeldRecord next{held.number, held.record, {}, one.version.id, Standing::kValid, held.by_hand};
+  if (change.act == Act::kCorrect) {
+    RETURN_IF_ERROR(SetAttributes(change.settings, next));
+    if (next.record.values == held.record.values)
+      return NotAllowed("same_values", "nothing was changed: the record has these values already");
+    if (const auto faults = FaultsOfNewVersion(next.record, now_ms); !faults.empty()) {
+      const auto [slot, reason] = faults.front();
+      return WithReason(
+          absl::InvalidArgumentError(fmt::format("{}: {}", slot->name, identity::ReasonSentence(reason))),
+          identity::ReasonName(reason));
+    }
+    if (next.number != held.number)
+      RETURN_IF_ERROR(CheckNumberIsFree(next, std::move(state.with_new_number)));
+    NoteByHand(held, now_ms, next);
+  }
+  if (one.version.standing == Standing::kEnded) decided.intent.counts[Act::kReinstate] = 1;
+  decided.outcome.suspended = one.suspended;
+  decided.plan.keep_until_ms = one.keep_until_ms;
+  decided.plan.to_attest.push_back(std::move(next));
+  return absl::OkStatus();
+}
+
+RowDecision DecideByVault(const identity::Record& record, const Comparison& found, const RowPolicy& policy) {
+  const std::optional<uint64_t> undecided = found.newest_is_undecided ? found.newest : std::nullopt;
+  switch (found.known) {
+    case Known::kNew:
+      return {RowDecision::kAttest};
+    case Known::kUnchanged:
+      return {RowDecision::kKeep};
+    case Known::kChanged: {
+      if (policy.correct) return {RowDecision::kAttest, "", found.newest};
+      const size_t key = record.type->key_slot;
+      return {RowDecision::kRefuse,
+              found.before->record.values[key] == record.values[key] ? kChangedSincePublished : kOtherZeros};
+    }
+    case Known::kEnded:
+      return {policy.again ? RowDecision::kAttest : RowDecision::kLeaveOut, "", undecided};
+    case Known::kOtherPerson:
+      return {RowDecision::kRefuse, kReasonOtherPerson};
+    case Known::kRevokedInRegister:
+      return {RowDecision::kLeaveOut};
+    case Known::kUndecided:
+      break;
+  }
+  if (!policy.decision) return {RowDecision::kRefuse, kNeedsDecision};
+  if (policy.decision == ledger::Status::kRevoked) return {RowDecision::kEnd, "", undecided};
+  return {policy.decision == ledger::Status::kValid ? RowDecision::kAttest : RowDecision::kAttestSuspended,
+          "", undecided};
+}
+
+}  // namespace
+
+absl::StatusOr<Decided> Decide(const RecordChange& change, ChangeState state, uint64_t now_ms) {
+  const bool ends = change.act == Act::kRevoke || change.act == Act::kErase;
+  if (change.ids.empty() || (!ends && change.ids.size() > 1))
+    return absl::InvalidArgumentError("name one record");
+  Decided decided{Intent::Of(change.act, change.ids)};
+  decided.intent.shown = change.settings;
+  decided.intent.is_whole = true;
+  for (const StoredVersion& one : state.named)
+    decided.outcome.attestations.push_back(one.version.attestation.value_or(0));
+  if (ends) {
+    RETURN_IF_ERROR(DecideEnd(state.named, decided));
+  } else if (change.act == Act::kSuspend || change.act == Act::kReinstate) {
+    RETURN_IF_ERROR(DecideSuspend(state.named[0], decided));
+  } else {
+    RETURN_IF_ERROR(DecideReplacement(change, std::move(state), now_ms, decided));
+  }
+  return decided;
+}
+
+Act ActOf(ledger::Status status) {
+  if (status == ledger::Status::kValid) return Act::kReinstate;
+  return status == ledger::Status::kRevoked ? Act::kRevoke : Act::kSuspend;
+}
+
+// The intent also counts attestations that the vault lacks.
+absl::StatusOr<Decided> Decide(const std::vector<ledger::StatusChange>& changes,
+                               const std::vector<StoredVersion>& own) {
+  Decided decided{{}, {.transaction = changes}};
+  auto& [intent, plan, outcome] = decided;
+  std::vector<uint64_t> ids;
+  for (const ledger::StatusChange& change : changes) {
+    const bool revokes = change.status == ledger::Status::kRevoked,
+               suspends = change.status == ledger::Status::kSuspended;
+    intent.act = ActOf(change.status);
+    ++intent.counts[intent.act];
+    intent.shown.push_back(
+        fmt::format("attestation {}: {}{}", change.attestation_number, ledger::StatusName(change.status),
+                    change.successor ? fmt::format(", replaced by {}", *change.successor) : ""));
+    const auto one = std::ranges::find_if(
+        own, [&](const StoredVersion& s) { return s.version.attestation == change.attestation_number; });
+    if (one == own.end()) continue;
+    ids.push_back(one->version.id);
+    (revokes ? plan.to_revoke : suspends ? plan.to_suspend : plan.to_reinstate).push_back(ids.back());
+    if (one->in_register == InRegister::kValid || revokes) continue;
+    if (!suspends) {
+      return NotAllowed(
+          "revoked_in_register",
+          fmt::format("OpenCRVS has revoked the registration of attestation {}: reinstate it there",
+                      change.attestation_number));
+    }
+    plan.register_notes.push_back(
+        {one->held->record.type, one->held->number, InRegister::kRevokedAndSuspendedHere, ids.back()});
+  }
+  intent.records = IdRanges::Of(std::move(ids));
+  return decided;
+}
+
+RowDecision Decide(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
+                   const RowPolicy& policy) {
+  const RowDecision decision = DecideByVault(record, found, policy);
+  const auto bar = std::ranges::find_if(warnings, BarsNewVersion, &Refusal::reason);
+  if (!decision.attests() || bar == warnings.end()) return decision;
+  return {RowDecision::kRefuse, identity::ReasonName(bar->reason)};
+}
+
+std::string_view RowSentence(std::string_view reason) {
+  if (reason == kReasonOtherPerson) {
+    return "This number already belongs to another person's record. Is a part of the number missing, such as "
+           "the year or the book?";
+  }
+  if (reason == kOtherZeros) {
+    return "The record was published before, and its number had other zeros in front. Spreadsheets remove "
+           "them: export the table again, and do not save it in a spreadsheet.";
+  }
+  if (reason == kChangedSincePublished) {
+    return "The record was published before and is different now. With --correct the file's version "
+           "replaces it.";
+  }
+  if (reason == kNeedsDecision) {
+    return "This may be a record that was revoked, suspended or corrected, and the vault cannot tell. "
+           "Compare it with "
+           "the register, and publish it with --decide valid, suspended or revoked (docs/recovery.md).";
+  }
+  for (const auto code :
+       {identity::RejectCode::kAfterRegistration, identity::RejectCode::kNoLatinFamilyName}) {
+    if (reason == identity::ReasonName(code)) return identity::ReasonSentence(code);
+  }
+  return "";
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,82 @@
+#pragma once
+// The rules by which a register changes. They are pure: what they need of the vault and the clock comes as an argument.
+
+#include <absl/status/statusor.h>
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "office/import/importer.h"
+#include "office/rules/match.h"
+#include "office/rules/plan.h"
+
+namespace symbolon::office {
+
+struct RecordChange {
+  Act act = Act::kRevoke;
+  std::vector<uint64_t> ids{};          // one; to revoke or erase, also several
+  std::vector<std::string> settings{};  // of a correction (SetAttributes)
+};
+
+struct ChangeOutcome {
+  std::vector<uint64_t> attestations{};  // of the versions that were named
+  std::optional<uint64_t> successor{};   // the attestation of the new version
+  bool suspended = false;                // afterwards
+  bool revoked_in_register = false;
+};
+
+struct Decided {
+  Intent intent;  // what a second clerk may have to approve
+  Plan plan{};
+  ChangeOutcome outcome{};  // without a successor
+};
+
+struct ChangeState {
+  std::vector<StoredVersion> named{};
+  std::vector<Candidate> with_new_number{};  // if a correction sets the number
+};
+
+// If one of the records cannot be changed, none is.
+absl::StatusOr<Decided> Decide(const RecordChange& change, ChangeState state, uint64_t now_ms);
+
+// The act that gives a record this status.
+Act ActOf(ledger::Status status);
+
+// `own` has the versions of those attestations that are in the vault.
+absl::StatusOr<Decided> Decide(const std::vector<ledger::StatusChange>& changes,
+                               const std::vector<StoredVersion>& own);
+
+// What a source may do with the records that it brings.
+struct RowPolicy {
+  bool correct = false;                      // a changed one replaces what was published
+  bool again = false;                        // one that was revoked or erased is attested anew
+  std::optional<ledger::Status> decision{};  // of a person, about those that wait for one
+};
+
+// A row that was published before and is different now.
+inline constexpr char kChangedSincePublished[] = "changed_since_published";
+// The same, and its number has other zeros in front.
+inline constexpr char kOtherZeros[] = "other_zeros";
+// Its number is that of somebody else's record.
+inline constexpr char kReasonOtherPerson[] = "other_person";
+inline constexpr char kNeedsDecision[] = "needs_decision";
+
+struct RowDecision {
+  enum Action : uint8_t { kRefuse, kKeep, kLeaveOut, kEnd, kAttest, kAttestSuspended };
+  Action action = kRefuse;
+  std::string_view reason{};          // of a refusal
+  std::optional<uint64_t> version{};  // that is replaced or ended
+
+  bool attests() const { return action >= kAttest; }
+};
+
+// `warnings` are those that reading the record has given.
+RowDecision Decide(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
+                   const RowPolicy& policy);
+// For the person who has the table. Empty if `reason` is none of a RowDecision.
+std::string_view RowSentence(std::string_view reason);
+
+}  // namespace symbolon::office

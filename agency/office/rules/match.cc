@@ -1,0 +1,131 @@
+#include "office/rules/match.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "office/publish/by_hand.h"
+
+namespace symbolon::office {
+namespace {
+
+using identity::ValueType;
+
+enum class Same : uint8_t { kNo, kYes, kUnknown };
+
+Same HaveSameDate(const identity::Record& a, const identity::Record& b, ValueType type) {
+  Same same = Same::kUnknown;
+  for (const identity::Slot& slot : a.type->slots) {
+    const std::optional<Bytes>& date = a.values[slot.number];
+    if (slot.type != type || !date || !b.values[slot.number]) continue;
+    if (date == b.values[slot.number]) return Same::kYes;
+    same = Same::kNo;
+  }
+  return same;
+}
+
+// Format 0 left a single name in the slot of the given name. A table now makes it the family name, which is no correction.
+bool HasSameValues(identity::Record held, const identity::Record& record) {
+  if (held.values == record.values) return true;
+  for (const identity::Slot& slot : held.type->slots.first(identity::kSlotCount - 1)) {
+    const size_t family = slot.number, given = family + 1;
+    const bool is_pair = slot.name.find("family_name") != std::string_view::npos &&
+                         held.type->slots[given].name.find("given_name") != std::string_view::npos;
+    if (is_pair && !held.values[family] && !record.values[given])
+      held.values[family].swap(held.values[given]);
+  }
+  return held.values == record.values;
+}
+
+// They differ in one place, and agree in at least half: SMYTH and SMITH.
+bool WordsAreAlike(const Bytes& a, const Bytes& b) {
+  const auto front = static_cast<size_t>(std::ranges::mismatch(a, b).in1 - a.begin());
+  const auto back =
+      static_cast<size_t>(std::mismatch(a.rbegin(), a.rend(), b.rbegin(), b.rend()).first - a.rbegin());
+  const size_t same = std::min({front + back, a.size(), b.size()}), longer = std::max(a.size(), b.size());
+  return same + 2 >= longer && 2 * same > longer;
+}
+
+bool ShareAName(const identity::Record& a, const identity::Record& b) {
+  const std::set<Bytes> ours = NameWords(a), theirs = NameWords(b);
+  return ours == theirs || std::ranges::find_first_of(ours, theirs, WordsAreAlike) != ours.end();
+}
+
+bool HasAllNamesOf(const identity::Record& a, const identity::Record& b) {
+  const std::set<Bytes> ours = NameWords(a);
+  return std::ranges::all_of(NameWords(b), [&](const Bytes& word) {
+    return std::ranges::any_of(ours, [&](const Bytes& own) { return WordsAreAlike(own, word); });
+  });
+}
+
+// How well a candidate explains the record, from worst to best.
+enum class Fit : uint8_t {
+  kNone,
+  kDoubtful,
+  kErased,
+  kNumberTaken,
+  kEnded,
+  kUndecided,
+  kValid,
+  kValidAsWritten
+};
+
+Fit FitOf(const Candidate& candidate, const identity::Record& record, ByteView number) {
+  const StoredVersion& stored = candidate.stored;
+  if (!stored.held) return candidate.is_close ? Fit::kErased : Fit::kDoubtful;  // nobody knows whose it was
+  const identity::Record& held = stored.held->record;
+  const bool as_written = stored.held->number == number,
+             is_valid = stored.version.standing == Standing::kValid;
+  bool is_same = held.values == record.values || IsSamePerson(held, record);
+  if (!as_written && !candidate.is_close)
+    is_same = (HasAllNamesOf(held, record) || HasAllNamesOf(record, held)) &&
+              HaveSameDate(held, record, ValueType::kBirthDate) != Same::kNo;
+  if (is_valid && as_written) return is_same ? Fit::kValidAsWritten : Fit::kNumberTaken;
+  if (is_valid && is_same) return Fit::kValid;
+  if (is_valid && !stored.suspended) return Fit::kNone;
+  // The register may have corrected a name and the date at once.
+  if (!MayBeSamePerson(held, record))
+    return candidate.is_close && ShareAName(held, record) ? Fit::kDoubtful : Fit::kNone;
+  if (!is_same && !as_written) return Fit::kDoubtful;
+  return stored.version.undecided && is_same ? Fit::kUndecided : Fit::kEnded;
+}
+
+}  // namespace
+
+// Where dates of birth are unknown, those of the registration tell.
+bool MayBeSamePerson(const identity::Record& a, const identity::Record& b) {
+  if (NameWords(a) == NameWords(b)) return true;
+  const Same born = HaveSameDate(a, b, ValueType::kBirthDate);
+  return (born == Same::kUnknown ? HaveSameDate(a, b, ValueType::kDate) : born) == Same::kYes;
+}
+
+bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
+  return MayBeSamePerson(a, b) && ShareAName(a, b);
+}
+
+Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates) {
+  Fit fit = Fit::kNone;
+  StoredVersion* best = nullptr;
+  for (Candidate& candidate : candidates) {
+    const std::optional<HeldRecord>& held = candidate.stored.held;
+    std::optional<identity::Record> kept;
+    if (held && held->by_hand) KeepByHand(*held, kept.emplace(record));
+    const Fit own = FitOf(candidate, kept ? *kept : record, number);
+    if (own <= fit) continue;
+    fit = own;
+    best = &candidate.stored;
+  }
+  if (best == nullptr) return {};
+  if (fit == Fit::kDoubtful) return {Known::kUndecided, {}, {}};
+  Comparison found{fit == Fit::kNumberTaken ? Known::kOtherPerson : Known::kEnded, {}, {}};
+  if (best->version.id != 0) found.newest = best->version.id;
+  found.newest_is_undecided = fit == Fit::kUndecided;
+  if (fit == Fit::kUndecided && best->version.undecided != ledger::Status::kRevoked)
+    found.known = Known::kUndecided;
+  if (fit < Fit::kValid) return found;
+  found.kept_by_hand = KeepByHand(*best->held, record);
+  found.known = HasSameValues(best->held->record, record) ? Known::kUnchanged : Known::kChanged;
+  found.before = std::move(best->held);
+  return found;
+}
+
+}  // namespace symbolon::office

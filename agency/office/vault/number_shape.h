@@ -1,0 +1,23 @@
+#pragma once
+// Where a number has its separators. A vault finds numbers by keyed hashes, and keeps nothing else of an erased record. But a
+// register writes its numbers in few shapes, so all spellings of a number that the vault may have can be tried.
+
+#include <vector>
+
+#include "base/bytes.h"
+
+namespace symbolon::office {
+
+// For each separator of a number in parts, how many letters and digits follow it; ascending.
+Bytes ShapeOf(ByteView number);
+
+// The same letters and digits in each of these shapes but the number's own.
+std::vector<Bytes> OtherSpellings(ByteView number, const std::vector<Bytes>& shapes);
+
+// Whether one has all separators of the other. 1-23 and 12-3 have not.
+bool SeparatorsAgree(ByteView a, ByteView b);
+
+// What two spellings of one number have in common. Other numbers may have it, too.
+Bytes WithoutSpelling(ByteView number);
+
+}  // namespace symbolon::office

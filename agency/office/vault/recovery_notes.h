@@ -1,0 +1,66 @@
+#pragma once
+// What a vault keeps about changes that it has not made itself, until a person decides (docs/recovery.md).
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// A lost batch whose attestations were not all valid. Nobody knows which rows were theirs.
+struct RowHold {
+  uint64_t entry_index = 0;
+  uint16_t record_type = 0;
+  uint64_t time_ms = 0;
+  uint64_t not_valid = 0;
+};
+
+// Lies beside the vault, so that it outlasts a restore. It has keyed hashes of the attestations and the number of each erased record.
+std::string ErasuresFile(const std::string& vault_file);
+// Adds the lines of one such file to another. Either may be missing.
+absl::Status MergeErasures(const std::string& from, const std::string& into);
+
+class RecoveryNotes {
+ public:
+  explicit RecoveryNotes(Vault& vault) : vault_(vault), database_(*vault.database_) {}
+
+  // From Vault::NoteRestored until the vault was compared with the ledger.
+  absl::StatusOr<bool> IsRestoring();
+  absl::Status EndRestoring();
+
+  // The ids of the versions with Version::undecided.
+  absl::StatusOr<std::vector<uint64_t>> Undecided();
+  absl::Status NoteUndecided(uint64_t id, bool has_ended, ledger::Status on_ledger);
+
+  absl::StatusOr<std::vector<RowHold>> Holds();
+  absl::Status AddHold(const RowHold& hold);
+  absl::Status ReleaseHold(uint64_t entry_index);
+
+  // Numbers without a record, of which a person has said that it was revoked or erased.
+  absl::Status EndNumbers(const std::vector<HeldRecord>& rows);
+  absl::StatusOr<bool> HasEnded(uint64_t number_key);
+
+  // With all their earlier versions, before they are destroyed.
+  absl::Status NoteErasures(const std::vector<uint64_t>& ids);
+  // The ErasureMark of each.
+  absl::StatusOr<std::set<std::string>> Erasures();
+  // For the records among them that this vault has never had.
+  absl::Status EndErasedNumbers(const std::set<std::string>& erasures);
+  std::string ErasureMark(uint64_t attestation) const;
+
+  // The first id and the signed header of each lost batch that a release before 0.3.0 has revoked.
+  absl::StatusOr<std::vector<VaultBatch>> LostWithoutHolds();
+
+ private:
+  absl::Status EndNumber(uint64_t key);
+
+  Vault& vault_;
+  Sqlite& database_;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,83 @@
+#include "office/vault/scheduled_backups.h"
+
+#include <absl/time/time.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+#include <vector>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "files/atomic_file.h"
+#include "files/lock.h"
+#include "office/vault/office_log.h"
+#include "office/vault/recovery_notes.h"
+
+namespace symbolon::office {
+namespace {
+
+// A name has a hash of the vault's key, so that offices can share a folder, and a count, so that a wrong clock deletes no newer one.
+absl::Status BackUpAndPrune(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms) {
+  std::error_code error;
+  if (!std::filesystem::is_directory(schedule.folder, error))
+    return absl::NotFoundError(schedule.folder + " is no directory: is its disk mounted?");
+  const absl::StatusOr<files::FileDescriptor> lock = files::LockFolder(schedule.folder);
+  RETURN_IF_ERROR(lock.status());
+  RETURN_IF_ERROR(MergeErasures(ErasuresFile(vault.file()), ErasuresIn(schedule.folder)));
+  const std::string prefix = fmt::format("vault-{:012x}-", vault.key().WordHash("backups of the vault"));
+  std::vector<std::string> names;
+  for (std::filesystem::directory_iterator file(schedule.folder, error), end; !error && file != end;
+       file.increment(error)) {
+    const std::string name = file->path().filename().string();
+    if (!name.starts_with(prefix)) continue;
+    if (name.ends_with(".backup")) names.push_back(name.substr(prefix.size()));
+    if (name.find(".backup.unfinished") != std::string::npos) std::filesystem::remove(file->path(), error);
+  }
+  if (error) return files::ErrnoStatus(error.value(), "reading", schedule.folder);
+  std::ranges::sort(names);
+  const absl::Time now = absl::FromUnixMillis(static_cast<int64_t>(now_ms));
+  const auto ending = [](absl::Time time) {
+    return absl::FormatTime("%Y-%m-%dT%H%M%SZ.backup", time, absl::UTCTimeZone());
+  };
+  const std::string newest = names.empty() ? "" : names.back(), made = newest.substr(newest.find('-') + 1);
+  const absl::Duration period = absl::Hours(schedule.every_hours);
+  if (made > ending(now - period) && made < ending(now + period)) return absl::OkStatus();
+  names.push_back(fmt::format("{:06}-{}", std::strtoul(newest.c_str(), nullptr, 10) + 1, ending(now)));
+  const auto path = [&](const std::string& name) {
+    return (Path(schedule.folder) / (prefix + name)).string();
+  };
+  RETURN_IF_ERROR(vault.BackUp(path(names.back()), schedule.passphrase));
+  for (size_t i = 0; i + schedule.keep < names.size(); ++i) {
+    std::filesystem::remove(path(names[i]), error);
+    if (error) return files::ErrnoStatus(error.value(), "deleting", path(names[i]));
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+std::string ErasuresIn(const std::string& folder) {
+  return (Path(folder) / "erasures").string();
+}
+
+absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms) {
+  absl::Status status = BackUpAndPrune(vault, schedule, now_ms);
+  status.Update(vault.SetBackupFailure(std::string(status.message())));
+  return status;
+}
+
+ScheduledBackups::ScheduledBackups(std::unique_ptr<Vault> vault, BackupSchedule schedule, symbolon::Note note)
+    : thread_([this, vault = std::move(vault), schedule = std::move(schedule), note = std::move(note)] {
+        vault->log().ActAs({Actor::Kind::kConnector, "scheduled backup"});
+        absl::Status last;
+        do {
+          const absl::Status status = BackUpIfDue(*vault, schedule, NowMs());
+          if (!status.ok() && status.code() != last.code())
+            note("warning: the scheduled backup has failed: " + std::string(status.message()));
+          last = status;
+        } while (!ends_.WaitForNotificationWithTimeout(absl::Minutes(last.ok() ? 1 : 10)));
+      }) {}
+
+}  // namespace symbolon::office

@@ -1,0 +1,26 @@
+// Which status lists of a vault must be signed anew. One that is due has the time 0.
+
+#include "base/status_macros.h"
+#include "client/documents/status_list.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+absl::Status Vault::MarkListDue(uint64_t id, uint64_t unless_signed_after_ms) {
+  ASSIGN_OR_RETURN(Statement set,
+                   database_->Use("INSERT INTO status_lists VALUES (?, 0) ON CONFLICT DO UPDATE SET "
+                                  "time = 0 WHERE time BETWEEN 1 AND ?"));
+  return set.Bind(0, id / documents::kRecordsPerList).Bind(1, unless_signed_after_ms).Run();
+}
+
+absl::StatusOr<std::vector<uint64_t>> Vault::DueLists() {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT list FROM status_lists WHERE time = 0"));
+  return get.Integers();
+}
+
+absl::Status Vault::MarkListSigned(uint64_t list, uint64_t now_ms) {
+  ASSIGN_OR_RETURN(Statement set, database_->Use("INSERT OR REPLACE INTO status_lists VALUES (?, ?)"));
+  return set.Bind(0, list).Bind(1, now_ms).Run();
+}
+
+}  // namespace symbolon::office

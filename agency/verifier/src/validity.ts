@@ -1,0 +1,28 @@
+// What the disclosed attributes of a genuine paper say about its end.
+import { timeText } from './text.js';
+import type { Facts } from './types.js';
+
+const EXPIRING = ['identity_document', 'travel_document', 'protection_status'];
+// Where a machine-readable zone of each length has the date.
+const EXPIRY_AT: Record<number, number> = { 92: 39, 73: 58, 89: 66 };
+const LONGEST_YEARS = 50;
+
+function expiryInZone(zone: string, today: string): string | undefined {
+  const at = EXPIRY_AT[zone.length];
+  const day = at && /^(\d\d)(\d\d)(\d\d)/.exec(zone.slice(at));
+  return day ? `${2000 + Number(day[1]) > parseInt(today) + LONGEST_YEARS ? 19 : 20}${day.slice(1).join('-')}` : undefined;
+}
+
+/** A paper is good through its last day, by UTC. */
+export function validityOf(type: string, attributes: Facts['attributes'], now: bigint): Facts['validity'] {
+  if (type === 'marriage') {
+    const end = [attributes.dissolution_date, attributes.dissolution_kind];
+    if (end.some((value) => typeof value === 'string')) return 'ended';
+    return end.every((value) => value === null) ? undefined : 'end_not_disclosed';
+  }
+  if (!EXPIRING.includes(type) || attributes.expiry_date === null) return undefined;
+  const today = timeText(now).slice(0, 10);
+  const lastDay = attributes.expiry_date || expiryInZone(attributes.mrz ?? '', today);
+  if (!lastDay) return 'expiry_not_disclosed';
+  return lastDay < today ? 'expired' : undefined;
+}

@@ -1,0 +1,155 @@
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+
+#include "base/error_reason.h"
+#include "office/publish/known.h"
+#include "office/publish/revived.h"
+#include "office/registry/given_records.h"
+#include "office/rules/decide.h"
+#include "office/vault/scheduled_backups.h"
+
+namespace symbolon::office {
+namespace {
+
+class OfficeRules : public testing::Test {
+ protected:
+  OfficeRules() {
+    EXPECT_NE(mkdtemp(folder_.data()), nullptr);
+    Reopen();
+  }
+  ~OfficeRules() override { std::filesystem::remove_all(folder_); }
+  void Reopen() { vault_ = *Vault::Open(folder_ + "/vault", {folder_ + "/key", {}}, true); }
+
+  static GivenRecord Child(const std::string& number, const std::string& name, GivenAttributes more = {}) {
+    more.insert({{"registration_number", number},
+                 {"family_name", name},
+                 {"sex", "F"},
+                 {"birth_date", "2024-03-16"},
+                 {"registration_date", "2024-03-20"}});
+    return {"birth", more};
+  }
+  // As if it had been published, and then decided on.
+  uint64_t Keep(const GivenRecord& given, Standing decision = Standing::kValid) {
+    VaultBatch batch;
+    const identity::Record record = CheckGiven(nullptr, given)->record.value();
+    batch.records.push_back(
+        {given.attributes.at(std::string(record.type->slots[record.type->key_slot].name)), record});
+    EXPECT_TRUE(vault_->Add(batch).ok() &&
+                vault_->Confirm(batch.first, "receipt", batch.first, batch.first).ok());
+    EXPECT_TRUE(vault_->Decide(batch.first, decision).ok() && vault_->SetDone(*vault_->Due(1)).ok());
+    return batch.first;
+  }
+  // Why it is refused; or "new" or "known", and the warnings.
+  std::string Outcome(const GivenRecord& given) {
+    const CheckedRecord checked = CheckGiven(vault_.get(), given).value();
+    if (!checked.outcome.refusals.empty()) return checked.outcome.refusals[0].reason;
+    std::string said = checked.outcome.attestation ? "known" : checked.same_person ? "twice" : "new";
+    for (const RecordProblem& warning : checked.outcome.warnings) said += " " + warning.reason;
+    return said;
+  }
+  std::string Correcting(uint64_t id, const std::string& setting) {
+    ChangeState state;
+    state.named.push_back(ReadStored(*vault_, id).value());
+    constexpr uint64_t kIn2027 = 1'800'000'000'000;
+    return ReasonOf(Decide({Act::kCorrect, {id}, {setting}}, std::move(state), kIn2027).status());
+  }
+
+  std::string folder_ = testing::TempDir() + "symbolon-rules-XXXXXX";
+  std::unique_ptr<Vault> vault_;
+};
+
+TEST_F(OfficeRules, ANumberInAnotherSpellingBringsNothingBackAlsoInAReleasedVault) {
+  Keep(Child("Z9200001", "Luu"), Standing::kToRevoke);
+  Keep(Child("2024-0817", "Simwanza"), Standing::kToErase);
+  Keep(Child("88-1", "Zulu"), Standing::kToErase);
+  Keep(Child("2024-0818", "Kaluba"));
+  ASSERT_TRUE((*Sqlite::Open(vault_->file(), false))
+                  ->Execute("DROP TABLE number_shapes; DELETE FROM settings WHERE name = 'shapes below'")
+                  .ok());
+  Reopen();
+  EXPECT_EQ(Outcome(Child("Z 9200001", "Luu")), "revoked");
+  EXPECT_EQ(Outcome(Child("20240817", "Simwanza")), "revoked");
+  EXPECT_EQ(Outcome(Child("881", "Zulu")), "revoked");
+  EXPECT_EQ(Outcome(Child("20240818", "Kaluba")), "known");
+  EXPECT_EQ(Outcome(Child("Z9200001", "Luu Tran", {{"birth_date", "2024-03-17"}})), "needs_decision");
+  EXPECT_EQ(Outcome(Child("55", "Luu")), "new person_was_revoked");
+
+  const uint64_t revived = Keep(Child("Z-9200001", "Luu"));
+  EXPECT_THAT(*FindRevived(*vault_), testing::ElementsAre(testing::FieldsAre(revived, 1)));
+}
+
+TEST_F(OfficeRules, OtherPeopleAreOtherRecords) {
+  Keep(Child("1-23", "Musonda"));
+  EXPECT_EQ(Outcome(Child("12-3", "Kabaso")), "new");
+  EXPECT_EQ(Outcome(Child("1-23", "Kabaso")), "other_person");
+  EXPECT_EQ(Outcome(Child("1-23", "Mussonda")), "differs");
+  Keep(Child("4-56", "Tembo"), Standing::kToErase);
+  EXPECT_EQ(Outcome(Child("45-6", "Zulu")), "needs_decision");
+}
+
+TEST_F(OfficeRules, ACorrectionObeysTheRulesForNewRecords) {
+  EXPECT_EQ(Correcting(Keep(Child("1", "Luu")), "registration_date=2062-01-01"), "in_future");
+  const uint64_t passport = Keep(
+      {"travel_document",
+       {{"mrz", "P<VNMLUU<<HANH<<<<<<<<<<<<<<<<<<<<<<<<<<<<<<\nZ9200001<7VNM9003141F3405204<<<<<<<<<<<<<<08"},
+        {"mrz_format", "td3"},
+        {"document_code", "P"},
+        {"issuing_state", "VNM"},
+        {"document_number", "Z9200001"},
+        {"family_name", "Luu"},
+        {"sex", "F"},
+        {"expiry_date", "2034-05-20"}}});
+  for (const char* const setting : {"birth_date=1990-01-01", "sex=M", "expiry_date=2025-01-01"})
+    EXPECT_EQ(Correcting(passport, setting), "mrz_contradicts_row");
+}
+
+TEST_F(OfficeRules, ImpossibleEventsAreRefusedAndUnlikelyOnesGetAWarning) {
+  const auto death = [](const char* born, const char* died) {
+    return GivenRecord{"death", Child("9", "Banda", {{"birth_date", born}, {"death_date", died}}).attributes};
+  };
+  Keep(Child("1", "Banda"));
+  EXPECT_EQ(Outcome(death("2024-03-16", "2024-03-19")), "new");  // and not registered twice
+  EXPECT_EQ(Outcome(death("1861-03-15", "2024-03-19")), "new unlikely_age");
+  EXPECT_EQ(Outcome(death("1950-03-14", "2024-09-28")), "after_registration");
+  Keep(death("1950-03-14", "2024-09-28"));  // by a release
+  EXPECT_EQ(Outcome(death("1950-03-14", "2024-09-28")), "known after_registration");
+
+  const auto marriage = [](const char* born, const char* day) {
+    return GivenRecord{"marriage",
+                       {{"registration_number", "1"},
+                        {"registration_date", "2024-03-20"},
+                        {"marriage_date", day},
+                        {"party_1_family_name", "Mwale"},
+                        {"party_1_sex", "M"},
+                        {"party_1_birth_date", "1990-03-15"},
+                        {"party_2_family_name", "Mwale"},
+                        {"party_2_sex", "F"},
+                        {"party_2_birth_date", born}}};
+  };
+  EXPECT_EQ(Outcome(marriage("1993-05-14", "2024-09-16")), "after_registration");
+  EXPECT_EQ(Outcome(marriage("2023-05-14", "2024-03-16")), "new unlikely_age");
+  EXPECT_EQ(Outcome(marriage("1990-03-15", "2024-03-16")), "new same_parties");
+}
+
+TEST_F(OfficeRules, AGivenNameDoesNotBecomeTheFamilyName) {
+  EXPECT_EQ(Outcome(Child("1", "ใจดี", {{"given_name", "กานต์"}, {"given_name_latin", "Kan"}})),
+            "no_latin_family_name");
+  EXPECT_EQ(Outcome(Child("1", "", {{"given_name", "กานต์"}, {"given_name_latin", "Kan"}})), "new");
+}
+
+TEST_F(OfficeRules, ScheduledBackupsDeleteOnlyTheirOwnOldest) {
+  const BackupSchedule schedule{folder_ + "/backups", "nobody will guess this", 24, 1};
+  std::filesystem::create_directories(schedule.folder + "/by-hand.backup");
+  for (const uint64_t hour : {100, 123, 124, 125})
+    ASSERT_EQ(BackUpIfDue(*vault_, schedule, hour * 3'600'000), absl::OkStatus());
+  std::vector<std::string> names;
+  for (const auto& file : std::filesystem::directory_iterator(schedule.folder))
+    names.push_back(file.path().filename());
+  EXPECT_THAT(names, testing::UnorderedElementsAre("by-hand.backup",
+                                                   testing::EndsWith("-000002-1970-01-06T040000Z.backup")));
+}
+
+}  // namespace
+}  // namespace symbolon::office
