@@ -11,3 +11,14 @@ find_program(NODE node REQUIRED)
 add_test(NAME office.documents_test COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/documents_test.mjs
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(office.documents_test PROPERTIES LABELS system COST 20 TIMEOUT 300)
+
+# Whole histories of an office (simulation/README.md).
+add_executable(symbolon-office-sim simulation/history.cc simulation/machine.cc simulation/main.cc ../simulation/cheap_crypto.cc)
+target_link_libraries(symbolon-office-sim PRIVATE symbolon_office)
+target_link_options(symbolon-office-sim PRIVATE LINKER:--wrap=d2i_X509)
+symbolon_cold(symbolon-office-sim)
+add_test(NAME office.simulation COMMAND symbolon-office-sim 0 200)
+symbolon_long_test(seeds office_0 symbolon-office-sim 0 50000)
+symbolon_long_test(seeds office_50000 symbolon-office-sim 50000 100000)
+set_property(TEST long.office_0 long.office_50000 PROPERTY TIMEOUT 10000)
+symbolon_long_test(seeds office_faults ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/simulation/plant.py ${CMAKE_BINARY_DIR})

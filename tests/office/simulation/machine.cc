@@ -1,0 +1,51 @@
+#include "tests/office/simulation/machine.h"
+
+#include <sodium.h>
+#include <sqlite3.h>
+
+#include <algorithm>
+#include <chrono>
+#include <string_view>
+
+namespace symbolon::office::simulation {
+namespace {
+
+int WatchCommits(sqlite3* connection, char** /*error*/, const void* /*api*/) {
+  sqlite3_commit_hook(
+      connection, [](void*) { return TheMachine().HasPower() ? 0 : 1; }, nullptr);
+  return SQLITE_OK;
+}
+
+}  // namespace
+
+Machine& TheMachine() {
+  static Machine machine = [] {
+    sqlite3_auto_extension(reinterpret_cast<void (*)()>(WatchCommits));
+    return Machine();
+  }();
+  return machine;
+}
+
+// Its symbol is that of std::chrono::system_clock::now, so it takes the place of the standard library's.
+std::chrono::system_clock::time_point MachineTime() asm("_ZNSt6chrono3_V212system_clock3nowEv");
+std::chrono::system_clock::time_point MachineTime() {
+  return std::chrono::system_clock::time_point(
+      std::chrono::milliseconds(TheMachine().true_ms + TheMachine().clock_error_ms));
+}
+
+}  // namespace symbolon::office::simulation
+
+// Hashing one passphrase takes longer than a history.
+extern "C" int crypto_pwhash(unsigned char* const out, unsigned long long size, const char* const passphrase,
+                             unsigned long long length, const unsigned char* const salt,
+                             unsigned long long /*passes*/, size_t /*memory*/, int /*algorithm*/) {
+  return crypto_generichash(out, size, reinterpret_cast<const unsigned char*>(passphrase), length, salt,
+                            crypto_pwhash_SALTBYTES);
+}
+
+extern "C" int crypto_pwhash_str(char out[crypto_pwhash_STRBYTES], const char* const passphrase,
+                                 unsigned long long length, unsigned long long /*passes*/,
+                                 size_t /*memory*/) {
+  out[std::string_view(passphrase, length).copy(out, crypto_pwhash_STRBYTES - 1)] = '\0';
+  return 0;
+}
