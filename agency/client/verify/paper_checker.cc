@@ -136,8 +136,21 @@ bool PaperChecker::IsDue() const {
          now.snapshot_ms != link_state_.snapshot_ms || (!now.offline && !client_ && age > kBetweenReconnects);
 }
 
+// In an outage, an attempt may take minutes. A link makes them in the background; without one, a probe does.
 absl::Status PaperChecker::RefreshIfDue() {
-  return IsDue() ? Refresh() : absl::OkStatus();
+  if (!IsDue()) return absl::OkStatus();
+  if (!trust_ || client_ || sources_.profile.empty() || sources_.link != nullptr) return Refresh();
+  const bool probes = probe_.valid() && probe_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
+  if (!probes) {
+    if (probe_.valid() && probe_.get()) return Refresh();
+    probe_ = std::async(std::launch::async, [profile = sources_.profile] {
+      return !IsAway(Reach({profile}, NoNote, nullptr, "").status());
+    });
+    if (probe_.wait_for(std::chrono::seconds(1)) == std::future_status::ready && probe_.get())
+      return Refresh();
+  }
+  refreshed_ = std::chrono::steady_clock::now();
+  return ReadBundle();
 }
 
 absl::Status PaperChecker::RefreshInTime() {

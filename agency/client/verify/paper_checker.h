@@ -145,6 +145,7 @@ class PaperChecker {
   std::optional<offline::KnownStatuses> statuses_;    // with a bundle
   std::future<absl::StatusOr<Connection>> reaching_;  // with a link: an attempt that took too long
   std::future<NodeAnswers> asking_;                   // likewise
+  std::future<bool> probe_;                           // without a link: whether a node answers again
   passports::PassportChecker passports_{sources_.profile, note_};
 };
 
