@@ -14,7 +14,7 @@ BORN, CORRECTED, FUTURE = '2023-08-05', '2023-08-06', '2062-01-01'
 SOURCES = 'command', 'desk', 'service', 'folder', 'opencrvs'
 
 # What the office has done before; the act; the record afterwards; and the sources that differ.
-# A watched folder only adds. OpenCRVS can take a revocation back, and its corrections wait while the office has suspended a record.
+# A watched folder only adds. OpenCRVS can take a revocation back, and its corrections of a suspended record wait.
 TABLE = [
     (None, ('add', BORN), f'valid {BORN}', {}),
     (None, ('add', FUTURE), '', {}),
@@ -31,8 +31,16 @@ TABLE = [
 
 
 def attributes(number, born):
-    return {'registration_number': number, 'registration_date': max(born, '2024-08-20'), 'family_name': 'Rahman', 'given_name': 'Ayesha',
-            'sex': 'F', 'birth_date': born, 'birth_place': '', 'personal_number': ''}
+    return {
+        'registration_number': number,
+        'registration_date': max(born, '2024-08-20'),
+        'family_name': 'Rahman',
+        'given_name': 'Ayesha',
+        'sex': 'F',
+        'birth_date': born,
+        'birth_place': '',
+        'personal_number': '',
+    }
 
 
 def correction(born):
@@ -45,19 +53,27 @@ class Acts(opencrvs_test.WithRegistry):
     def command(self, act, number, born):
         file = self.net.folder / 'record.json'
         file.write_text(json.dumps(attributes(number, born)))
-        words = {'add': [file, '--type=birth', '--keep-years=9'], 'revoke': [number],
-                 'correct': [number, *(f'--set={name}={value}' for name, value in correction(born).items())]}
+        words = {
+            'add': [file, '--type=birth', '--keep-years=9'],
+            'revoke': [number],
+            'correct': [number, *(f'--set={name}={value}' for name, value in correction(born).items())],
+        }
         self.net.records(ISSUER, act, *words[act], '--yes')
 
     def desk(self, act, number, born):
         word = self.page_of_desk.post('file/json', json.dumps(attributes(number, born)))['file'] if act == 'add' else number
-        options = {'add': {'type': 'birth', 'keep-years': '9'}, 'correct': {'set': [f'{name}={value}' for name, value in correction(born).items()]}}
+        options = {
+            'add': {'type': 'birth', 'keep-years': '9'},
+            'correct': {'set': [f'{name}={value}' for name, value in correction(born).items()]},
+        }
         with contextlib.suppress(IndexError):  # a refusal has no object
             self.page_of_desk.run(f'records {act}', word, yes=True, **options.get(act, {}))
 
     def service(self, act, number, born):
         if act == 'add':
-            self.served.ask('/v1/publish', {'record': {'type': 'birth', 'attributes': attributes(number, born)}, 'certificate': CODE_ONLY})
+            self.served.ask(
+                '/v1/publish', {'record': {'type': 'birth', 'attributes': attributes(number, born)}, 'certificate': CODE_ONLY}
+            )
         else:
             more = {'attributes': correction(born), 'certificate': CODE_ONLY} if act == 'correct' else {}
             self.served.ask(f'/v1/{act}', {'attestationNumber': self.attestations[number], **more})
@@ -86,8 +102,14 @@ class Acts(opencrvs_test.WithRegistry):
             self.folder('add', number, BORN)
         self.net.publish(ISSUER, self.table, mapping)
         self.attestations = {one['number']: one['attestation_number'] for one in self.records()}
-        for before, *command in ('suspend', 'status', 'set', 'suspended'), ('revoke', 'status', 'set', 'revoked'), ('erase', 'records', 'erase', '--yes'):
-            named = [number if before == 'erase' else self.attestations[number] for number, case in cases.items() if case[1] == before]
+        for before, *command in (
+            ('suspend', 'status', 'set', 'suspended'),
+            ('revoke', 'status', 'set', 'revoked'),
+            ('erase', 'records', 'erase', '--yes'),
+        ):
+            named = [
+                number if before == 'erase' else self.attestations[number] for number, case in cases.items() if case[1] == before
+            ]
             self.net.must(*command, *named, '--profile', self.registrar)
 
         write_births(self.net.folder, 0)
@@ -104,7 +126,9 @@ class Acts(opencrvs_test.WithRegistry):
         wait_until(lambda: not (inbox / 'births.csv').exists(), 'the watched folder')
 
         records, found = self.records(), dict.fromkeys(cases, '')
-        statuses = self.net.must('status', *(one['attestation_number'] for one in records), '--linearizable', '--profile', self.registrar)['statuses']
+        statuses = self.net.must(
+            'status', *(one['attestation_number'] for one in records), '--linearizable', '--profile', self.registrar
+        )['statuses']
         for one, said in zip(records, statuses):
             found[one['attributes']['registration_number']] += f'{said["status"]} {one["attributes"]["birth_date"]}'
         self.assertEqual(found, {number: others.get(source, after) for number, (source, _, _, after, others) in cases.items()})

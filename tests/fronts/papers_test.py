@@ -13,7 +13,9 @@ from service_test import CODE_ONLY, birth, passport
 from web_test import free_port
 
 THA = 'THA-DOPA'
-PLAN = ONE_NODE.replace('"birth"', '"birth", "marriage", "identity_document", "travel_document"').replace('one.symbolon', 'training.symbolon')
+PLAN = ONE_NODE.replace('"birth"', '"birth", "marriage", "identity_document", "travel_document"').replace(
+    'one.symbolon', 'training.symbolon'
+)
 
 # The reason and the validity: online; at an offline post and on the public page, where they differ.
 TABLE = {
@@ -46,19 +48,41 @@ TABLE = {
 
 
 def card(number, **more):
-    return {'type': 'identity_document', 'attributes': {
-        'document_number': number, 'document_kind': 'national_id', 'issuing_country': 'THA', 'issue_date': '2010-01-01',
-        'family_name': 'Doe', 'sex': 'F', **more}}
+    return {
+        'type': 'identity_document',
+        'attributes': {
+            'document_number': number,
+            'document_kind': 'national_id',
+            'issuing_country': 'THA',
+            'issue_date': '2010-01-01',
+            'family_name': 'Doe',
+            'sex': 'F',
+            **more,
+        },
+    }
 
 
 def marriage(number, **more):
-    return {'type': 'marriage', 'attributes': {
-        'registration_number': number, 'registration_date': '2010-01-01', 'marriage_date': '2010-01-01',
-        'party_1_family_name': 'Doe', 'party_1_sex': 'F', 'party_2_family_name': 'Roe', 'party_2_sex': 'M', **more}}
+    return {
+        'type': 'marriage',
+        'attributes': {
+            'registration_number': number,
+            'registration_date': '2010-01-01',
+            'marriage_date': '2010-01-01',
+            'party_1_family_name': 'Doe',
+            'party_1_sex': 'F',
+            'party_2_family_name': 'Roe',
+            'party_2_sex': 'M',
+            **more,
+        },
+    }
 
 
 def lines_of(*command, typed=None):
-    return [json.loads(line) for line in subprocess.run(command, input=typed, stdout=subprocess.PIPE, text=True, check=False).stdout.splitlines()]
+    return [
+        json.loads(line)
+        for line in subprocess.run(command, input=typed, stdout=subprocess.PIPE, text=True, check=False).stdout.splitlines()
+    ]
 
 
 class Papers(unittest.TestCase):
@@ -69,7 +93,11 @@ class Papers(unittest.TestCase):
         web = f'127.0.0.1:{free_port()}'
         with open(net.path / THA / 'node/node.toml', 'a', encoding='utf-8') as config:
             config.write(f'\n[http]\nlisten = "{web}"\n')
-        self.registrar, self.verifier, self.lists = net.profile(THA, 'registrar'), net.profile(THA, 'verifier'), f'http://{web}/statuslists'
+        self.registrar, self.verifier, self.lists = (
+            net.profile(THA, 'registrar'),
+            net.profile(THA, 'verifier'),
+            f'http://{web}/statuslists',
+        )
         self.registrar.write_text(f'status_lists = "{self.lists}"\n' + self.registrar.read_text())
         net.must('network', 'up', net.path)
         net.must('signer', 'new', '--profile', self.registrar, '--country', 'TH')
@@ -101,9 +129,15 @@ class Papers(unittest.TestCase):
         return file
 
     def births(self):
-        papers = {name: self.code(birth(i)) for i, name in enumerate(['valid', 'suspended', 'old paper of a correction', 'revoked', 'erased'])}
-        papers |= {'SD-JWT': self.document('77-0', 'sd-jwt'), 'seal, suspended since': self.document('77-1', 'vds-nc'),
-                   'SD-JWT, revoked since': self.document('77-3', 'sd-jwt')}
+        papers = {
+            name: self.code(birth(i))
+            for i, name in enumerate(['valid', 'suspended', 'old paper of a correction', 'revoked', 'erased'])
+        }
+        papers |= {
+            'SD-JWT': self.document('77-0', 'sd-jwt'),
+            'seal, suspended since': self.document('77-1', 'vds-nc'),
+            'SD-JWT, revoked since': self.document('77-3', 'sd-jwt'),
+        }
         for change in 'suspend 77-1', 'suspend 77-2', 'correct 77-2 --set sex=M', 'revoke 77-3', 'erase 77-4':
             self.do(*change.split())
         with Network(PLAN) as other:
@@ -111,20 +145,31 @@ class Papers(unittest.TestCase):
         return papers | {'suspended, then corrected': self.part('77-2', 'sex')}
 
     def papers_that_end(self):
-        papers = {'card': self.code(card('C1', expiry_date='2099-01-01')), 'card that never expires': self.code(card('C2')),
-                  'expired card': self.code(card('C3', expiry_date='2020-01-01')), 'expired card, without the date': self.part('C3', 'sex'),
-                  'expired and revoked card': self.code(card('C4', expiry_date='2020-01-01')),
-                  'marriage': self.code(marriage('M1')), 'seal of a marriage': self.document('M1', 'vds-nc'),
-                  'ended marriage': self.code(marriage('M2', dissolution_date='2020-05-05', dissolution_kind='divorce')),
-                  'ended marriage, without its end': self.part('M2', 'marriage_date'), 'seal of an ended marriage': self.document('M2', 'vds-nc')}
+        papers = {
+            'card': self.code(card('C1', expiry_date='2099-01-01')),
+            'card that never expires': self.code(card('C2')),
+            'expired card': self.code(card('C3', expiry_date='2020-01-01')),
+            'expired card, without the date': self.part('C3', 'sex'),
+            'expired and revoked card': self.code(card('C4', expiry_date='2020-01-01')),
+            'marriage': self.code(marriage('M1')),
+            'seal of a marriage': self.document('M1', 'vds-nc'),
+            'ended marriage': self.code(marriage('M2', dissolution_date='2020-05-05', dissolution_kind='divorce')),
+            'ended marriage, without its end': self.part('M2', 'marriage_date'),
+            'seal of an ended marriage': self.document('M2', 'vds-nc'),
+        }
         self.do('revoke', 'C4')
         return papers
 
     def zones(self):
         permit(self.net, THA, '--budget', 'all:travel_document:all:border:100')
-        south = self.serve(pathlib.Path(self.net.must('network', 'add-office', self.net.path, '--agency', THA, '--name', 'South')['profile']))
-        records = {'expired zone': passport('P1', -2), 'zone that one of two offices has revoked': passport('P2'),
-                   'zone whose duplicate was ended': passport('P3')}
+        south = self.serve(
+            pathlib.Path(self.net.must('network', 'add-office', self.net.path, '--agency', THA, '--name', 'South')['profile'])
+        )
+        records = {
+            'expired zone': passport('P1', -2),
+            'zone that one of two offices has revoked': passport('P2'),
+            'zone whose duplicate was ended': passport('P3'),
+        }
         for record in records.values():
             self.code(record)
             copy = south.call('publish', {'record': record, 'certificate': CODE_ONLY})
@@ -153,17 +198,32 @@ class Papers(unittest.TestCase):
             ('public page', 2, lines_of('node', pathlib.Path(__file__).with_name('page_front.mjs'), post, *texts)),
         ]:
             with self.subTest(front):
-                self.assertEqual({name: f'{one["reason"]} {one.get("validity", "")}'.strip() for name, one in zip(TABLE, verdicts)},
-                                 {name: row[column % len(row)] for name, row in TABLE.items()})
+                self.assertEqual(
+                    {name: f'{one["reason"]} {one.get("validity", "")}'.strip() for name, one in zip(TABLE, verdicts)},
+                    {name: row[column % len(row)] for name, row in TABLE.items()},
+                )
                 self.assertTrue(all(one['training'] for one in verdicts))
                 self.assertIn('altered, or of another network', verdicts[list(TABLE).index('of another network')]['sentence'])
 
         disputed = commands['zone that one of two offices has revoked']
-        self.assertEqual((disputed.code, [one['status'] for one in disputed.json['passport']['records']]), (4, ['valid', 'revoked']))
-        self.assertEqual((commands['expired card'].code, commands['expired card'].json['attributes']['expiry_date']), (4, '2020-01-01'))
-        for name, flags, headline in [('expired card', [], 'GENUINE, BUT EXPIRED'), ('expired card', ['--accept-expired'], 'VERIFIED, but EXPIRED'),
-                                      ('ended marriage', [], 'HAS ENDED'), ('expired card, without the date', [], 'not show when it expires')]:
-            said = subprocess.run([BIN / 'symbolon', 'verify', self.file(papers[name]), *online, *flags], capture_output=True, text=True, check=False)
+        self.assertEqual(
+            (disputed.code, [one['status'] for one in disputed.json['passport']['records']]), (4, ['valid', 'revoked'])
+        )
+        self.assertEqual(
+            (commands['expired card'].code, commands['expired card'].json['attributes']['expiry_date']), (4, '2020-01-01')
+        )
+        for name, flags, headline in [
+            ('expired card', [], 'GENUINE, BUT EXPIRED'),
+            ('expired card', ['--accept-expired'], 'VERIFIED, but EXPIRED'),
+            ('ended marriage', [], 'HAS ENDED'),
+            ('expired card, without the date', [], 'not show when it expires'),
+        ]:
+            said = subprocess.run(
+                [BIN / 'symbolon', 'verify', self.file(papers[name]), *online, *flags],
+                capture_output=True,
+                text=True,
+                check=False,
+            )
             self.assertIn(headline, said.stdout.splitlines()[0])
         self.do('revoke', '77-0')
         self.assertEqual(symbolon('verify', self.file(papers['SD-JWT']), '--linearizable', *online).json['reason'], 'revoked')
@@ -171,8 +231,14 @@ class Papers(unittest.TestCase):
     def test_an_open_scanner_learns_that_an_issuer_is_suspended(self):
         self.code(birth(1))
         document = self.document('77-1', 'sd-jwt')
-        scanner = self.enterContext(subprocess.Popen([BIN / 'symbolon', '--json', 'verify', '-', '--profile', self.verifier],
-                                                     stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        scanner = self.enterContext(
+            subprocess.Popen(
+                [BIN / 'symbolon', '--json', 'verify', '-', '--profile', self.verifier],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                text=True,
+            )
+        )
 
         def scan():
             print(document, file=scanner.stdin, flush=True)

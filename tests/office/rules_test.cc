@@ -14,7 +14,7 @@ namespace symbolon::office {
 namespace {
 
 class OfficeRules : public testing::Test {
- protected:
+ public:
   OfficeRules() {
     EXPECT_NE(mkdtemp(folder_.data()), nullptr);
     Reopen();

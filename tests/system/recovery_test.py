@@ -61,12 +61,19 @@ class Recovery(unittest.TestCase):
 
         (backup,) = backups.glob('*.backup')
         restored = self.restore(backup)
-        self.assertEqual([one['change'] for one in restored['happened']],
-                         'published revoked suspended revoked published replaced revoked published replaced revoked'.split())
-        self.assertEqual({one['number']: one['change'] for one in restored['undecided']}, {number(3): 'replaced', number(6): 'revoked'})
+        self.assertEqual(
+            [one['change'] for one in restored['happened']],
+            'published revoked suspended revoked published replaced revoked published replaced revoked'.split(),
+        )
+        self.assertEqual(
+            {one['number']: one['change'] for one in restored['undecided']}, {number(3): 'replaced', number(6): 'revoked'}
+        )
         self.assertEqual(self.statuses(1, 2, 3, 6), ['valid', 'none', 'needs_decision', 'needs_decision'])
         again = self.publish(16, '--revoke-lost')
-        self.assertEqual({one['line'] - 1: one['reason'] for one in again.json['refusals']}, dict.fromkeys([3, 11, 12, 14, 15, 16], 'needs_decision'))
+        self.assertEqual(
+            {one['line'] - 1: one['reason'] for one in again.json['refusals']},
+            dict.fromkeys([3, 11, 12, 14, 15, 16], 'needs_decision'),
+        )
         self.assertIn('waits for your decisions', again.err)
 
         self.change('revoke 6, correct 3 --set sex=M')
@@ -88,8 +95,14 @@ class Recovery(unittest.TestCase):
         self.records('backup', '--out', self.net.folder / 'backup', *self.passphrase)
         stolen = shutil.copytree(self.profile.parent, self.profile.parent.with_name('stolen'))
         self.change('erase 1, reinstate 3, suspend 4', stolen / 'client.toml')
-        self.assertEqual([one['change'] for one in self.restore(self.net.folder / 'backup')['happened']], ['revoked', 'reinstated', 'suspended'])
-        self.assertEqual(self.net.records(THA, 'certificate', number(3), '--out', self.net.folder / 'a.pdf').json['error']['reason'], 'needs_decision')
+        self.assertEqual(
+            [one['change'] for one in self.restore(self.net.folder / 'backup')['happened']],
+            ['revoked', 'reinstated', 'suspended'],
+        )
+        self.assertEqual(
+            self.net.records(THA, 'certificate', number(3), '--out', self.net.folder / 'a.pdf').json['error']['reason'],
+            'needs_decision',
+        )
         self.change('reissue 1, suspend 3, reinstate 4')
         self.assertEqual(self.statuses(1, 3, 4), ['valid', 'suspended', 'valid'])
         self.assertEqual(self.records('waiting')['undecided'], [])

@@ -131,7 +131,7 @@ absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault
   std::stable_sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return kind(a) > kind(b); });
   const uint64_t keep_until_ms = KeepUntilMs(registrar, keep_years);
   Format0Imported done;
-  const absl::Status applied = ApplyInSteps(registrar, vault, intent, [&](const ApplyStep& step) -> absl::Status {
+  const auto steps = [&](const ApplyStep& step) -> absl::Status {
     for (size_t first = 0, end = 0; first < all.size(); first = end) {
       while (end < all.size() && end - first < ledger::kMaxStatusChanges &&
              kind(all[end]) == kind(all[first]))
@@ -141,8 +141,8 @@ absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault
       on_progress(end);
     }
     return absl::OkStatus();
-  });
-  RETURN_IF_ERROR(applied);
+  };
+  RETURN_IF_ERROR(ApplyInSteps(registrar, vault, intent, steps));
   return done;
 }
 

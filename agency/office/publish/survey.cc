@@ -1,8 +1,11 @@
 #include "office/publish/survey.h"
 
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sodium.h>
+
+#include <ctime>
 
 #include "base/status_macros.h"
 #include "client/documents/chip/chip_slots.h"

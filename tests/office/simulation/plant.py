@@ -8,20 +8,42 @@ import tempfile
 OFFICE = pathlib.Path(__file__).resolve().parents[3] / 'agency/office'
 # The file, a pattern, what takes its place, and the violation.
 FAULTS = {
-    'a number with a space is a new record': ('vault/number_shape.cc', r'shape == own \|\|', 'true ||', 'valid again after a revocation'),
+    'a number with a space is a new record': (
+        'vault/number_shape.cc',
+        r'shape == own \|\|',
+        'true ||',
+        'valid again after a revocation',
+    ),
     'a child with the same birthday is a correction': ('rules/match.cc', r'ours == theirs \|\|', 'true ||', 'replaced another'),
     'a correction may be in the future': ('rules/decide.cc', r'!faults.empty\(\)', 'false', 'in the future'),
     'an OpenCRVS event may be in the future': ('registry/reconciler.cc', r'!refusals.empty\(\)', 'false', 'in the future'),
     'lost rows are published as new': ('publish/known.cc', r'found.known = Known::kUndecided', '', 'valid again'),
-    'a restore destroys what was revoked': ('publish/registrar_recovery.cc', r'erasures.contains\(',
-                                            r'now[i] == api::AttestationStatus::kRevoked || \g<0>', 'destroyed without'),
-    "the thief's reinstatement is adopted": ('publish/registrar_recovery.cc', r'const bool has_ended =',
-                                             r'if (status == ledger::Status::kValid) return vault_.SetSuspended(attestation, false); \g<0>',
-                                             'valid again after a suspension'),
-    "the office's clock says what is too old": ('publish/registrar_clock.cc', r'trust_->date\(\)->time_ms', 'NowMs()', 'destroyed without'),
+    'a restore destroys what was revoked': (
+        'publish/registrar_recovery.cc',
+        r'erasures.contains\(',
+        r'now[i] == api::AttestationStatus::kRevoked || \g<0>',
+        'destroyed without',
+    ),
+    "the thief's reinstatement is adopted": (
+        'publish/registrar_recovery.cc',
+        r'const bool has_ended =',
+        r'if (status == ledger::Status::kValid) return vault_.SetSuspended(attestation, false); \g<0>',
+        'valid again after a suspension',
+    ),
+    "the office's clock says what is too old": (
+        'publish/registrar_clock.cc',
+        r'trust_->date\(\)->time_ms',
+        'NowMs()',
+        'destroyed without',
+    ),
     "the office's clock dates a batch": ('publish/registrar.cc', r'\bNow\(\)', 'NowMs()', 'send it again later'),
     'a reissue drops a request': ('vault/approvals.cc', r'!request.intent.is_whole', 'true', 'request was dropped'),
-    'the end of a request is not logged': ('vault/office_log.cc', r'return Append\(\{Act::kLapse[^;]*', 'return absl::OkStatus()', 'end of a request'),
+    'the end of a request is not logged': (
+        'vault/office_log.cc',
+        r'return Append\(\{Act::kLapse[^;]*',
+        'return absl::OkStatus()',
+        'end of a request',
+    ),
     'no approval is asked for': ('publish/apply.cc', r'Permit\(intent\)', 'Permit({})', 'lacks its approval'),
 }
 
@@ -31,9 +53,13 @@ def search(build, folder, file, pattern, fault, violation):
     text, count = re.subn(pattern, fault, (OFFICE / file).read_text())
     assert count > 0, f'{file} has no {pattern}'
     (folder / 'planted.cc').write_text(text)
-    *commands, link = subprocess.check_output(['ninja', '-t', 'commands', 'symbolon-office-sim'], cwd=build, text=True).splitlines()
+    *commands, link = subprocess.check_output(
+        ['ninja', '-t', 'commands', 'symbolon-office-sim'], cwd=build, text=True
+    ).splitlines()
     compiler = next(line for line in commands if '/symbolon-office-sim.dir/' in line).partition(' -MD ')[0]
-    link = link.replace('-o bin/symbolon-office-sim', f'-o {folder}/sim').replace(' -', f' {folder}/planted.o -Wl,-z,muldefs -', 1)
+    link = link.replace('-o bin/symbolon-office-sim', f'-o {folder}/sim').replace(
+        ' -', f' {folder}/planted.o -Wl,-z,muldefs -', 1
+    )
     subprocess.run(f'{compiler} -w -c {folder}/planted.cc -o {folder}/planted.o && {link}', shell=True, cwd=build, check=True)
     for first in range(0, 3000, 25):
         said = subprocess.run([folder / 'sim', str(first), str(first + 25)], capture_output=True, text=True, check=False).stdout
