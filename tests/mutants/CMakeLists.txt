@@ -1,6 +1,6 @@
 # -DSYMBOLON_MUTANTS="M-01;M-14": for each bug of bugs/ and each program that looks for bugs, <program>-<bug> is
-# that program with the bug planted. Changed copies of the files concerned are compiled and stand on the linker's
-# line before the libraries, so that the members which they replace are not taken. Nothing else is built again,
+# that program with the bug planted. Changed copies of the files concerned are compiled and linked as
+# objects, so that the libraries' members which they replace are not taken. Nothing else is built again,
 # and the product's own targets stay as they are. <program>-product has none: it must pass.
 
 set(programs scenario_test symbolon-explore consensus_test symbolon-sim storage_test node_test)

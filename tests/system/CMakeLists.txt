@@ -5,8 +5,8 @@ add_library(lenient_libsodium MODULE lenient_libsodium.c)
 target_link_libraries(lenient_libsodium PRIVATE ${CMAKE_DL_LIBS})
 set_target_properties(lenient_libsodium PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
-# The next version: the same programs, but for the rules that they know. Its file stands on the linker's line before the
-# libraries, so their own is not taken.
+# The next version: the same programs, but for the rules that they know. Its file is linked as an object, so the
+# libraries' own is not taken.
 set(next_version ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/next-version)
 foreach(program symbolon symbolond)
   get_target_property(libraries ${program} LINK_LIBRARIES)
