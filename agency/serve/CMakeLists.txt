@@ -15,3 +15,5 @@ set_source_files_properties(${out}.pb.cc PROPERTIES COMPILE_OPTIONS ${SYMBOLON_C
 set_source_files_properties(internal/descriptors.cc PROPERTIES OBJECT_DEPENDS ${out}.descriptors
   COMPILE_DEFINITIONS SYMBOLON_DESCRIPTORS="${out}.descriptors")
 symbolon_generates(symbolon_serve ${out}.pb.cc)
+# ccache does not see what .incbin reads.
+set_property(TARGET symbolon_serve PROPERTY CXX_COMPILER_LAUNCHER env CCACHE_EXTRAFILES=${out}.descriptors ${CMAKE_CXX_COMPILER_LAUNCHER})

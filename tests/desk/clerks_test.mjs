@@ -67,13 +67,15 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await checkAccess(page);
 });
 
-longTest('a new record waits for a second clerk, and a request that is overtaken leaves the list', async () => {
+longTest('a new record waits for a second clerk, and a request follows its record', async () => {
   const as = (name) => ['--clerk', name, '--clerk-passphrase-file', join(network.folder, name), '--profile', profile];
   symbolon('clerk', 'rule', 'publish', '--profile', profile);
   const requests = () => JSON.parse(symbolon('--json', 'clerk', 'requests', '--profile', profile)).requests;
   assert.throws(() => symbolon('records', 'revoke', '910-2567-00003', '--yes', ...as('ana')));
   assert.equal(requests().length, 1);
   symbolon('records', 'reissue', '910-2567-00003', '--yes', '--profile', profile);
+  const [kept] = JSON.parse(symbolon('--json', 'records', 'show', '910-2567-00003', '--profile', profile)).requests;
+  symbolon('clerk', 'approve', String(kept.request), '--yes', ...as('ben'));
   assert.deepEqual(requests(), []);
 
   const page = await open((await startDesk(profile)).address);

@@ -1,5 +1,6 @@
 // Bundles the pages, and writes the C++ file that holds them (desk/pages.h).
 import { build } from 'esbuild';
+import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 
@@ -51,6 +52,9 @@ for (const language of readdirSync('src/languages/common').map((file) => basenam
   writeFileSync(join(folder, `texts.${language}.json`), JSON.stringify(texts, Object.keys(texts).filter(isPublic)));
 }
 
+// ccache does not see what .incbin reads, so the source must change with it.
+const digestOf = (name) => createHash('sha256').update(readFileSync(join(folder, name))).digest('hex');
+
 const types = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
@@ -69,7 +73,7 @@ ${names
   .map(
     (name, i) => `asm(".section .rodata\\n${label(i)}: .incbin \\"${join(folder, name)}\\"\\n${label(i)}_end:\\n"
     ".globl ${label(i)}\\n.globl ${label(i)}_end\\n.previous");
-extern "C" const char ${label(i)}[], ${label(i)}_end[];`,
+extern "C" const char ${label(i)}[], ${label(i)}_end[];  // ${digestOf(name)}`,
   )
   .join('\n')}
 
