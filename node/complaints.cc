@@ -42,17 +42,15 @@ void Complaints::OnFailed(consensus::NodeId leader, const Transaction& transacti
   const std::lock_guard lock(mutex_);
   // An agency must not be able to force an election to get a fresh share of the disk. A quarter of a share leaves a margin: the
   // leader's disk may be smaller than this one, and its day may begin at another hour.
-  const bool has_had_much = accepted_bytes_[transaction.issuer] >= free_bytes / DiskShare::kShares / 4;
+  const bool has_had_much = accepted_bytes_[transaction.sender.issuer] >= free_bytes / DiskShare::kShares / 4;
   if (has_had_much && failure == Failure::kDelay) return;
-  Add({leader, transaction.signed_digest}, transaction.issuer, failure, now);
+  Add({leader, transaction.signed_digest}, transaction.sender, failure, now);
 }
 
-void Complaints::OnAccepted(const std::string& issuer, uint64_t bytes) {
+void Complaints::OnAccepted(const Sender& sender, uint64_t bytes) {
   const std::lock_guard lock(mutex_);
-  accepted_bytes_[issuer] += bytes;
-  std::erase_if(failed_, [&, leader = leader_.leader](const auto& item) {
-    return item.second.issuer == issuer || item.first.first != leader;
-  });
+  accepted_bytes_[sender.issuer] += bytes;
+  std::erase_if(failed_, [&](const auto& item) { return item.second.sender == sender; });
 }
 
 void Complaints::OnReadFailed(consensus::NodeId leader, MonotonicTime now) {
@@ -62,12 +60,12 @@ void Complaints::OnReadFailed(consensus::NodeId leader, MonotonicTime now) {
 
 void Complaints::OnReadAnswered() {
   const std::lock_guard lock(mutex_);
-  std::erase_if(failed_, [](const auto& item) { return !item.second.issuer; });
+  std::erase_if(failed_, [](const auto& item) { return !item.second.sender; });
 }
 
 // Time alone makes nothing overdue: the client may have given up after one attempt.
-void Complaints::Add(const Key& key, std::optional<std::string> issuer, Failure failure, MonotonicTime now) {
-  Request& request = failed_.try_emplace(key, Request{std::move(issuer), now, now}).first->second;
+void Complaints::Add(const Key& key, std::optional<Sender> sender, Failure failure, MonotonicTime now) {
+  Request& request = failed_.try_emplace(key, Request{std::move(sender), now, now}).first->second;
   request.last_failure = now;
   const std::chrono::milliseconds patience =
       failure == Failure::kDelay ? kPatienceWithDelay : kPatienceWithFalseAnswers * election_timeout_;
@@ -102,8 +100,9 @@ void Complaints::OnCampaign(consensus::NodeId candidate, MonotonicTime now) {
   campaigns_[candidate] = now;
 }
 
-bool Complaints::Uphold(consensus::NodeId self, consensus::NodeId leader,
-                        const consensus::Configuration& members, MonotonicTime now) {
+std::vector<consensus::NodeId> Complaints::Uphold(consensus::NodeId self, consensus::NodeId leader,
+                                                  const consensus::Configuration& members,
+                                                  MonotonicTime now) {
   const std::lock_guard lock(mutex_);
   const auto counts = [&](const auto& item) {
     const auto& [from, heard] = item;
@@ -123,11 +122,18 @@ bool Complaints::Uphold(consensus::NodeId self, consensus::NodeId leader,
           members.Majority();
   if (!can_elect && std::count_if(heard_.begin(), heard_.end(), counts) <=
                         std::max<ptrdiff_t>(static_cast<ptrdiff_t>(members.liars()), 1))
-    return false;
+    return {};
   // If the network was at fault, that node must be able to lead again.
   std::erase_if(failed_, [leader](const auto& item) { return item.first.first == leader; });
   heard_.clear();
-  return true;
+  std::erase_if(given_up_, [&](const Heard& earlier) {
+    return earlier.leader == leader || now - earlier.when > kRememberFailures;
+  });
+  given_up_.insert(given_up_.begin(), {leader, now});
+  given_up_.resize(std::clamp<size_t>(members.liars(), 1, given_up_.size()));
+  std::vector<consensus::NodeId> ignored(given_up_.size());
+  std::ranges::transform(given_up_, ignored.begin(), &Heard::leader);
+  return ignored;
 }
 
 }  // namespace symbolon::node

@@ -13,6 +13,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "base/bytes.h"
 #include "consensus/configuration.h"
@@ -30,9 +31,15 @@ class Complaints {
     kDelay,        // no answer in time, or "try again later"
     kFalseAnswer,  // a refusal without reason, or a place in the log that holds something else
   };
+  // Each has its own sequence of transactions, so serving one says nothing about another.
+  struct Sender {
+    std::string issuer;  // empty for decisions
+    uint32_t key_id = 0;
+    bool operator==(const Sender&) const = default;
+  };
   // A transaction that the ledger would accept now.
   struct Transaction {
-    std::string issuer;  // empty for a decision
+    Sender sender;
     Digest signed_digest;
   };
 
@@ -49,8 +56,8 @@ class Complaints {
   // A delay does not count for an issuer that may have used up its share of the leader's disk. `free_bytes`: on this node's disk.
   void OnFailed(consensus::NodeId leader, const Transaction& transaction, Failure failure,
                 uint64_t free_bytes, MonotonicTime now);
-  // The ledger has accepted a transaction. Earlier failures of this issuer are forgotten, and so are those of earlier leaders.
-  void OnAccepted(const std::string& issuer, uint64_t bytes);
+  // The ledger has accepted a transaction. Earlier failures of this sender are forgotten, under all leaders.
+  void OnAccepted(const Sender& sender, uint64_t bytes);
   // A linearizable read that fails counts as a delay. One that is answered clears all such failures.
   void OnReadFailed(consensus::NodeId leader, MonotonicTime now);
   void OnReadAnswered();
@@ -61,13 +68,15 @@ class Complaints {
   void Hear(consensus::NodeId from, consensus::NodeId leader, MonotonicTime now);
   // That node has asked for a pre-vote.
   void OnCampaign(consensus::NodeId candidate, MonotonicTime now);
-  // Whether two voters complain about the leader, or this node does and is a majority with the voters that campaign. If so, all that is held against the leader is forgotten.
-  bool Uphold(consensus::NodeId self, consensus::NodeId leader, const consensus::Configuration& members,
-              MonotonicTime now);
+  // The nodes to ignore for a while. None, unless enough voters complain about the leader, or this node does and is a majority with the
+  // voters that campaign. Then all that is held against the leader is forgotten. With it come up to f - 1 leaders that were given up
+  // lately, or liars could elect each other in turn.
+  std::vector<consensus::NodeId> Uphold(consensus::NodeId self, consensus::NodeId leader,
+                                        const consensus::Configuration& members, MonotonicTime now);
 
  private:
   struct Request {
-    std::optional<std::string> issuer;  // none: linearizable reads
+    std::optional<Sender> sender;  // none: linearizable reads
     MonotonicTime first_failure, last_failure;
     bool is_overdue = false;
   };
@@ -77,7 +86,7 @@ class Complaints {
   };
   using Key = std::pair<consensus::NodeId, Digest>;  // the leader and the transaction; zeros for reads
 
-  void Add(const Key& key, std::optional<std::string> issuer, Failure failure, MonotonicTime now)
+  void Add(const Key& key, std::optional<Sender> sender, Failure failure, MonotonicTime now)
       ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void ForgetOld(MonotonicTime now) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 
@@ -90,6 +99,7 @@ class Complaints {
   MonotonicTime next_halving_ ABSL_GUARDED_BY(mutex_) = kAtOnce;
   std::map<consensus::NodeId, Heard> heard_ ABSL_GUARDED_BY(mutex_);
   std::map<consensus::NodeId, MonotonicTime> campaigns_ ABSL_GUARDED_BY(mutex_);
+  std::vector<Heard> given_up_ ABSL_GUARDED_BY(mutex_);  // the newest first
 };
 
 }  // namespace symbolon::node

@@ -10,6 +10,7 @@
 #include "client/connect.h"
 #include "client/patience.h"
 #include "identity/present.h"
+#include "ledger/proofs/statement_gathering.h"
 
 namespace symbolon {
 namespace {
@@ -19,62 +20,56 @@ constexpr int kRetryForMs = 5'000;
 
 // What one voter says about each number.
 struct Voice {
+  std::string node;
   std::vector<Bytes> statements;
   absl::Status error;
 };
 
 Voice Ask(const ClientProfile& profile, const std::string& node,
           absl::StatusOr<std::unique_ptr<api::Client>>& client, const std::vector<uint64_t>& numbers) {
-  Voice voice;
+  Voice voice{node, {}, {}};
   if (!client.ok()) client = ConnectTo(profile, node, kNodeTimeoutMs);
-  if (!client.ok()) return {{}, client.status()};
+  if (!client.ok()) return {node, {}, client.status()};
   for (size_t i = 0; i < numbers.size(); i += api::kMaxStatements) {
     const std::vector<uint64_t> some(
         numbers.begin() + static_cast<ptrdiff_t>(i),
         numbers.begin() + static_cast<ptrdiff_t>(std::min(numbers.size(), i + api::kMaxStatements)));
     auto answer = (*client)->SignStatements(some);
-    if (!answer.ok()) return {{}, answer.status()};
+    if (!answer.ok()) return {node, {}, answer.status()};
     std::move(answer->begin(), answer->end(), std::back_inserter(voice.statements));
   }
   return voice;
 }
 
-// Puts the signatures under equal statements together. While a status changes, voters say different things for a moment.
 absl::StatusOr<ledger::SignedStatement> Together(const std::vector<Voice>& voices, size_t which,
                                                  uint64_t number, size_t signatures,
-                                                 const ledger::Trust& trust) {
-  std::vector<ledger::SignedStatement> said;
+                                                 const ledger::Trust& trust,
+                                                 std::set<std::string>& offenders) {
+  std::vector<ledger::StatementAnswer> answers;
   size_t unknown = 0;
   for (const Voice& voice : voices) {
     if (voice.statements.empty()) continue;
     if (voice.statements[which].empty()) {
       ++unknown;
-      continue;
-    }
-    const auto one = ledger::DecodeSignedStatement(voice.statements[which], trust.network());
-    if (!one.ok() || one->statement.attestation_number != number || one->signatures.size() != 1) continue;
-    const auto same = std::find_if(said.begin(), said.end(),
-                                   [&](const auto& other) { return other.statement == one->statement; });
-    if (same == said.end()) {
-      said.push_back(*one);
     } else {
-      same->signatures.push_back(one->signatures[0]);
+      answers.push_back({voice.node, voice.statements[which]});
     }
   }
-  for (ledger::SignedStatement& statement : said) {
-    std::sort(statement.signatures.begin(), statement.signatures.end(),
-              [](const auto& a, const auto& b) { return a.node < b.node; });
-    if (!ledger::VerifyStatement(statement, trust, {.signatures = signatures}).ok()) continue;
-    const size_t voters = trust.VotersNow().size();
-    identity::KeepLatestSignatures(std::max(signatures, voters / 2 + 1), statement.signatures);
-    return std::move(statement);
+  ledger::GatheredStatement gathered =
+      ledger::GatherStatement(answers, number, trust, {.signatures = signatures});
+  offenders.merge(gathered.offenders);
+  if (gathered.statement) {
+    identity::KeepLatestSignatures(std::max(signatures, voices.size() / 2 + 1),
+                                   gathered.statement->signatures);
+    return *std::move(gathered.statement);
   }
-  if (unknown > 0 && said.empty()) {
+  if (unknown > voices.size() / 2) {
     return absl::NotFoundError(fmt::format("the ledger has no attestation {}", number));
   }
   std::string why;
   for (const Voice& voice : voices) {
     if (!voice.error.ok()) why += fmt::format("; {}", std::string(voice.error.message()));
+    if (offenders.contains(voice.node)) why += fmt::format("; {} gave a false signature", voice.node);
   }
   return absl::UnavailableError(
       "too few nodes have signed: a desk without a network needs a majority of them" + why);
@@ -108,11 +103,19 @@ absl::StatusOr<std::vector<ledger::SignedStatement>> StatementSource::Get(
     }
     for (std::thread& thread : threads) thread.join();
     std::vector<ledger::SignedStatement> statements;
+    std::set<std::string> offenders;
     absl::Status status;
     for (size_t i = 0; i < numbers.size() && status.ok(); ++i) {
-      auto statement = Together(voices, i, numbers[i], signatures, trust);
+      auto statement = Together(voices, i, numbers[i], signatures, trust, offenders);
       status = statement.status();
       if (statement.ok()) statements.push_back(*std::move(statement));
+    }
+    for (const std::string& node : offenders) {
+      if (!named_.insert(node).second) continue;
+      profile_.note(
+          fmt::format("warning: {} gave a false signature, which is left out. Tell your operator: that node "
+                      "may be in the wrong hands",
+                      node));
     }
     if (status.ok()) return statements;
     trust_.reset();

@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,7 @@ namespace symbolon {
 
 // One for each number, in their order, each verified and with the signatures that a verifier needs who asks for `signatures`
 // (0: a majority). All voters are asked at once. NotFound when the ledger has no such attestation; Unavailable when too few
-// voters answer.
+// voters answer. The profile's note names a voter whose signature is false.
 absl::StatusOr<std::vector<ledger::SignedStatement>> GetStatements(const ClientProfile& profile,
                                                                    const std::vector<uint64_t>& numbers,
                                                                    size_t signatures = 0);
@@ -36,6 +37,7 @@ class StatementSource {
   std::unique_ptr<api::Client> client_;
   std::optional<ledger::Trust> trust_;
   std::map<std::string, absl::StatusOr<std::unique_ptr<api::Client>>> voters_;
+  std::set<std::string> named_;
 };
 
 }  // namespace symbolon

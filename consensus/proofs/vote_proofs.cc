@@ -158,6 +158,13 @@ void VoteProofs::HelpToCatchUp(const Raft& raft, const Message& request) {
   send_(reply);
 }
 
+// Not whether the commit index has moved: a former leader can keep commit proofs back, and show one in each term. And who leads
+// only for a moment escapes the patience with leaders that bring no heads.
+bool VoteProofs::WasInVain(const Raft& raft, const Granted& granted) const {
+  return raft.TermAt(raft.commit()).value_or(Term()) < granted.term ||
+         ticks_ - granted.tick < 2 * election_ticks_;
+}
+
 // A node can vote in the term after its own alone. If the candidate is ahead, this one enters its term first, as it would
 // after a refusal, unless it hears a leader.
 absl::Status VoteProofs::AdmitPreVoteRequest(Raft& raft, const Message& message) {
@@ -170,7 +177,7 @@ absl::Status VoteProofs::AdmitPreVoteRequest(Raft& raft, const Message& message)
         fmt::format("it asked for another term a moment ago: {}", Describe(message)));
   }
   if (granted != granted_.end() && granted->second.term != message.term && granted->second.in_vain > 0 &&
-      raft.commit() == granted->second.commit &&
+      WasInVain(raft, granted->second) &&
       ticks_ - granted->second.tick < (election_ticks_ / 2) << granted->second.in_vain) {
     return absl::InvalidArgumentError(
         fmt::format("it asks for term after term, and nothing is committed: {}", Describe(message)));
@@ -270,13 +277,12 @@ void VoteProofs::Sign(const Raft& raft, Message& message) {
     sign_request(Ballot::Kind::kPreVote);
     Granted& last = granted_[message.to];
     if (last.term != message.term) {
-      const bool in_vain = last.term != Term() && last.commit == raft.commit();
+      const bool in_vain = last.term != Term() && WasInVain(raft, last);
       last.in_vain = in_vain ? std::min(last.in_vain + 1, kMostInVain) : 0;
     }
     last.term = message.term;
     newest_pre_vote_ = std::max(newest_pre_vote_, message.term);
     last.tick = ticks_;
-    last.commit = raft.commit();
   }
   if (const auto* reply = std::get_if<VoteReply>(&message.body); reply && reply->granted) {
     sign_request(Ballot::Kind::kVote);

@@ -27,9 +27,9 @@ namespace symbolon::consensus {
 // - A node enters a later term, and follows a leader, only with proof. It votes only for the candidate that a proof of the
 //   term names.
 // - A node signs pre-votes only for the term after its own, and for one candidate once in half an election timeout. So
-//   nobody can collect proofs of terms to come, nor drive the term up faster than the others elect. Where nothing is
-//   committed between two terms of one candidate, it waits longer each time, up to four election timeouts. Otherwise a
-//   member could win each election and never lead.
+//   nobody can collect proofs of terms to come, nor drive the term up faster than the others elect. A term was in vain if no entry of
+//   it or a later one is committed, or its candidate asks again within two election timeouts. That candidate then waits
+//   longer each time, up to four election timeouts. Otherwise a member could win each election and never lead.
 // - Who has voted signs no pre-vote for half an election timeout. Otherwise a quick member could collect the proof of the
 //   next term before the new leader is heard, and depose each leader with it.
 // - A node that hears no leader, and is asked for the proof of its term again and again for two election timeouts, also signs
@@ -60,8 +60,7 @@ class VoteProofs {
   struct Granted {
     Term term;
     uint64_t tick = 0;
-    Index commit;     // of this node, at that time
-    int in_vain = 0;  // how many terms before have committed nothing
+    int in_vain = 0;  // how many terms before were in vain
   };
 
   struct Candidates {
@@ -83,6 +82,7 @@ class VoteProofs {
   absl::Status CheckSignature(const Message& message, const Ballot& ballot);
   absl::Status Collect(const Message& message, Ballots& ballots);
   void HelpToCatchUp(const Raft& raft, const Message& request);
+  bool WasInVain(const Raft& raft, const Granted& granted) const;
   absl::Status AdmitPreVoteRequest(Raft& raft, const Message& message);
   absl::Status AdmitCandidate(const Raft& raft, const Message& message);
   absl::Status AdmitTimeoutNow(const Raft& raft, const Message& message);

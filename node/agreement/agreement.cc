@@ -441,8 +441,10 @@ void Agreement::WeighComplaints(const consensus::Raft& raft) {
   const consensus::NodeId leader = complaints.leader();
   if (leader == raft.id() || guard_.IsDistrusted(leader)) return;
   if (complaints.Complains(leader, now)) Complain(raft, leader);
-  if (!complaints.Uphold(raft.id(), leader, raft.configuration(), now)) return;
-  guard_.Distrust(leader);
+  const std::vector<consensus::NodeId> ignored =
+      complaints.Uphold(raft.id(), leader, raft.configuration(), now);
+  if (ignored.empty()) return;
+  for (const consensus::NodeId node : ignored) guard_.Distrust(node);
   context_->log->Warning(
       "leader_does_not_serve",
       {{"leader", leader.value()},

@@ -266,7 +266,7 @@ absl::Status Answering::NoteFailure(const std::string& agency, const Transaction
   if (context_->complaints.MayJudge(agency, now)) {
     to_read_.Post([this, leader, owner, transaction = std::move(transaction), failure, now] {
       if (!proposing_->IsOwed(*transaction)) return;
-      context_->complaints.OnFailed(*leader, {owner.issuer, owner.signed_digest}, failure,
+      context_->complaints.OnFailed(*leader, {{owner.issuer, owner.key_id}, owner.signed_digest}, failure,
                                     context_->free_disk_bytes, now);
     });
   }

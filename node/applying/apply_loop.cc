@@ -289,8 +289,9 @@ absl::Status ApplyLoop::Write(const Range& range, const ledger::SignedHead* head
   for (size_t i = 0; i < range.entries.size(); ++i) {
     if (range.outcomes[i].verdict != ledger::Verdict::kAccepted) continue;
     const ledger::DecodedPayload& payload = range.entries[i]->payload;
-    if (const auto part = ledger::SignedPartOf(payload)) callbacks_.accepted(part->issuer, range.bytes[i]);
-    if (payload.decision() != nullptr) callbacks_.accepted("", range.bytes[i]);
+    if (const auto part = ledger::SignedPartOf(payload))
+      callbacks_.accepted(part->issuer, part->key_id, range.bytes[i]);
+    if (payload.decision() != nullptr) callbacks_.accepted("", 0, range.bytes[i]);
   }
   parts_.log->SetCommitted(consensus::Index(range.changes.meta.place.index));
   state_.SourceKnows(range.changes.meta.place.attestation_count);

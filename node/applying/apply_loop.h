@@ -71,7 +71,7 @@ class ApplyLoop {
     // Everything up to `index` is applied, though perhaps not shown yet.
     std::function<void(consensus::Index index)> applied;
     // A transaction was accepted, and its entry of so many bytes is stored. A decision has an empty issuer.
-    std::function<void(const std::string& issuer, size_t bytes)> accepted;
+    std::function<void(const std::string& issuer, uint32_t key_id, size_t bytes)> accepted;
     // The view is new, or that of the start.
     std::function<void(const ReadViewPtr& view)> published;
     std::function<void(uint64_t node, const HeadMessage& message)> send;

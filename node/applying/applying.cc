@@ -60,8 +60,10 @@ ApplyLoop::Callbacks Applying::MakeCallbacks() {
                 applied_ = index.value();
                 events_.applied(index);
               },
-          .accepted = [this](const std::string& issuer,
-                             size_t bytes) { context_->complaints.OnAccepted(issuer, bytes); },
+          .accepted =
+              [this](const std::string& issuer, uint32_t key_id, size_t bytes) {
+                context_->complaints.OnAccepted({issuer, key_id}, bytes);
+              },
           .published =
               [this](const ReadViewPtr& view) {
                 events_.published(view);

@@ -189,6 +189,34 @@ TEST(VoteProofs, WhoWinsTermAfterTermAndCommitsNothingWaitsLongerEachTime) {
   EXPECT_THAT(waits, ElementsAre(0, 5, 10, 20, 40, 40));
 }
 
+// Node 2 asks for the next term as soon as it may. In each term it commits one entry, which `entry_term` gives.
+uint64_t WaitOfLastTerm(const std::function<uint64_t(uint64_t term)>& entry_term, uint64_t ticks_as_leader) {
+  ProvenNode node({.log_terms = {1}, .term = 1});
+  uint64_t waited = 0, last_term = 1;
+  for (uint64_t term = 2; term < 8; ++term) {
+    const Message request = Msg(2, 1, term, PreVoteRequest{At(term - 1, last_term)});
+    for (waited = 0; !node.Hear(request).ok(); ++waited) node.Pass(1);
+    const Message append =
+        AppendFrom(2, term, At(term - 1, last_term), {MakeEntry(term, entry_term(term))}, /*commit=*/term);
+    last_term = entry_term(term);
+    EXPECT_OK(
+        node.Hear(With(FakeProof({Kind::kVote, T(term), N(2), At(term, last_term)}, {N(2), N(3)}), append)));
+    EXPECT_EQ(node.raft().commit(), I(term));
+    node.Pass(ticks_as_leader);
+  }
+  return waited;
+}
+
+TEST(VoteProofs, CommitsOfEarlierTermsDoNotEndTheWaiting) {
+  EXPECT_EQ(WaitOfLastTerm([](uint64_t) { return 1; }, 0), 40);
+}
+
+TEST(VoteProofs, WhoLeadsOnlyForAMomentWaitsToo) {
+  const auto own = [](uint64_t term) { return term; };
+  EXPECT_GT(WaitOfLastTerm(own, 5), 0);
+  EXPECT_EQ(WaitOfLastTerm(own, 20), 0);
+}
+
 TEST(VoteProofs, AVoteThatIsSaidAgainCostsNoCheck) {
   ProvenNode node;
   Enter(node, 1);

@@ -60,7 +60,7 @@ class ApplyLoopTest : public testing::Test {
                          signer_.get()},
         ApplyLoop::Callbacks{
             .applied = [this](Index index) { applied_ = index.value(); },
-            .accepted = [](const std::string&, size_t) {},
+            .accepted = [](const std::string&, uint32_t, size_t) {},
             .published = [this](const ReadViewPtr& shown) { views_.push_back(*shown); },
             .send = [this](uint64_t node, const HeadMessage& message) { sent_.emplace_back(node, message); },
             .no_heads = [this] { ++complaints_; },

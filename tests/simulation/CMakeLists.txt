@@ -26,7 +26,7 @@ set_tests_properties(simulation.one_liar simulation.two_liars PROPERTIES LABELS 
 foreach(seeds 0..1000 1000..2000)
   symbolon_long_test(seeds seeds_${seeds} symbolon-sim --seeds ${seeds})
 endforeach()
-symbolon_long_test(seeds one_liar symbolon-sim --liars 1 --seeds 0..120)
+symbolon_long_test(seeds one_liar symbolon-sim --liars 1 --seeds 0..300)
 # Two processes: addresses, and with them hash orders, differ between them.
 add_test(NAME simulation.one_seed_is_one_history
   COMMAND bash -c "diff <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour) <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour)")

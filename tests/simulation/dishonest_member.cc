@@ -6,6 +6,7 @@
 #include <array>
 
 #include "ledger/proofs/head.h"
+#include "ledger/proofs/statement.h"
 #include "node/agreement/vote_signing.h"
 #include "node/applying/head_message.h"
 
@@ -75,17 +76,17 @@ void Remember(std::vector<T>& list, T item, Random& chance) {
 
 }  // namespace
 
-DishonestMember::DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network,
-                                 uint64_t number)
-    : world_(world),
-      founders_(founders),
-      network_(network),
+DishonestMember::DishonestMember(Office* office, uint64_t number)
+    : world_(office->world),
+      founders_(office->founders),
+      network_(office->network),
       self_(number),
-      may_tell_(plan->lies),
-      has_twin_(plan->twins && plan->dishonest == number),
-      files_(founders->FilesOf(number)),
-      signing_(node::VoteSigning(founders->network(), &files_.log_key, nullptr)),
-      chance_(world->Chance(number == plan->dishonest ? "dishonest member" : "accomplice")) {}
+      may_tell_(office->plan->lies),
+      has_twin_(office->plan->twins && office->plan->dishonest == number),
+      files_(founders_->FilesOf(number)),
+      signing_(node::VoteSigning(founders_->network(), &files_.log_key, nullptr)),
+      chance_(world_->Chance(number == office->plan->dishonest ? "dishonest member" : "accomplice")),
+      schemer_(office, number) {}
 
 void DishonestMember::Start() {
   started_ = true;
@@ -94,6 +95,7 @@ void DishonestMember::Start() {
 
 void DishonestMember::End() {
   ended_ = true;
+  schemer_.End();
   lies_ = 0;
   mute_ = MayFork() || chance_.Chance(0.5);  // its own log may be worth nothing
 }
@@ -155,6 +157,7 @@ void DishonestMember::Say(Message message) {
   message.incarnation = incarnation_ =
       std::max(incarnation_, message.incarnation);  // twins must not differ in it
   Learn(message);
+  if (!schemer_.Say(message)) return;
   if (const auto* request = std::get_if<consensus::SignRequest>(&message.body))
     proved_ = std::max(proved_, PositionOf(request->proof).index);
   if (mute_ || (silent_to_.contains(message.to.value()) && Tells(Lie::kSilence, 1))) return;
@@ -229,14 +232,14 @@ api::Done<api::Forwarded> DishonestMember::Answer(api::Done<api::Forwarded> done
   } else if (Tells(Lie::kRefusals, 0.5)) {
     answer = absl::FailedPreconditionError(fmt::format("{}bad_signature", api::kRejected));
     if (chance_.Chance(0.5)) answer = api::Forwarded{};  // entry 0: there is none
-  } else if (Tells(Lie::kCensorship, 1)) {
+  } else if (schemer_.Censors() || Tells(Lie::kCensorship, 1)) {
     answer =
         chance_.Chance(0.5) ? absl::UnavailableError("later, perhaps") : absl::ResourceExhaustedError("busy");
   } else {
     return done;
   }
   done(std::move(answer));
-  if ((lies_ & Bit(Lie::kCensorship)) != 0) return nullptr;
+  if (schemer_.Censors() || (lies_ & Bit(Lie::kCensorship)) != 0) return nullptr;
   return [](const absl::StatusOr<api::Forwarded>&) {};  // its node takes the transaction all the same
 }
 
@@ -246,6 +249,15 @@ api::Done<api::NewestHead> DishonestMember::Answer(api::Done<api::NewestHead> do
     if (answer.ok() && Tells(Lie::kWithholding, 0.2)) answer->evidence = {answer->head};  // is none
     done(std::move(answer));
   };
+}
+
+// The true statement: with the other's signature, or with that signature under its own number.
+Bytes DishonestMember::FalseStatement(const Bytes& honest) {
+  auto statement = ledger::DecodeSignedStatement(honest, founders_->network());
+  world_->Count("lie: false signatures of statements");
+  if (!statement.ok() || chance_.Chance(0.5)) return honest;
+  statement->signatures.at(0).node = self_.value();
+  return ledger::EncodeSignedStatement(founders_->network(), *statement);
 }
 
 // Over another ledger of that size, which it alone has signed.
@@ -290,6 +302,7 @@ void DishonestMember::AskForVotes(const Message& candidate) {
 
 bool DishonestMember::Hear(const Message& message) {
   Learn(message);
+  if (!schemer_.Hear(message)) return false;
   if (std::holds_alternative<VoteRequest>(message.body) && Tells(Lie::kVotes, 0.5)) AskForVotes(message);
   const bool asks = std::holds_alternative<PreVoteRequest>(message.body) ||
                     std::holds_alternative<VoteRequest>(message.body) ||

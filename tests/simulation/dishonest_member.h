@@ -17,6 +17,7 @@
 #include "tests/simulation/founders.h"
 #include "tests/simulation/network.h"
 #include "tests/simulation/plan.h"
+#include "tests/simulation/schemer.h"
 #include "tests/simulation/world.h"
 
 namespace symbolon::simulation {
@@ -53,9 +54,8 @@ inline constexpr uint64_t kLiesThatRaftSurvives = (uint64_t{1} << static_cast<in
 
 class DishonestMember {
  public:
-  // All must outlive it.
-  DishonestMember(World* world, const Plan* plan, const Founders* founders, Network* network,
-                  uint64_t number);
+  // `office` must outlive it.
+  DishonestMember(Office* office, uint64_t number);
 
   uint64_t number() const { return self_.value(); }
   // The latest term that has begun, as far as it knows.
@@ -68,6 +68,7 @@ class DishonestMember {
   }
   // Until then it is honest.
   void Start();
+  void StartScheme() { schemer_.Start(); }
   // From now on it is honest, or silent.
   void End();
 
@@ -77,6 +78,8 @@ class DishonestMember {
   // Its node answers other nodes through what these return. Null: the answer is given, and its node is not asked.
   api::Done<api::Forwarded> Answer(api::Done<api::Forwarded> done);
   api::Done<api::NewestHead> Answer(api::Done<api::NewestHead> done);
+  // Its answer to who asks the voters for a signed statement, given an honest voter's.
+  Bytes FalseStatement(const Bytes& honest);
 
  private:
   // Whether it tells this lie now. It is counted, so the lie must follow.
@@ -123,6 +126,7 @@ class DishonestMember {
   const node::NodeFiles files_;
   const consensus::Signing signing_;
   Random chance_;
+  Schemer schemer_;
 
   uint64_t lies_ = 0;  // that it tells for now
   Time until_ = 0;

@@ -74,6 +74,10 @@ SigningKey Founders::BatchKeyOf(uint64_t agency) {
   return KeyOf("batch", agency);
 }
 
+SigningKey Founders::SecondOfficeKeyOf(uint64_t agency) {
+  return KeyOf("second office", agency);
+}
+
 ledger::Node Founders::RegisteredNode(uint64_t number, ledger::NodeKind kind) {
   ledger::Node node;
   node.number = number;
@@ -108,6 +112,7 @@ Founders::Founders(uint64_t voters, uint64_t learners) : voters_(voters) {
     agency.ca_certificate = certificate;
     agency.record_types = {1};
     agency.batch_keys.push_back({.id = 1, .key = BatchKeyOf(i).public_key()});
+    agency.batch_keys.push_back({.id = kSecondOffice, .key = SecondOfficeKeyOf(i).public_key()});
     agency.nodes.push_back(
         RegisteredNode(i, i <= voters ? ledger::NodeKind::kVoter : ledger::NodeKind::kLearner));
     genesis_.registry.agencies.push_back(std::move(agency));

@@ -35,6 +35,9 @@ class Founders {
   // 0: no such address.
   static uint64_t NodeAt(const std::string& address);
   static SigningKey BatchKeyOf(uint64_t agency);
+  // Each agency has a second office, with the key of this id.
+  static constexpr uint32_t kSecondOffice = 2;
+  static SigningKey SecondOfficeKeyOf(uint64_t agency);
   // H(SubjectPublicKeyInfo) of the TLS key that it would have.
   static Digest TlsKeyOf(uint64_t node);
   // As the registry has it, or is to have it.

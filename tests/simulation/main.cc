@@ -23,7 +23,7 @@ namespace {
 
 constexpr size_t kShownLines = 60;
 constexpr uint64_t kSeedsThatSeeAll = 500;
-constexpr uint64_t kSeedsThatSeeLocks = 120;
+constexpr uint64_t kSeedsThatSeeLocks = 300;
 
 thread_local uint64_t seed_now = 0;
 

@@ -132,6 +132,9 @@ std::vector<std::string> MustSeeWithLocks() {
           "lie: false locks",
           "lie: false staging",
           "lie: old reads",
+          "lie: false signatures of statements",
+          "lie: an election for nothing",
+          "lie: favours for some offices",
           "honest leaders beside a dishonest member"};
 }
 

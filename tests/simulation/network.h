@@ -73,7 +73,8 @@ class Network {
 
   std::unique_ptr<api::Peer> MakePeer(uint64_t from, const api::PeerOptions& options, bool of_twin = false);
   // Clients may reach these only.
-  bool IsUp(uint64_t node) { return hosts_[node]->backend() != nullptr; }
+  bool IsUp(uint64_t node) { return backend(node) != nullptr; }
+  api::Backend* backend(uint64_t node) { return hosts_[node]->backend(); }
 
   // A node says it.
   void Send(const consensus::Message& message, bool by_twin = false);

@@ -130,6 +130,10 @@ void Plan::WithstandLiars(uint64_t count) {
   if (liars > 1) accomplice = dishonest % voters + 1;
   lies = kAllLies;
   twins = random.Chance(0.5);
+  if (!random.Chance(0.15)) return;
+  scheme = random.Between(1, static_cast<uint64_t>(liars > 1 ? Scheme::kTakingTurns : Scheme::kFavours));
+  lies = 0;
+  twins = false;
 }
 
 bool Plan::MayHalt() const {
@@ -194,6 +198,7 @@ void Plan::ForEachSetting(F&& f) {
   f("dishonest", dishonest);
   f("lies", lies);
   f("twins", twins);
+  f("scheme", scheme);
   f("safety_us", safety);
 }
 

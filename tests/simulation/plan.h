@@ -63,6 +63,9 @@ struct Operation {
   uint64_t dice = 0;
 };
 
+// A lie of many steps, which chance would never put together (schemer.h).
+enum class Scheme : uint8_t { kNone, kHoardedElections, kFavours, kTakingTurns };
+
 // What is left of a plan when it has been cut down.
 struct Edits {
   bool dishonest = false;  // whatever the seed says, one member is
@@ -108,6 +111,7 @@ struct Plan {
   uint64_t lies = 0;        // that it may tell
   uint64_t accomplice = 0;  // a second one
   bool twins = false;       // the first one runs on two copies of its disk (twins.h)
+  uint64_t scheme = 0;      // a Scheme, in place of `lies`
   // With f = 0 such lies may halt the network. Then only one thing is promised: final heads have one history.
   bool MayHalt() const;
   bool IsDishonest(uint64_t node) const { return node != 0 && (node == dishonest || node == accomplice); }

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "ledger/merkle/proof.h"
+#include "ledger/proofs/statement_gathering.h"
 #include "tests/support/trace_file.h"
 
 namespace symbolon::simulation {
@@ -77,7 +78,7 @@ Simulation::Simulation(const Plan& plan, std::function<void(const std::string&)>
   }
   for (const uint64_t number : {plan_.dishonest, plan_.accomplice}) {
     if (number == 0) continue;
-    dishonest_.push_back(std::make_unique<DishonestMember>(&world_, &plan_, &founders_, &network_, number));
+    dishonest_.push_back(std::make_unique<DishonestMember>(&office_, number));
     network_.AddDishonest(dishonest_.back().get());
     checker_.Ignore(number, dishonest_.back()->MayFork());
   }
@@ -254,6 +255,17 @@ bool Simulation::AwaitHonestQuorum() {
   return false;
 }
 
+// A hoard is made while no client waits, as at night. Clients that fail meanwhile would have the leader replaced.
+void Simulation::StartSchemes() {
+  const bool hoards = static_cast<Scheme>(plan_.scheme) == Scheme::kHoardedElections;
+  if (hoards) {
+    Await([this] { return AllIdle(); }, kProgressWithin,
+          [] { return "I-12: nobody lies, yet not every transaction was acknowledged"; });
+  }
+  for (const auto& member : dishonest_) member->StartScheme();
+  if (hoards) RunFor(Schemer::kHoardFor + kSecond);
+}
+
 void Simulation::RunLivenessPhase() {
   if (world_.failed()) return;
   const std::set<uint64_t> healthy = PickHealthy();
@@ -270,8 +282,9 @@ void Simulation::RunLivenessPhase() {
   for (const auto& registrar : registrars_) {
     registrar->UseOnly(asked);
     registrar->ForgetWaiting();
-    registrar->Publish(1);
   }
+  StartSchemes();
+  for (const auto& registrar : registrars_) registrar->Publish(1);
   // Of one of them: a broken node may lead that reaches a majority, but not every healthy node.
   auto answered = std::make_shared<bool>(false);
   for (const uint64_t number : asked) KeepAsking(number, answered);
@@ -439,6 +452,34 @@ void Simulation::CheckReceipts(SimulatedNode& from) {
   }
 }
 
+// Certificates for offline posts need a majority's signatures, whatever the dishonest voters answer.
+void Simulation::CheckStatements(const std::set<uint64_t>& honest) {
+  const ledger::Trust& trust = office_.trust();
+  if (plan_.liars == 0 || history_.known_attestations() == 0) return;
+  const uint64_t number = history_.known_attestations() - 1;
+  std::map<std::string, Bytes> said;
+  for (const uint64_t voter : honest) {
+    auto answer = node(voter).parts()->backend().SignStatement(number);
+    if (answer.ok()) said[trust.registry().FindNode(voter)->node->name] = *std::move(answer);
+  }
+  if (said.empty()) return world_.Violate("no node signs a statement");
+  const Bytes truth = said.begin()->second;
+  std::set<std::string> liars;
+  for (const auto& member : dishonest_) {
+    const std::string& name = trust.registry().FindNode(member->number())->node->name;
+    if (std::ranges::count(trust.VotersNow(), name) == 0) continue;
+    said[name] = member->FalseStatement(truth);
+    liars.insert(name);
+  }
+  std::vector<ledger::StatementAnswer> answers;
+  answers.reserve(said.size());
+  for (const auto& [name, bytes] : said) answers.push_back({name, bytes});
+  const ledger::GatheredStatement gathered = ledger::GatherStatement(answers, number, trust);
+  if (!gathered.statement) return world_.Violate("I-12: the honest voters' signatures make no statement");
+  if (gathered.offenders != liars)
+    world_.Violate(fmt::format("false signatures are blamed on: {}", fmt::join(gathered.offenders, ", ")));
+}
+
 void Simulation::CheckEverything() {
   std::set<uint64_t> whole;
   for (const auto& each : nodes_) {
@@ -448,6 +489,7 @@ void Simulation::CheckEverything() {
   for (const uint64_t number : whole) CheckEntries(node(number));
   if (world_.failed()) return;
   CheckReceipts(node(*whole.begin()));
+  CheckStatements(whole);
   CheckHistory();
 }
 

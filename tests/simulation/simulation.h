@@ -36,10 +36,12 @@ class Simulation {
   void RunSafetyPhase();
   // A majority is whole and mutually connected, the rest stays broken for ever: progress, and then quiet, are
   // asked for (I-12).
+  void StartSchemes();
   void RunLivenessPhase();
   // Everything heals: all nodes agree, every client has its answer.
   void RunToEnd();
   void ReadEverywhere();
+  void CheckStatements(const std::set<uint64_t>& honest);
   void CheckEverything();
 
   // Has the stewards decide on f, and begins the lies when all have locks.
