@@ -29,6 +29,8 @@ constexpr RoleSet kAnyCertificate = {Role::kUnregistered, Role::kNode};
 constexpr RoleSet kAnyRegistered = {Role::kRegistrar, Role::kVerifier, Role::kAuditor, Role::kOperator,
                                     Role::kNode};
 constexpr char kNodeStatus[] = "/symbolon.v1.NodeAdmin/GetNodeStatus";
+constexpr char kSnapshot[] = "/symbolon.v1.StatusRegister/GetSnapshot";
+constexpr char kReadJournal[] = "/symbolon.v1.Lookup/ReadJournal";
 
 // The method without its slashes and package, for messages.
 std::string ShortName(std::string_view method) {
@@ -60,13 +62,13 @@ const std::map<std::string, RoleSet, std::less<>>& RpcRules() {
       {"/symbolon.v1.Publishing/PutStatusList", kRegistrars},
       {"/symbolon.v1.StatusRegister/SubmitStatus", kRegistrars},
       {"/symbolon.v1.StatusRegister/GetStatus", kVerifying},
-      {"/symbolon.v1.StatusRegister/GetSnapshot", kVerifying},
+      {kSnapshot, kVerifying},
       {"/symbolon.v1.Verification/Verify", kVerifying},
       {"/symbolon.v1.Verification/VerifyMany", kVerifying},
       {"/symbolon.v1.Verification/SignStatements", kVerifying},
       {"/symbolon.v1.Lookup/Evaluate", kLookingUp},
       {"/symbolon.v1.Lookup/FindTags", kLookingUp},
-      {"/symbolon.v1.Lookup/ReadJournal", kAuditors},
+      {kReadJournal, kAuditors},
       {"/symbolon.v1.LedgerReading/GetGenesis", kAnyRegistered},
       {"/symbolon.v1.LedgerReading/GetHead", kAnyRegistered},
       {"/symbolon.v1.LedgerReading/GetCheckpoint", kAnyRegistered},
@@ -81,6 +83,9 @@ const std::map<std::string, RoleSet, std::less<>>& RpcRules() {
       {"/symbolon.v1.Governance/GetMembership", kAnyRegistered},
       {"/symbolon.v1.ClientLists/PutClientList", kAnyRegistered},
       {"/symbolon.v1.ClientLists/ReadClientList", kAnyRegistered},
+      {"/symbolon.v1.Renewals/RenewCertificate", kVerifying},
+      {"/symbolon.v1.Renewals/ListRenewals", kOperators},
+      {"/symbolon.v1.Renewals/PutCertificate", kOperators},
       {"/grpc.health.v1.Health/Check", kAnyRegistered},
       {"/grpc.health.v1.Health/Watch", kAnyRegistered},
       {"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo", kAnyRegistered},
@@ -160,7 +165,10 @@ absl::StatusOr<Caller> Authorizer::Authorize(std::string_view method,
         fmt::format("{} needs the role {}; this certificate is registered as {} of {}", ShortName(method),
                     rule->second.Describe(), RoleName(caller.role), caller.agency));
   }
-  if (caller.role != Role::kNode && method != kNodeStatus) RETURN_IF_ERROR(backend_->MayServe());
+  // A removed node still hands over what only it has: its journal and its status lists.
+  const bool hands_over = method == kReadJournal || (method == kSnapshot && caller.role == Role::kOperator);
+  if (caller.role != Role::kNode && method != kNodeStatus && !hands_over)
+    RETURN_IF_ERROR(backend_->MayServe());
   return caller;
 }
 

@@ -107,6 +107,7 @@ struct LookupAnswer {
   Bytes journal_head;       // ledger/journal/journal_head.h; covers the question
   std::vector<Digest>
       journal_proof;  // that the journal has only grown since journal_size; empty if that was on an earlier day
+  bool incomplete = false;  // the issuer has batches that this look-up does not find yet
 };
 
 struct TagMatch {
@@ -134,12 +135,21 @@ struct LedgerEntry {
   uint32_t verdict = 0;
 };
 
+// What a node says of itself and of others. It is not signed, so it is good for advice only.
+struct NodeReport {
+  uint64_t certificate_end_ms = 0;  // 0: the node is too old to report anything
+  bool does_lookups = false;
+  std::vector<uint16_t> untagged_types = {};  // of which its agency has batches that no look-up finds yet
+  std::vector<uint64_t> old_copies = {};      // nodes that seem to run on an old copy of their data
+};
+
 // The newest final head that a node has, in two forms.
 struct NewestHead {
   Bytes head;        // signed head, with the signatures of a majority
   Bytes checkpoint;  // C2SP checkpoint of the same size, signed by the node alone
   std::vector<Bytes> evidence =
       {};  // that the node has against others (ledger/proofs/evidence.h); to be checked
+  NodeReport report = {};
 };
 
 // Who the nodes are, as entries that prove it (proto/governance.proto).
@@ -177,6 +187,7 @@ struct Warning {
   bool urgent = false;  // the node, or the network, does not do its work now
   std::string what;
   std::string remedy;
+  std::string reason = {};  // a code, such as "no_leader". Nodes of 0.2.0 and before give none
 };
 
 struct NodeState {
@@ -220,7 +231,14 @@ struct SnapshotPart {
 inline constexpr size_t kMaxStatements = 256;
 inline constexpr size_t kMaxStatusListBytes = size_t{128} << 10;
 
+// A certificate that is to be renewed, and a signing request for the same. Both are PEM.
+struct Renewal {
+  std::string certificate;
+  std::string request;
+};
+
 class ClientLists;  // api/client_lists.h
+class Renewals;     // api/renewals.h
 
 class Backend {
  public:
@@ -230,6 +248,8 @@ class Backend {
   virtual std::optional<Caller> FindCaller(const Digest& spki_digest) const = 0;
   // The clients that agencies admit by themselves. Null: there are none.
   virtual ClientLists* client_lists() const { return nullptr; }
+  // Null: it passes no certificates on.
+  virtual Renewals* renewals() { return nullptr; }
   // FAILED_PRECONDITION when this node was removed: it learns nothing new, and serves only its operator and other nodes.
   virtual absl::Status MayServe() const = 0;
 

@@ -18,6 +18,7 @@
 #include "proto/lookup.grpc.pb.h"
 #include "proto/node.grpc.pb.h"
 #include "proto/publishing.grpc.pb.h"
+#include "proto/renewals.grpc.pb.h"
 #include "proto/status.grpc.pb.h"
 #include "proto/verification.grpc.pb.h"
 
@@ -50,6 +51,7 @@ class GrpcClient final : public Client, public NodeHistory {
         node_(v1::NodeAdmin::NewStub(channel)),
         governance_(v1::Governance::NewStub(channel)),
         client_lists_(v1::ClientLists::NewStub(channel)),
+        renewals_(v1::Renewals::NewStub(channel)),
         lookup_(v1::Lookup::NewStub(channel)) {}
 
   std::string NodeName() const override { return options_.node_name; }
@@ -280,6 +282,31 @@ class GrpcClient final : public Client, public NodeHistory {
     return Call(*client_lists_, &v1::ClientLists::Stub::PutClientList, request, &reply);
   }
 
+  absl::StatusOr<std::string> RenewCertificate(const Renewal& own) override {
+    v1::Renewal request;
+    request.set_certificate(own.certificate);
+    request.set_request(own.request);
+    v1::RenewCertificateReply reply;
+    RETURN_IF_ERROR(Call(*renewals_, &v1::Renewals::Stub::RenewCertificate, request, &reply));
+    return std::move(*reply.mutable_certificate());
+  }
+
+  absl::StatusOr<std::vector<Renewal>> ListRenewals() override {
+    v1::ListRenewalsReply reply;
+    RETURN_IF_ERROR(Call(*renewals_, &v1::Renewals::Stub::ListRenewals, v1::ListRenewalsRequest(), &reply));
+    std::vector<Renewal> all;
+    all.reserve(static_cast<size_t>(reply.renewals_size()));
+    for (const v1::Renewal& one : reply.renewals()) all.push_back({one.certificate(), one.request()});
+    return all;
+  }
+
+  absl::Status PutCertificate(const std::string& chain) override {
+    v1::PutCertificateRequest request;
+    request.set_certificate(chain);
+    v1::PutCertificateReply reply;
+    return Call(*renewals_, &v1::Renewals::Stub::PutCertificate, request, &reply);
+  }
+
  private:
   // All matches do not fit into one answer.
   absl::StatusOr<std::vector<TagMatch>> FindHalves(const std::string& issuer,
@@ -344,6 +371,7 @@ class GrpcClient final : public Client, public NodeHistory {
   const std::unique_ptr<v1::NodeAdmin::Stub> node_;
   const std::unique_ptr<v1::Governance::Stub> governance_;
   const std::unique_ptr<v1::ClientLists::Stub> client_lists_;
+  const std::unique_ptr<v1::Renewals::Stub> renewals_;
   const std::unique_ptr<v1::Lookup::Stub> lookup_;
 };
 

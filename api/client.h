@@ -84,6 +84,12 @@ class Client {
     return absl::UnimplementedError("");
   }
   virtual absl::Status PutClientList(const Bytes& /*list*/) { return absl::UnimplementedError(""); }
+  // As proto/renewals.proto says. Likewise.
+  virtual absl::StatusOr<std::string> RenewCertificate(const Renewal& /*own*/) {
+    return absl::UnimplementedError("");
+  }
+  virtual absl::StatusOr<std::vector<Renewal>> ListRenewals() { return absl::UnimplementedError(""); }
+  virtual absl::Status PutCertificate(const std::string& /*chain*/) { return absl::UnimplementedError(""); }
 };
 
 }  // namespace symbolon::api

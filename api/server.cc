@@ -73,6 +73,7 @@ class GrpcServer final : public Server {
     services_.push_back(internal::MakeNodeService(&runtime_));
     services_.push_back(internal::MakeGovernanceService(&runtime_));
     services_.push_back(internal::MakeClientsService(&runtime_));
+    services_.push_back(internal::MakeRenewalsService(&runtime_));
     services_.push_back(internal::MakeConsensusService(&runtime_));
     services_.push_back(internal::MakeReflectionService(&runtime_));
   }

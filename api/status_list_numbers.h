@@ -4,6 +4,8 @@
 #include <absl/algorithm/container.h>
 
 #include <cstdint>
+#include <string>
+#include <string_view>
 
 #include "ledger/members/offices.h"
 #include "ledger/members/registry.h"
@@ -18,6 +20,12 @@ constexpr uint64_t FirstListOf(uint32_t office) {
 // How many of its numbers it may use. With 255 offices, a node keeps at most 2.5 GiB of lists.
 constexpr uint64_t MaxListsOf(uint32_t office) {
   return office == 0 ? kListNumbersPerOffice : 64;
+}
+
+// In a node's data folder: what a registrar has handed to it (proto/publishing.proto).
+inline constexpr std::string_view kStatusListFilePrefix = "STATUS_LIST-";
+inline std::string StatusListFile(uint64_t list) {
+  return std::string(kStatusListFilePrefix) + std::to_string(list);
 }
 
 // Whether an office of the agency may use this number.

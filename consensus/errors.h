@@ -9,6 +9,11 @@
 
 namespace symbolon::consensus {
 
+// Reasons (base/error_reason.h) of a refused message. The leader says that this node has lost what it acknowledged:
+inline constexpr char kEntriesLost[] = "entries_lost";
+// The sender was heard in a later life before:
+inline constexpr char kOldIncarnation[] = "old_incarnation";
+
 // FailedPrecondition: this node does not lead. `leader` does, if it is known.
 absl::Status NotLeaderError(std::optional<NodeId> leader);
 bool IsNotLeader(const absl::Status& status);

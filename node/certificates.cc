@@ -7,6 +7,7 @@
 
 #include "api/certificate_checks.h"
 #include "api/client.h"
+#include "api/renewals.h"
 #include "api/tls.h"
 #include "base/status_macros.h"
 
@@ -70,7 +71,8 @@ std::optional<api::Warning> IssuerWarning(const Context& context) {
             fmt::format("Other nodes refuse the certificate of this node: no authority that it knows for its "
                         "agency has issued it ({}).",
                         std::string(accepted.message())),
-        .remedy = "If this node was away, wait until it has caught up. " + remedy};
+        .remedy = "If this node was away, wait until it has caught up. " + remedy,
+        .reason = "unknown_authority"};
   }
   if (own->former_until_ms == 0) return std::nullopt;  // a new node has not yet come to the decision
   const int64_t left_s = static_cast<int64_t>(own->former_until_ms / 1000) -
@@ -82,7 +84,8 @@ std::optional<api::Warning> IssuerWarning(const Context& context) {
           fmt::format("The certificate of this node is of its agency's former authority, which counts for {} "
                       "more days.",
                       days),
-      .remedy = remedy};
+      .remedy = remedy,
+      .reason = "former_authority"};
 }
 
 absl::Status CheckCertificates(const Config& config, const NodeFiles& files, int64_t now_s) {
@@ -91,11 +94,28 @@ absl::Status CheckCertificates(const Config& config, const NodeFiles& files, int
                                               : CheckWebIdentity(config, *files.http_tls.Get());
 }
 
+absl::Status TakeRenewedCertificate(const Context& context, const std::string& chain) {
+  const auto now_s = static_cast<int64_t>(context.runtime->WallMilliseconds() / 1000);
+  const std::string present = context.authorities.own()->present;
+  TlsIdentity identity = *context.files.tls.Get();
+  RETURN_IF_ERROR(api::CheckRenewed(chain, std::exchange(identity.certificate_chain, chain), present, now_s));
+  RETURN_IF_ERROR(CheckNodeIdentity(context.config, context.files, identity, present, now_s));
+  return context.options.disk->Replace(RenewedCertificateFile(context.config), chain, 0600);
+}
+
 CertificateCare::CertificateCare(Context* context)
     : context_(context),
       node_{context->config.certificate_file, context->config.private_key_file, context->files.tls},
       http_{context->config.http.certificate_file, context->config.http.private_key_file,
-            context->files.http_tls} {}
+            context->files.http_tls} {
+  NoteEnd();
+}
+
+void CertificateCare::NoteEnd() const {
+  context_->certificate_end_ms =
+      1000 *
+      static_cast<uint64_t>(api::CertificateExpiry(node_.identity.Get()->certificate_chain).value_or(0));
+}
 
 void CertificateCare::Turn(MonotonicTime now) {
   if (now >= next_look_) {
@@ -125,9 +145,11 @@ void CertificateCare::Look(Kept& kept) {
 }
 
 absl::Status CertificateCare::Load(Kept& kept) const {
-  ASSIGN_OR_RETURN(TlsIdentity identity, ReadIdentity(kept.certificate_file, kept.private_key_file));
-  const std::shared_ptr<const TlsIdentity> current = kept.identity.Get();
   const bool is_node = &kept == &node_;
+  ASSIGN_OR_RETURN(TlsIdentity identity, is_node
+                                             ? ReadNodeIdentity(context_->config)
+                                             : ReadIdentity(kept.certificate_file, kept.private_key_file));
+  const std::shared_ptr<const TlsIdentity> current = kept.identity.Get();
   if (is_node) identity.private_key = current->private_key;  // by which the registry knows the node
   if (identity == *current) return absl::OkStatus();
   const Config& config = context_->config;
@@ -136,6 +158,7 @@ absl::Status CertificateCare::Load(Kept& kept) const {
                           : CheckWebIdentity(config, identity));
   ASSIGN_OR_RETURN(const int64_t expiry, api::CertificateExpiry(identity.certificate_chain));
   kept.identity.Renew(std::move(identity));
+  NoteEnd();
   context_->log->Info("certificate_renewed", {{"file", kept.certificate_file},
                                               {"days_left", (expiry - WallSeconds()) / kSecondsPerDay}});
   return absl::OkStatus();

@@ -36,6 +36,9 @@ std::optional<api::Warning> IssuerWarning(const Context& context);
 // says what to do. Who has issued it is not asked: a node that was away must start in order to learn of a new authority.
 absl::Status CheckCertificates(const Config& config, const NodeFiles& files, int64_t now_s);
 
+// Keeps a renewed certificate of this node, which CertificateCare then brings into use. InvalidArgument: others would refuse it.
+absl::Status TakeRenewedCertificate(const Context& context, const std::string& chain);
+
 // Looks after the certificates while the node runs. Belongs to one thread.
 class CertificateCare {
  public:
@@ -55,6 +58,7 @@ class CertificateCare {
 
   void Look(Kept& kept);
   absl::Status Load(Kept& kept) const;
+  void NoteEnd() const;
   void WarnOfExpiry() const;
   void WarnOfIssuer();
   int64_t WallSeconds() const { return static_cast<int64_t>(context_->runtime->WallMilliseconds() / 1000); }

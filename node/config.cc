@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <limits>
 
+#include "api/renewals.h"
 #include "api/tls.h"
 #include "base/format0.h"
 #include "base/status_macros.h"
@@ -295,13 +296,25 @@ absl::StatusOr<TlsIdentity> ReadIdentity(const std::string& certificate_file,
   return identity;
 }
 
+absl::StatusOr<TlsIdentity> ReadNodeIdentity(const Config& config) {
+  ASSIGN_OR_RETURN(TlsIdentity identity, ReadIdentity(config.certificate_file, config.private_key_file));
+  if (!files::FileExists(RenewedCertificateFile(config))) return identity;
+  const std::string renewed = ReadPem(RenewedCertificateFile(config), "certificate").value_or("");
+  const auto first = api::ValidityOf(identity.certificate_chain), second = api::ValidityOf(renewed);
+  if (first.ok() && second.ok() && second->from_s > first->from_s &&
+      api::SpkiDigest(renewed) == api::SpkiDigest(identity.certificate_chain)) {
+    identity.certificate_chain = renewed;
+  }
+  return identity;
+}
+
 absl::StatusOr<NodeFiles> LoadNodeFiles(const Config& config) {
   auto genesis_bytes = files::ReadWholeFile(config.genesis_file, kMaxGenesisBytes);
   if (!genesis_bytes.ok()) return Annotate(genesis_bytes.status(), "genesis");
   auto genesis = ledger::DecodeGenesis(*genesis_bytes);
   if (!genesis.ok()) return Annotate(genesis.status(), config.genesis_file);
 
-  ASSIGN_OR_RETURN(TlsIdentity tls, ReadIdentity(config.certificate_file, config.private_key_file));
+  ASSIGN_OR_RETURN(TlsIdentity tls, ReadNodeIdentity(config));
   TlsIdentity http_tls;
   if (!config.http.certificate_file.empty()) {
     ASSIGN_OR_RETURN(http_tls, ReadIdentity(config.http.certificate_file, config.http.private_key_file));

@@ -125,6 +125,13 @@ struct NodeFiles {
 absl::StatusOr<TlsIdentity> ReadIdentity(const std::string& certificate_file,
                                          const std::string& private_key_file);
 
+// A service cannot write its configuration. So a certificate that the node was sent lies in its data folder.
+inline std::string RenewedCertificateFile(const Config& config) {
+  return config.data_dir + "/tls.crt";
+}
+// The node's own, with the newer of the two certificates.
+absl::StatusOr<TlsIdentity> ReadNodeIdentity(const Config& config);
+
 // Reads them all. FailedPrecondition for a secret that others may read; InvalidArgument when a key is not the
 // one that the genesis names for the node, or the genesis has no such node and the configuration does not say
 // what it is either.

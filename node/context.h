@@ -7,11 +7,13 @@
 #include <atomic>
 #include <chrono>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <set>
 #include <string>
 #include <string_view>
 
+#include "api/backend.h"
 #include "consensus/types.h"
 #include "node/authorities.h"
 #include "node/complaints.h"
@@ -20,6 +22,7 @@
 #include "node/log.h"
 #include "node/metrics.h"
 #include "node/node_options.h"
+#include "node/old_copies.h"
 #include "node/runtime.h"
 
 namespace symbolon::node {
@@ -66,10 +69,13 @@ class Context {
   std::atomic<uint64_t> free_disk_bytes{UINT64_MAX};  // as long as nobody has looked
   std::atomic<bool> clock_differs{false};             // from that of a majority of the voters
   std::atomic<bool> signing_stopped{false};           // this node vouches for nothing any more
-  Live<std::set<uint64_t>> troubled_peers;  // by number: a certificate is refused, or they do not call
-  Live<std::set<uint64_t>> catching_up;     // by number, this node too: see CatchUpWatch
-  std::atomic<uint64_t> final_entries{0};   // under the newest final head that any node has shown
-  std::atomic<double> check_progress{0};    // of the round of storage::BackgroundCheck
+  Live<std::set<uint64_t>> troubled_peers;      // by number: a certificate is refused, or they do not call
+  Live<std::set<uint64_t>> catching_up;         // by number, this node too: see CatchUpWatch
+  std::atomic<uint64_t> final_entries{0};       // under the newest final head that any node has shown
+  std::atomic<double> check_progress{0};        // of the round of storage::BackgroundCheck
+  std::atomic<uint64_t> certificate_end_ms{0};  // of the one that the node shows
+  Live<std::map<uint64_t, api::NodeReport>> reports;  // by number: the last one of each other node
+  OldCopies old_copies;
   Authorities authorities{&config, &files, runtime};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;

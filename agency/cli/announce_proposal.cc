@@ -63,7 +63,8 @@ void SayProposal(const Console& console, const Json& shown) {
     console.Line(fmt::format("  {}. {}{}", ++number, step["decided"].get<bool>() ? "(decided) " : "",
                              step["says"].get<std::string>()));
   }
-  console.Line("  the digest of its .founder file is " + shown["digest"].get<std::string>());
+  if (const std::string digest = shown["digest"]; !digest.empty())
+    console.Line("  the digest of its .founder file is " + digest);
 }
 
 }  // namespace symbolon::cli

@@ -55,7 +55,9 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings) {
       console.Doubtful("NOT ALL HAVE ANSWERED");
       break;
     case Found::kNobody:
-      console.Bad("NOBODY FOUND: is everything written as in the register?");
+      console.Bad(std::ranges::any_of(findings, &LookupFinding::incomplete)
+                      ? "NOBODY FOUND SO FAR: not all records are searchable yet"
+                      : "NOBODY FOUND: is everything written as in the register?");
       break;
   }
   for (const LookupFinding& finding : findings) {
@@ -65,6 +67,7 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings) {
     for (const PresentationResult& record : finding.records) line(DescribeRecord(record));
     if (!finding.by.empty()) line(fmt::format("found by {}", finding.by));
     if (finding.records.empty()) line(finding.why.ok() ? "nobody" : std::string(finding.why.message()));
+    if (finding.incomplete) line("has records that are not searchable yet: ask again later");
     if (finding.left_today) line(fmt::format("answers {} more such questions today", *finding.left_today));
   }
   const Found found = SumUp(findings);

@@ -11,6 +11,8 @@
 #include "cli/recovery.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "files/atomic_file.h"
+#include "ledger/members/genesis.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/staff.h"
@@ -79,6 +81,11 @@ absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& o
                       office.profile.vault_url.empty();
   ASSIGN_OR_RETURN(office.vault, office::Vault::Open(VaultPlace(office.profile),
                                                      OpenerOf(console, options, office.profile), create));
+  if (needs != OfficeNeeds::kLog && !options.of_any_network) {
+    ASSIGN_OR_RETURN(const Bytes genesis,
+                     files::ReadWholeFile(office.profile.genesis_file, kMaxGenesisBytes));
+    RETURN_IF_ERROR(office.vault->CheckNetwork(ledger::NetworkId(genesis)));
+  }
   RETURN_IF_ERROR(LogInToVault(console, options, *office.vault));
   RETURN_IF_ERROR(office::Offices(*office.vault).ActFor(options.for_office));
   RETURN_IF_ERROR(office.vault->log().Explain(options.why));
@@ -89,9 +96,9 @@ absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& o
   return office;
 }
 
-absl::Status AddRegistrar(const Console& console, Office& office) {
+absl::Status AddRegistrar(const Console& console, Office& office, bool moves_vault) {
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(office.profile));
-  office::RegistrarOptions registrar;
+  office::RegistrarOptions registrar{.moves_vault = moves_vault};
   registrar.note = [&console](const std::string& text) { console.Note(text); };
   ASSIGN_OR_RETURN(office.registrar, office::Registrar::Open(office.profile, *office.vault, std::move(client),
                                                              std::move(registrar)));

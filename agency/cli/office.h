@@ -21,11 +21,12 @@ namespace symbolon::cli {
 
 struct OfficeOptions {
   std::string profile = "client.toml";
-  std::string passphrase_file;
+  std::string passphrase_file{};
   std::string clerk{};  // empty: the system user acts
   std::string clerk_passphrase_file{};
   office::Why why{};
-  std::string for_office{};  // its code; empty: the actor's own
+  std::string for_office{};     // its code; empty: the actor's own
+  bool of_any_network = false;  // the command uses no attestation number, or only through a registrar
 };
 // For a connector or a desk: without a log-in.
 void AddVaultOptions(CLI::App& command, OfficeOptions& options);
@@ -52,7 +53,7 @@ absl::Status LogInToVault(const Console& console, const OfficeOptions& options, 
 // With that log-in, and the reason of the options.
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs);
 // For an office that was opened without one.
-absl::Status AddRegistrar(const Console& console, Office& office);
+absl::Status AddRegistrar(const Console& console, Office& office, bool moves_vault = false);
 
 // What opens the profile's vault. The arguments must outlive it.
 office::Opener OpenerOf(const Console& console, const OfficeOptions& options, const ClientProfile& profile);

@@ -13,7 +13,9 @@
 #include <utility>
 
 #include "api/refusal.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "client/own_certificate.h"
 #include "client/patience.h"
 #include "ledger/proofs/receipt.h"
 
@@ -334,7 +336,7 @@ class AnyNode final : public api::Client {
   // Once for each node, however often a command tries again. That a mirror takes nothing new is no news, nor is a second opinion.
   void Tell(Node& from, const Node& to, const absl::Status& why) const {
     const bool lies = absl::IsDataLoss(why);
-    if (api::IsMirror(why) || !(lies || MayAnotherAnswer(why)) ||
+    if (api::IsMirror(why) || ReasonOf(why) == kCertificateExpired || !(lies || MayAnotherAnswer(why)) ||
         (lies ? from.accused : from.told).exchange(true))
       return;
     const std::string what = lies ? fmt::format("is not believed ({})", std::string(why.message()))

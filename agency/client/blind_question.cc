@@ -55,7 +55,7 @@ absl::StatusOr<LookupTags> TagAsker::Ask(const ledger::LookupKey& key, const std
     if (!answer.ok()) continue;
     ASSIGN_OR_RETURN(const std::vector<Digest> tags,
                      lookup::Finalize(blinded, {answer->evaluated, answer->proofs}, key.key));
-    LookupTags found{{}, answer->left_today};
+    LookupTags found{{}, answer->left_today, answer->incomplete};
     for (const Digest& tag : tags) found.tags.push_back({key.profile, tag});
     return found;
   }

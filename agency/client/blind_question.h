@@ -18,6 +18,7 @@ namespace symbolon {
 struct LookupTags {
   std::vector<ledger::LookupTag> tags;
   uint32_t left_today = 0;  // of the budget from which these were taken
+  bool incomplete = false;  // the issuer has records that they do not find yet
 };
 
 // Keeps its connections from one question to the next. Not thread-safe.

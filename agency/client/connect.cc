@@ -16,6 +16,7 @@
 #include "client/any_node.h"
 #include "client/files.h"
 #include "client/head_memory.h"
+#include "client/own_certificate.h"
 #include "client/receipt_check.h"
 #include "client/revocation.h"
 #include "files/atomic_file.h"
@@ -137,31 +138,50 @@ absl::Status CheckAndLearn(const ClientProfile& profile, api::Client& node, Head
   return is_stranger ? memory.Check(node) : checked;
 }
 
-// 0: it has none that the trust bears out.
-uint64_t TimeOfHead(api::Client& node, ledger::Trust trust) {
-  const auto newest = node.Head();
-  if (!newest.ok() || !FollowMembers(node, trust).ok()) return 0;
-  const auto head = ledger::DecodeSignedHead(newest->head, trust.network());
-  if (!head.ok()) return 0;
-  const auto facts = trust.VerifyHead(*head);
-  return facts.ok() ? facts->time_ms : 0;
+NodeHead HeadOf(ledger::Member member, api::Client& node, ledger::Trust trust) {
+  NodeHead shown{std::move(member), {}};
+  shown.status = [&]() -> absl::Status {
+    ASSIGN_OR_RETURN(api::NewestHead newest, node.Head());
+    RETURN_IF_ERROR(FollowMembers(node, trust).status());
+    ASSIGN_OR_RETURN(const ledger::SignedHead head, ledger::DecodeSignedHead(newest.head, trust.network()));
+    const auto facts = trust.VerifyHead(head);
+    if (!facts.ok()) return absl::DataLossError("its newest head is not believed: " + facts.message());
+    shown.size = head.head.size;
+    shown.time_ms = facts->time_ms;
+    shown.report = std::move(newest.report);
+    return absl::OkStatus();
+  }();
+  return shown;
+}
+
+// A member without a number is the profile's mirror.
+std::vector<NodeHead> AskEach(const ClientProfile& profile, const ledger::Trust& trust,
+                              const std::vector<ledger::Member>& nodes, int timeout_ms) {
+  std::vector<std::future<NodeHead>> asked;
+  asked.reserve(nodes.size());
+  for (const ledger::Member& node : nodes) {
+    asked.push_back(std::async(std::launch::async, [&]() -> NodeHead {
+      const auto client = node.number == 0
+                              ? DialMirror(profile, std::make_shared<MirrorTrust>(trust), timeout_ms)
+                              : DialNode(profile, node, timeout_ms);
+      return client.ok() ? HeadOf(node, **client, trust) : NodeHead{node, client.status()};
+    }));
+  }
+  std::vector<NodeHead> heads;
+  heads.reserve(nodes.size());
+  for (std::future<NodeHead>& one : asked) heads.push_back(one.get());
+  return heads;
 }
 
 // A mirror that has lost its source knows no later revocation. It still answers if no voter is ahead of it, or none can be reached.
 absl::Status CheckNotStalled(const ClientProfile& profile, api::Client& mirror, const ledger::Trust& trust) {
   constexpr uint64_t kStalledMs = 60'000;
   constexpr int kVoterTimeoutMs = 2000;
-  const uint64_t own_ms = TimeOfHead(mirror, trust);
+  const uint64_t own_ms = HeadOf({}, mirror, trust).time_ms;
   if (own_ms == 0 || own_ms + kStalledMs > NowMs()) return absl::OkStatus();
-  std::vector<std::future<uint64_t>> times;
-  for (const ledger::Member& voter : NodesToAsk(profile, trust)) {
-    times.push_back(std::async(std::launch::async, [&, voter] {
-      const auto client = DialNode(profile, voter, kVoterTimeoutMs);
-      return client.ok() ? TimeOfHead(**client, trust) : 0;
-    }));
-  }
   const bool is_behind =
-      std::ranges::any_of(times, [&](std::future<uint64_t>& time) { return time.get() > own_ms; });
+      std::ranges::any_of(AskEach(profile, trust, NodesToAsk(profile, trust), kVoterTimeoutMs),
+                          [&](const NodeHead& voter) { return voter.time_ms > own_ms; });
   return is_behind
              ? absl::UnavailableError(fmt::format("the mirror has heard nothing since {}", TimeText(own_ms)))
              : absl::OkStatus();
@@ -221,6 +241,13 @@ std::string DoubtedAgency(const ClientProfile& profile, const ledger::Registry& 
   return name == profile.node || !node || node->agency->id == profile.agency ? "" : node->agency->id;
 }
 
+std::vector<NodeHead> AskAllNodes(const ClientProfile& profile, const ledger::Trust& trust, int timeout_ms) {
+  std::vector<ledger::Member> nodes = trust.membership().in_force.members;
+  if (KnowsMirror(profile, trust.registry()))
+    nodes.push_back({0, ledger::NodeKind::kLearner, profile.agency, profile.node, profile.mirror});
+  return AskEach(profile, trust, nodes, timeout_ms);
+}
+
 absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
                                                    const std::string& which) {
   uint64_t number = 0;
@@ -243,7 +270,9 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
     return now.ok() ? *std::move(now) : std::vector<std::unique_ptr<api::Client>>();
   };
   const auto check = [memory, profile, mirror, timeout_ms](api::Client& node) {
+    RETURN_IF_ERROR(CheckOwnCertificate(profile));
     RETURN_IF_ERROR(CheckAndLearn(profile, node, *memory, *mirror, timeout_ms));
+    RenewOwnCertificate(profile, memory->trust().registry(), node);
     const bool is_mirror = !profile.mirror.empty() && node.NodeName() == profile.node;
     return is_mirror ? CheckNotStalled(profile, node, memory->trust()) : absl::OkStatus();
   };

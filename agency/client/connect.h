@@ -5,6 +5,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "api/client.h"
 #include "client/profile.h"
@@ -21,6 +22,17 @@ absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& prof
 // The same of a node that is no member yet.
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile,
                                                        const ledger::AddNode& node, int timeout_ms = 30000);
+// What one node answers now.
+struct NodeHead {
+  ledger::Member node;  // of a mirror, only its name and agency
+  absl::Status status;  // why it has shown no head that a majority has signed
+  uint64_t size = 0;
+  uint64_t time_ms = 0;
+  api::NodeReport report = {};
+};
+// Asks all members at once, and the profile's mirror.
+std::vector<NodeHead> AskAllNodes(const ClientProfile& profile, const ledger::Trust& trust, int timeout_ms);
+
 // A node by its number or its name.
 absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
                                                    const std::string& which);

@@ -105,6 +105,7 @@ class OneIssuer {
     ASSIGN_OR_RETURN(const LookupTags answer,
                      TagAsker(profile_, trust_, issuer_).Ask(key, wish_.purpose, std::move(questions)));
     left_today_ = std::min(left_today_.value_or(UINT32_MAX), answer.left_today);
+    incomplete_ = incomplete_ || answer.incomplete;
     ledger::Trust trust = trust_;
     ASSIGN_OR_RETURN(auto found, FindTagged(client_, {issuer_.id, wish_.type->type, wish_.linearizable},
                                             answer.tags, trust));
@@ -142,6 +143,7 @@ class OneIssuer {
       finding.records = std::move(person.records);
       finding.left_today = left_today_;
       finding.by = person.by;
+      finding.incomplete = incomplete_ && finding.kind == Kind::kNone;
     }
     return findings;
   }
@@ -153,6 +155,7 @@ class OneIssuer {
   const ledger::Agency& issuer_;
   std::vector<Person> people_;
   std::optional<uint32_t> left_today_;
+  bool incomplete_ = false;
 };
 
 absl::Status CheckWish(const LookupWish& wish, const ledger::Registry& registry) {

@@ -46,6 +46,7 @@ struct LookupFinding {
   // How many more such questions the issuer answers today. With several profiles, where the fewest are left.
   std::optional<uint32_t> left_today = {};
   std::string_view by = {};  // the profile that has found the records
+  bool incomplete = false;   // with kNone: the issuer has records that cannot be looked up yet
 };
 
 // For each person, in order: one finding for each issuer, in their order. InvalidArgument when too little is known of a person,

@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
+#include "client/own_certificate.h"
 #include "client/profile.h"
 #include "client/training.h"
 #include "desk/file_folder.h"
@@ -172,6 +173,7 @@ class LocalDesk final : public Desk {
       return absl::FailedPreconditionError(
           "a shared desk needs log-ins: add clerks (symbolon clerk add), or give --openid");
     if (is_shared) key_ = kKeyIfShared;
+    is_private_ = !is_shared && options.certificate_file.empty();
     http::Options http{.listen_address = options.listen.empty() ? OwnAddress() : options.listen,
                        .every_minute = [this] { EveryMinute(); },
                        .on_post = [this](const http::Post& post) { return AnswerAnything(post); },
@@ -303,6 +305,8 @@ class LocalDesk final : public Desk {
                   {"issues_documents", !profile_.status_lists_url.empty()},
                   {"training", IsTrainingNetwork(profile_.genesis_file)},
                   {"has_steward", !steward_file_.empty()},
+                  {"may_sign", !steward_file_.empty() && is_private_},
+                  {"certificate_days", DaysLeft(profile_.certificate_file).value_or(0)},
                   {"trust", files::FileExists(trust_file_)},
                   {"link", LinkJson(link_->state(), max_age_seconds_)},
                   {"has_provider", provider_ != nullptr},
@@ -376,11 +380,12 @@ class LocalDesk final : public Desk {
   http::Response Run(const office::DeskUser& user, const std::string& folder, const Json& asked) {
     const std::string_view login = user.actor.name.empty() ? "" : KindName(user.actor.kind);
     auto arguments = ArgumentsOf(asked, {profile_.role, profile_file_, trust_file_, folder, login,
-                                         steward_file_, user.actor.office != 0});
+                                         steward_file_, user.actor.office != 0, is_private_});
     if (!arguments.ok()) return Refuse(arguments.status());
     if (arguments->front() == "verify") {
       arguments->insert(arguments->begin() + 1, verify_arguments_.begin(), verify_arguments_.end());
     }
+    if (arguments->front() == "doctor") arguments->push_back(fmt::format("--max-age={}s", max_age_seconds_));
     files_.Use(*arguments);
     const uint64_t job = jobs_.Start(user, *std::move(arguments), asked.value("about", Json()));
     if (job == 0)
@@ -405,6 +410,7 @@ class LocalDesk final : public Desk {
   const FileFolder files_;
   std::string key_ = RandomName(16);
   std::string address_, stable_address_;
+  bool is_private_ = false;
   const std::unique_ptr<office::OpenIdProvider> provider_;
   office::Sessions sessions_;
   office::ActQueue queue_;

@@ -26,7 +26,7 @@ struct DeskOptions {
   // PEM files, for other machines of the office.
   std::string certificate_file;
   std::string private_key_file;
-  std::string steward_file;   // if pages may permit look-ups
+  std::string steward_file;   // if pages may permit look-ups, or sign proposals
   std::string provider_file;  // settings of an OpenID provider; the desk is a shared one then
   bool is_shared = false;     // it also is with a certificate and clerks
   // Of the vault. Asked at the start if it has clerks, or with `unlock`.

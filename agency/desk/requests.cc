@@ -143,7 +143,9 @@ const std::vector<Command>& Commands() {
       {"node list", "", kFlag, {}},
       {"member list", "", kFlag, {}},
       {"member show", "", kFile, {}},
+      {"member sign", "operator", kFile, {kYes}},
       {"member submit", "operator", kFile, {}},
+      {"doctor", "", kFlag, {kPassphrase}},
   };
   return commands;
 }
@@ -200,12 +202,17 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Json& asked, const Re
   const Json options = asked.value("options", Json::object());
   const bool offline_check = name == "verify" && options.contains("offline");
   if (offline_check) arguments.push_back(fmt::format("--trust={}", request.trust));
-  if (!offline_check && name != "log check" && name != "records mend")
+  if (!offline_check && name != "log check" && name != "records mend" && name != "member sign")
     arguments.push_back(fmt::format("--profile={}", request.profile));
   if ((name == "member lookup-keys" || name == "records tag") && request.has_office)
     return WithReason(absl::PermissionDeniedError("this concerns all offices, so no single one can do it"),
                       "other_office");
-  if (name == "member lookup-keys") {
+  if (name == "member sign" && !request.is_private) {
+    return WithReason(absl::PermissionDeniedError(
+                          "a steward signs at their own desk, never at one that other machines reach"),
+                      "steward_needed");
+  }
+  if (name == "member lookup-keys" || name == "member sign") {
     if (request.steward.empty()) {
       return WithReason(absl::PermissionDeniedError("this needs a desk that was started with --steward"),
                         "steward_needed");

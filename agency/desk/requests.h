@@ -19,6 +19,7 @@ struct Request {
   std::string_view login;        // "clerk" or "auditor"; empty at a desk without log-ins
   std::string_view steward{};    // steward.toml, if the desk was started with it
   bool has_office = false;       // the clerk belongs to one of many
+  bool is_private = false;       // only this machine reaches the desk, and only with its key
 };
 
 // {"command": "records find", "words": ["Somchai"], "options": {"type": "birth", "yes": true}} as arguments of the program.

@@ -193,6 +193,7 @@ void Write(LookupAnswer answer, v1::EvaluateReply* out) {
   for (const Digest& element : answer.evaluated) out->add_evaluated(Bytes(View(element)));
   for (const Signature& proof : answer.proofs) out->add_proofs(Bytes(View(proof)));
   out->set_left_today(answer.left_today);
+  out->set_incomplete(answer.incomplete);
   out->set_journal_head(std::move(answer.journal_head));
   for (const Digest& hash : answer.journal_proof) out->add_journal_proof(Bytes(View(hash)));
 }
@@ -206,6 +207,7 @@ absl::StatusOr<LookupAnswer> Read(v1::EvaluateReply&& in) {
   for (const std::string& element : in.evaluated()) answer.evaluated.push_back(Fixed<32>(element));
   for (const std::string& proof : in.proofs()) answer.proofs.push_back(Fixed<64>(proof));
   answer.left_today = in.left_today();
+  answer.incomplete = in.incomplete();
   answer.journal_head = std::move(*in.mutable_journal_head());
   for (const std::string& hash : in.journal_proof()) answer.journal_proof.push_back(Fixed<32>(hash));
   return answer;
@@ -284,13 +286,23 @@ void Write(NewestHead newest, v1::GetHeadReply* out) {
   out->set_head(std::move(newest.head));
   out->set_checkpoint(std::move(newest.checkpoint));
   for (Bytes& evidence : newest.evidence) out->add_evidence(std::move(evidence));
+  v1::NodeReport& report = *out->mutable_report();
+  report.set_certificate_end_ms(newest.report.certificate_end_ms);
+  report.set_does_lookups(newest.report.does_lookups);
+  for (const uint16_t type : newest.report.untagged_types) report.add_untagged_types(type);
+  for (const uint64_t node : newest.report.old_copies) report.add_old_copies(node);
 }
 
 NewestHead Read(v1::GetHeadReply&& in) {
+  const v1::NodeReport& report = in.report();
   return {std::move(*in.mutable_head()),
           std::move(*in.mutable_checkpoint()),
           {std::make_move_iterator(in.mutable_evidence()->begin()),
-           std::make_move_iterator(in.mutable_evidence()->end())}};
+           std::make_move_iterator(in.mutable_evidence()->end())},
+          {report.certificate_end_ms(),
+           report.does_lookups(),
+           {report.untagged_types().begin(), report.untagged_types().end()},
+           {report.old_copies().begin(), report.old_copies().end()}}};
 }
 
 void Write(LedgerEntry entry, v1::LedgerEntry* out) {
@@ -368,6 +380,7 @@ void Write(const NodeState& state, v1::GetNodeStatusReply* out) {
     w->set_urgent(warning.urgent);
     w->set_what(warning.what);
     w->set_remedy(warning.remedy);
+    w->set_reason(warning.reason);
   }
   for (const CertificateEnd& certificate : state.certificates) {
     v1::CertificateEnd* c = out->add_certificates();
@@ -415,7 +428,8 @@ NodeState Read(const v1::GetNodeStatusReply& in) {
   state.rules = in.rules();
   state.standing = in.standing();
   for (const v1::Warning& w : in.warnings()) {
-    state.warnings.push_back({.urgent = w.urgent(), .what = w.what(), .remedy = w.remedy()});
+    state.warnings.push_back(
+        {.urgent = w.urgent(), .what = w.what(), .remedy = w.remedy(), .reason = w.reason()});
   }
   for (const v1::CertificateEnd& c : in.certificates()) {
     state.certificates.push_back({.name = c.name(), .time_ms = c.time_ms()});

@@ -104,6 +104,7 @@ std::unique_ptr<grpc::Service> MakeLedgerService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeNodeService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeGovernanceService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeClientsService(Runtime* runtime);
+std::unique_ptr<grpc::Service> MakeRenewalsService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeConsensusService(Runtime* runtime);
 std::unique_ptr<grpc::Service> MakeReflectionService(Runtime* runtime);
 

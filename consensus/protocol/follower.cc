@@ -4,7 +4,9 @@
 
 #include <algorithm>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "consensus/errors.h"
 #include "consensus/protocol/protocol.h"
 
 namespace symbolon::consensus {
@@ -30,7 +32,7 @@ absl::Status Protocol::CheckMatch(Index match) {
   const std::string what = fmt::format(
       "this node acknowledged entries up to {} in term {}, but its log ends at {}: durable data was lost",
       match, term(), log_.last().index);
-  return uses_locks() ? absl::InvalidArgumentError("the leader says that " + what)
+  return uses_locks() ? WithReason(absl::InvalidArgumentError("the leader says that " + what), kEntriesLost)
                       : Fail(absl::DataLossError(what));
 }
 

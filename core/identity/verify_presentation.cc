@@ -124,6 +124,7 @@ Answer PresentationResult::answer() const {
     case Verdict::kPassportExpired:
     case Verdict::kRecordExpired:
     case Verdict::kOfficesDisagree:
+    case Verdict::kFormerNetwork:
       return Answer::kStatusUnknown;
     case Verdict::kVotersUnknown:
     case Verdict::kTrustOutdated:

@@ -133,3 +133,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses {{ $value | printf `%.0f` }} requests a second ({{ $labels.reason }})"
           runbook: docs/operating.md#symbolonmanyrefusals
+
+      # The warnings of `symbolon node status` that no rule above covers.
+      - alert: SymbolonWarning
+        expr: symbolon_warning{reason=~"old_copy|peer_old_copy|no_lookups|peer_certificate|certificate_refused|unknown_authority|former_authority|link_refused|disk_unreadable|no_source|no_head|behind|voter_behind|last_error"} == 1
+        for: 10m
+        labels: {severity: '{{ if eq $labels.urgent "true" }}critical{{ else }}warning{{ end }}'}
+        annotations:
+          summary: "The status of {{ $labels.instance }} warns of {{ $labels.reason }}"
+          runbook: docs/operating.md#symbolonwarning
+
+      # From `symbolon doctor --prometheus FILE`.
+      - alert: SymbolonDoctor
+        expr: symbolon_doctor_fault == 1
+        labels: {severity: '{{ if eq $labels.urgent "true" }}critical{{ else }}warning{{ end }}'}
+        annotations:
+          summary: "The {{ $labels.role }} of {{ $labels.agency }} on {{ $labels.instance }} has the fault {{ $labels.reason }}"
+          runbook: docs/operating.md#symbolondoctor
+      - alert: SymbolonDoctor
+        expr: time() - symbolon_doctor_timestamp_seconds > 2 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "Nothing has checked the {{ $labels.role }} of {{ $labels.agency }} on {{ $labels.instance }} for two days"
+          runbook: docs/operating.md#symbolondoctor

@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "files/token.h"
@@ -555,6 +556,11 @@ void Agreement::OnRefused(consensus::NodeId from, const absl::Status& why) {
   if (consensus::IsTwoLogs(why)) {
     OnLeaderLies(from, loop_->raft().term());
     withholds_heads_ = from;  // this node complains as long as it distrusts
+  }
+  if (const std::string reason = ReasonOf(why);
+      reason == consensus::kEntriesLost || reason == consensus::kOldIncarnation) {
+    context_->old_copies.OnSign((reason == consensus::kEntriesLost ? context_->self : from).value(),
+                                context_->runtime->Now());
   }
   if (absl::IsFailedPrecondition(why)) callers_.AskForIntroduction(from.value(), context_->runtime->Now());
   if (!refused_messages_.Allow(context_->runtime->Now())) return;

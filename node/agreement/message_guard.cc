@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "consensus/errors.h"
 
@@ -39,8 +40,10 @@ Index MatchOf(const Message& message) {
 // What this process has acknowledged is in its log.
 absl::Status CheckMatch(const Raft& raft, Index match) {
   if (raft.standing() != consensus::Standing::kMember || match <= raft.last().index) return absl::OkStatus();
-  return absl::InvalidArgumentError(fmt::format(
-      "it says that this node has acknowledged entry {}, but the log ends at {}", match, raft.last().index));
+  return WithReason(absl::InvalidArgumentError(fmt::format(
+                        "it says that this node has acknowledged entry {}, but the log ends at {}", match,
+                        raft.last().index)),
+                    consensus::kEntriesLost);
 }
 
 absl::Status CheckCommitted(const Raft& raft, LogPosition position) {
@@ -62,11 +65,13 @@ absl::Status MessageGuard::CheckLife(Message& message) {
     return absl::InvalidArgumentError("no node was ever started so often as it says");
   }
   if (!first && message.incarnation < life.claimed && !before_counts) {
-    return absl::InvalidArgumentError(fmt::format(
-        "it is of incarnation {} of its node, after one of incarnation {}. If this goes on, two "
-        "processes run on copies of one disk, or somebody else has the node's key: replace the node "
-        "under a new identity",
-        message.incarnation, life.claimed));
+    return WithReason(
+        absl::InvalidArgumentError(fmt::format(
+            "it is of incarnation {} of its node, after one of incarnation {}. If this goes on, two "
+            "processes run on copies of one disk, or somebody else has the node's key: replace the node "
+            "under a new identity",
+            message.incarnation, life.claimed)),
+        consensus::kOldIncarnation);
   }
   if (first || message.incarnation != life.claimed) life.since = ticks_;
   if (message.incarnation < life.claimed) life.shift += life.claimed - message.incarnation + 1;

@@ -140,6 +140,12 @@ void Answering::OnTick(consensus::Raft* raft) {
   waits_.Sweep(now);
   submissions_.EndLate(now);
   if (submissions_.HasParked()) answers_.Post([this] { submissions_.RouteParked(); });
+  if (lookups_.IsBehind() && !context_->stopping && !reads_batches_.exchange(true)) {
+    to_read_.Post([this] {
+      lookups_.ReadOn();
+      reads_batches_ = false;
+    });
+  }
   UpdateServing();
   if (raft != nullptr && now >= next_look_) NoteConditions(now);
 }
@@ -367,7 +373,7 @@ absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, 
     return absl::InvalidArgumentError(
         "a status list has 1 to 131072 bytes, and a number below 4096 or one of a registered office");
   }
-  return context_->options.disk->Replace(context_->PathInData(StatusListFile(list)), token, 0600);
+  return context_->options.disk->Replace(context_->PathInData(api::StatusListFile(list)), token, 0600);
 }
 
 absl::StatusOr<Bytes> Answering::SignStatement(uint64_t attestation_number) {
@@ -387,8 +393,8 @@ absl::StatusOr<std::vector<api::AttestationStatus>> Answering::Statuses(const st
 }
 
 absl::StatusOr<Bytes> Answering::ReadSnapshot(api::SnapshotPart part) {
-  RETURN_IF_ERROR(MayServe());
   if (part.kind == api::SnapshotPart::Kind::kStatusLists) return ReadStatusLists(*context_, part.number);
+  RETURN_IF_ERROR(MayServe());
   return snapshots_.Part(part);
 }
 
@@ -470,6 +476,8 @@ absl::StatusOr<std::optional<AppliedEntry>> Answering::FindApplied(uint64_t inde
 absl::StatusOr<api::NewestHead> Answering::Head() {
   ASSIGN_OR_RETURN(api::NewestHead newest, queries_.Head());
   for (KeptEvidence::Item& item : context_->evidence.All()) newest.evidence.push_back(std::move(item.bytes));
+  newest.report = {context_->certificate_end_ms, lookups_.HasAllSeeds(), lookups_.UntaggedTypes(),
+                   context_->old_copies.At(context_->runtime->Now())};
   return newest;
 }
 
@@ -513,7 +521,9 @@ api::NodeState Answering::State() {
   out.commit_index = consensus.commit_index;
   out.standing = StandingName(consensus.standing);
   FillMembers(consensus, &out);
-  out.warnings = FindWarnings(*context_, out, consensus.configuration.Majority(), applying_->applied());
+  out.warnings = FindWarnings(*context_, out,
+                              {consensus.configuration.Majority(), applying_->applied(),
+                               &view->membership->registry(), lookups_.HasAllSeeds()});
   for (const CertificateExpiry& certificate : CertificateExpiries(*context_)) {
     out.certificates.push_back({.name = std::string(certificate.name),
                                 .time_ms = static_cast<uint64_t>(certificate.expiry_s) * 1000});

@@ -25,6 +25,7 @@
 #include "node/answering/web.h"
 #include "node/applying/applying.h"
 #include "node/clients/named_clients.h"
+#include "node/clients/renewal_box.h"
 #include "node/context.h"
 #include "node/others.h"
 #include "node/proposing/proposing.h"
@@ -63,6 +64,7 @@ class Answering final : public api::Backend, public api::NodeHistory {
     return others_->FindCaller(spki_digest);
   }
   api::ClientLists* client_lists() const override { return clients_; }
+  api::Renewals* renewals() override { return &renewals_; }
   absl::Status MayServe() const override;
   void Submit(const api::Caller& caller, api::Transaction transaction,
               api::Done<api::Submitted> done) override;
@@ -137,6 +139,7 @@ class Answering final : public api::Backend, public api::NodeHistory {
   const Queries queries_;
   Snapshots snapshots_;
   Lookups lookups_;
+  RenewalBox renewals_{context_, this};
   OutsideWitnesses witnesses_;
   const LedgerFiles files_;
   IndexWaits waits_;
@@ -147,6 +150,7 @@ class Answering final : public api::Backend, public api::NodeHistory {
   std::unique_ptr<api::Server> server_;
   std::unique_ptr<Web> web_;
   std::atomic<bool> serving_{false};
+  std::atomic<bool> reads_batches_{false};  // Lookups::ReadOn waits in `to_read_`
   SpanKeeper spans_;
   // Only ticks use these.
   struct Look {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status_list_numbers.h"
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -24,10 +25,6 @@ constexpr size_t kMaxRecentFiles = 256;
 
 }  // namespace
 
-std::string StatusListFile(uint64_t list) {
-  return fmt::format("STATUS_LIST-{}", list);
-}
-
 absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first) {
   constexpr size_t kEnoughBytes = 1 << 20;
   ASSIGN_OR_RETURN(const std::vector<std::string> names, context.options.disk->List(context.config.data_dir));
@@ -35,13 +32,14 @@ absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first) {
   for (const std::string& name : names) {
     uint64_t number = 0;
     std::from_chars(name.data() + name.find('-') + 1, name.data() + name.size(), number);
-    if (number >= first && name == StatusListFile(number)) numbers.insert(number);
+    if (number >= first && name == api::StatusListFile(number)) numbers.insert(number);
   }
   Bytes lines;
   for (const uint64_t number : numbers) {
     if (lines.size() >= kEnoughBytes) break;
-    ASSIGN_OR_RETURN(const Bytes token, context.options.disk->Read(context.PathInData(StatusListFile(number)),
-                                                                   api::kMaxStatusListBytes));
+    ASSIGN_OR_RETURN(const Bytes token,
+                     context.options.disk->Read(context.PathInData(api::StatusListFile(number)),
+                                                api::kMaxStatusListBytes));
     lines += fmt::format("{} {}\n", number, token.substr(0, token.find('\n')));
   }
   return lines;

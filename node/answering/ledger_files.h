@@ -23,9 +23,6 @@
 
 namespace symbolon::node {
 
-// In the data folder: what a registrar has handed to its node (proto/publishing.proto).
-std::string StatusListFile(uint64_t list);
-
 // As GetSnapshotRequest.status_lists_from says (proto/status.proto). May wait for the disk.
 absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first);
 

@@ -80,6 +80,7 @@ void Lookups::Open() {
       });
   if (journal.ok()) {
     journal_ = *std::move(journal);
+    has_all_seeds_ = true;  // until ReadOn finds a key without one
   } else {
     damage_ = journal.status();
     Failed(damage_).IgnoreError();
@@ -119,8 +120,9 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
   (noted->outcome == LookupOutcome::kEvaluated ? metrics.lookups : metrics.refused_lookups).Increment();
   switch (noted->outcome) {
     case LookupOutcome::kEvaluated:
-      return api::LookupAnswer{std::move(evaluation->elements), std::move(evaluation->proofs),
-                               noted->left_today, std::move(noted->head), std::move(noted->proof)};
+      return api::LookupAnswer{
+          std::move(evaluation->elements), std::move(evaluation->proofs), noted->left_today,
+          std::move(noted->head),          std::move(noted->proof),       IsIncomplete(issuer, question)};
     case LookupOutcome::kNoSuchKey:
       return registered == nullptr ? HasNoSuchKey(issuer) : evaluation.status();
     case LookupOutcome::kNotPermitted:
@@ -128,6 +130,56 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
       break;
   }
   return Refused(issuer);
+}
+
+UntaggedBatches::IsEnded Lookups::IsEnded() const {
+  return [this](uint64_t first, uint32_t count) {
+    return applying_->state().Read([&](const ledger::State& state, const ReadViewPtr&) {
+      for (uint64_t number = first; number < first + count; ++number) {
+        if (state.StatusOf(number) != ledger::Status::kRevoked) return false;
+      }
+      return true;
+    });
+  };
+}
+
+absl::Status Lookups::ReadEntries(const ledger::Agency& agency) {
+  constexpr uint64_t kEntriesAtOnce = 500;
+  if (!untagged_) untagged_.emplace(agency.id);
+  const storage::LedgerStore& stored = *applying_->ledger();
+  for (const uint64_t last = std::min(applying_->view()->applied_index, read_ + kEntriesAtOnce); read_ < last;
+       ++read_) {
+    ASSIGN_OR_RETURN(const ledger::Verdict verdict, stored.VerdictOf(read_ + 1));
+    ASSIGN_OR_RETURN(const Bytes header, stored.Header(read_ + 1));
+    if (verdict == ledger::Verdict::kAccepted) untagged_->Take(ledger::DecodeEntry(header, {}));
+  }
+  return absl::OkStatus();
+}
+
+void Lookups::ReadOn() {
+  const MembershipViewPtr members = applying_->membership();
+  const auto self = members->registry().FindNode(context_->self.value());
+  if (!self) return;
+  const ledger::Agency& agency = *self->agency;
+  const std::lock_guard lock(reading_);
+  if (keys_with_seeds_ != agency.lookup.keys) {
+    keys_with_seeds_ = agency.lookup.keys;
+    has_all_seeds_ = std::ranges::all_of(keys_with_seeds_, [&](const ledger::LookupKey& key) {
+      return lookup::FindKeyPair(context_->files.lookup_seeds,
+                                 {agency.id, key.record_type, key.profile, key.epoch}, key.key)
+          .ok();
+    });
+  }
+  // The search for rot reports an entry that cannot be read.
+  if (ReadEntries(agency).ok() && !IsBehind()) untagged_types_.Renew(untagged_->Types(IsEnded()));
+}
+
+// What the node has not read since its start may be untagged.
+bool Lookups::IsIncomplete(const ledger::Agency& agency, const api::LookupQuestion& question) {
+  const uint64_t applied = applying_->view()->applied_index;
+  const std::lock_guard lock(reading_);
+  return !ReadEntries(agency).ok() || read_ < applied ||
+         !untagged_->FindsAll(question.record_type, question.profile, IsEnded());
 }
 
 absl::Status Lookups::Failed(const absl::Status& why) {

@@ -2,12 +2,18 @@
 // Answers blinded questions with this agency's look-up keys (lookup/voprf.h), as far as its rules in the registry permit them. Each one is
 // written down first.
 
+#include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
 
+#include <atomic>
 #include <memory>
+#include <mutex>
+#include <optional>
+#include <vector>
 
 #include "api/backend.h"
 #include "lookup/voprf.h"
+#include "node/answering/untagged_batches.h"
 #include "node/applying/applying.h"
 #include "node/context.h"
 #include "node/journal/journal.h"
@@ -29,7 +35,19 @@ class Lookups {
   absl::StatusOr<api::JournalPages> ReadJournal(const api::Caller& caller, uint32_t first_day,
                                                 uint32_t last_day) const;
 
+  // What this node tells others. Neither waits.
+  bool HasAllSeeds() const { return has_all_seeds_; }
+  std::vector<uint16_t> UntaggedTypes() const { return *untagged_types_.Get(); }
+  // Whether ReadOn has work.
+  bool IsBehind() const { return journal_ && read_ < applying_->view()->applied_index; }
+  // Brings both some hundred entries nearer to the ledger's end. It waits for the disk.
+  void ReadOn();
+
  private:
+  absl::Status ReadEntries(const ledger::Agency& agency) ABSL_EXCLUSIVE_LOCKS_REQUIRED(reading_);
+  UntaggedBatches::IsEnded IsEnded() const;
+  // Whether the question's look-up may miss a record.
+  bool IsIncomplete(const ledger::Agency& agency, const api::LookupQuestion& question);
   // What callers hear when only the operator can help.
   absl::Status Failed(const absl::Status& why);
 
@@ -38,6 +56,13 @@ class Lookups {
   std::unique_ptr<Journal> journal_;  // null: this node does no look-ups
   absl::Status damage_;               // why the journal could not be opened
   RateLimit log_limit_;
+
+  std::mutex reading_;
+  std::optional<UntaggedBatches> untagged_ ABSL_GUARDED_BY(reading_);
+  std::vector<ledger::LookupKey> keys_with_seeds_ ABSL_GUARDED_BY(reading_);
+  std::atomic<uint64_t> read_{0};  // the index of the last entry that `untagged_` has seen
+  std::atomic<bool> has_all_seeds_{false};
+  Live<std::vector<uint16_t>> untagged_types_;
 };
 
 }  // namespace symbolon::node

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include "node/certificates.h"
@@ -15,13 +16,20 @@ constexpr uint64_t kOldHeadMs = 60'000;
 // Committed entries that are not applied yet. Under load there are always some.
 constexpr uint64_t kFarBehind = 10'000;
 constexpr int64_t kUrgentDays = 14;
+// Its own people have been warned for two months by then.
+constexpr uint64_t kPeerWarningDays = 30;
+constexpr uint64_t kDayMs = 86'400'000;
 
 class Warnings {
  public:
-  void Urgent(std::string what, std::string remedy) { Add(true, std::move(what), std::move(remedy)); }
-  void Later(std::string what, std::string remedy) { Add(false, std::move(what), std::move(remedy)); }
-  void Add(bool urgent, std::string what, std::string remedy) {
-    found_.push_back({.urgent = urgent, .what = std::move(what), .remedy = std::move(remedy)});
+  void Urgent(const char* reason, std::string what, std::string remedy) {
+    Add(true, reason, std::move(what), std::move(remedy));
+  }
+  void Later(const char* reason, std::string what, std::string remedy) {
+    Add(false, reason, std::move(what), std::move(remedy));
+  }
+  void Add(bool urgent, std::string reason, std::string what, std::string remedy) {
+    found_.push_back({urgent, std::move(what), std::move(remedy), std::move(reason)});
   }
   std::vector<api::Warning> Take() {
     std::stable_partition(found_.begin(), found_.end(), [](const api::Warning& w) { return w.urgent; });
@@ -41,31 +49,35 @@ void CheckNetwork(const api::NodeState& state, bool has_quorum, uint64_t now_ms,
   if (state.kind == "mirror") {
     if (state.leader_name.empty()) {
       out.Urgent(
-          "None of the sources gives what this mirror can believe. Its proofs grow old.",
+          "no_source", "None of the sources gives what this mirror can believe. Its proofs grow old.",
           "The log says why, at source_left. Look at the network of this machine, or name more sources.");
     }
   } else if (state.failures_tolerable < 0 && !has_quorum) {
-    out.Urgent(fmt::format("Only {} of {} voters can be reached. Nothing new gets into the ledger.",
+    out.Urgent("no_quorum",
+               fmt::format("Only {} of {} voters can be reached. Nothing new gets into the ledger.",
                            state.voters_reachable, state.voters),
                fmt::format("Bring back {}. If they are well, look at the network of this machine.", names));
   } else if (!away.empty()) {
-    out.Later(fmt::format("{} cannot be reached. {}", names,
+    out.Later("voters_away",
+              fmt::format("{} cannot be reached. {}", names,
                           state.failures_tolerable <= 0
                               ? "If one more voter fails, nothing new gets into the ledger."
                               : fmt::format("{} more may fail.", state.failures_tolerable)),
               fmt::format("Ask the people who run {}.", names));
   }
   if (state.kind != "mirror" && state.failures_tolerable >= 0 && state.leader_name.empty()) {
-    out.Urgent("No node leads. Nothing new gets into the ledger.",
+    out.Urgent("no_leader", "No node leads. Nothing new gets into the ledger.",
                "Wait a minute. If it lasts, read docs/runbooks.md#no-leader.");
   }
   if (state.head_size == 0) {
-    out.Urgent(fmt::format("This node can prove nothing yet. It has applied {} of {} committed entries.",
+    out.Urgent("no_head",
+               fmt::format("This node can prove nothing yet. It has applied {} of {} committed entries.",
                            state.applied_index, state.commit_index),
                "Wait until it has caught up.");
   } else if (now_ms > state.head_time_ms + kOldHeadMs) {
     const uint64_t minutes = (now_ms - state.head_time_ms) / 60'000;
     out.Urgent(
+        "old_head",
         fmt::format(
             "This node has had no newer head for {} minute{}. It gives no receipts, and its proofs grow old.",
             minutes, minutes == 1 ? "" : "s"),
@@ -74,7 +86,7 @@ void CheckNetwork(const api::NodeState& state, bool has_quorum, uint64_t now_ms,
 }
 
 void CheckCatchingUp(const Context& context, const api::NodeState& state, bool has_quorum, uint64_t applied,
-                     Warnings& out) {
+                     const std::set<uint64_t>& old_copies, Warnings& out) {
   const auto catching_up = context.catching_up.Get();
   const bool waits = state.failures_tolerable < 0 && has_quorum;
   const std::string consequence =
@@ -83,29 +95,34 @@ void CheckCatchingUp(const Context& context, const api::NodeState& state, bool h
   const uint64_t all = std::max(context.final_entries.load(), state.commit_index);
   if (all > applied &&
       (catching_up->contains(state.node_number) || state.commit_index > state.applied_index + kFarBehind)) {
-    out.Add(waits,
+    out.Add(waits, "behind",
             fmt::format("This node is {} entries behind. It has applied {} of {} ({} %).", all - applied,
                         applied, all, 100 * applied / all),
             "Wait. If it grows, this machine or its link is too slow for what the agencies publish.");
   }
   for (const api::PeerState& peer : state.peers) {
-    if (peer.kind != "voter" || !peer.reachable || !catching_up->contains(peer.number)) continue;
-    out.Add(waits, fmt::format("{} has yet to catch up. {}", peer.name, consequence),
+    if (peer.kind != "voter" || !peer.reachable || !catching_up->contains(peer.number) ||
+        old_copies.contains(peer.number))
+      continue;
+    out.Add(waits, "voter_behind", fmt::format("{} has yet to catch up. {}", peer.name, consequence),
             "Stop no other voter meanwhile. The status of that node shows its progress.");
   }
 }
 
 void CheckDisk(const Context& context, const api::NodeState& state, Warnings& out) {
   if (context.disk_low) {
-    out.Urgent(fmt::format("The disk is almost full: {} MiB are left. This node takes no new entries.",
+    out.Urgent("disk_low",
+               fmt::format("The disk is almost full: {} MiB are left. This node takes no new entries.",
                            context.free_disk_bytes >> 20),
                "Free space, or make the disk larger. The node goes on by itself.");
   }
   if (context.disk_unreadable) {
-    out.Later("The disk does not return old entries.", "Check the disk. The node tries again every minute.");
+    out.Later("disk_unreadable", "The disk does not return old entries.",
+              "Check the disk. The node tries again every minute.");
   }
   if (state.standing == "recovering") {
     out.Later(
+        "recovering",
         "The disk has lost entries that this node had acknowledged. Until it has them again, it never leads "
         "and signs "
         "nothing.",
@@ -115,21 +132,23 @@ void CheckDisk(const Context& context, const api::NodeState& state, Warnings& ou
 
 void CheckCertificates(const Context& context, const api::NodeState& state, uint64_t now_ms, Warnings& out) {
   if (context.certificate_refused) {
-    out.Later("A new certificate cannot be used. Do not restart the node with it.",
+    out.Later("certificate_refused", "A new certificate cannot be used. Do not restart the node with it.",
               "The node's log says why, at certificate_refused.");
   }
   if (std::optional<api::Warning> issuer = IssuerWarning(context)) {
-    out.Add(issuer->urgent, std::move(issuer->what), std::move(issuer->remedy));
+    out.Add(issuer->urgent, std::move(issuer->reason), std::move(issuer->what), std::move(issuer->remedy));
   }
   for (const api::PeerState& peer : state.peers) {
     if (!context.troubled_peers.Get()->contains(peer.number) || peer.problem.empty()) continue;
-    out.Later(fmt::format("{}: {}.", peer.name, peer.problem), "Read docs/authorities.md#when-it-fails.");
+    out.Later("link_refused", fmt::format("{}: {}.", peer.name, peer.problem),
+              "Read docs/authorities.md#when-it-fails.");
   }
   const auto now_s = static_cast<int64_t>(now_ms / 1000);
   for (const CertificateExpiry& certificate : CertificateExpiries(context)) {
     const int64_t days = (certificate.expiry_s - now_s) / 86400;
     if (days >= certificate.warning_days) continue;
-    std::string whose = "this node", remedy = "Renew it with \"symbolon network renew\".";
+    std::string whose = "this node",
+                remedy = "On the machine of the agency's authority, run \"symbolon network renew-all\".";
     if (certificate.name == "http") {
       whose = "the web port";
       remedy = fmt::format("Put a new one into {}.", context.config.http.certificate_file);
@@ -139,41 +158,115 @@ void CheckCertificates(const Context& context, const api::NodeState& state, uint
     }
     const bool expired = certificate.expiry_s <= now_s;
     out.Add(days < kUrgentDays && certificate.name != "http",
+            expired ? "certificate_expired" : "certificate_expires",
             fmt::format("The certificate of {} {}.", whose,
                         expired ? "has expired" : fmt::format("expires in {} days", days)),
             std::move(remedy));
   }
 }
 
+// Connections that are open outlast a certificate. So nothing else shows its end before the next restart.
+void CheckPeerCertificates(const Context& context, const api::NodeState& state, uint64_t now_ms,
+                           Warnings& out) {
+  const auto reports = context.reports.Get();
+  for (const api::PeerState& peer : state.peers) {
+    const uint64_t end_ms = reports->contains(peer.number) ? reports->at(peer.number).certificate_end_ms : 0;
+    if (end_ms == 0 || end_ms > now_ms + kPeerWarningDays * kDayMs) continue;
+    out.Later(
+        "peer_certificate",
+        end_ms <= now_ms
+            ? fmt::format("The certificate of {} has expired. No new connection with it can be made.",
+                          peer.name)
+            : fmt::format("The certificate of {} expires in {} days.", peer.name, (end_ms - now_ms) / kDayMs),
+        fmt::format("Ask {} to run \"symbolon network renew-all\".", peer.agency));
+  }
+}
+
+// What this node has found, and what nodes that answer say of themselves or of this one.
+std::set<uint64_t> FindOldCopies(const Context& context, const api::NodeState& state) {
+  const std::vector<uint64_t> found = context.old_copies.At(context.runtime->Now());
+  std::set<uint64_t> nodes(found.begin(), found.end());
+  const auto reports = context.reports.Get();
+  size_t accusers = 0;
+  for (const api::PeerState& peer : state.peers) {
+    if (!peer.reachable || !reports->contains(peer.number)) continue;
+    const std::vector<uint64_t>& named = reports->at(peer.number).old_copies;
+    if (std::ranges::count(named, peer.number) > 0) nodes.insert(peer.number);
+    if (std::ranges::count(named, state.node_number) > 0) ++accusers;
+  }
+  if (accusers > state.liars_tolerable) nodes.insert(state.node_number);
+  return nodes;
+}
+
+void CheckOldCopies(const api::NodeState& state, const std::set<uint64_t>& old_copies, Warnings& out) {
+  if (old_copies.contains(state.node_number)) {
+    out.Urgent("old_copy",
+               "This node runs on an old copy of its data: it has forgotten what it told the others.",
+               "Replace it with \"symbolon network replace-node\". Read docs/runbooks.md#an-old-copy first.");
+  }
+  for (const api::PeerState& peer : state.peers) {
+    if (!old_copies.contains(peer.number)) continue;
+    out.Later("peer_old_copy",
+              fmt::format("{} runs on an old copy of its data, and does not help the network.", peer.name),
+              fmt::format("Ask {} to replace it with \"symbolon network replace-node\".", peer.agency));
+  }
+}
+
+void CheckLookups(const Context& context, const api::NodeState& state, const Circumstances& now,
+                  Warnings& out) {
+  const auto self = now.registry->FindNode(state.node_number);
+  if (!self || now.does_lookups || self->agency->lookup.keys.empty()) return;
+  const auto reports = context.reports.Get();
+  for (const api::PeerState& peer : state.peers) {
+    if (peer.agency != self->agency->id || !peer.reachable) continue;
+    const auto report = reports->find(peer.number);
+    if (report == reports->end() || report->second.certificate_end_ms == 0 || report->second.does_lookups)
+      return;
+  }
+  out.Urgent(
+      "no_lookups",
+      fmt::format("No node answers look-ups and passport checks in the records of {}.", self->agency->id),
+      "Copy the registrar's lookup.seed to this node, name it under [lookup] in node.toml, and start the "
+      "node again.");
+}
+
 }  // namespace
 
-std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state, size_t quorum,
-                                       uint64_t applied) {
+std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state,
+                                       const Circumstances& now) {
   Warnings out;
   if (state.kind == "removed") {
-    out.Urgent("The members have removed this node. It learns nothing new, and answers no questions.",
+    out.Urgent("removed",
+               "The members have removed this node. It learns nothing new, and answers no questions.",
                "Switch it off for good.");
     return out.Take();
   }
   const uint64_t now_ms = context.runtime->WallMilliseconds();
-  const bool has_quorum = state.voters_reachable >= quorum;
-  CheckNetwork(state, has_quorum, now_ms, out);
-  CheckCatchingUp(context, state, has_quorum, applied, out);
+  const bool has_quorum = state.voters_reachable >= now.quorum;
+  const std::set<uint64_t> old_copies = FindOldCopies(context, state);
+  CheckOldCopies(state, old_copies, out);
+  if (!old_copies.contains(state.node_number)) {  // or it would be told to wait
+    CheckNetwork(state, has_quorum, now_ms, out);
+    CheckCatchingUp(context, state, has_quorum, now.applied, old_copies, out);
+  }
   CheckDisk(context, state, out);
   CheckCertificates(context, state, now_ms, out);
+  CheckPeerCertificates(context, state, now_ms, out);
+  CheckLookups(context, state, now, out);
   if (context.signing_stopped) {
-    out.Urgent("This node signs nothing any more, because the ledger here and elsewhere differ.",
+    out.Urgent("signing_stopped",
+               "This node signs nothing any more, because the ledger here and elsewhere differ.",
                "Keep the data folder. Read about signing_stopped in docs/runbooks.md#log-events.");
   }
   for (const KeptEvidence::Item& evidence : context.evidence.All()) {
-    out.Urgent(evidence.says, "Read docs/disputes.md, and call the other agencies.");
+    out.Urgent("evidence", evidence.says, "Read docs/disputes.md, and call the other agencies.");
   }
   if (context.clock_differs) {
-    out.Later("A majority of the voters has another time than this machine.",
+    out.Later("clock_differs", "A majority of the voters has another time than this machine.",
               "Set the clock, and let it follow a time server.");
   }
   if (!state.last_error.empty())
-    out.Later("Last error: " + state.last_error, "The log of the node says more.");
+    out.Later("last_error", "Last error: " + state.last_error, "The log of the node says more.");
   return out.Take();
 }
 

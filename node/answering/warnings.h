@@ -8,10 +8,16 @@
 
 namespace symbolon::node {
 
+// What the state does not say.
+struct Circumstances {
+  size_t quorum = 0;     // the voters that consensus needs now, also while a change of f is not in force yet
+  uint64_t applied = 0;  // entries, shown or not. A node that catches up shows an older state
+  const ledger::Registry* registry = nullptr;
+  bool does_lookups = false;
+};
+
 // `state` is complete but for its warnings. The urgent ones come first.
-// `quorum`: the voters that consensus needs now, also while a change of f is not in force yet.
-// `applied`: entries, shown or not. A node that catches up shows an older state.
-std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state, size_t quorum,
-                                       uint64_t applied);
+std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state,
+                                       const Circumstances& now);
 
 }  // namespace symbolon::node

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "api/status_list_numbers.h"
 #include "base/status_macros.h"
 #include "node/answering/metrics_text.h"
 #include "node/answering/status_page.h"
@@ -68,9 +69,9 @@ http::Response Web::AnswerStatusList(std::string_view text) const {
   uint64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   const bool is_number = error == std::errc() && end == text.data() + text.size();
-  auto list = is_number
-                  ? context_->options.disk->Read(context_->PathInData(StatusListFile(number)), kMaxStatusList)
-                  : absl::StatusOr<Bytes>(absl::NotFoundError(""));
+  auto list = is_number ? context_->options.disk->Read(context_->PathInData(api::StatusListFile(number)),
+                                                       kMaxStatusList)
+                        : absl::StatusOr<Bytes>(absl::NotFoundError(""));
   if (!list.ok()) return {.status = 404, .body = "there is no such list\n"};
   return {.type = "application/statuslist+jwt", .body = *std::move(list), .for_all_pages = true};
 }

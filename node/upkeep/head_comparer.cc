@@ -53,6 +53,7 @@ void HeadComparer::TakeAnswers(const ledger::Registry& registry) {
     const auto from = registry.FindNode(number);
     if (absl::IsUnavailable(newest.status())) callbacks_.shown(number, 0, false);
     if (!newest.ok() || !from) continue;  // it may have nothing to show yet
+    callbacks_.reported(number, newest->report);
     if (!newest->evidence.empty()) callbacks_.evidence(*from->node, newest->evidence);
     auto read = Check(registry, std::move(newest->head));
     if (read.ok()) {

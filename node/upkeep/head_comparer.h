@@ -47,6 +47,8 @@ class HeadComparer {
     std::function<void(const Difference& difference)> differs;
     // Of each answer. Size 0: the node has no head, or cannot be asked. `is_final`: a majority of the voters has signed it.
     std::function<void(uint64_t node, uint64_t size, bool is_final)> shown = [](uint64_t, uint64_t, bool) {};
+    std::function<void(uint64_t node, const api::NodeReport& report)> reported =
+        [](uint64_t, const api::NodeReport&) {};
   };
 
   HeadComparer(uint64_t self, const Digest& network, Callbacks callbacks)

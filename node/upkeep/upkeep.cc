@@ -56,7 +56,8 @@ Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Othe
                   },
               .differs = [this](const HeadComparer::Difference& difference) { OnOtherHistory(difference); },
               .shown = [this](uint64_t node, uint64_t size,
-                              bool is_final) { catch_up_.OnShown(node, size, is_final); }}),
+                              bool is_final) { catch_up_.OnShown(node, size, is_final); },
+              .reported = [this](uint64_t node, const api::NodeReport& report) { OnReport(node, report); }}),
       catch_up_(context->self.value()),
       check_(store, applying->ledger()) {
   CheckDisk();
@@ -147,6 +148,17 @@ void Upkeep::WatchCatchingUp(MonotonicTime now) {
   next_progress_ = now + kBetweenProgressLines;
   context_->log->Info("catching_up",
                       {{"applied_index", applying_->applied()}, {"of", catch_up_.final_size()}});
+}
+
+// Of its lists, only what is about this node or about the sender is of use. So a liar cannot fill the memory.
+void Upkeep::OnReport(uint64_t node, const api::NodeReport& report) {
+  std::set<uint64_t> old_copies;
+  for (const uint64_t named : report.old_copies) {
+    if (named == node || named == context_->self.value()) old_copies.insert(named);
+  }
+  std::map<uint64_t, api::NodeReport> all = *context_->reports.Get();
+  all[node] = {report.certificate_end_ms, report.does_lookups, {}, {old_copies.begin(), old_copies.end()}};
+  context_->reports.Renew(std::move(all));
 }
 
 // The other one, this one, or a leader between them is wrong or lies; which, people find out. Only where the majority of

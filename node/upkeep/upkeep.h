@@ -37,6 +37,7 @@ class Upkeep {
   void WarmCaches(MonotonicTime now);
   void CompareHeads(MonotonicTime now);
   void WatchCatchingUp(MonotonicTime now);
+  void OnReport(uint64_t node, const api::NodeReport& report);
   void OnOtherHistory(const HeadComparer::Difference& difference);
 
   Context* const context_;

@@ -49,7 +49,7 @@ IMPURE = re.compile(r'^(thread|mutex|shared_mutex|condition_variable|future|ctim
 CLOCK = re.compile(r'\b(system|steady|high_resolution|utc)_clock\b|\bNowMs\(')
 # Records change only through Apply (office/publish/apply.h). The vault and the registrar work for it.
 MAY_CHANGE_RECORDS = ('office/vault/', 'office/publish/apply.cc', 'office/publish/registrar')
-CHANGES_RECORDS = re.compile(r'(\.|->)(AttestReady|TellDecisions|RevokeLost|DecideErasure|DecideSuspension|SetSuspended|SetToSuspend|SetDone|'
+CHANGES_RECORDS = re.compile(r'(\.|->)(AttestReady|TellDecisions|BeginMove|EndMove|RevokeLost|DecideErasure|DecideSuspension|SetSuspended|SetToSuspend|SetDone|'
                              r'EraseEnded|AddLost|SetStandingInRegister|SetStatusInFormat0|NoteUndecided|ReleaseHold|EndNumbers|Permit)\(|'
                              r'vault\w*(\.|->)(Add|Confirm|Forget|Decide|EraseExpired)\(|(INTO|UPDATE|DELETE FROM) (records|batches)\b')
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)

@@ -170,7 +170,7 @@ absl::Status Read(const Options& options, SymbolonNetwork& network, BulkSymbolon
 
 absl::StatusOr<BulkSymbolon> MeasureBulkSymbolon(const Options& options, const std::string& folder) {
   Progress("batches");
-  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, options.clients));
+  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::StartRecommended(folder, options.clients));
   BulkSymbolon out;
   RETURN_IF_ERROR(Fill(options, *network, out));
   Progress("verify");

@@ -18,7 +18,7 @@ namespace symbolon::bench {
 namespace {
 
 constexpr char kProgram[] = "/usr/bin/etcd";  // Debian's etcd-server
-constexpr size_t kMembers = 3;
+constexpr size_t kMembers = 4;
 constexpr int kStopGraceMs = 20000;
 constexpr auto kReadyTimeout = std::chrono::seconds(60);
 constexpr auto kPoll = std::chrono::milliseconds(50);

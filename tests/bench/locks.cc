@@ -13,18 +13,6 @@ namespace {
 
 using Networks = std::vector<std::unique_ptr<SymbolonNetwork>>;
 
-absl::Status DecideOnOneLiar(const SymbolonNetwork& network, const std::string& program) {
-  const std::string file = network.folder() / "tolerance.proposal", log = network.folder() / "tolerance.log";
-  const std::string profile = cli::Profile(network.folder(), network.agencies().front(), "operator");
-  RETURN_IF_ERROR(RunToItsEnd(
-      {program, "member", "propose", "tolerance", "1", "--profile", profile, "--out", file}, log));
-  for (const std::string& agency : network.agencies()) {
-    const std::string steward = cli::StewardDir(network.folder(), agency) / "steward.toml";
-    RETURN_IF_ERROR(RunToItsEnd({program, "member", "sign", file, "--yes", "--steward", steward}, log));
-  }
-  return RunToItsEnd({program, "member", "submit", file, "--profile", profile}, log);
-}
-
 // Each client sends `each` batches of `count` attestations.
 absl::StatusOr<std::vector<Outcome>> LoadAll(const Networks& networks, uint64_t each, uint32_t count) {
   std::vector<Contender> contenders;
@@ -64,7 +52,7 @@ absl::Status MeasureLocks(const Options& options, const std::string& folder, Rep
     RETURN_IF_ERROR(
         RunToItsEnd({Path(options.before) / "symbolon", "network", "up", before}, before / "up.log"));
   }
-  RETURN_IF_ERROR(DecideOnOneLiar(*networks[2], program));
+  RETURN_IF_ERROR(networks[2]->DecideOnOneLiar());
 
   const auto clients = static_cast<uint64_t>(options.clients);
   ASSIGN_OR_RETURN(const auto singles, LoadAll(networks, options.single_requests / clients, 1));

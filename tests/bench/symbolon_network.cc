@@ -13,6 +13,8 @@
 #include "cli/network/process.h"
 #include "cli/network/up.h"
 #include "client/connect.h"
+#include "client/governance/proposal_file.h"
+#include "client/governance/submit.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "storage/store.h"
@@ -54,6 +56,27 @@ absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::Start(
   }
   RETURN_IF_ERROR(cli::NetworkUp(folder).status());
   return network;
+}
+
+absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::StartRecommended(const Path& folder,
+                                                                                   int issuers) {
+  ASSIGN_OR_RETURN(auto network, Start(folder, issuers, {"BGD-ORG", "PHL-PSA", "THA-DOPA", "VNM-XNC"}));
+  RETURN_IF_ERROR(network->DecideOnOneLiar());
+  return network;
+}
+
+absl::Status SymbolonNetwork::DecideOnOneLiar() {
+  ProposalFile proposal = FirstProposal(trust_->network(), 1);
+  for (const std::string& agency : agencies_) {
+    ASSIGN_OR_RETURN(const StewardFile steward,
+                     ReadStewardFile(cli::StewardDir(folder_, agency) / "steward.toml"));
+    RETURN_IF_ERROR(Sign(steward, trust_->membership(), proposal));
+  }
+  ASSIGN_OR_RETURN(const Bytes decision, AssembleDecision(proposal, trust_->membership()));
+  ASSIGN_OR_RETURN(const auto client, Connect(agencies_.front(), "operator"));
+  ASSIGN_OR_RETURN(const DecisionResult result,
+                   SubmitDecision(*client, *trust_, decision, kTimeoutMs, NoNote));
+  return result.carried_out ? absl::OkStatus() : absl::UnavailableError("f = 1 is not in force");
 }
 
 SymbolonNetwork::~SymbolonNetwork() {

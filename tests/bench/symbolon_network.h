@@ -1,5 +1,5 @@
 #pragma once
-// Three symbolond processes, made as `symbolon network init` and `up` make them: one agency and one voter
+// Some symbolond processes, made as `symbolon network init` and `up` make them: one agency and one voter
 // each, mutual TLS, default configuration, data on the benchmark's file system.
 
 #include <absl/status/statusor.h>
@@ -37,9 +37,12 @@ class SymbolonNetwork {
       const Path& folder, int issuers,
       const std::vector<std::string>& agencies = {"THA-DOPA", "PHL-PSA", "VNM-XNC"},
       const std::string& type = "birth", const Sites* sites = nullptr);
+  // Four voters with f = 1.
+  static absl::StatusOr<std::unique_ptr<SymbolonNetwork>> StartRecommended(const Path& folder, int issuers);
   // Ends the nodes and removes the folder.
   ~SymbolonNetwork();
 
+  absl::Status DecideOnOneLiar();
   // SIGTERM to all nodes, also those added since, so that they flush. They do not come back.
   absl::Status Stop();
 

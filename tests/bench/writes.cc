@@ -28,7 +28,8 @@ void Describe(const std::string& who, const Outcome& writes, Report& report) {
 absl::Status MeasureWrites(const Options& options, const std::string& folder, Report& report) {
   Progress("one attestation per request, and etcd with one put per request");
   const uint64_t each = options.single_requests / static_cast<uint64_t>(options.clients);
-  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder + "/symbolon", options.clients));
+  ASSIGN_OR_RETURN(const auto network,
+                   SymbolonNetwork::StartRecommended(folder + "/symbolon", options.clients));
   ASSIGN_OR_RETURN(const auto cluster, EtcdCluster::Start(folder + "/etcd"));
   report.setup.emplace_back("etcd", cluster->version());
   std::array<Contender, 2> both;  // they end first: etcd waits for its clients when it stops

@@ -1,13 +1,18 @@
-"""Does what docs/lost-majority.md says, command by command, in a network that has lost two of three nodes."""
+"""Does what docs/lost-majority.md says, command by command, in a network that has lost two of four nodes."""
 import os
 import re
 import shutil
 import subprocess
 import unittest
 
-from network import BIN, ROOT, SAMPLES, THREE_NODES, Network, symbolon, write_births
+from network import BIN, RECOMMENDED, ROOT, Network, symbolon, write_births
 
 COMMANDS = re.findall(r'```sh\n(.*?)```', (ROOT / 'docs' / 'lost-majority.md').read_text(), re.DOTALL)
+THA = 'THA-DOPA'
+
+
+def number(i):
+    return f'98{i:010}'
 
 
 class LostMajority(unittest.TestCase):
@@ -24,33 +29,90 @@ class LostMajority(unittest.TestCase):
         for folder in (self.net.path / agency).iterdir():
             shutil.rmtree(folder)
 
+    def on_successor(self, agency, role):
+        return ['--profile', self.net.folder / 'net-2' / agency / role / 'client.toml']
+
+    def verdicts(self, agency, rows):
+        """On new papers of these rows; None where there is none."""
+        folder, registrar = self.net.folder, self.on_successor(agency, 'registrar')
+
+        def verdict(row):
+            if symbolon('records', 'export', number(row), '--out', folder / 'new.credential', *registrar).code != 0:
+                return None
+            self.net.must('present', folder / 'new.credential', '--disclose', 'birth_date', '--out', folder / 'new')
+            return symbolon('verify', folder / 'new', '--linearizable', *self.on_successor('PHL-PSA', 'verifier')).json['reason']
+        return [verdict(row) for row in rows]
+
     def test_what_the_page_says(self):
-        with Network(THREE_NODES) as self.net:
-            net, folder = self.net, self.net.folder
-            (folder / 'net').symlink_to(net.path)
-            (folder / 'passphrase').write_text('nobody will guess this\n')
-            for end in ('csv', 'mapping.toml'):
-                shutil.copy(SAMPLES / f'births_tha.{end}', folder / f'births.{end}')
-            self.assertEqual(net.publish_sample('THA-DOPA', 'births_tha').code, 0)
-            net.present('THA-DOPA', '910-2567-00002').rename(folder / 'old.presentation')
-            self.run_page('symbolon node backup net/PHL-PSA --out phl.backup --passphrase-file passphrase')
+        self.net = net = self.enterContext(Network(RECOMMENDED))
+        folder = net.folder
+        (folder / 'net').symlink_to(net.path)
+        (folder / 'passphrase').write_text('nobody will guess this\n')
+        passphrase = ['--backup-passphrase-file', folder / 'passphrase']
+        for agency in (THA, 'KEN-CRS'):
+            self.assertEqual(net.publish(agency, *write_births(folder, 5)).code, 0)
+        papers = [net.present(THA, number(row), 'birth_date', '--profile', net.profile(THA, 'registrar')) for row in range(1, 6)]
+        # Kenya will have only this backup.
+        self.assertEqual(net.records('KEN-CRS', 'backup', '--out', folder / 'ken.backup', *passphrase).code, 0)
+        self.assertEqual(net.publish('KEN-CRS', *write_births(folder, 7)).code, 0)
+        for agency in (THA, 'KEN-CRS'):
+            for command, row in (('revoke', 2), ('suspend', 3), ('erase', 4)):
+                self.assertEqual(net.records(agency, command, number(row), '--yes').code, 0)
+        self.assertEqual(net.records('KEN-CRS', 'revoke', number(7), '--yes').code, 0)
+        self.run_page('symbolon node backup net/PHL-PSA --out phl.backup --passphrase-file passphrase')
 
-            net.kill('PHL-PSA')
-            (folder / 'old-disk').mkdir()
-            (net.path / 'PHL-PSA' / 'node' / 'data').rename(folder / 'old-disk' / 'data')
-            self.lose('PHL-PSA')
-            self.lose('UNHCR-REG')
-            bring_back, *begin_again = COMMANDS
-            self.run_page(bring_back)
-            self.assertEqual(net.publish('THA-DOPA', *write_births(folder, 5)).code, 0)
+        net.kill('PHL-PSA')
+        (folder / 'old-disk').mkdir()
+        (net.path / 'PHL-PSA' / 'node' / 'data').rename(folder / 'old-disk' / 'data')
+        self.lose('PHL-PSA')
+        self.lose('UNHCR-REG')
+        bring_back, export, agree, found, move, verifiers = COMMANDS
+        self.run_page(bring_back)
+        self.assertEqual(net.publish(THA, *write_births(folder, 1, 6)).code, 0)
 
-            self.lose('PHL-PSA')
-            try:
-                self.run_page(*begin_again)
-                members = symbolon('member', 'list', '--profile', folder / 'net-2' / 'PHL-PSA' / 'verifier' / 'client.toml')
-                self.assertEqual(len(members.json['agreement']), 64)
-            finally:
-                symbolon('network', 'down', folder / 'net-2')
+        self.lose('PHL-PSA')
+        # The ledger never hears of this decision.
+        with subprocess.Popen([BIN / 'symbolon', 'records', 'revoke', number(5), '--yes', '--profile', net.profile(THA, 'registrar')],
+                              stdout=subprocess.DEVNULL, stderr=subprocess.PIPE) as revoking:
+            self.assertIn(b'not yet', revoking.stderr.readline())
+            revoking.kill()
+        self.run_page(export, agree, found)
+        self.assertEqual(len(net.must('member', 'list', *self.on_successor('PHL-PSA', 'verifier'))['agreement']), 64)
+
+        copy, *rest = move.splitlines()
+        self.run_page(copy)
+        csv, mapping = write_births(folder, 7)
+        for command in (['publish', csv, '--mapping', mapping], ['records', 'export', number(1), '--out', folder / 'never']):
+            self.assertEqual(symbolon(*command, *self.on_successor(THA, 'registrar')).json['error']['reason'], 'other_network')
+        self.run_page(*rest)
+        self.assertEqual(self.verdicts(THA, range(1, 7)), ['accepted', None, 'suspended', None, None, 'accepted'])
+        net.must('publish', csv, '--mapping', mapping, *self.on_successor(THA, 'registrar'))
+        net.must('records', 'reinstate', number(3), '--yes', *self.on_successor(THA, 'registrar'))
+        self.assertEqual(self.verdicts(THA, range(1, 8)), ['accepted', None, 'accepted', None, None, 'accepted', 'accepted'])
+
+        # The numbers that were erased on the predecessor are those of other records now.
+        registrar = self.on_successor(THA, 'registrar')
+        for file in (folder / 'net-2' / THA / 'registrar').glob('records.vault*'):
+            if file.suffix != '.erasures':
+                file.unlink()
+        net.must('records', 'restore', folder / 'after.backup', *passphrase, *registrar)
+        self.assertEqual(self.verdicts(THA, (1, 6)), ['accepted', 'accepted'])
+
+        kenya = self.on_successor('KEN-CRS', 'registrar')
+        self.assertIn('records reattest', symbolon('records', 'restore', folder / 'ken.backup', *passphrase, *kenya).json['error']['message'])
+        moved = net.must('records', 'reattest', '--predecessor', folder / 'old-ledger', '--yes', *kenya)
+        self.assertEqual([moved[count] for count in ('valid', 'suspended', 'undecided')], [2, 1, 2])
+        symbolon('publish', csv, '--mapping', mapping, '--skip-bad', *kenya)
+        self.assertEqual(self.verdicts('KEN-CRS', range(1, 8)), ['accepted', None, 'suspended', None, 'accepted', None, None])
+
+        self.run_page(verifiers)
+        net.must('sync', *self.on_successor('PHL-PSA', 'verifier'), '--out', folder / 'post')
+        net.must('sync', '--predecessor', folder / 'old-ledger', '--out', folder / 'post')
+        for how in (self.on_successor('PHL-PSA', 'verifier'), ['--offline', '--trust', folder / 'post' / 'trust.json']):
+            said = [symbolon('verify', paper, *how) for paper in papers]
+            self.assertEqual([(one.json['reason'], one.code) for one in said],
+                             [('former_network', 4), ('revoked', 1), ('suspended', 1), ('revoked', 1), ('former_network', 4)])
+            self.assertEqual(said[0].json['status']['value'], 'valid')
 
 
 if __name__ == '__main__':

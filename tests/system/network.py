@@ -5,6 +5,7 @@ import os
 import pathlib
 import shutil
 import signal
+import struct
 import subprocess
 import tempfile
 import time
@@ -84,6 +85,30 @@ def kill(pids):
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
     wait_until(lambda: all(map(has_ended, pids)), f'the processes {pids} to end')
+
+
+class Clock:
+    """A wall clock of its own for the programs that get `env` (nemesis/wall_clock.c). As a context manager, for all that start."""
+
+    def __init__(self, file, days=0):
+        self.file = pathlib.Path(file)
+        self.file.write_bytes(bytes(8))
+        self.env = {'LD_PRELOAD': str(BIN.parent / 'lib' / 'libwall_clock.so'), 'SYMBOLON_TEST_WALL_CLOCK': str(file)}
+        self.set(days)
+
+    def set(self, days):
+        """Ahead of the true time."""
+        self.days = days
+        with self.file.open('r+b') as file:
+            file.write(struct.pack('=q', int(days * 86400) * 10**9))
+
+    def __enter__(self):
+        os.environ.update(self.env)
+        return self
+
+    def __exit__(self, *_):
+        for name in self.env:
+            del os.environ[name]
 
 
 class Network:
@@ -166,6 +191,24 @@ class Network:
     def kill(self, agency, node='node'):
         kill(self.pids(agency, node))
 
+    def start(self, agency, *more):
+        """Does not wait for the node."""
+        folder = self.path / agency / 'node'
+        with (folder / 'symbolond.log').open('a') as log:
+            subprocess.run(['setsid', '--fork', BIN / 'symbolond', '--config', folder / 'node.toml', *more], stdout=log, stderr=log, check=True)
+
+    def replace_node(self, agency, *more):
+        """With the signatures of all other stewards. Returns what the last run says."""
+        command = ['network', 'replace-node', self.path, '--agency', agency, *more]
+        waits = symbolon(*command)
+        assert (waits.code, waits.json.get('waits_for')) == (1, 'signatures'), waits.out + waits.err
+        copies = []
+        for steward in self.path.glob('*/steward/steward.toml'):
+            if agency not in steward.parts:
+                copies.append(shutil.copy(waits.json['proposal'], steward.parent / 'replacement'))
+                self.must('member', 'sign', copies[-1], '--yes', '--steward', steward)
+        return self.must(*command, '--signed', *copies)
+
     def audit(self, agency='THA-DOPA'):
         return symbolon('audit', '--profile', self.profile(agency, 'auditor'))
 
@@ -201,6 +244,8 @@ name = "Civil Registration Services"
 issues = ["birth"]
 clients = ["registrar", "verifier", "auditor", "operator"]
 """
+
+RECOMMENDED = 'tolerance = 1' + FOUR_NODES
 
 MAPPING = """
 version = 1

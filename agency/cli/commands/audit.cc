@@ -42,6 +42,11 @@ void Print(const Console& console, const Audited& audit) {
   for (const WrongFile& wrong : audit.wrong_files) console.Bad(Describe(wrong));
   if (!audit.wrong_files.empty())
     console.Bad("the audit has failed: this export is not what the nodes have signed");
+  if (audit.Agrees() && audit.later) {
+    console.Doubtful("the history is sound only " + DescribeMissing(audit));
+    console.Line("  next: audit a newer export, or a node that is not behind (symbolon doctor)");
+    return;
+  }
   if (audit.Agrees()) {
     console.Good(fmt::format("the whole history agrees with the head that the nodes signed {} ago; root {}",
                              AgeText(NowMs() - std::min(NowMs(), audit.head_time_ms)), ToHex(r.root)));

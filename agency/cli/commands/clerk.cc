@@ -23,7 +23,7 @@ namespace symbolon::cli {
 namespace {
 
 struct ClerkOptions {
-  OfficeOptions office;
+  OfficeOptions office{.of_any_network = true};
   std::string name;
   std::string role = "clerk";
   std::string new_passphrase_file;

@@ -40,6 +40,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddEvidence(app, context);
   AddJournal(app, context);
   AddExport(app, context);
+  AddDoctor(app, context);
   AddNode(app, context);
   AddMember(app, context);
   AddClient(app, context);

@@ -21,14 +21,16 @@ void OnRun(CLI::App* command, Context& context, std::function<absl::StatusOr<Exi
 void AddLocalNumbers(CLI::App& command, std::optional<uint64_t>& types);
 
 void AddNetwork(CLI::App& app, Context& context);
-void AddRenew(CLI::App& network, Context& context);     // of `network`
-void AddFounding(CLI::App& network, Context& context);  // of `network`
-void AddOffices(CLI::App& app, Context& context);       // after AddNetwork
+void AddRenew(CLI::App& network, Context& context);        // of `network`
+void AddReplaceNode(CLI::App& network, Context& context);  // of `network`
+void AddFounding(CLI::App& network, Context& context);     // of `network`
+void AddOffices(CLI::App& app, Context& context);          // after AddNetwork
 void AddPublish(CLI::App& app, Context& context);
 void AddRecords(CLI::App& app, Context& context);
 void AddVault(CLI::App& records, Context& context);        // of `records`
 void AddMigrate(CLI::App& records, Context& context);      // likewise
 void AddTag(CLI::App& records, Context& context);          // likewise
+void AddReattest(CLI::App& records, Context& context);     // likewise
 void AddCertificate(CLI::App& records, Context& context);  // likewise
 void AddImport(CLI::App& records, Context& context);       // likewise
 void AddOffice(CLI::App& app, Context& context);
@@ -47,6 +49,7 @@ void AddAudit(CLI::App& app, Context& context);
 void AddEvidence(CLI::App& app, Context& context);
 void AddJournal(CLI::App& app, Context& context);
 void AddExport(CLI::App& app, Context& context);
+void AddDoctor(CLI::App& app, Context& context);
 void AddNode(CLI::App& app, Context& context);
 void AddBackup(CLI::App& node, Context& context);  // of `node`
 void AddMember(CLI::App& app, Context& context);

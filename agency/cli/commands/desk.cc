@@ -95,7 +95,8 @@ void AddDesk(CLI::App& app, Context& context) {
   desk->add_option("--openid", o->desk.provider_file,
                    "Settings of an OpenID Connect provider, by which clerks log in (docs/national.md)");
   desk->add_option("--steward", o->desk.steward_file,
-                   "steward.toml of the agency, so that a registrar's desk can permit look-ups");
+                   "steward.toml of the agency, so that a registrar's desk can permit look-ups, and an "
+                   "operator's own desk can sign proposals");
   AddBackupSchedule(*desk, o->backups);
   AddPostPolicy(*desk, o->policy);
   desk->add_flag("--no-browser", o->stay_closed, "Only print the URL");

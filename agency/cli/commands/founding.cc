@@ -102,11 +102,12 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
   console.Line(fmt::format("voters         {}, which withstand {} failed; {} of those may lie instead",
                            voters, tolerance.failed, members.liars));
   const std::string advice =
-      "Four or six voters are recommended: four withstand one failed node, six two, and with both one lying "
-      "node cannot fork the ledger";
-  if (voters != 4 && voters != 6) console.Line("               " + advice);
+      "Six voters are recommended: they withstand two failed nodes, and a state can leave. Four are the "
+      "fewest that withstand a "
+      "liar, and nobody can leave them";
+  if (voters != 6) console.Line("               " + advice);
   const std::vector<std::string> costs =
-      newcomer.empty() ? CostsOfTolerance(members, 1) : std::vector<std::string>();
+      newcomer.empty() ? CostsOfTolerance(members, 1, /*is_new=*/true) : std::vector<std::string>();
   if (!costs.empty()) console.Line("first decision " + ledger::DescribeAction(ledger::ChangeTolerance{1}));
   for (const std::string& cost : costs) console.Line("               " + cost);
   const std::vector<std::string> warnings = WarningsOfMembers(members);

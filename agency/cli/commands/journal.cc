@@ -121,55 +121,10 @@ absl::StatusOr<ExitCode> VerifyJournal(const Console& console, const JournalArgu
   return kOk;
 }
 
-// Writes what a node shows: a file for each day and one for the head, or the head and all lines in one file.
-class JournalWriter {
- public:
-  explicit JournalWriter(const JournalArguments& o) : out_(o.out), one_file_(o.one_file) {}
-
-  absl::Status Write(const api::JournalPage& page) {
-    if (!page.head.empty()) head_ = page.head;
-    if (page.lines.empty()) return absl::OkStatus();
-    if (!file_) {
-      RETURN_IF_ERROR(one_file_ ? Begin(out_, head_) : BeginDay(page.day));
-    } else if (day_ != page.day && !one_file_) {
-      RETURN_IF_ERROR(file_->Finish());
-      RETURN_IF_ERROR(BeginDay(page.day));
-    }
-    return file_->Append(page.lines);
-  }
-
-  absl::Status Finish() {
-    if (file_) RETURN_IF_ERROR(file_->Finish());
-    return one_file_ ? absl::OkStatus() : files::WriteFileAtomically(Path(out_) / "head", head_);
-  }
-
- private:
-  absl::Status BeginDay(uint32_t day) {
-    day_ = day;
-    return Begin(Path(out_) / ledger::JournalDayName(day), "");
-  }
-  absl::Status Begin(const std::string& path, ByteView first) {
-    ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, 0600));
-    file_.emplace(std::move(file));
-    return file_->Append(first);
-  }
-
-  const std::string out_;
-  const bool one_file_;
-  std::optional<files::GrowingFile> file_;
-  uint32_t day_ = 0;
-  Bytes head_;
-};
-
 absl::StatusOr<ExitCode> ExportJournal(const Console& console, const JournalArguments& o) {
-  if (!o.one_file) RETURN_IF_ERROR(files::CreateDirectories(o.out));
-  JournalWriter writer(o);
-  const auto facts = ReadJournal(
-      o.source, [&](const api::JournalPage& page) { return writer.Write(page); },
-      [](const ledger::JournalLine&) {});
+  const auto facts = symbolon::ExportJournal(o.source, o.out, o.one_file);
   if (absl::IsDataLoss(facts.status())) return Refuse(console, facts.status());
   RETURN_IF_ERROR(facts.status());
-  RETURN_IF_ERROR(writer.Finish());
   PrintFacts(console, *facts);
   console.Line(
       fmt::format("  in {}. Later, anywhere: symbolon journal show {} --trust trust.json", o.out, o.out));

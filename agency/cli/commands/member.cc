@@ -161,6 +161,7 @@ absl::StatusOr<ExitCode> Submit(const Console& console, const SubmitOptions& o) 
     ASSIGN_OR_RETURN(result, next);
     console.Good(fmt::format("decided in entry {}{}: {}", result.entry_index,
                              result.existing ? " (before)" : "", ready.says[i]));
+    if (!result.carried_out) break;  // the next one would be rejected
   }
   const std::string says = fmt::format("{}", fmt::join(ready.says, ". Then: "));
   if (result.shut_out) {
@@ -172,6 +173,8 @@ absl::StatusOr<ExitCode> Submit(const Console& console, const SubmitOptions& o) 
     console.Bad(fmt::format("not carried out after {} s{}{}", o.timeout_s,
                             result.waits_for.empty() ? "" : "; the leader waits for ", result.waits_for));
     console.Line("  it goes on by itself; to give it up: symbolon member propose withdraw");
+    if (ready.decisions.size() > 1)
+      console.Line("  then run this command again, for the steps that are left");
   }
   console.Object({{"ok", result.carried_out},
                   {"says", says},

@@ -27,13 +27,14 @@ namespace {
 constexpr size_t kMaxPlanBytes = 1 << 20;
 
 absl::StatusOr<ExitCode> Init(const Console& console, const std::string& config, const std::string& out,
-                              const std::string& token) {
+                              const std::string& token, std::optional<int> tolerance) {
   std::string text = TrainingPlan();
   if (!config.empty()) {
     ASSIGN_OR_RETURN(text, files::ReadWholeFile(config, kMaxPlanBytes));
   }
   ASSIGN_OR_RETURN(NetworkPlan plan, ParseNetworkPlan(text, config.empty() ? "the training plan" : config));
   for (AgencyPlan& agency : plan.agencies) agency.token = token;
+  plan.tolerance = tolerance.value_or(plan.tolerance);
   RETURN_IF_ERROR(InitNetwork(plan, text, out, NowMs()));
   console.Good(fmt::format("network {} of {} agencies in {}", plan.origin, plan.agencies.size(), out));
   const std::string notice =
@@ -242,8 +243,13 @@ void AddNetwork(CLI::App& app, Context& context) {
       "init", "For training only: create a whole network, with the keys of all agencies");
   init->add_option("--config", *config, "network.toml (default: a training network of five agencies)");
   init->add_option("--out", *out, "Directory to create")->required();
+  auto tolerance = std::make_shared<std::optional<int>>();
+  init->add_option("--tolerance", *tolerance,
+                   "Voters that may lie (f); 1 is recommended, and needs four agencies (default: 0)")
+      ->check(CLI::Range(0, 255));
   add_token(init, *token);
-  OnRun(init, context, [=](const Console& console) { return Init(console, *config, *out, *token); });
+  OnRun(init, context,
+        [=](const Console& console) { return Init(console, *config, *out, *token, *tolerance); });
 
   auto wanted = std::make_shared<NewNode>();
   auto where = std::make_shared<std::string>();
@@ -301,6 +307,7 @@ void AddNetwork(CLI::App& app, Context& context) {
         [=](const Console& console) { return MakeKey(console, *where, *whose, *role, *token); });
 
   AddRenew(*network, context);
+  AddReplaceNode(*network, context);
 
   auto folder = std::make_shared<std::string>();
   CLI::App* up = network->add_subcommand("up", "Start every node and wait until they have a leader");

@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/network/node_folder.h"
+#include "client/checkup.h"
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/governance/propose.h"
@@ -14,43 +15,6 @@
 
 namespace symbolon::cli {
 namespace {
-
-// Nodes send only sentences (node/answering/warnings.cc), released ones too.
-std::string_view ReasonOfWarning(std::string_view what) {
-  static constexpr std::pair<std::string_view, std::string_view> kReasons[] = {
-      {"Last error: ", "last_error"},
-      {"None of the sources", "no_source"},
-      {"voters can be reached", "no_quorum"},
-      {" cannot be reached. ", "voters_away"},
-      {" has yet to catch up. ", "voter_behind"},
-      {"No node leads", "no_leader"},
-      {"can prove nothing yet", "no_head"},
-      {"no newer head", "old_head"},
-      {"entries behind", "behind"},
-      {"The disk is almost full", "disk_low"},
-      {"The disk does not return", "disk_unreadable"},
-      {"The disk has lost", "recovering"},
-      {"A new certificate cannot be used", "certificate_refused"},
-      {"Other nodes refuse the certificate", "unknown_authority"},
-      {"has expired.", "certificate_expired"},
-      {" expires in ", "certificate_expires"},
-      {"have removed this node", "removed"},
-      {"signs nothing any more", "signing_stopped"},
-      {"has another time", "clock_differs"}};
-  for (const auto& [words, reason] : kReasons) {
-    if (what.find(words) != std::string_view::npos) return reason;
-  }
-  return "";
-}
-
-std::string_view ReasonOfWarning(const api::Warning& warning) {
-  if (warning.remedy.find("docs/disputes.md") != std::string::npos) return "evidence";
-  if (warning.remedy.find("#when-it-fails") != std::string::npos) return "link_refused";
-  const std::string_view reason = ReasonOfWarning(warning.what);
-  return reason.empty() && warning.remedy.find("#a-new-certificate-authority") != std::string::npos
-             ? "former_authority"
-             : reason;
-}
 
 Json ToJson(const api::NodeState& s) {
   Json warnings = Json::array();
@@ -186,6 +150,9 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
   ASSIGN_OR_RETURN(const Bytes own, files::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
   ASSIGN_OR_RETURN(const int64_t own_end, api::CertificateExpiry(own));
   s.certificates.push_back({"client", static_cast<uint64_t>(own_end) * 1000});
+  Checkup beside;
+  CheckBesideNode(profile, *client, s, beside);
+  for (const Fault& fault : beside.faults()) s.warnings.push_back(fault.warning);
   Json json = ToJson(s);
   std::vector<api::NodeSpan> spans;
   if (o.history) {

@@ -316,9 +316,9 @@ absl::StatusOr<ExitCode> StopOneOffice(const Console& console, const OfficesOpti
   Json says = TellDecision(console, admin, decision, "");
   if (decision.proposal.empty())
     console.Good(fmt::format("office {}, {}, is stopped", office.number, office.name));
-  says.update({{"office", office.number}, {"name", office.name}});
+  says.update({{"office", office.number}, {"name", office.name}, {"stopped", decision.proposal.empty()}});
   console.Object(says);
-  return kOk;
+  return decision.proposal.empty() ? kOk : kNotVerified;
 }
 
 // Before the decision, which uses up a key.

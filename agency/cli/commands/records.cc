@@ -433,6 +433,7 @@ void AddRecords(CLI::App& app, Context& context) {
   AddVault(*records, context);
   AddMigrate(*records, context);
   AddTag(*records, context);
+  AddReattest(*records, context);
   AddImport(*records, context);
 }
 

@@ -3,6 +3,7 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/network/certificates.h"
+#include "cli/network/renew_all.h"
 #include "client/files.h"
 
 namespace symbolon::cli {
@@ -49,9 +50,46 @@ absl::StatusOr<ExitCode> RenewFiles(const Console& console, const RenewOptions& 
   return kOk;
 }
 
+struct RenewAllOptions {
+  Path network, authority;
+  std::string agency;
+};
+
+absl::StatusOr<ExitCode> RenewWhatIsDue(const Console& console, const RenewAllOptions& o) {
+  ASSIGN_OR_RETURN(const RenewalRound round, RenewAll(o.network, o.agency, o.authority, Remark));
+  Json renewed = Json::array();
+  for (const auto& [whose, until_s] : round.renewed) {
+    const std::string until = TimeText(static_cast<uint64_t>(until_s) * 1000);
+    console.Good(fmt::format("{}: renewed until {}", whose, until));
+    renewed.push_back({{"whose", whose}, {"valid_until", until}});
+  }
+  for (const std::string& request : round.requests) console.Doubtful("waits for your authority: " + request);
+  if (!round.requests.empty())
+    console.Line(
+        "  next: have each signed as it asks, save the answer beside it with .crt for .csr, and run this "
+        "again");
+  for (const std::string& problem : round.problems) console.Bad(problem);
+  const bool is_done = round.requests.empty() && round.problems.empty();
+  if (is_done && renewed.empty()) console.Good("no certificate is due, and nobody has asked for one");
+  console.Object(
+      {{"ok", is_done}, {"renewed", renewed}, {"requests", round.requests}, {"problems", round.problems}});
+  return is_done ? kOk : kNotVerified;
+}
+
 }  // namespace
 
 void AddRenew(CLI::App& network, Context& context) {
+  auto all = std::make_shared<RenewAllOptions>();
+  CLI::App* renew_all = network.add_subcommand(
+      "renew-all",
+      "Renew all certificates of an agency that are due, also those of remote clients; for a daily timer");
+  renew_all->add_option("DIR", all->network, "Network directory")->required();
+  renew_all->add_option("--agency", all->agency, "Agency whose authority is on this machine")->required();
+  renew_all->add_option(
+      "--authority", all->authority,
+      "Directory with ca.crt, and with ca.key unless the CA is elsewhere (default: the agency's authority/)");
+  OnRun(renew_all, context, [all](const Console& console) { return RenewWhatIsDue(console, *all); });
+
   auto o = std::make_shared<RenewOptions>();
   CLI::App* renew =
       network.add_subcommand("renew", "Renew TLS certificates of nodes and clients, keeping their keys");

@@ -17,7 +17,7 @@ namespace symbolon::cli {
 namespace {
 
 struct StateStaffOptions {
-  OfficeOptions office;
+  OfficeOptions office{.of_any_network = true};
   std::string file, out, name, prints;
   std::optional<uint64_t> local_types;
   std::vector<std::string> rights;

@@ -17,6 +17,7 @@
 #include "cli/commands/command.h"
 #include "cli/post_policy.h"
 #include "client/files.h"
+#include "client/offline/predecessors.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync_lists.h"
 #include "client/patience.h"
@@ -32,6 +33,7 @@ struct PostSyncArguments {
   std::string profile;
   std::string out;
   std::string from;
+  std::string predecessor;
   std::vector<std::string> lists;
   uint32_t every_s = 0;
 };
@@ -138,7 +140,29 @@ absl::StatusOr<ExitCode> RunSite(const Console& console, PostSyncArguments o, co
   return kOk;
 }
 
+absl::StatusOr<ExitCode> TakePredecessor(const Console& console, PostSyncArguments o) {
+  if (o.profile.empty() && o.out.empty()) o.profile = "client.toml";
+  if (desk::IsSite(o.out))
+    return absl::InvalidArgumentError(
+        "the check page knows one network: keep the predecessor's page at its address");
+  const offline::Post post =
+      o.out.empty() ? offline::PostOf(o.profile) : offline::Post{Path(o.out) / "trust.json", o.profile};
+  ASSIGN_OR_RETURN(const offline::Synced synced,
+                   offline::AddPredecessor(o.predecessor, post, console.Watch("auditing")));
+  const std::string network = ToHex(View(synced.network)), date = TimeText(synced.time_ms);
+  console.Good(fmt::format(
+      "the predecessor's papers are now called genuine, with their status of {}, and never valid", date));
+  console.Line(fmt::format("  Its network id is {}. Compare that id with your agency's.", network));
+  console.Object({{"ok", true},
+                  {"predecessor", network},
+                  {"as_of", date},
+                  {"head_size", synced.size},
+                  {"attestations", synced.attestations}});
+  return kOk;
+}
+
 absl::StatusOr<ExitCode> RunSync(const Console& console, PostSyncArguments o) {
+  if (!o.predecessor.empty()) return TakePredecessor(console, o);
   const offline::Post post = ChoosePost(o);
   for (absl::Time lists_due = absl::InfinitePast();;) {
     absl::StatusOr<ExitCode> code = SyncOnce(console, o, post, lists_due);
@@ -168,6 +192,13 @@ void AddSync(CLI::App& app, Context& context) {
       ->allow_extra_args(false);
   command->add_option("--every", o->every_s, "Go on, and sync again after this many seconds")
       ->check(CLI::Range(1, 86400));
+  command
+      ->add_option(
+          "--predecessor", o->predecessor,
+          "Only take in a network that has ended: its last export, or a directory that sync has written")
+      ->excludes("--from")
+      ->excludes("--every")
+      ->excludes("--status-list");
   OnRun(command, context, [=](const Console& console) { return RunSync(console, *o); });
 }
 

@@ -25,7 +25,7 @@ namespace symbolon::cli {
 namespace {
 
 struct VaultOptions {
-  OfficeOptions office;
+  OfficeOptions office{.of_any_network = true};
   std::string backup;
   std::string backup_passphrase_file;
   std::vector<std::string> erasures;

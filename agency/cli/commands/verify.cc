@@ -54,6 +54,8 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
   }
   if (result.reason == ledger::Verdict::kRecordExpired) return "ask for a current document";
   if (result.reason == ledger::Verdict::kOfficesDisagree) return "ask the issuing state before you accept it";
+  if (result.reason == ledger::Verdict::kFormerNetwork)
+    return "ask the holder for a certificate of today's network";
   if (result.reason == ledger::Verdict::kBadZone) return "read the zone again, with all its lines";
   if (result.reason >= ledger::Verdict::kNumberOnly && result.reason < ledger::Verdict::kBadZone)
     return "";  // PrintPassport says it
@@ -95,6 +97,11 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   if (paper.issuer_has_left)
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
   if (paper.fell_back) console.Line("  No node has answered: this was checked offline.");
+  if (paper.is_stale_online) {
+    console.Line(
+        "  A node has answered just now. So this computer's clock is ahead, or the network stands still: "
+        "symbolon doctor tells which.");
+  }
   if (paper.is_training) console.Line("  TRAINING NETWORK: none of its papers is real.");
   if (paper.by_snapshot) console.Line("  The status is that of the snapshot.");
   if (console.json()) console.Object(PaperJson(paper));

@@ -36,6 +36,7 @@ absl::Status TellSetUp(Stage& stage) {
   stage.tell.Chapter("Five agencies found a network, each with a node of its own");
   const std::string plan_text = TrainingPlan();
   ASSIGN_OR_RETURN(NetworkPlan plan, ParseNetworkPlan(plan_text, "the training plan"));
+  plan.tolerance = 1;
   RETURN_IF_ERROR(InitNetwork(plan, plan_text, stage.network, NowMs()));
   ASSIGN_OR_RETURN(stage.agencies, AgenciesOf(stage.network));
   stage.tell.Step("network_init", stage.agencies.size() == 5,
@@ -43,7 +44,8 @@ absl::Status TellSetUp(Stage& stage) {
                   {{"agencies", stage.agencies}});
   RETURN_IF_ERROR(NetworkUp(stage.network).status());
   ASSIGN_OR_RETURN(std::string leader, WaitForLeader(stage.network, stage.agencies, 30000));
-  stage.tell.Step("network_up", true, fmt::format("five nodes run; the node of {} leads", leader),
+  stage.tell.Step("network_up", true,
+                  fmt::format("five nodes run, and withstand one that lies; the node of {} leads", leader),
                   {{"leader", leader}});
   return absl::OkStatus();
 }

@@ -24,9 +24,17 @@ Path AuthorityFolderFor(const Path& file, const Path& given) {
   return given.empty() ? std::filesystem::absolute(file).parent_path().parent_path() / "authority" : given;
 }
 
-// Browsers know only a root. So the certificates of an intermediate authority go with what it issues, the lowest first.
-absl::StatusOr<int64_t> WriteWithChain(const Path& file, std::string chain, const Path& folder,
+absl::StatusOr<int64_t> WriteWithChain(const Path& file, const std::string& certificate, const Path& folder,
                                        const std::string& authority) {
+  ASSIGN_OR_RETURN(const std::string chain, WithChain(certificate, folder, authority));
+  RETURN_IF_ERROR(WriteFileAtomically(file.string(), chain, 0644));
+  return api::CertificateExpiry(chain);
+}
+
+}  // namespace
+
+// Browsers know only a root. So the certificates of an intermediate authority go with what it issues, the lowest first.
+absl::StatusOr<std::string> WithChain(std::string chain, const Path& folder, const std::string& authority) {
   ASSIGN_OR_RETURN(const Bytes lowest, api::CertificateDer(authority));
   if (!api::HasIssued(lowest, authority)) {
     chain += authority;
@@ -35,8 +43,7 @@ absl::StatusOr<int64_t> WriteWithChain(const Path& file, std::string chain, cons
       if (higher != lowest) chain += api::CertificatePem(higher).value_or("");
     }
   }
-  RETURN_IF_ERROR(WriteFileAtomically(file.string(), chain, 0644));
-  return api::CertificateExpiry(chain);
+  return chain;
 }
 
 // A document signer's key may be on a token.
@@ -49,8 +56,6 @@ absl::StatusOr<std::string> RequestWithKeyIn(const std::string& key_file, const 
   ASSIGN_OR_RETURN(const documents::P256Key on_token, documents::P256Key::Parse(key));
   return api::RequestAgain(certificate, on_token.get(), dns_name);
 }
-
-}  // namespace
 
 absl::StatusOr<api::GeneratedAuthority> ReadExistingAuthority(const std::string& certificate_file,
                                                               const std::string& key_file, int64_t now_s) {

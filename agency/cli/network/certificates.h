@@ -25,6 +25,12 @@ absl::StatusOr<api::GeneratedAuthority> ReadAuthority(const Path& folder);
 absl::StatusOr<Digest> IssueInto(const Path& folder, const api::GeneratedAuthority& authority,
                                  api::CertificateRequest request);
 
+// The certificate, and behind it those of an intermediate authority from the folder's ca.crt.
+absl::StatusOr<std::string> WithChain(std::string chain, const Path& folder, const std::string& authority);
+// A signing request for the same certificate again (api::RequestAgain). The key may be on a token.
+absl::StatusOr<std::string> RequestWithKeyIn(const std::string& key_file, const std::string& certificate,
+                                             const std::string& dns_name);
+
 // Replaces the certificate in the file by a new one (api::RenewCertificate), and returns until when that is valid, in seconds
 // since 1970. `authority`: folder; empty: the one that InitNetwork has put beside the folder of the file.
 absl::StatusOr<int64_t> RenewFile(const Path& file, const Path& authority, const std::string& dns_name,

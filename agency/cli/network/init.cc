@@ -7,6 +7,7 @@
 #include "cli/network/node_folder.h"
 #include "cli/network/prepare.h"
 #include "client/files.h"
+#include "client/governance/proposal_file.h"
 #include "client/training.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
@@ -30,6 +31,19 @@ absl::StatusOr<Founder> MakeTrainingFounder(AgencyPlan plan, const Path& network
   return made;
 }
 
+// A genesis has no field for it.
+absl::Status SignFirstDecision(const Path& network, const ledger::Genesis& genesis, ByteView bytes,
+                               uint8_t liars) {
+  ProposalFile proposal = FirstProposal(ledger::NetworkId(bytes), liars);
+  ASSIGN_OR_RETURN(const ledger::Membership members, MembersFor(proposal, genesis));
+  for (const ledger::Agency& agency : genesis.registry.agencies) {
+    ASSIGN_OR_RETURN(const StewardFile steward,
+                     ReadStewardFile(StewardDir(network, agency.id) / "steward.toml"));
+    RETURN_IF_ERROR(Sign(steward, members, proposal));
+  }
+  return WriteProposalFile(FirstDecisionFile(network), proposal);
+}
+
 }  // namespace
 
 absl::Status InitNetwork(const NetworkPlan& plan, const std::string& plan_text, const Path& network,
@@ -38,6 +52,10 @@ absl::Status InitNetwork(const NetworkPlan& plan, const std::string& plan_text, 
   if (std::filesystem::exists(network, error) && !std::filesystem::is_empty(network, error)) {
     return absl::AlreadyExistsError(
         fmt::format("{} is not empty: keys are never overwritten; name another folder", network.string()));
+  }
+  if (const int needed = 3 * plan.tolerance + 1; plan.agencies.size() < static_cast<size_t>(needed)) {
+    return absl::InvalidArgumentError(fmt::format("a tolerance of {} needs {} agencies, and the plan has {}",
+                                                  plan.tolerance, needed, plan.agencies.size()));
   }
   RETURN_IF_ERROR(files::CreateDirectories(network.string()));
   RETURN_IF_ERROR(WriteText(PlanFile(network), plan_text));
@@ -65,6 +83,8 @@ absl::Status InitNetwork(const NetworkPlan& plan, const std::string& plan_text, 
       RETURN_IF_ERROR(CreateStore(NodeData(network, agency.id), ledger::NetworkId(bytes), node.number));
     }
   }
+  if (plan.tolerance > 0)
+    RETURN_IF_ERROR(SignFirstDecision(network, genesis, bytes, static_cast<uint8_t>(plan.tolerance)));
   RETURN_IF_ERROR(MarkAsTraining(GenesisFile(network).string(), bytes));
   // Last: a folder with a genesis is a complete network.
   return WriteText(GenesisFile(network), bytes);

@@ -71,7 +71,7 @@ absl::Status CheckHasNotJoined(const Joining& joining) {
 
 absl::Status TakeAsFounder(Joining& joining) {
   joining.members = joining.genesis.registry;
-  if (!CostsOfTolerance(joining.members, 1).empty())
+  if (!CostsOfTolerance(joining.members, 1, /*is_new=*/true).empty())
     joining.first_proposal = joining.network / (joining.own.agency.id + ".first.proposal");
   absl::Status status = CheckGenesisFor(joining.own, joining.genesis);
   if (status.ok()) return status;
@@ -196,9 +196,8 @@ absl::StatusOr<Path> JoinNetwork(const Joining& joining) {
   Undo undo;
   RETURN_IF_ERROR(WriteGenesisFiles(joining, undo));
   if (!joining.first_proposal.empty()) {
-    const Bytes proposal =
-        ledger::EncodeProposal({ledger::NetworkId(joining.genesis_bytes), 0, ledger::ChangeTolerance{1}});
-    RETURN_IF_ERROR(WriteProposalFile(undo.WillMake(joining.first_proposal).string(), {proposal, {}}));
+    RETURN_IF_ERROR(WriteProposalFile(undo.WillMake(joining.first_proposal).string(),
+                                      FirstProposal(ledger::NetworkId(joining.genesis_bytes), 1)));
   }
   undo.WillFill(folder);
   if (service) {

@@ -33,6 +33,11 @@ inline Path PlanFile(const Path& network) {
   return network / "network.toml";
 }
 
+// Signed by all stewards, until `network up` has submitted it.
+inline Path FirstDecisionFile(const Path& network) {
+  return network / "first.proposal";
+}
+
 inline Path FounderFile(const Path& network, const std::string& agency) {
   return network / (agency + ".founder");
 }

@@ -42,7 +42,7 @@ absl::StatusOr<AgencyPlan> ParseAgency(const TomlTable& table) {
 absl::StatusOr<NetworkPlan> ParseNetworkPlan(const std::string& toml, const std::string& file_name) {
   ASSIGN_OR_RETURN(TomlTable table, TomlTable::Parse(toml, file_name));
   RETURN_IF_ERROR(table.OnlyThese({"origin", "agreement", "issue_time_granularity_seconds",
-                                   "certificate_days", "steward_threshold", "agency"}));
+                                   "certificate_days", "steward_threshold", "tolerance", "agency"}));
   NetworkPlan plan;
   ASSIGN_OR_RETURN(plan.origin, table.String("origin"));
   if (table.Has("agreement")) {
@@ -67,6 +67,8 @@ absl::StatusOr<NetworkPlan> ParseNetworkPlan(const std::string& toml, const std:
   if (stewards > 255) return table.Error("agency", "at most 255: each has a steward");
   ASSIGN_OR_RETURN(int64_t threshold, table.IntegerOr("steward_threshold", 1, stewards, stewards / 2 + 1));
   plan.steward_threshold = static_cast<int>(threshold);
+  ASSIGN_OR_RETURN(const int64_t tolerance, table.IntegerOr("tolerance", 0, 255, 0));
+  plan.tolerance = static_cast<int>(tolerance);
   return plan;
 }
 

@@ -15,6 +15,9 @@
 #include "cli/network/process.h"
 #include "client/connect.h"
 #include "client/governance/founder.h"
+#include "client/governance/proposal_file.h"
+#include "client/governance/propose.h"
+#include "client/governance/submit.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "storage/place.h"
@@ -56,30 +59,6 @@ absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node) {
 bool IsOfNoMember(const NodeFolder& node, const absl::Status& status) {
   const bool was_added = files::FileExists(NodeRequest(node.dir).string());
   return absl::IsPermissionDenied(status) || (was_added && absl::IsNotFound(status));
-}
-
-bool RunsIn(const Path& dir) {
-  return !NodeProcesses(ConfigIn(dir)).empty();
-}
-
-absl::Status StartIn(const Path& dir) {
-  if (RunsIn(dir)) return absl::OkStatus();
-  if (!files::FileExists(ConfigIn(dir).string())) {
-    return absl::NotFoundError(fmt::format("{} is missing", ConfigIn(dir).string()));
-  }
-  ASSIGN_OR_RETURN(Path program, Sibling("symbolond"));
-  return SpawnDetached({program.string(), "--config", ConfigIn(dir).string()}, LogIn(dir)).status();
-}
-
-absl::Status StopIn(const Path& dir) {
-  for (const pid_t pid : NodeProcesses(ConfigIn(dir))) RETURN_IF_ERROR(EndProcess(pid, kStopGraceMs));
-  // A node in a container, or under a debugger, is not found by its command line.
-  const pid_t holder = LockHolder(StoreLockIn(dir));
-  if (holder == 0) return absl::OkStatus();
-  return absl::FailedPreconditionError(
-      fmt::format("the node still runs: its store is in use by a process that is none of `symbolon network "
-                  "up`{}; end it there",
-                  holder > 1 ? fmt::format(" (process {})", holder) : ""));
 }
 
 // Calls `attempt` until it is OK, the time is over, or a node that should run has ended.
@@ -158,6 +137,24 @@ absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes
   return leader;
 }
 
+absl::Status SubmitFirstDecision(const Path& network, const std::string& agency) {
+  if (!files::FileExists(FirstDecisionFile(network))) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const ProposalFile proposal, ReadProposalFile(FirstDecisionFile(network)));
+  ASSIGN_OR_RETURN(MembersNow now, AskMembers(Profile(network, agency, "operator"), Remark));
+  ASSIGN_OR_RETURN(const ledger::Membership members, MembersFor(proposal, now.trust.genesis()));
+  ASSIGN_OR_RETURN(const Bytes decision, AssembleDecision(proposal, members));
+  ASSIGN_OR_RETURN(const DecisionResult result,
+                   SubmitDecision(*now.client, now.trust, decision, kReadyTimeoutMs, NoNote));
+  if (!result.carried_out)
+    return absl::UnavailableError("the network's first decision waits for " + result.waits_for);
+  // Offline verifiers must know the new rules.
+  ASSIGN_OR_RETURN(const Bytes genesis, ledger::EncodeGenesis(now.trust.genesis()));
+  RETURN_IF_ERROR(WriteTrustFile(TrustFile(network), genesis, now.trust.followed(), {}));
+  std::error_code ignored;  // it would be submitted again, which changes nothing
+  std::filesystem::remove(FirstDecisionFile(network), ignored);
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 absl::StatusOr<std::vector<std::string>> AgenciesOf(const Path& network) {
@@ -194,6 +191,30 @@ absl::StatusOr<std::vector<NodeFolder>> NodesOf(const Path& network) {
     nodes.push_back({folder.parent_path().filename().string(), folder, request.string()});
   }
   return nodes;
+}
+
+bool RunsIn(const Path& dir) {
+  return !NodeProcesses(ConfigIn(dir)).empty();
+}
+
+absl::Status StartIn(const Path& dir) {
+  if (RunsIn(dir)) return absl::OkStatus();
+  if (!files::FileExists(ConfigIn(dir).string())) {
+    return absl::NotFoundError(fmt::format("{} is missing", ConfigIn(dir).string()));
+  }
+  ASSIGN_OR_RETURN(Path program, Sibling("symbolond"));
+  return SpawnDetached({program.string(), "--config", ConfigIn(dir).string()}, LogIn(dir)).status();
+}
+
+absl::Status StopIn(const Path& dir) {
+  for (const pid_t pid : NodeProcesses(ConfigIn(dir))) RETURN_IF_ERROR(EndProcess(pid, kStopGraceMs));
+  // A node in a container, or under a debugger, is not found by its command line.
+  const pid_t holder = LockHolder(StoreLockIn(dir));
+  if (holder == 0) return absl::OkStatus();
+  return absl::FailedPreconditionError(
+      fmt::format("the node still runs: its store is in use by a process that is none of `symbolon network "
+                  "up`{}; end it there",
+                  holder > 1 ? fmt::format(" (process {})", holder) : ""));
 }
 
 bool NodeRuns(const Path& network, const std::string& agency) {
@@ -239,6 +260,7 @@ absl::StatusOr<std::vector<NodeFolder>> NetworkUp(const Path& network) {
   for (const NodeFolder& node : nodes) RETURN_IF_ERROR(storage::CheckFormat((node.dir / "data").string()));
   for (const NodeFolder& node : nodes) RETURN_IF_ERROR(StartIn(node.dir));
   RETURN_IF_ERROR(WaitForLeaderOf(nodes, kReadyTimeoutMs, /*leader_is_here=*/false).status());
+  RETURN_IF_ERROR(SubmitFirstDecision(network, nodes.front().agency));
   std::vector<NodeFolder> out;
   for (const NodeFolder& node : nodes) {
     const auto state = StateOf(node);  // it has answered a moment ago, and may be busy now

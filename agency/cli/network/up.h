@@ -33,6 +33,11 @@ absl::Status StopNode(const Path& network, const std::string& agency);
 absl::Status KillNode(const Path& network, const std::string& agency);
 bool NodeRuns(const Path& network, const std::string& agency);
 
+// The same for the node in any folder.
+absl::Status StartIn(const Path& dir);
+absl::Status StopIn(const Path& dir);
+bool RunsIn(const Path& dir);
+
 // Waits until every running node of `agencies` knows the same leader; the leader's agency. UNAVAILABLE after
 // `timeout_ms`, with the last lines of the log of a node that ended.
 absl::StatusOr<std::string> WaitForLeader(const Path& network, const std::vector<std::string>& agencies,

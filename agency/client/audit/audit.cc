@@ -11,6 +11,7 @@
 #include "client/audit/replay.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
 #include "ledger/index.h"
@@ -30,6 +31,35 @@ absl::StatusOr<Bytes> HeadIn(const std::string& file) {
   const Json head = json.is_object() ? json.value("head", Json()) : Json();
   if (head.is_string()) return FromBase64(head.get_ref<const std::string&>());
   return absl::InvalidArgumentError(file + ": has no field head: it says nothing about an earlier ledger");
+}
+
+// A bundle without a date still proves its decisions.
+LaterEntries KnownTo(const ledger::Trust& trust) {
+  LaterEntries known{0, 0, "the trust bundle"};
+  if (trust.date()) known = {trust.date()->head.head.size, trust.date()->time_ms, known.proved_by};
+  if (trust.followed().empty()) return known;
+  const auto last = ledger::DecodeEntryHeader(trust.followed().back());
+  return last.ok() && last->index > known.size ? LaterEntries{last->index, last->time_ms, known.proved_by}
+                                               : known;
+}
+
+LaterEntries KnownToOthers(const ClientProfile& profile, const ledger::Trust& trust) {
+  constexpr int kTimeoutMs = 3000;
+  LaterEntries known = KnownTo(trust);
+  for (const NodeHead& other : AskAllNodes(profile, trust, kTimeoutMs)) {
+    if (other.size > known.size) known = {other.size, other.time_ms, other.node.name};
+  }
+  return known;
+}
+
+// A node that is well may be a moment behind the others. Gives a smaller head in the end.
+absl::StatusOr<Bytes> HeadOfSize(api::Client& client, const Digest& network, uint64_t size) {
+  constexpr int kLagMs = 2000;
+  for (Patience patience(kLagMs);;) {
+    ASSIGN_OR_RETURN(api::NewestHead newest, client.Head());
+    const auto head = ledger::DecodeSignedHead(newest.head, network);
+    if (!head.ok() || head->head.size >= size || !patience.Wait()) return std::move(newest.head);
+  }
 }
 
 // What both audits begin with. The head has been verified.
@@ -180,14 +210,12 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
   ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   Audited out;
-  if (saved) {
-    out.head = saved->head;
-  } else {
-    ASSIGN_OR_RETURN(api::NewestHead newest, client->Head());
-    out.head = std::move(newest.head);
-  }
+  ASSIGN_OR_RETURN(const ledger::Trust before, LoadTrust(profile));
+  const LaterEntries known = KnownToOthers(profile, before);
+  ASSIGN_OR_RETURN(out.head, saved ? saved->head : HeadOfSize(*client, before.network(), known.size));
   ASSIGN_OR_RETURN(out.trust, LoadTrust(profile, *client));  // after the head: it knows who signed
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(out.head, *out.trust, "the node's newest head"));
+  if (known.size > end.head.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
                    StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), out));
   const auto add = [&](api::LedgerEntry entry) {
@@ -210,7 +238,8 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
 
 absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string& folder,
                                     const std::string& trust_file, const std::string& since_file,
-                                    Chronicle* chronicle, const std::string& progress_file) {
+                                    Chronicle* chronicle, const std::string& progress_file,
+                                    const std::function<void(const ledger::State&)>& take_state) {
   ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
   ASSIGN_OR_RETURN(ExportReader reader, ExportReader::Open(folder));
   Audited out;
@@ -222,12 +251,14 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
     observer.note("no --trust given: the export is checked against the genesis that came with it");
   }
   out.head = reader.head().head;
+  const LaterEntries known = KnownTo(*out.trust);
   if (const absl::Status head = CheckHead(reader, *out.trust); !head.ok()) {
     const uint64_t size = SizeInCheckpoint(reader.head().checkpoint);
     out.wrong_files.push_back({"head", size, size, fmt::format("is wrong: {}", std::string(head.message()))});
     return out;
   }
   const ledger::Head end = ledger::DecodeSignedHead(out.head, out.trust->network())->head;
+  if (known.size > end.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
                    StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), out));
   const absl::Status replayed = ReplayExport(reader, end.size, *replay);
@@ -255,6 +286,7 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
     ASSIGN_OR_RETURN(out.altered, ledger::DecodeEntryHeader(entry.header));
     return out;
   }
+  if (take_state) take_state(replay->auditor().state());
   const std::vector<uint64_t>& members = replay->auditor().state().membership().history;
   ASSIGN_OR_RETURN(out.wrong_files, CheckOtherFiles(reader, *out.trust, end, members));
   ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size, !members.empty()));

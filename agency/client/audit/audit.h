@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +15,13 @@
 #include "ledger/auditor.h"
 
 namespace symbolon {
+
+// Entries that are proved to follow those that were audited.
+struct LaterEntries {
+  uint64_t size = 0;  // of the ledger, at least
+  uint64_t time_ms = 0;
+  std::string proved_by;  // "the trust bundle", or a node's name
+};
 
 struct Audited {
   ledger::AuditReport report;
@@ -28,6 +36,7 @@ struct Audited {
   bool own_genesis = false;             // the genesis came with the export
   std::optional<ledger::Trust> trust;   // by which the head was checked
   std::optional<ledger::Head> earlier;  // with which the ledger was compared
+  std::optional<LaterEntries> later;
   bool Agrees() const { return !report.finding && wrong_files.empty(); }
 };
 
@@ -38,7 +47,7 @@ struct Audited {
 // In `progress_file` an audit notes how far it is. If the file is there already, the audit goes on from there, and comes to the
 // same result as one without a pause. The caller removes the file in the end. Empty: none.
 
-// Streams every entry from the profile's node, up to its newest final head.
+// Streams every entry from the profile's node, up to its newest final head. The other agencies' nodes say whether there are more.
 absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
                                   const std::string& since_file, Chronicle* chronicle = nullptr,
                                   const std::string& progress_file = "");
@@ -50,9 +59,10 @@ absl::StatusOr<Json> EntriesBefore(const ClientProfile& profile, uint64_t before
 
 // Reads every file of an export. `trust_file` says which network it must be of. When it is empty, the
 // export's own genesis is taken: that proves that the export is sound in itself, and not which network it is
-// of. A note says so.
+// of. A note says so. `take_state` gets the state after the last entry, if the entries are sound.
 absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string& folder,
                                     const std::string& trust_file, const std::string& since_file,
-                                    Chronicle* chronicle = nullptr, const std::string& progress_file = "");
+                                    Chronicle* chronicle = nullptr, const std::string& progress_file = "",
+                                    const std::function<void(const ledger::State&)>& take_state = nullptr);
 
 }  // namespace symbolon

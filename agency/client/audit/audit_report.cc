@@ -44,6 +44,14 @@ std::string DescribeIssued(const ledger::AuditReport& report, const std::string&
                      of(report.revoked_by_issuer), of(report.suspended_by_issuer));
 }
 
+std::string DescribeMissing(const Audited& audit) {
+  const LaterEntries& later = *audit.later;
+  return fmt::format(
+      "up to entry {} of {}, which is of {}. {} later entries were not audited: {} proves them, as of {}",
+      audit.report.entries, later.size, TimeText(audit.report.last_time_ms),
+      later.size - audit.report.entries, later.proved_by, TimeText(later.time_ms));
+}
+
 Json AuditJson(const Audited& audit) {
   const ledger::AuditReport& r = audit.report;
   Json rejected = Json::object(), signers = Json::array(), wrong = Json::array();
@@ -78,6 +86,12 @@ Json AuditJson(const Audited& audit) {
                {"signed_by", signers},
                {"wrong_files", wrong},
                {"unknown_files", audit.unknown_files}};
+  json["missing"] = nullptr;
+  if (audit.later && audit.Agrees()) {
+    json["missing"] = {{"entries", audit.later->size - r.entries},
+                       {"as_of", TimeText(audit.later->time_ms)},
+                       {"proved_by", audit.later->proved_by}};
+  }
   if (r.finding) {
     json["finding"] = {{"entry_index", r.finding->entry_index},
                        {"agency", r.finding->agency},

@@ -1,5 +1,5 @@
 #pragma once
-// What an audit has found, for programs and for a court. Both depend on the ledger, its signed head and the options alone: who
+// What an audit has found, for programs and for a court. Both depend on the ledger, its signed heads and the options alone: who
 // repeats an audit gets the same report.
 
 #include <string>
@@ -14,6 +14,9 @@ Json AuditJson(const Audited& audit);
 // The file, what is wrong with it, and which entries that is about.
 std::string Describe(const WrongFile& file);
 std::string Describe(const ledger::AuditFinding& finding);
+
+// Of an audit with `later`: up to where the history is sound, and how much is missing.
+std::string DescribeMissing(const Audited& audit);
 
 // Plain text in lines of at most 78 characters, for a printer.
 std::string AuditText(const Audited& audit);

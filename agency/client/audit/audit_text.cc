@@ -68,6 +68,11 @@ void TellResult(const Audited& audit, Page& page) {
       "attestation). Each office's computer (node) keeps a copy. One entry can hold thousands of "
       "attestations. A fingerprint (SHA-256) of data changes completely if one letter changes.");
   page.Blank();
+  if (audit.Agrees() && audit.later) {
+    page.Paragraph("Result: ONLY A PART WAS AUDITED.");
+    page.Paragraph(fmt::format("The ledger is sound {}.", DescribeMissing(audit)));
+    return;
+  }
   if (audit.Agrees()) {
     page.Paragraph("Result: THE LEDGER IS SOUND.");
     page.Paragraph("Nothing was changed, and every entry was allowed.");

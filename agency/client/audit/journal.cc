@@ -154,6 +154,46 @@ absl::Status ReadNode(const JournalSource& source, const ClientProfile& profile,
   return why;
 }
 
+// Writes what a node shows: a file for each day and one for the head, or the head and all lines in one file.
+class JournalWriter {
+ public:
+  JournalWriter(std::string out, bool one_file) : out_(std::move(out)), one_file_(one_file) {}
+
+  absl::Status Write(const api::JournalPage& page) {
+    if (!page.head.empty()) head_ = page.head;
+    if (page.lines.empty()) return absl::OkStatus();
+    if (!file_) {
+      RETURN_IF_ERROR(one_file_ ? Begin(out_, head_) : BeginDay(page.day));
+    } else if (day_ != page.day && !one_file_) {
+      RETURN_IF_ERROR(file_->Finish());
+      RETURN_IF_ERROR(BeginDay(page.day));
+    }
+    return file_->Append(page.lines);
+  }
+
+  absl::Status Finish() {
+    if (file_) RETURN_IF_ERROR(file_->Finish());
+    return one_file_ ? absl::OkStatus() : files::WriteFileAtomically(Path(out_) / "head", head_);
+  }
+
+ private:
+  absl::Status BeginDay(uint32_t day) {
+    day_ = day;
+    return Begin(Path(out_) / ledger::JournalDayName(day), "");
+  }
+  absl::Status Begin(const std::string& path, ByteView first) {
+    ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, 0600));
+    file_.emplace(std::move(file));
+    return file_->Append(first);
+  }
+
+  const std::string out_;
+  const bool one_file_;
+  std::optional<files::GrowingFile> file_;
+  uint32_t day_ = 0;
+  Bytes head_;
+};
+
 }  // namespace
 
 absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source, const OnPage& on_page,
@@ -176,6 +216,18 @@ absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source, const OnPa
   RETURN_IF_ERROR(profile ? ReadNode(source, *profile, trust->registry(), take) : ReadExport(source, take));
   ASSIGN_OR_RETURN(JournalFacts facts, checker.Finish());
   facts.are_missing = source.first_day == 0 && facts.first_line > 1;
+  return facts;
+}
+
+absl::StatusOr<JournalFacts> ExportJournal(const JournalSource& source, const std::string& out,
+                                           bool one_file) {
+  if (!one_file) RETURN_IF_ERROR(files::CreateDirectories(out));
+  JournalWriter writer(out, one_file);
+  ASSIGN_OR_RETURN(JournalFacts facts,
+                   ReadJournal(
+                       source, [&](const api::JournalPage& page) { return writer.Write(page); },
+                       [](const ledger::JournalLine&) {}));
+  RETURN_IF_ERROR(writer.Finish());
   return facts;
 }
 

@@ -45,6 +45,10 @@ absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source,
                                          const std::function<absl::Status(const api::JournalPage&)>& on_page,
                                          const std::function<void(const ledger::JournalLine&)>& on_line);
 
+// Reads it, and writes an export.
+absl::StatusOr<JournalFacts> ExportJournal(const JournalSource& source, const std::string& out,
+                                           bool one_file);
+
 // "birth:strict"
 std::string LookupKindText(uint16_t record_type, uint16_t profile);
 

@@ -19,6 +19,7 @@ namespace {
 
 // Programs that know single proposals alone must not take the first step for the whole.
 constexpr char kAdmissionFormat[] = "symbolon-admission/v1";
+constexpr char kReplacementFormat[] = "symbolon-replacement/v1";
 constexpr size_t kMaxAdmissionSteps = 3;
 
 // Any change that is under way will be carried out by then, or the node's step is rejected and can be submitted again.
@@ -70,6 +71,32 @@ bool IsStepBeforeNode(const ledger::Action& action, const std::string& agency, c
   return change->agency.id == agency && now.FindAgency(agency) == nullptr;
 }
 
+// The words name the agency once, so the old node must be its own.
+bool IsReplacement(const std::vector<ledger::Proposal>& steps, const ledger::Registry& now) {
+  if (steps.size() != 2) return false;
+  const auto* const add = std::get_if<ledger::AddNode>(&steps[0].action);
+  const auto* const remove = std::get_if<ledger::RemoveNode>(&steps[1].action);
+  const auto old = remove == nullptr ? std::nullopt : now.FindNode(remove->number);
+  return add != nullptr && old && old->agency->id == add->agency;
+}
+
+absl::StatusOr<Admission> InSteps(const std::vector<ledger::Action>& actions, const ledger::Trust& now) {
+  Admission admission;
+  ledger::Membership members = now.membership();
+  for (const ledger::Action& action : actions) {
+    const uint64_t version = members.version;
+    ASSIGN_OR_RETURN(members, AfterStep(members, action));
+    admission.steps.push_back({ledger::EncodeProposal({members.network, version, action}), {}});
+  }
+  admission.steps.front().membership = now.followed();
+  return admission;
+}
+
+bool HasFormatOfSteps(const Json& json) {
+  return json.is_object() && (json.value("format", Json()) == kAdmissionFormat ||
+                              json.value("format", Json()) == kReplacementFormat);
+}
+
 std::string WordsOfStep(const ledger::Action& action, const ledger::Registry& now) {
   if (const auto* const change = std::get_if<ledger::ChangeAgency>(&action)) {
     const std::vector<std::string> types = RecordTypeNamesOf(change->agency);
@@ -100,8 +127,10 @@ std::string WhyVoid(const AdmissionCourse& course, size_t decided, const ledger:
   if (decided == course.proposals.size()) return "";
   // A node that is behind knows fewer decisions, and the leader judges.
   if (now.membership().version <= course.proposals[decided].registry_version) return "";
-  return "another decision came first. Propose it again with symbolon member propose admit, which leaves out "
-         "what is decided";
+  const bool replaces = std::holds_alternative<ledger::RemoveNode>(course.proposals.back().action);
+  return fmt::format(
+      "another decision came first. Propose it again with symbolon {}, which leaves out what is decided",
+      replaces ? "network replace-node" : "member propose admit");
 }
 
 size_t StillMissing(const ledger::SignatureCount& count) {
@@ -115,26 +144,24 @@ absl::StatusOr<Admission> ProposeAdmission(const Founder& founder, const ledger:
   ASSIGN_OR_RETURN(const std::vector<ledger::Action> actions,
                    ActionsThatAdmit(founder, now.registry(), threshold));
   RETURN_IF_ERROR(CheckFitsWith(founder, now.registry()));
-  Admission admission;
-  ledger::Membership members = now.membership();
-  for (const ledger::Action& action : actions) {
-    const uint64_t version = members.version;
-    ASSIGN_OR_RETURN(members, AfterStep(members, action));
-    admission.steps.push_back({ledger::EncodeProposal({members.network, version, action}), {}});
-  }
-  admission.steps.front().membership = now.followed();
-  return admission;
+  return InSteps(actions, now);
+}
+
+absl::StatusOr<Admission> ProposeReplacement(const ledger::AddNode& next, uint64_t old_number,
+                                             const ledger::Trust& now) {
+  ASSIGN_OR_RETURN(Admission replacement, InSteps({next, ledger::RemoveNode{old_number}}, now));
+  replacement.is_replacement = true;
+  return replacement;
 }
 
 bool IsAdmissionFile(const std::string& file) {
-  const Json json = ParseJson(files::ReadWholeFile(file, kMaxProposalBytes).value_or(""));
-  return json.is_object() && json.value("format", Json()) == kAdmissionFormat;
+  return HasFormatOfSteps(ParseJson(files::ReadWholeFile(file, kMaxProposalBytes).value_or("")));
 }
 
 absl::StatusOr<Admission> ReadAdmissionFile(const std::string& file) {
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxProposalBytes));
   const Json json = ParseJson(text);
-  if (!json.is_object() || json.value("format", Json()) != kAdmissionFormat) {
+  if (!HasFormatOfSteps(json)) {
     return absl::InvalidArgumentError(fmt::format(
         "{}: not an admission (format {}). symbolon member propose admit makes one", file, kAdmissionFormat));
   }
@@ -142,7 +169,7 @@ absl::StatusOr<Admission> ReadAdmissionFile(const std::string& file) {
   if (!steps.is_array() || steps.empty() || steps.size() > kMaxAdmissionSteps) {
     return absl::InvalidArgumentError(file + ": field steps is not a list of one to three proposals");
   }
-  Admission admission;
+  Admission admission{{}, json["format"] == kReplacementFormat};
   for (const Json& step : steps) {
     ASSIGN_OR_RETURN(admission.steps.emplace_back(), ProposalFromJson(step, file));
   }
@@ -150,7 +177,8 @@ absl::StatusOr<Admission> ReadAdmissionFile(const std::string& file) {
 }
 
 absl::Status WriteAdmissionFile(const std::string& file, const Admission& admission) {
-  Json json = {{"format", kAdmissionFormat}, {"steps", Json::array()}};
+  Json json = {{"format", admission.is_replacement ? kReplacementFormat : kAdmissionFormat},
+               {"steps", Json::array()}};
   for (const ProposalFile& step : admission.steps) {
     ASSIGN_OR_RETURN(json["steps"].emplace_back(), ProposalToJson(step));
   }
@@ -159,27 +187,30 @@ absl::Status WriteAdmissionFile(const std::string& file, const Admission& admiss
 
 absl::StatusOr<AdmissionCourse> CourseOf(const Admission& admission, const ledger::Genesis& genesis) {
   absl::Status is_other = absl::InvalidArgumentError(
-      "the steps of this proposal do not admit one agency with its steward and its node: let it be proposed "
-      "again");
+      fmt::format("the steps of this proposal do not {}: let it be proposed again",
+                  admission.is_replacement ? "replace one node of one agency"
+                                           : "admit one agency with its steward and its node"));
   AdmissionCourse course;
   for (const ProposalFile& step : admission.steps) {
     ASSIGN_OR_RETURN(course.proposals.emplace_back(), step.Decode());
   }
-  const auto* const add =
-      course.proposals.empty() ? nullptr : std::get_if<ledger::AddNode>(&course.proposals.back().action);
+  if (course.proposals.empty()) return is_other;
+  const auto* const add = std::get_if<ledger::AddNode>(
+      &(admission.is_replacement ? course.proposals.front() : course.proposals.back()).action);
   if (add == nullptr) return is_other;
   course.node = *add;
   ASSIGN_OR_RETURN(course.members.emplace_back(), MembersFor(admission.steps.front(), genesis));
+  if (admission.is_replacement && !IsReplacement(course.proposals, course.before())) return is_other;
   for (const ledger::Proposal& proposal : course.proposals) {
     const ledger::Membership now = course.members.back();
-    const bool fits = &proposal == &course.proposals.back() ||
+    const bool fits = admission.is_replacement || &proposal == &course.proposals.back() ||
                       IsStepBeforeNode(proposal.action, add->agency, *now.registry);
     if (!fits || proposal.network != now.network || proposal.registry_version != now.version) return is_other;
     auto next = AfterStep(now, proposal.action);
     if (!next.ok()) return absl::InvalidArgumentError(next.status().message());
     course.members.push_back(*std::move(next));
   }
-  if (course.after().FindAgency(add->agency)->nodes.size() != 1) return is_other;
+  if (!admission.is_replacement && course.after().FindAgency(add->agency)->nodes.size() != 1) return is_other;
   return course;
 }
 
@@ -226,18 +257,29 @@ absl::StatusOr<Json> DescribeAdmission(const Admission& admission, const ledger:
     signatures = std::max(signatures, count.good.size());
     if (i >= decided && StillMissing(count) > StillMissing(worst)) worst = count;
     // The threshold that counts is the one after the policy's step.
-    if (std::holds_alternative<ledger::ChangeAgency>(action)) continue;
+    if (std::holds_alternative<ledger::ChangeAgency>(action) || admission.is_replacement) continue;
     for (std::string& warning : WarningsOf(course.members[i], action)) warnings.insert(std::move(warning));
   }
   const ledger::Agency& agency = *course.after().FindAgency(course.node.agency);
-  const std::string digest = MemberDigest(course.after(), agency);
-  const std::string says = fmt::format("{}. The digest of the .founder file of {} is {}",
-                                       fmt::join(words, ". Then: "), agency.id, digest);
+  const std::string digest = admission.is_replacement ? "" : MemberDigest(course.after(), agency);
+  std::string says = fmt::format("{}", fmt::join(words, ". Then: "));
+  Json parts = {{"kind", "admit_agency"}, {"agency", agency.id}, {"name", agency.display_name}};
+  if (admission.is_replacement) {
+    parts = {{"kind", "replace_node"},
+             {"agency", agency.id},
+             {"node", course.node.node.name},
+             {"address", course.node.node.address},
+             {"name", course.before()
+                          .FindNode(std::get<ledger::RemoveNode>(course.proposals.back().action).number)
+                          ->node->name}};
+  } else {
+    says += fmt::format(". The digest of the .founder file of {} is {}", agency.id, digest);
+  }
+  parts["details"] = says;
   return Json{
       {"ok", true},
       {"says", says},
-      {"action",
-       {{"kind", "admit_agency"}, {"agency", agency.id}, {"name", agency.display_name}, {"details", says}}},
+      {"action", parts},
       {"digest", digest},
       {"steps", steps},
       {"registry_version", course.members.front().version},

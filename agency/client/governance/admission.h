@@ -1,6 +1,7 @@
 #pragma once
 // A later state joins in one signing round: one file proposes its agency, its steward and its node. These are ordinary decisions on
-// successive versions of the registry (docs/founding.md).
+// successive versions of the registry (docs/founding.md). A node is replaced in the same way: the new one is admitted, and the old one
+// removed.
 
 #include <absl/status/statusor.h>
 
@@ -17,6 +18,7 @@ struct Admission {
   // In this order: the agency, the policy with its steward, its node. Those that were decided before it was proposed are left out.
   // Only the first one has `membership`.
   std::vector<ProposalFile> steps;
+  bool is_replacement = false;  // then the steps are: the new node, and the removal of the old one
 };
 
 // `threshold`: of the stewards afterwards; 0: as it is, but at least a majority. AlreadyExists when the agency is a member, unless an
@@ -24,7 +26,11 @@ struct Admission {
 absl::StatusOr<Admission> ProposeAdmission(const Founder& founder, const ledger::Trust& now,
                                            size_t threshold);
 
-// Whether the file calls itself an admission.
+// FailedPrecondition when the members cannot decide it.
+absl::StatusOr<Admission> ProposeReplacement(const ledger::AddNode& next, uint64_t old_number,
+                                             const ledger::Trust& now);
+
+// Whether the file calls itself an admission or a replacement.
 bool IsAdmissionFile(const std::string& file);
 // InvalidArgument, naming file and field.
 absl::StatusOr<Admission> ReadAdmissionFile(const std::string& file);
@@ -34,7 +40,7 @@ absl::Status WriteAdmissionFile(const std::string& file, const Admission& admiss
 struct AdmissionCourse {
   std::vector<ledger::Proposal> proposals;  // of the steps
   std::vector<ledger::Membership> members;  // before each step, and after the last
-  ledger::AddNode node;                     // of the last step
+  ledger::AddNode node;                     // that it admits
 
   const ledger::Registry& before() const { return *members.front().registry; }
   const ledger::Registry& after() const { return *members.back().registry; }

@@ -54,6 +54,21 @@ std::string WarnOfTooFewVoters(const ledger::Registry& now, const ledger::Regist
   return "Three voters remain. One liar can then fork the ledger, and withstanding one needs four";
 }
 
+// The registry does not say which node has the seed.
+std::string WarnOfLookups(const ledger::Registry& now, const Action& action) {
+  const auto* const add = std::get_if<ledger::AddNode>(&action);
+  const auto* const remove = std::get_if<ledger::RemoveNode>(&action);
+  const auto removed = remove == nullptr ? std::nullopt : now.FindNode(remove->number);
+  const ledger::Agency* const agency = add != nullptr ? now.FindAgency(add->agency)
+                                       : removed      ? removed->agency
+                                                      : nullptr;
+  if (agency == nullptr || agency->lookup.keys.empty()) return "";
+  return fmt::format(
+      "Look-ups and passport checks in the records of {0} need a node of {0} that has its lookup.seed. "
+      "symbolon network replace-node carries it over",
+      agency->id);
+}
+
 // An agency's named clients count as long as the steward does who signed their list.
 void WarnOfNamedClients(const Policy& now, const Action& action, std::vector<std::string>& warnings) {
   const auto* const change = std::get_if<ledger::ChangePolicy>(&action);
@@ -78,7 +93,7 @@ std::vector<std::string> AgenciesLosingTheirVote(const Membership& now, const Ac
   return {agencies.begin(), agencies.end()};
 }
 
-std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars) {
+std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars, bool is_new) {
   const size_t voters = now.voters().size();
   if (voters <= 3 * liars) return {};
   const auto may_fail = [voters](size_t f) { return ToleranceOf(voters, f).failed; };
@@ -87,17 +102,25 @@ std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t li
                   "{}). The network must keep at "
                   "least {} voters",
                   may_fail(liars), voters, may_fail(now.liars), liars, now.liars, 3 * liars + 1)};
+  if (voters == 3 * liars + 1) {
+    costs.push_back(
+        fmt::format("Nobody can leave a network of {} voters until another has joined, and a state that "
+                    "switches off keeps its seat. "
+                    "{} voters are recommended",
+                    voters, voters + 2));
+  }
   if (now.liars > 0) return costs;
   costs.emplace_back(
       "One liar can then neither halt nor fork the network. This cannot be undone. Each receipt takes one "
       "more round trip between the nodes");
+  if (is_new) return costs;
   costs.emplace_back(
       "Version 0.1.0 then refuses all papers, also older ones, online and with any newer trust bundle. "
       "Upgrade all verifiers, desks, mirrors, learners and auditors first");
   return costs;
 }
 
-std::vector<std::string> WarningsOf(const Membership& now, const Action& action) {
+std::vector<std::string> WarningsOf(const Membership& now, const Action& action, bool is_new) {
   std::vector<std::string> warnings;
   for (const std::string& agency : AgenciesLosingTheirVote(now, action)) {
     warnings.push_back(fmt::format(
@@ -109,8 +132,9 @@ std::vector<std::string> WarningsOf(const Membership& now, const Action& action)
   warnings.push_back(WarnOfMinority(*then.registry));
   warnings.push_back(WarnOfTooFewVoters(*now.registry, *then.registry));
   WarnOfNamedClients(*now.registry, action, warnings);
+  warnings.push_back(WarnOfLookups(*now.registry, action));
   if (const auto* const change = std::get_if<ledger::ChangeTolerance>(&action))
-    std::ranges::move(CostsOfTolerance(*now.registry, change->liars), std::back_inserter(warnings));
+    std::ranges::move(CostsOfTolerance(*now.registry, change->liars, is_new), std::back_inserter(warnings));
   std::erase(warnings, "");
   return warnings;
 }

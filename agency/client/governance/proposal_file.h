@@ -26,6 +26,8 @@ struct ProposalFile {
   // them without a network.
   std::vector<Bytes> membership = {};
 
+  bool is_founding = false;  // the first decision of a new network, which has no programs of older versions
+
   // What the bytes say.
   absl::StatusOr<ledger::Proposal> Decode() const { return ledger::DecodeProposal(proposal); }
 };
@@ -36,6 +38,9 @@ absl::Status WriteProposalFile(const std::string& file, const ProposalFile& prop
 // The same as a part of the file `file`.
 absl::StatusOr<ProposalFile> ProposalFromJson(const Json& json, const std::string& file);
 absl::StatusOr<Json> ProposalToJson(const ProposalFile& proposal);
+
+// That the new network with this id withstands so many liars.
+ProposalFile FirstProposal(const Digest& network, uint8_t liars);
 
 // The members whom the proposal changes. InvalidArgument when it is another network's, or the file does not lead to them.
 absl::StatusOr<ledger::Membership> MembersFor(const ProposalFile& file, const ledger::Genesis& genesis);

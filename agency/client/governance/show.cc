@@ -100,7 +100,8 @@ absl::StatusOr<Json> DescribeProposal(const ProposalFile& file, const ledger::Me
       {"who_must_sign", WhoMustSign(count)},
       {"problem", is_possible ? "" : WhyNot(now, proposal.action, verdict)},
       {"agencies_losing_their_vote", is_possible ? AgenciesLosingTheirVote(now, proposal.action) : Words()},
-      {"warnings", is_possible || comes_later ? WarningsOf(now, proposal.action) : Words()}};
+      {"warnings",
+       is_possible || comes_later ? WarningsOf(now, proposal.action, file.is_founding) : Words()}};
 }
 
 }  // namespace symbolon

@@ -210,6 +210,28 @@ absl::StatusOr<Bytes> GetFromWeb(http::Connection& web, const std::string& url, 
                        : absl::InvalidArgumentError(what + ": name the web port of a node or mirror");
 }
 
+// The files are judged by all that the post knows. So a bundle that leaves out a change of voters cannot bring their keys back.
+absl::StatusOr<Synced> TakeOver(
+    const std::string& bundle, const ledger::Trust& brought,
+    const std::function<absl::StatusOr<ProvedSnapshot>(const ledger::Trust&)>& prove, const Post& post) {
+  ASSIGN_OR_RETURN(const files::FileDescriptor lock, LockPost(post));
+  ASSIGN_OR_RETURN(const std::optional<ledger::Trust> own, TrustOf(post));
+  ledger::Trust trust = own.value_or(brought);
+  if (brought.network() != trust.network()) return OtherNetwork(bundle, brought.network(), trust.network());
+  const std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(SnapshotBeside(post.bundle), trust, NoNote);
+  RETURN_IF_ERROR(Annotate(Merge(brought, trust), bundle));
+  ASSIGN_OR_RETURN(const ProvedSnapshot next, prove(trust));
+  if (kept) RETURN_IF_ERROR(MayReplace(*kept, next));
+  if (next.head.newer_registry) {
+    return absl::InvalidArgumentError(bundle + ": lacks changes of the members that the snapshot covers");
+  }
+  static_cast<void>(trust.SetDate(next.statuses.head()));  // it is verified
+  RETURN_IF_ERROR(KeepTrust(post, trust));
+  ASSIGN_OR_RETURN(Synced synced, KeepAll(post, trust, next));
+  synced.is_first = !own;
+  return synced;
+}
+
 }  // namespace
 
 Post PostOf(const std::string& profile) {
@@ -277,25 +299,17 @@ absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, con
   return SyncFrom({follow, read}, post, observer);
 }
 
-// The files are judged by all that the post knows. So a bundle that leaves out a change of voters cannot bring their keys back.
 absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post) {
   ASSIGN_OR_RETURN(const ledger::Trust brought, ReadTrustFile(bundle));
-  ASSIGN_OR_RETURN(const files::FileDescriptor lock, LockPost(post));
-  ASSIGN_OR_RETURN(const std::optional<ledger::Trust> own, TrustOf(post));
-  ledger::Trust trust = own.value_or(brought);
-  if (brought.network() != trust.network()) return OtherNetwork(bundle, brought.network(), trust.network());
-  const std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(SnapshotBeside(post.bundle), trust, NoNote);
-  RETURN_IF_ERROR(Annotate(Merge(brought, trust), bundle));
-  ASSIGN_OR_RETURN(const ProvedSnapshot next, ReadSnapshotFile(snapshot, trust));
-  if (kept) RETURN_IF_ERROR(MayReplace(*kept, next));
-  if (next.head.newer_registry) {
-    return absl::InvalidArgumentError(bundle + ": lacks changes of the members that the snapshot covers");
-  }
-  static_cast<void>(trust.SetDate(next.statuses.head()));  // it is verified
-  RETURN_IF_ERROR(KeepTrust(post, trust));
-  ASSIGN_OR_RETURN(Synced synced, KeepAll(post, trust, next));
-  synced.is_first = !own;
-  return synced;
+  return TakeOver(
+      bundle, brought, [&](const ledger::Trust& trust) { return ReadSnapshotFile(snapshot, trust); }, post);
+}
+
+absl::StatusOr<Synced> Import(const ledger::Trust& brought, ledger::StatusSnapshot statuses,
+                              const Post& post) {
+  return TakeOver(
+      "the export", brought, [&](const ledger::Trust& trust) { return Prove(std::move(statuses), trust); },
+      post);
 }
 
 }  // namespace symbolon::offline

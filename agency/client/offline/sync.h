@@ -15,6 +15,7 @@
 #include "api/backend.h"
 #include "client/observer.h"
 #include "ledger/proofs/trust.h"
+#include "ledger/snapshot/status_snapshot.h"
 
 namespace symbolon::offline {
 
@@ -56,5 +57,8 @@ absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, con
 
 // Takes over the two files that another post has synced.
 absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post);
+// The same with what they hold.
+absl::StatusOr<Synced> Import(const ledger::Trust& brought, ledger::StatusSnapshot statuses,
+                              const Post& post);
 
 }  // namespace symbolon::offline

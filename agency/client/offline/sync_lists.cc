@@ -10,6 +10,7 @@
 
 #include "base/status_macros.h"
 #include "client/connect.h"
+#include "client/documents/jwt.h"
 #include "client/documents/list_cache.h"
 #include "client/files.h"
 #include "client/offline/snapshot_file.h"
@@ -17,11 +18,39 @@
 namespace symbolon::offline {
 namespace {
 
-absl::StatusOr<std::vector<Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node) {
+// A registrar may have handed a list to any node of its agency, also to a mirror.
+absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documents::ListCache& cache,
+                           int64_t now_s) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
+  std::multimap<std::string, std::future<absl::StatusOr<std::map<uint64_t, Bytes>>>> asked;  // by agency
+  for (const ledger::Member& node : trust.membership().in_force.members)
+    asked.emplace(node.agency, std::async(std::launch::async, ListsAtNode, profile, node.name));
+  if (!profile.mirror.empty())
+    asked.emplace(profile.agency, std::async(std::launch::async, ListsAtNode, profile, profile.node));
+  std::map<std::string, absl::Status> outcomes;
+  for (auto& [agency, answer] : asked) {
+    const auto tokens = answer.get();
+    absl::Status& outcome = outcomes.try_emplace(agency, tokens.status()).first->second;
+    if (!tokens.ok()) continue;
+    outcome = absl::OkStatus();
+    for (const auto& [number, token] : *tokens) {
+      // A node also keeps the lists of offices that have stopped signing.
+      const absl::Status taken = cache.Take(token, documents::Issuers(trust), now_s);
+      if (!absl::IsFailedPrecondition(taken)) outcome.Update(taken);
+    }
+  }
+  absl::Status first;
+  for (const auto& [agency, outcome] : outcomes) first.Update(Annotate(outcome, agency));
+  return first;
+}
+
+}  // namespace
+
+absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node) {
   constexpr int kTimeoutMs = 10'000;
   constexpr size_t kMostLists = 20'000, kMostBytes = 64 << 20;
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, kTimeoutMs));
-  std::vector<Bytes> tokens;
+  std::map<uint64_t, Bytes> tokens;
   for (uint64_t first = 0, bytes = 0; bytes < kMostBytes;) {
     const absl::StatusOr<Bytes> lines = client->ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first});
     if (absl::IsInvalidArgument(lines.status()) || absl::IsUnimplemented(lines.status()))
@@ -36,39 +65,17 @@ absl::StatusOr<std::vector<Bytes>> ListsAtNode(const ClientProfile& profile, con
       if (!absl::SimpleAtoi(list.first, &number) || number < first || tokens.size() == kMostLists)
         return absl::DataLossError(node + " gives status lists that make no sense");
       first = number + 1;
-      tokens.push_back(list.second);
+      tokens[number] = list.second;
     }
   }
   return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");
 }
 
-// A registrar may have handed a list to any node of its agency, also to a mirror.
-absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documents::ListCache& cache,
-                           int64_t now_s) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
-  std::multimap<std::string, std::future<absl::StatusOr<std::vector<Bytes>>>> asked;  // by agency
-  for (const ledger::Member& node : trust.membership().in_force.members)
-    asked.emplace(node.agency, std::async(std::launch::async, ListsAtNode, profile, node.name));
-  if (!profile.mirror.empty())
-    asked.emplace(profile.agency, std::async(std::launch::async, ListsAtNode, profile, profile.node));
-  std::map<std::string, absl::Status> outcomes;
-  for (auto& [agency, answer] : asked) {
-    const absl::StatusOr<std::vector<Bytes>> tokens = answer.get();
-    absl::Status& outcome = outcomes.try_emplace(agency, tokens.status()).first->second;
-    if (!tokens.ok()) continue;
-    outcome = absl::OkStatus();
-    for (const Bytes& token : *tokens) {
-      // A node also keeps the lists of offices that have stopped signing.
-      const absl::Status taken = cache.Take(token, documents::Issuers(trust), now_s);
-      if (!absl::IsFailedPrecondition(taken)) outcome.Update(taken);
-    }
-  }
-  absl::Status first;
-  for (const auto& [agency, outcome] : outcomes) first.Update(Annotate(outcome, agency));
-  return first;
+int64_t SigningTimeOfList(ByteView token) {
+  const auto jwt = documents::ReadJwt(token, "ES256");
+  if (!jwt.ok() || !jwt->payload.contains("iat") || !jwt->payload["iat"].is_number_integer()) return 0;
+  return jwt->payload["iat"].get<int64_t>();
 }
-
-}  // namespace
 
 absl::Status ImportLists(const std::string& bundle, const Post& post) {
   ASSIGN_OR_RETURN(const ledger::Trust trust, ReadNewestTrustFile(post.bundle));

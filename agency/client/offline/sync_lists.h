@@ -5,10 +5,12 @@
 #include <absl/status/status.h>
 #include <absl/time/time.h>
 
+#include <map>
 #include <string>
 #include <vector>
 
 #include "client/offline/sync.h"
+#include "client/profile.h"
 
 namespace symbolon::offline {
 
@@ -20,6 +22,11 @@ struct ListSources {
   bool web = false;    // for the other lists that the post or its profile has seen, and those at `addresses`
   std::vector<std::string> addresses = {};
 };
+
+// All that one node has, by their numbers. Nothing is verified.
+absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node);
+// What a list says of itself, in seconds since 1970. 0: it cannot be read.
+int64_t SigningTimeOfList(ByteView token);
 
 absl::Status SyncLists(const Post& post, const ListSources& sources);
 // Takes the lists beside another trust bundle.

@@ -56,7 +56,8 @@ std::string_view WhyName(Why why) {
                                          "no_zone",
                                          "zone_differs",
                                          "zone_revoked",
-                                         "offices_disagree"};
+                                         "offices_disagree",
+                                         "not_searchable"};
   return kNames[static_cast<size_t>(why)];
 }
 

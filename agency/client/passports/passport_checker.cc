@@ -212,7 +212,7 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
       ASSIGN_OR_RETURN(const LookupTags tags, lines_.at(office.id)->Ask(key, options.purpose, inputs));
       const TagSearch search{office.id, key.record_type, options.linearizable, options.limits};
       ASSIGN_OR_RETURN(auto records, FindTagged(*own_node, search, tags.tags, followed));
-      return OfficeReply{std::move(records), tags.left_today};
+      return OfficeReply{std::move(records), tags.left_today, tags.incomplete};
     };
     list.inquiry.Run(ask, [&](size_t which, const Finding& finding) {
       for (const size_t index : list.places[which]) findings.Set(index, finding);

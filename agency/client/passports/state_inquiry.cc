@@ -90,6 +90,7 @@ struct Matches {
 
   std::vector<PresentationResult> records;
   std::optional<Obstacle> obstacle;  // the first
+  std::string untagged_at = {};      // an office that has records which this way does not find yet
 };
 
 struct Open {
@@ -163,6 +164,17 @@ Finding UnlessDisputed(const Matches& matches, Finding finding) {
   return finding;
 }
 
+// `matches`: of the widest way in which the offices have answered.
+Finding Missed(const Matches& matches) {
+  if (matches.untagged_at.empty()) return {.outcome = Outcome::kNotRegistered};
+  Finding finding{.outcome = Outcome::kNotAsked};
+  Explain({Why::kNotSearchable, matches.untagged_at,
+           fmt::format("nothing was found, but some documents of {} are not searchable yet",
+                       matches.untagged_at)},
+          finding);
+  return finding;
+}
+
 // A correction leaves a revoked record behind, so a revoked match counts last.
 Finding Conclude(const Open& open) {
   if (const auto* record = open.zone.With(Status::kValid))
@@ -187,7 +199,7 @@ Finding Conclude(const Open& open) {
     Explain(*open.zone.obstacle, finding);
     return finding;
   }
-  if (!open.number.obstacle) return {.outcome = Outcome::kNotRegistered};
+  if (!open.number.obstacle) return Missed(IsVisa(*open.passport) ? open.zone : open.number);
   // An office that offers only the zone has said all that it ever says.
   const bool is_offered =
       open.number.obstacle->why != Why::kNoKey && open.number.obstacle->why != Why::kNotPermitted;
@@ -196,7 +208,7 @@ Finding Conclude(const Open& open) {
   } else if (open.zone.obstacle) {
     Explain(open.zone.obstacle->why == Why::kNoKey ? *open.number.obstacle : *open.zone.obstacle, finding);
   } else {
-    finding.outcome = Outcome::kNotRegistered;
+    return Missed(open.zone);
   }
   return finding;
 }
@@ -224,8 +236,9 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
     if (reply.ok()) {
       way.left_today = reply->left_today;
       for (size_t i = 0; i < count; ++i) {
-        std::vector<PresentationResult>& records = MatchesOf(way, *all[done++]).records;
-        records.insert(records.end(), reply->records[i].begin(), reply->records[i].end());
+        Matches& matches = MatchesOf(way, *all[done++]);
+        matches.records.insert(matches.records.end(), reply->records[i].begin(), reply->records[i].end());
+        if (reply->incomplete) matches.untagged_at = way.office->id;
       }
     } else if (!absl::IsPermissionDenied(reply.status())) {
       way.Close(absl::IsDataLoss(reply.status()) ? Why::kBadAnswer : Why::kNoAnswer,

@@ -28,6 +28,7 @@ struct Queries {
 struct OfficeReply {
   std::vector<std::vector<identity::PresentationResult>> records;  // for each input
   uint32_t left_today = 0;
+  bool incomplete = false;  // as in LookupTags
 };
 // One call with at most api::kMaxLookups inputs. PermissionDenied: the budget does not cover them all.
 using AskOffice = std::function<absl::StatusOr<OfficeReply>(

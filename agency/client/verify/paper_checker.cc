@@ -22,6 +22,8 @@ namespace {
 
 // Long enough to get past one node that is down.
 constexpr std::chrono::seconds kWaitForNodes{3};
+// The voters sign every ten seconds.
+constexpr uint64_t kOldForNodeMs = 600'000;
 
 absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
   std::string without_address;
@@ -88,6 +90,7 @@ Json PaperJson(const CheckedPaper& paper) {
   if (paper.issuer_has_left) json["issuer_has_left"] = true;
   if (paper.fell_back) json["offline"] = true;
   if (paper.by_snapshot) json["by_snapshot"] = true;
+  if (paper.is_stale_online) json["clock_may_be_wrong"] = true;
   return json;
 }
 
@@ -130,6 +133,7 @@ absl::Status PaperChecker::Take(absl::StatusOr<Connection> reached) {
 
 absl::Status PaperChecker::Refresh() {
   trust_.reset();
+  predecessors_.reset();
   if (sources_.link != nullptr) link_state_ = sources_.link->state();
   absl::Status status = sources_.profile.empty() ? ReadBundle()
                         : sources_.link != nullptr
@@ -314,6 +318,22 @@ absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const Ch
   return paper;
 }
 
+absl::Status PaperChecker::AskPredecessors(std::string_view text, const CheckOptions& options,
+                                           const Prepared& prepared, CheckedPaper& paper) {
+  const bool is_document = documents::IsDocument(text);
+  if (!is_document && !prepared.presentation.ok()) return absl::OkStatus();
+  if (!predecessors_)
+    predecessors_.emplace(
+        sources_.bundle.empty() ? offline::PostOf(sources_.profile).bundle : sources_.bundle, note_);
+  identity::VerifyOptions limits = options.limits;
+  limits.now_ms = NowMs();
+  limits.signatures = 0;  // the number is meant for the voters of today
+  ASSIGN_OR_RETURN(auto former,
+                   predecessors_->Judge(text, is_document ? nullptr : &*prepared.presentation, limits));
+  if (former) paper.result = *std::move(former);
+  return absl::OkStatus();
+}
+
 absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, const CheckOptions& options,
                                                       Prepared& prepared) {
   RETURN_IF_ERROR(RefreshIfDue());
@@ -332,7 +352,10 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, con
     judged = Judge(text, options, prepared);
   }
   ASSIGN_OR_RETURN(CheckedPaper paper, std::move(judged));
+  if (const auto& facts = paper.result.facts; facts && facts->attestation_number && asks())
+    paper.is_stale_online = facts->age_ms > kOldForNodeMs;
   if (paper.result.reason == ledger::Verdict::kReplaced && asks()) AddSuccessor(*client_, *trust_, paper);
+  if (!paper.result.facts) RETURN_IF_ERROR(AskPredecessors(text, options, prepared, paper));
   ASSIGN_OR_RETURN(paper.chip, CompareChip(options.chip, NowMs(), paper.result));
   if (paper.result.facts && paper.result.reason != ledger::Verdict::kRevoked) {
     const ledger::Agency* const issuer = trust_->registry().FindAgency(paper.result.facts->issuer);

@@ -18,6 +18,7 @@
 #include "client/observer.h"
 #include "client/offline/known_statuses.h"
 #include "client/offline/post_link.h"
+#include "client/offline/predecessors.h"
 #include "client/passports/passport_checker.h"
 #include "client/revocation.h"
 #include "client/verify/chip_report.h"
@@ -58,7 +59,9 @@ struct CheckedPaper {
   // Both are set if the text is a machine-readable zone that can be read.
   std::optional<passports::Zone> zone = {};
   std::optional<passports::Finding> passport = {};
-  std::string_view validity = {};               // ValidityOf
+  std::string_view validity = {};  // ValidityOf
+  bool is_stale_online =
+      false;  // a node has just answered with an old status: the network or this clock is wrong
   bool is_training = false;                     // the network is
   std::optional<NewestVersion> successor = {};  // of a paper that was replaced, as a node says
 };
@@ -126,6 +129,8 @@ class PaperChecker {
   absl::StatusOr<CheckedPaper> CheckShown(std::string_view text, const CheckOptions& options,
                                           Prepared& prepared);
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
+  absl::Status AskPredecessors(std::string_view text, const CheckOptions& options, const Prepared& prepared,
+                               CheckedPaper& paper);
   absl::Status ReadBundle();
   bool asks() const { return client_ && !sources_.by_snapshot; }
   Basis basis() const { return {asks(), trust_->followed().size()}; }
@@ -144,10 +149,11 @@ class PaperChecker {
   offline::LinkState link_state_;  // at that time
   bool is_training_ = false;
   std::optional<documents::ListCache> lists_;
-  std::optional<offline::KnownStatuses> statuses_;    // with a bundle
-  std::future<absl::StatusOr<Connection>> reaching_;  // with a link: an attempt that took too long
-  std::future<NodeAnswers> asking_;                   // likewise
-  std::future<bool> probe_;                           // without a link: whether a node answers again
+  std::optional<offline::KnownStatuses> statuses_;     // with a bundle
+  std::optional<offline::Predecessors> predecessors_;  // read when a paper is not proved
+  std::future<absl::StatusOr<Connection>> reaching_;   // with a link: an attempt that took too long
+  std::future<NodeAnswers> asking_;                    // likewise
+  std::future<bool> probe_;                            // without a link: whether a node answers again
   passports::PassportChecker passports_{sources_.profile, note_};
 };
 

@@ -109,8 +109,8 @@ absl::Status NoteNewAsOfTable(Vault& vault, uint64_t count) {
 absl::Status CheckJurisdiction(Vault& vault, const Intent& intent, const Plan& plan) {
   const Actor& actor = vault.log().actor();
   if (actor.office == 0) return absl::OkStatus();
-  if (plan.lost_to_revoke != nullptr || plan.format0 || !plan.holds_to_release.empty() ||
-      plan.transaction.size() > intent.records.count())
+  if (plan.lost_to_revoke != nullptr || plan.predecessor != nullptr || plan.ends_move || plan.format0 ||
+      !plan.holds_to_release.empty() || plan.transaction.size() > intent.records.count())
     return CheckIsStateWide(actor);
   for (const auto* const ids : {&plan.to_suspend, &plan.to_reinstate, &plan.to_revoke, &plan.to_erase}) {
     for (const uint64_t id : *ids) RETURN_IF_ERROR(vault.CheckMayChange(id));
@@ -140,6 +140,9 @@ absl::StatusOr<PublishedBatch> Attest(Registrar& registrar, Vault& vault, Plan p
 // What ends a certificate goes first: it must not wait for a record that the ledger refuses.
 absl::StatusOr<Applied> CarryOut(Registrar& registrar, Vault& vault, const Intent& intent, Plan plan) {
   RETURN_IF_ERROR(CheckJurisdiction(vault, intent, plan));
+  if (plan.predecessor != nullptr) RETURN_IF_ERROR(registrar.BeginMove(*plan.predecessor));
+  if (plan.ends_move) RETURN_IF_ERROR(registrar.EndMove());
+  if (plan.predecessor != nullptr || plan.ends_move) return Applied();
   if (!plan.transaction.empty()) return SendTransaction(registrar, vault, intent, plan);
   if (plan.lost_to_revoke != nullptr) RETURN_IF_ERROR(registrar.RevokeLost(*plan.lost_to_revoke));
   RETURN_IF_ERROR(StoreDecisions(vault, plan));

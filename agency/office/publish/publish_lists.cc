@@ -128,6 +128,10 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
   for (const uint64_t number : due) {
     const MergedVault* const merged =
         number >> kMergedShift == 0 ? nullptr : &vault.merged().at((number >> kMergedShift) - 1);
+    if (merged != nullptr && merged->is_of_predecessor) {
+      RETURN_IF_ERROR(vault.MarkListSigned(number, registrar.Now()));
+      continue;
+    }
     const auto [lists, secret] = OwnerOfLists(vault, merged, ListsOf(registrar.profile()));
     const uint64_t list = number - (merged == nullptr ? 0 : merged->List(0));
     if (list >= api::MaxListsOf(lists.office)) {

@@ -95,7 +95,9 @@ absl::Status Registrar::LockKey(bool quietly) {
   ++turns_;
   RETURN_IF_ERROR(vault_.Refresh());
   profile_.merged_offices.clear();
-  for (const MergedVault& merged : vault_.merged()) profile_.merged_offices.push_back(merged.ledger_office);
+  for (const MergedVault& merged : vault_.merged()) {
+    if (!merged.is_of_predecessor) profile_.merged_offices.push_back(merged.ledger_office);
+  }
   return absl::OkStatus();
 }
 
@@ -324,14 +326,11 @@ absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
   for (const uint64_t first : pending) {
     ASSIGN_OR_RETURN(VaultBatch batch, vault_.PendingBatch(first));
     ASSIGN_OR_RETURN(const ledger::SignedBatch header, ledger::DecodeSignedBatch(batch.signed_batch));
-    // This network would reject it for good, and its secrets would be deleted.
-    if (header.header.network != trust_->network()) {
-      return absl::FailedPreconditionError(fmt::format(
-          "{} belongs to another network: give the profile of that network, or another vault (vault = "
-          "\"FILE\" in the profile)",
-          vault_.file()));
-    }
-    if (const uint32_t office = ledger::OfficeOfKey(header.header.key_id); office != OfficeOf(profile_)) {
+    if (header.header.network != trust_->network()) {  // the predecessor has never had it
+      ASSIGN_OR_RETURN(const uint64_t next, client_->NextSequence(profile_.agency, profile_.batch_key_id));
+      RETURN_IF_ERROR(MakeAnew(batch, next));
+    } else if (const uint32_t office = ledger::OfficeOfKey(header.header.key_id);
+               office != OfficeOf(profile_)) {
       return absl::FailedPreconditionError(fmt::format(
           "{} is not this office's vault; move it away: it is that of office {}", vault_.file(), office));
     }
@@ -361,6 +360,9 @@ absl::StatusOr<std::vector<api::AttestationStatus>> Registrar::StatusesNow(
 // What a thief has revoked must not make the ledger refuse the transaction: it would be tried again for ever.
 absl::StatusOr<std::vector<uint64_t>> Registrar::ChangeStatus(std::vector<ledger::StatusChange> changes) {
   constexpr auto kRevoked = api::AttestationStatus::kRevoked;
+  std::erase_if(changes, [](const ledger::StatusChange& change) {
+    return change.attestation_number >= kOfPredecessor;
+  });
   std::vector<uint64_t> numbers, successors;
   for (const ledger::StatusChange& change : changes) {
     numbers.push_back(change.attestation_number);

@@ -19,11 +19,16 @@
 #include "office/rules/plan.h"
 #include "office/vault/vault.h"
 
+namespace symbolon {
+struct LastExport;
+}
+
 namespace symbolon::office {
 
 struct RegistrarOptions {
   int retry_for_ms = 120'000;  // while the network is away
   std::function<void(const std::string&)> note = [](const std::string&) {};
+  bool moves_vault = false;  // to this network (reissue.h). Any other registrar refuses the vault meanwhile
 };
 
 struct PublishedBatch {
@@ -127,6 +132,10 @@ class Registrar {
   };
   const CaughtUp& caught_up() const { return caught_up_; }
 
+  // Takes over what the predecessor's export knows and the vault does not, and makes the vault this network's.
+  absl::Status BeginMove(LastExport& predecessor);
+  absl::Status EndMove() { return vault_.EndMove(); }
+
   // With the newest batch key, which may have been made since the program read its profile.
   const ClientProfile& profile() const { return profile_; }
   api::Client& client() { return *client_; }
@@ -145,7 +154,16 @@ class Registrar {
   // This office has published it, and the vault lacks it.
   absl::StatusOr<bool> IsLost(uint64_t attestation);
   absl::Status ReadClock();
+  // For the versions after this id: applies the erasures and restrictions that the vault has lost, and gives `note` the status of
+  // each other one.
+  absl::Status CatchUpWith(
+      const std::function<absl::StatusOr<std::vector<api::AttestationStatus>>(const std::vector<uint64_t>&)>&
+          statuses_of,
+      const std::function<absl::Status(uint64_t id, uint64_t attestation, ledger::Status)>& note,
+      uint64_t after);
   absl::Status CatchUp();
+  absl::Status TakeBatchesOf(LastExport& predecessor);
+  absl::Status TakeStatusesOf(LastExport& predecessor);
   absl::Status NoteChangeByOthers(uint64_t id, uint64_t attestation, ledger::Status status);
   // Leaves out those that have the status already, or are revoked. Returns the revoked ones that should not be.
   // FailedPrecondition for another office's.

@@ -8,25 +8,16 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/ledger_clock.h"
 #include "client/patience.h"
 #include "office/publish/registrar.h"
 
 namespace symbolon::office {
 
-// An old head may also come from a node that is cut off, or has just started. A linearizable read tells these apart.
 absl::Status Registrar::ReadClock() {
-  for (const bool is_second : {false, true}) {
-    if (is_second) RETURN_IF_ERROR(client_->Verify(0, {api::Freshness::Mode::kLinearizable, 0}).status());
-    ASSIGN_OR_RETURN(const api::NewestHead newest, client_->Head());
-    RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
-    RETURN_IF_ERROR(SetDate(newest.head, client_->NodeName(), *trust_));
-    const auto error = static_cast<int64_t>(NowMs() - trust_->date()->time_ms);
-    const bool agrees = std::abs(error) <= static_cast<int64_t>(ledger::kClocksDifferMs);
-    if (!agrees && !is_second) continue;
-    head_ms_ = trust_->date()->time_ms;
-    clock_error_ms_ = agrees ? 0 : error;
-    break;
-  }
+  ASSIGN_OR_RETURN(const LedgerClock clock, ReadLedgerClock(*client_, *trust_));
+  head_ms_ = clock.head_ms;
+  clock_error_ms_ = clock.error_ms;
   return absl::OkStatus();
 }
 

@@ -1,6 +1,7 @@
 // The part of Registrar that compares the vault with the ledger: after a loss, a restore or a theft.
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <utility>
 
@@ -60,14 +61,12 @@ uint64_t LastUnlinkedSuspended(const std::vector<LostBatch>& batches,
 
 // With another office's vault, all of our own records would look lost.
 absl::Status Registrar::CheckVaultIsOurs() {
+  if (!(options_.moves_vault && vault_.is_moving() &&
+        vault_.Network().value_or(std::nullopt) == trust_->network()))
+    RETURN_IF_ERROR(vault_.CheckNetwork(trust_->network()));
   if (vault_is_ours_) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::optional<AttestedBatch> batch, vault_.NextBatch(0));
   if (!batch) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const Bytes sent, vault_.SignedBatchAt(batch->first));
-  if (const auto first = ledger::DecodeSignedBatch(sent);
-      first.ok() && first->header.network != trust_->network())
-    return absl::FailedPreconditionError(
-        vault_.file() + " belongs to another network, where its numbers mean other records: move it away");
   absl::Status own = CheckOwnAttestations(profile_, *client_, trust_->registry(), {batch->first_attestation});
   const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency);
   vault_is_ours_ = own.ok() && agency != nullptr && HasOffices(*agency);  // else nothing was asked
@@ -261,16 +260,26 @@ absl::Status Registrar::CatchUp() {
   ASSIGN_OR_RETURN(const std::optional<uint64_t> after, notes.RestoringAfter());
   if (!after) return absl::OkStatus();
   RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
+  return CatchUpWith(std::bind_front(&Registrar::StatusesNow, this),
+                     std::bind_front(&Registrar::NoteChangeByOthers, this), *after);
+}
+
+absl::Status Registrar::CatchUpWith(
+    const std::function<absl::StatusOr<std::vector<api::AttestationStatus>>(const std::vector<uint64_t>&)>&
+        statuses_of,
+    const std::function<absl::Status(uint64_t id, uint64_t attestation, ledger::Status)>& note,
+    uint64_t after) {
+  RecoveryNotes notes(vault_);
   ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
   RETURN_IF_ERROR(notes.EndErasedNumbers(erasures));
-  for (uint64_t last = *after;;) {
+  for (uint64_t last = after;;) {
     ASSIGN_OR_RETURN(const std::vector<DueChange> some, vault_.Attested(last, ledger::kMaxStatusChanges));
     if (some.empty()) return notes.EndRestoring();
     last = some.back().id;
     std::vector<uint64_t> numbers, erased;
     numbers.reserve(some.size());
     for (const DueChange& version : some) numbers.push_back(version.attestation);
-    ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now, StatusesNow(numbers));
+    ASSIGN_OR_RETURN(const std::vector<api::AttestationStatus> now, statuses_of(numbers));
     for (size_t i = 0; i < some.size(); ++i) {
       if (erasures.contains(notes.RestrictionMark(numbers[i])))
         RETURN_IF_ERROR(RestrictAgain(vault_, some[i].id));
@@ -278,7 +287,7 @@ absl::Status Registrar::CatchUp() {
         ASSIGN_OR_RETURN(const Version version, vault_.Get(some[i].id));
         if (!version.erased) erased.push_back(version.id);
       } else if (now[i] <= api::AttestationStatus::kSuspended) {
-        RETURN_IF_ERROR(NoteChangeByOthers(some[i].id, numbers[i], static_cast<ledger::Status>(now[i])));
+        RETURN_IF_ERROR(note(some[i].id, numbers[i], static_cast<ledger::Status>(now[i])));
       }
     }
     const OfficeLog::As as_ledger = AsLedger(vault_.log());

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/audit/last_export.h"
 #include "ledger/entries/batch_limits.h"
 #include "office/publish/apply.h"
 #include "office/publish/known.h"
@@ -51,7 +52,11 @@ absl::Status ReissueInSteps(const ApplyStep& step, Registrar& registrar, Vault& 
   for (size_t i = 0; i < ids.size();) {
     ChangeState state;
     ASSIGN_OR_RETURN(state.named.emplace_back(), ReadStored(vault, ids[i]));
-    const bool waits = state.named[0].version.undecided.has_value();
+    StoredVersion& old = state.named[0];
+    // A move takes suspended records along, whoever has suspended them. They stay so.
+    const bool waits =
+        old.version.undecided && !(vault.is_moving() && old.version.standing == Standing::kValid);
+    if (vault.is_moving()) old.in_register = InRegister::kValid;
     // Others may have worked meanwhile.
     if (auto decided = Decide({Act::kReissue, {ids[i]}}, std::move(state), registrar.Now());
         decided.ok() && !waits) {
@@ -71,7 +76,52 @@ absl::Status ReissueInSteps(const ApplyStep& step, Registrar& registrar, Vault& 
   return publish();
 }
 
+// The valid versions that only the predecessor has attested.
+absl::StatusOr<std::vector<uint64_t>> LeftBehind(Vault& vault, Reattested& count) {
+  std::vector<uint64_t> ids;
+  for (uint64_t last = 0;;) {
+    ASSIGN_OR_RETURN(const std::vector<DueChange> valid, vault.Valid(last, ledger::kMaxBatchCount));
+    if (valid.empty()) return ids;
+    last = valid.back().id;
+    for (const DueChange& one : valid) {
+      ASSIGN_OR_RETURN(const Version version, vault.Get(one.id));
+      if (version.erased) continue;
+      ASSIGN_OR_RETURN(const bool is_suspended, vault.IsSuspended(one.attestation));
+      ++(is_suspended ? count.suspended : count.valid);
+      if (one.attestation >= kOfPredecessor) ids.push_back(one.id);
+    }
+  }
+}
+
 }  // namespace
+
+absl::StatusOr<Reattested> Reattest(Registrar& registrar, Vault& vault, LastExport& predecessor,
+                                    const std::function<void(uint64_t done, uint64_t total)>& on_progress) {
+  ASSIGN_OR_RETURN(const std::optional<Digest> own, vault.Network());
+  const bool has_begun = own == registrar.trust().network();
+  if (!own || (has_begun && !vault.is_moving())) {
+    return absl::FailedPreconditionError(
+        vault.file() + " has no records that wait for this network. Is it the predecessor's vault?");
+  }
+  if (!has_begun && own != predecessor.trust.network()) {
+    return absl::InvalidArgumentError(predecessor.folder +
+                                      " is not an export of the network that the vault belongs to");
+  }
+  RETURN_IF_ERROR(registrar.CheckClock());
+  ASSIGN_OR_RETURN(const uint64_t end, vault.NextId());
+  Reattested count;
+  const auto steps = [&](const ApplyStep& step) -> absl::Status {
+    if (!has_begun) RETURN_IF_ERROR(step({.predecessor = &predecessor}).status());
+    RETURN_IF_ERROR(BeginPublishing(registrar, vault).status());
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, LeftBehind(vault, count));
+    RETURN_IF_ERROR(
+        ReissueInSteps(step, registrar, vault, ids, [&](uint64_t done) { on_progress(done, ids.size()); }));
+    return step({.ends_move = true}).status();
+  };
+  RETURN_IF_ERROR(ApplyInSteps(
+      registrar, vault, {Act::kReissue, {{Act::kReissue, end - 1}}, IdRanges::Span(1, end - 1)}, steps));
+  return count;
+}
 
 absl::Status ReissueAll(Registrar& registrar, Vault& vault, const std::vector<uint64_t>& ids,
                         const std::function<void(uint64_t done)>& on_progress) {

@@ -1,5 +1,5 @@
 #pragma once
-// New certificates for everybody. Whoever has copied the vault can show the old ones.
+// New certificates for everybody: because whoever has copied the vault can show the old ones, or because their network has ended.
 
 #include <absl/status/statusor.h>
 
@@ -21,5 +21,15 @@ absl::StatusOr<OldCertificates> FindOldCertificates(Registrar& registrar, Vault&
 // Attests them once more, in the place of the old versions. If it breaks off, FindOldCertificates finds the rest.
 absl::Status ReissueAll(Registrar& registrar, Vault& vault, const std::vector<uint64_t>& ids,
                         const std::function<void(uint64_t done)>& on_progress);
+
+// The records that the vault has on the successor.
+struct Reattested {
+  uint64_t valid = 0;
+  uint64_t suspended = 0;
+};
+// Moves a vault to the registrar's network, and attests its records there. What the vault or the predecessor's export calls revoked
+// is left out, and what either calls suspended stays so. If it breaks off, the same call goes on. The registrar needs `moves_vault`.
+absl::StatusOr<Reattested> Reattest(Registrar& registrar, Vault& vault, LastExport& predecessor,
+                                    const std::function<void(uint64_t done, uint64_t total)>& on_progress);
 
 }  // namespace symbolon::office

@@ -9,6 +9,10 @@
 #include "office/rules/authorize.h"
 #include "office/vault/vault.h"
 
+namespace symbolon {
+struct LastExport;
+}
+
 namespace symbolon::office {
 
 struct Lost;
@@ -63,6 +67,10 @@ struct Plan {
   const Lost* lost_to_revoke = nullptr;
   std::vector<HeldRecord> rows_to_end{};
   std::vector<uint64_t> holds_to_release{};
+
+  // Of a move to a successor network.
+  LastExport* predecessor = nullptr;
+  bool ends_move = false;
 };
 
 }  // namespace symbolon::office

@@ -104,6 +104,8 @@ class Database {
 
   // Returns when all that this connection has read would survive a failover, and it still has its turn (below).
   virtual absl::Status Settle() { return absl::OkStatus(); }
+  // Of a server: why a commit would fail or wait now. It does not wait itself.
+  virtual absl::Status CheckWrites() { return absl::OkStatus(); }
   // Of a server: one connection at a time has the turn to sign, in the order in which they ask. It ends with its connection, and
   // then all else fails until EndTurn. False: another has it, and `waits` is not set.
   virtual absl::StatusOr<bool> TakeTurn(bool /*waits*/) { return true; }

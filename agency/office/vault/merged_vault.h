@@ -33,6 +33,8 @@ struct MergedVault {
   bool has_ended_numbers = false;  // without a record
   bool has_shapeless = false;      // among these (Vault::LastShapelessMs)
 
+  bool is_of_predecessor = false;  // its office and its lists are those of a network that has ended
+
   bool Has(uint64_t id) const { return id > offset && id - offset <= count; }
   uint64_t List(uint64_t own_list) const { return number << kMergedShift | own_list; }
 };

@@ -102,6 +102,19 @@ class Postgres final : public Database {
   // The standby gets the log in order. So it has all earlier commits, also those whose wait was cut short.
   absl::Status Settle() override { return Execute("UPDATE format SET number = number"); }
 
+  // Any user sees the rows of pg_stat_replication, though not their details.
+  absl::Status CheckWrites() override {
+    ASSIGN_OR_RETURN(Statement get,
+                     Use("SELECT CASE WHEN pg_is_in_recovery() THEN 1 WHEN "
+                         "current_setting('synchronous_standby_names') <> '' "
+                         "AND NOT EXISTS (SELECT 1 FROM pg_stat_replication) THEN 2 ELSE 0 END"));
+    RETURN_IF_ERROR(get.Step().status());
+    if (get.Integer(0) == 0) return absl::OkStatus();
+    return absl::UnavailableError(get.Integer(0) == 1
+                                      ? "this server is a standby"
+                                      : "it waits for its synchronous standby, and none is connected");
+  }
+
   // The timeout takes the turn from a program that hangs. It is longer than a registrar's patience with the network.
   absl::StatusOr<bool> TakeTurn(bool waits) override {
     const std::string sql = waits ? fmt::format("SELECT true FROM pg_advisory_lock({})", kTurnLock)

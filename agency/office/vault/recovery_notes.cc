@@ -130,8 +130,13 @@ absl::StatusOr<bool> RecoveryNotes::HasEnded(uint64_t number_key) {
   return get.Bind(0, number_key).Step();
 }
 
+// A mark stays the same when the vault moves, and the successor's numbers get others.
 std::string RecoveryNotes::ErasureMark(uint64_t attestation) const {
-  return fmt::format("{:016x}", vault_.key().NumberHash(fmt::format("erased {}", attestation)));
+  const bool is_number = attestation != kOfNumbers;
+  const uint64_t network = is_number ? vault_.moves() - attestation / kOfPredecessor : 0;
+  const std::string name = fmt::format("erased {}", is_number ? attestation % kOfPredecessor : attestation);
+  return fmt::format("{:016x}",
+                     vault_.key().NumberHash(network == 0 ? name : fmt::format("{} in {}", name, network)));
 }
 
 absl::Status RecoveryNotes::NoteErasures(const std::vector<uint64_t>& ids) {

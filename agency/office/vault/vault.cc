@@ -98,6 +98,8 @@ absl::StatusOr<identity::Credential> Vault::Credential(uint64_t id) {
   ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
   // Until the ledger has its suspension, the voters would sign that it is valid.
   ASSIGN_OR_RETURN(const bool waits, InheritsSuspension(id));
+  if (row.first_attestation >= kOfPredecessor)
+    return absl::FailedPreconditionError("this version is of the network that has ended");
   if (!row.first_attestation || waits) {
     return absl::FailedPreconditionError(
         "this record is still on its way to the ledger: run `symbolon publish` again");
@@ -397,8 +399,8 @@ absl::StatusOr<std::vector<uint64_t>> Vault::PublishedBetween(uint64_t from_ms, 
 absl::StatusOr<std::optional<AttestedBatch>> Vault::NextBatch(uint64_t after) {
   ASSIGN_OR_RETURN(Statement get,
                    database_->Use("SELECT first, count, attestation FROM batches WHERE first > ? AND "
-                                  "length(receipt) > 0 ORDER BY first LIMIT 1"));
-  ASSIGN_OR_RETURN(const bool found, get.Bind(0, after).Step());
+                                  "length(receipt) > 0 AND attestation + 0 < ? ORDER BY first LIMIT 1"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, after).Bind(1, kOfPredecessor).Step());
   if (!found) return std::nullopt;
   return AttestedBatch{get.Integer(0), static_cast<uint32_t>(get.Integer(1)), get.Integer(2)};
 }

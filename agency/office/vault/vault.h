@@ -35,6 +35,9 @@ namespace symbolon::office {
 class OfficeLog;
 struct Deed;
 
+// A vault that has moved to a successor network adds this to the numbers of its former attestations and entries, once for each move.
+inline constexpr uint64_t kOfPredecessor = 1'000'000'000'000'000;
+
 // A version without what it says about a person.
 struct Version {
   uint64_t id = 0;
@@ -214,7 +217,7 @@ class Vault {
   }
   // The valid versions of the actor's office that were published from one time to before another. All, without an office.
   absl::StatusOr<std::vector<uint64_t>> PublishedBetween(uint64_t from_ms, uint64_t to_ms);
-  // The first batch after this id of which the vault has the records.
+  // The first batch after this id of which the vault has the records, on its present network.
   absl::StatusOr<std::optional<AttestedBatch>> NextBatch(uint64_t after);
   // Of the batch with this id.
   absl::StatusOr<Bytes> SignedBatchAt(uint64_t first);
@@ -279,10 +282,25 @@ class Vault {
   absl::StatusOr<std::vector<uint64_t>> DueLists();
   absl::Status MarkListSigned(uint64_t list, uint64_t now_ms);
 
+  // Whose attestations it has. Nothing while it has none.
+  absl::StatusOr<std::optional<Digest>> Network();
+  // FailedPrecondition (`other_network`) if that is another one, or a move to this one is not finished.
+  absl::Status CheckNetwork(const Digest& network);
+  // From now on it belongs to the successor, which has none of its attestations yet (office/publish/reissue.h).
+  absl::Status BeginMove(const Digest& successor);
+  absl::Status EndMove();
+  bool is_moving() const { return moves_.is_under_way; }
+  uint64_t moves() const { return moves_.count; }
+
+  // The lists that were signed, and when; 0: one is due.
+  absl::StatusOr<std::map<uint64_t, uint64_t>> SignedLists();
+
   // FailedPrecondition on a server, which makes its own backups.
   absl::Status CheckIsFile() const;
   // Writes a copy that opens with the passphrase.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
+  // When the last one was written; 0: never.
+  absl::StatusOr<uint64_t> LastBackupMs();
   // Why the last scheduled backup has failed. Empty: it has not.
   absl::StatusOr<Bytes> BackupFailure() {
     return SealedSetting("backup failure", VaultKey::Sealed::kBackupFailure);
@@ -303,9 +321,10 @@ class Vault {
   absl::Status InOneCommit(const std::function<void()>& work);
   // As in database.h.
   absl::Status AwaitStandby() { return database_->Settle(); }
+  absl::Status CheckWrites() { return database_->CheckWrites(); }
   absl::StatusOr<bool> TakeTurn(bool waits) { return database_->TakeTurn(waits); }
   void EndTurn() { database_->EndTurn(); }
-  // Reads again what changes seldom: which numbers repeat, and which vaults were merged.
+  // Reads again what changes seldom: which numbers repeat, which vaults were merged, and its network.
   absl::Status Refresh();
 
   bool is_on_server() const { return database_->is_server(); }
@@ -326,10 +345,18 @@ class Vault {
   friend class Sessions;
   friend class Staff;
   struct BatchRow;
+  struct Moves {
+    uint64_t count = 0;
+    std::optional<Digest> network;
+    uint64_t merged_before = 0;  // so many vaults, before the last one
+    bool is_under_way = false;
+  };
 
   Vault(std::unique_ptr<Database> database, VaultKey key);
   Settings settings() { return Settings(*database_); }
   absl::Status Upgrade();
+  absl::Status ReadMoves();
+  absl::Status WriteMoves(const Moves& moves);
   // Within a transaction, as all that follow.
   absl::Status BeginSharing();
   // False: it has them, or needs none.
@@ -390,6 +417,7 @@ class Vault {
   std::map<uint64_t, uint64_t> last_shapeless_ms_;  // by record type; 0: any
   std::atomic<uint64_t> local_types_ = 0;           // OfficePolicy::local_types
   std::vector<MergedVault> merged_;
+  Moves moves_;
   std::string erasures_file_;
 };
 

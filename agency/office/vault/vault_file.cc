@@ -121,7 +121,8 @@ absl::Status Vault::Upgrade() {
 absl::Status Vault::Refresh() {
   ASSIGN_OR_RETURN(const OfficePolicy policy, Offices(*this).Policy());
   local_types_ = policy.local_types;
-  return ReadMergedVaults(*database_, key_, merged_);
+  RETURN_IF_ERROR(ReadMergedVaults(*database_, key_, merged_));
+  return ReadMoves();
 }
 
 absl::Status Vault::BeginSharing() {
@@ -178,6 +179,11 @@ absl::Status Vault::CheckIsFile() const {
 
 absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
   RETURN_IF_ERROR(CheckIsFile());
+  // Nothing would link its records to those that were attested after it, and revoked since.
+  RETURN_IF_ERROR(ReadMoves());
+  if (is_moving())
+    return absl::FailedPreconditionError(
+        "the vault is moving to a successor network: finish `symbolon records reattest` first");
   if (files::FileExists(file)) return absl::AlreadyExistsError(file + " exists: name another file");
   ASSIGN_OR_RETURN(const Bytes locked, key_.LockWithPassphrase(passphrase));
   const std::string unfinished = file + ".unfinished";
@@ -194,6 +200,11 @@ absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {
     return files::ErrnoStatus(errno, "renaming", unfinished);
   RETURN_IF_ERROR(files::SyncDirectory(std::filesystem::absolute(file).parent_path().string()));
   return settings().Set("backup", time_ms);  // the log also has those that failed
+}
+
+absl::StatusOr<uint64_t> Vault::LastBackupMs() {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> time_ms, settings().Number("backup"));
+  return time_ms.value_or(0);
 }
 
 absl::Status Vault::ChangeLock(ByteView passphrase, const std::string& key_file) {

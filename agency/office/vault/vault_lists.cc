@@ -20,6 +20,15 @@ absl::StatusOr<std::vector<uint64_t>> Vault::DueLists() {
   return get.Integers();
 }
 
+absl::StatusOr<std::map<uint64_t, uint64_t>> Vault::SignedLists() {
+  ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT list, time FROM status_lists"));
+  for (std::map<uint64_t, uint64_t> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    all[get.Integer(0)] = get.Integer(1);
+  }
+}
+
 absl::Status Vault::MarkListSigned(uint64_t list, uint64_t now_ms) {
   ASSIGN_OR_RETURN(
       Statement set,

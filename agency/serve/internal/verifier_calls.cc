@@ -89,6 +89,7 @@ absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUp
     issuer.set_issuer(finding.issuer);
     issuer.set_answer(FindingKindName(finding.kind));
     issuer.set_by(std::string(finding.by));
+    issuer.set_incomplete(finding.incomplete);
     if (finding.left_today) issuer.set_left_today(*finding.left_today);
     if (!finding.why.ok()) Fill(finding.why, *issuer.mutable_error());
     for (const identity::PresentationResult& record : finding.records)

@@ -146,6 +146,8 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kOfficesDisagree, "offices_disagree",
      "One office has a valid record of this document, but another has revoked or suspended it."},
     {Verdict::kRecordExpired, "record_expired", "The record is genuine, but its last day is over."},
+    {Verdict::kFormerNetwork, "former_network",
+     "The record is genuine, but its network has ended: nobody could revoke it there since."},
 });
 
 const VerdictInfo* Find(Verdict verdict) {

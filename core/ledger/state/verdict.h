@@ -137,6 +137,7 @@ enum class Verdict : uint16_t {
   kOfficesDisagree = 261,
 
   kRecordExpired = 270,
+  kFormerNetwork = 271,
 };
 
 struct VerdictInfo {

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { about, type About, agencies, beginAnew, comeFromProvider, DeskError, logOut, remember } from './desk';
 import { Approvals } from './pages/approvals';
 import { Check } from './pages/check';
+import { CertificateBanner, Health } from './pages/health';
 import { Journal } from './pages/journal';
 import { Ledger } from './pages/ledger';
 import { Letterhead } from './pages/letterhead';
@@ -59,6 +60,7 @@ const PAGES: Page[] = [
   { name: 'list', roles: ['verifier', 'registrar', 'auditor'], Content: List },
   { name: 'show', roles: ['registrar', 'verifier', 'auditor', 'operator'], Content: Show },
   { name: 'letterhead', roles: ['registrar'], Content: Letterhead },
+  { name: 'health', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Health },
 ];
 
 const pageInAddress = () => location.hash.slice(1);
@@ -118,6 +120,7 @@ function Desk() {
         {page && <Menu names={pages.map(({ name }) => name)} current={page.name} open={menuIsOpen} onChosen={() => setMenuIsOpen(false)} />}
         <main id="main" tabIndex={-1}>
           {me?.training && <p class="training">{t('training')}</p>}
+          {me && <CertificateBanner about={me} />}
           {error && <Trouble error={error} withDetail={error.reason === 'not_admitted'} />}
           {me?.login_needed && <Login hasProvider={me.has_provider} onDone={() => about().then((now) => (setError(undefined), setMe(now)))} />}
           {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}

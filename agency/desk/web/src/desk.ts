@@ -29,6 +29,10 @@ export interface About {
   issues_documents: boolean;
   training: boolean;
   has_steward: boolean;
+  /** A steward's own desk. */
+  may_sign: boolean;
+  /** Until this client's certificate expires. */
+  certificate_days: number;
   trust: boolean;
   link: Link;
   login_needed: boolean;

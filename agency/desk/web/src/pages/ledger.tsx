@@ -12,9 +12,10 @@ const MANY_ENTRIES = 10_000;
 
 function Verdict({ audit, since }: { audit: Json; since: boolean }) {
   return (
-    <section class={`result ${audit.ok ? 'verified' : 'not_verified'}`}>
+    <section class={`result ${!audit.ok ? 'not_verified' : audit.missing ? 'attention' : 'verified'}`}>
       <div class="verdict">
-        <h1>{t(audit.ok ? 'ledger.sound' : 'ledger.unsound')}</h1>
+        <h1>{audit.missing ? t('ledger.sound_up_to', { entry: number(audit.entries) }) : t(audit.ok ? 'ledger.sound' : 'ledger.unsound')}</h1>
+        {audit.missing && <p>{t('ledger.missing', { count: number(audit.missing.entries) })}</p>}
         {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
         {audit.ok && since && <p>{t('ledger.since_agrees')}</p>}
         {audit.finding && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}

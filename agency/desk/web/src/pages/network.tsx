@@ -145,7 +145,7 @@ function Connection() {
   );
 }
 
-export function Network({ about: { agency } }: { about: About }) {
+export function Network({ about: { agency, may_sign } }: { about: About }) {
   const found = useNetwork(agency);
   const seen = found instanceof Error ? undefined : found;
   const histories = [seen?.status.history ?? [], ...useWitnesses(seen?.status)];
@@ -155,7 +155,7 @@ export function Network({ about: { agency } }: { about: About }) {
       <Banner found={found} agency={agency} lagging={lagging} />
       {seen && <Nodes seen={seen} agency={agency} histories={histories} lagging={lagging} />}
       <Connection />
-      <Decision />
+      <Decision maySign={may_sign} agency={agency} />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { follow, type Job, jobs, type Json, run, send } from '../desk';
+import { follow, type Job, jobs, type Json, read, run, saveAs, send } from '../desk';
 import { number, t } from '../words';
 import { agencyInSentence, changeInWords, listOf } from './ledger_words';
 import { InEnglish, Trouble } from './trouble';
@@ -10,14 +10,14 @@ interface Proposal {
   says: Json;
 }
 
-function Signatures({ proposal: { name, says } }: { proposal: Proposal }) {
+function Signatures({ proposal: { name, says }, maySign }: { proposal: Proposal; maySign: boolean }) {
   return (
     <>
       <p>
         {says.signed_by.length > 0 ? t('decision.signed_by', { agencies: listOf(says.signed_by.map(agencyInSentence)) }) : t('decision.signed_by_nobody')}{' '}
         {says.missing > 0 && t('decision.missing', { count: number(says.missing) })}
       </p>
-      {says.missing > 0 && !says.problem && (
+      {says.missing > 0 && !says.problem && !maySign && (
         <>
           <p>{t('decision.how_to_sign')}</p>
           <code class="command" dir="ltr">
@@ -29,8 +29,26 @@ function Signatures({ proposal: { name, says } }: { proposal: Proposal }) {
   );
 }
 
+/** The steward reads the exact words, which are English, before signing. */
+function Sign({ says, busy, onSign }: { says: Json; busy: boolean; onSign: () => void }) {
+  const [hasCompared, setHasCompared] = useState(false);
+  return (
+    <>
+      <p>
+        <InEnglish text={[says.says, ...says.warnings].join('. ') + '.'} folded={false} />
+      </p>
+      <label class="choice">
+        <input type="checkbox" checked={hasCompared} onChange={(event) => setHasCompared(event.currentTarget.checked)} /> {t('decision.compared')}
+      </label>
+      <button type="button" disabled={busy || !hasCompared} onClick={onSign}>
+        {t('decision.sign')}
+      </button>
+    </>
+  );
+}
+
 /** A proposal in plain words, and the way into the ledger when enough stewards have signed it. */
-export function Decision() {
+export function Decision({ maySign, agency }: { maySign: boolean; agency: string }) {
   const [proposal, setProposal] = useState<Proposal>();
   const [busy, setBusy] = useState(false);
   const [done, setDone] = useState<Json>();
@@ -63,6 +81,14 @@ export function Decision() {
       const sent = await send(file, 'json');
       const { objects } = await run({ command: 'member show', words: [sent] });
       setProposal({ name: file.name, file: sent, says: objects[0] });
+    });
+  // The signed file goes on to the next steward.
+  const sign = ({ name, file }: Proposal) =>
+    work(async () => {
+      await run({ command: 'member sign', words: [file], options: { yes: true } });
+      saveAs(await read(file), name);
+      const { objects } = await run({ command: 'member show', words: [file] });
+      setProposal({ name, file, says: objects[0] });
     });
   const submit = ({ file, says }: Proposal) =>
     work(async () => finish(await run({ command: 'member submit', words: [file], about: { decision: changeInWords(says.action) } })));
@@ -103,7 +129,7 @@ export function Decision() {
             <h3>{changeInWords(says.action)}</h3>
             {says.action.details && <InEnglish text={says.action.details} />}
             {says.action.kind === 'tolerance' && says.warnings.length > 0 && <InEnglish text={`${says.warnings.join('. ')}.`} />}
-            <Signatures proposal={proposal} />
+            <Signatures proposal={proposal} maySign={maySign} />
             {says.agencies_losing_their_vote.map((agency: string) => (
               <p class="trouble" key={agency}>
                 {t('decision.loses_vote', { agency: agencyInSentence(agency) })}
@@ -114,6 +140,7 @@ export function Decision() {
           </>
         )}
       </div>
+      {proposal && maySign && !says.problem && !says.signed_by.includes(agency) && <Sign key={proposal.file} says={says} busy={busy} onSign={() => sign(proposal)} />}
       {proposal && says && !says.problem && says.missing === 0 && (
         <button type="button" disabled={busy} onClick={() => submit(proposal)}>
           {t('decision.submit')}

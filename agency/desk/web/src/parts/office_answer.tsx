@@ -13,6 +13,7 @@ interface Answer {
   found: Found;
   records?: Json[];
   by?: string; // the look-up profile that has found them
+  incomplete?: boolean; // the issuer has records that are not searchable yet
   left?: number; // such questions today
   reason?: string; // what only the program has words for
 }
@@ -34,7 +35,7 @@ function read({ found, issuers: [issuer] }: Json, by: string[]): Answer {
   const standing = records.filter(({ status }: Json) => status?.value !== 'revoked');
   if (records.length > 0) return { found, records: standing.length > 0 ? standing : records, left, by: issuer.by };
   if (answer === 'refused') return { found: 'used_up', left: 0 };
-  if (answer === 'none') return { found: by === SIMILAR ? 'nobody_similar' : 'nobody', left };
+  if (answer === 'none') return { found: by === SIMILAR ? 'nobody_similar' : 'nobody', left, incomplete: issuer.incomplete };
   return ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'FAILED_PRECONDITION'].includes(code) ? { found: 'away' } : { found: 'doubtful', reason };
 }
 
@@ -128,6 +129,7 @@ export function OfficeAnswer({ said, permitted, onWrong }: Props) {
           {t(`lookup.${found.replace('_similar', '')}` as Key)}
         </h2>
         {foundBy && <p>{t('lookup.found_by', { by: word('by', foundBy) })}</p>}
+        {answer.incomplete && <p>{t('lookup.incomplete')}</p>}
         {found === 'not_valid' && <p>{why(records![0])}</p>}
         {found === 'too_little' && missing(said, permitted).map((need) => <p key={need}>{t(`lookup.needs_${need}` as Key)}</p>)}
         {found !== 'too_little' && found !== 'asking' && <p>{t(`lookup.${found}_next` as Key, { time: tomorrow() })}</p>}

@@ -23,6 +23,7 @@ const answerOf = ({ answer }: { answer: string }) => t(`travellers.answer.${answ
 
 function reasonOf(document: ListedDocument): string {
   const key = `travellers.reason.${SAME_REASON[document.reason] ?? document.reason}`;
+  if (document.reason === 'not_searchable') return t('lookup.incomplete');
   if (document.reason === 'offices_disagree') return t('reason.offices_disagree');
   if (!hasWords(key) && document.answer === 'not_checked') return t('passport.means.office_not_asked');
   return [

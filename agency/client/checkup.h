@@ -1,0 +1,64 @@
+#pragma once
+// Checks what a role depends on, and says what mends each fault. `doctor`, `node status`, the desk and alerts all show this.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/backend.h"
+#include "client/json.h"
+#include "client/profile.h"
+
+namespace symbolon {
+
+struct Fault {
+  std::string
+      topic;  // "clock", "certificates", "nodes", "lookups", "status_lists", "snapshot", "backup", "token" or "database"
+  api::Warning warning;
+};
+
+class Checkup {
+ public:
+  // A topic that was looked at. It is well unless it gets a fault.
+  void Covers(const std::string& topic);
+  void Urgent(const std::string& topic, std::string reason, std::string what, std::string remedy);
+  void Later(const std::string& topic, std::string reason, std::string what, std::string remedy);
+  void Add(Fault fault);
+
+  const std::vector<std::string>& topics() const { return topics_; }
+  const std::vector<Fault>& faults() const { return faults_; }  // the urgent ones first
+  bool Has(std::string_view reason) const;
+
+  // "ok", "topics", and "faults" [topic, urgent, reason, what, remedy]
+  Json ToJson() const;
+  // For the textfile collector of Prometheus's node exporter.
+  std::string ToMetrics(const ClientProfile& profile) const;
+
+ private:
+  std::vector<std::string> topics_;
+  std::vector<Fault> faults_;
+};
+
+struct CheckupOptions {
+  std::string profile_file;
+  std::string bundle = {};     // of an offline post; empty: a verifier's own, if there is one
+  uint64_t max_age_s = 86400;  // of a snapshot, as the post's policy has it
+};
+
+// All but the vault's part (office/checkup.h). Returns what the nodes say of the members, or else what is known here.
+absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const CheckupOptions& options,
+                                          Checkup& checkup);
+// Of a post that has no profile.
+void CheckSnapshot(const CheckupOptions& options, Checkup& checkup);
+
+// What an operator must know beside the node's own warnings: this clock, this certificate, and those of named clients.
+void CheckBesideNode(const ClientProfile& profile, api::Client& node, const api::NodeState& state,
+                     Checkup& checkup);
+
+// Of a warning, also from a node that gives none.
+std::string ReasonOfWarning(const api::Warning& warning);
+
+}  // namespace symbolon

@@ -1,0 +1,192 @@
+#include "office/checkup.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "api/renewals.h"
+#include "api/status_list_numbers.h"
+#include "base/status_macros.h"
+#include "client/connect.h"
+#include "client/files.h"
+#include "client/offices/ownership.h"
+#include "client/offline/sync_lists.h"
+#include "client/own_certificate.h"
+#include "files/atomic_file.h"
+#include "office/publish/lookup_tags.h"
+#include "office/publish/publish_lists.h"
+#include "office/vault/recovery_notes.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr uint64_t kBackupDays = 7, kMsOfOneDay = 86'400'000;
+constexpr int64_t kListWarningS = int64_t{2} * 86400;
+// All lists of one run say when it began, and the vault notes when each was handed over.
+constexpr int64_t kSigningS = 120;
+constexpr std::string_view kProbe = "symbolon/doctor/v1";  // no transaction and no token begins like this
+
+std::string Said(const absl::Status& status) {
+  return std::string(status.message()) + ".";
+}
+
+Path SignerCertificate(const ClientProfile& profile) {
+  return Path(profile.members_file).replace_filename("signer.crt");
+}
+
+absl::Status TryBatchKey(ClientProfile profile, const ledger::Registry& registry) {
+  ASSIGN_OR_RETURN(const uint32_t renewed, FindRenewedKey(profile, registry));
+  if (renewed != 0) profile.batch_key_file = RenewedKeyFile(profile, profile.batch_key_id = renewed);
+  ASSIGN_OR_RETURN(const SigningKey key, LoadBatchKey(profile));
+  key.Sign(kProbe);
+  RETURN_IF_ERROR(key.Failure());
+  const ledger::Agency* const agency = registry.FindAgency(profile.agency);
+  const ledger::BatchKey* const registered =
+      agency == nullptr ? nullptr : agency->FindBatchKey(profile.batch_key_id);
+  if (registered != nullptr && registered->key == key.public_key() &&
+      registered->valid_until == ledger::kOpenEnd)
+    return absl::OkStatus();
+  return absl::FailedPreconditionError(profile.batch_key_file + " is not the office's valid key");
+}
+
+void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup& checkup) {
+  checkup.Covers("token");
+  if (const absl::Status tried = TryBatchKey(profile, trust.registry()); !tried.ok()) {
+    checkup.Urgent("token", "batch_key", "The batch key does not sign: " + Said(tried),
+                   "Plug its token in, and check its PIN file (docs/tokens.md). If the key is lost: symbolon "
+                   "member renew-key");
+  }
+  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
+  for (const uint16_t type : agency == nullptr ? std::vector<uint16_t>() : agency->record_types) {
+    const auto keys = LoadLookupKeys(profile, trust, type);
+    if (keys.ok() || checkup.Has("lookup_seed")) continue;
+    checkup.Urgent("lookups", "lookup_seed", "Nothing can be published: " + Said(keys.status()),
+                   "Copy lookup.seed from the agency's node to " + profile.lookup_seed_file);
+  }
+  const std::optional<int64_t> days = DaysLeft(SignerCertificate(profile));
+  if (!days) return;
+  const auto signer = LoadSigner(profile);
+  if (const absl::Status tried = signer.ok() ? signer->Sign(kProbe).status() : signer.status(); !tried.ok()) {
+    checkup.Urgent("token", "signer_key", "The document signer does not sign: " + Said(tried),
+                   "Plug its token in. If the key is lost: symbolon signer new");
+  }
+  if (*days >= api::kRenewalWarningDays) return;
+  checkup.Add(
+      {"certificates",
+       {*days < 0,
+        fmt::format("{} {}.", SignerCertificate(profile).string(),
+                    *days < 0 ? "has expired" : fmt::format("expires in {} days", *days)),
+        "On the machine of the agency's authority, and then bring it back: symbolon network renew signer.crt",
+        "signer_certificate"}});
+}
+
+absl::Status CheckBackup(Vault& vault, Checkup& checkup) {
+  ASSIGN_OR_RETURN(const uint64_t next_id, vault.NextId());
+  if (vault.is_on_server() || next_id == 1) return absl::OkStatus();
+  checkup.Covers("backup");
+  ASSIGN_OR_RETURN(const Bytes failure, vault.BackupFailure());
+  ASSIGN_OR_RETURN(const uint64_t last_ms, vault.LastBackupMs());
+  if (!failure.empty()) {
+    checkup.Urgent("backup", "backup_failed", fmt::format("The scheduled backup fails: {}.", failure),
+                   "Mend that. The desk or service tries again within ten minutes, and at its start");
+  } else if (last_ms + kBackupDays * kMsOfOneDay < NowMs()) {
+    checkup.Later("backup", "old_backup",
+                  last_ms == 0 ? "The vault has no backup."
+                               : fmt::format("The last backup is of {}.", TimeText(last_ms)),
+                  "symbolon records backup --out FILE, or start the desk with --backup-to");
+  }
+  return absl::OkStatus();
+}
+
+// Lists count only at a node. One that was replaced, or was away, may lack them.
+absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& registry, Vault& vault,
+                        Checkup& checkup) {
+  const ledger::Agency* const agency = registry.FindAgency(profile.agency);
+  if (agency == nullptr || profile.status_lists_url.empty() || !files::FileExists(SignerCertificate(profile)))
+    return absl::OkStatus();
+  checkup.Covers("status_lists");
+  const auto fault = [&](bool urgent, const char* reason, std::string what) {
+    checkup.Add({"status_lists", {urgent, std::move(what), "symbolon signer lists", reason}});
+  };
+  std::optional<std::map<uint64_t, int64_t>> served;  // when each was signed
+  for (const ledger::Node& node : agency->nodes) {
+    const auto lists = node.IsMember() ? offline::ListsAtNode(profile, node.name) : absl::NotFoundError("");
+    if (!lists.ok()) continue;
+    if (!served) served.emplace();
+    for (const auto& [number, token] : *lists)
+      (*served)[number] = std::max((*served)[number], offline::SigningTimeOfList(token));
+  }
+  ASSIGN_OR_RETURN(const auto lists, vault.SignedLists());
+  bool is_due = false, is_missing = false;
+  int64_t left_s = documents::kStatusListLifeS;
+  for (const auto& [list, time_ms] : lists) {
+    const auto signed_s = static_cast<int64_t>(time_ms / 1000);
+    is_due = is_due || time_ms == 0;
+    if (time_ms == 0 || list >> kMergedShift != 0) continue;
+    is_missing = is_missing ||
+                 (served && (*served)[api::FirstListOf(OfficeOf(profile)) + list] + kSigningS < signed_s);
+    left_s = std::min(left_s, signed_s + documents::kStatusListLifeS - static_cast<int64_t>(NowMs() / 1000));
+  }
+  if (is_due)
+    fault(true, "lists_due", "Wallets and seals have an old status: a status list waits to be signed.");
+  if (is_missing)
+    fault(true, "list_missing",
+          "The agency's node lacks a status list, or has an older one than this office has signed.");
+  if (left_s < kListWarningS) {
+    fault(left_s < 0, "list_expires",
+          fmt::format("A status list {}. Without it, wallets and seals cannot be checked.",
+                      left_s < 0 ? "has expired" : "expires within two days"));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
+                        Checkup& checkup) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<Vault> vault,
+                   Vault::Open(VaultPlace(profile), opener, /*create=*/false));
+  if (const absl::Status own = vault->CheckNetwork(trust.network()); !own.ok()) {
+    checkup.Urgent("database", "other_network", Said(own), "symbolon records reattest --predecessor EXPORT");
+    return absl::OkStatus();
+  }
+  if (const absl::Status writes = vault->CheckWrites(); !writes.ok()) {
+    checkup.Urgent("database", "no_writes", "The database confirms no change: " + Said(writes),
+                   "Start its standby, or promote it: docs/national.md#failover");
+  }
+  RecoveryNotes notes(*vault);
+  ASSIGN_OR_RETURN(const bool is_restoring, notes.IsRestoring());
+  ASSIGN_OR_RETURN(const auto undecided, notes.Undecided());
+  ASSIGN_OR_RETURN(const auto holds, notes.Holds());
+  if (is_restoring || !undecided.empty() || !holds.empty())
+    checkup.Later("database", "needs_decision", "A recovery waits for your decisions.",
+                  "symbolon records waiting");
+  RETURN_IF_ERROR(CheckBackup(*vault, checkup));
+  return CheckLists(profile, trust.registry(), *vault, checkup);
+}
+
+// A new office gets its vault with its first record.
+bool HasPublished(const ClientProfile& profile) {
+  const auto client = Connect(profile);
+  const auto next =
+      client.ok() ? (*client)->NextSequence(profile.agency, profile.batch_key_id) : client.status();
+  return next.ok() && *next > 1;
+}
+
+}  // namespace
+
+void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
+                 Checkup& checkup) {
+  CheckKeys(profile, trust, checkup);
+  checkup.Covers("database");
+  if (!HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile))) return;
+  const absl::Status checked = CheckVault(profile, trust, opener, checkup);
+  if (checked.ok()) return;
+  checkup.Urgent("database", "no_vault", "The vault cannot be read: " + Said(checked),
+                 profile.vault_url.empty() ? "Give its passphrase, or bring back its key file. If it is lost "
+                                             "or damaged: symbolon records restore BACKUP"
+                                           : "Start the database (systemctl start postgresql), or promote "
+                                             "its standby: docs/national.md#failover");
+}
+
+}  // namespace symbolon::office

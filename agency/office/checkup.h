@@ -1,0 +1,13 @@
+#pragma once
+// The part of a checkup (client/checkup.h) that is a registrar's alone: keys and tokens, vault, backup and status lists.
+
+#include "client/checkup.h"
+#include "office/vault/vault_key.h"
+
+namespace symbolon::office {
+
+// It changes no record, and does not wait for the batch key.
+void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
+                 Checkup& checkup);
+
+}  // namespace symbolon::office

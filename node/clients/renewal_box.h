@@ -1,0 +1,37 @@
+#pragma once
+// Keeps the requests of clients for renewed certificates, and the answers of their authorities, until the other side fetches them:
+// two files for each key in the data folder's renewals/. The node's own certificate is renewed in the same way.
+
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/renewals.h"
+#include "node/context.h"
+
+namespace symbolon::node {
+
+class RenewalBox final : public api::Renewals {
+ public:
+  // Both must outlive it. `callers` says who is admitted.
+  RenewalBox(Context* context, const api::Backend* callers) : context_(context), callers_(callers) {}
+
+  absl::StatusOr<std::string> Renew(const api::Caller& caller, const Digest& key,
+                                    const api::Renewal& renewal) override;
+  absl::StatusOr<std::vector<api::Renewal>> List(const api::Caller& caller) override;
+  absl::Status Put(const api::Caller& caller, const std::string& chain) override;
+
+ private:
+  std::string FolderOf(const std::string& agency) const;
+  absl::StatusOr<std::string> PresentAuthority(const std::string& agency) const;
+  std::optional<api::Renewal> ReadRequest(const std::string& file) const;
+  bool IsAdmitted(const std::string& certificate, const std::string& agency) const;
+  int64_t NowSeconds() const { return static_cast<int64_t>(context_->runtime->WallMilliseconds() / 1000); }
+
+  Context* const context_;
+  const api::Backend* const callers_;
+  std::mutex files_;
+};
+
+}  // namespace symbolon::node

@@ -1,0 +1,46 @@
+#pragma once
+// Which nodes seem to run on an old copy of their data. One refused message may be a late one, so only refusals that go on count.
+
+#include <absl/base/thread_annotations.h>
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <vector>
+
+#include "node/runtime.h"
+
+namespace symbolon::node {
+
+// Thread-safe.
+class OldCopies {
+ public:
+  void OnSign(uint64_t node, MonotonicTime now) {
+    const std::lock_guard lock(mutex_);
+    Signs& signs = signs_.try_emplace(node, Signs{now, now}).first->second;
+    if (now - signs.last > kForgotten) signs.first = now;
+    signs.last = now;
+  }
+
+  // By number, ascending.
+  std::vector<uint64_t> At(MonotonicTime now) const {
+    const std::lock_guard lock(mutex_);
+    std::vector<uint64_t> nodes;
+    for (const auto& [node, signs] : signs_) {
+      if (signs.last - signs.first >= kLasting && now - signs.last <= kForgotten) nodes.push_back(node);
+    }
+    return nodes;
+  }
+
+ private:
+  static constexpr std::chrono::seconds kLasting{3}, kForgotten{20};
+  struct Signs {
+    MonotonicTime first, last;
+  };
+
+  mutable std::mutex mutex_;
+  std::map<uint64_t, Signs> signs_ ABSL_GUARDED_BY(mutex_);
+};
+
+}  // namespace symbolon::node
