@@ -308,7 +308,8 @@ PROFILES = {
     'personal_number': ('issuing_country', 'personal_number'),
     'heard': ('heard_name', 'birth_date!', 'sex', 'birth_subdivision'),
     'zone': ('mrz',),
-    'one_family_name': ('family_names', 'given_name_latin', 'birth_date!', 'sex')}
+    'one_family_name': ('family_names', 'given_name_latin', 'birth_date!', 'sex'),
+    'certificate': ('number', 'names', 'event_date')}
 MAY_BE_EMPTY = {'given_name_latin', 'first_given', 'mother_given_name_latin', 'father_family_name_latin',
                 'father_given_name_latin'}
 PARTICLES = set('AL BEN BIN BINT BINTI DA DAS DE DEL DELA DELLA DELOS DEN DER DI DO DOS DU E EL I IBN LA LAS LOS SAN '

@@ -1,6 +1,7 @@
 #include "cli/lookup.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -23,6 +24,38 @@ std::string DescribeRecord(const PresentationResult& record) {
                      AgeText(f.age_ms), TimeText(f.attested_at_ms));
 }
 
+void SayOfPerson(const Console& console, Found found, bool is_incomplete) {
+  switch (found) {
+    case Found::kOne:
+      return console.Good("FOUND: one valid record");
+    case Found::kSeveral:
+      return console.Doubtful("SEVERAL RECORDS: ask the person for more, such as the province of birth");
+    case Found::kNotValid:
+      return console.Bad("FOUND, BUT NOT VALID");
+    case Found::kNotAnswered:
+      return console.Doubtful("NOT ALL HAVE ANSWERED");
+    case Found::kNobody:
+      return console.Bad(is_incomplete ? "NOBODY FOUND SO FAR: not all records are searchable yet"
+                                       : "NOBODY FOUND: is everything written as in the register?");
+  }
+}
+
+void SayOfCertificate(const Console& console, Found found, bool is_incomplete) {
+  switch (found) {
+    case Found::kOne:
+      return console.Good("CONFIRMED: a valid record has this number, these names and this date");
+    case Found::kSeveral:
+      return console.Doubtful("SEVERAL RECORDS have these lines");
+    case Found::kNobody:
+      console.Doubtful(is_incomplete ? "NO MATCH SO FAR: not all records are searchable yet" : "NO MATCH");
+      return console.Line(
+          "  The paper may be genuine all the same: the register may spell a line differently, or not be "
+          "published yet.");
+    default:
+      return SayOfPerson(console, found, is_incomplete);
+  }
+}
+
 }  // namespace
 
 ExitCode ExitCodeOf(Found found) {
@@ -40,37 +73,25 @@ ExitCode ExitCodeOf(Found found) {
   return kNotVerified;
 }
 
-void Print(const Console& console, const std::vector<LookupFinding>& findings) {
-  switch (SumUp(findings)) {
-    case Found::kOne:
-      console.Good("FOUND: one valid record");
-      break;
-    case Found::kSeveral:
-      console.Doubtful("SEVERAL RECORDS: ask the person for more, such as the province of birth");
-      break;
-    case Found::kNotValid:
-      console.Bad("FOUND, BUT NOT VALID");
-      break;
-    case Found::kNotAnswered:
-      console.Doubtful("NOT ALL HAVE ANSWERED");
-      break;
-    case Found::kNobody:
-      console.Bad(std::ranges::any_of(findings, &LookupFinding::incomplete)
-                      ? "NOBODY FOUND SO FAR: not all records are searchable yet"
-                      : "NOBODY FOUND: is everything written as in the register?");
-      break;
-  }
+void Print(const Console& console, const std::vector<LookupFinding>& findings, bool of_certificate) {
+  const Found found = SumUp(findings);
+  const bool is_incomplete = std::ranges::any_of(findings, &LookupFinding::incomplete);
+  of_certificate ? SayOfCertificate(console, found, is_incomplete)
+                 : SayOfPerson(console, found, is_incomplete);
   for (const LookupFinding& finding : findings) {
     const auto line = [&](std::string_view text) {
       console.Line(fmt::format("  {:<12} {}", finding.issuer, text));
     };
     for (const PresentationResult& record : finding.records) line(DescribeRecord(record));
-    if (!finding.by.empty()) line(fmt::format("found by {}", finding.by));
-    if (finding.records.empty()) line(finding.why.ok() ? "nobody" : std::string(finding.why.message()));
+    if (!finding.by.empty())
+      line(of_certificate ? fmt::format("confirms {}", fmt::join(finding.confirmed, ", "))
+                          : fmt::format("found by {}", finding.by));
+    if (finding.records.empty())
+      line(!finding.why.ok() ? std::string(finding.why.message()) : of_certificate ? "no match" : "nobody");
     if (finding.incomplete) line("has records that are not searchable yet: ask again later");
     if (finding.left_today) line(fmt::format("answers {} more such questions today", *finding.left_today));
   }
-  const Found found = SumUp(findings);
+  if (found == Found::kOne && of_certificate) console.Line("  No other line of the paper is checked.");
   if (found == Found::kOne)
     console.Line("  Such a record exists. Whether it is about the person before you, only you can judge.");
   if (found == Found::kOne || found == Found::kSeveral || found == Found::kNotValid)

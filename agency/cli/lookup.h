@@ -12,6 +12,6 @@ namespace symbolon::cli {
 
 ExitCode ExitCodeOf(Found found);
 
-void Print(const Console& console, const std::vector<LookupFinding>& findings);
+void Print(const Console& console, const std::vector<LookupFinding>& findings, bool of_certificate);
 
 }  // namespace symbolon::cli

@@ -21,6 +21,7 @@ namespace {
 
 constexpr size_t kMaxAnswerBytes = size_t{256} << 20;
 constexpr char kBadLine[] = "bad_line";
+constexpr char kNobodySoFar[] = "not_searchable";  // it is asked for again
 
 struct Row {
   uint64_t line = 0;
@@ -59,7 +60,9 @@ class Answers {
     return absl::OkStatus();
   }
 
-  bool Has(uint64_t line) const { return of_.contains(line); }
+  bool Has(uint64_t line) const {
+    return of_.contains(line) && of_.at(line) != fmt::format(",{},", kNobodySoFar);
+  }
   void Add(uint64_t line, std::string_view answer, const std::string& attestation) {
     of_[line] = fmt::format(",{},{}", answer, attestation);
   }
@@ -78,9 +81,10 @@ class Answers {
 
 absl::StatusOr<office::PeopleTable> OpenPeople(const Console& console, office::FileSource& source,
                                                const identity::RecordType& type,
+                                               const identity::LookupProfile* by,
                                                const office::Answers& said) {
   ASSIGN_OR_RETURN(office::PeopleTable people,
-                   office::PeopleTable::Open(source.AsTable(), TypeOfPerson(type), said));
+                   office::PeopleTable::Open(source.AsTable(), TypeOfPerson(type, by), said));
   std::vector<std::string> ids;
   for (const office::Question& question : people.open_questions()) {
     for (const std::string& line : QuestionLines(console, question)) console.Note(line);
@@ -132,6 +136,10 @@ class Asker {
       return;
     }
     ++(found == Found::kOne ? summary_.one : summary_.other);
+    if (findings[0].incomplete) {
+      ++summary_.not_searchable;
+      return answers_.Add(line, kNobodySoFar, "");
+    }
     auto records = findings[0].records;
     // A correction leaves the old version behind.
     if (found == Found::kOne)
@@ -157,7 +165,8 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
   for (const std::string& one : table.said) RETURN_IF_ERROR(office::AddAnswer(one, said));
   ASSIGN_OR_RETURN(const std::unique_ptr<office::FileSource> source, office::FileSource::Open(table.file));
   const identity::RecordType& type = *wish.type;
-  absl::StatusOr<office::PeopleTable> people = OpenPeople(console, *source, type, said);
+  const identity::LookupProfile* const by = wish.profiles[0];
+  absl::StatusOr<office::PeopleTable> people = OpenPeople(console, *source, type, by, said);
   if (!people.ok()) return Annotate(people.status(), table.file);
   ASSIGN_OR_RETURN(std::string header, HeaderFor(table, said, wish));
   Answers answers(table.answers, std::move(header));
@@ -169,7 +178,7 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
     uint64_t line = 0;
     std::vector<std::string> attributes;
     ASSIGN_OR_RETURN(const bool more, people->Next(line, attributes));
-    absl::StatusOr<identity::Record> person = DescribePerson(type, attributes);
+    absl::StatusOr<identity::Record> person = DescribePerson(type, attributes, by);
     for (std::string& one : attributes) sodium_memzero(one.data(), one.size());
     if (go_on && (!more || rows.size() == api::kMaxLookups)) {
       ASSIGN_OR_RETURN(go_on, asker.Ask(std::exchange(rows, {})));

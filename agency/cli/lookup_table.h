@@ -24,11 +24,12 @@ struct LookupTable {
 
 struct TableSummary {
   uint64_t people = 0;
-  uint64_t before = 0;        // answered by earlier calls
-  uint64_t one = 0;           // one valid record
-  uint64_t other = 0;         // nobody, several, or one that is not valid
-  uint64_t bad = 0;           // something is wrong in this line, or too little is known
-  uint64_t not_answered = 0;  // too many questions for a day, or the issuer's node is away: call again
+  uint64_t before = 0;          // answered by earlier calls
+  uint64_t one = 0;             // one valid record
+  uint64_t other = 0;           // nobody, several, or one that is not valid
+  uint64_t not_searchable = 0;  // of those: not found, and the issuer has records without tags
+  uint64_t bad = 0;             // something is wrong in this line, or too little is known
+  uint64_t not_answered = 0;    // too many questions for a day, or the issuer's node is away: call again
 };
 
 // `wish` says all but the people, and names one issuer. `on_progress` gets how many lines are done. If the table leaves open how

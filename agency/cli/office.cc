@@ -76,6 +76,7 @@ absl::StatusOr<Json> OfficeJson(office::Vault& vault, office::OfficeId id) {
 absl::StatusOr<Office> OpenOffice(const Console& console, const OfficeOptions& options, OfficeNeeds needs) {
   Office office;
   ASSIGN_OR_RETURN(office.profile, LoadProfile(options.profile, Remark));
+  office.profile.tags_later |= options.tags_later;
   // A database gets its vault from a migration. An empty one may have been lost.
   const bool create = (needs == OfficeNeeds::kNewVault || needs == OfficeNeeds::kAnyVault) &&
                       office.profile.vault_url.empty();

@@ -27,6 +27,7 @@ struct OfficeOptions {
   office::Why why{};
   std::string for_office{};     // its code; empty: the actor's own
   bool of_any_network = false;  // the command uses no attestation number, or only through a registrar
+  bool tags_later = false;      // whatever the profile says
 };
 // For a connector or a desk: without a log-in.
 void AddVaultOptions(CLI::App& command, OfficeOptions& options);

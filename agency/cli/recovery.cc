@@ -131,18 +131,4 @@ void AddBackupSchedule(CLI::App& command, BackupArguments& arguments) {
       ->needs(to);
 }
 
-absl::StatusOr<std::unique_ptr<office::ScheduledBackups>> StartBackups(const Console& console,
-                                                                       const OfficeOptions& options,
-                                                                       const BackupArguments& arguments) {
-  office::BackupSchedule schedule = arguments.schedule;
-  if (schedule.folder.empty()) return nullptr;
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options.profile));
-  if (profile.batch_key_id == 0)
-    return absl::InvalidArgumentError("--backup-to needs a registrar's profile: no other has a vault");
-  ASSIGN_OR_RETURN(schedule.passphrase, NewPassphrase(console, "backup", arguments.passphrase_file));
-  ASSIGN_OR_RETURN(Office office, OpenOffice(console, options, OfficeNeeds::kAnyVault));
-  RETURN_IF_ERROR(office.vault->CheckIsFile());
-  return std::make_unique<office::ScheduledBackups>(std::move(office.vault), std::move(schedule), Remark);
-}
-
 }  // namespace symbolon::cli

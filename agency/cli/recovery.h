@@ -22,9 +22,5 @@ struct BackupArguments {
   std::string passphrase_file;
 };
 void AddBackupSchedule(CLI::App& command, BackupArguments& arguments);
-// Null without --backup-to.
-absl::StatusOr<std::unique_ptr<office::ScheduledBackups>> StartBackups(const Console& console,
-                                                                       const OfficeOptions& options,
-                                                                       const BackupArguments& arguments);
 
 }  // namespace symbolon::cli

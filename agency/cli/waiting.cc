@@ -7,6 +7,7 @@
 
 #include "base/status_macros.h"
 #include "cli/confirm.h"
+#include "cli/notices.h"
 #include "cli/office.h"
 #include "cli/recovery.h"
 #include "client/files.h"
@@ -234,6 +235,7 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
   RETURN_IF_ERROR(ListRefused(console, waiting, json));
   RETURN_IF_ERROR(ListDuplicates(console, *office.vault, waiting, json));
   RETURN_IF_ERROR(ListToPrint(console, waiting, json));
+  RETURN_IF_ERROR(CountNotices(console, *office.vault, json));
   ASSIGN_OR_RETURN(const auto requests, office::Approvals(*office.vault, NowMs()).Requests());
   for (const office::ApprovalRequest& request : requests) {
     json["requests"].push_back(

@@ -6,7 +6,10 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "identity/canonical/certificate_lines.h"
+#include "identity/canonical/date.h"
 #include "identity/canonical/latin_name.h"
+#include "identity/canonical/register_number.h"
 #include "identity/canonical/value.h"
 
 namespace symbolon {
@@ -29,10 +32,18 @@ absl::Status WrongPart(const Slot& slot, identity::RejectCode reason) {
                           : identity::ReasonSentence(reason)));
 }
 
+identity::Canonical<Bytes> LineOfPaper(const Slot& slot, ByteView text) {
+  if (slot.type == ValueType::kNumber) return identity::RegisterNumberInParts(text);
+  identity::Canonical<Bytes> value = identity::CanonicalValue(slot, text);
+  if (value.ok() || !slot.name.ends_with("_date")) return value;
+  // No year is valid in both calendars.
+  return identity::CanonicalDate(text, {}, identity::Calendar::kBuddhist);
+}
+
 // What was said about the attributes of one record.
 class Said {
  public:
-  explicit Said(const RecordType& type) : record_(type) {}
+  Said(const RecordType& type, bool is_paper) : record_(type), is_paper_(is_paper) {}
   ~Said() {
     for (std::string& text : texts_) sodium_memzero(text.data(), text.size());
   }
@@ -57,7 +68,8 @@ class Said {
   absl::StatusOr<identity::Record> Read() {
     for (const Slot& slot : record_.type->slots) {
       if (slot.type == ValueType::kLatinName || texts_[slot.number].empty()) continue;
-      const auto value = identity::CanonicalValue(slot, texts_[slot.number]);
+      const auto value = is_paper_ ? LineOfPaper(slot, texts_[slot.number])
+                                   : identity::CanonicalValue(slot, texts_[slot.number]);
       if (!value.ok()) return WrongPart(slot, value.reject());
       if (!value->empty()) record_.values[slot.number] = *value;
     }
@@ -74,6 +86,8 @@ class Said {
     const std::string &family_name = LatinText(family), &given_name = LatinText(family + 1);
     if (family_name.empty() && given_name.empty()) return absl::OkStatus();
     const auto names = identity::CanonicalPersonName(family_name, given_name);
+    if (!names.ok() && is_paper_ && texts_[family].empty() && texts_[family + 1].empty())
+      return absl::OkStatus();
     if (!names.ok())
       return absl::InvalidArgumentError("the names: " +
                                         std::string(identity::ReasonSentence(names.reject())));
@@ -89,6 +103,7 @@ class Said {
   }
 
   identity::Record record_;
+  const bool is_paper_;
   std::array<std::string, identity::kSlotCount> texts_;
 };
 
@@ -105,7 +120,8 @@ absl::Status TooLittle(const LookupWish& wish) {
 
 }  // namespace
 
-const RecordType& TypeOfPerson(const RecordType& type) {
+const RecordType& TypeOfPerson(const RecordType& type, const identity::LookupProfile* by) {
+  if (by != nullptr && by->is_certificate()) return type;
   return identity::FindSlot(type, "family_name_latin") != nullptr ? type : *identity::FindRecordType("birth");
 }
 
@@ -116,6 +132,7 @@ bool CanBeFoundBy(const RecordType& type, const identity::LookupProfile& profile
 }
 
 std::vector<std::string> AttributesAsked(const RecordType& type, const identity::LookupProfile& profile) {
+  if (profile.is_certificate()) return identity::CertificateLines(type);
   std::vector<std::string> asked;
   identity::LookupFields(profile, [&](std::string_view name) -> ByteView {
     const Slot* const slot = identity::FindSlot(TypeOfPerson(type), name);
@@ -126,9 +143,9 @@ std::vector<std::string> AttributesAsked(const RecordType& type, const identity:
   return asked;
 }
 
-absl::StatusOr<identity::Record> DescribePerson(const RecordType& type,
-                                                const std::vector<std::string>& said) {
-  Said all(TypeOfPerson(type));
+absl::StatusOr<identity::Record> DescribePerson(const RecordType& type, const std::vector<std::string>& said,
+                                                const identity::LookupProfile* by) {
+  Said all(TypeOfPerson(type, by), by != nullptr && by->is_certificate());
   for (const std::string& one : said) RETURN_IF_ERROR(all.Take(one));
   return all.Read();
 }
@@ -145,6 +162,9 @@ absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<st
           "nobody can be found by \"{}\" in records of type {}: docs/records.md section 2.9 has the profiles",
           name, type));
     }
+    if (wish.profiles.back()->is_certificate() && by.size() > 1)
+      return absl::InvalidArgumentError(
+          "a certificate is checked by itself: name no other profile beside it");
   }
   return wish;
 }
@@ -156,7 +176,7 @@ void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish) {
 }
 
 absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish) {
-  ASSIGN_OR_RETURN(identity::Record person, DescribePerson(*wish.type, said));
+  ASSIGN_OR_RETURN(identity::Record person, DescribePerson(*wish.type, said, wish.profiles[0]));
   const bool is_enough = std::ranges::any_of(wish.profiles, [&](const identity::LookupProfile* by) {
     return !identity::LookupInputs(*by, person).empty();
   });

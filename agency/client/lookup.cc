@@ -9,6 +9,7 @@
 #include "client/blind_question.h"
 #include "client/connect.h"
 #include "client/tagged_record.h"
+#include "identity/canonical/certificate_lines.h"
 
 namespace symbolon {
 namespace {
@@ -140,6 +141,8 @@ class OneIssuer {
         finding.why = absl::PermissionDeniedError(
             fmt::format("{} has no key for such a look-up of a {}", issuer_.id, wish_.type->name));
       }
+      if (!person.records.empty() && wish_.profiles[0]->is_certificate())
+        finding.confirmed = identity::CertificateLines(*wish_.type);
       finding.records = std::move(person.records);
       finding.left_today = left_today_;
       finding.by = person.by;

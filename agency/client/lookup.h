@@ -45,8 +45,9 @@ struct LookupFinding {
   absl::Status why = {};  // of kRefused and kNotAnswered
   // How many more such questions the issuer answers today. With several profiles, where the fewest are left.
   std::optional<uint32_t> left_today = {};
-  std::string_view by = {};  // the profile that has found the records
-  bool incomplete = false;   // with kNone: the issuer has records that cannot be looked up yet
+  std::string_view by = {};                 // the profile that has found the records
+  bool incomplete = false;                  // with kNone: the issuer has records that cannot be looked up yet
+  std::vector<std::string> confirmed = {};  // the attributes of a certificate that the records have, too
 };
 
 // For each person, in order: one finding for each issuer, in their order. InvalidArgument when too little is known of a person,

@@ -27,7 +27,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(file, kMaxProfileBytes));
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(text, file));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
-                                 "status_lists", "check_at", "check_at_code"}));
+                                 "status_lists", "check_at", "check_at_code", "tag_later"}));
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto path = [&](const TomlTable& table, const char* key) -> absl::StatusOr<std::string> {
     ASSIGN_OR_RETURN(std::string relative, table.String(key));
@@ -77,6 +77,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
     ASSIGN_OR_RETURN(p.status_lists_url, top.String("status_lists"));
     while (p.status_lists_url.ends_with('/')) p.status_lists_url.pop_back();
   }
+  ASSIGN_OR_RETURN(p.tags_later, top.BooleanOr("tag_later", false));
   ASSIGN_OR_RETURN(p.check_at_code, top.BooleanOr("check_at_code", false));
   if (top.Has("check_at")) {
     ASSIGN_OR_RETURN(p.check_at, top.String("check_at"));

@@ -38,6 +38,7 @@ struct ClientProfile {
   std::string status_lists_url;  // where everybody can read its status lists; empty: nowhere
   std::string check_at;          // the public check page that its certificates name; empty: none
   bool check_at_code = false;    // its certificates show that address as a second QR code, too
+  bool tags_later = false;       // batches of several records get their look-up tags afterwards
 };
 
 bool IsDatabaseUrl(std::string_view place);

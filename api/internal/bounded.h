@@ -14,8 +14,10 @@
 
 #include "api/internal/consensus_conversion.h"
 #include "api/internal/conversion.h"
+#include "api/renewals.h"
 #include "ledger/members/client_list.h"
 #include "proto/clients.pb.h"
+#include "proto/renewals.pb.h"
 
 namespace symbolon::api::internal {
 
@@ -52,6 +54,10 @@ template <>
 inline constexpr Bounds kBounds<v1::PutStatusListRequest> = {kMaxStatusListBytes + 256, 16};
 template <>
 inline constexpr Bounds kBounds<v1::PutClientListRequest> = {ledger::kMaxClientListBytes + 256, 16};
+template <>
+inline constexpr Bounds kBounds<v1::Renewal> = {2 * kMaxRenewalBytes + 256, 16};
+template <>
+inline constexpr Bounds kBounds<v1::PutCertificateRequest> = {kMaxRenewalBytes + 256, 16};
 template <>
 inline constexpr Bounds kBounds<v1::ForwardRequest> = {kMaxSignedBytes + kMaxBodyBytes + 256, 16};
 template <>

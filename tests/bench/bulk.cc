@@ -49,13 +49,13 @@ void AddBatches(const BulkSymbolon& ours, const BulkEtcd& etcd, Report& report) 
               .aim = 25,
               .note = fmt::format("batches of 4096; {} bytes an item", ours.bytes_per_attestation)});
   report.Add("batches: median time of one batch of 4096", ours.fill.p50_ms, "ms");
-  report.Add("batches: processor time of the three nodes per attestation", ours.fill_cpu_us, "us");
+  report.Add("batches: processor time of all nodes per attestation", ours.fill_cpu_us, "us");
   report.Add("batches that were sent again", static_cast<double>(ours.sent_again), "");
   report.Add("batches: elections meanwhile", static_cast<double>(ours.elections), "");
   report.Add("etcd writes that timed out and were sent again", static_cast<double>(EtcdClient::Retries()),
              "");
   report.Add("etcd transactions: median time of one of 128 puts", etcd.fill.p50_ms, "ms");
-  report.Add("etcd transactions: processor time of the three members per item", etcd.fill_cpu_us, "us");
+  report.Add("etcd transactions: processor time of all members per item", etcd.fill_cpu_us, "us");
 }
 
 void AddVerify(const BulkSymbolon& ours, const EchoFigures& echo, const BulkEtcd& etcd, Report& report) {
@@ -108,7 +108,7 @@ void AddMemory(const BulkSymbolon& ours, const BulkEtcd& etcd, Report& report) {
               .lower_is_better = true,
               .at_least = 0.15,
               .aim = 0.1,
-              .note = "VmRSS of the largest of three processes, right after filling"});
+              .note = "VmRSS of the largest process, right after filling"});
   report.Add("memory: peak while filling", static_cast<double>(ours.memory.peak) / kMiB, "MiB");
   report.Add("memory: of it no page of a file", static_cast<double>(ours.memory.anonymous) / kMiB, "MiB");
   report.Add("memory: after the reads of this benchmark",

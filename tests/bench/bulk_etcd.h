@@ -14,7 +14,7 @@ namespace symbolon::bench {
 struct BulkEtcd {
   uint64_t keys = 0;
   Load fill;                // requests are transactions
-  double fill_cpu_us = 0;   // of the three members, per key
+  double fill_cpu_us = 0;   // of all members, per key
   Memory memory;            // of the largest member, right after filling
   Load get_before_restart;  // linearizable, at the leader, right after filling
   Load get;                 // the same, after a restart

@@ -19,7 +19,7 @@ struct BulkSymbolon {
   Load fill;                         // requests are batches
   uint64_t sent_again = 0;           // of them
   uint64_t elections = 0;            // while filling
-  double fill_cpu_us = 0;            // of the three nodes, per attestation
+  double fill_cpu_us = 0;            // of all nodes, per attestation
   Memory memory;                     // of the largest node, right after filling
   Memory memory_after_reading;
 

@@ -1,5 +1,5 @@
 #pragma once
-// Three etcd processes with mutual TLS between them and towards clients, otherwise as etcd comes.
+// Four etcd processes with mutual TLS between them and towards clients, otherwise as etcd comes.
 
 #include <absl/status/statusor.h>
 #include <sys/types.h>

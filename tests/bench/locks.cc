@@ -39,7 +39,6 @@ absl::StatusOr<std::vector<Outcome>> LoadAll(const Networks& networks, uint64_t 
 
 absl::Status MeasureLocks(const Options& options, const std::string& folder, Report& report) {
   Progress("four voters, with and without locks");
-  ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   Networks networks;
   for (const char* name : {"/before", "/f0", "/f1"}) {
     ASSIGN_OR_RETURN(networks.emplace_back(),

@@ -8,11 +8,11 @@
 #include "tests/bench/process_stats.h"
 
 namespace symbolon::bench {
-namespace {
 
 // Seconds for a hash to the group, and its multiplication by the key. Between the two libsodium encodes and decodes the element, which
 // an implementation with its own arithmetic could spare.
-double GroupOperationsAlone(uint64_t tags, const lookup::Scalar& key) {
+double GroupOperationsAlone(uint64_t tags) {
+  const lookup::Scalar key = lookup::DeriveKeyPair(Secret<32>::Random(), "").secret_key;
   const double start = ThreadCpuSeconds();
   unsigned char uniform[crypto_core_ristretto255_HASHBYTES] = {1};
   unsigned char element[crypto_core_ristretto255_BYTES];
@@ -22,8 +22,6 @@ double GroupOperationsAlone(uint64_t tags, const lookup::Scalar& key) {
   }
   return ThreadCpuSeconds() - start;
 }
-
-}  // namespace
 
 absl::Status MeasureLookup(const Options& options, const std::string& /*folder*/, Report& report) {
   const uint64_t tags = options.attestations / 50;
@@ -39,7 +37,7 @@ absl::Status MeasureLookup(const Options& options, const std::string& /*folder*/
               .against = "the hash to the group and the multiplication that each needs",
               .unit = "/s",
               .value = count / seconds,
-              .reference = count / GroupOperationsAlone(tags, key.secret_key),
+              .reference = count / GroupOperationsAlone(tags),
               .at_least = 0.8,
               .aim = 0.95,
               .note = "libsodium on both sides; it encodes the element between the two"});

@@ -8,6 +8,9 @@
 
 namespace symbolon::bench {
 
+// Seconds of one core for the hash to the group and the multiplication that so many tags need.
+double GroupOperationsAlone(uint64_t tags);
+
 absl::Status MeasureLookup(const Options& options, const std::string& folder, Report& report);
 
 }  // namespace symbolon::bench

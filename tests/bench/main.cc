@@ -33,6 +33,7 @@
 #include "tests/bench/snapshot.h"
 #include "tests/bench/sustained.h"
 #include "tests/bench/table.h"
+#include "tests/bench/tagging.h"
 #include "tests/bench/travellers.h"
 #include "tests/bench/writes.h"
 
@@ -76,7 +77,8 @@ absl::Status Run(const Options& options) {
       {"office", &MeasureOffice},     {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
       {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
       {"lines", &MeasureLines},       {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
-      {"locks", &MeasureLocks},       {"borders", &MeasureBorders},     {"national", &MeasureNational}};
+      {"locks", &MeasureLocks},       {"borders", &MeasureBorders},     {"national", &MeasureNational},
+      {"tagging", &MeasureTagging}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

@@ -19,7 +19,7 @@ void Describe(const std::string& who, const Outcome& writes, Report& report) {
   report.Add(who + ", all clients: median", writes.load.p50_ms, "ms");
   report.Add(who + ", all clients: 99th percentile", writes.load.p99_ms, "ms");
   report.Add(who + ", one client: median", writes.alone.p50_ms, "ms");
-  report.Add(who + ", processor time of the three nodes per request", writes.cpu_us, "us");
+  report.Add(who + ", processor time of all nodes per request", writes.cpu_us, "us");
   report.Add(who + ", processor time of the clients per request", writes.client_cpu_us, "us");
 }
 
@@ -58,15 +58,14 @@ absl::Status MeasureWrites(const Options& options, const std::string& folder, Re
 
   ASSIGN_OR_RETURN(const std::vector<Outcome> outcomes, RunByTurns(both, each));
   const Outcome &ours = outcomes[0], &etcd = outcomes[1];
-  report.Add(
-      {.what = "one attestation per request, committed",
-       .against = "etcd put of equal bytes, same clients",
-       .unit = "/s",
-       .value = ours.load.per_second(),
-       .reference = etcd.load.per_second(),
-       .at_least = 0.8,
-       .aim = 1.3,
-       .note = fmt::format("{} clients over three nodes, {} bytes a request", options.clients, bytes)});
+  report.Add({.what = "one attestation per request, committed",
+              .against = "etcd put of equal bytes, same clients",
+              .unit = "/s",
+              .value = ours.load.per_second(),
+              .reference = etcd.load.per_second(),
+              .at_least = 0.8,
+              .aim = 1.3,
+              .note = fmt::format("{} clients over four nodes, {} bytes a request", options.clients, bytes)});
   report.Add({.what = "waiting time of a client that is alone",
               .against = "etcd put of equal bytes",
               .unit = "ms",

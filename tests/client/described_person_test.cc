@@ -36,6 +36,53 @@ TEST(DescribedPerson, IsTheSameForADeskAsForTheRegister) {
   EXPECT_NE(InputsOf("birth", "strict", {"family_name=Mohamed Alam", rest[0], rest[1], rest[2]}), registered);
 }
 
+bool Confirms(const identity::Record& record, const char* number, const std::vector<std::string>& typed) {
+  const identity::LookupProfile& by = Profile("certificate");
+  const std::vector<Bytes> published = LookupInputs(by, record, number),
+                           asked = LookupQuestions(by, DescribePerson(*record.type, typed, &by).value());
+  EXPECT_LE(published.size(), 4u);
+  return std::ranges::find_first_of(asked, published) != asked.end();
+}
+
+TEST(DescribedPerson, ACertificateIsConfirmedHoweverItIsTyped) {
+  const identity::Record kan = identity::RecordWith("birth", {{"family_name", "ใจดี"},
+                                                              {"given_name", "กานต์"},
+                                                              {"family_name_latin", "JAIDEE"},
+                                                              {"given_name_latin", "KAN"},
+                                                              {"birth_date", "2024-01-12"}});
+  const auto confirms = [&](const std::string& number, const std::string& family, const std::string& given,
+                            const std::string& born) {
+    return Confirms(kan, "910-2567-00002",
+                    {"registration_number=" + number, "family_name=" + family, "given_name=" + given,
+                     "birth_date=" + born});
+  };
+  for (const char* const number :
+       {"910-2567-00002", "910/2567/2", "0910 2567 002", "910256700002", "๙๑๐-๒๕๖๗-๐๐๐๐๒"})
+    EXPECT_TRUE(confirms(number, "ใจดี", "กานต์", "2567-01-12")) << number;
+  EXPECT_TRUE(confirms("910-2567-2", "jai-dee", "Kán", "2024-01-12"));
+  EXPECT_FALSE(confirms("910-2567-00002", "ใจดี", "กันต์", "2024-01-12")) << "his twin differs by a vowel sign";
+  EXPECT_FALSE(confirms("910-2567-00020", "ใจดี", "กานต์", "2024-01-12"));
+  EXPECT_FALSE(confirms("910-2567-00002", "ใจดี", "กานต์", "2566-01-12"));
+
+  const identity::Record marriage =
+      identity::RecordWith("marriage", {{"party_1_family_name", "Müller"},
+                                        {"party_1_family_name_latin", "MUELLER"},
+                                        {"party_2_family_name", "Đặng"},
+                                        {"party_2_family_name_latin", "DANG"},
+                                        {"marriage_date", "1961-XX-XX"}});
+  for (const std::string name : {"Müller", "MULLER", "Mueller"})
+    EXPECT_TRUE(Confirms(marriage, "A-007",
+                         {"registration_number=a7", "party_1_given_name=Dang", "party_2_family_name=" + name,
+                          "marriage_date=1961"}))
+        << name;
+  EXPECT_FALSE(Confirms(marriage, "A-007",
+                        {"registration_number=A7", "party_1_family_name=Müller", "marriage_date=1961"}))
+      << "one party is not enough";
+  EXPECT_EQ(identity::LookupInputs(Profile("certificate"), marriage, "A-007"),
+            (std::vector{LookupInput(Profile("certificate"), {"A7", "DANG<MULLER", "1961-XX-XX"}),
+                         LookupInput(Profile("certificate"), {"A7", "DANG<MUELLER", "1961-XX-XX"})}));
+}
+
 TEST(DescribedPerson, MayBeHalfKnown) {
   EXPECT_EQ(InputsOf("birth", "birth_year_only",
                      {"given_name=Mali", "birth_date=1987", "sex=F", "birth_country=TH"})

@@ -66,11 +66,14 @@ inline Node MakeNode(uint64_t number, NodeKind kind, const std::string& name) {
 // each, two of whom decide.
 class TestNetwork {
  public:
-  explicit TestNetwork(size_t agencies = 3, uint32_t granularity_s = kDay) {
+  explicit TestNetwork(size_t agencies = 3, uint32_t granularity_s = kDay, bool issue_all = false) {
     genesis_.origin = "ledger.example/test";
     genesis_.created_ms = kStartTime * 1000;
     genesis_.registry.issue_time_granularity_s = granularity_s;
     for (size_t i = 0; i < agencies; ++i) genesis_.registry.agencies.push_back(MakeAgency(i));
+    for (Agency& agency : genesis_.registry.agencies) {
+      if (issue_all) agency.record_types = {1, 2, 3, 4, 5, 6};
+    }
     const size_t stewards = std::min<size_t>(agencies, 3);
     for (size_t i = 0; i < stewards; ++i) genesis_.registry.stewards.push_back(StewardOf(i));
     genesis_.registry.steward_threshold = static_cast<uint8_t>(std::min<size_t>(stewards, 2));
@@ -219,8 +222,8 @@ class TestLedger {
     Outcome outcome;
   };
 
-  explicit TestLedger(size_t agencies = 3)
-      : network_(agencies), state_(Get(State::AtGenesis(network_.genesis()))) {}
+  explicit TestLedger(size_t agencies = 3, bool issue_all = false)
+      : network_(agencies, kDay, issue_all), state_(Get(State::AtGenesis(network_.genesis()))) {}
 
   const TestNetwork& network() const { return network_; }
   State& state() { return state_; }

@@ -13,7 +13,7 @@ add_test(NAME office.documents_test COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/
 set_tests_properties(office.documents_test PROPERTIES LABELS system COST 20 TIMEOUT 300)
 
 # Whole histories of an office (simulation/README.md).
-add_executable(symbolon-office-sim simulation/history.cc simulation/machine.cc simulation/main.cc ../simulation/cheap_crypto.cc)
+add_executable(symbolon-office-sim simulation/history.cc simulation/notices.cc simulation/machine.cc simulation/main.cc ../simulation/cheap_crypto.cc)
 target_link_libraries(symbolon-office-sim PRIVATE symbolon_office)
 target_link_options(symbolon-office-sim PRIVATE LINKER:--wrap=d2i_X509,--wrap=dlsym)
 symbolon_cold(symbolon-office-sim)

@@ -81,7 +81,8 @@ class Doctor(unittest.TestCase):
         net.must('network', 'up', net.path)
         self.well('operator')
 
-        net.must('signer', 'new', '--status-lists', f'{web}/status-lists', *self.registrar)
+        self.registrar[1].write_text(f'status_lists = "{web}/statuslists"\n' + self.registrar[1].read_text())
+        net.must('signer', 'new', *self.registrar)
         net.must('signer', 'lists', *self.registrar)
         self.well('registrar')
         (own / 'node' / 'data' / 'STATUS_LIST-0').unlink()

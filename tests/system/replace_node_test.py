@@ -18,13 +18,14 @@ class ReplaceNode(unittest.TestCase):
         net.must('member', 'lookup-keys', '--budget', 'all:birth:birth_year_only:registration:20', '--add', 'birth:birth_year_only',
                  '--steward', net.path / THA / 'steward' / 'steward.toml', *registrar)
         net.publish(THA, *write_births(net.folder, 1))
-        net.must('signer', 'new', '--status-lists', f'{self.web}/status-lists', *registrar)
+        registrar[1].write_text(f'status_lists = "{self.web}/statuslists"\n' + registrar[1].read_text())
+        net.must('signer', 'new', *registrar)
         net.must('signer', 'lists', *registrar)
         self.status_list = self.served()
         self.look_up()
 
     def served(self):
-        with urllib.request.urlopen(f'{self.web}/status-lists/0') as answer:
+        with urllib.request.urlopen(f'{self.web}/statuslists/0') as answer:
             return answer.read()
 
     def look_up(self):

@@ -27,6 +27,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   AddPublish(app, context);
   AddRecords(app, context);
   AddOffice(app, context);
+  AddNotices(app, context);
   AddClerk(app, context);
   AddOfficeLog(app, context);
   AddPresent(app, context);

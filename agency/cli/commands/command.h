@@ -34,6 +34,8 @@ void AddReattest(CLI::App& records, Context& context);     // likewise
 void AddCertificate(CLI::App& records, Context& context);  // likewise
 void AddImport(CLI::App& records, Context& context);       // likewise
 void AddOffice(CLI::App& app, Context& context);
+void AddNotices(CLI::App& app, Context& context);
+void AddPartners(CLI::App& notices, Context& context);  // of `notices`
 void AddClerk(CLI::App& app, Context& context);
 void AddStateStaff(CLI::App& clerk, Context& context);  // of `clerk`
 void AddOfficeLog(CLI::App& app, Context& context);

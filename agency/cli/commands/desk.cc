@@ -8,6 +8,7 @@
 #include <sys/wait.h>
 
 #include "base/status_macros.h"
+#include "cli/chores.h"
 #include "cli/commands/command.h"
 #include "cli/kept_checker.h"
 #include "cli/passphrase.h"
@@ -45,7 +46,7 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const DeskArguments& o) {
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
   RETURN_IF_ERROR(LoadProfile(o.desk.profile).status());  // before files are made beside it
   if (!o.desk.steward_file.empty()) RETURN_IF_ERROR(ReadStewardFile(o.desk.steward_file).status());
-  ASSIGN_OR_RETURN(const auto backups, StartBackups(console, {o.desk.profile, o.passphrase_file}, o.backups));
+  ASSIGN_OR_RETURN(const auto chores, StartChores(console, {o.desk.profile, o.passphrase_file}, o.backups));
   offline::PostLink link(offline::PostOf(o.desk.profile));
   KeptChecker kept(&link);
   const auto run = [&kept](std::vector<std::string> arguments, const office::DeskUser& user,

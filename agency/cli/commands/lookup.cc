@@ -63,9 +63,11 @@ absl::StatusOr<ExitCode> OnePerson(const Console& console, LookupArguments o, co
   for (std::string& one : o.said) sodium_memzero(one.data(), one.size());
   RETURN_IF_ERROR(added);
   ASSIGN_OR_RETURN(const auto findings, LookUp(profile, wish));
-  Print(console, findings[0]);
+  const bool of_certificate = wish.profiles[0]->is_certificate();
+  Print(console, findings[0], of_certificate);
   const identity::LookupProfile* const one_name = identity::FindLookupProfile("one_family_name");
-  if (SumUp(findings[0]) == Found::kNobody && std::ranges::count(wish.profiles, one_name) == 0 &&
+  if (SumUp(findings[0]) == Found::kNobody && !of_certificate &&
+      std::ranges::count(wish.profiles, one_name) == 0 &&
       identity::LookupQuestions(*one_name, wish.people[0]).size() > 1) {
     console.Line("  next: if the person may have two family names, one is enough with --by one_family_name");
   }
@@ -88,6 +90,11 @@ absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArgument
                                         s.one, s.people, s.before);
   s.one + s.before > 0 ? console.Good(found) : console.Doubtful(found);
   if (s.other > 0) console.Doubtful(fmt::format("{} have none, several, or one that is not valid", s.other));
+  if (s.not_searchable > 0)
+    console.Doubtful(
+        fmt::format("{} of these were not found, but the issuer has records that are not searchable yet: run "
+                    "the same command again later",
+                    s.not_searchable));
   if (s.bad > 0)
     console.Bad(fmt::format("lines that have a mistake, or say too little: {} ({})", s.bad, needs));
   if (s.not_answered > 0) {
@@ -102,6 +109,7 @@ absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArgument
                   {"before", s.before},
                   {"one", s.one},
                   {"other", s.other},
+                  {"not_searchable", s.not_searchable},
                   {"bad", s.bad},
                   {"not_answered", s.not_answered}});
   return s.not_answered > 0 ? kNotChecked : kOk;
@@ -118,8 +126,8 @@ absl::StatusOr<ExitCode> Run(const Console& console, const LookupArguments& o) {
 
 void AddLookup(CLI::App& app, Context& context) {
   auto o = std::make_shared<LookupArguments>();
-  CLI::App* lookup =
-      app.add_subcommand("lookup", "Blind look-up: find the record of a person without documents");
+  CLI::App* lookup = app.add_subcommand(
+      "lookup", "Blind look-up: find a person without documents, or check a paper without a code");
   auto* said = lookup->add_option("ATTRIBUTES", o->said,
                                   "Known attributes, such as birth_date=2018-02-09. Omit them to be "
                                   "prompted, which keeps them out of the process list");
@@ -130,7 +138,10 @@ void AddLookup(CLI::App& app, Context& context) {
       ->delimiter(',')
       ->allow_extra_args(false);
   lookup->add_option("--type", o->type, "Record type, such as birth")->required();
-  lookup->add_option("--by", o->by, "Look-up profile; if nobody is found, the next one is tried")
+  lookup
+      ->add_option("--by", o->by,
+                   "Look-up profile; if nobody is found, the next one is tried. certificate: check the lines "
+                   "of a paper")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->capture_default_str();

@@ -12,6 +12,7 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "cli/chores.h"
 #include "cli/commands/command.h"
 #include "cli/office_sync.h"
 #include "cli/passphrase.h"
@@ -258,7 +259,7 @@ class OfficeService {
 absl::StatusOr<ExitCode> Serve(const Console& console, const ServiceOptions& o) {
   OfficeService service(console, o);
   RETURN_IF_ERROR(service.Start());
-  ASSIGN_OR_RETURN(const auto backups, StartBackups(console, o.office, o.backups));
+  ASSIGN_OR_RETURN(const auto chores, StartChores(console, o.office, o.backups));
   service.WorkForEver();
   return kOk;
 }

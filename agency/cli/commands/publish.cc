@@ -286,6 +286,11 @@ absl::StatusOr<office::PublishSummary> Publish(const Console& console, PublishAr
                    office::Publish(*office.registrar, *office.vault, o.publish));
   checking.reset();
   progress.reset();
+  if (office.profile.tags_later && summary.attested > 1 &&
+      !office::LookupRulesOf(office.registrar->trust(), office.profile.agency).keys.empty())
+    console.Note(
+        "look-ups find these records once they are tagged: by `symbolon records tag`, or by a desk or "
+        "service whose profile has tag_later");
   // Without --skip-bad, the person has the whole table still before them.
   if (summary.refused > 0 && !o.publish.skip_bad) return summary;
   absl::StatusOr<office::Waiting> waiting = office::Waiting::Open(*office.vault, NowMs());
@@ -408,6 +413,8 @@ void AddPublish(CLI::App& app, Context& context) {
   publish->add_option("--name", o->name, "What `records waiting` calls the table (default: the file's name)");
   publish->add_flag("--correct", o->publish.correct,
                     "Rows that have changed since they were published replace the old version");
+  publish->add_flag("--tag-later", o->office.tags_later,
+                    "Publish without look-up tags, which is faster; `records tag` adds them");
   publish->add_flag("--again", o->publish.again, "Attest also what was revoked or erased before");
   const auto decide = [o](const std::string& status) {
     o->publish.decision = status == "valid"     ? ledger::Status::kValid

@@ -29,6 +29,7 @@
 #include "office/registry/given_records.h"
 #include "office/vault/approvals.h"
 #include "office/vault/log_export.h"
+#include "office/vault/notice_store.h"
 #include "office/vault/offices.h"
 #include "office/vault/staff.h"
 
@@ -128,6 +129,8 @@ absl::StatusOr<ExitCode> ShowRecord(const Console& console, const RecordsOptions
   }
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, TimeText(found.version.time_ms),
                            found.version.id));
+  ASSIGN_OR_RETURN(json["deceased"], office::IsDeceased(*office.vault, found.version.id));
+  if (json["deceased"]) console.Line("the person has died: certificates are printed with that mark");
   ASSIGN_OR_RETURN(const auto requests, office::Approvals(*office.vault, NowMs()).Requests());
   json["requests"] = Json::array();
   for (const office::ApprovalRequest& request : requests) {

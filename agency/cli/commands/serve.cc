@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "cli/chores.h"
 #include "cli/commands/command.h"
 #include "cli/office.h"
 #include "cli/post_policy.h"
@@ -54,7 +55,7 @@ absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArgumen
   sigemptyset(&ends);
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
   pthread_sigmask(SIG_BLOCK, &ends, nullptr);
-  ASSIGN_OR_RETURN(const auto backups, StartBackups(console, o.office, o.backups));
+  ASSIGN_OR_RETURN(const auto chores, StartChores(console, o.office, o.backups, vault.get()));
   ASSIGN_OR_RETURN(const auto service, serve::Service::Start(options, std::move(vault)));
   const std::string grpc = service->grpc_address(), address = service->http_address();
   const std::string url =

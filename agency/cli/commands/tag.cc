@@ -20,9 +20,10 @@ absl::StatusOr<ExitCode> Tag(const Console& console, const OfficeOptions& option
   const auto on_progress = [&](uint64_t done, uint64_t total) {
     if (!progress) progress.emplace(console, "tagging", total);
     progress->Set(done);
+    return true;
   };
   ASSIGN_OR_RETURN(const office::TaggedRecords tagged,
-                   office::TagPublished(*office.vault, *office.registrar, on_progress));
+                   office::TagPublished(*office.vault, *office.registrar, {.on_progress = on_progress}));
   progress.reset();
   console.Good(
       fmt::format("{} records have new look-up tags; {} needed none", tagged.records, tagged.before));
@@ -35,7 +36,7 @@ absl::StatusOr<ExitCode> Tag(const Console& console, const OfficeOptions& option
 void AddTag(CLI::App& records, Context& context) {
   auto options = std::make_shared<OfficeOptions>();
   CLI::App* tag =
-      records.add_subcommand("tag", "Add look-up tags to records published before the current look-up keys");
+      records.add_subcommand("tag", "Add the look-up tags that published records lack, the newest first");
   AddOfficeOptions(*tag, *options);
   OnRun(tag, context, [=](const Console& console) { return Tag(console, *options); });
 }

@@ -24,7 +24,7 @@ absl::StatusOr<uint64_t> PermitLookups(const Stage& stage) {
                       .status());
   ASSIGN_OR_RETURN(const Office office, stage.OfficeOf(kIssuer));
   ASSIGN_OR_RETURN(const office::TaggedRecords tagged,
-                   office::TagPublished(*office.vault, *office.registrar, [](uint64_t, uint64_t) {}));
+                   office::TagPublished(*office.vault, *office.registrar));
   return tagged.records;
 }
 

@@ -50,6 +50,7 @@ absl::Status TellTampering(Stage& stage);
 absl::Status TellRevocation(Stage& stage);
 absl::Status TellFailover(Stage& stage, uint64_t records);
 absl::Status TellOfflinePost(Stage& stage);
+absl::Status TellDeathAbroad(Stage& stage);
 absl::Status TellAudit(Stage& stage);
 absl::Status TellDamage(Stage& stage);
 

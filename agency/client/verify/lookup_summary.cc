@@ -53,6 +53,7 @@ Json ToJson(const std::vector<LookupFinding>& findings) {
     Json& issuer = json["issuers"].back();
     if (finding.left_today) issuer["left_today"] = *finding.left_today;
     if (!finding.by.empty()) issuer["by"] = finding.by;
+    if (!finding.confirmed.empty()) issuer["confirmed"] = finding.confirmed;
     if (finding.incomplete) issuer["incomplete"] = true;
     if (finding.why.ok()) continue;
     issuer["code"] = absl::StatusCodeToString(finding.why.code());

@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 73> kAllLabel = {{
+constexpr std::array<Meaning, 74> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -236,6 +236,9 @@ constexpr std::array<Meaning, 73> kAllLabel = {{
     {"suspended_mark",
      {{"SUSPENDED", "ถูกระงับ", "স্থগিত", "معلّقة", "TẠM ĐÌNH CHỈ", "SUSPENDIDO", "SUSPENDU", "SUSPENDIDO",
        "SUSPENSO"}}},
+    {"deceased_mark",
+     {{"DECEASED", "เสียชีวิตแล้ว", "মৃত", "متوفّى", "ĐÃ CHẾT", "NAMATAY NA", "DÉCÉDÉ(E)", "FALLECIDO(A)",
+       "FALECIDO(A)"}}},
     // On the sheets of a training network.
     {"specimen",
      {{"SPECIMEN", "ตัวอย่าง", "নমুনা", "نموذج", "BẢN MẪU", "HALIMBAWA", "SPÉCIMEN", "ESPÉCIMEN", "ESPÉCIME"}}},

@@ -24,6 +24,7 @@ struct CertificatePage {
   const Letterhead* letterhead = nullptr;  // must live as long as the page
   bool is_specimen = false;
   bool is_suspended = false;
+  bool is_deceased = false;  // that is why it is suspended
 };
 
 // InvalidArgument unless all values have their canonical form: no control characters, no endless texts. Names

@@ -14,6 +14,7 @@
 #include "office/certificate/fill.h"
 #include "office/certificate/words.h"
 #include "office/vault/approvals.h"
+#include "office/vault/notice_store.h"
 
 namespace symbolon::office {
 namespace {
@@ -149,6 +150,7 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
   RETURN_IF_ERROR(NoteMissingSquares(*credential.record.type));
   const ledger::SignedStatement& said = credential.statement;
   ASSIGN_OR_RETURN(const bool is_suspended, vault_->IsSuspended(said.statement.attestation_number));
+  ASSIGN_OR_RETURN(const bool is_deceased, is_suspended ? IsDeceased(*vault_, ids_[index]) : false);
   return print({.record = credential.record,
                 .language = options_.language,
                 .issuer = issuer_,
@@ -161,7 +163,8 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
                 .check_at_code = has_address_code_,
                 .letterhead = &letterhead_,
                 .is_specimen = is_specimen_,
-                .is_suspended = is_suspended || said.statement.status == ledger::Status::kSuspended});
+                .is_suspended = is_suspended || said.statement.status == ledger::Status::kSuspended,
+                .is_deceased = is_deceased});
 }
 
 absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {

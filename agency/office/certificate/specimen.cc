@@ -9,7 +9,8 @@ namespace symbolon::office {
 
 // The large words are pale, so that the record stays legible. A copier may lose them, but not the line at the top. Styles are
 // inline, where a template's own rules do not reach them.
-std::string SpecimenMark(const Language& language, bool is_specimen, bool is_suspended, double x, double y) {
+std::string SpecimenMark(const Language& language, bool is_specimen, std::string_view status, double x,
+                         double y) {
   const Language& english = kLanguages[0];
   const auto text = [](std::string_view words, double at, double size, double width, double opacity) {
     return fmt::format(
@@ -22,10 +23,10 @@ std::string SpecimenMark(const Language& language, bool is_specimen, bool is_sus
   const auto line = [&](const Language& in) {
     std::vector<std::string_view> parts;
     if (is_specimen) parts = {WordFor("specimen", in), WordFor("specimen_note", in)};
-    if (is_suspended) parts.push_back(WordFor("suspended_mark", in));
+    if (!status.empty()) parts.push_back(WordFor(status, in));
     return fmt::format("{}", fmt::join(parts, " – "));
   };
-  const char* const large = is_suspended ? "suspended_mark" : "specimen";
+  const std::string_view large = status.empty() ? "specimen" : status;
   constexpr double kPale = 0.16;
   const bool is_english = &language == &english;
   std::string top = text(line(english), 9.6, is_english ? 3.4 : 2.8, 190, 1);

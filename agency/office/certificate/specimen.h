@@ -1,5 +1,5 @@
 #pragma once
-// How a certificate says that it is for training, or suspended.
+// How a certificate says that it is for training, suspended, or a dead person's.
 
 #include <string>
 
@@ -7,7 +7,9 @@
 
 namespace symbolon::office {
 
-// An SVG picture to lay over a sheet whose top left corner is at (x, y): "specimen", "suspended" or both, in the language and in English.
-std::string SpecimenMark(const Language& language, bool is_specimen, bool is_suspended, double x, double y);
+// An SVG picture to lay over a sheet whose top left corner is at (x, y): "specimen", the status or both, in the language and in
+// English. `status` is the key of a word, or empty.
+std::string SpecimenMark(const Language& language, bool is_specimen, std::string_view status, double x,
+                         double y);
 
 }  // namespace symbolon::office

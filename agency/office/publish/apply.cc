@@ -33,7 +33,7 @@ absl::Status StoreSuspensions(Vault& vault, Plan& plan) {
           vault.log().Note({Act::kReinstate, IdRanges::Span(note.id, 1), "revoked in the register"}));
     RETURN_IF_ERROR(vault.SetStandingInRegister(*note.type, note.number, note.standing, note.office));
   }
-  RETURN_IF_ERROR(vault.DecideSuspension(plan.to_suspend, true));
+  RETURN_IF_ERROR(vault.DecideSuspension(plan.to_suspend, true, plan.notice));
   if (plan.is_of_table) RETURN_IF_ERROR(vault.NoteSuspendedByTable(plan.to_suspend));
   RETURN_IF_ERROR(vault.DecideSuspension(plan.to_reinstate, false));
   for (const RegisterNote& note : plan.register_notes) {

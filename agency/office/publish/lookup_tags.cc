@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <atomic>
 #include <thread>
 
 #include "base/status_macros.h"
@@ -38,11 +39,11 @@ struct TagInputs {
   }
 
   // As many of the record's as a list has room for.
-  void Add(const identity::Record& record, const LookupProfile& profile,
+  void Add(const identity::Record& record, ByteView number, const LookupProfile& profile,
            const std::vector<OfficeLookupKey>& keys) {
     const auto first = std::ssize(all);
     const auto room = static_cast<ptrdiff_t>(ledger::kMaxTagsPerProfile) / KeysOf(profile, keys);
-    for (Bytes& input : identity::LookupInputs(profile, record)) {
+    for (Bytes& input : identity::LookupInputs(profile, record, number)) {
       const WipeOnExit wipe(input);
       // Two people who marry may have the same names and birthday.
       const bool is_new = std::find(all.begin() + first, all.end(), input) == all.end();
@@ -53,11 +54,11 @@ struct TagInputs {
   std::vector<Bytes> all;
 };
 
-absl::Status AddOwnTags(const identity::Record& record, const std::vector<OfficeLookupKey>& keys,
-                        std::vector<LookupTag>& tags) {
+absl::Status AddOwnTags(const identity::Record& record, ByteView number,
+                        const std::vector<OfficeLookupKey>& keys, std::vector<LookupTag>& tags) {
   for (const OfficeLookupKey& key : keys) {
     TagInputs inputs;
-    inputs.Add(record, *key.profile, keys);
+    inputs.Add(record, number, *key.profile, keys);
     for (const Bytes& input : inputs.all) {
       ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input));
       tags.push_back({key.profile->id, tag});
@@ -67,14 +68,16 @@ absl::Status AddOwnTags(const identity::Record& record, const std::vector<Office
 }
 
 absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,
-                        const std::vector<OfficeLookupKey>& keys, TagsByRecord& lists) {
+                        const std::vector<ByteView>& numbers, const std::vector<OfficeLookupKey>& keys,
+                        TagsByRecord& lists) {
   const size_t workers = std::min<size_t>(std::max(1u, std::thread::hardware_concurrency()), records.size());
   std::vector<absl::Status> results(workers);
+  std::atomic<size_t> next = 0;
   std::vector<std::thread> threads;
   for (size_t worker = 0; worker < workers; ++worker) {
     threads.emplace_back([&, worker] {
-      for (size_t i = worker; i < records.size() && results[worker].ok(); i += workers) {
-        if (records[i] != nullptr) results[worker] = AddOwnTags(*records[i], keys, lists[i]);
+      for (size_t i = next++; i < records.size() && results[worker].ok(); i = next++) {
+        if (records[i] != nullptr) results[worker] = AddOwnTags(*records[i], numbers[i], keys, lists[i]);
       }
     });
   }
@@ -84,12 +87,13 @@ absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,
 }
 
 // To all records or to none: `records tag` judges a batch by one of them.
-absl::Status AddAskedTags(const std::vector<const identity::Record*>& records, const OfficeLookupKey& key,
+absl::Status AddAskedTags(const std::vector<const identity::Record*>& records,
+                          const std::vector<ByteView>& numbers, const OfficeLookupKey& key,
                           const std::vector<OfficeLookupKey>& keys, TagsByRecord& lists) {
   TagInputs inputs;
   std::vector<size_t> owners;
   for (size_t i = 0; i < records.size(); ++i) {
-    if (records[i] != nullptr) inputs.Add(*records[i], *key.profile, keys);
+    if (records[i] != nullptr) inputs.Add(*records[i], numbers[i], *key.profile, keys);
     owners.resize(inputs.all.size(), i);
   }
   ASSIGN_OR_RETURN(const std::vector<Digest> tags, key.ask(inputs.all));
@@ -160,12 +164,15 @@ absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& inpu
 }
 
 absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys,
-                                        const std::vector<const identity::Record*>& records) {
+                                        const std::vector<const identity::Record*>& records,
+                                        std::vector<ByteView> numbers) {
+  numbers.resize(records.size());
   MadeTags made{TagsByRecord(records.size()), absl::OkStatus()};
-  if (!keys.empty() && !keys[0].ask) RETURN_IF_ERROR(AddOwnTags(records, keys, made.lists));
+  if (!keys.empty() && !keys[0].ask) RETURN_IF_ERROR(AddOwnTags(records, numbers, keys, made.lists));
   std::vector<const LookupProfile*> used;
   for (const OfficeLookupKey& key : keys) {
-    const absl::Status added = key.ask ? AddAskedTags(records, key, keys, made.lists) : absl::OkStatus();
+    const absl::Status added =
+        key.ask ? AddAskedTags(records, numbers, key, keys, made.lists) : absl::OkStatus();
     made.left_out.Update(added);
     if (IsAway(added)) break;
     if (added.ok()) used.push_back(key.profile);

@@ -35,8 +35,9 @@ struct MadeTags {
   std::vector<std::vector<ledger::LookupTag>> lists;
   absl::Status left_out;  // why the node gave no tags of some key. Then no record has one of that key
 };
-// A null record was erased.
+// A null record was erased. `numbers` are those of the records, with their separators. It works on all cores.
 absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys,
-                                        const std::vector<const identity::Record*>& records);
+                                        const std::vector<const identity::Record*>& records,
+                                        std::vector<ByteView> numbers = {});
 
 }  // namespace symbolon::office

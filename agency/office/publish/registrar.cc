@@ -163,11 +163,15 @@ absl::Status Registrar::LetOthersWork() {
 
 // Tags can be added later, so no birth waits for them.
 absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commitments,
-                                                      const std::vector<const identity::Record*>& records) {
+                                                      const std::vector<HeldRecord>& records) {
+  if (profile_.tags_later && records.size() > 1) return ledger::BatchBody(std::move(commitments));
   ASSIGN_OR_RETURN(const std::vector<OfficeLookupKey> keys,
-                   LoadLookupKeys(profile_, *trust_, records[0]->type->type));
+                   LoadLookupKeys(profile_, *trust_, records[0].record.type->type));
   if (keys.empty()) return ledger::BatchBody(std::move(commitments));
-  ASSIGN_OR_RETURN(MadeTags made, MakeLookupTags(keys, records));
+  std::vector<const identity::Record*> contents;
+  std::vector<ByteView> numbers;
+  for (const HeldRecord& held : records) contents.push_back(&held.record), numbers.emplace_back(held.number);
+  ASSIGN_OR_RETURN(MadeTags made, MakeLookupTags(keys, contents, std::move(numbers)));
   if (!made.left_out.ok() && !std::exchange(told_of_tags_, true)) {
     profile_.note(fmt::format(
         "the records are published, but look-ups will miss them until you run `symbolon records tag`: {}",
@@ -185,7 +189,6 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
   VaultBatch batch;
   batch.records.reserve(records.size());
   std::vector<Digest> commitments;
-  std::vector<const identity::Record*> in_order;
   std::vector<uint32_t> order = Shuffled(records.size());
   if (!shuffles) std::ranges::sort(order);
   for (const uint32_t i : order) {
@@ -193,10 +196,10 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
       return absl::InvalidArgumentError("a batch has records of one type");
     commitments.push_back(records[i].commitment);
     batch.keys.push_back(std::move(records[i].keys));
-    in_order.push_back(&batch.records.emplace_back(std::move(*records[i].held)).record);
+    batch.records.push_back(std::move(*records[i].held));
     records[i].held.reset();  // while it is in the cache
   }
-  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), in_order));
+  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), batch.records));
 
   batch.time_ms = Now();
   ledger::BatchHeader header;

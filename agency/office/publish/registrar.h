@@ -173,7 +173,7 @@ class Registrar {
   absl::Status SuspendBatches();
   // `records` in the order of the commitments.
   absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments,
-                                             const std::vector<const identity::Record*>& records);
+                                             const std::vector<HeldRecord>& records);
   absl::StatusOr<VaultBatch> Make(std::vector<ReadyRecord> records, uint64_t sequence, bool shuffles);
   absl::StatusOr<api::Submitted> Send(VaultBatch& batch);
   absl::Status MakeAnew(VaultBatch& batch, uint64_t sequence);

@@ -1,23 +1,35 @@
 #pragma once
-// New look-up tags for what was published before the office had its present keys.
+// Look-up tags for what was published without them, or before the office had its present keys.
 
 #include <absl/status/statusor.h>
 
 #include <cstdint>
 #include <functional>
+#include <memory>
+#include <string>
 
+#include "office/chore.h"
 #include "office/publish/registrar.h"
 
 namespace symbolon::office {
 
-struct TaggedRecords {
-  uint64_t records = 0;  // that got new tags
-  uint64_t before = 0;   // that had all of them
+struct TagOptions {
+  uint64_t from = 0;  // batches with smaller ids are left out
+  // Gets how many records are done, and of how many. False: it stops soon.
+  std::function<bool(uint64_t, uint64_t)> on_progress = [](uint64_t, uint64_t) { return true; };
 };
 
-// For each batch of the vault, one transaction with the tags that it lacks. Whatever breaks off: the same call goes on. `on_progress`
-// gets how many records are done, and of how many.
+struct TaggedRecords {
+  uint64_t records = 0;  // that got new tags
+  uint64_t before = 0;   // all others
+};
+
+// For each batch of the vault, the newest first, one transaction with the tags that it lacks. It computes at the lowest priority,
+// and has the batch key only while it sends. Servers of one vault share the work. Whatever breaks off: the same call goes on.
 absl::StatusOr<TaggedRecords> TagPublished(Vault& vault, Registrar& registrar,
-                                           const std::function<void(uint64_t, uint64_t)>& on_progress);
+                                           const TagOptions& options = {});
+
+// The same whenever the vault has new batches, but not while a large table is being published.
+Chore::Work TaggingChore(std::string profile_file, std::shared_ptr<Vault> vault);
 
 }  // namespace symbolon::office

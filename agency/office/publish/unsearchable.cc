@@ -14,6 +14,7 @@ namespace {
 
 // Each attribute is tried alone, with a value for all others that any field takes.
 std::vector<std::string> MissingFor(const identity::LookupProfile& profile, const identity::Record& seen) {
+  if (profile.is_certificate()) return {AttributesAsked(*seen.type, profile).back()};  // all else is required
   std::vector<std::string> missing;
   for (const std::string& name : AttributesAsked(*seen.type, profile)) {
     const auto alone = [&](std::string_view asked) -> ByteView {
@@ -29,9 +30,10 @@ std::vector<std::string> MissingFor(const identity::LookupProfile& profile, cons
 
 std::string Unsearchable::Sentence() const {
   const bool of_date = std::ranges::find(missing, "birth_date") != missing.end();
-  return fmt::format("Look-ups by {} will find nobody of this table: no row has {}{}.", by,
-                     fmt::join(missing, " or "),
-                     of_date && by != "birth_year_only" && by != "parents" ? " (with day and month)" : "");
+  return fmt::format(
+      "Look-ups by {} will find nobody of this table: no row has {}{}.", by, fmt::join(missing, " or "),
+      of_date && by != "birth_year_only" && by != "parents" && by != "certificate" ? " (with day and month)"
+                                                                                   : "");
 }
 
 void NoteAttributes(const identity::Record& row, identity::Record& seen) {

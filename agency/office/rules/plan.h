@@ -59,6 +59,7 @@ struct Plan {
   uint64_t keep_until_ms = 0;
   bool attests_suspended = false;  // then there are at most ledger::kMaxStatusChanges
   bool is_of_table = false;        // its suspensions are, so a later table may lift them
+  uint64_t notice = 0;             // the death for which it suspends
 
   // The ledger takes all of these changes or none. Of the ids above, the vault then notes those that the ledger has.
   std::vector<ledger::StatusChange> transaction{};

@@ -53,6 +53,10 @@ enum class Act : uint8_t {
   kSetOffices,
   kMigrate,
   kMerge,
+  kSetPartner,
+  kReceive,  // a notice
+  kSettle,   // a notice waits no more
+  kWithhold,
 };
 
 std::string_view ActName(Act act);
@@ -89,8 +93,9 @@ struct Actor {
 std::string_view KindName(Actor::Kind kind);
 
 inline constexpr size_t kMaxReasonBytes = 2000;
-inline constexpr std::array<std::string_view, 7> kGrounds = {
-    "error", "duplicate", "fraud", "lost", "court_order", "holder_request", "retention"};
+inline constexpr char kGroundDeath[] = "death";
+inline constexpr std::array<std::string_view, 8> kGrounds = {
+    "error", "duplicate", "fraud", "lost", "court_order", "holder_request", "retention", kGroundDeath};
 
 struct Why {
   std::string ground{};  // one of kGrounds, or empty; stays in the log

@@ -15,6 +15,7 @@
 #include "identity/same_person.h"
 #include "office/rules/match.h"
 #include "office/vault/log_export.h"
+#include "office/vault/notice_store.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
@@ -86,6 +87,8 @@ class Merger {
         {"SELECT 1 FROM refused", "refused rows wait: publish or dismiss them (symbolon records waiting)"},
         {"SELECT 1 FROM requests", "requests wait for approval (symbolon clerk requests)"},
         {"SELECT 1 FROM events", "events of OpenCRVS wait (symbolon office)"},
+        {"SELECT 1 FROM dispatches WHERE state = 2",
+         "notices wait for their answers (symbolon notices exchange)"},
         {"SELECT 1 FROM offices", "it has offices of its own"}};
     for (const auto& [sql, why] : kWaits) {
       ASSIGN_OR_RETURN(Statement any, source_->database_->Use(sql));
@@ -149,6 +152,7 @@ class Merger {
     RETURN_IF_ERROR(Copy(merged, "reasons", "nb", "SELECT line + ?2, sealed FROM reasons"));
     RETURN_IF_ERROR(Copy(merged, "ties", "nnn", "SELECT line + ?2, first + ?1, last + ?1 FROM ties"));
     RETURN_IF_ERROR(TakeNumbers(merged));
+    RETURN_IF_ERROR(NoticeStore(target_).TakeOver(*source_, merged));
     for (uint64_t first = 1; first <= merged.count; first += kAtOnce) {
       RETURN_IF_ERROR(TakeRecords(merged, first));
       on_progress_("merging", std::min(first + kAtOnce - 1, merged.count), merged.count);

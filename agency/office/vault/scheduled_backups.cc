@@ -12,7 +12,6 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
-#include "office/vault/office_log.h"
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
@@ -67,17 +66,5 @@ absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t 
   status.Update(vault.SetBackupFailure(std::string(status.message())));
   return status;
 }
-
-ScheduledBackups::ScheduledBackups(std::unique_ptr<Vault> vault, BackupSchedule schedule, symbolon::Note note)
-    : thread_([this, vault = std::move(vault), schedule = std::move(schedule), note = std::move(note)] {
-        vault->log().ActAs({Actor::Kind::kConnector, "scheduled backup"});
-        absl::Status last;
-        do {
-          const absl::Status status = BackUpIfDue(*vault, schedule, NowMs());
-          if (!status.ok() && status.code() != last.code())
-            note("warning: the scheduled backup has failed: " + std::string(status.message()));
-          last = status;
-        } while (!ends_.WaitForNotificationWithTimeout(absl::Minutes(last.ok() ? 1 : 10)));
-      }) {}
 
 }  // namespace symbolon::office

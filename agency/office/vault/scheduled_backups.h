@@ -2,13 +2,10 @@
 // Backs a vault up to a second place while a desk or a service runs (docs/recovery.md).
 
 #include <absl/status/statusor.h>
-#include <absl/synchronization/notification.h>
 
 #include <cstdint>
 #include <string>
-#include <thread>
 
-#include "client/observer.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -26,18 +23,5 @@ std::string ErasuresIn(const std::string& folder);
 // Makes a backup if the folder has no recent one of this vault, and then deletes the oldest. The vault keeps an error until the
 // next success (Vault::BackupFailure).
 absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms);
-
-// Does that every minute, in a thread of its own. `note` gets each new error.
-class ScheduledBackups {
- public:
-  ScheduledBackups(std::unique_ptr<Vault> vault, BackupSchedule schedule, symbolon::Note note);
-  ~ScheduledBackups() { ends_.Notify(); }  // waits for the backup under way
-  ScheduledBackups(const ScheduledBackups&) = delete;
-  ScheduledBackups& operator=(const ScheduledBackups&) = delete;
-
- private:
-  absl::Notification ends_;
-  std::jthread thread_;
-};
 
 }  // namespace symbolon::office

@@ -86,6 +86,24 @@ absl::StatusOr<HeldRecord> Vault::Record(uint64_t id) {
   return held;
 }
 
+absl::StatusOr<std::vector<std::optional<HeldRecord>>> Vault::RecordsOf(uint64_t first, uint64_t count) {
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_->Use("SELECT id, sealed, replaces, standing, office, is_restricted FROM records LEFT JOIN "
+                     "owners USING (id) WHERE id >= ? AND id < ? AND sealed IS NOT NULL"));
+  get.Bind(0, first).Bind(1, first + count);
+  for (std::vector<std::optional<HeldRecord>> all(count);;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    ASSIGN_OR_RETURN(HeldRecord held, Unsealed(get.Integer(0), get.Blob(1)));
+    held.replaces = get.MaybeInteger(2);
+    held.standing = static_cast<Standing>(get.Integer(3));
+    held.office = get.Integer(4);
+    held.is_restricted = get.Integer(5) != 0;
+    all[get.Integer(0) - first] = std::move(held);
+  }
+}
+
 absl::StatusOr<Bytes> Vault::Receipt(uint64_t id) {
   ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
   ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT receipt FROM batches WHERE first = ?"));

@@ -166,6 +166,8 @@ class Vault {
   absl::StatusOr<Version> Get(uint64_t id);
   // NotFound when it was erased.
   absl::StatusOr<HeldRecord> Record(uint64_t id);
+  // Of a batch, at once and without `written`. Those that were erased are empty.
+  absl::StatusOr<std::vector<std::optional<HeldRecord>>> RecordsOf(uint64_t first, uint64_t count);
   // What the holder gets; the statement has no signatures. FailedPrecondition while it is on its way.
   absl::StatusOr<identity::Credential> Credential(uint64_t id);
 
@@ -242,8 +244,8 @@ class Vault {
   absl::StatusOr<bool> IsSuspended(uint64_t attestation);
   // Logged if it is a change.
   absl::Status SetSuspended(uint64_t attestation, bool suspended);
-  // The same by the ids of attested versions, and always logged.
-  absl::Status DecideSuspension(const std::vector<uint64_t>& ids, bool suspended);
+  // The same by the ids of attested versions, and always logged. With the ground `death` they are marked as deceased, by this notice.
+  absl::Status DecideSuspension(const std::vector<uint64_t>& ids, bool suspended, uint64_t notice = 0);
   // A table's status has made these suspensions. The next DecideSuspension of any of their versions forgets that, and so does
   // a restore.
   absl::Status NoteSuspendedByTable(const std::vector<uint64_t>& ids);
@@ -340,10 +342,12 @@ class Vault {
   friend class KeptLetterhead;
   friend class Merger;
   friend class Migration;
+  friend class NoticeStore;
   friend class Offices;
   friend class RecoveryNotes;
   friend class Sessions;
   friend class Staff;
+  friend class TagNotes;
   struct BatchRow;
   struct Moves {
     uint64_t count = 0;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/vault/notice_store.h"
 #include "office/vault/office_log.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_format.h"
@@ -44,6 +45,7 @@ absl::Status Vault::EraseWithReasons(const std::vector<uint64_t>& ids) {
     ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, AllVersions(id));
     all.insert(all.end(), versions.begin(), versions.end());
   }
+  RETURN_IF_ERROR(NoticeStore(*this).NoteErasure(all));
   return log_->DestroyTexts(IdRanges::Of(std::move(all)));
 }
 

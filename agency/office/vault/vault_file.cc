@@ -164,7 +164,10 @@ absl::Status Vault::SetSealedSetting(std::string_view name, VaultKey::Sealed wha
 absl::Status Vault::NoteRestored() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   RETURN_IF_ERROR(RecoveryNotes(*this).BeginRestoring(0));
-  RETURN_IF_ERROR(database_->Execute("DELETE FROM table_suspensions; DELETE FROM sessions"));
+  // A suspension may have got another cause since, and a released notice may have been held back.
+  RETURN_IF_ERROR(
+      database_->Execute("DELETE FROM table_suspensions; DELETE FROM sessions; UPDATE deceased SET is_cause "
+                         "= 0; UPDATE dispatches SET state = 0 WHERE state = 2"));
   RETURN_IF_ERROR(Log({Act::kRestore}));
   ASSIGN_OR_RETURN(Statement all, database_->Use("SELECT line FROM requests"));
   RETURN_IF_ERROR(log_->EndRequests(all, "vault_restored"));

@@ -97,8 +97,30 @@ CREATE TABLE IF NOT EXISTS activity (day INTEGER, who INTEGER, count INTEGER NOT
 CREATE TABLE IF NOT EXISTS merged (number INTEGER PRIMARY KEY, sealed_key BLOB NOT NULL, sealed BLOB NOT NULL);
 )";
 
-constexpr std::array kAddedSchemas = {kLogSchema,      kWaitingSchema, kWrittenSchema,
-                                      kRecoverySchema, kServingSchema, kSharedSchema};
+// For tag_notes.h and notice_store.h. `deceased` has the versions that a death has suspended; `is_cause`: nothing else has.
+constexpr char kNoticeSchema[] = R"(
+CREATE TABLE IF NOT EXISTS tagging (first INTEGER PRIMARY KEY, keys INTEGER NOT NULL, state INTEGER NOT NULL);
+CREATE TABLE IF NOT EXISTS typed_batches (first INTEGER, type INTEGER, PRIMARY KEY (type, first)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS notices (id INTEGER PRIMARY KEY, record INTEGER, mark INTEGER, due INTEGER NOT NULL,
+                                    keep_until INTEGER NOT NULL, head BLOB NOT NULL, content BLOB);
+CREATE INDEX IF NOT EXISTS notice_records ON notices (record);
+CREATE INDEX IF NOT EXISTS notice_marks ON notices (mark);
+CREATE INDEX IF NOT EXISTS notices_due ON notices (due);
+CREATE INDEX IF NOT EXISTS notices_kept ON notices (keep_until) WHERE content IS NOT NULL;
+CREATE TABLE IF NOT EXISTS notice_tasks (notice INTEGER, office INTEGER, PRIMARY KEY (notice, office)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS deceased (id INTEGER, notice INTEGER, is_cause INTEGER NOT NULL, PRIMARY KEY (id, notice)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS deceased_notices ON deceased (notice);
+CREATE TABLE IF NOT EXISTS dispatches (id INTEGER PRIMARY KEY, record INTEGER NOT NULL, office INTEGER NOT NULL, state INTEGER NOT NULL,
+                                       is_stale INTEGER NOT NULL, head BLOB NOT NULL, hint BLOB);
+CREATE INDEX IF NOT EXISTS dispatch_records ON dispatches (record);
+CREATE INDEX IF NOT EXISTS dispatch_states ON dispatches (state, office);
+CREATE INDEX IF NOT EXISTS dispatches_stale ON dispatches (id) WHERE is_stale = 1;
+CREATE TRIGGER IF NOT EXISTS followed AFTER UPDATE OF standing ON records WHEN new.standing = 4
+  BEGIN UPDATE notices SET due = 0 WHERE record = new.id; UPDATE dispatches SET is_stale = 1 WHERE record = new.id; END;
+)";
+
+constexpr std::array kAddedSchemas = {kLogSchema,     kWaitingSchema, kWrittenSchema, kRecoverySchema,
+                                      kServingSchema, kSharedSchema,  kNoticeSchema};
 
 const Digest& SchemaStamp() {
   static const Digest stamp = [] {

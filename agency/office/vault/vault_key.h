@@ -53,7 +53,12 @@ class VaultKey {
     kSession = 23,
     kActivity = 24,
     kMerged = 25,
-    kMergedKey = 26
+    kMergedKey = 26,
+    kNotice = 27,
+    kNoticeContent = 28,
+    kDispatch = 29,
+    kDispatchHint = 30,
+    kPartners = 31
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
   std::optional<Bytes> Unseal(Sealed what, uint64_t number, ByteView sealed) const;
@@ -73,9 +78,18 @@ class VaultKey {
   Secret<32> StatusListSecret() const { return Derived(kStatusLists); }
   // Of the key that signs exports of the log.
   Secret<32> LogSeed() const { return Derived(kLog); }
+  // Of the key for which partners encrypt their notices.
+  Secret<32> NoticeSeed() const { return Derived(kNotices); }
 
  private:
-  enum Purpose : uint64_t { kRecords = 1, kNumbers = 2, kWords = 3, kStatusLists = 4, kLog = 5 };
+  enum Purpose : uint64_t {
+    kRecords = 1,
+    kNumbers = 2,
+    kWords = 3,
+    kStatusLists = 4,
+    kLog = 5,
+    kNotices = 6
+  };
 
   explicit VaultKey(Secret<32> key);
   static std::optional<VaultKey> From(std::optional<Bytes> plain);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "office/vault/notice_store.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/vault/vault.h"
@@ -37,15 +38,16 @@ absl::Status Vault::SetSuspended(uint64_t attestation, bool suspended) {
   return transaction.Commit();
 }
 
-absl::Status Vault::DecideSuspension(const std::vector<uint64_t>& ids, bool suspended) {
+absl::Status Vault::DecideSuspension(const std::vector<uint64_t>& ids, bool suspended, uint64_t notice) {
   if (ids.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   for (const uint64_t id : ids) {
     ASSIGN_OR_RETURN(const Version version, Get(id));
     if (!version.attestation) continue;
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, AllVersions(id));
+    RETURN_IF_ERROR(NoticeStore(*this).NoteSuspension(version, versions, suspended, notice));
     RETURN_IF_ERROR(MarkSuspended(*version.attestation, suspended));
     RETURN_IF_ERROR(MarkListDue(id));
-    ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, AllVersions(id));
     ASSIGN_OR_RETURN(Statement forget, database_->Use("DELETE FROM table_suspensions WHERE id = ?"));
     for (const uint64_t one : versions) RETURN_IF_ERROR(forget.Restart().Bind(0, one).Run());
     if (version.standing == Standing::kValid) RETURN_IF_ERROR(Settle(id));

@@ -129,6 +129,7 @@ Methods::Methods(const ServiceOptions& options, pb::State fixed, std::unique_ptr
   Add("Suspend", "suspend", &RegistrarCalls::Suspend);
   Add("Reinstate", "reinstate", &RegistrarCalls::Reinstate);
   Add("Revoke", "revoke", &RegistrarCalls::Revoke);
+  Add("DeliverNotice", "notice", &RegistrarCalls::DeliverNotice);
 }
 
 const Method* Methods::Find(std::string_view path) const {

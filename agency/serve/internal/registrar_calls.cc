@@ -9,6 +9,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "identity/canonical/register_number.h"
+#include "office/notices/courier.h"
 #include "office/registry/reconciler.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
@@ -108,8 +109,8 @@ RegistrarCalls::RegistrarCalls(ServiceOptions options, std::unique_ptr<office::V
     : options_(std::move(options)), replies_(replies) {
   if (!vault) return;
   unnamed_.office = vault->log().office();
-  queue_.emplace(options_.profile, office::OpenerOfSame(options_.profile, *vault),
-                 office::RegistrarOptions{kOfficeRetryMs, options_.note});
+  open_vault_ = office::OpenerOfSame(options_.profile, *vault);
+  queue_.emplace(options_.profile, open_vault_, office::RegistrarOptions{kOfficeRetryMs, options_.note});
   filler_.emplace(options_, std::move(vault));
 }
 
@@ -265,6 +266,19 @@ absl::Status RegistrarCalls::Reinstate(const Caller& caller, const pb::ChangeReq
 absl::Status RegistrarCalls::Revoke(const Caller& caller, const pb::ChangeRequest& request,
                                     pb::RecordReply& reply) {
   return Change(caller, office::Act::kRevoke, request, {}, reply);
+}
+
+absl::Status RegistrarCalls::DeliverNotice(const Caller& caller, const pb::DeliverNoticeRequest& request,
+                                           pb::DeliverNoticeReply& reply) {
+  ASSIGN_OR_RETURN(const Turns::Turn turn, notices_.Take());
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options_.profile, options_.note));
+  ASSIGN_OR_RETURN(const std::unique_ptr<office::Vault> vault, open_vault_());
+  vault->log().ActAs(caller.named ? caller.named->actor : unnamed_);
+  ASSIGN_OR_RETURN(office::Courier courier, office::Courier::Open(profile, *vault));
+  ASSIGN_OR_RETURN(const office::Delivery delivery, courier.Receive(request.notice()));
+  reply.set_outcome(delivery.outcome);
+  reply.set_answer(delivery.answer);
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::serve::internal

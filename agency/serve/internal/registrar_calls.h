@@ -39,6 +39,8 @@ class RegistrarCalls {
   absl::Status Suspend(const Caller& caller, const pb::ChangeRequest& request, pb::RecordReply& reply);
   absl::Status Reinstate(const Caller& caller, const pb::ChangeRequest& request, pb::RecordReply& reply);
   absl::Status Revoke(const Caller& caller, const pb::ChangeRequest& request, pb::RecordReply& reply);
+  absl::Status DeliverNotice(const Caller& caller, const pb::DeliverNoticeRequest& request,
+                             pb::DeliverNoticeReply& reply);
 
  private:
   absl::StatusOr<office::Actor> ActorOf(const Caller& caller, const std::string& office_code = "");
@@ -55,9 +57,11 @@ class RegistrarCalls {
   const ServiceOptions options_;
   StoredReplies& replies_;
   office::Actor unnamed_{office::Actor::Kind::kConnector, kConnector};
+  office::ActQueue::OpenVault open_vault_;
   std::optional<office::ActQueue> queue_;
   std::optional<ReplyFiller> filler_;
   Turns seats_{"calls to the office", kMaxOfficeCalls, 0};
+  Turns notices_{"notices", 2, kMaxSlowWaiting};  // partners must not keep the office's own callers waiting
 };
 
 }  // namespace symbolon::serve::internal

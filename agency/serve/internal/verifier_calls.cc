@@ -90,6 +90,7 @@ absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUp
     issuer.set_answer(FindingKindName(finding.kind));
     issuer.set_by(std::string(finding.by));
     issuer.set_incomplete(finding.incomplete);
+    for (const std::string& line : finding.confirmed) issuer.add_confirmed(line);
     if (finding.left_today) issuer.set_left_today(*finding.left_today);
     if (!finding.why.ok()) Fill(finding.why, *issuer.mutable_error());
     for (const identity::PresentationResult& record : finding.records)

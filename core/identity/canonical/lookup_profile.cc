@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/encoding.h"
+#include "identity/canonical/certificate_lines.h"
 #include "identity/canonical/family_names.h"
 #include "identity/canonical/heard_name.h"
 #include "identity/canonical/latin_name.h"
@@ -29,6 +30,8 @@ constexpr std::string_view kHeard[] = {"heard_name", "birth_date!", "sex", "birt
 constexpr std::string_view kZone[] = {"mrz"};
 constexpr std::string_view kOneFamilyName[] = {"family_names", "given_name_latin", "birth_date!", "sex"};
 
+constexpr std::string_view kCertificate[] = {"number", "names", "event_date"};
+
 constexpr LookupProfile kProfiles[] = {
     {1, "strict", kStrict, true},
     {2, "no_place", kNoPlace, true},
@@ -41,6 +44,7 @@ constexpr LookupProfile kProfiles[] = {
     {9, "heard", kHeard, true},
     {10, "zone", kZone, true},
     {11, "one_family_name", kOneFamilyName, true},
+    {12, "certificate", kCertificate, false},
 };
 
 // A person with a single name has no given name, and the father may be unknown. All other fields are needed.
@@ -132,7 +136,14 @@ Bytes LookupInput(const LookupProfile& profile, const std::vector<Bytes>& fields
   return out.Take();
 }
 
-std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& record) {
+std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& record, ByteView number) {
+  std::vector<Bytes> inputs;
+  if (profile.is_certificate()) {
+    for (const std::vector<Bytes>& fields :
+         CertificateSpellings(record, number.empty() ? record.Get("registration_number") : number))
+      inputs.push_back(LookupInput(profile, fields));
+    return inputs;
+  }
   std::vector<std::vector<Bytes>> by_person;
   for (const std::string prefix : {"", "party_1_", "party_2_"}) {
     by_person.push_back(InputsOfForms(
@@ -142,7 +153,6 @@ std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& reco
   // In turns, because an issuer publishes only the first few.
   size_t most = 0;
   for (const std::vector<Bytes>& forms : by_person) most = std::max(most, forms.size());
-  std::vector<Bytes> inputs;
   for (size_t turn = 0; turn < most; ++turn) {
     for (std::vector<Bytes>& forms : by_person) {
       if (turn < forms.size()) inputs.push_back(std::move(forms[turn]));

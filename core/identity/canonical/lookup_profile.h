@@ -20,6 +20,9 @@ struct LookupProfile {
   // heard_name are computed from the Latin names, and birth_year from birth_date.
   std::span<const std::string_view> fields;
   bool on_by_default;  // a profile that is off needs a named purpose and tight limits
+
+  // It confirms the lines of a paper (certificate_lines.h). All others find a person.
+  bool is_certificate() const { return name == "certificate"; }
 };
 
 std::span<const LookupProfile> AllLookupProfiles();
@@ -40,8 +43,9 @@ std::optional<std::vector<Bytes>> LookupFields(const LookupProfile& profile,
 Bytes LookupInput(const LookupProfile& profile, const std::vector<Bytes>& fields);
 
 // All inputs by which `profile` can find `record`: one or none, or for a marriage one for each party.
-// Two family names give three (PublishedFamilyNames).
-std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& record);
+// Two family names give three (PublishedFamilyNames), and a certificate up to four. `number` is the record's own, with its
+// separators.
+std::vector<Bytes> LookupInputs(const LookupProfile& profile, const Record& record, ByteView number = {});
 
 // What a desk asks for, one after the other, until somebody is found: the same, and for a name that is heard what
 // the register may have instead (HeardNameVariants, AskedFamilyNames). `person` describes one person.

@@ -39,15 +39,6 @@ constexpr int kSteps = 24;
 constexpr int64_t kHour = 3'600'000, kDay = 24 * kHour;
 constexpr char kPassphrase[] = "a passphrase for the simulation";
 
-void Must(const absl::Status& status) {
-  Demand(status.ok(), status.ToString());
-}
-template <typename T>
-T Must(absl::StatusOr<T> value) {
-  Must(value.status());
-  return *std::move(value);
-}
-
 const OpenCrvsEvents& BirthEvents() {
   static const auto events = [] {
     CountrySettings settings;

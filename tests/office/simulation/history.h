@@ -15,4 +15,7 @@ using Seen = std::map<std::string, uint64_t>;
 std::string RunHistory(uint64_t seed, const std::filesystem::path& folder, const std::string& database,
                        Seen& seen);
 
+// The same of two offices that exchange notices of deaths.
+std::string RunNoticeHistory(uint64_t seed, const std::filesystem::path& folder, Seen& seen);
+
 }  // namespace symbolon::office::simulation

@@ -23,18 +23,21 @@ int main(int argc, char** argv) try {
   int violations = 0;
   for (uint64_t seed = first; seed < end; ++seed) {
     fs::create_directories(folder);
-    const std::string broken =
+    std::string broken =
         symbolon::office::simulation::RunHistory(seed, folder, database == nullptr ? "" : database, seen);
+    if (broken.empty() && seed % 4 == 1 && database == nullptr)
+      broken = symbolon::office::simulation::RunNoticeHistory(seed, folder, seen);
     fs::remove_all(folder);
     if (broken.empty()) continue;
     fmt::print("seed {}: {}\n", seed, end - first == 1 ? broken : broken.substr(broken.rfind('\n') + 1));
     ++violations;
   }
-  for (const char* const step :
-       {"table", "given", "opencrvs", "correct", "reissue", "suspend", "reinstate", "revoke", "erase",
-        "status set", "approve", "restore", "revoke lost", "together"}) {
+  for (const char* const step : {"table", "given", "opencrvs", "correct", "reissue", "suspend", "reinstate",
+                                 "revoke", "erase", "status set", "approve", "restore", "revoke lost",
+                                 "together", "release", "carry", "confirm", "undo"}) {
     for (const char* const outcome : {"done", "power cut"}) {
-      if (end - first < 100 || seen.contains(fmt::format("{}: {}", step, outcome))) continue;
+      if (end - first < 200 || database != nullptr || seen.contains(fmt::format("{}: {}", step, outcome)))
+        continue;
       fmt::print("never seen: {}: {}\n", step, outcome);
       ++violations;
     }

@@ -1,6 +1,8 @@
 #pragma once
 // Judges a history by people. It shares no code with the office, and knows neither numbers nor names.
 
+#include <absl/status/statusor.h>
+
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -12,6 +14,15 @@ namespace symbolon::office::simulation {
 
 inline void Demand(bool holds, const std::string& otherwise) {
   if (!holds) throw std::runtime_error(otherwise);
+}
+
+inline void Must(const absl::Status& status) {
+  Demand(status.ok(), status.ToString());
+}
+template <typename T>
+T Must(absl::StatusOr<T> value) {
+  Must(value.status());
+  return *std::move(value);
 }
 
 class Model {

@@ -14,7 +14,8 @@ namespace symbolon::office::simulation {
 
 struct Network {
   size_t agency = 0;  // the office's
-  ledger::fixtures::TestLedger ledger{agency + 1};
+  bool issue_all = false;
+  ledger::fixtures::TestLedger ledger{agency + 1, issue_all};
   Bytes status_list{};
   std::map<Bytes, uint64_t> entry_of_transaction{};
   // Told of what the ledger has accepted from the office.
@@ -23,9 +24,10 @@ struct Network {
 
 class Node : public SilentNode {
  public:
-  explicit Node(Network& network) : network_(network), ledger_(network.ledger) {}
+  explicit Node(Network& network, std::optional<size_t> agency = {})
+      : network_(network), ledger_(network.ledger), agency_(agency.value_or(network.agency)) {}
 
-  std::string NodeName() const override { return ledger::fixtures::TestNetwork::NodeName(network_.agency); }
+  std::string NodeName() const override { return ledger::fixtures::TestNetwork::NodeName(agency_); }
   absl::Status PutStatusList(uint64_t, const Bytes& token) override {
     RETURN_IF_ERROR(Power());
     network_.status_list = token;
@@ -89,8 +91,7 @@ class Node : public SilentNode {
     RETURN_IF_ERROR(Power());
     const bool existing = network_.entry_of_transaction.contains(transaction.payload);
     if (!existing) {
-      if (sequence !=
-          ledger_.state().ExpectedSequence(ledger::fixtures::TestNetwork::AgencyId(network_.agency), 1))
+      if (sequence != ledger_.state().ExpectedSequence(ledger::fixtures::TestNetwork::AgencyId(agency_), 1))
         return absl::OutOfRangeError("another sequence is next");
       const ledger::EntryHeader header = ledger_.Next(transaction);
       const auto decoded = ledger::DecodeEntry(EncodeEntryHeader(header), transaction.body);
@@ -114,6 +115,7 @@ class Node : public SilentNode {
 
   Network& network_;
   ledger::fixtures::TestLedger& ledger_;
+  const size_t agency_;
 };
 
 }  // namespace symbolon::office::simulation

@@ -69,6 +69,11 @@ FAULTS = {
         'end of a request',
     ),
     'no approval is asked for': ('publish/apply.cc', r'Permit\(intent\)', 'Permit({})', 'lacks its approval'),
+    'a namesake matches a death': ('notices/people.cc', r'&&\s+DatesAgree\(deceased[^)]*\)', '', 'a namesake is offered'),
+    'undoing lifts any suspension': ('notices/decisions.cc', r'&& marks\[0\].is_cause', '', 'another cause was lifted'),
+    'a late protection status is missed': (
+        'notices/outbox.cc', r'WhoIsProtected\(named, from\)', 'WhoIsProtected(named, UINT64_MAX)', 'protected person has left',
+    ),
 }
 
 

@@ -14,6 +14,8 @@ import { Login } from './pages/login';
 import { Lookup } from './pages/lookup';
 import { Network } from './pages/network';
 import { New } from './pages/new';
+import { Notices } from './pages/notices';
+import { Paper } from './pages/paper';
 import { Permissions } from './pages/permissions';
 import { Show } from './pages/show';
 import { Records } from './pages/records';
@@ -52,10 +54,12 @@ const PAGES: Page[] = [
   { name: 'new', roles: ['registrar'], Content: New },
   { name: 'register', roles: ['registrar'], Content: Register },
   { name: 'records', roles: ['registrar'], Content: Records },
+  { name: 'notices', roles: ['registrar'], Content: Notices },
   { name: 'approvals', roles: ['clerk'], Content: Approvals },
   { name: 'permissions', roles: ['registrar'], Content: Permissions },
   { name: 'log', roles: ['office_auditor'], Content: Log },
   { name: 'check', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Check },
+  { name: 'paper', roles: ['verifier', 'registrar'], Content: Paper },
   { name: 'lookup', roles: ['verifier', 'registrar'], Content: Lookup },
   { name: 'list', roles: ['verifier', 'registrar', 'auditor'], Content: List },
   { name: 'show', roles: ['registrar', 'verifier', 'auditor', 'operator'], Content: Show },
@@ -123,7 +127,7 @@ function Desk() {
           {me && <CertificateBanner about={me} />}
           {error && <Trouble error={error} withDetail={error.reason === 'not_admitted'} />}
           {me?.login_needed && <Login hasProvider={me.has_provider} onDone={() => about().then((now) => (setError(undefined), setMe(now)))} />}
-          {me && page && ['check', 'list', 'lookup'].includes(page.name) && <LinkBanner first={me.link} />}
+          {me && page && ['check', 'list', 'lookup', 'paper'].includes(page.name) && <LinkBanner first={me.link} />}
           {me && page && <page.Content about={me} key={page.name} />}
         </main>
       </div>

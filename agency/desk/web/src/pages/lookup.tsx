@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { About } from '../desk';
 import { agencyName } from '../parts/agencies';
 import { Heading } from '../parts/heading';
-import { type Permission, permissionsOf, type Said } from '../parts/lookup_rules';
+import { CERTIFICATE, type Permission, permissionsOf, type Said } from '../parts/lookup_rules';
 import { OfficeAnswer } from '../parts/office_answer';
 import { NOTHING, PersonFields, saidBy, type Typed } from '../parts/person_fields';
 import { Trouble } from '../parts/trouble';
@@ -52,7 +52,7 @@ export function Lookup({ about }: { about: About }) {
   const [open, setOpen] = useState(false);
   const [said, setSaid] = useState<Said>();
   const [error, setError] = useState<Error>();
-  useEffect(() => void permissionsOf(about.agency).then(setAll, setError), []);
+  useEffect(() => void permissionsOf(about.agency).then((found) => setAll(found.filter(({ by }) => by !== CERTIFICATE)), setError), []);
 
   const wish = wishOf(all ?? [], typed.birth_country, chosen);
   const search = (event: Event) => {

@@ -25,7 +25,7 @@ const TAGGING = 'tagging'; // what the agency's own offices ask for
 const MOST_PER_DAY = 1_000_000;
 const PURPOSES = ['registration', 'border', 'visa'];
 const OTHER = '*';
-const WAYS = ['strict', 'no_place', 'name_set', 'one_family_name', 'short_name', 'heard', 'parents', 'personal_number', 'document', 'zone', 'birth_year_only'];
+const WAYS = ['strict', 'no_place', 'name_set', 'one_family_name', 'short_name', 'heard', 'parents', 'personal_number', 'document', 'zone', 'birth_year_only', 'certificate'];
 
 const askerName = (asker: string) => (asker === ALL ? t('permit.everybody') : agencyName(asker));
 const wayName = (way: string) => (way === ALL ? t('permit.usual_ways') : word('by', way));

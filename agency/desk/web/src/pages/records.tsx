@@ -29,6 +29,7 @@ interface Found {
   office: OfficeName | null;
   restricted: boolean;
   may_change: boolean;
+  deceased?: boolean;
   requests?: { request: number; clerk: string; act: string }[];
   status?: 'valid' | 'suspended' | 'revoked' | 'superseded';
 }
@@ -192,7 +193,8 @@ function Details({ about, record, onAsk, onSave, onRestrict, done }: DetailsProp
         )}
         {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
         {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}
-        {valid && record.status !== 'suspended' && (
+        {record.deceased && <p class="notice">{t('records.deceased')}</p>}
+        {valid && (record.status !== 'suspended' || record.deceased) && (
           <Print label={t('records.print')} attestations={[String(record.attestation_number)]} name={nameOf(record)} />
         )}
         {record.requests?.map(({ request, clerk, act }) => (

@@ -38,6 +38,7 @@ interface Waiting extends Alarms {
   requests: { request: number; clerk: string; approver: string }[];
   unsent: { count: number; records: Omit<Duplicate['records'][number], 'attestation_number'>[]; changes: number; more: boolean } | null;
   to_print: { item: string; count: number; more: boolean; since: string; attestations: string } | null;
+  notices?: { to_decide: number; to_release: number; more: boolean };
   last_backup: string | null;
   on_server?: boolean;
 }
@@ -218,6 +219,7 @@ export function Start({ about }: { about: About }) {
   // Who only checks papers today is not asked for the passphrase.
   useEffect(() => void load(runIfUnlocked), []);
   const dismiss = (item: string) => load(runWithVault, { dismiss: item });
+  const notices = (waiting?.notices?.to_decide ?? 0) + (waiting?.notices?.to_release ?? 0);
   const isLocked = (error as DeskError | undefined)?.reason === 'passphrase_needed';
   return (
     <div aria-busy={busy}>
@@ -242,6 +244,11 @@ export function Start({ about }: { about: About }) {
         <>
           <AlarmList of={waiting} me={about.user?.name} onDismiss={dismiss} onDecided={() => load()} />
           {waiting.unsent && <Unsent unsent={waiting.unsent} busy={busy} onSend={() => load(runWithVault, { send: true })} />}
+          {notices > 0 && (
+            <Task title={t('menu.notices')} tag={amount(notices, waiting.notices?.more)}>
+              <a href="#notices">{t('notices.open_list')}</a>
+            </Task>
+          )}
           <Task title={t('start.refused')} tag={amount(waiting.refused.length, waiting.more_refused)}>
             {waiting.refused.length > 0 && <p class="hint">{t('start.refused_kept')}</p>}
             <ul>

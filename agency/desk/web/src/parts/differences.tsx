@@ -14,7 +14,7 @@ function Place({ type, name, code }: { type: string; name: string; code: string 
   return <>{useWords(type, alone)[0]?.rows[0].value ?? code}</>;
 }
 
-const valueOf = (type: string, name: string, value?: string) =>
+export const valueOf = (type: string, name: string, value?: string) =>
   value && /_(subdivision|country)$/.test(name) ? <Place type={type} name={name} code={value} /> : shown(type, name, value);
 
 /** What is different in the new version of a record. */

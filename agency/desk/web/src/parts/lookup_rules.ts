@@ -14,6 +14,9 @@ export interface Permission {
   keys: number;
 }
 
+/** The one way that checks a paper, and finds no person. */
+export const CERTIFICATE = 'certificate';
+
 /** All that the issuers permit to this agency. A row of its own counts more than one for everybody. */
 export async function permissionsOf(me: string): Promise<Permission[]> {
   const { objects } = await run({ command: 'member list' });

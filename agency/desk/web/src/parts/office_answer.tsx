@@ -9,10 +9,11 @@ import { InEnglish } from './trouble';
 type Found = 'asking' | 'one' | 'several' | 'not_valid' | 'nobody' | 'nobody_similar' | 'too_little' | 'used_up' | 'away' | 'doubtful';
 const LOOKS: Partial<Record<Found, string>> = { one: 'verified', not_valid: 'not_verified', nobody: 'nobody', nobody_similar: 'nobody', asking: 'nobody' };
 
-interface Answer {
+export interface Answer {
   found: Found;
   records?: Json[];
   by?: string; // the look-up profile that has found them
+  confirmed?: string[]; // the lines of a certificate
   incomplete?: boolean; // the issuer has records that are not searchable yet
   left?: number; // such questions today
   reason?: string; // what only the program has words for
@@ -20,7 +21,7 @@ interface Answer {
 
 // Budgets are for a day of UTC.
 const today = () => new Date().toISOString().slice(0, 10);
-const tomorrow = () => time(new Date(Date.parse(today()) + 86_400_000).toISOString().slice(0, 10) + ' 00:00:00 UTC');
+export const tomorrow = () => time(new Date(Date.parse(today()) + 86_400_000).toISOString().slice(0, 10) + ' 00:00:00 UTC');
 
 /** How many questions for similar spellings are left, as far as this page has learned it. */
 const spellingsLeft = new Map<string, number>();
@@ -33,13 +34,13 @@ function read({ found, issuers: [issuer] }: Json, by: string[]): Answer {
   const { answer, records, code, reason, left_today: left } = issuer;
   // One that was revoked says little when there is another one.
   const standing = records.filter(({ status }: Json) => status?.value !== 'revoked');
-  if (records.length > 0) return { found, records: standing.length > 0 ? standing : records, left, by: issuer.by };
+  if (records.length > 0) return { found, records: standing.length > 0 ? standing : records, left, by: issuer.by, confirmed: issuer.confirmed };
   if (answer === 'refused') return { found: 'used_up', left: 0 };
   if (answer === 'none') return { found: by === SIMILAR ? 'nobody_similar' : 'nobody', left, incomplete: issuer.incomplete };
   return ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'FAILED_PRECONDITION'].includes(code) ? { found: 'away' } : { found: 'doubtful', reason };
 }
 
-async function ask(said: Said, { issuer, type, purpose }: Permission, by: string[]): Promise<Answer> {
+export async function ask(said: Record<string, string>, { issuer, type, purpose }: Permission, by: string[]): Promise<Answer> {
   const words = Object.entries(said).map(([name, value]) => `${name}=${value}`);
   try {
     const { objects } = await run({ command: 'lookup', words, options: { issuer, type, purpose, by } });

@@ -7,7 +7,7 @@ export interface Why {
 }
 
 // As in office/vault/act.h.
-const GROUNDS = ['error', 'duplicate', 'fraud', 'lost', 'court_order', 'holder_request', 'retention'];
+const GROUNDS = ['error', 'duplicate', 'fraud', 'lost', 'court_order', 'holder_request', 'retention', 'death'];
 const MOST_CHARACTERS = 600; // 2,000 bytes in every script
 
 /** As options of a command. */

@@ -1,0 +1,180 @@
+// A death or a partner's notice, beside the records that may be the same person's.
+import { useEffect, useState } from 'preact/hooks';
+import { type Command, newFile, read, saveAs } from '../desk';
+import { type Key, t, time, word } from '../words';
+import { agencyName } from './agencies';
+import { useAttempt } from './attempt';
+import { Attributes } from './attributes';
+import { labelOf, slotsOf, whose } from './catalogue';
+import { valueOf } from './differences';
+import { Heading } from './heading';
+import { Trouble } from './trouble';
+import { runWithVault } from './vault';
+
+type Values = Record<string, string>;
+
+/** As `notices list` gives it. */
+export interface Notice {
+  notice: number;
+  time: string;
+  record_type: string;
+  partner: string | null;
+  state: 'new' | 'corrected' | 'suspended' | 'revoked' | 'withdrawn';
+  waits: boolean;
+  attributes: Values | null;
+  passport: string;
+}
+interface Compared {
+  attestation_number: number;
+  record_type: string;
+  number: string;
+  attributes: Values;
+  match: boolean;
+  suspended: boolean;
+  marked: boolean;
+}
+
+export const partnerName = (partner: string) => agencyName(partner.split('.')[0]) + partner.replace(/^[^.]*\.?/, ' ').trimEnd();
+export const sourceOf = ({ partner }: Notice) => (partner ? t('notices.from', { partner: partnerName(partner) }) : t('notices.here'));
+export const nameIn = (attributes: Values | null) => (attributes ? whose(attributes) : t('notices.erased'));
+
+function SideBySide({ death, record }: { death: Values; record: Compared }) {
+  const { record_type: type, attributes } = record;
+  const names = slotsOf(type).map(({ name }) => name).filter((name) => name in death && name in attributes && !name.startsWith('registration_'));
+  return (
+    <div class="scroll" tabIndex={0} role="region" aria-label={`${word('type', type)} ${record.number}`}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{t('differences.what')}</th>
+            <th scope="col">{t('notices.in_death')}</th>
+            <th scope="col">{t('notices.in_record')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {names.map((name) => (
+            <tr key={name}>
+              <td>{labelOf(name)}</td>
+              <td dir="auto">{valueOf('death', name, death[name])}</td>
+              <td dir="auto">
+                {valueOf(type, name, attributes[name])} {death[name] !== attributes[name] && <strong class="mistake">{t('notices.differs')}</strong>}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** `onDone` gets a sentence that says what has happened, or nothing. */
+export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string) => void }) {
+  const [shown, setShown] = useState<Notice & { records: Compared[] }>();
+  const [ticked, setTicked] = useState<number[]>([]);
+  const [search, setSearch] = useState('');
+  const [asked, setAsked] = useState<'confirm' | 'undo'>();
+  const { busy, error, attempt } = useAttempt();
+  const run = async (verb: string, options: Command['options'] = {}) => (await runWithVault({ command: `notices ${verb}`, words: [String(id)], options })).objects.pop();
+  const load = () => attempt(async () => setShown(await run('show', search.trim() ? { search: search.trim() } : {})));
+  useEffect(() => void load(), []);
+  if (!shown) return error ? <Trouble error={error} /> : null;
+
+  const { attributes, records, record_type: type, state } = shown;
+  const isValid = (state === 'new' || state === 'corrected') && !!attributes;
+  const chosen = records.filter((one) => ticked.includes(one.attestation_number));
+  const decide = () =>
+    attempt(async () => {
+      const options = { attestation: chosen.map((one) => String(one.attestation_number)), 'by-hand': chosen.some((one) => !one.match) };
+      const done = await run(asked!, { yes: true, ...(asked === 'confirm' && options) });
+      onDone(t(asked === 'confirm' ? 'notices.confirmed' : done.still_suspended.length > 0 ? 'notices.undone_in_part' : 'notices.undone'));
+    });
+  const save = () =>
+    attempt(async () => {
+      const out = newFile('txt');
+      await run('show', { out });
+      saveAs(await read(out), `notice-${id}.presentation`);
+    });
+  const button = (label: Key, onClick: () => void, look = 'quiet', disabled = false) => (
+    <button type="button" class={look} disabled={busy || disabled} onClick={onClick}>
+      {t(label)}
+    </button>
+  );
+  if (asked) {
+    return (
+      <section aria-busy={busy}>
+        <Heading of={asked}>{t(`notices.${asked}_question`)}</Heading>
+        <ul>
+          {(asked === 'confirm' ? chosen : records.filter((one) => one.marked)).map((one) => (
+            <li key={one.attestation_number}>
+              <bdi>{whose(one.attributes)}</bdi> · {word('type', one.record_type)} · <bdi class="breakable">{one.number}</bdi>{' '}
+              {asked === 'confirm' && !one.match && <strong class="mistake">{t('notices.no_match')}</strong>}
+            </li>
+          ))}
+        </ul>
+        <p>{t(`notices.${asked}_means`)}</p>
+        {error && <Trouble error={error} />}
+        <div class="choices">
+          {button(`notices.${asked}_yes`, decide, 'danger')}
+          {button('records.back', () => setAsked(undefined))}
+        </div>
+      </section>
+    );
+  }
+  return (
+    <div aria-busy={busy}>
+      <section>
+        <Heading of={id} dir="auto">
+          {nameIn(attributes)}
+        </Heading>
+        <p>
+          {word('type', type)} · <bdi>{sourceOf(shown)}</bdi> · {time(shown.time)}
+        </p>
+        {state !== 'new' && <p class="notice">{t(`notices.state_${state}`)}</p>}
+        {attributes && <Attributes type={type} of={attributes} />}
+        {shown.passport && (
+          <p>
+            {t('notices.passport')}: <bdi>{shown.passport}</bdi>
+          </p>
+        )}
+      </section>
+      {type === 'death' && (
+        <section>
+          <h2>{t('notices.records')}</h2>
+          {isValid && <p>{t(records.length > 0 ? 'notices.compare' : 'notices.no_records')}</p>}
+          {records.map((one) => (
+            <div key={one.attestation_number} class="finding">
+              <label class="ticks">
+                {isValid && !one.marked && (
+                  <input
+                    type="checkbox"
+                    checked={chosen.includes(one)}
+                    onChange={(e) => setTicked([...ticked.filter((other) => other !== one.attestation_number), ...(e.currentTarget.checked ? [one.attestation_number] : [])])}
+                  />
+                )}{' '}
+                <strong>
+                  {word('type', one.record_type)} <bdi class="breakable">{one.number}</bdi>
+                </strong>
+                {one.suspended && ` · ${t(one.marked ? 'notices.marked' : 'records.status_suspended')}`}
+              </label>
+              {attributes && <SideBySide death={attributes} record={one} />}
+            </div>
+          ))}
+          {isValid && (
+            <form class="row" onSubmit={(event) => (event.preventDefault(), load())}>
+              <input aria-label={t('records.search')} placeholder={t('records.search')} dir="auto" value={search} onInput={(e) => setSearch(e.currentTarget.value)} />
+              <button class="quiet">{t('notices.search')}</button>
+            </form>
+          )}
+        </section>
+      )}
+      {error && <Trouble error={error} />}
+      <div class="choices">
+        {isValid && records.some((one) => !one.marked) && button('notices.confirm', () => setAsked('confirm'), '', chosen.length === 0)}
+        {records.some((one) => one.marked) && button('notices.undo', () => setAsked('undo'))}
+        {shown.waits && button('notices.dismiss', () => attempt(() => run('dismiss').then(() => onDone(t('notices.dismissed')))))}
+        {shown.partner && attributes && button('notices.save', save)}
+        {button('records.back', () => onDone())}
+      </div>
+    </div>
+  );
+}

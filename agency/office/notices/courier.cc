@@ -1,0 +1,304 @@
+#include "office/notices/courier.h"
+
+#include <absl/strings/ascii.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "base/error_reason.h"
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/connect.h"
+#include "client/documents/jwt.h"
+#include "client/files.h"
+#include "client/offices/ownership.h"
+#include "client/verify/online.h"
+#include "files/atomic_file.h"
+#include "http/client.h"
+#include "office/notices/inbox.h"
+#include "office/publish/publish_lists.h"
+#include "office/vault/office_log.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr int64_t kCardLastsS = int64_t{2} * 365 * 86400;
+constexpr uint64_t kFileAgainMs = 86'400'000, kCallAgainMs = 600'000;
+constexpr char kNoticeEnding[] = ".notice", kAnswerEnding[] = ".answer";
+
+int64_t SecondsNow() {
+  return static_cast<int64_t>(NowMs() / 1000);
+}
+
+// It shows neither what the message is about, nor that it belongs to another.
+std::string FileNameOf(uint64_t thread, uint64_t sequence) {
+  constexpr size_t kDigits = 24;
+  return ToHex(Sha256(fmt::format("{} {}", thread, sequence))).substr(0, kDigits);
+}
+
+// Without those that a program is still writing.
+std::vector<Path> FilesIn(const Path& folder) {
+  std::vector<Path> all;
+  std::error_code error;
+  for (std::filesystem::directory_iterator file(folder, error), end; !error && file != end;
+       file.increment(error)) {
+    const std::string name = file->path().filename();
+    if (std::error_code ignored;
+        file->is_regular_file(ignored) && !name.starts_with('.') && !files::IsUnfinished(name))
+      all.push_back(file->path());
+  }
+  std::ranges::sort(all);
+  return all;
+}
+
+absl::Status WriteInto(const Path& folder, const std::string& name, const std::string& text) {
+  RETURN_IF_ERROR(files::CreateDirectories(folder, 0750));
+  return files::WriteFileAtomically(folder / name, text, 0640);
+}
+
+bool IsRefusedForGood(const absl::Status& status) {
+  return (absl::IsInvalidArgument(status) || absl::IsPermissionDenied(status)) &&
+         std::set<std::string>{"too_large",     "bad_notice",    "misaddressed",   "altered",
+                               "other_network", "bad_signature", "unknown_partner"}
+             .contains(ReasonOf(status));
+}
+
+}  // namespace
+
+Courier::Courier(ClientProfile profile, Vault& vault, documents::DocumentSigner signer, ledger::Trust trust,
+                 std::unique_ptr<api::Client> client)
+    : profile_(std::move(profile)),
+      vault_(&vault),
+      signer_(std::move(signer)),
+      trust_(std::move(trust)),
+      client_(std::move(client)) {}
+
+absl::StatusOr<Courier> Courier::Open(const ClientProfile& profile, Vault& vault) {
+  constexpr int kNodeWithinMs = 10'000;
+  ASSIGN_OR_RETURN(documents::DocumentSigner signer, LoadSigner(profile));
+  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile, kNodeWithinMs));
+  // Sending needs no node. Receiving does, and fails later.
+  absl::StatusOr<ledger::Trust> trust = LoadTrust(profile, *client);
+  if (!trust.ok()) trust = LoadTrust(profile);
+  RETURN_IF_ERROR(trust.status());
+  RETURN_IF_ERROR(vault.CheckNetwork(trust->network()));
+  return Courier(profile, vault, std::move(signer), *std::move(trust), std::move(client));
+}
+
+NoticeAddress Courier::address() const {
+  return {profile_.agency, OfficeOf(profile_), NoticeKeyOf(vault_->key().NoticeSeed()),
+          SecondsNow() + kCardLastsS};
+}
+
+absl::StatusOr<std::string> Courier::Card() const {
+  ASSIGN_OR_RETURN(const std::string token,
+                   documents::SignJwt(signer_, kCardTokenType, ToPayload(address(), trust_.network())));
+  return token + '\n';
+}
+
+absl::StatusOr<NoticeAddress> Courier::ReadCard(std::string_view text) {
+  const auto card = documents::VerifyJwt(std::string(absl::StripAsciiWhitespace(std::string(text))),
+                                         kCardTokenType, trust_, SecondsNow());
+  if (!card.ok())
+    return Annotate(card.status(), "no valid card of a member, as `symbolon notices address` writes it");
+  ASSIGN_OR_RETURN(NoticeAddress partner, ReadAddress(card->payload, trust_.network()));
+  if (partner.key == address().key)
+    return absl::InvalidArgumentError(
+        "this is the office's own card: give it to the partner, and add theirs");
+  return partner;
+}
+
+absl::StatusOr<std::string> Courier::Seal(NoticeMessage message, const Partner& to) const {
+  message.from = address().Fingerprint();
+  message.to = to.address.Fingerprint();
+  ASSIGN_OR_RETURN(std::string token,
+                   documents::SignJwt(signer_, kNoticeTokenType, ToPayload(message, trust_.network())));
+  return SealEnvelope(std::move(token), to.address);
+}
+
+// Relatives can make presentations, too. So the agency that has signed must be the record's issuer.
+absl::StatusOr<Delivery> Courier::Take(const Partner& partner, const NoticeMessage& message) {
+  Inbox inbox(*vault_, NowMs());
+  const auto outcome = [&](const char* code, std::string why = "") {
+    return Delivery{"", partner.name(), code, std::move(why)};
+  };
+  ASSIGN_OR_RETURN(const bool is_repeated, inbox.Has(partner, message));
+  if (is_repeated) return outcome("repeated");
+  if (message.kind == kNoticeWithdrawn) {
+    RETURN_IF_ERROR(inbox.Take(partner, message, nullptr, trust_.network(), 0));
+    return outcome(kNoticeReceived);
+  }
+  absl::StatusOr<identity::Presentation> shown = identity::DecodePresentationText(message.presentation);
+  if (!shown.ok()) return outcome("not_valid", "its presentation cannot be read");
+  ASSIGN_OR_RETURN(
+      const identity::PresentationResult result,
+      VerifyOnline(*std::move(shown), trust_, *client_, /*linearizable=*/true, {.now_ms = NowMs()}));
+  const std::string verdict(ledger::VerdictSentence(result.reason));
+  if (result.answer() == identity::Answer::kNotChecked || result.answer() == identity::Answer::kStatusUnknown)
+    return absl::UnavailableError("the ledger cannot confirm it now: " + verdict);
+  if (result.answer() != identity::Answer::kVerified)
+    return outcome("not_valid", "the ledger does not confirm its record: " + verdict);
+  const identity::PresentationFacts& facts = *result.facts;
+  if (facts.issuer != partner.address.agency)
+    return outcome("other_issuer", "its record is that of another agency");
+  if (std::ranges::count(partner.receives, facts.record_type->name) == 0)
+    return outcome("not_agreed", fmt::format("the agreement covers no notice of a {} from this partner",
+                                             facts.record_type->name));
+  RETURN_IF_ERROR(
+      inbox.Take(partner, message, facts.record_type, trust_.network(), *facts.attestation_number));
+  return outcome(kNoticeReceived);
+}
+
+absl::StatusOr<Delivery> Courier::Receive(std::string_view envelope) {
+  ASSIGN_OR_RETURN(std::string token, OpenEnvelope(envelope, vault_->key().NoticeSeed()));
+  const WipeOnExit wipe(token);
+  const auto signed_by = documents::VerifyJwt(token, kNoticeTokenType, trust_, SecondsNow());
+  if (!signed_by.ok())
+    return WithReason(
+        absl::InvalidArgumentError("no member has signed it: " + std::string(signed_by.status().message())),
+        "bad_signature");
+  ASSIGN_OR_RETURN(const NoticeMessage message, ReadMessage(signed_by->payload, trust_.network()));
+  if (message.to != address().Fingerprint())
+    return WithReason(absl::InvalidArgumentError("it was signed for another office"), "misaddressed");
+  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(*vault_));
+  const auto partner = std::ranges::find_if(partners, [&](const Partner& one) {
+    return one.address.agency == signed_by->agency && one.address.Fingerprint() == message.from;
+  });
+  if (partner == partners.end()) {
+    return WithReason(
+        absl::PermissionDeniedError(fmt::format(
+            "it is from an office of {} whose card was not added here: symbolon notices add-partner",
+            signed_by->agency)),
+        "unknown_partner");
+  }
+  if (message.kind == kNoticeAnswer) {
+    ASSIGN_OR_RETURN(const bool is_new, Outbox(*vault_, NowMs()).TakeAnswer(*partner, message));
+    return Delivery{"", partner->name(), is_new ? "answered" : "repeated"};
+  }
+  ASSIGN_OR_RETURN(Delivery delivery, Take(*partner, message));
+  RETURN_IF_ERROR(
+      vault_->AwaitStandby());  // of a repeated one, too: its first commit may have been cut short
+  ASSIGN_OR_RETURN(delivery.answer, Seal({kNoticeAnswer, message.thread, message.sequence, "", "",
+                                          delivery.why.empty() ? kNoticeReceived : delivery.outcome},
+                                         *partner));
+  delivery.name = FileNameOf(message.thread, message.sequence);
+  return delivery;
+}
+
+// A file goes last, so after a kill it counts as repeated.
+absl::Status Courier::ReadInbox(const std::string& folder, Exchanged& done) {
+  for (const Path& file : FilesIn(Path(folder) / "inbox")) {
+    absl::StatusOr<Bytes> text = files::ReadWholeFile(file, kMaxNoticeBytes);
+    if (absl::IsNotFound(text.status())) continue;  // another program has taken it
+    if (absl::IsResourceExhausted(text.status())) text = Bytes(kMaxNoticeBytes + 1, ' ');
+    absl::StatusOr<Delivery> delivery = text.ok() ? Receive(*text) : text.status();
+    std::error_code ignored;  // then it is read again
+    if (delivery.ok()) {
+      if (!delivery->answer.empty())
+        RETURN_IF_ERROR(WriteInto(Path(folder) / "outbox" / delivery->partner, delivery->name + kAnswerEnding,
+                                  delivery->answer));
+      std::filesystem::remove(file, ignored);
+    } else if (IsRefusedForGood(delivery.status())) {
+      RETURN_IF_ERROR(files::CreateDirectories(Path(folder) / "refused", 0750));
+      std::filesystem::rename(file, Path(folder) / "refused" / file.filename(), ignored);
+    }
+    const std::string outcome = IsRefusedForGood(delivery.status()) ? ReasonOf(delivery.status()) : "waits";
+    done.in.push_back(delivery.value_or(Delivery{"", "", outcome, std::string(delivery.status().message())}));
+    done.in.back().name = file.filename();
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Courier::Post(const Partner& partner, const std::string& envelope, Exchanged& done) {
+  constexpr size_t kLongestQuote = 300;
+  ASSIGN_OR_RETURN(const http::Answer answer,
+                   http::Ask({partner.url + "/v1/notice", "Bearer " + partner.token, "application/json",
+                              Json{{"notice", envelope}}.dump()}));
+  const Json reply = ParseJson(answer.body);
+  if (answer.status != 200)
+    return absl::UnavailableError(fmt::format("its service answers {}: {}", answer.status,
+                                              TextField(reply, "message").substr(0, kLongestQuote)));
+  ASSIGN_OR_RETURN(Delivery delivery, Receive(TextField(reply, "answer")));
+  done.in.push_back(std::move(delivery));
+  return absl::OkStatus();
+}
+
+absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged& done) {
+  const uint64_t now_ms = NowMs();
+  Outbox outbox(*vault_, now_ms);
+  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(*vault_));
+  ASSIGN_OR_RETURN(const std::vector<Dispatch> all, outbox.OnTheirWay());
+  for (const Partner& partner : partners) {
+    const Path out = Path(folder) / "outbox" / partner.name();
+    const ledger::Agency* const agency = trust_.registry().FindAgency(partner.address.agency);
+    absl::Status trouble;
+    if (partner.address.until_s <= SecondsNow())
+      trouble = absl::FailedPreconditionError("its card has expired: ask for a new one, and add it");
+    if (agency == nullptr || agency->standing != ledger::Standing::kMember)
+      trouble = absl::FailedPreconditionError("its agency is suspended, or has left the network");
+    std::set<std::string> wanted;
+    for (const Dispatch& dispatch : all) {
+      if (dispatch.partner != partner.name()) continue;
+      const std::string name =
+          *wanted.insert(FileNameOf(dispatch.thread, dispatch.sequence) + kNoticeEnding).first;
+      // A clock that was ahead must not stop the repeating.
+      if (!at_once && dispatch.due_ms > now_ms && dispatch.due_ms <= now_ms + kFileAgainMs) continue;
+      if (trouble.ok()) {
+        ASSIGN_OR_RETURN(NoticeMessage message, outbox.MessageOf(dispatch));
+        ASSIGN_OR_RETURN(const std::string envelope, Seal(std::move(message), partner));
+        trouble = partner.url.empty() ? WriteInto(out, name, envelope) : Post(partner, envelope, done);
+      }
+      const std::string problem =
+          trouble.ok() ? "" : fmt::format("{}: {}", partner.name(), std::string(trouble.message()));
+      RETURN_IF_ERROR(
+          outbox.NoteAttempt(dispatch, now_ms + (trouble.ok() ? kFileAgainMs : kCallAgainMs), problem));
+      if (trouble.ok()) ++done.sent;
+      if (!trouble.ok() && std::ranges::count(done.problems, problem) == 0) done.problems.push_back(problem);
+    }
+    // What was answered, replaced or held back meanwhile must not leave any more.
+    for (const Path& file : FilesIn(out)) {
+      if (std::error_code ignored; file.extension() == kNoticeEnding && !wanted.contains(file.filename()))
+        std::filesystem::remove(file, ignored);
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Exchanged> Courier::Exchange(const std::string& folder, bool at_once) {
+  Exchanged done;
+  const OfficeLog::As whole_vault(vault_->log(), {{Actor::Kind::kConnector, "notices"}});
+  RETURN_IF_ERROR(files::CreateDirectories(Path(folder) / "inbox", 0750));
+  RETURN_IF_ERROR(ReadInbox(folder, done));
+  RETURN_IF_ERROR(SendDue(folder, at_once, done));
+  if (const absl::Status followed = Inbox(*vault_, NowMs()).Follow(*client_, trust_.network(), at_once);
+      !followed.ok())
+    done.problems.push_back("the statuses of partners' records are not known: " +
+                            std::string(followed.message()));
+  return done;
+}
+
+std::string NoticesFolder(const ClientProfile& profile) {
+  return Path(profile.members_file).replace_filename("notices");
+}
+
+Chore::Work NoticesChore(std::string profile_file, std::shared_ptr<Vault> vault) {
+  return [profile_file = std::move(profile_file),
+          vault = std::move(vault)](const absl::Notification& ends) -> absl::Status {
+    constexpr uint64_t kAtOnce = 100;
+    for (bool is_all = false; !is_all && !ends.HasBeenNotified();) {
+      ASSIGN_OR_RETURN(is_all, Inbox(*vault, NowMs()).Compare(kAtOnce));
+      if (!is_all) ends.WaitForNotificationWithTimeout(absl::Seconds(1));  // callers come first
+    }
+    ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(*vault));
+    if (partners.empty()) return absl::OkStatus();
+    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+    ASSIGN_OR_RETURN(Courier courier, Courier::Open(profile, *vault));
+    ASSIGN_OR_RETURN(const Exchanged done, courier.Exchange(NoticesFolder(profile), /*at_once=*/false));
+    return done.problems.empty() ? absl::OkStatus() : absl::UnavailableError(done.problems[0]);
+  };
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,59 @@
+#pragma once
+// Deaths in this vault and partners' notices, and for which offices each waits (docs/notices.md). Nothing here changes a record.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "api/client.h"
+#include "office/notices/partners.h"
+#include "office/vault/notice_store.h"
+
+namespace symbolon::office {
+
+inline constexpr size_t kMostMatches = 50;
+
+// Not thread-safe.
+class Inbox {
+ public:
+  Inbox(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), now_ms_(now_ms) {}
+
+  // Compares so many new deaths with the other records, and follows those that have changed. False: more are left.
+  absl::StatusOr<bool> Compare(uint64_t most = UINT64_MAX);
+  // The next comparison also covers the records that were published after a death.
+  absl::Status CompareAgain();
+  // Asks the ledger for the statuses of partners' records, once a day or with `all`.
+  absl::Status Follow(api::Client& client, const Digest& network, bool all = false);
+
+  // Whether this message, or a later one of its thread, was taken before.
+  absl::StatusOr<bool> Has(const Partner& partner, const NoticeMessage& message);
+  // Keeps one that was checked against the ledger. `type` is null for a withdrawal.
+  absl::Status Take(const Partner& partner, const NoticeMessage& message, const identity::RecordType* type,
+                    const Digest& network, uint64_t attestation);
+
+  // Nothing if it was destroyed. Of a partner's record, what its notice discloses.
+  absl::StatusOr<std::optional<identity::Record>> EventOf(const StoredNotice& notice);
+  // The valid births and documents of all offices that may be those of the deceased.
+  absl::StatusOr<std::vector<uint64_t>> MatchesOf(const identity::Record& death, ByteView passport);
+  absl::StatusOr<OfficeId> OwnerOf(uint64_t id);
+
+ private:
+  absl::Status CompareDeath(uint64_t id, const HeldRecord& death);
+  absl::Status FollowOwn(uint64_t id);
+  absl::Status Update(uint64_t id, const std::function<absl::StatusOr<bool>(StoredNotice&)>& change);
+  absl::StatusOr<std::set<OfficeId>> OfficesToAsk(const StoredNotice& notice, uint64_t new_from);
+  absl::Status Store(StoredNotice& notice, bool reopens);
+
+  Vault& vault_;
+  NoticeStore store_;
+  const uint64_t now_ms_;
+};
+
+// Whether a death can suspend records of this type.
+bool ProvesIdentity(const identity::RecordType& type);
+
+}  // namespace symbolon::office

@@ -1,0 +1,349 @@
+#include "office/notices/outbox.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "identity/canonical/number.h"
+#include "identity/present.h"
+#include "office/notices/people.h"
+#include "office/vault/approvals.h"
+#include "office/vault/office_log.h"
+
+namespace symbolon::office {
+namespace {
+
+absl::Status NotReleased(const char* reason, const std::string& why) {
+  return WithReason(absl::FailedPreconditionError("not released: " + why), reason);
+}
+
+// Enough to find the person, and the event's date and country. Of relatives only the parents' names.
+bool IsDisclosed(std::string_view name) {
+  if (name.starts_with("mother_") || name.starts_with("father_"))
+    return name.find("_name") != std::string_view::npos;
+  constexpr std::string_view kEndings[] = {
+      "_name",       "_name_latin", "sex",     "birth_date", "_country",      "birth_subdivision",
+      "birth_place", "nationality", "_number", "death_date", "marriage_date", "dissolution_date"};
+  return !name.starts_with("spouse_") &&
+         std::ranges::any_of(kEndings, [&](std::string_view ending) { return name.ends_with(ending); });
+}
+
+// Nothing unless it is valid, and on the ledger.
+absl::StatusOr<std::optional<HeldRecord>> ValidRecord(Vault& vault, uint64_t id) {
+  ASSIGN_OR_RETURN(const Version version, vault.Get(id));
+  if (version.erased || version.standing != Standing::kValid || !version.attestation) return std::nullopt;
+  return vault.Record(id);
+}
+
+}  // namespace
+
+// It reads every protection status, revoked and restricted ones too. An index would miss a name that is written differently.
+absl::StatusOr<std::vector<bool>> Outbox::WhoIsProtected(const std::vector<Named>& records, uint64_t from) {
+  std::vector<bool> found;
+  std::vector<std::vector<NamedPerson>> people;
+  for (const auto& [record, passport] : records) {
+    found.push_back(ShowsFlight(*record));
+    people.push_back(PeopleNamedIn(*record, passport));
+  }
+  const identity::RecordType& type = *identity::FindRecordType("protection_status");
+  const auto compare = [&](const identity::Record& status) {
+    if (status.type->type != type.type) return;
+    const NamedPerson holder = PeopleNamedIn(status)[0];
+    for (size_t i = 0; i < people.size(); ++i)
+      found[i] = found[i] || std::ranges::any_of(people[i], [&](const NamedPerson& named) {
+                   return MayHaveFled(named, holder);
+                 });
+  };
+  if (records.empty()) return found;
+  RETURN_IF_ERROR(store_.ReadBatchTypes());
+  ASSIGN_OR_RETURN(const uint64_t typed, store_.Position("types"));
+  ASSIGN_OR_RETURN(const uint64_t end, vault_.NextId());
+  while (from < end) {
+    ASSIGN_OR_RETURN(const std::optional<AttestedBatch> batch, store_.NextOfType(type, from));
+    // The last ones are still on their way to the ledger.
+    const uint64_t first = batch ? batch->first : std::max(from, typed),
+                   count = batch ? batch->count : end - std::min(first, end);
+    ASSIGN_OR_RETURN(const auto statuses, vault_.RecordsOf(first, count));
+    for (const std::optional<HeldRecord>& held : statuses) {
+      if (held) compare(held->record);
+    }
+    from = first + count;
+  }
+  return found;
+}
+
+// The thread comes from the first attestation, so that a vault that was restored continues it.
+absl::StatusOr<Dispatch> Outbox::DispatchFor(const Partner& partner, uint64_t id) {
+  ASSIGN_OR_RETURN(const std::vector<Dispatch> all, store_.DispatchesOf(id));
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_.AllVersions(id));
+  const auto known = std::ranges::find(all, partner.name(), &Dispatch::partner);
+  if (known != all.end()) return *known;
+  ASSIGN_OR_RETURN(const Version first, vault_.Get(std::ranges::min(versions)));
+  ASSIGN_OR_RETURN(const HeldRecord held, vault_.Record(id));
+  const uint64_t thread = vault_.key().NumberHash(
+      fmt::format("notice of {} for {}", first.attestation.value_or(0), partner.name()));
+  return Dispatch{0, id, held.office.value_or(0), partner.name(), thread};
+}
+
+absl::Status Outbox::Set(Dispatch& dispatch, Dispatch::State state) {
+  if (dispatch.id == 0 || dispatch.state != state) dispatch.time_ms = now_ms_;
+  dispatch.state = state;
+  if (state != Dispatch::kOnItsWay) dispatch.passport = dispatch.problem = "";
+  return store_.Put(dispatch);
+}
+
+absl::Status Outbox::CollectNew(const std::vector<Partner>& partners,
+                                const std::vector<WalkedRecord>& records) {
+  std::vector<std::pair<const Partner*, uint64_t>> covered;
+  std::vector<Named> named;
+  for (const auto& [id, held] : records) {
+    for (const Partner& partner : partners) {
+      if (!partner.HearsOf(held.record)) continue;
+      ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_.AllVersions(id));
+      if (std::ranges::min(versions) >= partner.since)
+        covered.emplace_back(&partner, id), named.push_back({&held.record, {}});
+    }
+  }
+  if (covered.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<bool> is_protected, WhoIsProtected(named));
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  for (size_t i = 0; i < covered.size(); ++i) {
+    ASSIGN_OR_RETURN(const std::optional<HeldRecord> still, ValidRecord(vault_, covered[i].second));
+    if (is_protected[i] || !still) continue;
+    ASSIGN_OR_RETURN(Dispatch dispatch, DispatchFor(*covered[i].first, covered[i].second));
+    if (dispatch.id == 0) RETURN_IF_ERROR(Set(dispatch, Dispatch::kWaits));
+  }
+  return transaction.Commit();
+}
+
+absl::Status Outbox::FollowChanges() {
+  ASSIGN_OR_RETURN(std::vector<Dispatch> stale, store_.StaleDispatches());
+  if (stale.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(stale, store_.StaleDispatches());
+  for (Dispatch& dispatch : stale) {
+    ASSIGN_OR_RETURN(const uint64_t id, vault_.NewestVersionOf(dispatch.record));
+    ASSIGN_OR_RETURN(const Version newest, vault_.Get(id));
+    if (!newest.attestation) continue;
+    dispatch.record = id;
+    dispatch.is_stale = false;
+    const bool has_ended = newest.standing != Standing::kValid;
+    if (has_ended && dispatch.sequence == 0 && dispatch.state == Dispatch::kWaits) {
+      RETURN_IF_ERROR(store_.Remove(dispatch));
+      continue;
+    }
+    const bool partner_has_it = dispatch.sequence != 0 && dispatch.kind != kNoticeWithdrawn;
+    RETURN_IF_ERROR(Set(dispatch, partner_has_it && (has_ended || dispatch.state != Dispatch::kWithheld)
+                                      ? Dispatch::kWaits
+                                      : dispatch.state));
+  }
+  return transaction.Commit();
+}
+
+absl::StatusOr<bool> Outbox::Collect(uint64_t most) {
+  constexpr size_t kAtOnce = 4096;
+  RETURN_IF_ERROR(FollowChanges());
+  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(vault_));
+  bool is_all = true;
+  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    uint64_t from = UINT64_MAX;
+    for (const Partner& partner : partners) {
+      if (std::ranges::count(partner.sends, type->name) > 0) from = std::min(from, partner.since);
+    }
+    if (from == UINT64_MAX) continue;
+    ASSIGN_OR_RETURN(const bool has_all, WalkThroughNew(vault_, fmt::format("notices of {}", type->name),
+                                                        *type, from, kAtOnce, most, [&](const auto& records) {
+                                                          return CollectNew(partners, records);
+                                                        }));
+    is_all = is_all && has_all;
+  }
+  return is_all;
+}
+
+absl::StatusOr<std::vector<ShownDispatch>> Outbox::List(Dispatch::State state, size_t most) {
+  constexpr size_t kMostPassedOver = 1000;
+  const Actor& actor = vault_.log().actor();
+  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(vault_));
+  ASSIGN_OR_RETURN(std::vector<Dispatch> found,
+                   store_.Dispatches(state, HasWholeVault(actor) ? std::nullopt : std::optional(actor.office),
+                                     most + kMostPassedOver));
+  std::vector<ShownDispatch> all;
+  for (Dispatch& dispatch : found) {
+    const auto partner = std::ranges::find(partners, dispatch.partner, &Partner::name);
+    if (all.size() == most || partner == partners.end() || !vault_.CheckMayShow(dispatch.record).ok())
+      continue;
+    ASSIGN_OR_RETURN(const std::optional<HeldRecord> valid, ValidRecord(vault_, dispatch.record));
+    if (!valid && dispatch.sequence == 0) continue;
+    std::string kind = dispatch.sequence == 0                     ? kNoticeNew
+                       : valid && partner->HearsOf(valid->record) ? kNoticeCorrected
+                                                                  : kNoticeWithdrawn;
+    if (state > Dispatch::kWithheld || dispatch.kind == kNoticeWithdrawn) kind = dispatch.kind;
+    absl::StatusOr<HeldRecord> held = vault_.Record(dispatch.record);
+    all.push_back({std::move(dispatch), kind, held.ok() ? std::optional(*std::move(held)) : std::nullopt});
+  }
+  return all;
+}
+
+// By the clock, so that a vault that was restored does not use a number again.
+absl::Status Outbox::Send(const Partner& partner, uint64_t id, bool withdraws, const std::string& passport,
+                          uint64_t checked_below) {
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(Dispatch dispatch, DispatchFor(partner, id));
+  ASSIGN_OR_RETURN(const Version version, vault_.Get(id));
+  dispatch.record = id;
+  dispatch.is_stale = !withdraws && version.standing == Standing::kEnded;
+  dispatch.kind = withdraws ? kNoticeWithdrawn : dispatch.sequence == 0 ? kNoticeNew : kNoticeCorrected;
+  dispatch.sequence = std::max(dispatch.sequence + 1, now_ms_);
+  dispatch.due_ms = 0;
+  dispatch.checked_below = checked_below;
+  dispatch.answer = dispatch.problem = "";
+  dispatch.passport = passport;
+  RETURN_IF_ERROR(Set(dispatch, Dispatch::kOnItsWay));
+  return transaction.Commit();
+}
+
+absl::Status Outbox::ReleaseTo(const Partner& partner, uint64_t id, const Release& release) {
+  RETURN_IF_ERROR(vault_.CheckMayChange(id));
+  ASSIGN_OR_RETURN(const std::optional<HeldRecord> held, ValidRecord(vault_, id));
+  ASSIGN_OR_RETURN(const Version version, vault_.Get(id));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault_.IsSuspended(version.attestation.value_or(UINT64_MAX)));
+  if (!held || is_suspended)
+    return NotReleased("record_not_valid",
+                       "this record is revoked, replaced or suspended, or not on the ledger yet");
+  const auto passport = release.passport.empty() ? identity::Canonical<Bytes>(Bytes())
+                                                 : identity::CanonicalNumber(release.passport);
+  if (!passport.ok()) return absl::InvalidArgumentError("a passport number has Latin letters and digits");
+  RETURN_IF_ERROR(store_.ReadBatchTypes());
+  ASSIGN_OR_RETURN(const uint64_t checked_below, store_.Position("types"));
+  ASSIGN_OR_RETURN(const std::vector<bool> is_protected, WhoIsProtected({{&held->record, *passport}}));
+  if (is_protected[0]) {
+    return NotReleased(kProtectedPerson,
+                       "a person in this record may have sought protection, or has no state's nationality. "
+                       "No notice can be made of it");
+  }
+  if (!partner.HearsOf(held->record))
+    return NotReleased("not_agreed",
+                       fmt::format("the agreement with {} does not cover this record", partner.name()));
+  if (!release.nobody_has_fled)
+    return NotReleased("statement_needed",
+                       "state that no person in it, parents and spouses included, has sought protection "
+                       "(--nobody-has-fled)");
+  if (held->record.type->name != "death" && !release.is_requested)
+    return NotReleased(
+        "request_needed",
+        "a birth or a marriage leaves only if the person or a parent has asked for it (--requested)");
+  RETURN_IF_ERROR(HandOut(vault_, Act::kExport, {id},
+                          fmt::format("notice to {}; stated: no named person has sought protection{}",
+                                      partner.name(), release.is_requested ? "; on request" : ""),
+                          *passport));
+  return Send(partner, id, /*withdraws=*/false, *passport, checked_below);
+}
+
+absl::Status Outbox::Withdraw(const Partner& partner, uint64_t id) {
+  RETURN_IF_ERROR(vault_.CheckMayChange(id));
+  ASSIGN_OR_RETURN(const std::vector<Dispatch> all, store_.DispatchesOf(id));
+  const auto sent = std::ranges::find(all, partner.name(), &Dispatch::partner);
+  if (sent == all.end() || sent->sequence == 0)
+    return NotReleased("never_sent", partner.name() + " was never sent this record");
+  RETURN_IF_ERROR(vault_.log().Note(
+      {Act::kExport, IdRanges::Span(id, 1), "withdrawal of the notice to " + partner.name()}));
+  return Send(partner, sent->record, /*withdraws=*/true, "", 0);
+}
+
+absl::Status Outbox::Withhold(const Partner& partner, uint64_t id) {
+  RETURN_IF_ERROR(vault_.CheckMayChange(id));
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(Dispatch dispatch, DispatchFor(partner, id));
+  RETURN_IF_ERROR(Set(dispatch, Dispatch::kWithheld));
+  RETURN_IF_ERROR(
+      vault_.log().Append({Act::kWithhold, IdRanges::Span(id, 1), "from " + partner.name()}).status());
+  return transaction.Commit();
+}
+
+absl::StatusOr<std::vector<Dispatch>> Outbox::OnTheirWay() {
+  RETURN_IF_ERROR(FollowChanges());
+  ASSIGN_OR_RETURN(const std::vector<Dispatch> released,
+                   store_.Dispatches(Dispatch::kOnItsWay, std::nullopt, INT64_MAX));
+  std::vector<Dispatch> may_leave, to_check;
+  std::vector<HeldRecord> records;
+  for (const Dispatch& dispatch : released) {
+    ASSIGN_OR_RETURN(std::optional<HeldRecord> held, ValidRecord(vault_, dispatch.record));
+    if (dispatch.kind == kNoticeWithdrawn) {
+      may_leave.push_back(dispatch);
+    } else if (held && vault_.CheckMayShow(dispatch.record).ok()) {
+      to_check.push_back(dispatch);
+      records.push_back(*std::move(held));
+    }
+  }
+  std::vector<Named> named;
+  named.reserve(records.size());
+  uint64_t from = UINT64_MAX;
+  for (size_t i = 0; i < records.size(); ++i) {
+    named.push_back({&records[i].record, to_check[i].passport});
+    from = std::min(from, to_check[i].checked_below);
+  }
+  ASSIGN_OR_RETURN(const std::vector<bool> is_protected, WhoIsProtected(named, from));
+  for (size_t i = 0; i < to_check.size(); ++i) {
+    if (!is_protected[i]) {
+      may_leave.push_back(to_check[i]);
+      continue;
+    }
+    ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+    to_check[i].answer = kProtectedPerson;
+    RETURN_IF_ERROR(Set(to_check[i], Dispatch::kWaits));
+    RETURN_IF_ERROR(transaction.Commit());
+  }
+  return may_leave;
+}
+
+absl::StatusOr<NoticeMessage> Outbox::MessageOf(const Dispatch& dispatch) {
+  NoticeMessage message{dispatch.kind, dispatch.thread, dispatch.sequence};
+  if (dispatch.kind == kNoticeWithdrawn) return message;
+  ASSIGN_OR_RETURN(const identity::Credential credential, vault_.Credential(dispatch.record));
+  std::vector<std::string> names;
+  for (const identity::Slot& slot : credential.record.type->slots) {
+    if (IsDisclosed(slot.name)) names.emplace_back(slot.name);
+  }
+  ASSIGN_OR_RETURN(const identity::Presentation shown, identity::Present(credential, names));
+  message.presentation = identity::PresentationLine(shown);
+  message.passport = dispatch.passport;
+  return message;
+}
+
+absl::Status Outbox::NoteAttempt(const Dispatch& dispatch, uint64_t again_ms, const std::string& problem) {
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(std::vector<Dispatch> all, store_.DispatchesOf(dispatch.record));
+  for (Dispatch& now : all) {
+    if (now.id != dispatch.id || now.sequence != dispatch.sequence || now.state != Dispatch::kOnItsWay)
+      continue;
+    now.due_ms = again_ms;
+    now.problem = problem;
+    RETURN_IF_ERROR(store_.Put(now));
+  }
+  return transaction.Commit();
+}
+
+// What was refused waits for a clerk again.
+absl::StatusOr<bool> Outbox::TakeAnswer(const Partner& partner, const NoticeMessage& answer) {
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(std::vector<Dispatch> all,
+                   store_.Dispatches(Dispatch::kOnItsWay, std::nullopt, INT64_MAX));
+  for (Dispatch& dispatch : all) {
+    if (dispatch.partner != partner.name() || dispatch.thread != answer.thread ||
+        dispatch.sequence != answer.sequence)
+      continue;
+    dispatch.answer = answer.answer;
+    RETURN_IF_ERROR(Set(dispatch, answer.answer == kNoticeReceived ? Dispatch::kAnswered : Dispatch::kWaits));
+    RETURN_IF_ERROR(vault_.log()
+                        .Append({Act::kReceive, IdRanges::Span(dispatch.record, 1),
+                                 fmt::format("answer of {}: {}", partner.name(), answer.answer)})
+                        .status());
+    RETURN_IF_ERROR(transaction.Commit());
+    return true;
+  }
+  return false;
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,26 @@
+#pragma once
+// Reads each version of one record type once, whichever program has published it.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+struct WalkedRecord {
+  uint64_t id = 0;
+  HeldRecord held;
+};
+
+// Shows `take` the valid versions that this walk has not seen, from the id `from` on, `at_once` at a time. After a kill it may see
+// some again. False: it has stopped after `most`.
+absl::StatusOr<bool> WalkThroughNew(
+    Vault& vault, const std::string& walk, const identity::RecordType& type, uint64_t from, size_t at_once,
+    uint64_t most, const std::function<absl::Status(const std::vector<WalkedRecord>&)>& take);
+
+}  // namespace symbolon::office

@@ -1,0 +1,373 @@
+#include "office/vault/notice_store.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/secret.h"
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "ledger/entries/batch.h"
+#include "office/vault/office_log.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr size_t kLongestStoredText = 1 << 20;
+
+std::string NextText(Reader& in) {
+  return std::string(in.Vec32("text", 0, kLongestStoredText));
+}
+
+// It needs no key: a thread is a random number.
+uint64_t MarkOfThread(const std::string& partner, uint64_t thread) {
+  const Digest hash = Sha256(fmt::format("{} {}", partner, thread));
+  return Reader(View(hash), "hash").U64("mark") >> 1;
+}
+
+}  // namespace
+
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Run(const char* sql,
+                                                       const std::vector<uint64_t>& parameters) {
+  ASSIGN_OR_RETURN(Statement statement, database_.Use(sql));
+  for (size_t i = 0; i < parameters.size(); ++i) statement.Bind(static_cast<int>(i), parameters[i]);
+  return statement.Integers();
+}
+
+absl::StatusOr<uint64_t> NoticeStore::Position(const std::string& walk) {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> id, vault_.settings().Number("walk " + walk));
+  return id.value_or(1);
+}
+
+absl::Status NoticeStore::SetPosition(const std::string& walk, uint64_t id) {
+  return vault_.settings().Set("walk " + walk, id);
+}
+
+// It stops at a batch that is on its way, whose ids other records may get.
+absl::Status NoticeStore::ReadBatchTypes() {
+  while (true) {
+    ASSIGN_OR_RETURN(const uint64_t from, Position("types"));
+    Rows rows{2};
+    uint64_t next = from;
+    ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT first, count, signed, receipt IS NULL FROM batches "
+                                                  "WHERE first >= ? ORDER BY first LIMIT 10000"));
+    for (get.Bind(0, from);; next = get.Integer(0) + get.Integer(1)) {
+      ASSIGN_OR_RETURN(const bool more, get.Step());
+      if (!more || get.Integer(3) != 0) break;
+      ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(get.Blob(2)));
+      rows.Add(get.Integer(0)).Add(uint64_t{batch.header.record_type});
+    }
+    get.Restart();
+    if (next == from) return absl::OkStatus();
+    ASSIGN_OR_RETURN(Transaction transaction, Begin());
+    ASSIGN_OR_RETURN(const uint64_t now, Position("types"));
+    if (now != from) continue;  // another program has read them
+    RETURN_IF_ERROR(database_.Insert("typed_batches", rows));
+    RETURN_IF_ERROR(SetPosition("types", next));
+    RETURN_IF_ERROR(transaction.Commit());
+  }
+}
+
+absl::StatusOr<std::optional<AttestedBatch>> NoticeStore::NextOfType(const identity::RecordType& type,
+                                                                     uint64_t from) {
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_.Use(
+          "SELECT first, count FROM typed_batches JOIN batches USING (first) WHERE type = ?1 AND first + "
+          "count > ?2 AND "
+          "first >= coalesce((SELECT max(first) FROM batches WHERE first <= ?2), 0) ORDER BY first LIMIT 1"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, uint64_t{type.type}).Bind(1, from).Step());
+  if (!found) return std::nullopt;
+  const uint64_t first = std::max(from, get.Integer(0));
+  return AttestedBatch{first, static_cast<uint32_t>(get.Integer(0) + get.Integer(1) - first)};
+}
+
+absl::StatusOr<StoredNotice> NoticeStore::Get(uint64_t id) {
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use("SELECT record, due, keep_until, head, content FROM notices WHERE id = ?"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, id).Step());
+  if (!found)
+    return WithReason(absl::NotFoundError(fmt::format("there is no notice {}: symbolon notices list", id)),
+                      "no_such_notice");
+  const Bytes head = vault_.key().Unseal(VaultKey::Sealed::kNotice, id, get.Blob(3)).value_or("");
+  Reader in(head, "notice in the vault");
+  StoredNotice notice{id,
+                      in.U64("time"),
+                      NextText(in),
+                      NextText(in),
+                      in.U8("is corrected") != 0,
+                      get.Integer(1),
+                      in.U64("compared"),
+                      get.MaybeInteger(0),
+                      in.U64("values"),
+                      NextText(in),
+                      in.U64("thread"),
+                      in.U64("sequence"),
+                      NextText(in),
+                      in.U64("attestation"),
+                      get.Integer(2)};
+  if (!in.ExpectEnd().ok())
+    return absl::DataLossError(
+        fmt::format("notice {} was damaged or changed: restore a backup of the vault", id));
+  Bytes content = vault_.key().Unseal(VaultKey::Sealed::kNoticeContent, id, get.Blob(4)).value_or("");
+  const WipeOnExit wipe(content);
+  Reader rest(content, "notice in the vault");
+  notice.presentation = NextText(rest);
+  notice.passport = NextText(rest);
+  return notice;
+}
+
+absl::StatusOr<std::optional<StoredNotice>> NoticeStore::OfThread(const std::string& partner,
+                                                                  uint64_t thread) {
+  ASSIGN_OR_RETURN(const auto ids,
+                   Run("SELECT id FROM notices WHERE mark = ? ORDER BY id", {MarkOfThread(partner, thread)}));
+  if (ids.empty()) return std::nullopt;
+  return Get(ids[0]);
+}
+
+absl::StatusOr<std::optional<StoredNotice>> NoticeStore::OfDeath(uint64_t record) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_.AllVersions(record));
+  for (const uint64_t version : versions) {
+    ASSIGN_OR_RETURN(const auto ids, Run("SELECT id FROM notices WHERE record = ?", {version}));
+    if (!ids.empty()) return Get(ids[0]);
+  }
+  return std::nullopt;
+}
+
+absl::Status NoticeStore::Put(StoredNotice& notice) {
+  if (notice.id == 0) {
+    ASSIGN_OR_RETURN(const auto next, Run("SELECT coalesce(max(id), 0) + 1 FROM notices", {}));
+    notice.id = next.at(0);
+  }
+  Writer out;
+  out.U64(notice.time_ms)
+      .Vec32(notice.type)
+      .Vec32(notice.status)
+      .U8(notice.is_corrected ? 1 : 0)
+      .U64(notice.compared_below)
+      .U64(notice.values);
+  out.Vec32(notice.partner)
+      .U64(notice.thread)
+      .U64(notice.sequence)
+      .Vec32(notice.network)
+      .U64(notice.attestation);
+  Bytes plain = Writer().Vec32(notice.presentation).Vec32(notice.passport).Take();
+  const WipeOnExit wipe(plain);
+  const Bytes head = vault_.key().Seal(VaultKey::Sealed::kNotice, notice.id, out.bytes());
+  const Bytes content = vault_.key().Seal(VaultKey::Sealed::kNoticeContent, notice.id, plain);
+  ASSIGN_OR_RETURN(
+      Statement set,
+      database_.Use("INSERT INTO notices VALUES (?, ?, ?, ?, ?, ?, NULLIF(?, x'')) ON CONFLICT (id) DO "
+                    "UPDATE SET record = excluded.record, due = excluded.due, "
+                    "keep_until = excluded.keep_until, head = excluded.head, content = excluded.content"));
+  set.Bind(0, notice.id)
+      .Bind(1, notice.record)
+      .Bind(2, notice.record ? 0 : MarkOfThread(notice.partner, notice.thread))
+      .Bind(3, notice.due_ms);
+  return set.Bind(4, notice.keep_until_ms)
+      .Bind(5, ByteView(head))
+      .Bind(6, ByteView(content).substr(0, notice.presentation.empty() ? 0 : content.size()))
+      .Run();
+}
+
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Due(uint64_t until_ms, uint64_t after, uint64_t most) {
+  return Run("SELECT id FROM notices WHERE due <= ? AND id + 0 > ? ORDER BY id + 0 LIMIT ?",
+             {until_ms, after, most});
+}
+
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Waiting(std::optional<OfficeId> office, uint64_t most) {
+  return Run("SELECT DISTINCT notice FROM notice_tasks WHERE office BETWEEN ? AND ? ORDER BY notice LIMIT ?",
+             {office.value_or(0), office.value_or(INT64_MAX), most});
+}
+
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Newest(uint64_t most) {
+  return Run("SELECT id FROM notices ORDER BY id DESC LIMIT ?", {most});
+}
+
+absl::StatusOr<std::set<OfficeId>> NoticeStore::Tasks(uint64_t notice) {
+  ASSIGN_OR_RETURN(const auto offices, Run("SELECT office FROM notice_tasks WHERE notice = ?", {notice}));
+  return std::set(offices.begin(), offices.end());
+}
+
+absl::Status NoticeStore::SetTasks(uint64_t notice, const std::set<OfficeId>& offices) {
+  RETURN_IF_ERROR(Run("DELETE FROM notice_tasks WHERE notice = ?", {notice}).status());
+  for (const OfficeId office : offices)
+    RETURN_IF_ERROR(Run("INSERT INTO notice_tasks VALUES (?, ?)", {notice, office}).status());
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<DeathMark>> NoticeStore::ReadMarks(const char* sql, uint64_t key) {
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql));
+  get.Bind(0, key);
+  for (std::vector<DeathMark> all;; all.push_back({get.Integer(0), get.Integer(1), get.Integer(2) != 0})) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+  }
+}
+
+absl::StatusOr<std::vector<DeathMark>> NoticeStore::MarksBy(uint64_t notice) {
+  return ReadMarks("SELECT id, notice, is_cause FROM deceased WHERE notice = ? ORDER BY id", notice);
+}
+
+absl::StatusOr<std::vector<DeathMark>> NoticeStore::MarksOf(uint64_t record) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_.AllVersions(record));
+  std::vector<DeathMark> all;
+  for (const uint64_t id : versions) {
+    ASSIGN_OR_RETURN(const auto some,
+                     ReadMarks("SELECT id, notice, is_cause FROM deceased WHERE id = ?", id));
+    all.insert(all.end(), some.begin(), some.end());
+  }
+  return all;
+}
+
+absl::Status NoticeStore::Unmark(const DeathMark& mark) {
+  return Run("DELETE FROM deceased WHERE id = ? AND notice = ?", {mark.id, mark.notice}).status();
+}
+
+absl::StatusOr<std::vector<Dispatch>> NoticeStore::ReadDispatches(const std::string& where,
+                                                                  const std::vector<uint64_t>& parameters) {
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_.Use(LastingSql(
+          "SELECT id, record, office, state, head, hint, is_stale FROM dispatches WHERE " + where)));
+  for (size_t i = 0; i < parameters.size(); ++i) get.Bind(static_cast<int>(i), parameters[i]);
+  for (std::vector<Dispatch> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    const uint64_t id = get.Integer(0);
+    const Bytes head = vault_.key().Unseal(VaultKey::Sealed::kDispatch, id, get.Blob(4)).value_or("");
+    Reader in(head, "notice in the vault");
+    all.push_back({id, get.Integer(1), get.Integer(2), NextText(in), in.U64("thread"),
+                   static_cast<Dispatch::State>(get.Integer(3)), in.U64("time"), in.U64("sequence"),
+                   NextText(in), in.U64("due"), in.U64("checked"), NextText(in), NextText(in),
+                   vault_.key().Unseal(VaultKey::Sealed::kDispatchHint, id, get.Blob(5)).value_or(""),
+                   get.Integer(6) != 0});
+    if (!in.ExpectEnd().ok())
+      return absl::DataLossError("a notice was damaged or changed: restore a backup of the vault");
+  }
+}
+
+absl::StatusOr<std::vector<Dispatch>> NoticeStore::DispatchesOf(uint64_t record) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_.AllVersions(record));
+  std::vector<Dispatch> all;
+  for (const uint64_t id : versions) {
+    ASSIGN_OR_RETURN(const auto some, ReadDispatches("record = ?", {id}));
+    all.insert(all.end(), some.begin(), some.end());
+  }
+  return all;
+}
+
+absl::StatusOr<std::vector<Dispatch>> NoticeStore::Dispatches(Dispatch::State state,
+                                                              std::optional<OfficeId> office, uint64_t most) {
+  return ReadDispatches("state = ? AND office BETWEEN ? AND ? ORDER BY id LIMIT ?",
+                        {state, office.value_or(0), office.value_or(INT64_MAX), most});
+}
+
+absl::StatusOr<std::vector<Dispatch>> NoticeStore::StaleDispatches() {
+  return ReadDispatches("is_stale = 1", {});
+}
+
+absl::Status NoticeStore::Put(Dispatch& dispatch) {
+  if (dispatch.id == 0) {
+    ASSIGN_OR_RETURN(const auto next, Run("SELECT coalesce(max(id), 0) + 1 FROM dispatches", {}));
+    dispatch.id = next.at(0);
+  }
+  Writer out;
+  out.Vec32(dispatch.partner)
+      .U64(dispatch.thread)
+      .U64(dispatch.time_ms)
+      .U64(dispatch.sequence)
+      .Vec32(dispatch.kind)
+      .U64(dispatch.due_ms)
+      .U64(dispatch.checked_below);
+  const Bytes head = vault_.key().Seal(VaultKey::Sealed::kDispatch, dispatch.id,
+                                       out.Vec32(dispatch.answer).Vec32(dispatch.problem).bytes());
+  const Bytes hint = vault_.key().Seal(VaultKey::Sealed::kDispatchHint, dispatch.id, dispatch.passport);
+  RETURN_IF_ERROR(Remove(dispatch));
+  ASSIGN_OR_RETURN(Statement set, database_.Use("INSERT INTO dispatches VALUES (?, ?, ?, ?, ?, ?, ?)"));
+  set.Bind(0, dispatch.id)
+      .Bind(1, dispatch.record)
+      .Bind(2, dispatch.office)
+      .Bind(3, uint64_t{dispatch.state})
+      .Bind(4, uint64_t{dispatch.is_stale});
+  return set.Bind(5, ByteView(head)).Bind(6, ByteView(hint)).Run();
+}
+
+absl::Status NoticeStore::Remove(const Dispatch& dispatch) {
+  return Run("DELETE FROM dispatches WHERE id = ?", {dispatch.id}).status();
+}
+
+absl::Status NoticeStore::NoteSuspension(const Version& version, const std::vector<uint64_t>& versions,
+                                         bool suspended, uint64_t notice) {
+  const bool is_death = suspended && vault_.log().why().ground == kGroundDeath;
+  for (const uint64_t id : versions) {
+    RETURN_IF_ERROR(Run("UPDATE notices SET due = 0 WHERE record = ?", {id}).status());
+    if (is_death) continue;
+    RETURN_IF_ERROR(
+        Run(suspended ? "UPDATE deceased SET is_cause = 0 WHERE id = ?" : "DELETE FROM deceased WHERE id = ?",
+            {id})
+            .status());
+  }
+  if (!is_death) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool was_suspended, vault_.IsSuspended(version.attestation.value_or(0)));
+  ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, MarksOf(version.id));
+  if (std::ranges::count(marks, notice, &DeathMark::notice) > 0) return absl::OkStatus();
+  const bool is_cause = !version.undecided && (marks.empty() ? !was_suspended : marks[0].is_cause);
+  return Run("INSERT INTO deceased VALUES (?, ?, ?)", {version.id, notice, uint64_t{is_cause}}).status();
+}
+
+// A partner's notice is about the same person.
+absl::Status NoticeStore::NoteErasure(const std::vector<uint64_t>& versions) {
+  ASSIGN_OR_RETURN(const auto any,
+                   Run("SELECT 1 FROM deceased UNION ALL SELECT 1 FROM dispatches LIMIT 1", {}));
+  for (size_t i = 0; !any.empty() && i < versions.size(); ++i) {
+    for (const char* const sql :
+         {"UPDATE notices SET content = NULL WHERE id IN (SELECT notice FROM deceased WHERE deceased.id = ?)",
+          "UPDATE dispatches SET hint = NULL WHERE record = ?"})
+      RETURN_IF_ERROR(Run(sql, {versions[i]}).status());
+  }
+  return absl::OkStatus();
+}
+
+absl::Status NoticeStore::TakeOver(Vault& source, const MergedVault& merged) {
+  NoticeStore other(source);
+  std::map<uint64_t, uint64_t> ids = {{0, 0}};  // 0 stands for the marks without a notice
+  ASSIGN_OR_RETURN(const auto all, other.Run("SELECT id FROM notices ORDER BY id", {}));
+  for (const uint64_t id : all) {
+    ASSIGN_OR_RETURN(StoredNotice notice, other.Get(id));
+    ASSIGN_OR_RETURN(const std::set<OfficeId> tasks, other.Tasks(id));
+    notice.id = notice.compared_below = 0;
+    if (notice.record) *notice.record += merged.offset;
+    RETURN_IF_ERROR(Put(notice));
+    ids[id] = notice.id;
+    if (!tasks.empty()) RETURN_IF_ERROR(SetTasks(notice.id, {merged.office}));
+  }
+  for (const auto& [before, now] : ids) {
+    ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, other.MarksBy(before));
+    for (const DeathMark& mark : marks)
+      RETURN_IF_ERROR(Run("INSERT INTO deceased VALUES (?, ?, ?)",
+                          {mark.id + merged.offset, now, uint64_t{mark.is_cause}})
+                          .status());
+  }
+  ASSIGN_OR_RETURN(std::vector<Dispatch> dispatches, other.ReadDispatches("id > 0", {}));
+  for (Dispatch& dispatch : dispatches) {
+    dispatch.id = dispatch.checked_below = 0;
+    dispatch.record += merged.offset;
+    dispatch.office = merged.office;
+    RETURN_IF_ERROR(Put(dispatch));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<bool> IsDeceased(Vault& vault, uint64_t id) {
+  ASSIGN_OR_RETURN(const Version version, vault.Get(id));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.IsSuspended(version.attestation.value_or(UINT64_MAX)));
+  if (!is_suspended) return false;
+  ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, NoticeStore(vault).MarksOf(id));
+  return !marks.empty();
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,142 @@
+#pragma once
+// What a vault keeps about deaths and notices (docs/notices.md). office/notices has the rules.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+inline constexpr uint64_t kNeverDue = INT64_MAX;
+
+// A death in this vault that other records match, or an event that a partner has reported.
+struct StoredNotice {
+  uint64_t id = 0;  // 0: it is not stored yet
+  uint64_t time_ms = 0;
+  std::string type = "death";
+  std::string status = "valid";  // of its record: also "suspended", "revoked" or "withdrawn"
+  bool is_corrected = false;
+  uint64_t due_ms = kNeverDue;  // then its status is read again
+  uint64_t compared_below = 0;  // versions from this id on came after its last comparison
+
+  // Of a death in this vault.
+  std::optional<uint64_t> record{};
+  uint64_t values = 0;  // a keyed hash of them
+
+  // Of a partner's.
+  std::string partner{};
+  uint64_t thread = 0, sequence = 0;
+  std::string network{};
+  uint64_t attestation = 0;
+  uint64_t keep_until_ms = 0;
+  std::string presentation{};  // personal data, as is the next; empty: destroyed
+  std::string passport{};
+};
+
+// A record that a partner is to hear of, or has heard of.
+struct Dispatch {
+  // The numbers are part of the format.
+  enum State : uint8_t { kWaits = 0, kWithheld = 1, kOnItsWay = 2, kAnswered = 3 };
+
+  uint64_t id = 0;  // 0: it is not stored yet
+  uint64_t record = 0;
+  OfficeId office = 0;
+  std::string partner{};
+  uint64_t thread = 0;
+  State state = kWaits;
+  uint64_t time_ms = 0;        // since when it has this state
+  uint64_t sequence = 0;       // of the last release; 0: there was none
+  std::string kind{};          // of that release
+  uint64_t due_ms = 0;         // then it is sent again
+  uint64_t checked_below = 0;  // protection statuses with smaller ids were compared at that release
+  std::string answer{};        // "received", or why it was not delivered
+  std::string problem{};       // of the last attempt
+  std::string passport{};      // personal data
+  bool is_stale = false;       // the version has ended since
+};
+
+struct DeathMark {
+  uint64_t id = 0;  // the version that was suspended
+  uint64_t notice = 0;
+  bool is_cause = false;  // the record is suspended for nothing but death
+};
+
+// Not thread-safe.
+class NoticeStore {
+ public:
+  explicit NoticeStore(Vault& vault) : vault_(vault), database_(*vault.database_) {}
+
+  absl::StatusOr<Transaction> Begin() { return Transaction::Begin(database_); }
+
+  // Learns the record types of new batches, for the next one.
+  absl::Status ReadBatchTypes();
+  // The first batch that the ledger has with versions of this type from this id on. Its attestation is left out.
+  absl::StatusOr<std::optional<AttestedBatch>> NextOfType(const identity::RecordType& type, uint64_t from);
+  // How far a walk through the versions has come.
+  absl::StatusOr<uint64_t> Position(const std::string& walk);
+  absl::Status SetPosition(const std::string& walk, uint64_t id);
+
+  absl::StatusOr<Bytes> Partners() { return vault_.SealedSetting("partners", VaultKey::Sealed::kPartners); }
+  absl::Status SetPartners(ByteView all) {
+    return vault_.SetSealedSetting("partners", VaultKey::Sealed::kPartners, all);
+  }
+
+  // NotFound (`no_such_notice`).
+  absl::StatusOr<StoredNotice> Get(uint64_t id);
+  absl::StatusOr<std::optional<StoredNotice>> OfThread(const std::string& partner, uint64_t thread);
+  // Of any version of this death.
+  absl::StatusOr<std::optional<StoredNotice>> OfDeath(uint64_t record);
+  // Within a transaction. Gives a new one its id.
+  absl::Status Put(StoredNotice& notice);
+  // Ids. These two are ascending.
+  absl::StatusOr<std::vector<uint64_t>> Due(uint64_t until_ms, uint64_t after, uint64_t most);
+  absl::StatusOr<std::vector<uint64_t>> Waiting(std::optional<OfficeId> office, uint64_t most);
+  absl::StatusOr<std::vector<uint64_t>> Newest(uint64_t most);
+
+  // The offices for which a notice waits.
+  absl::StatusOr<std::set<OfficeId>> Tasks(uint64_t notice);
+  absl::Status SetTasks(uint64_t notice, const std::set<OfficeId>& offices);
+
+  absl::StatusOr<std::vector<DeathMark>> MarksBy(uint64_t notice);
+  // Of all versions of the record.
+  absl::StatusOr<std::vector<DeathMark>> MarksOf(uint64_t record);
+  absl::Status Unmark(const DeathMark& mark);
+
+  // Of all versions of the record.
+  absl::StatusOr<std::vector<Dispatch>> DispatchesOf(uint64_t record);
+  // The oldest first.
+  absl::StatusOr<std::vector<Dispatch>> Dispatches(Dispatch::State state, std::optional<OfficeId> office,
+                                                   uint64_t most);
+  absl::StatusOr<std::vector<Dispatch>> StaleDispatches();
+  // Within a transaction.
+  absl::Status Put(Dispatch& dispatch);
+  absl::Status Remove(const Dispatch& dispatch);
+
+  absl::Status PurgeDeleted() { return database_.PurgeDeleted(); }
+
+  // For the vault, within its transactions. The first comes before the suspension is stored.
+  absl::Status NoteSuspension(const Version& version, const std::vector<uint64_t>& versions, bool suspended,
+                              uint64_t notice);
+  absl::Status NoteErasure(const std::vector<uint64_t>& versions);
+  absl::Status TakeOver(Vault& source, const MergedVault& merged);
+
+ private:
+  absl::StatusOr<std::vector<uint64_t>> Run(const char* sql, const std::vector<uint64_t>& parameters);
+  absl::StatusOr<std::vector<DeathMark>> ReadMarks(const char* sql, uint64_t key);
+  absl::StatusOr<std::vector<Dispatch>> ReadDispatches(const std::string& where,
+                                                       const std::vector<uint64_t>& parameters);
+
+  Vault& vault_;
+  Database& database_;
+};
+
+// Whether the record is suspended because its person has died.
+absl::StatusOr<bool> IsDeceased(Vault& vault, uint64_t id);
+
+}  // namespace symbolon::office

@@ -1,0 +1,63 @@
+#include "office/vault/tag_notes.h"
+
+#include "base/status_macros.h"
+
+namespace symbolon::office {
+
+absl::StatusOr<std::optional<BatchToTag>> TagNotes::Take(uint64_t from, uint64_t below, bool also_begun) {
+  // One machine gains nothing by a second program, so a file is spared the commit.
+  ASSIGN_OR_RETURN(Transaction transaction, database_.is_server() ? Transaction::Begin(database_)
+                                                                  : Transaction::BeginReading(database_));
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use("SELECT first, count, attestation, entry, signed FROM batches WHERE first "
+                                 ">= ? AND first < ? AND length(receipt) > 0 AND attestation + 0 < ? "
+                                 "AND NOT EXISTS (SELECT 1 FROM tagging WHERE tagging.first = batches.first "
+                                 "AND keys = ? AND state >= ?) ORDER BY first DESC LIMIT 1"));
+  get.Bind(0, from)
+      .Bind(1, below)
+      .Bind(2, kOfPredecessor)
+      .Bind(3, keys_)
+      .Bind(4, uint64_t{also_begun ? kDone : kBegun});
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return std::nullopt;
+  BatchToTag batch{{get.Integer(0), static_cast<uint32_t>(get.Integer(1)), get.Integer(2)},
+                   get.Integer(3),
+                   Bytes(get.Blob(4))};
+  get.Restart();
+  if (!database_.is_server()) return batch;
+  RETURN_IF_ERROR(Set(batch.first, kBegun));
+  RETURN_IF_ERROR(transaction.Commit());
+  return batch;
+}
+
+absl::Status TagNotes::Set(uint64_t first, State state) {
+  ASSIGN_OR_RETURN(Statement set, database_.Use("INSERT INTO tagging VALUES (?, ?, ?) ON CONFLICT (first) DO "
+                                                "UPDATE SET keys = excluded.keys, state = excluded.state"));
+  return set.Bind(0, first).Bind(1, keys_).Bind(2, uint64_t{state}).Run();
+}
+
+absl::StatusOr<uint64_t> TagNotes::Ask(const char* sql, uint64_t one, uint64_t two) {
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, one).Bind(1, two).Step());
+  return found ? get.Integer(0) : 0;
+}
+
+absl::StatusOr<bool> TagNotes::IsDone(uint64_t first) {
+  ASSIGN_OR_RETURN(const uint64_t state,
+                   Ask("SELECT state FROM tagging WHERE first = ? AND keys = ?", first, keys_));
+  return state == kDone;
+}
+
+absl::StatusOr<uint64_t> TagNotes::CountKept(const AttestedBatch& batch) {
+  return Ask("SELECT count(*) FROM records WHERE id >= ? AND id < ? AND sealed IS NOT NULL", batch.first,
+             batch.first + batch.count);
+}
+
+absl::StatusOr<uint64_t> TagNotes::CountAll(uint64_t from) {
+  return Ask(
+      "SELECT CAST(coalesce(sum(count), 0) AS BIGINT) FROM batches WHERE first >= ? AND length(receipt) > 0 "
+      "AND attestation + 0 < ?",
+      from, kOfPredecessor);
+}
+
+}  // namespace symbolon::office

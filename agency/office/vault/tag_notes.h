@@ -1,0 +1,43 @@
+#pragma once
+// Which batches of a vault are known to have all their look-up tags, and which a server has begun to tag.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+struct BatchToTag : AttestedBatch {
+  uint64_t entry_index = 0;
+  Bytes signed_batch;
+};
+
+// Not thread-safe.
+class TagNotes {
+ public:
+  // `keys` stands for all look-up keys of the agency. What was noted with others does not count.
+  TagNotes(Vault& vault, uint64_t keys) : database_(*vault.database_), keys_(keys) {}
+
+  // The newest batch from the id `from` to below `below` that is not done. It counts as begun from now on.
+  absl::StatusOr<std::optional<BatchToTag>> Take(uint64_t from, uint64_t below, bool also_begun);
+  absl::StatusOr<bool> IsDone(uint64_t first);
+  absl::Status SetDone(uint64_t first) { return Set(first, kDone); }
+
+  // How many of its records are not erased.
+  absl::StatusOr<uint64_t> CountKept(const AttestedBatch& batch);
+  // The records of all batches from this id on.
+  absl::StatusOr<uint64_t> CountAll(uint64_t from);
+
+ private:
+  enum State : uint8_t { kBegun = 1, kDone = 2 };
+  absl::Status Set(uint64_t first, State state);
+  absl::StatusOr<uint64_t> Ask(const char* sql, uint64_t one, uint64_t two);
+
+  Database& database_;
+  const uint64_t keys_;
+};
+
+}  // namespace symbolon::office

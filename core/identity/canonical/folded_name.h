@@ -1,0 +1,16 @@
+#pragma once
+// A name in any script, without what people type differently: case, accents and separators (docs/records.md section 2.9). Tags of
+// these values are published, so the rules never change. Pure.
+
+#include <vector>
+
+#include "base/bytes.h"
+
+namespace symbolon::identity {
+
+// Its words, in upper case. None if it is no UTF-8. Personal data.
+std::vector<Bytes> FoldedWords(ByteView name);
+// The same without anything between them.
+Bytes FoldedName(ByteView name);
+
+}  // namespace symbolon::identity
