@@ -257,7 +257,7 @@ class AnyNode final : public api::Client {
     };
     std::vector<Said> unconfirmed;
     const size_t first = current_, known = Count();
-    absl::Status first_error, why;
+    absl::Status first_error, why, shut_out;
     size_t last = first;
     for (size_t i = 0; i < Count() || AddNewNodes(); ++i) {
       const size_t next = i < known ? (first + i) % known : i;
@@ -266,6 +266,7 @@ class AnyNode final : public api::Client {
       auto answer = AskOne(next, question);
       why = StatusOf(answer);
       if (i == 0) first_error = why;
+      if (api::IsUnknownClient(why)) shut_out = why;
       if (MayAnotherAnswer(why)) continue;
       const std::string said = IsBelieved(*At(next).client) ? ""
                                : why.ok()                   ? claim(answer)
@@ -282,6 +283,7 @@ class AnyNode final : public api::Client {
       unconfirmed.push_back({next, said, std::move(answer)});
     }
     if (unconfirmed.empty()) return first_error;
+    if (!shut_out.ok()) return shut_out;  // the one that has answered has not heard of it yet
     return Unconfirmed(At(unconfirmed.front().node), StatusOf(unconfirmed.front().answer));
   }
 

@@ -14,6 +14,7 @@
 #include "client/offline/sync_lists.h"
 #include "client/own_certificate.h"
 #include "files/atomic_file.h"
+#include "ledger/members/offices.h"
 #include "office/publish/lookup_tags.h"
 #include "office/publish/publish_lists.h"
 #include "office/vault/recovery_notes.h"
@@ -166,11 +167,14 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
 }
 
 // A new office gets its vault with its first record.
-bool HasPublished(const ClientProfile& profile) {
+bool HasPublished(const ClientProfile& profile, const ledger::Registry& registry) {
   const auto client = Connect(profile);
-  const auto next =
-      client.ok() ? (*client)->NextSequence(profile.agency, profile.batch_key_id) : client.status();
-  return next.ok() && *next > 1;
+  const ledger::Agency* const agency = registry.FindAgency(profile.agency);
+  return client.ok() && agency != nullptr &&
+         std::ranges::any_of(agency->batch_keys, [&](const ledger::BatchKey& key) {
+           return ledger::OfficeOfKey(key.id) == OfficeOf(profile) &&
+                  (*client)->NextSequence(profile.agency, key.id).value_or(0) > 1;
+         });
 }
 
 }  // namespace
@@ -179,7 +183,7 @@ void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const
                  Checkup& checkup) {
   CheckKeys(profile, trust, checkup);
   checkup.Covers("database");
-  if (!HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile))) return;
+  if (!HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile, trust.registry()))) return;
   const absl::Status checked = CheckVault(profile, trust, opener, checkup);
   if (checked.ok()) return;
   checkup.Urgent("database", "no_vault", "The vault cannot be read: " + Said(checked),

@@ -45,6 +45,10 @@ tests:
       - {series: 'symbolon_evidence{instance="lied-to"}', values: '0x1599 1'}
       - {series: 'symbolon_refusals_total{instance="refuses", reason="max_verify_streams"}', values: '0+120x1600'}
       - {series: 'symbolon_refusals_total{instance="well-now-and-then", reason="max_verify_streams"}', values: '0+6x1600'}
+      - {series: 'symbolon_warning{instance="old-copy", reason="old_copy", urgent="true"}', values: '1x1600'}
+      - {series: 'symbolon_doctor_fault{instance="no-backup", reason="old_backup", urgent="false"}', values: '0x1599 1'}
+      - {series: 'symbolon_doctor_timestamp_seconds{instance="unchecked"}', values: '-90000x1600'}
+      - {series: 'symbolon_doctor_timestamp_seconds{instance="well-checked"}', values: '0x1600'}
     promql_expr_test:
       - expr: count by (alertname, severity, instance, peer) (ALERTS{alertstate="firing"})
         eval_time: 1600m
@@ -66,3 +70,6 @@ tests:
           - {value: 1, labels: '{alertname="SymbolonEvidence", severity="critical", instance="lied-to"}'}
           - {value: 1, labels: '{alertname="SymbolonLeaderLies", severity="critical", instance="misled"}'}
           - {value: 1, labels: '{alertname="SymbolonManyRefusals", severity="warning", instance="refuses"}'}
+          - {value: 1, labels: '{alertname="SymbolonWarning", severity="critical", instance="old-copy"}'}
+          - {value: 1, labels: '{alertname="SymbolonDoctor", severity="warning", instance="no-backup"}'}
+          - {value: 1, labels: '{alertname="SymbolonDoctor", severity="warning", instance="unchecked"}'}

@@ -26,6 +26,7 @@ class RulesTest(unittest.TestCase):
     def test_a_node_tells_all_that_they_ask_for(self):
         asked = re.findall(r'\b(symbolon_\w+?)(?:_bucket)?\b', read(DOCKER / 'prometheus/alerts.yaml', DOCKER / 'grafana/dashboard.json'))
         told = re.findall(r'"(symbolon_\w+)"', read(ROOT / 'node/metrics.cc', ROOT / 'node/answering/metrics_text.cc'))
+        told += re.findall(r'"(symbolon_doctor_\w+)', read(ROOT / 'agency/client/checkup.cc'))
         self.assertLessEqual(set(asked), set(told))
 
     def test_the_guide_says_what_to_do_about_each(self):

@@ -1,6 +1,8 @@
 // An operator sees which node is away, and hands in what the stewards have decided.
 import assert from 'node:assert/strict';
+import { request } from 'node:https';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
@@ -80,10 +82,32 @@ test('a proposal is shown in words, and is handed in when enough stewards have s
   await checkAccess(page);
 
   sign('VNM-XNC');
-  sign('PHL-PSA');
+  const own = await open((await startDesk(network.profile('PHL-PSA', 'operator'), {}, '--steward', join(network.net, 'PHL-PSA', 'steward', 'steward.toml'))).address);
+  await own.getByLabel('Open a proposal').setInputFiles(proposal);
+  await own.getByLabel('I have compared').check();
+  const [saved] = await Promise.all([own.waitForEvent('download'), own.getByRole('button', { name: 'Sign, and save' }).click()]);
+  await saved.saveAs(proposal);
   await drop();
   await page.getByRole('button', { name: 'Hand it in' }).click();
   await page.getByText('This is done.').waitFor();
   const after = JSON.parse(symbolon('--json', 'member', 'list', '--profile', operator));
   assert.equal(after.nodes.find((node) => node.name === name).address, moved);
+});
+
+test('no steward signs at a desk that others reach, and the health check names a node that is away', async () => {
+  const tls = ['--certificate', join(operator, '../../node/tls.crt'), '--private-key', join(operator, '../../node/tls.key')];
+  const shared = await startDesk(operator, {}, '--steward', join(operator, '../../steward/steward.toml'), '--listen', '127.0.0.1:0', ...tls);
+  const answer = await new Promise((resolve, reject) => {
+    const [address, key] = shared.address.split('#');
+    const options = { method: 'POST', rejectUnauthorized: false, headers: { Authorization: `Bearer ${key.slice(0, 32)}` } };
+    request(address + 'api/run', options, (reply) => resolve(json(reply))).on('error', reject).end(JSON.stringify({ command: 'member sign', words: ['any.json'] }));
+  });
+  assert.match(answer.error, /at their own desk/);
+
+  const page = await open(desk.address);
+  network.kill('UNHCR-REG');
+  await page.getByRole('link', { name: 'Health check' }).click();
+  await page.getByText('Something needs attention').waitFor();
+  assert.match(await page.locator('main').innerText(), /UNHCR-REG-1/);
+  await checkLayout(page);
 });

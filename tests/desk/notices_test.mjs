@@ -4,6 +4,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkLayout } from './layout.mjs';
 
 const [THA, VNM, PHL] = ['THA-DOPA', 'VNM-XNC', 'PHL-PSA'];
 const network = startNetwork(THA, VNM, PHL);
@@ -11,7 +12,6 @@ const office = (agency, ...args) => symbolon(...args, '--profile', network.profi
 const permit = (agency, budget) => office(agency, 'member', 'lookup-keys', '--steward', join(network.net, agency, 'steward', 'steward.toml'), '--budget', budget);
 const deskOf = async (agency, role) => open((await startDesk(network.profile(agency, role))).address);
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
-const shot = (page, name) => process.env.SYMBOLON_PICTURES && page.screenshot({ path: join(process.env.SYMBOLON_PICTURES, `${name}.png`), fullPage: true });
 
 test('an old Thai birth certificate is confirmed in the Philippines', async () => {
   permit(THA, `${PHL}:birth:certificate:registration:20`);
@@ -23,11 +23,11 @@ test('an old Thai birth certificate is confirmed in the Philippines', async () =
   const typed = { 'Number in the register': '910/2567/2', 'Family name': 'ใจดี', 'Given names': 'กานต์', Day: '12', Month: '1', Year: '2567' };
   const check = async (change, heading) => {
     for (const [label, value] of Object.entries({ ...typed, ...change })) await page.getByLabel(label, { exact: true }).fill(value);
-    await shot(page, 'paper-form');
+    await checkLayout(page);
     await press(page, 'Check these lines');
     await page.getByRole('heading', { name: heading }).waitFor();
     await checkAccess(page);
-    await shot(page, 'paper ' + heading);
+    await checkLayout(page);
     const said = await page.locator('main').innerText();
     await press(page, 'Change what I typed');
     return said;
@@ -62,7 +62,7 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   assert(await thai.getByRole('button', { name: 'Release the notice' }).isDisabled());
   await thai.getByLabel('No person in this record').check();
   await checkAccess(thai);
-  await shot(thai, 'release');
+  await checkLayout(thai);
   await press(thai, 'Release the notice');
   await thai.getByRole('heading', { name: 'Released, and not answered yet' }).waitFor();
   cpSync(join(network.net, THA, 'registrar/notices/outbox', VNM), join(network.net, VNM, 'registrar/notices/inbox'), { recursive: true });
@@ -71,12 +71,12 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   await home.getByRole('link', { name: 'Deaths and notices' }).click();
   await press(home, 'Send and fetch notices');
   await home.getByText('Van An Nguyen').waitFor();
-  await shot(home, 'notices');
+  await checkLayout(home);
   await press(home, 'Open');
   await home.getByRole('checkbox', { name: /X9021003/ }).check();
   assert.equal(await home.getByRole('checkbox').count(), 1);
   await checkAccess(home);
-  await shot(home, 'compare');
+  await checkLayout(home);
   await press(home, 'Suspend the ticked records');
   await press(home, 'Yes, suspend them');
   await home.getByText('The records are suspended.').waitFor();

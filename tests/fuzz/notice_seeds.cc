@@ -14,14 +14,15 @@ int main(int /*argc*/, char** argv) try {
       {{0, {}, "Nguyen"}, {4, {}, std::nullopt}},
       {Digest{}},
       ledger::SignedStatement{{.issuer = "THA-DOPA", .record_type = 2, .version = 1}, {}}};
-  const std::string death = ToPayload({office::kNoticeNew, 1, 2, PresentationLine(shown), "X1"}, {}).dump();
+  const std::string death =
+      office::ToPayload({office::kNoticeNew, 1, 2, PresentationLine(shown), "X1"}, {}).dump();
   const std::string token =
       ToBase64Url(R"({"alg":"ES256","typ":"symbolon-notice+jwt"})") + "." + ToBase64Url(death) + ".AAAA";
   int count = 0;
   for (const std::string& seed :
        {death, token, office::SealEnvelope(token, own).value(), EncodePresentation(shown),
         ToPayload(own, {}).dump(),
-        ToPayload({office::kNoticeAnswer, 1, 2, "", "", office::kNoticeReceived}, {}).dump()})
+        office::ToPayload({office::kNoticeAnswer, 1, 2, "", "", office::kNoticeReceived}, {}).dump()})
     std::ofstream(std::string(argv[1]) + "/" + std::to_string(++count)) << seed;
   return 0;
 } catch (const std::exception&) {

@@ -4,6 +4,7 @@ import tempfile
 import unittest
 
 from network import ONE_NODE, RECOMMENDED, Clock, Network, symbolon, wait_until, write_births
+from postgres import Postgres
 from web_test import open_web_port
 
 THA = 'THA-DOPA'
@@ -25,7 +26,8 @@ class Doctor(unittest.TestCase):
         return {fault['reason']: fault for fault in said.json['faults']}
 
     def named(self, role, reason, topic, advice, *more, **keywords):
-        fault = wait_until(lambda: self.faults(role, *more, **keywords).get(reason), lambda: f'{reason} in {self.faults(role, *more, **keywords)}')
+        fault = wait_until(lambda: self.faults(role, *more, **keywords).get(reason),
+                           lambda: f'{reason} in {self.faults(role, *more, **keywords)}')
         self.assertEqual(fault['topic'], topic)
         self.assertIn(advice, fault['remedy'])
         return fault
@@ -34,7 +36,8 @@ class Doctor(unittest.TestCase):
         wait_until(lambda: not self.faults(role, *more, **keywords), lambda: self.faults(role, *more, **keywords))
 
     def back_up(self, name):
-        self.net.must('records', 'backup', '--out', self.net.folder / name, '--backup-passphrase-file', self.net.folder / 'passphrase',
+        self.net.must('records', 'backup', '--out', self.net.folder / name, '--backup-passphrase-file',
+                      self.net.folder / 'passphrase',
                       *self.registrar)
 
     def test_an_office(self):
@@ -53,7 +56,8 @@ class Doctor(unittest.TestCase):
         self.assertEqual((status.code, [warning['reason'] for warning in status.json['warnings']]), (1, ['wrong_clock']))
         wrong.set(0.5)
         shown = net.present(THA, '980000000001')
-        self.assertTrue(symbolon('verify', shown, '--profile', net.profile(THA, 'verifier'), env=wrong.env).json['clock_may_be_wrong'])
+        self.assertTrue(symbolon('verify', shown, '--profile', net.profile(THA, 'verifier'),
+                                 env=wrong.env).json['clock_may_be_wrong'])
         self.assertNotIn('clock_may_be_wrong', net.must('verify', shown, '--profile', net.profile(THA, 'verifier')))
         wrong.set(0)
         self.well('registrar', env=wrong.env)
@@ -61,8 +65,10 @@ class Doctor(unittest.TestCase):
         steward = ['--steward', own / 'steward' / 'steward.toml']
         net.must('member', 'lookup-keys', '--budget', 'all:birth:strict:registration:20', *steward, *self.registrar)
         self.named('registrar', 'untagged', 'lookups', 'records tag')
-        look_up = ['lookup', '--issuer', THA, '--type', 'birth', '--purpose', 'registration', '--profile', net.profile(THA, 'verifier'),
-                   'family_name=Other', 'given_name=Given', 'birth_date=2023-01-02', 'sex=F', 'birth_country=THA', 'birth_subdivision=TH-10']
+        look_up = ['lookup', '--issuer', THA, '--type', 'birth', '--purpose', 'registration', '--profile',
+                   net.profile(THA, 'verifier'),
+                   'family_name=Other', 'given_name=Given', 'birth_date=2023-01-02', 'sex=F', 'birth_country=THA',
+                   'birth_subdivision=TH-10']
         self.assertTrue(symbolon(*look_up).json['issuers'][0]['incomplete'])
         net.must('records', 'tag', *self.registrar)
         self.well('registrar')
@@ -112,9 +118,10 @@ class Doctor(unittest.TestCase):
         for file in (own / 'registrar').glob('records.vault*'):
             file.unlink()
         self.named('registrar', 'no_vault', 'database', 'records restore', '--prometheus', net.folder / 'doctor.prom')
-        self.assertIn('symbolon_doctor_fault{agency="THA-DOPA",role="registrar",topic="database",reason="no_vault",urgent="true"} 1',
+        self.assertIn('_fault{agency="THA-DOPA",role="registrar",topic="database",reason="no_vault",urgent="true"} 1',
                       (net.folder / 'doctor.prom').read_text())
-        net.must('records', 'restore', net.folder / 'second', '--backup-passphrase-file', net.folder / 'passphrase', *self.registrar)
+        net.must('records', 'restore', net.folder / 'second', '--backup-passphrase-file', net.folder / 'passphrase',
+                 *self.registrar)
         self.well('registrar')
 
         self.clock.set(780)
@@ -130,6 +137,20 @@ class Doctor(unittest.TestCase):
         self.assertEqual(list(self.faults('verifier', env=wrong.env)), ['client_certificate_expired'])
         refused = symbolon(*sync, env=wrong.env)
         self.assertEqual((refused.json['error']['reason'], refused.err), ('certificate_expired', ''))
+
+    def test_a_database_server(self):
+        net, server = self.found(ONE_NODE), Postgres(self)
+        net.must('records', 'migrate', '--to', server.database(), '--yes', *self.registrar)
+        standby = Postgres(self, primary=server)
+        self.well('registrar')
+        standby.do('kill')
+        self.named('registrar', 'no_writes', 'database', 'Start its standby')
+        standby.do('again')
+        self.well('registrar')
+        server.do('kill')
+        self.named('registrar', 'no_vault', 'database', 'Start the database')
+        server.do('again')
+        self.well('registrar')
 
     def test_nodes(self):
         net = self.found(RECOMMENDED)

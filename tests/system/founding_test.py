@@ -155,7 +155,9 @@ class Founding(unittest.TestCase):
                          [1, 1, 3, []])
         for state in states:
             wait_until(lambda s=state: s.symbolon('node', 'status', *s.profile('operator')).json.get('head_size'), 'a final head')
-        copies = [tha.receive(state.sign(state.net / f'{state.id}.first.proposal')[0]) for state in (bgd, phl, vnm)]
+        signed = [state.sign(state.net / f'{state.id}.first.proposal') for state in (bgd, phl, vnm)]
+        self.assertRegex(str([said for _, said in signed]), '^(?!.*0.1.0).*leave')
+        copies = [tha.receive(copy) for copy, _ in signed]
         tha.must('member', 'submit', *copies, *tha.profile('operator'))
         self.assertEqual(tha.must('node', 'status', *tha.profile('operator'))['liars_tolerable'], 1)
         self.publish_and_verify(bgd, phl)

@@ -193,7 +193,7 @@ class Lookup(unittest.TestCase):
         self.assertEqual(check(good), (3, 'not_asked', 'not_permitted'))
         self.assertEqual(check(good, '--purpose', 'registration'), (3, 'number_only', 'no_key'))
         permit(net, 'VNM-XNC', '--add', 'travel_document:zone', '--budget', 'all:travel_document:all:border:11')
-        self.assertEqual(check(good), (3, 'number_only', 'zone_differs'))
+        self.assertEqual(check(good), (3, 'number_only', 'not_searchable'))
         net.records('VNM-XNC', 'tag')
         self.assertEqual(check(good), (0, 'valid', ''))
         self.assertEqual(check(expired), (4, 'expired', ''))

@@ -51,7 +51,9 @@ class LostMajority(unittest.TestCase):
         passphrase = ['--backup-passphrase-file', folder / 'passphrase']
         for agency in (THA, 'KEN-CRS'):
             self.assertEqual(net.publish(agency, *write_births(folder, 5)).code, 0)
-        papers = [net.present(THA, number(row), 'birth_date', '--profile', net.profile(THA, 'registrar')) for row in range(1, 6)]
+        short = net.present(THA, number(1)).rename(folder / 'short')
+        papers = [net.present(THA, number(row), 'birth_date', '--offline', '--profile', net.profile(THA, 'registrar'))
+                  for row in range(1, 6)]
         # Kenya will have only this backup.
         self.assertEqual(net.records('KEN-CRS', 'backup', '--out', folder / 'ken.backup', *passphrase).code, 0)
         self.assertEqual(net.publish('KEN-CRS', *write_births(folder, 7)).code, 0)
@@ -108,6 +110,7 @@ class LostMajority(unittest.TestCase):
             self.assertEqual([(one.json['reason'], one.code) for one in said],
                              [('former_network', 4), ('revoked', 1), ('suspended', 1), ('revoked', 1), ('former_network', 4)])
             self.assertEqual(said[0].json['status']['value'], 'valid')
+            self.assertEqual(symbolon('verify', short, *how).json['answer'], 'not_checked', 'without signatures, but not forged')
 
 
 if __name__ == '__main__':

@@ -93,7 +93,8 @@ class AtHome(Offices):
         self.add(VNM, 'death', 'D1', given_name='Minhanh', mother_family_name_latin='Le')
         self.add(VNM, 'death', 'D2', given_name='Nobody')
         self.assertEqual(self.must(VNM, 'records', 'waiting')['notices']['to_decide'], 1)
-        self.assertEqual({one['attestation_number'] for one in self.must(VNM, 'notices', 'show', 1)['records']}, {birth, same_day})
+        self.assertEqual({one['attestation_number'] for one in self.must(VNM, 'notices', 'show', 1)['records']},
+                         {birth, same_day})
         self.assertEqual(self.refusal(VNM, 'notices', 'confirm', 1, '--attestation', twin, '--yes'), 'no_match')
         self.assertEqual(self.statuses(birth, twin), ['valid', 'valid'])
 
@@ -127,7 +128,8 @@ class AtHome(Offices):
         north, south = (self.add(VNM, 'birth', f'{office}1', '--office', office) for office in 'NS')
         self.add(VNM, 'death', 'W1', '--office', 'W')
         self.assertEqual([len(self.waiting(VNM, '--office', office)) for office in 'NSW'], [1, 1, 0])
-        self.assertEqual(self.refusal(VNM, 'notices', 'confirm', 1, '--attestation', south, '--yes', '--office', 'N'), 'other_office')
+        self.assertEqual(self.refusal(VNM, 'notices', 'confirm', 1, '--attestation', south, '--yes', '--office', 'N'),
+                         'other_office')
         self.must(VNM, 'notices', 'confirm', 1, '--attestation', north, '--yes', '--office', 'N')
         self.assertEqual([len(self.waiting(VNM, '--office', office)) for office in 'NS'], [0, 1])
         self.must(VNM, 'records', 'correct', 'W1', '--set', 'death_date=2024-08-18', '--yes')
@@ -153,9 +155,11 @@ class Abroad(Offices):
         self.add(THA, 'death', 'D1', death_place='Udon Thani Hospital', spouse_family_name_latin='Nguyen')
         self.add(THA, 'death', 'D2', nationality='LAO')
         self.assertEqual((self.outgoing(), self.carry(THA, VNM)), ([('waits', 'new')], []))
-        self.assertEqual([self.release(*said).json['error']['reason'] for said in (['D1'], ['D2', STATEMENT])], ['statement_needed', 'not_agreed'])
+        self.assertEqual([self.release(*said).json['error']['reason'] for said in (['D1'], ['D2', STATEMENT])],
+                         ['statement_needed', 'not_agreed'])
         self.assertEqual(self.release('D1', STATEMENT, '--passport', 'x 901').code, 0)
-        self.assertIn('no named person has sought protection', json.dumps(self.must(THA, 'records', 'show', 'D1', '--history')['history']))
+        self.assertIn('no named person has sought protection',
+                      json.dumps(self.must(THA, 'records', 'show', 'D1', '--history')['history']))
         self.must(THA, 'notices', 'exchange')
         good = next(self.folder(THA, 'outbox', VNM).iterdir()).read_text()
         self.assertEqual(self.carry(THA, VNM), ['received'])
@@ -174,12 +178,14 @@ class Abroad(Offices):
         self.assertEqual(self.office(PHL, 'notices', 'exchange').json['in'][0]['outcome'], 'misaddressed')
         before = self.must(VNM, 'notices', 'list', '--all')
         head, body = good.split('\n', 1)
-        files = {'altered': f'{head}\n{body[:500]}{"B" if body[500] == "A" else "A"}{body[501:]}', 'bad_notice': 'Dear colleagues',
+        files = {'altered': f'{head}\n{body[:500]}{"B" if body[500] == "A" else "A"}{body[501:]}',
+                 'bad_notice': 'Dear colleagues',
                  'repeated': good.replace('\n', '\r\n'), 'too_large': good * 7}
         for name, text in files.items():
             (self.folder(VNM, 'inbox') / name).write_text(text)
         taken = self.office(VNM, 'notices', 'exchange')
-        self.assertEqual((taken.code, {one['file']: one['outcome'] for one in taken.json['in']}), (2, {name: name for name in files}))
+        self.assertEqual((taken.code, {one['file']: one['outcome'] for one in taken.json['in']}),
+                         (2, {name: name for name in files}))
         self.assertEqual(self.must(VNM, 'notices', 'list', '--all'), before)
         self.assertEqual((self.outgoing(), self.carry(VNM, THA), self.outgoing()), ([('on_its_way', 'new')], ['answered'], []))
 
@@ -194,7 +200,8 @@ class Abroad(Offices):
         withdrawal, = self.must(THA, 'notices', 'list')['dispatches']
         self.assertEqual(withdrawal['kind'], 'withdrawn')
         self.must(THA, 'notices', 'withdraw', '--id', withdrawal['id'], '--to', VNM)
-        self.assertEqual((self.carry(THA, VNM), self.waiting(), self.statuses(birth)), (['received'], [(1, 'withdrawn')], ['suspended']))
+        self.assertEqual((self.carry(THA, VNM), self.waiting(), self.statuses(birth)),
+                         (['received'], [(1, 'withdrawn')], ['suspended']))
         self.must(VNM, 'notices', 'undo', 1, '--yes')
         self.assertEqual(self.statuses(birth), ['valid'])
 

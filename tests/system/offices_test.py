@@ -153,7 +153,12 @@ class Offices(unittest.TestCase):
             file.seek(0)
             file.write('status_lists = "https://id.example/statuslists"\n' + text)
         self.assertEqual(self.net.must('signer', 'lists', '--profile', profile)['lists'], 1)
-        self.net.must(*self.network('stop-office', '--name', 'North', '--yes'))
+        stop = self.network('stop-office', '--name', 'North', '--yes')
+        steward = (self.net.path / AGENCY / 'steward').rename(away / AGENCY)
+        undecided = symbolon(*stop)
+        self.assertEqual((undecided.code, undecided.json.get('stopped')), (1, False), undecided.out)
+        steward.rename(self.net.path / AGENCY / 'steward')
+        self.net.must(*stop)
         self.refused('no active office', 'signer', 'certify', asked, '--profile', self.first, '--out', self.net.folder / 'crt')
 
     def test_an_office_is_renewed_replaced_stopped_and_taken_over(self):

@@ -18,7 +18,8 @@ class Renewal(unittest.TestCase):
         self.web = open_web_port(net)
         self.posts = {name: net.folder / name for name in ('mae-sot', 'stolen')}
         for name, post in self.posts.items():
-            request = net.must('client', 'request', '--agency', THA, '--role', 'verifier', '--name', name, '--genesis', net.path / 'genesis',
+            request = net.must('client', 'request', '--agency', THA, '--role', 'verifier', '--name', name, '--genesis',
+                               net.path / 'genesis',
                                '--out', post)['request']
             net.must('client', 'add', net.path, request, '--agency', THA, '--role', 'verifier')
             shutil.copy(net.path / THA / 'clients' / 'certificates' / f'{name}.crt', post / 'tls.crt')
@@ -34,7 +35,8 @@ class Renewal(unittest.TestCase):
 
     def go_to(self, day):
         self.clock.set(day)
-        wait_until(lambda: not symbolon('doctor', '--profile', self.authority / THA / 'operator' / 'client.toml').out.count('wrong_clock'), 'a new head')
+        wait_until(lambda: not symbolon('doctor', '--profile',
+                                        self.authority / THA / 'operator' / 'client.toml').out.count('wrong_clock'), 'a new head')
 
     def test_with_the_key_of_the_authority(self):
         net = self.net
@@ -46,7 +48,8 @@ class Renewal(unittest.TestCase):
         self.assertIn('set the clock', self.renew_all(env=Clock(net.folder / 'wrong', days=701).env).json['error']['message'])
         done = self.renew_all()
         self.assertEqual(done.code, 0, done.out)
-        self.assertEqual(sorted(one['whose'] for one in done.json['renewed'] if '/' not in one['whose']), ['THA-DOPA-1', 'mae-sot'])
+        self.assertEqual(sorted(one['whose'] for one in done.json['renewed'] if '/' not in one['whose']),
+                         ['THA-DOPA-1', 'mae-sot'])
         self.assertIn('is renewed for 82', self.contact('mae-sot').err)
         self.assertNotEqual(self.contact('stolen').code, 0)
         self.assertEqual((self.posts['stolen'] / 'tls.crt').read_text(), before)
@@ -60,7 +63,8 @@ class Renewal(unittest.TestCase):
 
     def test_a_mirror_and_its_client(self):
         with Mirror(self.net, 'MIRROR', self.web) as mirror:
-            shutil.copytree(self.net.path / THA / 'MIRROR', self.authority / THA / 'MIRROR', ignore=shutil.ignore_patterns('data'))
+            shutil.copytree(self.net.path / THA / 'MIRROR', self.authority / THA / 'MIRROR',
+                            ignore=shutil.ignore_patterns('data'))
             mirror.put_clock_forward(700 * 86400)
             self.go_to(700)
             profile = self.posts['mae-sot'] / 'client.toml'
@@ -75,11 +79,13 @@ class Renewal(unittest.TestCase):
         self.go_to(780)
         self.assertIn('expires in 4', self.contact('mae-sot').err)
         waits = self.renew_all()
-        self.assertEqual((waits.code, len(waits.json['requests']), waits.json['renewed']), (1, 6, []))  # four roles, the node, the post
+        self.assertEqual((waits.code, len(waits.json['requests']), waits.json['renewed']), (1, 6, []))  # roles, node, post
         issuer = self.net.path / THA / 'authority'
         for request in waits.json['requests']:
-            subprocess.run(['openssl', 'x509', '-req', '-in', request, '-CA', issuer / 'ca.crt', '-CAkey', issuer / 'ca.key', '-days', '400',
-                            '-copy_extensions', 'copy', '-out', request.removesuffix('csr') + 'crt'], check=True, capture_output=True)
+            subprocess.run(['openssl', 'x509', '-req', '-in', request, '-CA', issuer / 'ca.crt', '-CAkey', issuer / 'ca.key',
+                            '-days', '400',
+                            '-copy_extensions', 'copy', '-out', request.removesuffix('csr') + 'crt'], check=True,
+                           capture_output=True)
         done = self.renew_all()
         self.assertEqual((done.code, len(done.json['renewed'])), (0, 6), done.out)
         self.assertIn('is renewed for 399 days', self.contact('mae-sot').err)

@@ -15,7 +15,8 @@ class ReplaceNode(unittest.TestCase):
         self.net = net = self.enterContext(Network(RECOMMENDED, up=False))
         self.web = open_web_port(net)
         registrar = ['--profile', net.profile(THA, 'registrar')]
-        net.must('member', 'lookup-keys', '--budget', 'all:birth:birth_year_only:registration:20', '--add', 'birth:birth_year_only',
+        net.must('member', 'lookup-keys', '--budget', 'all:birth:birth_year_only:registration:20', '--add',
+                 'birth:birth_year_only',
                  '--steward', net.path / THA / 'steward' / 'steward.toml', *registrar)
         net.publish(THA, *write_births(net.folder, 1))
         registrar[1].write_text(f'status_lists = "{self.web}/statuslists"\n' + registrar[1].read_text())
@@ -29,7 +30,8 @@ class ReplaceNode(unittest.TestCase):
             return answer.read()
 
     def look_up(self):
-        said = symbolon('lookup', '--issuer', THA, '--type', 'birth', '--by', 'birth_year_only', '--purpose', 'registration', '--linearizable',
+        said = symbolon('lookup', '--issuer', THA, '--type', 'birth', '--by', 'birth_year_only', '--purpose', 'registration',
+                        '--linearizable',
                         '--profile', self.net.profile('PHL-PSA', 'verifier'), 'family_name=Family', 'given_name=Given',
                         'birth_date=2023-01-02', 'sex=F', 'birth_country=THA', 'birth_subdivision=TH-10')
         self.assertIn(said.json.get('found'), ('one', 'nobody'), said.out)
@@ -85,7 +87,8 @@ class ReplaceNode(unittest.TestCase):
             mixed = json.load(file)
             mixed['steps'][1] = json.load(other_file)['steps'][1]
         (net.folder / 'mixed').write_text(json.dumps(mixed))
-        refused = symbolon('member', 'sign', net.folder / 'mixed', '--yes', '--steward', net.path / 'PHL-PSA' / 'steward' / 'steward.toml')
+        refused = symbolon('member', 'sign', net.folder / 'mixed', '--yes', '--steward',
+                           net.path / 'PHL-PSA' / 'steward' / 'steward.toml')
         self.assertIn('do not replace one node of one agency', refused.json['error']['message'])
 
 

@@ -13,17 +13,20 @@ THA = 'THA-DOPA'
 
 
 def lines(row):
-    return {'registration_number': f'98{row:010}', 'family_name': 'family', 'given_name': 'GIVEN', 'birth_date': f'2023-01-{1 + row % 28:02}'}
+    return {'registration_number': f'98{row:010}', 'family_name': 'family', 'given_name': 'GIVEN',
+            'birth_date': f'2023-01-{1 + row % 28:02}'}
 
 
 class Tagging(unittest.TestCase):
     def setUp(self):
         self.net = net = self.enterContext(Network(ONE_NODE))
         self.profile = net.profile(THA, 'registrar')
-        self.permit = ['member', 'lookup-keys', '--profile', self.profile, '--steward', net.path / THA / 'steward' / 'steward.toml']
+        self.permit = ['member', 'lookup-keys', '--profile', self.profile, '--steward',
+                       net.path / THA / 'steward' / 'steward.toml']
         rules = net.must(*self.permit, '--budget', 'all:all:all:registration:1000')
         self.assertNotIn('birth:certificate', rules['lookups'])
-        net.must(*self.permit, '--remove', 'birth:all', '--add', 'birth:certificate', '--budget', 'all:birth:certificate:registration:1000')
+        net.must(*self.permit, '--remove', 'birth:all', '--add', 'birth:certificate', '--budget',
+                 'all:birth:certificate:registration:1000')
         self.look_up = ['lookup', '--issuer', THA, '--type=birth', '--by=certificate', '--purpose=registration', '--linearizable',
                         '--profile', net.profile(THA, 'verifier')]
 
@@ -57,7 +60,8 @@ class Tagging(unittest.TestCase):
         self.net.publish(THA, *write_births(self.net.folder, 10, first=11))
         wait_until(lambda: [self.check(1), self.check(11), self.check(21)] == ['one', 'one', 'nobody'], 'the tags')
         self.net.records(THA, 'revoke', '980000000001', '--yes')
-        asked = {'issuers': [THA], 'recordType': 'birth', 'by': ['certificate'], 'purpose': 'registration', 'attributes': lines(1)}
+        asked = {'issuers': [THA], 'recordType': 'birth', 'by': ['certificate'], 'purpose': 'registration',
+                 'attributes': lines(1)}
         reply = served.call('look-up', asked)
         self.assertEqual((reply['found'], reply['issuers'][0]['confirmed']), ('not_valid', list(lines(1))))
 

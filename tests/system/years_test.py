@@ -1,4 +1,4 @@
-"""Twelve years of a founded network, by the commands of the manual. The clocks of nodes and clients move on in steps of 60 days."""
+"""Twelve years of a founded network, by the commands of the manual. All clocks move on in steps of 60 days."""
 import pathlib
 import shutil
 import tempfile
@@ -24,7 +24,8 @@ class TwelveYears(unittest.TestCase):
         return ['--profile', self.net(state) / state / role / 'client.toml']
 
     def prepare(self, state):
-        self.must('network', 'prepare', '--agency', state, '--name', state, '--issues', 'birth', '--address', f'127.0.0.1:{free_port()}',
+        self.must('network', 'prepare', '--agency', state, '--name', state, '--issues', 'birth', '--address',
+                  f'127.0.0.1:{free_port()}',
                   '--out', self.net(state))
         return self.net(state) / f'{state}.founder'
 
@@ -49,8 +50,10 @@ class TwelveYears(unittest.TestCase):
             self.must('network', 'join', self.net(state), '--genesis', genesis, '--yes')
             self.must('network', 'up', self.net(state))
         wait_until(lambda: not self.faults(self.profile('THA-DOPA', 'operator')), 'all nodes')
-        self.must('member', 'submit', *self.signed(self.net('THA-DOPA') / 'THA-DOPA.first.proposal', self.states), *self.profile('THA-DOPA', 'operator'))
-        request = self.must('client', 'request', '--agency', 'PHL-PSA', '--role', 'verifier', '--name', 'port', '--genesis', genesis,
+        self.must('member', 'submit', *self.signed(self.net('THA-DOPA') / 'THA-DOPA.first.proposal', self.states),
+                  *self.profile('THA-DOPA', 'operator'))
+        request = self.must('client', 'request', '--agency', 'PHL-PSA', '--role', 'verifier', '--name', 'port', '--genesis',
+                            genesis,
                             '--out', self.folder / 'post')['request']
         self.must('client', 'add', self.net('PHL-PSA'), request, '--agency', 'PHL-PSA', '--role', 'verifier')
         shutil.copy(self.net('PHL-PSA') / 'PHL-PSA' / 'clients' / 'certificates' / 'port.crt', self.folder / 'post' / 'tls.crt')
@@ -61,7 +64,8 @@ class TwelveYears(unittest.TestCase):
         registrar = self.profile('THA-DOPA', 'registrar')
         self.must('publish', csv, '--mapping', mapping, *registrar)
         self.must('records', 'export', f'98{number:010}', '--out', self.folder / 'credential', *registrar)
-        self.must('present', self.folder / 'credential', '--disclose', 'birth_date', '--out', self.folder / f'{number}.code', *registrar)
+        self.must('present', self.folder / 'credential', '--disclose', 'birth_date', '--out', self.folder / f'{number}.code',
+                  *registrar)
         return self.folder / f'{number}.code'
 
     def replace_node(self):
@@ -84,13 +88,14 @@ class TwelveYears(unittest.TestCase):
         self.states.remove('VNM-XNC')
         self.must('network', 'down', self.net('VNM-XNC'))
         refused = symbolon('member', 'list', *self.profile('VNM-XNC', 'verifier'))
-        self.assertIn('VNM-XNC is no member', refused.json['error']['message'])
+        self.assertIn('the stewards have removed it', refused.json['error']['message'])
 
     def wrong_clock(self):
         wrong = Clock(self.folder / 'wrong', self.clock.days + 1)
         registrar = self.profile('THA-DOPA', 'registrar')
         csv, mapping = write_births(self.folder, 1, 100)
-        self.assertEqual(symbolon('publish', csv, '--mapping', mapping, *registrar, env=wrong.env).json['error']['reason'], 'wrong_clock')
+        self.assertEqual(symbolon('publish', csv, '--mapping', mapping, *registrar, env=wrong.env).json['error']['reason'],
+                         'wrong_clock')
         self.assertIn('wrong_clock', self.faults(registrar, env=wrong.env))
         # A node with that clock harms nobody, and its operator is told.
         self.must('network', 'down', self.net('BGD-ORG'))
@@ -119,11 +124,13 @@ class TwelveYears(unittest.TestCase):
         for day in range(STEP, 12 * YEAR + STEP, STEP):
             self.clock.set(day)
             for state in self.states:
-                wait_until(lambda s=state: symbolon('network', 'renew-all', self.net(s), '--agency', s).code == 0, f'{state} on day {day}')
+                wait_until(lambda s=state: symbolon('network', 'renew-all', self.net(s), '--agency', s).code == 0,
+                           f'{state} on day {day}')
             renewed += symbolon('sync', *self.post).err.count('is renewed')
             if day % YEAR < STEP:
                 self.power_cut()
-                wait_until(lambda: not self.faults(self.profile('THA-DOPA', 'operator')), lambda: self.faults(self.profile('THA-DOPA', 'operator')))
+                wait_until(lambda: not self.faults(self.profile('THA-DOPA', 'operator')),
+                           lambda: self.faults(self.profile('THA-DOPA', 'operator')))
                 events.get(day // YEAR, lambda: None)()
                 self.must('verify', self.paper(10 + day // YEAR), '--linearizable', *self.post)
         self.assertGreaterEqual(renewed, 5)

@@ -45,7 +45,8 @@ absl::StatusOr<offline::Synced> SyncPost(const Console& console, const PostSyncA
   observer.note = [&](const std::string& text) {
     const std::string named = (Path(o.out) / "").string(),
                       used = Path(post.bundle).remove_filename().string();
-    console.Note(o.out.empty() ? text : absl::StrReplaceAll(text, {{used, named}}));
+    // Also with --json: a post that only a timer syncs must hear that its certificate ends.
+    Remark(o.out.empty() ? text : absl::StrReplaceAll(text, {{used, named}}));
   };
   if (o.from.empty()) return offline::SyncFromNodes(post, observer);
   if (o.from.starts_with("http://") || o.from.starts_with("https://")) {

@@ -88,14 +88,14 @@ bool IsRemoved(const NodeFolder& node, const ledger::Registry& members) {
   return found && !found->node->IsMember();
 }
 
-// The voters elsewhere without whom the node can have no leader. Empty if it reaches a majority, or `nodes` are one.
+// The voters elsewhere without whom the node can have no leader. Empty if it reaches a quorum, or `nodes` are one.
 std::vector<std::string> AwaitedBy(const api::NodeState& state, const std::vector<NodeFolder>& nodes) {
   std::vector<std::string> awaited;
   for (const api::PeerState& peer : state.peers) {
     const bool is_here = std::ranges::find(nodes, peer.agency, &NodeFolder::agency) != nodes.end();
     if (peer.kind == "voter" && !peer.reachable && !is_here) awaited.push_back(peer.name);
   }
-  if (2 * awaited.size() < state.voters) awaited.clear();
+  if (state.voters > awaited.size() + (state.voters + state.liars_tolerable) / 2) awaited.clear();
   return awaited;
 }
 

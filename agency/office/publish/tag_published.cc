@@ -112,7 +112,7 @@ class Tagger {
         if (!has) job->missing.push_back(std::move(key));
       }
       if (!job->missing.empty()) return job;
-      RETURN_IF_ERROR(notes_.SetDone(job->batch.first));
+      RETURN_IF_ERROR(notes_.NoteDone(job->batch.first));
     }
     return nullptr;
   }
@@ -179,7 +179,7 @@ class Tagger {
     RETURN_IF_ERROR(vault_.CountTransaction());
     RETURN_IF_ERROR(made.left_out);
     tagged_ += job.batch.count;
-    return notes_.SetDone(job.batch.first);
+    return notes_.NoteDone(job.batch.first);
   }
 
   // Others have had the key since the records were read.

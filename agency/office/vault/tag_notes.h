@@ -24,7 +24,7 @@ class TagNotes {
   // The newest batch from the id `from` to below `below` that is not done. It counts as begun from now on.
   absl::StatusOr<std::optional<BatchToTag>> Take(uint64_t from, uint64_t below, bool also_begun);
   absl::StatusOr<bool> IsDone(uint64_t first);
-  absl::Status SetDone(uint64_t first) { return Set(first, kDone); }
+  absl::Status NoteDone(uint64_t first) { return Set(first, kDone); }
 
   // How many of its records are not erased.
   absl::StatusOr<uint64_t> CountKept(const AttestedBatch& batch);

@@ -1,8 +1,9 @@
 // Deaths that may end papers of this office, and what waits to be told to partners.
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Command, Json } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
+import { typedIn } from '../parts/catalogue';
 import { TextEntry } from '../parts/form';
 import { Heading } from '../parts/heading';
 import { nameIn, type Notice, NoticeView, partnerName, sourceOf } from '../parts/notice';
@@ -36,6 +37,7 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
   const [passport, setPassport] = useState('');
   const { busy, error, attempt } = useAttempt();
   const { record_type: type, attributes, kind } = of;
+  const typed = useMemo(() => type && attributes && typedIn(type, attributes), [of]);
   const decide = (verb: string, said: Key, more = {}) =>
     attempt(async () => {
       await run(verb, { id: String(of.id), to: of.partner, ...more });
@@ -49,7 +51,7 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
         {nameIn(attributes)}
       </Heading>
       <p>{t(`notices.kind_${kind}`, { partner: partnerName(of.partner) })}</p>
-      {type && attributes && <Attributes type={type} of={attributes} />}
+      {type && typed && <Attributes type={type} of={typed} />}
       {mayRelease && (
         <>
           <p class="notice">{t('notices.refugees')}</p>

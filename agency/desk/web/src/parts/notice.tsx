@@ -34,9 +34,11 @@ interface Compared {
   marked: boolean;
 }
 
-export const partnerName = (partner: string) => agencyName(partner.split('.')[0]) + partner.replace(/^[^.]*\.?/, ' ').trimEnd();
+export const partnerName = (partner: string) => `${agencyName(partner.split('.')[0])} (\u2066${partner}\u2069)`;
 export const sourceOf = ({ partner }: Notice) => (partner ? t('notices.from', { partner: partnerName(partner) }) : t('notices.here'));
 export const nameIn = (attributes: Values | null) => (attributes ? whose(attributes) : t('notices.erased'));
+
+const withoutAccents = (text: string) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toUpperCase();
 
 function SideBySide({ death, record }: { death: Values; record: Compared }) {
   const { record_type: type, attributes } = record;
@@ -57,7 +59,7 @@ function SideBySide({ death, record }: { death: Values; record: Compared }) {
               <td>{labelOf(name)}</td>
               <td dir="auto">{valueOf('death', name, death[name])}</td>
               <td dir="auto">
-                {valueOf(type, name, attributes[name])} {death[name] !== attributes[name] && <strong class="mistake">{t('notices.differs')}</strong>}
+                {valueOf(type, name, attributes[name])} {withoutAccents(death[name]) !== withoutAccents(attributes[name]) && <strong class="mistake">{t('notices.differs')}</strong>}
               </td>
             </tr>
           ))}
