@@ -1,6 +1,6 @@
 #pragma once
 // The certificate authorities of the agencies: those in the registry, and those that decisions have replaced
-// (docs/authorities.md). An authority may be a root or an intermediate one. What has certified it is not asked.
+// (docs/operating/authorities.md). An authority may be a root or an intermediate one. What has certified it is not asked.
 
 #include <absl/status/status.h>
 

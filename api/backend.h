@@ -219,7 +219,7 @@ struct NodeState {
   std::vector<CertificateEnd> certificates;
 };
 
-// A part of the status snapshot (docs/formats.md section 8.1).
+// A part of the status snapshot (docs/specification/formats.md section 8.1).
 struct SnapshotPart {
   enum class Kind : uint8_t { kSegment, kUpdate, kStatusLists };
   Kind kind = Kind::kSegment;

@@ -1,5 +1,5 @@
 #pragma once
-// Certificates of another authority for the keys that an agency has (docs/authorities.md). All texts are PEM.
+// Certificates of another authority for the keys that an agency has (docs/operating/authorities.md). All texts are PEM.
 
 #include <absl/status/statusor.h>
 #include <openssl/evp.h>

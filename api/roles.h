@@ -7,7 +7,7 @@
 
 namespace symbolon::api {
 
-// 1 to 4 are the roles of client certificates in the genesis (docs/formats.md section 4). Unregistered: a
+// 1 to 4 are the roles of client certificates in the genesis (docs/specification/formats.md section 4). Unregistered: a
 // certificate of a member's authority whose key is not in the registry, as far as this node has got.
 enum class Role : uint8_t {
   kUnregistered = 0,

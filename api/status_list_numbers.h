@@ -1,5 +1,5 @@
 #pragma once
-// Which numbers of status lists belong to which office of an agency (docs/documents.md#3-status-lists).
+// Which numbers of status lists belong to which office of an agency (docs/specification/documents.md#3-status-lists).
 
 #include <absl/algorithm/container.h>
 

@@ -137,7 +137,7 @@ struct LogRoot {
   bool keeps_more = false;  // the sender also keeps entries after `last`
 };
 
-// A leader's rounds of signatures (docs/consensus.md, "Certificates and locks"). Each part may be empty.
+// A leader's rounds of signatures (docs/specification/consensus.md, "Certificates and locks"). Each part may be empty.
 struct SignRequest {
   Position named = {};                   // "sign ACK"
   CertificatePtr certificate = nullptr;  // the leader's lock; if it is of this term: "sign LOCK"

@@ -15,7 +15,7 @@
 
 namespace symbolon::consensus {
 
-// What this node's word is worth after what its storage found at start (docs/consensus.md, recovery).
+// What this node's word is worth after what its storage found at start (docs/specification/consensus.md, recovery).
 enum class Standing {
   kMember,      // the disk holds everything that the node promised
   kRecovering,  // term and vote are whole, the end of the log is lost; Options::promised says where it was

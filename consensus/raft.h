@@ -33,7 +33,7 @@ namespace symbolon::consensus {
 // read, has lost durable data, or contradicts what is committed. Every later call returns the same error, and
 // the process should stop with it.
 //
-// Read also effects.h, options.h, and 'What the driver promises' in docs/consensus.md. The folder protocol/ implements
+// Read also effects.h, options.h, and 'What the driver promises' in docs/specification/consensus.md. The folder protocol/ implements
 // the contract, one file for each part of Raft.
 class Raft {
  public:
@@ -162,7 +162,7 @@ class Raft {
   virtual std::vector<PeerProgress> Peers() const = 0;
 
   // What is held in memory on behalf of others, in bytes: entries, messages not yet taken, waiting callers.
-  // The limits in Options bound it (docs/consensus.md).
+  // The limits in Options bound it (docs/specification/consensus.md).
   virtual size_t MemoryBytes() const = 0;
 
   // OK, or the final error.

@@ -1,5 +1,5 @@
 #pragma once
-// Whose certificates a node or mirror accepts, as the registry changes and as time passes (docs/authorities.md).
+// Whose certificates a node or mirror accepts, as the registry changes and as time passes (docs/operating/authorities.md).
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/status.h>

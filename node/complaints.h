@@ -1,5 +1,5 @@
 #pragma once
-// Finds a leader that keeps up its heartbeats and heads, but does not serve clients: docs/consensus.md, "A leader must serve".
+// Finds a leader that keeps up its heartbeats and heads, but does not serve clients: docs/specification/consensus.md, "A leader must serve".
 //
 // A node complains about its leader when a good request fails again and again. One complaint proves nothing, because its
 // sender may lie or have a bad link. When two voters complain, or f + 1 if that is more, the leader is replaced.

@@ -1,5 +1,5 @@
 #pragma once
-// A node's configuration file (TOML). docs/configuration.md describes every field for the people who write one.
+// A node's configuration file (TOML). docs/reference/configuration.md describes every field for the people who write one.
 
 #include <absl/status/statusor.h>
 

@@ -24,7 +24,7 @@ extern "C" const char* const malloc_conf = "narenas:2";
 namespace symbolon::node {
 namespace {
 
-// docs/operating.md#start-and-stop.
+// docs/operating/nodes.md#start-and-stop.
 constexpr int kStopped = 0;
 constexpr int kFatal = 1;
 constexpr int kBadConfiguration = 2;
@@ -34,7 +34,7 @@ constexpr unsigned kSecondsToSettle = 20;
 constexpr const char* kUsage =
     "usage: symbolond --config FILE [--create | --moved]\n"
     "       symbolond --config FILE --check-config\n"
-    "  --config FILE   the node's configuration (docs/configuration.md)\n"
+    "  --config FILE   the node's configuration (docs/reference/configuration.md)\n"
     "  --create        create the data directory of a node that has never run\n"
     "  --moved         the data directory was moved here; never for a copy or a backup\n"
     "  --check-config  validate the configuration, keys and TLS certificates, then exit\n"

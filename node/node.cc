@@ -51,10 +51,10 @@ absl::StatusOr<std::unique_ptr<storage::Store>> OpenNodeStore(const Context& con
   };
   auto opened = storage::Store::Open(store, {context.files.network, config.node_number});
   if (absl::IsNotFound(opened.status()) && !context.options.create_store) {
-    return absl::NotFoundError(
-        fmt::format("{}: mount its disk. If the disk is lost, replace the node (docs/governance.md); only a "
-                    "node that has never run may begin with nothing (--create)",
-                    std::string(opened.status().message())));
+    return absl::NotFoundError(fmt::format(
+        "{}: mount its disk. If the disk is lost, replace the node (docs/operating/governance.md); only a "
+        "node that has never run may begin with nothing (--create)",
+        std::string(opened.status().message())));
   }
   return opened;
 }
@@ -185,9 +185,10 @@ absl::StatusOr<ledger::State> RunningNode::OpenStore() {
 
 void RunningNode::OnFailure(const absl::Status& status) {
   store_->NoteDamage(status);  // whatever could not be read: the next start looks everywhere
-  context_.log->Error("fatal",
-                      {{"reason", status.message()},
-                       {"consequence", "the node ends: nothing more is acknowledged; see docs/runbooks.md"}});
+  context_.log->Error(
+      "fatal",
+      {{"reason", status.message()},
+       {"consequence", "the node ends: nothing more is acknowledged; see docs/operating/runbooks.md"}});
   if (context_.options.on_fatal) context_.options.on_fatal(status);
   if (others_) others_->OnFailure();
   if (answering_) answering_->EndWaits();

@@ -27,7 +27,7 @@ struct NodeOptions {
   std::shared_ptr<Logger> log;  // required
   // Called once, from any thread, when the node cannot go on (a write failed, the log contradicts itself);
   // the reason is logged already. The program should end at once, without another promise: see
-  // docs/runbooks.md.
+  // docs/operating/runbooks.md.
   std::function<void(const absl::Status&)> on_fatal;
   // Clocks, randomness, threads and disk: the machine's, unless a simulator brings its own. Must outlive the
   // node.

@@ -1,4 +1,4 @@
-"""Reference for the canonical forms v1 of ../docs/records.md (section 2). Standard library only.
+"""Reference for the canonical forms v1 of ../docs/specification/records.md (section 2). Standard library only.
 
 Slow and plain on purpose: a second implementation to compare bytes with, not a library to ship."""
 import datetime

@@ -1,11 +1,12 @@
-"""Reference for the field heard_name of ../docs/records.md (section 2.9). Standard library only."""
+"""Reference for the field heard_name of ../docs/specification/records.md (section 2.9). Standard library only."""
 import re
 
 DROPPED = set('AL EL UL AD AR AS AT AZ ED ER ES EZ UD UR BIN BEN IBN BINT ABDUR ABDER'.split())
 SHORT = {'MD': 'MOHAMMED', 'MOHD': 'MOHAMMED'}
 V = '[AEIOUY]'
 PREFIXES = (('^[AEU]L(?=[^AEIOUYL]..)', ''), (rf'^ABD{V}*(L(?!L))?', ''))
-SOUNDS = ((r'(.)\1+', r'\1'), ('^TR', 'C'), (f'((?<={V})|^)OU(?={V})', 'W'), (f'(?<=[BFLPRSVW])J(?={V})', 'Y'), (f'(?<={V})J$', 'Y'),
+SOUNDS = ((r'(.)\1+', r'\1'), ('^TR', 'C'), (f'((?<={V})|^)OU(?={V})', 'W'), (f'(?<=[BFLPRSVW])J(?={V})', 'Y'),
+          (f'(?<={V})J$', 'Y'),
           ('D(?=[CJSZ])', ''), ('T(?=[CJSZ])', ''), ('(?<=N)G', ''), ('(?<=[NR])D$', ''), ('(?<=[NR])T$', ''),
           (f'W(?!{V})', 'U'), (f'F(?!{V})', ''), (f'V(?!{V})', ''), (f'R(?!{V})', ''))
 CONSONANTS = str.maketrans('BFPVWCGJKQSXZDTAEIOUYH', 'BBBBBKKKKKKKKTT-------')

@@ -1,5 +1,5 @@
 #pragma once
-// Keys of the column families (docs/storage.md). Integers are big-endian, so that the order of keys is that
+// Keys of the column families (docs/specification/storage.md). Integers are big-endian, so that the order of keys is that
 // of numbers.
 
 #include <cstdint>

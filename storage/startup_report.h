@@ -1,5 +1,5 @@
 #pragma once
-// What a start found, and what the node's word is therefore worth (docs/consensus.md, recovery).
+// What a start found, and what the node's word is therefore worth (docs/specification/consensus.md, recovery).
 
 #include <string>
 #include <vector>

@@ -96,7 +96,7 @@ class Store {
   //
   // Damage does not keep a store from opening, as long as the mark is whole. The log is kept up to the first entry that
   // cannot be read, and derived state is made again; report() says what was found, and whether the node recovers
-  // (docs/storage.md).
+  // (docs/specification/storage.md).
   //
   // FailedPrecondition: open elsewhere; another network's or node's store; a format this program does not know. DataLoss:
   // what the node has promised is unknown, so it must be replaced. ResourceExhausted: no space for what a damaged database

@@ -1,7 +1,7 @@
 find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-# The three tiers of docs/testing.md. A test belongs to scripts/test, unless one of these functions adds it.
+# The three tiers of docs/design/testing.md. A test belongs to scripts/test, unless one of these functions adds it.
 #
 # symbolon_check(name command...): for .ci/run.
 function(symbolon_check name)

@@ -43,7 +43,8 @@ absl::StatusOr<std::vector<fs::path>> FilesIn(const std::string& path) {
   if (!fs::is_directory(path, error)) return std::vector<fs::path>{path};
   if (IsDataFolder(path)) {
     return absl::InvalidArgumentError(
-        path + " is a node's data folder: a copy of it must never be put back (docs/operating.md#backup)");
+        path +
+        " is a node's data folder: a copy of it must never be put back (docs/operating/nodes.md#backup)");
   }
   std::vector<fs::path> files;
   for (fs::recursive_directory_iterator i(path, error), end; !error && i != end; i.increment(error)) {

@@ -1,5 +1,5 @@
 #pragma once
-// Keys and configuration in one encrypted file, and back (docs/formats.md section 13).
+// Keys and configuration in one encrypted file, and back (docs/specification/formats.md section 13).
 
 #include <absl/status/statusor.h>
 

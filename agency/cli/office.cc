@@ -23,8 +23,9 @@ void AddVaultOptions(CLI::App& command, OfficeOptions& options) {
   command.add_option("--profile", options.profile, "Registrar's client profile")->capture_default_str();
   command.add_option("--passphrase-file", options.passphrase_file,
                      "File whose first line is the vault's passphrase, if it has one (default: asks)");
-  command.add_option("--office", options.for_office,
-                     "Act for the office with this code, in a vault that has many (docs/national.md)");
+  command.add_option(
+      "--office", options.for_office,
+      "Act for the office with this code, in a vault that has many (docs/operating/national.md)");
 }
 
 void AddOfficeOptions(CLI::App& command, OfficeOptions& options) {

@@ -45,12 +45,12 @@ void SayErased(const Console& console, const Office& office, const std::vector<u
   if (agency != nullptr && !agency->lookup.keys.empty()) {
     console.Line(
         "  Whoever looks for this person still finds that there was a record, until your agency has new "
-        "look-up keys (docs/lookups.md#key-rotation).");
+        "look-up keys (docs/guides/lookups.md#key-rotation).");
   }
   console.Line(
       office.vault->is_on_server()
           ? "  The database's log and backups still have it for a while "
-            "(docs/national.md#what-the-database-knows)."
+            "(docs/operating/national.md#what-the-database-knows)."
           : "  Older backups still have it: make a new one (symbolon records backup), and delete them.");
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// What commands say about a recovery, and the options for scheduled backups (docs/recovery.md).
+// What commands say about a recovery, and the options for scheduled backups (docs/guides/recovery.md).
 
 #include <memory>
 #include <string>

@@ -293,7 +293,7 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
     if (!has_leader && !checkup.Has("no_quorum") && !checkup.Has("no_leader")) {
       checkup.Urgent("nodes", "no_quorum",
                      "The voters confirm nothing new: nobody can publish or revoke, and statuses grow old.",
-                     "Bring back the nodes that are away: docs/runbooks.md#no-leader");
+                     "Bring back the nodes that are away: docs/operating/runbooks.md#no-leader");
     }
     CheckNodes(profile, heads, node_has_spoken, checkup);
     CheckLookups(profile, trust.registry(), heads, checkup);

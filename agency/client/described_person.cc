@@ -58,8 +58,8 @@ class Said {
     const std::string name = one.substr(0, equals);
     const Slot* const slot = identity::FindSlot(*record_.type, name);
     if (slot == nullptr || slot->presence == identity::Presence::kDerived) {
-      return absl::InvalidArgumentError(
-          fmt::format("a {} has no such attribute: docs/records.md has the names", record_.type->name));
+      return absl::InvalidArgumentError(fmt::format(
+          "a {} has no such attribute: docs/specification/records.md has the names", record_.type->name));
     }
     texts_[slot->number] = one.substr(equals + 1);
     return absl::OkStatus();
@@ -158,9 +158,10 @@ absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<st
   for (const std::string& name : by) {
     wish.profiles.push_back(identity::FindLookupProfile(name));
     if (wish.profiles.back() == nullptr || !CanBeFoundBy(*wish.type, *wish.profiles.back())) {
-      return absl::InvalidArgumentError(fmt::format(
-          "nobody can be found by \"{}\" in records of type {}: docs/records.md section 2.9 has the profiles",
-          name, type));
+      return absl::InvalidArgumentError(
+          fmt::format("nobody can be found by \"{}\" in records of type {}: docs/specification/records.md "
+                      "section 2.9 has the profiles",
+                      name, type));
     }
     if (wish.profiles.back()->is_certificate() && by.size() > 1)
       return absl::InvalidArgumentError(

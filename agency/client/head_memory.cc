@@ -79,7 +79,8 @@ absl::Status HeadMemory::Accuse(api::Client& node, const ledger::SignedHead& hea
   const std::string file = fmt::format("{}-{}", evidence_file_, head.head.size);
   RETURN_IF_ERROR(files::WriteFileAtomically(file, EncodeEvidence(trust.network(), *evidence)));
   return absl::DataLossError(fmt::format(
-      "{}. The evidence is in {}: give it to the operator of your node (docs/disputes.md)", what, file));
+      "{}. The evidence is in {}: give it to the operator of your node (docs/operating/disputes.md)", what,
+      file));
 }
 
 }  // namespace symbolon

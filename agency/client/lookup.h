@@ -1,5 +1,5 @@
 #pragma once
-// Finding the records of people who have no documents, by what they say (docs/records.md section 2.9).
+// Finding the records of people who have no documents, by what they say (docs/specification/records.md section 2.9).
 //
 // The issuers do not learn for whom they were asked: their nodes see blinded points, and keep a journal of who asked,
 // when, how often and why. The node that is asked for the records sees pseudorandom tags.

@@ -1,5 +1,5 @@
 #pragma once
-// A client's own TLS certificate: when it ends, and how it is renewed without a visit (docs/authorities.md).
+// A client's own TLS certificate: when it ends, and how it is renewed without a visit (docs/operating/authorities.md).
 
 #include <absl/status/status.h>
 

@@ -108,7 +108,7 @@ absl::Status CheckFinder(const std::string& node, const std::string& agency,
   if (!finder || finder->agency->id == agency) return absl::OkStatus();
   return absl::FailedPreconditionError(
       fmt::format("this client asks {}, so {} could learn for whom you ask. Your agency needs a node or "
-                  "a mirror of its own (docs/operating.md)",
+                  "a mirror of its own (docs/operating/nodes.md)",
                   node, finder->agency->id));
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The public check page as a folder for any web server (docs/check-page.md). The folder holds only what everybody may read,
+// The public check page as a folder for any web server (docs/guides/check-page.md). The folder holds only what everybody may read,
 // and is its own memory: like a post, it keeps its network and never goes back to an older state.
 
 #include <absl/status/statusor.h>

@@ -55,9 +55,10 @@ absl::Status TryBatchKey(ClientProfile profile, const ledger::Registry& registry
 void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup& checkup) {
   checkup.Covers("token");
   if (const absl::Status tried = TryBatchKey(profile, trust.registry()); !tried.ok()) {
-    checkup.Urgent("token", "batch_key", "The batch key does not sign: " + Said(tried),
-                   "Plug its token in, and check its PIN file (docs/tokens.md). If the key is lost: symbolon "
-                   "member renew-key");
+    checkup.Urgent(
+        "token", "batch_key", "The batch key does not sign: " + Said(tried),
+        "Plug its token in, and check its PIN file (docs/operating/tokens.md). If the key is lost: symbolon "
+        "member renew-key");
   }
   const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
   for (const uint16_t type : agency == nullptr ? std::vector<uint16_t>() : agency->record_types) {
@@ -153,7 +154,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   }
   if (const absl::Status writes = vault->CheckWrites(); !writes.ok()) {
     checkup.Urgent("database", "no_writes", "The database confirms no change: " + Said(writes),
-                   "Start its standby, or promote it: docs/national.md#failover");
+                   "Start its standby, or promote it: docs/operating/national.md#failover");
   }
   RecoveryNotes notes(*vault);
   ASSIGN_OR_RETURN(const bool is_restoring, notes.IsRestoring());
@@ -190,7 +191,7 @@ void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const
                  profile.vault_url.empty() ? "Give its passphrase, or bring back its key file. If it is lost "
                                              "or damaged: symbolon records restore BACKUP"
                                            : "Start the database (systemctl start postgresql), or promote "
-                                             "its standby: docs/national.md#failover");
+                                             "its standby: docs/operating/national.md#failover");
 }
 
 }  // namespace symbolon::office

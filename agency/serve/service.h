@@ -1,5 +1,5 @@
 #pragma once
-// `symbolon serve`: the client library and an office, for other software over gRPC and HTTP (docs/service.md).
+// `symbolon serve`: the client library and an office, for other software over gRPC and HTTP (docs/reference/service.md).
 
 #include <absl/status/statusor.h>
 

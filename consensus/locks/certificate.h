@@ -1,5 +1,5 @@
 #pragma once
-// What voters sign where some of them may lie (docs/consensus.md, "Certificates and locks").
+// What voters sign where some of them may lie (docs/specification/consensus.md, "Certificates and locks").
 
 #include <absl/status/statusor.h>
 
@@ -86,7 +86,7 @@ struct Certifying {
 // InvalidArgument: it is false. FailedPrecondition: a signer's key is not known here.
 absl::Status CheckSignatures(const Certificate& certificate, const Certifying& certifying);
 
-// Their bytes, wherever they stand or are signed (docs/formats.md section 9.7). Failures go to the reader.
+// Their bytes, wherever they stand or are signed (docs/specification/formats.md section 9.7). Failures go to the reader.
 void Write(const Position& position, Writer& out);
 void Write(const Claim& claim, Writer& out);
 void Write(const CertificatePtr& certificate, Writer& out);

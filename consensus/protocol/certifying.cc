@@ -1,4 +1,4 @@
-// How a leader collects certificates and commit proofs: rules 3 to 5, 7 and 8 of docs/consensus.md.
+// How a leader collects certificates and commit proofs: rules 3 to 5, 7 and 8 of docs/specification/consensus.md.
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-// Which entries a follower with locks takes, and which it gives up for them: rules 2, 6, 7 and 9 of docs/consensus.md.
+// Which entries a follower with locks takes, and which it gives up for them: rules 2, 6, 7 and 9 of docs/specification/consensus.md.
 
 #include <fmt/format.h>
 

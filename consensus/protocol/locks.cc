@@ -1,4 +1,4 @@
-// Locks and commit proofs, in any role. The rules have the numbers of docs/consensus.md, "Certificates and locks".
+// Locks and commit proofs, in any role. The rules have the numbers of docs/specification/consensus.md, "Certificates and locks".
 
 #include <fmt/format.h>
 

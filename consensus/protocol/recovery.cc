@@ -1,4 +1,4 @@
-// A node that found less on its disk at start than it had promised (docs/consensus.md).
+// A node that found less on its disk at start than it had promised (docs/specification/consensus.md).
 
 #include <fmt/format.h>
 

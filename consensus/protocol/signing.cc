@@ -1,4 +1,4 @@
-// What a follower signs: rules 1, 3, 4, 9 and 10 of docs/consensus.md.
+// What a follower signs: rules 1, 3, 4, 9 and 10 of docs/specification/consensus.md.
 
 #include "base/status_macros.h"
 #include "consensus/protocol/protocol.h"

@@ -1,6 +1,6 @@
 #pragma once
 // Ed25519 (RFC 8032) under one rule for the whole network, so that no two verifiers can differ: no cofactor,
-// S < L, A and R canonical and not of small order. libsodium verifies everywhere; see docs/formats.md.
+// S < L, A and R canonical and not of small order. libsodium verifies everywhere; see docs/specification/formats.md.
 
 #include <absl/status/statusor.h>
 

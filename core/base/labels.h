@@ -1,6 +1,6 @@
 #pragma once
 // Every leaf tag and every label of the project, in one place: two things that are hashed or signed can be
-// mistaken for one another only if they share one. docs/formats.md carries the same table.
+// mistaken for one another only if they share one. docs/specification/formats.md carries the same table.
 
 #include <string_view>
 

@@ -11,11 +11,11 @@ namespace symbolon {
 namespace {
 
 absl::Status JudgesDifferently(std::string_view accepts) {
-  return absl::FailedPreconditionError(
-      fmt::format("libsodium {} on this machine accepts {}, so this node could disagree with the others "
-                  "about the ledger. "
-                  "Install Debian's current libsodium, or release 1.0.22 (docs/formats.md#11-ed25519)",
-                  sodium_version_string(), accepts));
+  return absl::FailedPreconditionError(fmt::format(
+      "libsodium {} on this machine accepts {}, so this node could disagree with the others "
+      "about the ledger. "
+      "Install Debian's current libsodium, or release 1.0.22 (docs/specification/formats.md#11-ed25519)",
+      sodium_version_string(), accepts));
 }
 
 }  // namespace

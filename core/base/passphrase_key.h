@@ -10,7 +10,7 @@ namespace symbolon {
 
 inline constexpr size_t kPassphraseSaltBytes = 16;
 
-// docs/formats.md section 13 says how. The salt is random and new for each file. ResourceExhausted without 256 MiB of memory.
+// docs/specification/formats.md section 13 says how. The salt is random and new for each file. ResourceExhausted without 256 MiB of memory.
 absl::StatusOr<Secret<32>> KeyFromPassphrase(ByteView passphrase, ByteView salt);
 
 }  // namespace symbolon

@@ -1,6 +1,6 @@
 #pragma once
 // The holder's half: a record with its secret, and the number of its attestation. Whoever holds the file can disclose any of its
-// attributes; whoever loses the secret can disclose none. JSON form: docs/formats.md section 10.
+// attributes; whoever loses the secret can disclose none. JSON form: docs/specification/formats.md section 10.
 
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
@@ -40,7 +40,7 @@ absl::StatusOr<std::string> WriteCredential(const Credential& credential);
 // statement. Copies of values and secret that were made on the way are wiped, but for the parser's own buffers.
 absl::StatusOr<Credential> ReadCredential(std::string_view json);
 
-// What a credential of format 0 says (docs/compatibility.md#format-0).
+// What a credential of format 0 says (docs/reference/compatibility.md#format-0).
 struct Format0Credential {
   Record record;
   Digest network{};

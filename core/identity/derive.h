@@ -1,6 +1,6 @@
 #pragma once
 // Derived slots let a holder disclose less than what they are computed from: that a person was 18 when a card
-// was issued, instead of the birth date (docs/records.md section 1).
+// was issued, instead of the birth date (docs/specification/records.md section 1).
 
 #include "identity/record.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 // What a holder shows to a verifier: some attributes of one record with their salts, the hashes that lead
 // from them to the record's commitment, and what tells of its attestation. It tells nothing of
-// the other attributes, not even whether they are there. Bytes: docs/formats.md section 10.
+// the other attributes, not even whether they are there. Bytes: docs/specification/formats.md section 10.
 
 #include <absl/status/statusor.h>
 

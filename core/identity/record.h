@@ -14,7 +14,7 @@ namespace symbolon::identity {
 
 inline constexpr size_t kMaxValueBytes = 0xffff;
 
-// values[i] holds the canonical bytes (docs/records.md section 2) of slot i of `type`. An absent value is
+// values[i] holds the canonical bytes (docs/specification/records.md section 2) of slot i of `type`. An absent value is
 // nullopt, never an empty string. Values are wiped when the record is destroyed or another one is assigned to
 // it. This is best effort: a short string that was moved may leave bytes behind. Not thread-safe.
 struct Record {

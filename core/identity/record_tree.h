@@ -1,7 +1,7 @@
 #pragma once
 // The record tree has one RFC 6962 leaf for each of the 32 slots. An absent slot has a salted leaf like any
 // other, so nobody can see which slots have values. The root is the record's commitment. The ledger never
-// holds anything else of a record. docs/formats.md section 3 describes the bytes.
+// holds anything else of a record. docs/specification/formats.md section 3 describes the bytes.
 
 #include <absl/status/statusor.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 // The salts of a record. They are derived from its secret of 32 bytes: destroying the secret erases the
-// record for ever. A disclosed salt says nothing about the others. See docs/formats.md section 3.
+// record for ever. A disclosed salt says nothing about the others. See docs/specification/formats.md section 3.
 
 #include <sodium.h>
 

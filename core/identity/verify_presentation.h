@@ -28,7 +28,7 @@ struct DisclosedAttribute {
   std::optional<Bytes> value;  // as the issuer committed to it: escape it. nullopt: the record has none
 };
 
-// What is proved about the record: by a presentation, or by a document for others' software (docs/documents.md).
+// What is proved about the record: by a presentation, or by a document for others' software (docs/specification/documents.md).
 struct PresentationFacts {
   const RecordType* record_type = nullptr;
   std::vector<DisclosedAttribute> attributes;  // in slot order

@@ -4,7 +4,7 @@
 //
 //   desk: Blind -> the issuer's node: BlindEvaluate -> desk: Finalize
 //
-// docs/formats.md section 15 has the bytes, and docs/records.md section 2.9 the inputs.
+// docs/specification/formats.md section 15 has the bytes, and docs/specification/records.md section 2.9 the inputs.
 
 #include <span>
 #include <vector>

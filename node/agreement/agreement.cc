@@ -543,7 +543,7 @@ void Agreement::OnLeaderLies(consensus::NodeId leader, consensus::Term term) {
   guard_.Distrust(leader);
   const absl::Status lies = absl::DataLossError(
       fmt::format("node {}, which leads in term {}, has sent this node other entries than the others. "
-                  "See docs/runbooks.md#a-byzantine-leader",
+                  "See docs/operating/runbooks.md#a-byzantine-leader",
                   leader, term));
   context_->NoteError(lies);
   context_->metrics.leader_lies.Increment();

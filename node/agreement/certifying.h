@@ -1,5 +1,5 @@
 #pragma once
-// How the nodes of this network sign ACK and LOCK (docs/formats.md section 9.7), and where their roots come from.
+// How the nodes of this network sign ACK and LOCK (docs/specification/formats.md section 9.7), and where their roots come from.
 
 #include <functional>
 

@@ -186,7 +186,7 @@ void EventLoop::CarryOut(consensus::Effects effects) {
   if (effects.removed) listener_->OnRemoved(*effects.removed);
 }
 
-// A disk that waits for space does what docs/consensus.md says of full disks.
+// A disk that waits for space does what docs/specification/consensus.md says of full disks.
 void EventLoop::WatchStorage() {
   writing_.Tick(writer_.WaitsForSpace() ? 0 : handed_.value(), persisted_.value());
   const WorkDone applying = listener_->StateMachineWork();

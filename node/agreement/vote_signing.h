@@ -1,5 +1,5 @@
 #pragma once
-// How the nodes of this network sign votes (docs/formats.md section 9.6), and whose count.
+// How the nodes of this network sign votes (docs/specification/formats.md section 9.6), and whose count.
 
 #include <functional>
 #include <memory>

@@ -1,5 +1,5 @@
 #pragma once
-// The ledger as files of an export (docs/formats.md section 12.1), so that anybody can follow it with a web client.
+// The ledger as files of an export (docs/specification/formats.md section 12.1), so that anybody can follow it with a web client.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -47,7 +47,7 @@ class LedgerFiles {
         may_serve_(std::move(may_serve)) {}
 
   // `name` as in an export, or "cosigned": the newest checkpoint that outside witnesses have cosigned, or "keys": with which the
-  // members sign checkpoints, or a file of "clients/" (docs/formats.md section 4.3) or "status/" (section 8.1).
+  // members sign checkpoints, or a file of "clients/" (docs/specification/formats.md section 4.3) or "status/" (section 8.1).
   // NotFound: there is no such file, or not yet. OutOfRange: there is no update since then.
   absl::StatusOr<LedgerFile> Read(std::string_view name) const;
 

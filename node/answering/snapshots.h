@@ -1,5 +1,5 @@
 #pragma once
-// The status snapshot as a node or mirror serves it (docs/formats.md section 8.1). It is made at the first request, and then
+// The status snapshot as a node or mirror serves it (docs/specification/formats.md section 8.1). It is made at the first request, and then
 // kept up by the same updates that clients get.
 
 #include <absl/base/thread_annotations.h>

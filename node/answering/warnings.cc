@@ -67,7 +67,7 @@ void CheckNetwork(const api::NodeState& state, bool has_quorum, uint64_t now_ms,
   }
   if (state.kind != "mirror" && state.failures_tolerable >= 0 && state.leader_name.empty()) {
     out.Urgent("no_leader", "No node leads. Nothing new gets into the ledger.",
-               "Wait a minute. If it lasts, read docs/runbooks.md#no-leader.");
+               "Wait a minute. If it lasts, read docs/operating/runbooks.md#no-leader.");
   }
   if (state.head_size == 0) {
     out.Urgent("no_head",
@@ -81,7 +81,8 @@ void CheckNetwork(const api::NodeState& state, bool has_quorum, uint64_t now_ms,
         fmt::format(
             "This node has had no newer head for {} minute{}. It gives no receipts, and its proofs grow old.",
             minutes, minutes == 1 ? "" : "s"),
-        "If it was away, wait until it has caught up. Otherwise read docs/runbooks.md#no-new-heads.");
+        "If it was away, wait until it has caught up. Otherwise read "
+        "docs/operating/runbooks.md#no-new-heads.");
   }
 }
 
@@ -141,7 +142,7 @@ void CheckCertificates(const Context& context, const api::NodeState& state, uint
   for (const api::PeerState& peer : state.peers) {
     if (!context.troubled_peers.Get()->contains(peer.number) || peer.problem.empty()) continue;
     out.Later("link_refused", fmt::format("{}: {}.", peer.name, peer.problem),
-              "Read docs/authorities.md#when-it-fails.");
+              "Read docs/operating/authorities.md#when-it-fails.");
   }
   const auto now_s = static_cast<int64_t>(now_ms / 1000);
   for (const CertificateExpiry& certificate : CertificateExpiries(context)) {
@@ -154,7 +155,7 @@ void CheckCertificates(const Context& context, const api::NodeState& state, uint
       remedy = fmt::format("Put a new one into {}.", context.config.http.certificate_file);
     } else if (certificate.name == "authority") {
       whose = "the agency's authority";
-      remedy = "Read docs/operating.md#tls-certificates.";
+      remedy = "Read docs/operating/nodes.md#tls-certificates.";
     }
     const bool expired = certificate.expiry_s <= now_s;
     out.Add(days < kUrgentDays && certificate.name != "http",
@@ -202,7 +203,8 @@ void CheckOldCopies(const api::NodeState& state, const std::set<uint64_t>& old_c
   if (old_copies.contains(state.node_number)) {
     out.Urgent("old_copy",
                "This node runs on an old copy of its data: it has forgotten what it told the others.",
-               "Replace it with \"symbolon network replace-node\". Read docs/runbooks.md#an-old-copy first.");
+               "Replace it with \"symbolon network replace-node\". Read "
+               "docs/operating/runbooks.md#an-old-copy first.");
   }
   for (const api::PeerState& peer : state.peers) {
     if (!old_copies.contains(peer.number)) continue;
@@ -256,10 +258,10 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   if (context.signing_stopped) {
     out.Urgent("signing_stopped",
                "This node signs nothing any more, because the ledger here and elsewhere differ.",
-               "Keep the data folder. Read about signing_stopped in docs/runbooks.md#log-events.");
+               "Keep the data folder. Read about signing_stopped in docs/operating/runbooks.md#log-events.");
   }
   for (const KeptEvidence::Item& evidence : context.evidence.All()) {
-    out.Urgent("evidence", evidence.says, "Read docs/disputes.md, and call the other agencies.");
+    out.Urgent("evidence", evidence.says, "Read docs/operating/disputes.md, and call the other agencies.");
   }
   if (context.clock_differs) {
     out.Later("clock_differs", "A majority of the voters has another time than this machine.",

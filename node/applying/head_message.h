@@ -1,5 +1,5 @@
 #pragma once
-// What nodes tell each other about signed heads (docs/formats.md section 9) and about their leader, inside consensus::ApplicationMessage.
+// What nodes tell each other about signed heads (docs/specification/formats.md section 9) and about their leader, inside consensus::ApplicationMessage.
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Who holds a certificate, by the lists of the agencies and by the ledger (docs/clients.md).
+// Who holds a certificate, by the lists of the agencies and by the ledger (docs/operating/clients.md).
 
 #include <absl/base/thread_annotations.h>
 

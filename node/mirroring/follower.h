@@ -1,5 +1,5 @@
 #pragma once
-// In a mirror, in the place of Raft: reads the ledger over HTTP from any node or web server that has it (docs/formats.md
+// In a mirror, in the place of Raft: reads the ledger over HTTP from any node or web server that has it (docs/specification/formats.md
 // section 12.1). No entry is written before it is proven that a majority of the voters has signed a head over it. Applying
 // then judges it, and shows nothing unless it comes to the same state as the voters.
 

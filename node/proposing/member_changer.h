@@ -1,6 +1,6 @@
 #pragma once
 // Carries out what the stewards have decided on the nodes: the leader writes one configuration after the
-// other until the one in force is the one decided (docs/governance.md).
+// other until the one in force is the one decided (docs/operating/governance.md).
 
 #include <absl/base/thread_annotations.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 // Makes evidence from heads that contradict this node's ledger, takes evidence from other nodes, and keeps both in the data
-// folder (docs/disputes.md).
+// folder (docs/operating/disputes.md).
 
 #include <absl/status/status.h>
 

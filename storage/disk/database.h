@@ -18,7 +18,7 @@
 
 namespace symbolon::storage {
 
-// docs/storage.md has keys and values. The order is that of kFamilyNames.
+// docs/specification/storage.md has keys and values. The order is that of kFamilyNames.
 enum class Family : uint8_t {
   kMeta,  // of both databases
   // of the log

@@ -1,7 +1,7 @@
 #pragma once
 // The durable mark: what this node has promised to others, kept apart from the log so that a log that lost
 // its end can be told from a log whose last write was torn before anybody was told (CTRL, FAST'18 section 3;
-// docs/storage.md).
+// docs/specification/storage.md).
 //
 // One file of four 4 KiB blocks: two generations, each in two copies with a checksum. A write replaces both
 // copies of the older generation in one synced write; so a torn write leaves the newer one whole, and bit rot

@@ -1,5 +1,5 @@
 #pragma once
-// What is checked before a store is handed out (docs/storage.md, "Start").
+// What is checked before a store is handed out (docs/specification/storage.md, "Start").
 
 #include <absl/status/status.h>
 

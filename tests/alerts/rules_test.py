@@ -24,7 +24,8 @@ class RulesTest(unittest.TestCase):
         self.promtool('test', 'rules', 'alerts_test.yaml')
 
     def test_a_node_tells_all_that_they_ask_for(self):
-        asked = re.findall(r'\b(symbolon_\w+?)(?:_bucket)?\b', read(DOCKER / 'prometheus/alerts.yaml', DOCKER / 'grafana/dashboard.json'))
+        asked = re.findall(r'\b(symbolon_\w+?)(?:_bucket)?\b',
+                           read(DOCKER / 'prometheus/alerts.yaml', DOCKER / 'grafana/dashboard.json'))
         told = re.findall(r'"(symbolon_\w+)"', read(ROOT / 'node/metrics.cc', ROOT / 'node/answering/metrics_text.cc'))
         told += re.findall(r'"(symbolon_doctor_\w+)', read(ROOT / 'agency/client/checkup.cc'))
         self.assertLessEqual(set(asked), set(told))
@@ -33,7 +34,7 @@ class RulesTest(unittest.TestCase):
         rules = read(DOCKER / 'prometheus/alerts.yaml')
         alerts = re.findall(r'- alert: (\w+)', rules)
         self.assertEqual(re.findall(r'runbook: docs/operating\.md#(\w+)', rules), [alert.lower() for alert in alerts])
-        headings = re.findall(r'^### (Symbolon\w+)$', read(ROOT / 'docs/operating.md'), re.M)
+        headings = re.findall(r'^### (Symbolon\w+)$', read(ROOT / 'docs/operating/nodes.md'), re.M)
         self.assertEqual(headings, list(dict.fromkeys(alerts)))
 
 

@@ -7,7 +7,8 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 IDS = {'RB-': (50, 2), 'LV-': (34, 2), 'R': (13, 1), 'M': (11, 1), 'G': (8, 1), 'L': (24, 1)}
-ELSEWHERE = {'I-': (14, 'docs/consensus.md'), 'M-': (56, 'tests/mutants/README.md'), 'S-': (72, 'tests/scenarios/README.md')}
+ELSEWHERE = {'I-': (14, 'docs/specification/consensus.md'), 'M-': (56, 'tests/mutants/README.md'),
+             'S-': (72, 'tests/scenarios/README.md')}
 ROW = re.compile(r'^\| ((?:RB|LV)-\d\d|[RMGL]\d+) \| (.+) \|$')
 GTEST = re.compile(r'\b(?:TYPED_)?TEST(?:_F|_P)?\(\s*(\w+)\s*,\s*(\w+)\s*\)')
 CODE = re.compile(r'`([^`]+)`')
@@ -26,7 +27,7 @@ class Tree:
         self.ctests |= {f'system.{p.stem}' for p in self.tests.glob('system/*_test.py')}
         self.ctests |= {'architecture.' + p.name.removesuffix('_test.py') for p in self.tests.glob('architecture/*_test.py')}
         self.programs = set(re.findall(r'add_executable\((symbolon-\w+)', cmake))
-        self.invariants = set(re.findall(r'^\| (I-\d\d) \|', self.read('docs/consensus.md'), re.M))
+        self.invariants = set(re.findall(r'^\| (I-\d\d) \|', self.read('docs/specification/consensus.md'), re.M))
         names = self.read('tests/simulation/plan.cc').split('kNames = {', 1)[-1].split('}', 1)[0]
         self.simulated = set(re.findall(r'"([^"]+)"', names))
         self.nemesis = set(re.findall(r"^ +name = '([^']+)'", self.read('tests/system/nemesis/faults.py'), re.M))

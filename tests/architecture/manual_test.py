@@ -77,7 +77,7 @@ class Manual(unittest.TestCase):
         self.assertEqual(listed, {page.name for page in (ROOT / 'docs').glob('*.md')})
 
     def test_the_architecture_page_draws_the_folders_at_the_top(self):
-        drawn = set(re.findall(r'^[├└]── ([\w.]+)/', section('docs/architecture.md', 'Folders'), re.M))
+        drawn = set(re.findall(r'^[├└]── ([\w.]+)/', section('docs/design/architecture.md', 'Folders'), re.M))
         with_code = {file.relative_to(ROOT).parts[0] for file in files({'.cc', '.h', '.proto', '.py', '.ts'})
                      if file.parent != ROOT}
         self.assertEqual(with_code - drawn, set())
@@ -85,7 +85,7 @@ class Manual(unittest.TestCase):
         self.assertLessEqual(len(drawn), 16)
 
     def test_the_figures_of_the_readme_are_those_of_the_performance_page(self):
-        measured = {name: values for name, *values in rows(read('docs/performance.md'))}
+        measured = {name: values for name, *values in rows(read('docs/design/performance.md'))}
         quoted = {name: values for name, *values in rows(section('README.md', 'Figures'))}
         self.assertTrue(quoted)
         self.assertEqual(quoted, {name: measured.get(name) for name in quoted})
@@ -93,7 +93,7 @@ class Manual(unittest.TestCase):
     def test_the_list_of_metrics_is_what_a_node_exports(self):
         code = ''.join(read(file) for file in (ROOT / 'node').rglob('*.cc'))
         exported = set(re.findall(r'"((?:symbolon|process)_\w+)"', code))
-        listed = {name for row in rows(section('docs/operating.md', 'Metrics')) for name in re.findall(r'`(\w+)`', row[0])}
+        listed = {name for row in rows(section('docs/operating/nodes.md', 'Metrics')) for name in re.findall(r'`(\w+)`', row[0])}
         self.assertEqual(listed, exported)
 
 

@@ -97,7 +97,7 @@ class Planted(unittest.TestCase):
     def test_hazards(self):
         self.replace('tests/hazards.md', '| RB-01 |', '| RB-99 |')
         self.append('tests/hazards.md', '| RB-02 | again | untested |\n`consensus:No.SuchTest` [page](gone.md)')
-        self.replace('docs/consensus.md', 'I-14', '')
+        self.replace('docs/specification/consensus.md', 'I-14', '')
         self.assert_finds('hazards', ['RB-01 is missing', 'RB-99 is no id', 'RB-02 for the second time', 'RB-02 has neither',
                                       'no consensus:No.SuchTest', 'links to gone.md', 'I-14 is missing'])
 

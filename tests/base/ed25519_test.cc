@@ -62,7 +62,7 @@ TEST(Ed25519, ScalarNotReducedIsRefused) {
   EXPECT_FALSE(VerifySignature(key.public_key(), "m", s));
 }
 
-// docs/formats.md section 11. It is good with the cofactor: nodes must not differ in what they accept.
+// docs/specification/formats.md section 11. It is good with the cofactor: nodes must not differ in what they accept.
 TEST(Ed25519, ASignatureThatIsGoodOnlyWithTheCofactorIsRefused) {
   const auto key = Hex<32>("eae1c8793b5597c4b3f490e76ac31172c439690f8ee14142bb851a61f9a49f0e");
   const auto signature = Hex<64>(

@@ -10,7 +10,7 @@
 namespace symbolon::bench {
 namespace {
 
-// Sizes in docs/formats.md, each with the byte that RFC 6962 puts before leaves and nodes.
+// Sizes in docs/specification/formats.md, each with the byte that RFC 6962 puts before leaves and nodes.
 constexpr size_t kNode = 1 + 32 + 32;
 constexpr size_t kCommitmentLeaf = 1 + 16 + 4 + 32;
 constexpr size_t kTagLeafWithoutTags = 1 + 16 + 4 + 1;

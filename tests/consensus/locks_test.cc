@@ -1,4 +1,4 @@
-// The rules of docs/consensus.md, "Certificates and locks", by their numbers.
+// The rules of docs/specification/consensus.md, "Certificates and locks", by their numbers.
 
 #include "tests/consensus/locked_node.h"
 

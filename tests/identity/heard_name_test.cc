@@ -224,7 +224,8 @@ TEST(HeardName, OneFamilyNameFindsNoMoreStrangers) {
   }
   fmt::print("together   {:.2f} with one name in the register, {:.2f} at the desk\n", 1e4 * strangers[0],
              1e4 * strangers[1]);
-  EXPECT_LT(std::max(strangers[0], strangers[1]), 0.35e-4) << "docs/records.md says 0.3 of 10,000";
+  EXPECT_LT(std::max(strangers[0], strangers[1]), 0.35e-4)
+      << "docs/specification/records.md says 0.3 of 10,000";
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// docs/records.md is the published specification: it must say what the program does.
+// docs/specification/records.md is the published specification: it must say what the program does.
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Decisions about agencies, their keys and the policy of the network (docs/governance.md).
+// Decisions about agencies, their keys and the policy of the network (docs/operating/governance.md).
 
 #include <sodium.h>
 

@@ -203,7 +203,7 @@ TEST(JournalDayTest, ADayHasOneName) {
   }
 }
 
-// docs/formats.md section 16.
+// docs/specification/formats.md section 16.
 TEST(JournalTest, TheExampleOfTheDocumentation) {
   JournalPlace place;
   EXPECT_EQ(BeginJournalDay(place),

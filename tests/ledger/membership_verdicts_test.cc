@@ -1,4 +1,4 @@
-// Every verdict on a decision or a configuration, in the order of docs/verdicts.md.
+// Every verdict on a decision or a configuration, in the order of docs/specification/verdicts.md.
 
 #include "tests/ledger/membership_fixture.h"
 

@@ -14,7 +14,7 @@
 namespace symbolon::ledger {
 namespace {
 
-// The register as docs/formats.md describes it, recomputed from scratch each time.
+// The register as docs/specification/formats.md describes it, recomputed from scratch each time.
 struct Model {
   std::vector<Status> statuses;
 

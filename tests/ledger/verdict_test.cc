@@ -17,7 +17,7 @@ struct Row {
 };
 
 std::map<int, Row> TableOfThePage() {
-  std::ifstream in(SYMBOLON_SOURCE_DIR "/docs/verdicts.md");
+  std::ifstream in(SYMBOLON_SOURCE_DIR "/docs/specification/verdicts.md");
   EXPECT_TRUE(in.good());
   std::map<int, Row> rows;
   const std::regex row(R"(\| (\d+) \| `([a-z0-9_]+)` \| (.*) \|)");

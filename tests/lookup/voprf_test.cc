@@ -69,7 +69,7 @@ TEST(Voprf, VectorsOfTheRfc) {
   }
 }
 
-// The example of docs/formats.md section 15.
+// The example of docs/specification/formats.md section 15.
 TEST(Voprf, ExampleOfTheFormats) {
   const Bytes info = KeyInfo({.issuer = "THA-DOPA", .record_type = 1, .profile = 2, .epoch = 1});
   EXPECT_EQ(ToHex(info), "085448412d444f50410001000200000001");

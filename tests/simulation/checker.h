@@ -1,6 +1,6 @@
 #pragma once
 // What must hold in every history of whole nodes, looked at after every turn of every worker. The numbers are
-// those of docs/consensus.md; tests/consensus/invariants.h has what concerns consensus alone.
+// those of docs/specification/consensus.md; tests/consensus/invariants.h has what concerns consensus alone.
 
 #include <map>
 #include <set>

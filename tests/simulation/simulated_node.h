@@ -35,7 +35,7 @@ class SimulatedNode final : public Host {
   }
   // Of what clients send here, in one append of one entry.
   static constexpr size_t kLargestMessage = size_t{16} << 10;
-  // An entry past each of three bounds, and whoever waits: docs/consensus.md#limits.
+  // An entry past each of three bounds, and whoever waits: docs/specification/consensus.md#limits.
   static constexpr size_t kConsensusSlack = 4 * kLargestMessage;
   static constexpr int64_t kDiskFloor = 64 << 10;  // free bytes below which nothing is taken
 

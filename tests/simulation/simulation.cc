@@ -211,7 +211,7 @@ bool Simulation::IsDamagedMember(const SimulatedNode& node) const {
   return node.damaged() && (IsChanging() ? !plan_.IsDishonest(node.number()) : IsHonestMember(node.number()));
 }
 
-// A voter whose disk has lost writes counts as down (docs/threat-model.md). During a change no voter may be to spare.
+// A voter whose disk has lost writes counts as down (docs/design/threat-model.md). During a change no voter may be to spare.
 bool Simulation::HasHonestQuorum() const {
   std::set<consensus::NodeId> down;
   for (const auto& each : nodes_) {

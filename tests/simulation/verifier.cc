@@ -77,7 +77,7 @@ void Verifier::Begin(Read read, std::function<void(bool)> done) {
 
 void Verifier::OnAnswer(Read read, const absl::StatusOr<api::Verified>& result) {
   World& world = *office_->world;
-  // No number of voters promises more (docs/threat-model.md). The proof is checked all the same.
+  // No number of voters promises more (docs/design/threat-model.md). The proof is checked all the same.
   if (read.freshness.mode == Freshness::Mode::kLinearizable &&
       office_->network->WasMisled(read.node, read.invoked))
     read.freshness.mode = Freshness::Mode::kAny;

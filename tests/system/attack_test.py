@@ -80,7 +80,8 @@ class Attacks(unittest.TestCase):
         self.take_another_liar()
         liar = self.lie(*arguments)
         others = {f'{node.agency}-1': node.process.pid for node in self.honest}
-        self.assertTrue(is_elected(liar, self.profile(self.honest[0], 'operator'), others, self.liars), 'the others have not elected it')
+        self.assertTrue(is_elected(liar, self.profile(self.honest[0], 'operator'), others, self.liars),
+                        'the others have not elected it')
         return liar
 
     def await_silence(self, liar):
@@ -104,7 +105,8 @@ class Attacks(unittest.TestCase):
 
     def present(self, node, number):
         credential, shown = self.folder / 'credential.json', self.folder / 'shown'
-        for done in (symbolon('records', 'export', f'98{number:010}', '--profile', self.profile(node, 'registrar'), '--out', credential),
+        for done in (symbolon('records', 'export', f'98{number:010}', '--profile', self.profile(node, 'registrar'), '--out',
+                              credential),
                      symbolon('present', credential, '--disclose', 'birth_year', '--out', shown)):
             self.assertEqual(done.code, 0, done.out)
         return shown
@@ -127,10 +129,12 @@ class Attacks(unittest.TestCase):
         self.assert_runs()
         shown = self.present(self.honest[0], self.assert_goes_on(since))
         for node in self.honest:
-            wait_until(lambda n=node: self.answer(n, 'verifier', 'verify', shown, '--linearizable'), f'{node} to verify what was published')
+            wait_until(lambda n=node: self.answer(n, 'verifier', 'verify', shown, '--linearizable'),
+                       f'{node} to verify what was published')
             self.publish(node, itself=True)
         for node in self.honest:
-            said = wait_until(lambda n=node: self.answer(n, 'verifier', 'status', *self.told, '--linearizable'), f'{node} to answer')
+            said = wait_until(lambda n=node: self.answer(n, 'verifier', 'status', *self.told, '--linearizable'),
+                              f'{node} to answer')
             self.assertEqual({s['attestation_number']: s['status'] for s in said.json['statuses']}, self.told, f'{node} says')
             self.await_head(node)
         self.assert_runs()
@@ -197,7 +201,8 @@ class OneOfFive(Attacks):
     # ---- as a leader
 
     def test_entries_with_false_headers(self):
-        self.assert_well(self.await_silence(self.lead('lead', 'header-term', 'header-time', 'header-index', 'attestation-number')))
+        self.assert_well(self.await_silence(self.lead('lead', 'header-term', 'header-time', 'header-index',
+                                                      'attestation-number')))
 
     def test_entries_that_nobody_may_write(self):
         self.assert_well(self.await_silence(self.lead('lead', 'no-header', 'attestation-count', 'configuration', 'replacement')))
@@ -260,7 +265,7 @@ class OneOfThree(Attacks):
 
 @long_test
 class OneOfFour(Attacks):
-    """The liar contradicts itself. Among an odd number of voters that can split the others (docs/threat-model.md)."""
+    """The liar contradicts itself. Among an odd number of voters that can split the others (docs/design/threat-model.md)."""
     members = 4
 
     def test_a_member_that_votes_twice(self):

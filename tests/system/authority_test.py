@@ -1,4 +1,4 @@
-"""An agency moves to its state's own certificate authority, which the openssl command plays (docs/authorities.md)."""
+"""An agency moves to its state's own certificate authority, which the openssl command plays (docs/operating/authorities.md)."""
 import json
 import shutil
 import signal

@@ -1,4 +1,4 @@
-"""Makes transactions and presentations byte by byte, as docs/formats.md says them: also those that no honest program makes."""
+"""Makes transactions and presentations byte by byte, as docs/specification/formats.md says them: also those that no honest program makes."""
 import base64
 import hashlib
 import os

@@ -1,5 +1,5 @@
 """A node whose disk lost something comes back with nobody's help: a real process is stopped, its files are harmed in one way
-after another, and it must be a member again, with the same ledger as the others (docs/storage.md, Recovery)."""
+after another, and it must be a member again, with the same ledger as the others (docs/specification/storage.md, Recovery)."""
 import os
 import pathlib
 import random

@@ -1,4 +1,4 @@
-"""Does what docs/lost-majority.md says, command by command, in a network that has lost two of four nodes."""
+"""Does what docs/operating/lost-majority.md says, command by command, in a network that has lost two of four nodes."""
 import os
 import re
 import shutil
@@ -7,7 +7,7 @@ import unittest
 
 from network import BIN, RECOMMENDED, ROOT, Network, symbolon, write_births
 
-COMMANDS = re.findall(r'```sh\n(.*?)```', (ROOT / 'docs' / 'lost-majority.md').read_text(), re.DOTALL)
+COMMANDS = re.findall(r'```sh\n(.*?)```', (ROOT / 'docs/operating/lost-majority.md').read_text(), re.DOTALL)
 THA = 'THA-DOPA'
 
 
@@ -85,7 +85,8 @@ class LostMajority(unittest.TestCase):
         self.assertEqual(self.verdicts(THA, range(1, 7)), ['accepted', None, 'suspended', None, 'accepted', 'accepted'])
         net.must('publish', csv, '--mapping', mapping, *self.on_successor(THA, 'registrar'))
         net.must('records', 'reinstate', number(3), '--yes', *self.on_successor(THA, 'registrar'))
-        self.assertEqual(self.verdicts(THA, range(1, 8)), ['accepted', None, 'accepted', None, 'accepted', 'accepted', 'accepted'])
+        self.assertEqual(self.verdicts(THA, range(1, 8)),
+                         ['accepted', None, 'accepted', None, 'accepted', 'accepted', 'accepted'])
 
         # The numbers that were erased on the predecessor are those of other records now.
         registrar = self.on_successor(THA, 'registrar')
@@ -96,7 +97,8 @@ class LostMajority(unittest.TestCase):
         self.assertEqual(self.verdicts(THA, (1, 6)), ['accepted', 'accepted'])
 
         kenya = self.on_successor('KEN-CRS', 'registrar')
-        self.assertIn('records reattest', symbolon('records', 'restore', folder / 'ken.backup', *passphrase, *kenya).json['error']['message'])
+        self.assertIn('records reattest',
+                      symbolon('records', 'restore', folder / 'ken.backup', *passphrase, *kenya).json['error']['message'])
         moved = net.must('records', 'reattest', '--predecessor', folder / 'old-ledger', '--yes', *kenya)
         self.assertEqual([moved[count] for count in ('valid', 'suspended', 'undecided')], [2, 1, 2])
         symbolon('publish', csv, '--mapping', mapping, '--skip-bad', *kenya)

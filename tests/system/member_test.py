@@ -134,7 +134,7 @@ class Members(unittest.TestCase):
 
 
     def test_a_registrars_folder_is_copied(self):
-        """What docs/runbooks.md says under "A stolen key", step by step."""
+        """What docs/operating/runbooks.md says under "A stolen key", step by step."""
         net, office = self.network, self.network.path / 'THA-DOPA'
         registrar, steward = office / 'registrar/client.toml', office / 'steward/steward.toml'
         table = write_births(net.folder, 3)

@@ -1,4 +1,4 @@
-"""One vault for a whole state, on PostgreSQL (docs/national.md)."""
+"""One vault for a whole state, on PostgreSQL (docs/operating/national.md)."""
 import concurrent.futures
 import http.client
 import itertools

@@ -1,4 +1,4 @@
-"""docs/node-api.md is true of a running node: its grpcurl lines, and its table of roles."""
+"""docs/reference/node-api.md is true of a running node: its grpcurl lines, and its table of roles."""
 import os
 import pathlib
 import re
@@ -8,7 +8,7 @@ import unittest
 from grpcurl import find_grpcurl, path_with_grpcurl
 from network import BIN, ONE_NODE, ROOT, WAIT, Network
 
-PAGE = (ROOT / 'docs' / 'node-api.md').read_text(encoding='utf-8')
+PAGE = (ROOT / 'docs/reference/node-api.md').read_text(encoding='utf-8')
 CLIENTS = {'registrar', 'verifier', 'auditor', 'operator'}
 GROUPS = {'client': CLIENTS, 'member': CLIENTS | {'node'}}
 TWO_NODES = ONE_NODE + '''

@@ -1,4 +1,4 @@
-"""Deaths at home, and notices between states (docs/notices.md)."""
+"""Deaths at home, and notices between states (docs/guides/notices.md)."""
 import json
 import random
 import re

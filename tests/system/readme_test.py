@@ -1,4 +1,4 @@
-"""Types the commands of README.md and docs/getting-started.md into a shell, as a new user would."""
+"""Types the commands of README.md and docs/guides/getting-started.md into a shell, as a new user would."""
 import os
 import pathlib
 import re
@@ -41,7 +41,7 @@ class Readme(unittest.TestCase):
         self.assert_page_runs('README.md', example)
 
     def test_getting_started(self):
-        self.assert_page_runs('docs/getting-started.md', blocks('docs/getting-started.md', 'sh'))
+        self.assert_page_runs('docs/guides/getting-started.md', blocks('docs/guides/getting-started.md', 'sh'))
 
 
 if __name__ == '__main__':

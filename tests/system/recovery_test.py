@@ -1,4 +1,4 @@
-"""What was revoked, suspended or erased is not valid again after a recovery (docs/recovery.md)."""
+"""What was revoked, suspended or erased is not valid again after a recovery (docs/guides/recovery.md)."""
 import json
 import shutil
 import struct

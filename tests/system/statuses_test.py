@@ -1,4 +1,4 @@
-"""A register's export says which records are valid, and may write its numbers in any script (docs/mapping.md)."""
+"""A register's export says which records are valid, and may write its numbers in any script (docs/guides/mapping.md)."""
 import subprocess
 import unittest
 

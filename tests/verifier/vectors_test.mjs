@@ -1,4 +1,4 @@
-// The vectors of tests/vectors, and the examples of docs/formats.md.
+// The vectors of tests/vectors, and the examples of docs/specification/formats.md.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
@@ -45,7 +45,7 @@ test('the bits of the Token Status List', () => {
 });
 
 test('encodings that are no element of ristretto255', () => {
-  // The nodes ignore the highest bit (docs/formats.md section 15.1).
+  // The nodes ignore the highest bit (docs/specification/formats.md section 15.1).
   const invalid = vectors('ristretto255').invalid_encodings.filter((key) => hex(key)[31] < 0x80);
   assert.ok(invalid.length > 20);
   assert.deepEqual(invalid.filter(isLookupKey), []);
@@ -60,7 +60,7 @@ test('the record types are those of the catalogue', () => {
   assert.deepEqual(Object.fromEntries(known), Object.fromEntries(described));
 });
 
-const example = (before) => new RegExp(`${before}[^]*?([0-9a-f]{64,})`).exec(read('docs/formats.md'))[1];
+const example = (before) => new RegExp(`${before}[^]*?([0-9a-f]{64,})`).exec(read('docs/specification/formats.md'))[1];
 
 test('the example of a commitment', () => {
   const [birth] = RECORD_TYPES;

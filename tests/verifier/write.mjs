@@ -1,4 +1,4 @@
-// The formats of docs/formats.md as a node writes them, without any check: the tests break every rule.
+// The formats of docs/specification/formats.md as a node writes them, without any check: the tests break every rule.
 import { createHash, createPrivateKey, createPublicKey, sign } from 'node:crypto';
 
 export const MAX_U64 = 2n ** 64n - 1n;

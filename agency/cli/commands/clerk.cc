@@ -260,7 +260,8 @@ absl::StatusOr<ExitCode> RejectRequest(const Console& console, const ClerkOption
 
 void AddClerk(CLI::App& app, Context& context) {
   auto o = std::make_shared<ClerkOptions>();
-  CLI::App* clerk = app.add_subcommand("clerk", "Manage an office's log-ins and approvals (docs/clerks.md)");
+  CLI::App* clerk =
+      app.add_subcommand("clerk", "Manage an office's log-ins and approvals (docs/guides/clerks.md)");
   clerk->require_subcommand(1);
   using Run = absl::StatusOr<ExitCode> (*)(const Console&, const ClerkOptions&);
   const auto add = [&](const char* name, const char* help, Run run) {

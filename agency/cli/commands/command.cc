@@ -19,7 +19,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   app.require_subcommand(1);
   app.fallthrough();
   app.set_version_flag("--version", context.version);
-  app.add_flag("--json", context.json, "Print one JSON object per line (docs/json-output.md)");
+  app.add_flag("--json", context.json, "Print one JSON object per line (docs/reference/json-output.md)");
   AddDesk(app, context);
   AddServe(app, context);
   AddNetwork(app, context);

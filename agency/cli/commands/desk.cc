@@ -93,8 +93,9 @@ void AddDesk(CLI::App& app, Context& context) {
                    "File whose first line is the vault's passphrase, so that no page asks for it");
   desk->add_flag("--shared", o->desk.is_shared,
                  "Its address stays the same, and leads to the log-in; implied by --certificate with clerks");
-  desk->add_option("--openid", o->desk.provider_file,
-                   "Settings of an OpenID Connect provider, by which clerks log in (docs/national.md)");
+  desk->add_option(
+      "--openid", o->desk.provider_file,
+      "Settings of an OpenID Connect provider, by which clerks log in (docs/operating/national.md)");
   desk->add_option("--steward", o->desk.steward_file,
                    "steward.toml of the agency, so that a registrar's desk can permit look-ups, and an "
                    "operator's own desk can sign proposals");

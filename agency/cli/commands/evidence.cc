@@ -65,7 +65,7 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const std::string& file,
                                 : "Of each, the agency lies, the key was stolen, or it ran on an old copy of "
                                   "its disk."));
   }
-  console.Line("  next: docs/disputes.md says what the members do now");
+  console.Line("  next: docs/operating/disputes.md says what the members do now");
   console.Object({{"ok", true}, {"liars", facts->liars}, {"first", first}, {"second", second}});
   return kOk;
 }

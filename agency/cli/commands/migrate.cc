@@ -149,7 +149,7 @@ absl::Status SayWhatIsLeft(const Console& console, Office& office, const std::ve
       console.Bad(
           fmt::format("the key of {} has signed {} transactions since the merge, which this vault lacks. "
                       "Does a copy of its vault still work? "
-                      "Keep that copy, and see docs/national.md#merging-offices",
+                      "Keep that copy, and see docs/operating/national.md#merging-offices",
                       entry.code, keys.transactions_since));
     }
     if (keys.are_stopped) continue;
@@ -221,7 +221,8 @@ absl::StatusOr<ExitCode> Migrate(const Console& console, const MigrateOptions& o
 void AddMigrate(CLI::App& records, Context& context) {
   auto o = std::make_shared<MigrateOptions>();
   CLI::App* command = records.add_subcommand(
-      "migrate", "Move the vault to PostgreSQL, and merge other offices' vaults (docs/national.md)");
+      "migrate",
+      "Move the vault to PostgreSQL, and merge other offices' vaults (docs/operating/national.md)");
   command->add_option("--to,ADDRESS", o->url, "postgresql://USER@HOST/DATABASE, without a password");
   command
       ->add_option("--merge", o->merge,

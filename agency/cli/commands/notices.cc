@@ -190,9 +190,9 @@ absl::StatusOr<ExitCode> DecideDispatch(const Console& console, const NoticeOpti
 
 void AddNotices(CLI::App& app, Context& context) {
   auto o = std::make_shared<NoticeOptions>();
-  CLI::App* notices = app.add_subcommand(
-      "notices",
-      "Suspend the papers of the dead, and tell partners of deaths, births and marriages (docs/notices.md)");
+  CLI::App* notices = app.add_subcommand("notices",
+                                         "Suspend the papers of the dead, and tell partners of deaths, "
+                                         "births and marriages (docs/guides/notices.md)");
   notices->require_subcommand(1);
   const auto add = [&](const char* name, const char* help, auto run, auto... more) {
     CLI::App* command = notices->add_subcommand(name, help);

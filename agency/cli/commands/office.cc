@@ -269,7 +269,7 @@ absl::StatusOr<ExitCode> Serve(const Console& console, const ServiceOptions& o) 
 void AddOffice(CLI::App& app, Context& context) {
   auto o = std::make_shared<ServiceOptions>();
   CLI::App* office = app.add_subcommand(
-      "office", "Run a connector that publishes a civil registry's events (docs/opencrvs.md)");
+      "office", "Run a connector that publishes a civil registry's events (docs/guides/opencrvs.md)");
   AddVaultOptions(*office, o->office);
   office->add_option("--config", o->config, "office.toml");
   auto* watch =

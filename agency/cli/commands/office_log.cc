@@ -120,8 +120,8 @@ absl::StatusOr<ExitCode> CheckOfficeLog(const Console& console, const OfficeLogO
 
 void AddOfficeLog(CLI::App& app, Context& context) {
   auto o = std::make_shared<OfficeLogOptions>();
-  CLI::App* log =
-      app.add_subcommand("log", "Read, export and check an office's log of who did what (docs/clerks.md)");
+  CLI::App* log = app.add_subcommand(
+      "log", "Read, export and check an office's log of who did what (docs/guides/clerks.md)");
   log->require_subcommand(1);
   CLI::App* show = log->add_subcommand("show", "Show the newest lines");
   show->add_option("--id", o->query.record,

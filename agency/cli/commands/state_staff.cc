@@ -135,8 +135,8 @@ void AddStateStaff(CLI::App& clerk, Context& context) {
     OnRun(command, context, [=](const Console& console) { return run(console, *o); });
     return command;
   };
-  CLI::App* offices =
-      add("offices", "List or import the offices that share the vault (docs/national.md)", SetOffices);
+  CLI::App* offices = add(
+      "offices", "List or import the offices that share the vault (docs/operating/national.md)", SetOffices);
   offices->add_option("FILE", o->file, "CSV or xlsx table with the columns code, name and parent");
   AddLocalNumbers(*offices, o->local_types);
   offices->add_option("--print", o->prints, "Where a certificate can be printed")

@@ -52,7 +52,7 @@ absl::StatusOr<NewMirrorFolder> AddMirrorFolder(const Path& network, const NewMi
   RETURN_IF_ERROR(
       files::WriteFileAtomically((folder / "authorities.pem").string(), authority.certificate, 0644));
   const std::string text = fmt::format(
-      "# A mirror of {0}. All settings: docs/configuration.md.\n"
+      "# A mirror of {0}. All settings: docs/reference/configuration.md.\n"
       "name = \"{1}\"\nagency = \"{0}\"\nauthorities = \"authorities.pem\"\n"
       "genesis = \"../../genesis\"\ndata_dir = \"data\"\nlisten = \"{2}\"\n"
       "certificate = \"tls.crt\"\nprivate_key = \"tls.key\"\n\n"

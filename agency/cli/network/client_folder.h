@@ -1,5 +1,5 @@
 #pragma once
-// The folder of a named client on its own machine, and the request that it hands to its agency (docs/clients.md).
+// The folder of a named client on its own machine, and the request that it hands to its agency (docs/operating/clients.md).
 
 #include <absl/status/statusor.h>
 

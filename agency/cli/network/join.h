@@ -1,5 +1,5 @@
 #pragma once
-// A prepared state takes a genesis: as one of its founders, or by the proposal that admits it later (docs/founding.md).
+// A prepared state takes a genesis: as one of its founders, or by the proposal that admits it later (docs/operating/founding.md).
 
 #include <absl/status/statusor.h>
 

@@ -28,7 +28,7 @@ std::string ConfigText(const NodePlan& plan) {
                     : fmt::format("name = \"{}\"\nagency = \"{}\"\nauthorities = \"authorities.pem\"\n",
                                   plan.name, plan.agency);
   return fmt::format(
-      "# A node of {}. All settings: docs/configuration.md.\n"
+      "# A node of {}. All settings: docs/reference/configuration.md.\n"
       "node = {}\n{}"
       "genesis = \"{}\"\n"
       "data_dir = \"{}\"\n"

@@ -1,5 +1,5 @@
 #pragma once
-// One state's keys, made on its own machine, and the public file with which it founds or joins a network (docs/founding.md).
+// One state's keys, made on its own machine, and the public file with which it founds or joins a network (docs/operating/founding.md).
 
 #include <absl/status/statusor.h>
 

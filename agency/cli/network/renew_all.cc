@@ -163,7 +163,7 @@ class Round {
         end_s <= api::CertificateExpiry(renewal.certificate).value_or(0)) {
       return absl::FailedPreconditionError(
           "a new certificate would last no longer. If the authority itself ends, replace it: "
-          "docs/authorities.md");
+          "docs/operating/authorities.md");
     }
     RETURN_IF_ERROR(deliver(chain));
     answered_.insert(stem);

@@ -1,5 +1,5 @@
 #pragma once
-// The ledger as a folder of files, as C2SP tlog-tiles lays it out (docs/formats.md section 12): for auditors,
+// The ledger as a folder of files, as C2SP tlog-tiles lays it out (docs/specification/formats.md section 12): for auditors,
 // and for any web server.
 
 #include <absl/status/statusor.h>

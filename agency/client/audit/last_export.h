@@ -1,5 +1,5 @@
 #pragma once
-// What the last export of a network says, for its successor (docs/lost-majority.md).
+// What the last export of a network says, for its successor (docs/operating/lost-majority.md).
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a record says, in the words of wallets: the claims of a credential (docs/documents.md section 2).
+// What a record says, in the words of wallets: the claims of a credential (docs/specification/documents.md section 2).
 
 #include <absl/status/statusor.h>
 

@@ -154,7 +154,7 @@ absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const Issuers& i
   const std::string* vct = FindString(credential.claims, "vct");
   credential.type = vct != nullptr ? FindCredentialType(*vct) : nullptr;
   if (credential.type == nullptr) {
-    return absl::UnimplementedError("credential: its type (vct) is none of docs/documents.md");
+    return absl::UnimplementedError("credential: its type (vct) is none of docs/specification/documents.md");
   }
   if (!issuers.registry().MayIssue(credential.agency, credential.type->type)) {
     return absl::PermissionDeniedError(

@@ -1,6 +1,6 @@
 #pragma once
 // Which of an office's documents are still valid, as a Token Status List: a signed file that software of others can keep
-// for days (draft-ietf-oauth-status-list-21; docs/documents.md section 3).
+// for days (draft-ietf-oauth-status-list-21; docs/specification/documents.md section 3).
 //
 // The records of an office are numbered from 0. A list has the statuses of 2^17 records, in an order that only the office
 // knows: neighbours in a list say nothing about neighbours in the register.

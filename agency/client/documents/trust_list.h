@@ -10,7 +10,7 @@ namespace symbolon::documents {
 
 // The certificates of all agencies that issue records. The lines between them say whose they are, and programs skip them.
 std::string TrustListPem(const ledger::Trust& trust);
-// The same as JSON (docs/documents.md section 6).
+// The same as JSON (docs/specification/documents.md section 6).
 std::string TrustListJson(const ledger::Trust& trust);
 
 }  // namespace symbolon::documents

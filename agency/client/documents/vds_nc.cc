@@ -160,7 +160,7 @@ absl::StatusOr<VerifiedSeal> VerifyVdsNc(ByteView text, const Issuers& issuers, 
   ASSIGN_OR_RETURN(const SignerIdentity signer, CheckSignature(data, seal["sig"], issuers, now_s));
   VerifiedSeal verified{signer.agency, signer.country, TypeIn(data["hdr"]), data["msg"], {}};
   if (verified.type == nullptr) {
-    return absl::UnimplementedError("seal: its type (hdr.t) is none of docs/documents.md");
+    return absl::UnimplementedError("seal: its type (hdr.t) is none of docs/specification/documents.md");
   }
   if (!issuers.registry().MayIssue(signer.agency, verified.type->type)) {
     return absl::PermissionDeniedError(

@@ -1,6 +1,6 @@
 #pragma once
 // A seal for paper that border software can read offline: ICAO's Visible Digital Seal for non-constrained environments
-// (VDS-NC 1.1). It is a text for a QR code. docs/documents.md section 4 has the exact form.
+// (VDS-NC 1.1). It is a text for a QR code. docs/specification/documents.md section 4 has the exact form.
 
 #include <absl/status/statusor.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 // A later state joins in one signing round: one file proposes its agency, its steward and its node. These are ordinary decisions on
-// successive versions of the registry (docs/founding.md). A node is replaced in the same way: the new one is admitted, and the old one
+// successive versions of the registry (docs/operating/founding.md). A node is replaced in the same way: the new one is admitted, and the old one
 // removed.
 
 #include <absl/status/statusor.h>

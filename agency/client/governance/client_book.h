@@ -1,5 +1,5 @@
 #pragma once
-// An agency's own record of its named clients: clients.json in its folder (docs/clients.md).
+// An agency's own record of its named clients: clients.json in its folder (docs/operating/clients.md).
 
 #include <absl/status/statusor.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 // What one state brings to a network: the public halves of its keys, in a file that its steward has signed
-// (docs/founding.md). The signature shows damage. Who made the file is known only by comparing its digest.
+// (docs/operating/founding.md). The signature shows damage. Who made the file is known only by comparing its digest.
 
 #include <absl/status/statusor.h>
 

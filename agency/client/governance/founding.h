@@ -1,5 +1,5 @@
 #pragma once
-// A genesis from the files of its founders, and what a state checks before it joins (docs/founding.md).
+// A genesis from the files of its founders, and what a state checks before it joins (docs/operating/founding.md).
 
 #include <absl/status/statusor.h>
 
@@ -36,7 +36,7 @@ absl::Status CheckOwnPart(const Founder& own, const ledger::Registry& registry);
 // InvalidArgument when the founder has the address of another agency's node, or an authority with the name of another one.
 absl::Status CheckFitsWith(const Founder& founder, const ledger::Registry& registry);
 
-// What a number of voters withstands (docs/threat-model.md).
+// What a number of voters withstands (docs/design/threat-model.md).
 struct Tolerance {
   size_t failed = 0;  // and the network goes on
   size_t lying = 0;   // and only one history gets receipts

@@ -52,9 +52,9 @@ absl::StatusOr<std::vector<LookupKind>> KindsNamed(std::string_view type_name,
     }
   }
   if (!kinds.empty()) return kinds;
-  return absl::InvalidArgumentError(
-      fmt::format("{}:{}: no such records can be looked up by such a profile (docs/records.md section 2.9)",
-                  type_name, profile_name));
+  return absl::InvalidArgumentError(fmt::format(
+      "{}:{}: no such records can be looked up by such a profile (docs/specification/records.md section 2.9)",
+      type_name, profile_name));
 }
 
 absl::StatusOr<std::vector<LookupKind>> KindsIn(const std::vector<std::string>& texts) {

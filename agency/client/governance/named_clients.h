@@ -1,5 +1,5 @@
 #pragma once
-// An agency admits and revokes its clients by name (docs/clients.md). The names stay in its folder. The nodes get a list of keys
+// An agency admits and revokes its clients by name (docs/operating/clients.md). The names stay in its folder. The nodes get a list of keys
 // that one of its stewards has signed. Nothing goes to the ledger.
 //
 // A call that returns an error has changed nothing. One that returns a result has changed the folder, also when no node took the

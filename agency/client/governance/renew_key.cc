@@ -80,7 +80,7 @@ absl::StatusOr<RenewedKey> RenewBatchKey(const std::string& profile_file, const 
   if (OfficeOf(profile) != 0 && !files::FileExists(steward_file)) {
     return absl::NotFoundError(
         fmt::format("there is no {}. An office without a steward renews its key by a request: "
-                    "docs/offices.md#renewing-keys",
+                    "docs/guides/offices.md#renewing-keys",
                     steward_file));
   }
   ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));

@@ -13,7 +13,7 @@ namespace symbolon {
 inline constexpr char kAgencyFormat[] = "symbolon-agency/v1";
 inline constexpr char kStewardFormat[] = "symbolon-steward/v1";
 
-// request.json and steward.json (docs/formats.md section 4.1). What they hold may come from anybody.
+// request.json and steward.json (docs/specification/formats.md section 4.1). What they hold may come from anybody.
 absl::StatusOr<ledger::Agency> ReadAgencyRequest(const std::string& file);
 absl::StatusOr<ledger::Steward> ReadStewardRequest(const std::string& file);
 

@@ -95,7 +95,7 @@ absl::StatusOr<std::string> CheckRoomForKeys(const ledger::Agency& agency, size_
   if (used + more > kMaxBatchKeys) {
     return absl::FailedPreconditionError(fmt::format(
         "an agency can have at most {} batch keys, ended ones included. {} has used {}, and this needs {} "
-        "more. Further offices need a second agency (docs/offices.md#limits)",
+        "more. Further offices need a second agency (docs/guides/offices.md#limits)",
         kMaxBatchKeys, agency.id, used, more));
   }
   const size_t left = kMaxBatchKeys - used - more;

@@ -1,5 +1,5 @@
 #pragma once
-// Which keys and attestations of an agency are one office's (docs/offices.md).
+// Which keys and attestations of an agency are one office's (docs/guides/offices.md).
 
 #include <absl/status/statusor.h>
 

@@ -186,7 +186,8 @@ absl::Status OfficeAdmin::ShutOut(const std::vector<std::string>& clients,
     if (wanted.contains(client.name)) names.insert(client.name);
   }
   if (names.empty()) {
-    warnings.emplace_back("the office's client is not known here by name: revoke it as docs/clients.md says");
+    warnings.emplace_back(
+        "the office's client is not known here by name: revoke it as docs/operating/clients.md says");
   } else {
     ASSIGN_OR_RETURN(const ClientsResult revoked,
                      RevokeClients(files_.clients, {names.begin(), names.end()}));

@@ -1,5 +1,5 @@
 #pragma once
-// The networks that a post's own network has succeeded (docs/lost-majority.md). Their last trust bundles and status snapshots
+// The networks that a post's own network has succeeded (docs/operating/lost-majority.md). Their last trust bundles and status snapshots
 // lie in a folder beside the post's bundle.
 
 #include <absl/status/statusor.h>

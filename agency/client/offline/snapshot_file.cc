@@ -63,7 +63,7 @@ absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next) 
   if (next.head.size == kept.head.size && next.statuses.head().head != kept.statuses.head().head) {
     return absl::DataLossError(
         fmt::format("the voters have signed two states of {} entries: keep both snapshots, and give them to "
-                    "the operator of your node (docs/disputes.md)",
+                    "the operator of your node (docs/operating/disputes.md)",
                     kept.head.size));
   }
   if (std::pair(next.head.size, next.head.time_ms) >= std::pair(kept.head.size, kept.head.time_ms)) {

@@ -1,5 +1,5 @@
 #pragma once
-// What is asked about a passport, and what is found (docs/passports.md).
+// What is asked about a passport, and what is found (docs/guides/passports.md).
 
 #include <cstdint>
 #include <optional>

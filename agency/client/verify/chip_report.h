@@ -14,7 +14,7 @@
 namespace symbolon {
 
 struct ChipReport {
-  Json json;                       // docs/verdicts.md
+  Json json;                       // docs/specification/verdicts.md
   std::vector<std::string> lines;  // the same for a person
   bool accepted = false;
 };

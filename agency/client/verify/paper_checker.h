@@ -27,7 +27,7 @@
 namespace symbolon {
 
 // By what papers are judged. With both files, the trust bundle counts when no node answers. So does the status
-// snapshot beside it (docs/offline.md).
+// snapshot beside it (docs/guides/offline.md).
 struct TrustSources {
   std::string profile = {};  // empty: offline
   std::string bundle = {};   // empty: online only

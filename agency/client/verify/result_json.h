@@ -1,5 +1,5 @@
 #pragma once
-// A verdict for programs (docs/json-output.md).
+// A verdict for programs (docs/reference/json-output.md).
 
 #include <optional>
 #include <string>

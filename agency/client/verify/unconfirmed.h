@@ -27,7 +27,7 @@ struct UnconfirmedLine {
 // In the order of the paper.
 std::vector<UnconfirmedLine> UnconfirmedLines(const identity::PresentationFacts& facts);
 
-// The fields `not_confirmed` and `proves_holder` of a verdict (docs/json-output.md).
+// The fields `not_confirmed` and `proves_holder` of a verdict (docs/reference/json-output.md).
 Json UnconfirmedJson(const identity::PresentationFacts& facts);
 
 }  // namespace symbolon

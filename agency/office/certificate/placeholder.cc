@@ -166,8 +166,9 @@ absl::Status CheckPlaceholders(std::string_view text, const identity::RecordType
                            FindLetterheadText(name) != nullptr || FindSlot(type, name) != nullptr;
         const bool language_known = name.size() == item.size() || language != nullptr;
         if (known && language_known) return;
-        status = absl::InvalidArgumentError(fmt::format(
-            "{{{}}} is no name of a {} certificate (docs/certificates.md lists them)", item, type.name));
+        status = absl::InvalidArgumentError(
+            fmt::format("{{{}}} is no name of a {} certificate (docs/guides/certificates.md lists them)",
+                        item, type.name));
       },
       [] {});
   return status;

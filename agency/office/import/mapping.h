@@ -1,5 +1,5 @@
 #pragma once
-// A mapping file says how the columns of an export become the slots of a record type (docs/records.md section
+// A mapping file says how the columns of an export become the slots of a record type (docs/specification/records.md section
 // 3). The registry writes it in TOML. The whole file is checked before any row is read.
 
 #include <absl/status/statusor.h>

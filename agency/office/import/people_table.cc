@@ -64,8 +64,9 @@ absl::StatusOr<PeopleTable> PeopleTable::Open(const TableFile& file, const ident
     const identity::Slot* const slot = people.slots_.emplace_back(SlotNamed(type, column.written));
     if (slot != nullptr) options.chosen[column.name] = slot->name;
     if (slot != nullptr || (column.written.empty() && (column.filled == 0 || sample.is_workbook))) continue;
-    return absl::InvalidArgumentError(fmt::format(
-        "column \"{}\": a {} has no such attribute: docs/records.md has the names", column.name, type.name));
+    return absl::InvalidArgumentError(
+        fmt::format("column \"{}\": a {} has no such attribute: docs/specification/records.md has the names",
+                    column.name, type.name));
   }
   ASSIGN_OR_RETURN(people.table_, Table::Open(file, sample.settings, score));
   ASSIGN_OR_RETURN(people.proposal_, ProposeMapping(std::move(sample), options));

@@ -1,5 +1,5 @@
 #pragma once
-// Dates as tables have them (docs/records.md section 2.5): with a time, with the name of the month, without
+// Dates as tables have them (docs/specification/records.md section 2.5): with a time, with the name of the month, without
 // separators, or as a spreadsheet's day number. Pure and thread-safe.
 
 #include <string_view>

@@ -108,7 +108,7 @@ absl::StatusOr<MergeResult> MergeOffice(Registrar& registrar, Vault& vault, cons
       (own.status_lists_url.empty() || !LoadSigner(own).ok())) {
     return absl::FailedPreconditionError(
         "that office has status lists, which this one must go on signing: give this profile `status_lists` "
-        "and a signer first (docs/documents.md)");
+        "and a signer first (docs/specification/documents.md)");
   }
   {
     const absl::StatusOr<std::unique_ptr<Vault>> source =

@@ -1,5 +1,5 @@
 #pragma once
-// Logging in by OpenID Connect: the authorization code flow with PKCE (docs/national.md#log-in).
+// Logging in by OpenID Connect: the authorization code flow with PKCE (docs/operating/national.md#log-in).
 //
 // Tokens come straight from the provider, over TLS. So its certificate vouches for them, and their signatures are not checked
 // (OpenID Connect Core 3.1.3.7).

@@ -1,5 +1,5 @@
 #pragma once
-// Deaths in this vault and partners' notices, and for which offices each waits (docs/notices.md). Nothing here changes a record.
+// Deaths in this vault and partners' notices, and for which offices each waits (docs/guides/notices.md). Nothing here changes a record.
 
 #include <absl/status/statusor.h>
 

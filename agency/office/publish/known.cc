@@ -167,7 +167,8 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
       "right one, or a backup (symbolon records restore). Have you just restored your newest backup? Then "
       "publish the whole register with --revoke-lost. If it is the right vault, somebody else has your key: "
       "do "
-      "at once what docs/runbooks.md says about a stolen key. `symbolon publish` with --revoke-lost lists "
+      "at once what docs/operating/runbooks.md says about a stolen key. `symbolon publish` with "
+      "--revoke-lost lists "
       "everything, and asks before it revokes what the vault lacks",
       WhatIsLost(lost), kSecondOffice, vault.file()));
 }

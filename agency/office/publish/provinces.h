@@ -8,7 +8,7 @@
 namespace symbolon::office {
 
 // The codes of those names that are known in the country (alpha-3). If `country` is empty, it is the one that has most of the
-// names. The level is that of docs/records.md section 2.6.
+// names. The level is that of docs/specification/records.md section 2.6.
 std::map<std::string, std::string> ProvinceCodes(const std::vector<std::string>& names,
                                                  const std::string& country);
 

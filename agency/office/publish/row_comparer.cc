@@ -15,7 +15,7 @@ constexpr size_t kMostWindows = 4;
 // In a shuffled table, windows are read in vain. So each one must be earned, by this many unchanged rows.
 constexpr uint64_t kPriceOfWindow = 1024, kMostCredit = 8 * kPriceOfWindow;
 
-constexpr size_t kSecretAt = 3;  // after type and version (docs/formats.md section 14)
+constexpr size_t kSecretAt = 3;  // after type and version (docs/specification/formats.md section 14)
 
 }  // namespace
 

@@ -49,7 +49,8 @@ absl::StatusOr<std::string> EventOfTrigger(const documents::Json& claims, ByteVi
       std::ranges::all_of(*event, is_of_id))
     return *event;
   return absl::InvalidArgumentError(
-      "the token names no event, and neither does the body: forward {\"id\": payload.id} (docs/opencrvs.md)");
+      "the token names no event, and neither does the body: forward {\"id\": payload.id} "
+      "(docs/guides/opencrvs.md)");
 }
 
 int HttpStatusOf(const absl::Status& status) {
@@ -126,7 +127,7 @@ absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
   const std::optional<Trigger> trigger = TriggerOf(post.path);
   const bool for_paper = post.path == kPaperPath && parts_.signer;
   if (parts_.queue == nullptr || (!trigger && !for_paper))
-    return absl::NotFoundError("nothing is configured for this path: see docs/opencrvs.md");
+    return absl::NotFoundError("nothing is configured for this path: see docs/guides/opencrvs.md");
   ASSIGN_OR_RETURN(const documents::Json claims, CheckToken(post.authorization));
   if (for_paper) {
     ASSIGN_OR_RETURN(const documents::Json request, documents::ReadJson(post.body, "the request"));

@@ -50,7 +50,7 @@ std::optional<RecordProblem> WhyNotGiven(const identity::RecordType& type, const
   if (slot == nullptr || slot->presence == identity::Presence::kReserved) {
     return RecordProblem{
         QuotableName(name), "unknown_attribute",
-        fmt::format("A {} has no such attribute: docs/records.md has the names.", type.name)};
+        fmt::format("A {} has no such attribute: docs/specification/records.md has the names.", type.name)};
   }
   if (slot->presence != identity::Presence::kDerived) return std::nullopt;
   return RecordProblem{name, "derived_attribute", "It follows from other attributes: leave it out."};

@@ -32,8 +32,8 @@ absl::Status ReadFormFields(const TomlTable& fields, EventForm& form) {
   for (const std::string& attribute : fields.Keys()) {
     const identity::Slot* const slot = identity::FindSlot(*form.type, attribute);
     if (slot == nullptr)
-      return fields.Error(attribute,
-                          fmt::format("is no attribute of a {}: see docs/records.md", form.type->name));
+      return fields.Error(attribute, fmt::format("is no attribute of a {}: see docs/specification/records.md",
+                                                 form.type->name));
     if (slot->number == form.type->key_slot) return fields.Error(attribute, "is always that of OpenCRVS");
     if (slot->presence == identity::Presence::kDerived || slot->presence == identity::Presence::kReserved)
       return fields.Error(attribute, "cannot come from a field");
@@ -53,7 +53,8 @@ absl::Status ReadFormValues(const TomlTable& values, EventForm& form) {
     RETURN_IF_ERROR(ReadTextsInto(values, attribute, form.values[attribute]));
     for (const auto& [option, value] : form.values[attribute]) {
       if (!identity::CanonicalValue(*identity::FindSlot(*form.type, attribute), value).ok())
-        return values.Error(attribute, fmt::format("cannot be \"{}\": see docs/records.md", value));
+        return values.Error(attribute,
+                            fmt::format("cannot be \"{}\": see docs/specification/records.md", value));
     }
   }
   return absl::OkStatus();

@@ -271,7 +271,8 @@ std::string_view RowSentence(std::string_view reason) {
   if (reason == kNeedsDecision) {
     return "This may be a record that was revoked, suspended or corrected, and the vault cannot tell. "
            "Compare it with "
-           "the register, and publish it with --decide valid, suspended or revoked (docs/recovery.md).";
+           "the register, and publish it with --decide valid, suspended or revoked "
+           "(docs/guides/recovery.md).";
   }
   for (const auto code : {identity::RejectCode::kChangedNumber, identity::RejectCode::kAfterRegistration,
                           identity::RejectCode::kNoLatinFamilyName}) {

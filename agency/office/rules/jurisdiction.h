@@ -1,5 +1,5 @@
 #pragma once
-// What an office may do with the records of others, in a vault that has many (docs/national.md#offices).
+// What an office may do with the records of others, in a vault that has many (docs/operating/national.md#offices).
 
 #include <absl/status/status.h>
 

@@ -2,7 +2,7 @@
 // An index in SQLite from random hashes to numbers, which does not slow down as it grows. A hash may have many numbers.
 //
 // A B-tree writes a page for each random key. Here each addition is written in order, as a run, and eight runs of a size are
-// merged into one. A run that is asked often gets a filter in memory. docs/formats.md section 14 has the tables.
+// merged into one. A run that is asked often gets a filter in memory. docs/specification/formats.md section 14 has the tables.
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/statusor.h>

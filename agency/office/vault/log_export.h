@@ -1,5 +1,5 @@
 #pragma once
-// The log of an office for its auditor: pages of it, exports, and the check of an export (docs/clerks.md).
+// The log of an office for its auditor: pages of it, exports, and the check of an export (docs/guides/clerks.md).
 
 #include <absl/status/statusor.h>
 

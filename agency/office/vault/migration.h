@@ -1,5 +1,5 @@
 #pragma once
-// Moves a vault from its file into an empty database of PostgreSQL (docs/national.md#moving-in).
+// Moves a vault from its file into an empty database of PostgreSQL (docs/operating/national.md#moving-in).
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a vault keeps about deaths and notices (docs/notices.md). office/notices has the rules.
+// What a vault keeps about deaths and notices (docs/guides/notices.md). office/notices has the rules.
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// The log in a vault: who has done what with which records, when and why (docs/clerks.md). Its lines are a hash chain, and
+// The log in a vault: who has done what with which records, when and why (docs/guides/clerks.md). Its lines are a hash chain, and
 // are sealed with the vault's key. Reasons in free text lie beside it, so that they can be destroyed.
 
 #include <absl/status/statusor.h>

@@ -144,7 +144,7 @@ class Postgres final : public Database {
                     format));
   }
 
-  // That is left to the server (docs/national.md#what-the-database-knows).
+  // That is left to the server (docs/operating/national.md#what-the-database-knows).
   absl::Status PurgeDeleted() override { return absl::OkStatus(); }
 
  private:

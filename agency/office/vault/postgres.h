@@ -1,5 +1,5 @@
 #pragma once
-// A Database on a PostgreSQL server, version 14 or later, through libpq (docs/national.md).
+// A Database on a PostgreSQL server, version 14 or later, through libpq (docs/operating/national.md).
 //
 // A commit counts only when the server's synchronous standbys have it. A connection that breaks is made anew, but never within
 // a transaction or a turn. Errors of the link are Unavailable, with the reason `database_unavailable`.

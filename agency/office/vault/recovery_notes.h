@@ -1,5 +1,5 @@
 #pragma once
-// What a vault keeps about changes that it has not made itself, until a person decides (docs/recovery.md).
+// What a vault keeps about changes that it has not made itself, until a person decides (docs/guides/recovery.md).
 
 #include <absl/status/statusor.h>
 

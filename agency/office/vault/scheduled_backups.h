@@ -1,5 +1,5 @@
 #pragma once
-// Backs a vault up to a second place while a desk or a service runs (docs/recovery.md).
+// Backs a vault up to a second place while a desk or a service runs (docs/guides/recovery.md).
 
 #include <absl/status/statusor.h>
 

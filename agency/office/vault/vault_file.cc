@@ -177,7 +177,8 @@ absl::Status Vault::NoteRestored() {
 absl::Status Vault::CheckIsFile() const {
   if (!is_on_server()) return absl::OkStatus();
   return absl::FailedPreconditionError(
-      "this vault is on PostgreSQL: back it up with that server's own tools (docs/national.md#backups)");
+      "this vault is on PostgreSQL: back it up with that server's own tools "
+      "(docs/operating/national.md#backups)");
 }
 
 absl::Status Vault::BackUp(const std::string& file, ByteView passphrase) {

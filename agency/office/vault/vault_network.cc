@@ -50,7 +50,7 @@ absl::Status Vault::CheckNetwork(const Digest& network) {
                          : file() + " belongs to another network, where its numbers mean other records: give "
                                     "the profile of that network, or "
                                     "move it away. If this network is its successor: symbolon records "
-                                    "reattest (docs/lost-majority.md)"),
+                                    "reattest (docs/operating/lost-majority.md)"),
       "other_network");
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The limits of the service. docs/service.md states them.
+// The limits of the service. docs/reference/service.md states them.
 
 #include <chrono>
 #include <cstddef>

@@ -1,4 +1,4 @@
-// What the stewards can decide, and the registry that follows (docs/formats.md section 4.1). All throw Malformed.
+// What the stewards can decide, and the registry that follows (docs/specification/formats.md section 4.1). All throw Malformed.
 import { Malformed, MAX_U64, need, type Reader, sorted } from './bytes.js';
 import { type Configuration, decidedMembers, votes } from './configuration.js';
 import {

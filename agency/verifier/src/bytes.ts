@@ -1,4 +1,4 @@
-// The notation of docs/formats.md section 1.
+// The notation of docs/specification/formats.md section 1.
 import { bytesToHex, concatBytes } from '@noble/hashes/utils';
 
 export { bytesToHex as toHex, concatBytes as concat, hexToBytes as fromHex } from '@noble/hashes/utils';

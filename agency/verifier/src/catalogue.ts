@@ -1,4 +1,4 @@
-// The record types of docs/records.md section 1. A test compares them with samples/catalogue.json.
+// The record types of docs/specification/records.md section 1. A test compares them with samples/catalogue.json.
 
 export interface RecordType {
   number: number;

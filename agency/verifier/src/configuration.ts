@@ -1,4 +1,4 @@
-// The nodes in force, and the steps by which they follow the decisions (docs/formats.md section 7.2).
+// The nodes in force, and the steps by which they follow the decisions (docs/specification/formats.md section 7.2).
 import { ascends, Reader, sorted } from './bytes.js';
 import { LEARNER, MAX_MEMBERS, type Registry, REMOVED, same, VOTER } from './registry.js';
 

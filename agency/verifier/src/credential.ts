@@ -1,4 +1,4 @@
-// The holder's file (docs/formats.md section 10.5).
+// The holder's file (docs/specification/formats.md section 10.5).
 import { fromHex, need, Reader } from './bytes.js';
 import { isReserved, RECORD_TYPES, type RecordType } from './catalogue.js';
 import { isObject, printable, readJsonFile } from './json.js';

@@ -1,4 +1,4 @@
-// Ed25519 under the strict rule of docs/formats.md section 11. The library's own `verify` multiplies by the cofactor, and so
+// Ed25519 under the strict rule of docs/specification/formats.md section 11. The library's own `verify` multiplies by the cofactor, and so
 // accepts signatures that the nodes refuse.
 import { ed25519 } from '@noble/curves/ed25519';
 import { bytesToNumberLE } from '@noble/curves/utils';

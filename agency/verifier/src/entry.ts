@@ -1,4 +1,4 @@
-// Entry headers and signed batches (docs/formats.md sections 5 and 7). The readers throw Malformed.
+// Entry headers and signed batches (docs/specification/formats.md sections 5 and 7). The readers throw Malformed.
 import { equal, fromLatin1, MAX_U64, Reader } from './bytes.js';
 
 export const [BATCH, DECISION, CONFIGURATION] = [1, 3, 4];

@@ -1,4 +1,4 @@
-// Signed heads (docs/formats.md section 9).
+// Signed heads (docs/specification/formats.md section 9).
 import { concat, fromHex, label, Reader, u64 } from './bytes.js';
 
 export interface Signature {

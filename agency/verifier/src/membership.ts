@@ -1,4 +1,4 @@
-// From the genesis to the present, by the member headers (docs/formats.md section 4.2). All throw Malformed.
+// From the genesis to the present, by the member headers (docs/specification/formats.md section 4.2). All throw Malformed.
 import { sha256 } from '@noble/hashes/sha2';
 import { type Action, carryOut, readAction, rulesOf } from './actions.js';
 import { ascends, concat, label, need, Reader, toHex } from './bytes.js';

@@ -1,4 +1,4 @@
-// The trees of RFC 6962 (docs/formats.md section 2).
+// The trees of RFC 6962 (docs/specification/formats.md section 2).
 import { sha256 } from '@noble/hashes/sha2';
 import { concat } from './bytes.js';
 import { Refusal } from './verdicts.js';

@@ -1,4 +1,4 @@
-// The bytes and texts of a presentation (docs/formats.md sections 10.2 to 10.4). The readers throw Malformed.
+// The bytes and texts of a presentation (docs/specification/formats.md sections 10.2 to 10.4). The readers throw Malformed.
 import { ascends, concat, label, Malformed, need, Reader, u64, u8 } from './bytes.js';
 import { SLOT_COUNT } from './catalogue.js';
 import { readSignatures, type Signature } from './head.js';

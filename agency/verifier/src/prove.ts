@@ -1,4 +1,4 @@
-// Whether a record is genuine: steps 2 to 6 of docs/formats.md section 10.4. All throw a Refusal.
+// Whether a record is genuine: steps 2 to 6 of docs/specification/formats.md section 10.4. All throw a Refusal.
 import { concat, equal, fromHex, label, Malformed, tag, u32 } from './bytes.js';
 import { findRecordType, type RecordType } from './catalogue.js';
 import { isSignedBy } from './ed25519.js';

@@ -1,4 +1,4 @@
-// The tree of a record's attributes (docs/formats.md sections 3 and 10.4).
+// The tree of a record's attributes (docs/specification/formats.md sections 3 and 10.4).
 import { hmac } from '@noble/hashes/hmac';
 import { sha512 } from '@noble/hashes/sha2';
 import { concat, fromLatin1, label, tag, toHex, u16, u8 } from './bytes.js';

@@ -1,4 +1,4 @@
-// Who the members are, and their keys (docs/formats.md sections 4 and 15.1). Keys and digests are in hexadecimal.
+// Who the members are, and their keys (docs/specification/formats.md sections 4 and 15.1). Keys and digests are in hexadecimal.
 import { type Reader, toLatin1 } from './bytes.js';
 
 export const [VOTER, LEARNER, REMOVED] = [1, 2, 3];

@@ -1,4 +1,4 @@
-// The rules that every registry keeps (docs/formats.md sections 4 and 15.1).
+// The rules that every registry keeps (docs/specification/formats.md sections 4 and 15.1).
 import { ristretto255 } from '@noble/curves/ed25519';
 import { ascends, equal, fromHex, fromLatin1, need } from './bytes.js';
 import { isRecordType } from './catalogue.js';

@@ -1,4 +1,4 @@
-// The compressed form of the status register (docs/formats.md section 8.1).
+// The compressed form of the status register (docs/specification/formats.md section 8.1).
 import type { Reader } from './bytes.js';
 
 const MAX_RUNS = 2 ** 20;

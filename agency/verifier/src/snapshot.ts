@@ -1,4 +1,4 @@
-// A status snapshot under a head that the voters have signed (docs/formats.md section 8.1).
+// A status snapshot under a head that the voters have signed (docs/specification/formats.md section 8.1).
 import { need } from './bytes.js';
 import { needArgument, withErrorCode } from './error.js';
 import { Statuses } from './statuses.js';

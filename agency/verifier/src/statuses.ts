@@ -1,4 +1,4 @@
-// The status register (docs/formats.md section 8), as a snapshot holds it. All throw Malformed.
+// The status register (docs/specification/formats.md section 8), as a snapshot holds it. All throw Malformed.
 import { equal, need, Reader, tag, u64 } from './bytes.js';
 import { readSignedHead, type SignedHead } from './head.js';
 import { leafHash, rootOf } from './merkle.js';

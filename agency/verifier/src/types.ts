@@ -1,4 +1,4 @@
-// What callers give and get. Results have the field names of `symbolon --json verify` (docs/json-output.md).
+// What callers give and get. Results have the field names of `symbolon --json verify` (docs/reference/json-output.md).
 
 /** A moment: a `Date`, or milliseconds since 1970. */
 export type Time = Date | number;
@@ -88,7 +88,7 @@ export interface Result extends Partial<Facts> {
   ok: boolean;
   verified: boolean;
   answer: Answer;
-  /** A name of docs/verdicts.md, or `not_supported` for an SD-JWT credential, a seal or a passport. */
+  /** A name of docs/specification/verdicts.md, or `not_supported` for an SD-JWT credential, a seal or a passport. */
   reason: string;
   /** The reason in English. */
   sentence: string;

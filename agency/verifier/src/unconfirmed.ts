@@ -1,4 +1,4 @@
-// The lines of the printed certificates, to say which of them a code does not confirm (docs/certificates.md).
+// The lines of the printed certificates, to say which of them a code does not confirm (docs/guides/certificates.md).
 import type { RecordType } from './catalogue.js';
 import type { UnconfirmedLine } from './types.js';
 

@@ -1,4 +1,4 @@
-// The reasons of docs/verdicts.md that an offline verifier can give, and `not_supported`.
+// The reasons of docs/specification/verdicts.md that an offline verifier can give, and `not_supported`.
 import type { Answer } from './types.js';
 
 export const VERDICTS = {

@@ -1,4 +1,4 @@
-// The verdict on a presentation, offline (docs/formats.md section 10.4).
+// The verdict on a presentation, offline (docs/specification/formats.md section 10.4).
 import { fromLatin1, Malformed } from './bytes.js';
 import { needArgument, needOptions } from './error.js';
 import { otherDocument } from './other_documents.js';

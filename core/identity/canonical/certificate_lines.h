@@ -1,5 +1,5 @@
 #pragma once
-// The lines of a certificate without a code that the look-up profile `certificate` confirms (docs/records.md section 2.9). Pure.
+// The lines of a certificate without a code that the look-up profile `certificate` confirms (docs/specification/records.md section 2.9). Pure.
 
 #include <string>
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of `country` (docs/records.md section 2.6): three letters of ISO 3166-1 or of Doc 9303-3
+// Canonical form of `country` (docs/specification/records.md section 2.6): three letters of ISO 3166-1 or of Doc 9303-3
 // section 5.
 
 #include "identity/canonical/text.h"

@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of `date` and `partial_date` (docs/records.md section 2.5): ten bytes YYYY-MM-DD of the
+// Canonical form of `date` and `partial_date` (docs/specification/records.md section 2.5): ten bytes YYYY-MM-DD of the
 // proleptic Gregorian calendar, with XX or XXXX for unknown parts. The mapping file declares order and
 // calendar. Nothing is guessed.
 

@@ -1,5 +1,5 @@
 #pragma once
-// The field family_names (docs/records.md section 2.9): one of two family names is enough, whether the register has both or the
+// The field family_names (docs/specification/records.md section 2.9): one of two family names is enough, whether the register has both or the
 // person says both. Tags of these values are published, so the rules never change. Pure.
 
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// A name in any script, without what people type differently: case, accents and separators (docs/records.md section 2.9). Tags of
+// A name in any script, without what people type differently: case, accents and separators (docs/specification/records.md section 2.9). Tags of
 // these values are published, so the rules never change. Pure.
 
 #include <vector>

@@ -1,5 +1,5 @@
 #pragma once
-// A person's name as it is heard (docs/records.md section 2.9): Mohammed, Muhammad and Mohamed are the same.
+// A person's name as it is heard (docs/specification/records.md section 2.9): Mohammed, Muhammad and Mohamed are the same.
 // Tags of these values are published, so the rules never change. Better rules get a profile of their own. Pure.
 
 #include <vector>

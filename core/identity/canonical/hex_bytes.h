@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of `bytes` (docs/records.md section 2.7): raw bytes, which files write in hexadecimal.
+// Canonical form of `bytes` (docs/specification/records.md section 2.7): raw bytes, which files write in hexadecimal.
 
 #include "identity/canonical/text.h"
 

@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of `latin_name` (docs/records.md section 2.3): the name as an MRZ would have it if it had
+// Canonical form of `latin_name` (docs/specification/records.md section 2.3): the name as an MRZ would have it if it had
 // room (ICAO Doc 9303-3 sections 4.6 and 6). Two desks that hear or read the same name may type it
 // differently. Their names have the same canonical form.
 

@@ -1,5 +1,5 @@
 #pragma once
-// Look-up profiles v1 (docs/records.md section 2.9). A profile says by which attributes a person without a
+// Look-up profiles v1 (docs/specification/records.md section 2.9). A profile says by which attributes a person without a
 // document can be found, and which bytes go into the blind evaluation. Pure.
 
 #include <functional>

@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of `mrz` (docs/records.md section 2.1): the lines of a machine-readable zone as printed,
+// Canonical form of `mrz` (docs/specification/records.md section 2.1): the lines of a machine-readable zone as printed,
 // joined by U+000A. They must have a format of ICAO Doc 9303 parts 4-7 and correct check digits (part 3
 // section 4.9).
 

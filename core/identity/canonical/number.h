@@ -1,5 +1,5 @@
 #pragma once
-// Canonical forms of `number` and `integer` (docs/records.md section 2.7).
+// Canonical forms of `number` and `integer` (docs/specification/records.md section 2.7).
 
 #include "identity/canonical/text.h"
 

@@ -1,5 +1,5 @@
 #pragma once
-// Numbers with letters of any script, as an office reads them (docs/records.md section 2.7). For a number that
+// Numbers with letters of any script, as an office reads them (docs/specification/records.md section 2.7). For a number that
 // CanonicalNumber() takes, the results are those of number.h. Any other needs a digit.
 
 #include "identity/canonical/text.h"

@@ -8,7 +8,7 @@
 
 namespace symbolon::identity {
 
-// The names (ReasonName) are published in docs/records.md and never change. The numbers may change, so they
+// The names (ReasonName) are published in docs/specification/records.md and never change. The numbers may change, so they
 // must not leave the process.
 enum class RejectCode : uint8_t {
   // A value.

@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of a sex slot (docs/records.md section 2.6): M, F, or X for unspecified.
+// Canonical form of a sex slot (docs/specification/records.md section 2.6): M, F, or X for unspecified.
 
 #include "identity/canonical/text.h"
 

@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of a subdivision code (docs/records.md section 2.6): ISO 3166-2, "TH-10".
+// Canonical form of a subdivision code (docs/specification/records.md section 2.6): ISO 3166-2, "TH-10".
 
 #include "identity/canonical/text.h"
 

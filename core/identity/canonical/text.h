@@ -1,5 +1,5 @@
 #pragma once
-// Canonical form of `text` and `name` (docs/records.md section 2.1): the text as registered, so that a court
+// Canonical form of `text` and `name` (docs/specification/records.md section 2.1): the text as registered, so that a court
 // can read it. Only white space and invisible characters are normalised.
 
 #include "identity/canonical/unicode.h"

@@ -1,7 +1,7 @@
 #pragma once
 // The catalogue of record types, version 1: which attributes a record of each type has, and in which slots.
 //
-// Each type has one file (birth.cc, ...) with its whole schema. docs/records.md prints the same tables and
+// Each type has one file (birth.cc, ...) with its whole schema. docs/specification/records.md prints the same tables and
 // says what each slot means. The number, name and value type of a slot never change within a version: a type
 // that changes gets a new version. All data is constant and lives as long as the program. Thread-safe.
 
@@ -18,7 +18,7 @@ struct Record;
 
 inline constexpr size_t kSlotCount = 32;
 
-// What a value is. This decides its canonical form (docs/records.md section 2).
+// What a value is. This decides its canonical form (docs/specification/records.md section 2).
 enum class ValueType : uint8_t {
   kReserved,  // the slot is always absent
   kText,

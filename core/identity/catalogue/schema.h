@@ -11,7 +11,7 @@ namespace symbolon::identity::catalogue {
 inline constexpr std::string_view kSexValues[] = {"M", "F", "X"};  // X: unspecified, "<" in an MRZ
 inline constexpr std::string_view kBooleanValues[] = {"true", "false"};
 
-// Formulas of derived slots. docs/records.md section 1 says what each slot tells.
+// Formulas of derived slots. docs/specification/records.md section 1 says what each slot tells.
 std::optional<Bytes> BirthYear(const Record& record);
 std::optional<Bytes> LateRegistration(const Record& birth);
 std::optional<Bytes> ParentsKnown(const Record& birth);

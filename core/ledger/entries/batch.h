@@ -1,5 +1,5 @@
 #pragma once
-// A batch: attestations that an issuer signs together (docs/formats.md section 5). The signed header is the
+// A batch: attestations that an issuer signs together (docs/specification/formats.md section 5). The signed header is the
 // entry's payload; commitments and look-up tags are its body, bound to the header by two parallel trees.
 
 #include <absl/status/statusor.h>

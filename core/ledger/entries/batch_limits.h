@@ -1,5 +1,5 @@
 #pragma once
-// Limits of a batch, fixed by docs/formats.md section 5.
+// Limits of a batch, fixed by docs/specification/formats.md section 5.
 
 #include <cstddef>
 #include <cstdint>

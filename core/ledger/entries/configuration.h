@@ -1,6 +1,6 @@
 #pragma once
 // A configuration entry: the whole set of nodes that Raft counts with from this entry on, committed or not
-// (docs/formats.md section 7.2). It is the leader's, carries out a decision of the stewards, and names it.
+// (docs/specification/formats.md section 7.2). It is the leader's, carries out a decision of the stewards, and names it.
 
 #include <absl/status/statusor.h>
 

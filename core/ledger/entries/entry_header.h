@@ -1,6 +1,6 @@
 #pragma once
 // The header of an entry. It is replicated, hashed into the ledger tree and kept for ever, exactly as its leader
-// made it (docs/formats.md section 7). The roots in its payload bind the body of a batch to it.
+// made it (docs/specification/formats.md section 7). The roots in its payload bind the body of a batch to it.
 
 #include <absl/status/statusor.h>
 
@@ -30,7 +30,7 @@ inline constexpr size_t kMaxEntryHeaderSize = 0xffff;
 inline constexpr size_t kEntryHeaderOverhead = 16 + 8 + 8 + 8 + 1 + 8 + 4 + 2;
 inline constexpr size_t kMaxPayloadSize = kMaxEntryHeaderSize - kEntryHeaderOverhead;
 
-// The newest rules for entries that this program knows (docs/formats.md section 7.4). Whoever changes how entries are
+// The newest rules for entries that this program knows (docs/specification/formats.md section 7.4). Whoever changes how entries are
 // judged gives the new rules the next number, and leaves entries of older ones as they were. A test links another
 // newest_rules.cc to get the next version of the programs.
 extern const uint8_t kNewestRules;

@@ -1,5 +1,5 @@
 #pragma once
-// A decision: what a threshold of the stewards has signed to be changed in the registry (docs/formats.md
+// A decision: what a threshold of the stewards has signed to be changed in the registry (docs/specification/formats.md
 // section 4.1). Whether it may be is for the membership to say (ledger/members/membership.h).
 
 #include <absl/status/statusor.h>

@@ -1,6 +1,6 @@
 #pragma once
 // A status transaction: an issuer revokes, suspends, reinstates or supersedes attestations of its own
-// (docs/formats.md section 6). Its changes are all made or none.
+// (docs/specification/formats.md section 6). Its changes are all made or none.
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// A tag transaction: an issuer gives attestations of its own new look-up tags, beside those that they have (docs/formats.md
+// A tag transaction: an issuer gives attestations of its own new look-up tags, beside those that they have (docs/specification/formats.md
 // section 6.1). It does so when its keys for look-ups change. The tags are the entry's body.
 
 #include <absl/status/statusor.h>

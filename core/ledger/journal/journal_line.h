@@ -1,5 +1,5 @@
 #pragma once
-// The journal of look-ups: what an issuer's node writes down about a question before it answers (docs/formats.md section 16).
+// The journal of look-ups: what an issuer's node writes down about a question before it answers (docs/specification/formats.md section 16).
 // It says who asked, when, how much and what for. It cannot say for whom, because the node does not learn that.
 //
 // Each day has a file of text lines. The first one says how the journal stood before this day. Each other line is a leaf of one

@@ -1,6 +1,6 @@
 #pragma once
 // The keys of the clients that an agency admits by itself, and those that it has revoked, signed by one of its stewards
-// (docs/formats.md section 4.3). It is no entry of the ledger.
+// (docs/specification/formats.md section 4.3). It is no entry of the ledger.
 //
 // Lists only grow: a key is added, and later revoked. So they need no order. Whoever has several admits what one of them admits and
 // none revokes, and no old or concurrent list can bring a key back.

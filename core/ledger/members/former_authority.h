@@ -1,5 +1,5 @@
 #pragma once
-// What becomes of an agency's certificate authority that a decision replaces (docs/authorities.md). No rule for entries depends on it.
+// What becomes of an agency's certificate authority that a decision replaces (docs/operating/authorities.md). No rule for entries depends on it.
 
 #include <cstdint>
 

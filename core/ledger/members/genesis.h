@@ -1,5 +1,5 @@
 #pragma once
-// The genesis: the first statement of a network, whose hash is the network id (docs/formats.md section 4).
+// The genesis: the first statement of a network, whose hash is the network id (docs/specification/formats.md section 4).
 
 #include <absl/status/statusor.h>
 

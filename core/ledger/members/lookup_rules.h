@@ -1,6 +1,6 @@
 #pragma once
 // How an agency's records are found without a document: the keys with which it answers, and who may ask how often
-// (docs/formats.md section 15). A value, part of the registry.
+// (docs/specification/formats.md section 15). A value, part of the registry.
 
 #include <absl/status/status.h>
 
@@ -18,7 +18,7 @@ namespace symbolon::ledger {
 // The public key with which the look-up tags of one record type and profile are made.
 struct LookupKey {
   uint16_t record_type = 0;
-  uint16_t profile = 0;  // docs/records.md section 2.9
+  uint16_t profile = 0;  // docs/specification/records.md section 2.9
   uint32_t epoch = 0;    // >= 1; of one record type and profile there are at most two at a time
   Digest key{};          // an element of ristretto255
   auto operator<=>(const LookupKey&) const = default;

@@ -1,5 +1,5 @@
 #pragma once
-// Who the nodes are. Two things must not be mixed up (docs/governance.md):
+// Who the nodes are. Two things must not be mixed up (docs/operating/governance.md):
 //
 //   decided    the registry: what the stewards' decisions, in the ledger's order, have made of the genesis
 //   in force   the configuration that Raft counts with, as of the entries applied
@@ -59,7 +59,7 @@ struct Membership {
 
 Membership MembershipAtGenesis(const Genesis& genesis, ByteView genesis_bytes);
 
-// The verdict on a decision, by the rules of docs/verdicts.md.
+// The verdict on a decision, by the rules of docs/specification/verdicts.md.
 Verdict JudgeDecision(const Membership& now, const Decision& decision, SignatureMemo* memo = nullptr);
 // The same for what is proposed, before the stewards sign it.
 Verdict JudgeAction(const Membership& now, const Action& action);

@@ -1,4 +1,4 @@
-// What the stewards may decide, and what becomes of the registry by it; in the order of docs/verdicts.md.
+// What the stewards may decide, and what becomes of the registry by it; in the order of docs/specification/verdicts.md.
 
 #include <algorithm>
 #include <map>

@@ -1,5 +1,5 @@
 #pragma once
-// The chained digests that make gaps in the history of members visible (docs/formats.md section 4.2). For the .cc
+// The chained digests that make gaps in the history of members visible (docs/specification/formats.md section 4.2). For the .cc
 // files of this folder.
 
 #include "base/encoding.h"

@@ -1,5 +1,5 @@
 #pragma once
-// The registry: who the members are, what they may do, and with which keys (docs/formats.md section 4).
+// The registry: who the members are, what they may do, and with which keys (docs/specification/formats.md section 4).
 // A value: cheap queries over plain vectors, no index to keep in step. Thread-safe while nobody writes.
 
 #include <absl/status/status.h>
@@ -138,7 +138,7 @@ struct Registry : Policy {
 // Brings every list into the order that the format asks for.
 void SortRegistry(Registry& registry);
 
-// Every rule of docs/formats.md section 4; InvalidArgument naming agency, field and rule.
+// Every rule of docs/specification/formats.md section 4; InvalidArgument naming agency, field and rule.
 absl::Status CheckRegistry(const Registry& registry);
 
 // The rules for what one node says of itself; InvalidArgument naming the field.

@@ -1,4 +1,4 @@
-// CheckRegistry: the rules of docs/formats.md section 4, and messages that name agency and field.
+// CheckRegistry: the rules of docs/specification/formats.md section 4, and messages that name agency and field.
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 // An attestation proof: everything that a node knows about one attestation number, in a form that needs no trust in the
-// node (docs/formats.md section 10).
+// node (docs/specification/formats.md section 10).
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Two signed heads of one network that cannot both be true (docs/formats.md section 9.5). Whoever knows the members can
+// Two signed heads of one network that cannot both be true (docs/specification/formats.md section 9.5). Whoever knows the members can
 // check it alone, at any time.
 
 #include <absl/status/statusor.h>

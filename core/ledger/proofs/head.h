@@ -1,6 +1,6 @@
 #pragma once
 // A head describes the ledger right after one entry. The voters sign it with their log keys, and one signed head
-// proves entries, status and members at that size (docs/formats.md section 9). The leader names the size. The head is
+// proves entries, status and members at that size (docs/specification/formats.md section 9). The leader names the size. The head is
 // final when more than half of the voters have signed.
 
 #include <absl/status/statusor.h>

@@ -11,7 +11,7 @@
 
 namespace symbolon::ledger {
 
-// path8 of docs/formats.md: a count of one byte and so many hashes. At most 255.
+// path8 of docs/specification/formats.md: a count of one byte and so many hashes. At most 255.
 void WritePath(std::span<const Digest> path, Writer& out);
 std::vector<Digest> ReadPath(Reader& in, const char* field);
 

@@ -1,5 +1,5 @@
 #pragma once
-// A receipt: offline proof that an entry is in the ledger (docs/formats.md section 10). It shows that the ledger holds
+// A receipt: offline proof that an entry is in the ledger (docs/specification/formats.md section 10). It shows that the ledger holds
 // the entry and that its signer had the right to sign. Whether the nodes accepted the entry, and its status since, only
 // an attestation proof shows.
 

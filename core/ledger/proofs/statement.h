@@ -1,7 +1,7 @@
 #pragma once
 // A statement about one attestation: the smallest thing that shows its status without a network. Voters sign it when somebody
 // asks for it. With the signatures of a majority it proves what it says; without any, it only tells which attestation is
-// meant (docs/formats.md section 10).
+// meant (docs/specification/formats.md section 10).
 
 #include <absl/status/statusor.h>
 

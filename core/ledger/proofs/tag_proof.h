@@ -1,5 +1,5 @@
 #pragma once
-// A tag proof: the issuer of an attestation says that it carries a look-up tag (docs/formats.md section 10.6). Together with the
+// A tag proof: the issuer of an attestation says that it carries a look-up tag (docs/specification/formats.md section 10.6). Together with the
 // attestation proof it needs no trust in the node that looked for the tag.
 
 #include <absl/status/statusor.h>

@@ -1,5 +1,5 @@
 #pragma once
-// What a node sends of the status snapshot: segments and updates (docs/formats.md section 8.1). Segments may be of different
+// What a node sends of the status snapshot: segments and updates (docs/specification/formats.md section 8.1). Segments may be of different
 // moments and from different nodes, because one update brings them all to one signed head.
 
 #include <absl/status/statusor.h>

@@ -1,5 +1,5 @@
 #pragma once
-// Statuses as runs of numbers, and their compressed form (docs/formats.md section 8.1). A run costs about two bits more than the
+// Statuses as runs of numbers, and their compressed form (docs/specification/formats.md section 8.1). A run costs about two bits more than the
 // binary logarithm of the mean distance between runs.
 
 #include <absl/status/statusor.h>

@@ -1,5 +1,5 @@
 #pragma once
-// The status of every attestation at one signed head, compressed (docs/formats.md section 8.1). Each segment carries the root of
+// The status of every attestation at one signed head, compressed (docs/specification/formats.md section 8.1). Each segment carries the root of
 // its subtree, so one answer is proved by hashing one segment.
 //
 // Nothing here verifies the head's signatures: that is Trust::VerifyHead.

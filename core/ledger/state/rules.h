@@ -1,5 +1,5 @@
 #pragma once
-// The rules for signed transactions that need no state but what is passed in, in the order of docs/verdicts.md.
+// The rules for signed transactions that need no state but what is passed in, in the order of docs/specification/verdicts.md.
 // Nodes judge entries by them, and verifiers judge the entries in receipts and proofs.
 
 #include <cstdint>

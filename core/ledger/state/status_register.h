@@ -1,6 +1,6 @@
 #pragma once
 // The status register: two bits for every attestation number, packed as in the IETF Token Status List, and a
-// Merkle tree over chunks of 64 bytes (docs/formats.md section 8). It takes about a quarter of a byte of memory for each
+// Merkle tree over chunks of 64 bytes (docs/specification/formats.md section 8). It takes about a quarter of a byte of memory for each
 // number, tree included.
 //
 // Copyable. Not thread-safe; const functions may run at the same time as each other.

@@ -71,7 +71,7 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kNothingToChange, "nothing_to_change", "It is so already."},
     {Verdict::kLastVoter, "last_voter", "It would leave the network without a voter."},
     {Verdict::kRegistryNotWellFormed, "registry_not_well_formed",
-     "The registry would break a rule of docs/formats.md section 4."},
+     "The registry would break a rule of docs/specification/formats.md section 4."},
     {Verdict::kAgencyHasNodes, "agency_has_nodes", "The agency still has nodes. They are removed first."},
     {Verdict::kTooFewNewStewards, "too_few_new_stewards",
      "The stewards who are to decide from now on have not signed: without their keys, nobody could decide "

@@ -1,6 +1,6 @@
 #pragma once
 // Every reason for which an entry, a proof or a presentation is refused. Numbers and names are stable: they are
-// stored, exported, shown by metrics and clients, and compared by audits. docs/verdicts.md has the same table, in
+// stored, exported, shown by metrics and clients, and compared by audits. docs/specification/verdicts.md has the same table, in
 // the order in which the rules are judged.
 
 #include <cstdint>
@@ -39,7 +39,7 @@ enum class Verdict : uint16_t {
   kRecordTypeNotAllowed = 42,
   kIssueTimeNotOnGrid = 43,
   kIssueTimeInFuture = 44,
-  // A body. Given before an entry exists (precheck, append); never recorded: see docs/verdicts.md.
+  // A body. Given before an entry exists (precheck, append); never recorded: see docs/specification/verdicts.md.
   kUnexpectedBody = 45,
   kMalformedBody = 46,
   kCommitmentRootMismatch = 47,

@@ -292,7 +292,7 @@ TEST_F(SdJwtVcTest, ARevokedOrSuspendedCredentialIsRefused) {
 
 // The page is the specification for a second implementation.
 TEST(DocumentsDoc, ListsEveryClaimThatIsCalledOtherwiseThanItsAttribute) {
-  std::ifstream in(SYMBOLON_SOURCE_DIR "/docs/documents.md");
+  std::ifstream in(SYMBOLON_SOURCE_DIR "/docs/specification/documents.md");
   std::ostringstream doc;
   doc << in.rdbuf();
   for (const identity::RecordType* type : identity::AllRecordTypes()) {

@@ -55,7 +55,7 @@ TEST(StatusList, EachRecordHasAPlaceOfItsOwnThatNobodyElseCanTell) {
   EXPECT_NE(StatusPlaceOf(secret, 0).index, StatusPlaceOf(Secret<32>(Filled(8)), 0).index);
 }
 
-// docs/documents.md has this example. Documents already issued rest on it: it never changes.
+// docs/specification/documents.md has this example. Documents already issued rest on it: it never changes.
 TEST(StatusList, PlacesNeverChange) {
   std::vector<uint32_t> places;
   for (uint64_t record = 0; record < 3; ++record) {

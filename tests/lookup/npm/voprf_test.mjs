@@ -25,7 +25,7 @@ async function ask(question) {
 const hex = (bytes) => Buffer.from(bytes).toString('hex');
 const unhex = (text) => Uint8Array.from(Buffer.from(text, 'hex'));
 
-// docs/formats.md section 15, in another language.
+// docs/specification/formats.md section 15, in another language.
 const elementsInProof = 3;
 function groups(list) {
   return Array.from({ length: Math.ceil(list.length / elementsInProof) },

@@ -108,7 +108,7 @@ const theirs = {
   },
 };
 
-// docs/documents.md section 3, in another language.
+// docs/specification/documents.md section 3, in another language.
 function positionsOf(secret, list) {
   const number = Buffer.alloc(8);
   number.writeBigUInt64BE(BigInt(list));

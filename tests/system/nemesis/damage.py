@@ -2,7 +2,7 @@
 import os
 
 BALLAST = 'ballast'
-MARK_BLOCK = 4096  # docs/storage.md: two generations, each in two copies
+MARK_BLOCK = 4096  # docs/specification/storage.md: two generations, each in two copies
 
 
 def fill_disk(disk, leave):

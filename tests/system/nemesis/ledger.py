@@ -11,7 +11,7 @@ def _leaf(header):
 
 
 class Ledger:
-    """The entries, all roots, and the status of every attestation at every index. Written from docs/formats.md."""
+    """The entries, all roots, and the status of every attestation at every index. Written from docs/specification/formats.md."""
 
     def __init__(self, lines):
         *self.entries, last = (json.loads(line) for line in lines)

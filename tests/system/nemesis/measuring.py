@@ -12,7 +12,7 @@ class Measurement(session.Session):
     """Counts acknowledgements while the load runs."""
 
     def load(self):
-        """One registrar for each agency, who sends again for a minute, as docs/operating.md says."""
+        """One registrar for each agency, who sends again for a minute, as docs/operating/nodes.md says."""
         return Load(self.bed, self.history_file, seed=1, registrars=1, readers=0, status_percent=0, writes_per_second=RATE,
                     call_timeout_ms=5000, give_up_ms=60_000)
 

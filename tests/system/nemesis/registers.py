@@ -1,7 +1,7 @@
 """One register for each attestation: what a history says of it, and the rules by which it changes.
 
 A number begins as absent; publishing makes it valid; a status change makes it valid, suspended or revoked, each only from
-another status, and nothing follows revoked (docs/verdicts.md: no_change, revoked_is_final).
+another status, and nothing follows revoked (docs/specification/verdicts.md: no_change, revoked_is_final).
 """
 import collections
 

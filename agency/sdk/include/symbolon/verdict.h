@@ -1,5 +1,5 @@
 #pragma once
-// What a Verifier has found. docs/verdicts.md lists the answers and reasons.
+// What a Verifier has found. docs/specification/verdicts.md lists the answers and reasons.
 
 #include <chrono>
 #include <map>

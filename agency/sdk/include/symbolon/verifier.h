@@ -1,5 +1,5 @@
 #pragma once
-// Verifies presentations, SD-JWT credentials, VDS-NC seals and passports, as `symbolon verify` does. See docs/library.md.
+// Verifies presentations, SD-JWT credentials, VDS-NC seals and passports, as `symbolon verify` does. See docs/reference/library.md.
 
 #include <chrono>
 #include <cstddef>

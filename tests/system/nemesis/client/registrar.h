@@ -1,6 +1,6 @@
 #pragma once
 // A registrar: publishes small batches and changes statuses, one operation after the other, through any node,
-// and sends again as docs/operating.md says when it does not know what became of them.
+// and sends again as docs/operating/nodes.md says when it does not know what became of them.
 
 #include <atomic>
 #include <functional>

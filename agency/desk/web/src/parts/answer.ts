@@ -1,4 +1,4 @@
-// What the program's answer about a paper means to somebody who holds it (docs/verdicts.md has all reasons).
+// What the program's answer about a paper means to somebody who holds it (docs/specification/verdicts.md has all reasons).
 import type { Json } from '../desk';
 import { hasWords, type Key, language, t, word } from '../words';
 import { BadFile } from './bad_file';

@@ -1,4 +1,4 @@
-// Which attributes the records of each type have (docs/records.md).
+// Which attributes the records of each type have (docs/specification/records.md).
 import catalogue from '../../../../../samples/catalogue.json';
 import { day, hasWords, readableName, word } from '../words';
 

@@ -6,7 +6,7 @@ export interface Permission {
   issuer: string;
   name: string;
   type: string;
-  /** How the person is described: a look-up profile (docs/records.md section 2.9). */
+  /** How the person is described: a look-up profile (docs/specification/records.md section 2.9). */
   by: string;
   purpose: string;
   per_day: number;

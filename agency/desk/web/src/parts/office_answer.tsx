@@ -27,7 +27,7 @@ export const tomorrow = () => time(new Date(Date.parse(today()) + 86_400_000).to
 const spellingsLeft = new Map<string, number>();
 const budgetOf = ({ issuer, type, purpose }: Permission) => [today(), issuer, type, purpose].join(' ');
 const SIMILAR = ['heard'];
-const MOST_SPELLINGS = 6; // that such a search asks for (docs/records.md section 2.9)
+const MOST_SPELLINGS = 6; // that such a search asks for (docs/specification/records.md section 2.9)
 
 /** What `symbolon lookup` says about one issuer. */
 function read({ found, issuers: [issuer] }: Json, by: string[]): Answer {

@@ -19,7 +19,7 @@ interface Zone {
   expiry_date: string;
 }
 
-/** What `verify` has found about a machine-readable zone (docs/passports.md). */
+/** What `verify` has found about a machine-readable zone (docs/guides/passports.md). */
 export interface Passport {
   outcome: string;
   why: string;

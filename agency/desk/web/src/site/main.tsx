@@ -1,4 +1,4 @@
-// The public check page (docs/check-page.md).
+// The public check page (docs/guides/check-page.md).
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { loadReader } from '../parts/codes';
