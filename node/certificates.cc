@@ -62,7 +62,8 @@ std::optional<api::Warning> IssuerWarning(const Context& context) {
   const std::string chain = context.files.tls.Get()->certificate_chain;
   if (api::CheckClientCertificate(chain, own->present).ok()) return std::nullopt;
   const std::string remedy = fmt::format(
-      "Put one of the registered authority into {}: docs/operating/runbooks.md#a-new-certificate-authority.",
+      "Put one of the registered authority into {}: "
+      "docs/operating/authorities.md#a-new-certificate-authority.",
       context.config.certificate_file);
   if (const absl::Status accepted = api::CheckClientCertificate(chain, own->counting); !accepted.ok()) {
     return api::Warning{

@@ -43,7 +43,7 @@ std::string_view ReasonOfSentence(std::string_view what) {
 
 std::string ReasonOfWarning(const api::Warning& warning) {
   if (!warning.reason.empty()) return warning.reason;
-  if (warning.remedy.find("docs/operating/disputes.md") != std::string::npos) return "evidence";
+  if (warning.remedy.find("disputes.md") != std::string::npos) return "evidence";
   if (warning.remedy.find("#when-it-fails") != std::string::npos) return "link_refused";
   const std::string_view reason = ReasonOfSentence(warning.what);
   return reason.empty() && warning.remedy.find("#a-new-certificate-authority") != std::string::npos

@@ -55,10 +55,10 @@ absl::Status TryBatchKey(ClientProfile profile, const ledger::Registry& registry
 void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup& checkup) {
   checkup.Covers("token");
   if (const absl::Status tried = TryBatchKey(profile, trust.registry()); !tried.ok()) {
-    checkup.Urgent(
-        "token", "batch_key", "The batch key does not sign: " + Said(tried),
-        "Plug its token in, and check its PIN file (docs/operating/tokens.md). If the key is lost: symbolon "
-        "member renew-key");
+    checkup.Urgent("token", "batch_key", "The batch key does not sign: " + Said(tried),
+                   "Plug its token in, and check its PIN file (docs/operating/deployment.md). If the key is "
+                   "lost: symbolon "
+                   "member renew-key");
   }
   const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
   for (const uint16_t type : agency == nullptr ? std::vector<uint16_t>() : agency->record_types) {

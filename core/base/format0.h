@@ -10,7 +10,7 @@ namespace symbolon {
 inline std::string Format0Message(std::string_view what, std::string_view way_forward) {
   return "this is " + std::string(what) +
          " of format 0 (Symbolon at commit 305b418), and was left as it is: " + std::string(way_forward) +
-         ". See docs/reference/compatibility.md#format-0";
+         ". See docs/upgrading.md#format-0";
 }
 
 }  // namespace symbolon

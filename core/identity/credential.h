@@ -40,7 +40,7 @@ absl::StatusOr<std::string> WriteCredential(const Credential& credential);
 // statement. Copies of values and secret that were made on the way are wiped, but for the parser's own buffers.
 absl::StatusOr<Credential> ReadCredential(std::string_view json);
 
-// What a credential of format 0 says (docs/reference/compatibility.md#format-0).
+// What a credential of format 0 says (docs/upgrading.md#format-0).
 struct Format0Credential {
   Record record;
   Digest network{};

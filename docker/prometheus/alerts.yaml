@@ -1,4 +1,4 @@
-# What should wake somebody up, or be looked at on the same day. docs/operating/nodes.md, "Alerts", says what to do about each.
+# What should wake somebody up, or be looked at on the same day. docs/operating/monitoring.md, "Alerts", says what to do about each.
 # critical: clients are without an answer, or soon will be. warning: there is time until the next morning.
 groups:
   - name: symbolon
@@ -8,28 +8,28 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} signs nothing any more, because its ledger and that of the others differ"
-          runbook: docs/operating/nodes.md#symbolonsigningstopped
+          runbook: docs/operating/monitoring.md#symbolonsigningstopped
 
       - alert: SymbolonEvidence
         expr: symbolon_evidence > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has evidence that a node has lied"
-          runbook: docs/operating/nodes.md#symbolonevidence
+          runbook: docs/operating/monitoring.md#symbolonevidence
 
       - alert: SymbolonLeaderLies
         expr: increase(symbolon_leader_lies_total[1d]) > 0
         labels: {severity: critical}
         annotations:
           summary: "A leader has sent {{ $labels.instance }} other entries than the other voters"
-          runbook: docs/operating/nodes.md#symbolonleaderlies
+          runbook: docs/operating/monitoring.md#symbolonleaderlies
 
       - alert: SymbolonRemoved
         expr: symbolon_removed == 1
         labels: {severity: warning}
         annotations:
           summary: "The members have removed {{ $labels.instance }}, and it still runs"
-          runbook: docs/operating/nodes.md#symbolonremoved
+          runbook: docs/operating/monitoring.md#symbolonremoved
 
       - alert: SymbolonNodeDown
         expr: up{job="symbolon"} == 0
@@ -37,14 +37,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The node {{ $labels.instance }} does not answer"
-          runbook: docs/operating/nodes.md#symbolonnodedown
+          runbook: docs/operating/monitoring.md#symbolonnodedown
 
       - alert: SymbolonDiskLow
         expr: symbolon_disk_low == 1
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.instance }} is full: the node takes no submissions"
-          runbook: docs/operating/nodes.md#symbolondisklow
+          runbook: docs/operating/monitoring.md#symbolondisklow
 
       # The voters sign every ten seconds, also when nothing happens.
       - alert: SymbolonNoNewHead
@@ -53,7 +53,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has had no new final head for {{ $value | humanizeDuration }}: nobody gets receipts from it"
-          runbook: docs/operating/nodes.md#symbolonnonewhead
+          runbook: docs/operating/monitoring.md#symbolonnonewhead
 
       # One or two voters never tolerate a failure.
       - alert: SymbolonNoFailureTolerable
@@ -62,7 +62,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} reaches so few voters that the network stops when one more fails"
-          runbook: docs/operating/nodes.md#symbolonnofailuretolerable
+          runbook: docs/operating/monitoring.md#symbolonnofailuretolerable
 
       - alert: SymbolonPeerUnreachable
         expr: symbolon_peer_reachable == 0
@@ -70,14 +70,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not reach the node {{ $labels.peer }}"
-          runbook: docs/operating/nodes.md#symbolonpeerunreachable
+          runbook: docs/operating/monitoring.md#symbolonpeerunreachable
 
       - alert: SymbolonRecovering
         expr: symbolon_recovering == 1
         labels: {severity: warning}
         annotations:
           summary: "The disk of {{ $labels.instance }} has lost entries, and the node gets them back"
-          runbook: docs/operating/nodes.md#symbolonrecovering
+          runbook: docs/operating/monitoring.md#symbolonrecovering
 
       # A new node lags far behind, but less and less.
       - alert: SymbolonPeerLags
@@ -86,20 +86,20 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The node {{ $labels.peer }} lacks {{ $value }} entries, and falls further behind"
-          runbook: docs/operating/nodes.md#symbolonpeerlags
+          runbook: docs/operating/monitoring.md#symbolonpeerlags
 
       - alert: SymbolonCertificateExpires
         expr: 14 <= (symbolon_certificate_expiry_timestamp_seconds{certificate!="http"} - time()) / 86400 < 90
         labels: {severity: warning}
         annotations:
           summary: "The certificate '{{ $labels.certificate }}' of {{ $labels.instance }} expires in {{ $value | printf `%.0f` }} days"
-          runbook: docs/operating/nodes.md#symboloncertificateexpires
+          runbook: docs/operating/monitoring.md#symboloncertificateexpires
       - alert: SymbolonCertificateExpires
         expr: (symbolon_certificate_expiry_timestamp_seconds - time()) / 86400 < 14
         labels: {severity: critical}
         annotations:
           summary: "The certificate '{{ $labels.certificate }}' of {{ $labels.instance }} expires in {{ $value | printf `%.0f` }} days"
-          runbook: docs/operating/nodes.md#symboloncertificateexpires
+          runbook: docs/operating/monitoring.md#symboloncertificateexpires
 
       - alert: SymbolonClockDiffers
         expr: symbolon_clock_differs == 1
@@ -107,7 +107,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} is wrong, or those of most other voters are"
-          runbook: docs/operating/nodes.md#symbolonclockdiffers
+          runbook: docs/operating/monitoring.md#symbolonclockdiffers
 
       # Within two weeks, if each day takes as much as the last.
       - alert: SymbolonDiskFills
@@ -116,7 +116,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "At the pace of the last day, the disk of {{ $labels.instance }} is full within two weeks"
-          runbook: docs/operating/nodes.md#symbolondiskfills
+          runbook: docs/operating/monitoring.md#symbolondiskfills
 
       - alert: SymbolonDiskSlow
         expr: histogram_quantile(0.99, rate(symbolon_log_sync_seconds_bucket[5m])) > 0.25
@@ -124,7 +124,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "One in a hundred writes to the disk of {{ $labels.instance }} takes {{ $value | humanizeDuration }} or more"
-          runbook: docs/operating/nodes.md#symbolondiskslow
+          runbook: docs/operating/monitoring.md#symbolondiskslow
 
       - alert: SymbolonManyRefusals
         expr: rate(symbolon_refusals_total[5m]) > 1
@@ -132,7 +132,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses {{ $value | printf `%.0f` }} requests a second ({{ $labels.reason }})"
-          runbook: docs/operating/nodes.md#symbolonmanyrefusals
+          runbook: docs/operating/monitoring.md#symbolonmanyrefusals
 
       # The warnings of `symbolon node status` that no rule above covers.
       - alert: SymbolonWarning
@@ -141,7 +141,7 @@ groups:
         labels: {severity: '{{ if eq $labels.urgent "true" }}critical{{ else }}warning{{ end }}'}
         annotations:
           summary: "The status of {{ $labels.instance }} warns of {{ $labels.reason }}"
-          runbook: docs/operating/nodes.md#symbolonwarning
+          runbook: docs/operating/monitoring.md#symbolonwarning
 
       # From `symbolon doctor --prometheus FILE`.
       - alert: SymbolonDoctor
@@ -149,10 +149,10 @@ groups:
         labels: {severity: '{{ if eq $labels.urgent "true" }}critical{{ else }}warning{{ end }}'}
         annotations:
           summary: "The {{ $labels.role }} of {{ $labels.agency }} on {{ $labels.instance }} has the fault {{ $labels.reason }}"
-          runbook: docs/operating/nodes.md#symbolondoctor
+          runbook: docs/operating/monitoring.md#symbolondoctor
       - alert: SymbolonDoctor
         expr: time() - symbolon_doctor_timestamp_seconds > 2 * 86400
         labels: {severity: warning}
         annotations:
           summary: "Nothing has checked the {{ $labels.role }} of {{ $labels.agency }} on {{ $labels.instance }} for two days"
-          runbook: docs/operating/nodes.md#symbolondoctor
+          runbook: docs/operating/monitoring.md#symbolondoctor

@@ -1,5 +1,5 @@
 #pragma once
-// The metrics of a node for Prometheus. docs/operating/nodes.md, "Metrics", says what each means.
+// The metrics of a node for Prometheus. docs/operating/monitoring.md, "Metrics", says what each means.
 
 #include <string>
 

@@ -155,7 +155,7 @@ void CheckCertificates(const Context& context, const api::NodeState& state, uint
       remedy = fmt::format("Put a new one into {}.", context.config.http.certificate_file);
     } else if (certificate.name == "authority") {
       whose = "the agency's authority";
-      remedy = "Read docs/operating/nodes.md#tls-certificates.";
+      remedy = "Read docs/operating/authorities.md#renewal.";
     }
     const bool expired = certificate.expiry_s <= now_s;
     out.Add(days < kUrgentDays && certificate.name != "http",

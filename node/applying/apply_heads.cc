@@ -1,4 +1,4 @@
-// How the nodes make heads final: docs/design/architecture.md, "Signed heads".
+// How the nodes make heads final: docs/specification/consensus.md, "Signed heads".
 
 #include <algorithm>
 #include <utility>

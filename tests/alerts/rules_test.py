@@ -33,8 +33,8 @@ class RulesTest(unittest.TestCase):
     def test_the_guide_says_what_to_do_about_each(self):
         rules = read(DOCKER / 'prometheus/alerts.yaml')
         alerts = re.findall(r'- alert: (\w+)', rules)
-        self.assertEqual(re.findall(r'runbook: docs/operating\.md#(\w+)', rules), [alert.lower() for alert in alerts])
-        headings = re.findall(r'^### (Symbolon\w+)$', read(ROOT / 'docs/operating/nodes.md'), re.M)
+        self.assertEqual(re.findall(r'runbook: docs/operating/monitoring\.md#(\w+)', rules), [alert.lower() for alert in alerts])
+        headings = re.findall(r'^### (Symbolon\w+)$', read(ROOT / 'docs/operating/monitoring.md'), re.M)
         self.assertEqual(headings, list(dict.fromkeys(alerts)))
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Does to a network of five nodes what each alert describes, and looks whether the alert comes. Then it does what the guide says
-(docs/operating/nodes.md, "Alerts"), and looks whether the alert ends. Prometheus runs with the files of docker/prometheus, but a minute
+(docs/operating/monitoring.md, "Alerts"), and looks whether the alert ends. Prometheus runs with the files of docker/prometheus, but a minute
 of the rules is a second here, and a day a minute. Takes a quarter of an hour.
 
 usage: scripts/nemesis --help && tests/alerts/trial.py [ALERT...]    as root, or with user namespaces; needs strace

@@ -1,4 +1,4 @@
-# The two promises of docs/reference/compatibility.md, for every folder of releases/.
+# The two promises of docs/upgrading.md, for every folder of releases/.
 foreach(name interface stored_data)
   add_test(NAME compatibility.${name}
     COMMAND ${PROJECT_SOURCE_DIR}/tests/system/own_ports ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)

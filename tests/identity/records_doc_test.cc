@@ -13,7 +13,7 @@
 namespace symbolon::identity {
 namespace {
 
-std::string Doc(const std::string& page = "records.md") {
+std::string Doc(const std::string& page = "specification/records.md") {
   std::ifstream in(SYMBOLON_SOURCE_DIR "/docs/" + page);
   std::ostringstream out;
   out << in.rdbuf();
@@ -48,7 +48,7 @@ TEST(RecordsDoc, ListsEveryProfile) {
 }
 
 TEST(RecordsDoc, ListsEveryReasonAndNoTwoAreAlike) {
-  const std::string doc = Doc() + Doc("mapping.md");
+  const std::string doc = Doc() + Doc("reference/tables.md");
   std::set<std::string_view> names;
   for (int code = 0; code <= static_cast<int>(RejectCode::kBadQuoting); ++code) {
     const std::string_view name = ReasonName(static_cast<RejectCode>(code));

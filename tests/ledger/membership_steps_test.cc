@@ -84,7 +84,7 @@ AddNode NewNode(size_t agency, NodeKind kind = NodeKind::kVoter, uint64_t number
 class M7 : public ::testing::TestWithParam<size_t> {};
 INSTANTIATE_TEST_SUITE_P(Voters, M7, ::testing::Range<size_t>(1, 8));
 
-// The table of docs/operating/governance.md, "Adding, removing, replacing a node".
+// The table of docs/specification/consensus.md, "How a decision takes effect".
 TEST_P(M7, ALiveNodeIsReplacedAndAsManyMayFailAsBefore) {
   Network network(GetParam());
   const int before = network.Tolerance();

@@ -1,4 +1,4 @@
-// What must hold of signed heads, whoever leads and whatever crashes (docs/design/architecture.md, "Signed heads").
+// What must hold of signed heads, whoever leads and whatever crashes (docs/specification/consensus.md, "Signed heads").
 
 #include <fmt/format.h>
 #include <fmt/ostream.h>

@@ -1,4 +1,4 @@
-"""What was written by, or for, the programs of commit 305b418 (docs/reference/compatibility.md#format-0).
+"""What was written by, or for, the programs of commit 305b418 (docs/upgrading.md#format-0).
 
 tests/format0 holds what those programs answered to the commands of `script`, and the folder that they left: a network of one
 node, with keys that protect nothing else. To make both again, build that commit and run

@@ -1,5 +1,5 @@
 #pragma once
-// What an office asks its agency for: a public file, signed with the office's batch key (docs/guides/offices.md#requests).
+// What an office asks its agency for: a public file, signed with the office's batch key (formats.md section 17).
 
 #include <absl/status/statusor.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Puts the values of a page into a template. docs/guides/certificates.md says what a template may contain.
+// Puts the values of a page into a template. docs/reference/templates.md says what a template may contain.
 
 #include <absl/status/statusor.h>
 

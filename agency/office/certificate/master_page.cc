@@ -39,7 +39,7 @@ class MasterPageWriter {
     out_ = fmt::format(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"210mm\" height=\"297mm\" viewBox=\"0 0 210 297\"\n"
         "     xml:lang=\"{}\" font-family=\"{}\" font-size=\"3.7\">\n"
-        "<!-- {} certificate. One unit is a millimetre. docs/guides/certificates.md explains names in braces "
+        "<!-- {} certificate. One unit is a millimetre. docs/reference/templates.md explains names in braces "
         "and "
         "data-...\n"
         "     attributes. -->\n",

@@ -167,7 +167,7 @@ absl::Status CheckPlaceholders(std::string_view text, const identity::RecordType
         const bool language_known = name.size() == item.size() || language != nullptr;
         if (known && language_known) return;
         status = absl::InvalidArgumentError(
-            fmt::format("{{{}}} is no name of a {} certificate (docs/guides/certificates.md lists them)",
+            fmt::format("{{{}}} is no name of a {} certificate (docs/reference/templates.md lists them)",
                         item, type.name));
       },
       [] {});

@@ -1,7 +1,7 @@
 #pragma once
 // Placeholders in the texts of a template: "{birth_date}" is the date of birth, as the language of the
 // certificate writes it; "{birth_date.en}" is the same in English; "{birth_place, birth_country}" are those of
-// the two that have a value, with a comma between them. docs/guides/certificates.md lists the names.
+// the two that have a value, with a comma between them. docs/reference/templates.md lists the names.
 
 #include <absl/status/status.h>
 

@@ -1,5 +1,5 @@
 #pragma once
-// Notices as they travel, and the cards by which partners know each other (docs/guides/notices.md#formats). It reads what strangers
+// Notices as they travel, and the cards by which partners know each other (formats.md section 17). It reads what strangers
 // have written, and checks no signature. Pure.
 
 #include <absl/status/statusor.h>

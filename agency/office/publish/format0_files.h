@@ -1,6 +1,6 @@
 #pragma once
 // What an office has of format 0: a credential file for each record, and the statuses that the old ledger gave them
-// (docs/reference/compatibility.md#format-0). Files are only read.
+// (docs/upgrading.md#format-0). Files are only read.
 
 #include <absl/status/statusor.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 // Checks the passports of a passenger or crew list by their numbers, each at the office of its issuing state
-// (docs/guides/traveller-lists.md).
+// (docs/reference/traveller-lists.md).
 
 #include <absl/status/statusor.h>
 
@@ -48,7 +48,7 @@ inline constexpr ListAnswer kListAnswers[] = {ListAnswer::kNotValid, ListAnswer:
 struct CheckedDocument {
   ListedDocument document{};
   ListAnswer answer = ListAnswer::kNotChecked;
-  std::string_view reason{};     // docs/guides/traveller-lists.md has them
+  std::string_view reason{};     // docs/reference/traveller-lists.md has them
   passports::Finding finding{};  // empty if the list does not say enough to ask
   bool shared = false;           // the list has it under another name, too
 };

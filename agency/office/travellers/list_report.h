@@ -1,5 +1,5 @@
 #pragma once
-// The report on a passenger or crew list, in words, as JSON and as CSV (docs/guides/traveller-lists.md). Personal data.
+// The report on a passenger or crew list, in words, as JSON and as CSV (docs/reference/traveller-lists.md). Personal data.
 
 #include <string>
 #include <string_view>

@@ -1,5 +1,5 @@
 #pragma once
-// What a passenger or crew list says, whatever its format (docs/guides/traveller-lists.md). All of it is personal data.
+// What a passenger or crew list says, whatever its format (docs/reference/traveller-lists.md). All of it is personal data.
 
 #include <absl/status/status.h>
 
@@ -53,7 +53,7 @@ struct Traveller {
 
 // Something about the list as a whole that its reader should know.
 struct ListRemark {
-  std::string code;  // docs/guides/traveller-lists.md has them
+  std::string code;  // docs/reference/traveller-lists.md has them
   std::string sentence;
   std::vector<uint64_t> numbers{};  // of the sentence, in their order
 };

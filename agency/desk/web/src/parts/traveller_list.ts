@@ -1,4 +1,4 @@
-// Passenger and crew lists: what `symbolon travellers` says about one (docs/guides/traveller-lists.md), and how a page asks it.
+// Passenger and crew lists: what `symbolon travellers` says about one (docs/reference/traveller-lists.md), and how a page asks it.
 import { type Command, DeskError, isAway, type Job, run, send } from '../desk';
 
 export const ANSWERS = ['not_valid', 'not_found', 'expired', 'not_checked', 'number_matches'] as const;
