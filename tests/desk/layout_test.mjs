@@ -1,12 +1,12 @@
 // Every page of every role, at the width of a desk and of a phone, in English and Arabic.
 // With SYMBOLON_PICTURES=DIR it saves a screenshot of each view as DIR/desk-VIEW-LANGUAGE[-phone].png.
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { longTest, open, startDesk } from './desk.mjs';
 import { faultsOf, WIDTHS } from './layout.mjs';
 import { CLERK, LONG_AGENCY, LONG_RECORD, passphraseOf, startUsedNetwork } from './layout_network.mjs';
+import { wordsIn } from './words.mjs';
 
 const [DESK, PHONE] = WIDTHS;
 const MOST_OF_BANNER = 0.3 * 844; // pixels of a phone, with a name of 100 letters in it
@@ -20,11 +20,6 @@ const desks = {
   auditor: await startDesk(profile('THA-DOPA', 'auditor')),
   operator: await startDesk(profile('THA-DOPA', 'operator')),
 };
-
-function wordsIn(language) {
-  const folder = new URL('../../agency/desk/web/src/languages/', import.meta.url);
-  return Object.assign({}, ...readdirSync(folder).map((area) => JSON.parse(readFileSync(new URL(`${area}/${language}.json`, folder), 'utf8'))));
-}
 
 /** Runs in the page. Commands, and the machine-readable lines of a passport, are shown as they are. */
 function shownText() {
