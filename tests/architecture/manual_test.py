@@ -5,6 +5,8 @@ import re
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+DOCS = ROOT / 'docs'
+MAX_WORDS = 45_000
 GENERATED = {'.git', '.cache', 'build', 'node_modules', '__pycache__'}
 SOURCES = {'.cc', '.h', '.proto', '.py', '.mjs', '.ts', '.tsx', '.toml', '.yaml', '.h2m', '.service'}
 FENCED = re.compile(r'^ *```.*?^ *```', re.M | re.S)
@@ -69,12 +71,18 @@ class Manual(unittest.TestCase):
         self.assert_all_resolve([(page, page, target) for page in files({'.md'}) for target in links(page)])
 
     def test_the_pages_that_messages_alerts_and_comments_name_exist(self):
-        self.assert_all_resolve([(file, ROOT / 'docs' / 'any', target)
+        self.assert_all_resolve([(file, DOCS / 'any', target)
                                  for file in files(SOURCES) for target in NAMED_PAGE.findall(read(file))])
 
-    def test_the_readme_lists_every_page(self):
-        listed = set(re.findall(r'\(docs/([\w-]+\.md)\)', section('README.md', 'Manual')))
-        self.assertEqual(listed, {page.name for page in (ROOT / 'docs').glob('*.md')})
+    def test_the_index_lists_every_page(self):
+        index = DOCS / 'README.md'
+        listed = {(DOCS / target.partition('#')[0]).resolve() for target in links(index)}
+        self.assertEqual(sorted(set(DOCS.rglob('*.md')) - listed - {index}), [])
+
+    def test_the_manual_keeps_its_word_limit(self):
+        """As `wc -w` counts, without the specification and the generated reference."""
+        pages = set(DOCS.rglob('*.md')) - set(DOCS.glob('specification/*')) - {DOCS / 'reference/commands.md'}
+        self.assertLessEqual(sum(len(read(page).split()) for page in [ROOT / 'README.md', *pages]), MAX_WORDS)
 
     def test_the_architecture_page_draws_the_folders_at_the_top(self):
         drawn = set(re.findall(r'^[├└]── ([\w.]+)/', section('docs/design/architecture.md', 'Folders'), re.M))
@@ -93,7 +101,8 @@ class Manual(unittest.TestCase):
     def test_the_list_of_metrics_is_what_a_node_exports(self):
         code = ''.join(read(file) for file in (ROOT / 'node').rglob('*.cc'))
         exported = set(re.findall(r'"((?:symbolon|process)_\w+)"', code))
-        listed = {name for row in rows(section('docs/operating/nodes.md', 'Metrics')) for name in re.findall(r'`(\w+)`', row[0])}
+        table = rows(section('docs/operating/monitoring.md', 'Metrics'))
+        listed = {name for row in table for name in re.findall(r'`(\w+)`', row[0])}
         self.assertEqual(listed, exported)
 
 

@@ -1,0 +1,81 @@
+"""The commands of each guide, and of some operating pages, work on a fresh training network and print what the page shows."""
+import json
+import unittest
+
+from network import ROOT, SAMPLES, long_test
+from opencrvs import CLIENT, SECRET, OpenCrvs
+from pages import Checkout, fenced, steps
+from postgres import script as postgres
+
+GUIDES = ROOT / 'docs/guides'
+START = steps(GUIDES / 'getting-started.md')[0]
+ELSEWHERE = {'getting-started': 'readme_test.py', 'wallets': 'wallet_test.py'}
+NO_COMMANDS = {'text', 'toml', 'ini', 'ts', 'csv', 'json', 'mermaid'}
+
+
+class Coverage(unittest.TestCase):
+    def test_a_test_runs_the_commands_of_every_guide(self):
+        for guide in GUIDES.glob('*.md'):
+            with self.subTest(guide.name):
+                self.assertEqual({language for language, _ in fenced(guide)} - NO_COMMANDS, {'sh'})
+                if guide.stem in ELSEWHERE:
+                    self.assertIn(guide.name, (ROOT / 'tests/system' / ELSEWHERE[guide.stem]).read_text(encoding='utf-8'))
+                else:
+                    self.assertTrue(hasattr(Guides, 'test_' + guide.stem.replace('-', '_')), 'add it to the class Guides')
+
+
+class Pages(unittest.TestCase):
+    directory = GUIDES
+
+    def setUp(self):
+        self.checkout = self.enterContext(Checkout())
+        self.checkout.type(*START)
+
+    def follow(self):
+        """The page that the test is named after."""
+        page = steps(self.directory / (self.id().rpartition('.test_')[2].replace('_', '-') + '.md'))
+        self.assertTrue(any(shown for _, shown in page), 'the page shows no output')
+        self.checkout.follow(page)
+
+
+@long_test
+class Guides(Pages):
+    test_certificates = test_check_page = test_clerks = test_desk = test_lookups = test_mapping = Pages.follow
+    test_notices = test_offices = test_offline = test_passports = test_recovery = test_stolen_computer = Pages.follow
+
+    def test_opencrvs(self):
+        """The reader has an OpenCRVS with one birth, and has written office.toml for it."""
+        office = self.checkout.network.profile('BGD-ORG', 'registrar').parent
+        registry = OpenCrvs(self.checkout.folder, 'http://127.0.0.1:8350')
+        self.addCleanup(registry.close)
+        birth = json.loads((SAMPLES / 'opencrvs_birth_events.json').read_text())[0]['actions'][1]['declaration']
+        registry.trigger = lambda *_: None  # the connector does not run yet
+        registry.register('BGD99R0000001', birth)
+        (office / 'opencrvs.secret').write_text(SECRET + '\n')
+        (office / 'opencrvs.secret').chmod(0o600)
+        (office / 'office.toml').write_text(f'''[opencrvs]
+auth = "{registry.url}/auth"
+events = "{registry.url}/api/events"
+client_id = "{CLIENT}"
+client_secret_file = "opencrvs.secret"
+keep_years = 100
+time_zone = "Asia/Dhaka"
+''')
+        self.follow()
+
+
+@long_test
+class Operating(Pages):
+    """Their ```shell blocks need root or other machines, and are not run."""
+    directory = ROOT / 'docs/operating'
+    test_clients = test_governance = test_monitoring = test_replacing_a_node = Pages.follow
+
+    def test_national(self):
+        server = postgres('start', 'fsync=off')
+        self.addCleanup(postgres, 'stop', server)
+        self.checkout.type(f"export DATABASE='{postgres('database', server, 'vault')}'")
+        self.follow()
+
+
+if __name__ == '__main__':
+    unittest.main()
