@@ -9,7 +9,7 @@ from postgres import script as postgres
 
 GUIDES = ROOT / 'docs/guides'
 START = steps(GUIDES / 'getting-started.md')[0]
-ELSEWHERE = {'getting-started': 'readme_test.py', 'wallets': 'wallet_test.py'}
+ELSEWHERE = {'getting-started': 'tests/system/readme_test.py', 'wallets': 'tests/desk/wallet_guide_test.mjs'}
 NO_COMMANDS = {'text', 'toml', 'ini', 'ts', 'csv', 'json', 'mermaid'}
 
 
@@ -19,7 +19,7 @@ class Coverage(unittest.TestCase):
             with self.subTest(guide.name):
                 self.assertEqual({language for language, _ in fenced(guide)} - NO_COMMANDS, {'sh'})
                 if guide.stem in ELSEWHERE:
-                    self.assertIn(guide.name, (ROOT / 'tests/system' / ELSEWHERE[guide.stem]).read_text(encoding='utf-8'))
+                    self.assertIn(guide.name, (ROOT / ELSEWHERE[guide.stem]).read_text(encoding='utf-8'))
                 else:
                     self.assertTrue(hasattr(Guides, 'test_' + guide.stem.replace('-', '_')), 'add it to the class Guides')
 
