@@ -79,6 +79,12 @@ def of_openapi(document):
     yield from (f'openapi service: schema {name}' for name in document['components']['schemas'])
 
 
+def halves(text):
+    """A help's arguments, and its lists of commands."""
+    arguments, *lists = re.split(r'\n(?:Subcommands|Commands for .*):', text)
+    return arguments, ''.join(lists)
+
+
 def of_help(programs):
     """Commands and flags, as --help shows them."""
     def ask(command):
@@ -91,14 +97,14 @@ def of_help(programs):
             below = []
             for command, text in zip(commands, pool.map(ask, commands)):
                 facts |= {f'command {command}', *flags_in(command, text)}
-                below += [f'{command} {word}' for word in re.findall(r'^  ([a-z-]+)', text.partition('\nSubcommands:')[2], re.M)]
+                below += [f'{command} {word}' for word in re.findall(r'^  ([a-z-]+)', halves(text)[1], re.M)]
             commands = below
     return facts
 
 
 def flags_in(command, text):
     text = re.sub(r'(?m)^( +-\S+(?: \S+)+?) \[(\S+)\] ', r'\1=\2', text)  # a default, as CLI11 2.4 shows it
-    for names, rest in re.findall(r'^ {2,4}(-[\w,-]+)((?: \S+)*)', text.partition('\nSubcommands:')[0], re.M):
+    for names, rest in re.findall(r'^ {2,4}(-[\w,-]+)((?: \S+)*)', halves(text)[0], re.M):
         takes_value = re.match(r' (TEXT|U?INT|FLOAT|ENUM|FILE)\b', rest)
         for flag in (f'{command} {name}' for name in names.split(',')):
             if flag.endswith((' -h', ' --help')) and ' ' in command:
