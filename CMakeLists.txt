@@ -34,6 +34,7 @@ add_subdirectory(agency/sdk)
 add_subdirectory(agency/office)
 add_subdirectory(agency/desk)
 add_subdirectory(agency/serve)
+add_subdirectory(agency/front)
 add_subdirectory(agency/cli)
 
 install(TARGETS symbolon symbolond)

@@ -23,6 +23,7 @@ using internal::X509Ptr;
 
 constexpr int64_t kSecondsPerDay = 86400;
 constexpr int64_t kClockSkewSeconds = 3600;
+constexpr int64_t kStandardDays = 825;
 constexpr int kMaxDays = 36500;
 constexpr size_t kMaxCommonName = 64;  // ub-common-name of RFC 5280
 
@@ -119,13 +120,9 @@ absl::Status AddDnsName(X509* certificate, const std::string& name) {
   return absl::OkStatus();
 }
 
-// EdDSA has its own.
-const EVP_MD* DigestFor(const EVP_PKEY* key) {
-  return EVP_PKEY_is_a(key, "ED25519") == 1 || EVP_PKEY_is_a(key, "ED448") == 1 ? nullptr : EVP_sha256();
-}
-
 absl::Status Sign(X509* certificate, EVP_PKEY* key) {
-  if (X509_sign(certificate, key, DigestFor(key)) <= 0) return OpenSslError("signing a certificate");
+  if (X509_sign(certificate, key, internal::DigestFor(key)) <= 0)
+    return OpenSslError("signing a certificate");
   return absl::OkStatus();
 }
 
@@ -332,7 +329,7 @@ absl::StatusOr<std::string> RequestAgain(const std::string& certificate, EVP_PKE
   }
   made = made && (extensions == nullptr || X509_REQ_add_extensions(request.get(), extensions) == 1);
   sk_X509_EXTENSION_pop_free(extensions, X509_EXTENSION_free);
-  if (!made || X509_REQ_sign(request.get(), private_key, DigestFor(private_key)) <= 0) {
+  if (!made || X509_REQ_sign(request.get(), private_key, internal::DigestFor(private_key)) <= 0) {
     return OpenSslError("making a signing request");
   }
   ASSIGN_OR_RETURN(std::string text, internal::WriteRequest(request.get()));
@@ -367,7 +364,11 @@ absl::StatusOr<std::string> ReissueCertificate(const GeneratedAuthority& authori
   ASSIGN_OR_RETURN(const int64_t old_from, internal::ReadTime(X509_get0_notBefore(c)));
   ASSIGN_OR_RETURN(const int64_t old_until, internal::ReadTime(X509_get0_notAfter(c)));
   const int64_t from = now_s - kClockSkewSeconds;
-  RETURN_IF_ERROR(SetValidity(c, from, std::min(last, from + old_until - old_from)));
+  // A shorter life would be over before now.
+  const int64_t life = old_until - old_from > kClockSkewSeconds
+                           ? old_until - old_from
+                           : kClockSkewSeconds + kStandardDays * kSecondsPerDay;
+  RETURN_IF_ERROR(SetValidity(c, from, std::min(last, from + life)));
   if (!dns_name.empty()) RETURN_IF_ERROR(AddDnsName(c, dns_name));
   RETURN_IF_ERROR(Sign(c, issuer_key.get()));
   return internal::WriteCertificate(c);

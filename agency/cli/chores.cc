@@ -3,6 +3,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "cli/passphrase.h"
 #include "client/files.h"
@@ -10,6 +11,7 @@
 #include "office/publish/act_queue.h"
 #include "office/publish/tag_published.h"
 #include "office/vault/office_log.h"
+#include "office/wallet/documents.h"
 
 namespace symbolon::cli {
 
@@ -22,9 +24,26 @@ absl::StatusOr<std::list<office::Chore>> StartChores(const Console& console, con
   const bool backs_up = !schedule.folder.empty();
   if (backs_up && profile.batch_key_id == 0)
     return absl::InvalidArgumentError("--backup-to needs a registrar's profile: no other has a vault");
+  if (profile.batch_key_id != 0 && !profile.status_lists_url.empty()) {
+    // A desk must not ask for a passphrase just for this.
+    const auto open_unasked = [&console, options, profile] {
+      const auto passphrase = [&]() -> absl::StatusOr<std::string> {
+        if (options.passphrase_file.empty()) return WithReason(absl::CancelledError(), "passphrase_needed");
+        return AskPassphrase(console, "vault", options.passphrase_file);
+      };
+      return office::Vault::Open(VaultPlace(profile), {VaultKeyFile(profile), passphrase}, /*create=*/false);
+    };
+    chores.emplace_back(
+        "the signing of status lists", absl::Minutes(10), absl::Minutes(10),
+        office::StatusListsChore(options.profile, of_service == nullptr
+                                                      ? office::ActQueue::OpenVault(open_unasked)
+                                                      : office::OpenerOfSame(options.profile, *of_service)),
+        Remark);
+  }
   if (profile.batch_key_id == 0 || (!backs_up && !profile.tags_later && of_service == nullptr)) return chores;
-  ASSIGN_OR_RETURN(schedule.passphrase,
-                   backs_up ? NewPassphrase(console, "backup", backups.passphrase_file) : std::string());
+  ASSIGN_OR_RETURN(schedule.passphrase, backs_up ? NewPassphrase(console, "backup", backups.passphrase_file,
+                                                                 "--backup-passphrase-file")
+                                                 : std::string());
   ASSIGN_OR_RETURN(const Office office,
                    of_service == nullptr ? OpenOffice(console, options, OfficeNeeds::kAnyVault) : Office());
   const office::ActQueue::OpenVault open =

@@ -72,7 +72,7 @@ ExitCode ExitCodeOf(Answer answer) {
   return kNotVerified;
 }
 
-void Print(const Console& console, const PresentationResult& result, bool is_paper) {
+void Print(const Console& console, const PresentationResult& result, bool is_paper, bool is_printed) {
   switch (result.answer()) {
     case Answer::kVerified: {
       const uint64_t age_ms = result.facts->age_ms;
@@ -108,7 +108,7 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
   }
   if (!result.facts) return;
   const identity::PresentationFacts& f = *result.facts;
-  if (is_paper && result.answer() != Answer::kNotVerified) PrintUnconfirmed(console, f);
+  if (is_paper && is_printed && result.answer() != Answer::kNotVerified) PrintUnconfirmed(console, f);
   const auto line = [&](std::string_view name, const std::string& text) {
     console.Line(fmt::format("  {:<24} {}", name, text));
   };
@@ -132,7 +132,8 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
                           : "not known");
   if (f.revoked_at_ms) line("revoked", TimeText(*f.revoked_at_ms));
   if (result.answer() != Answer::kNotVerified)
-    console.Line("  Compare these lines with the paper and the person.");
+    console.Line(is_printed ? "  Compare these lines with the paper and the person."
+                            : "  Compare these lines with the person.");
   if (f.holder_silent) {
     console.Note(
         "this credential belongs to a key on the holder's device, which has not signed here: it may be a "

@@ -8,7 +8,8 @@
 namespace symbolon::cli {
 
 ExitCode ExitCodeOf(identity::Answer answer);
-// Of a paper that somebody shows, it also says what is not confirmed.
-void Print(const Console& console, const identity::PresentationResult& result, bool is_paper = false);
+// Of a paper that somebody shows, it also says how that ends, and which printed lines are not confirmed.
+void Print(const Console& console, const identity::PresentationResult& result, bool is_paper = false,
+           bool is_printed = true);
 
 }  // namespace symbolon::cli

@@ -12,6 +12,7 @@
 #include "client/offices/ownership.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
+#include "http/form.h"
 
 namespace symbolon {
 
@@ -27,7 +28,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(file, kMaxProfileBytes));
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(text, file));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
-                                 "status_lists", "check_at", "check_at_code", "tag_later"}));
+                                 "status_lists", "check_at", "check_at_code", "tag_later", "wallets"}));
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto path = [&](const TomlTable& table, const char* key) -> absl::StatusOr<std::string> {
     ASSIGN_OR_RETURN(std::string relative, table.String(key));
@@ -76,6 +77,18 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   if (top.Has("status_lists")) {
     ASSIGN_OR_RETURN(p.status_lists_url, top.String("status_lists"));
     while (p.status_lists_url.ends_with('/')) p.status_lists_url.pop_back();
+  }
+  if (top.Has("wallets")) {
+    ASSIGN_OR_RETURN(const TomlTable wallets, top.Table("wallets"));
+    RETURN_IF_ERROR(wallets.OnlyThese({"front", "token_file", "request_certificate", "request_key"}));
+    ASSIGN_OR_RETURN(p.wallets.front, wallets.String("front"));
+    while (p.wallets.front.ends_with('/')) p.wallets.front.pop_back();
+    if (!http::IsProtected(p.wallets.front)) return wallets.Error("front", "must begin with https://");
+    ASSIGN_OR_RETURN(p.wallets.token_file, path(wallets, "token_file"));
+    if (wallets.Has("request_certificate") || wallets.Has("request_key")) {
+      ASSIGN_OR_RETURN(p.wallets.request_certificate_file, path(wallets, "request_certificate"));
+      ASSIGN_OR_RETURN(p.wallets.request_key_file, path(wallets, "request_key"));
+    }
   }
   ASSIGN_OR_RETURN(p.tags_later, top.BooleanOr("tag_later", false));
   ASSIGN_OR_RETURN(p.check_at_code, top.BooleanOr("check_at_code", false));

@@ -14,6 +14,14 @@
 
 namespace symbolon {
 
+// The table [wallets] of a profile.
+struct WalletSettings {
+  std::string front;  // the public address of the agency's wallet front; empty: there is none
+  std::string token_file;
+  std::string request_certificate_file;  // with its chain; empty: requests are not signed
+  std::string request_key_file;
+};
+
 // Paths in a profile are relative to its folder; here they are resolved.
 struct ClientProfile {
   Note note = NoNote;  // hears what happens to connections that are made by this profile
@@ -39,6 +47,7 @@ struct ClientProfile {
   std::string check_at;          // the public check page that its certificates name; empty: none
   bool check_at_code = false;    // its certificates show that address as a second QR code, too
   bool tags_later = false;       // batches of several records get their look-up tags afterwards
+  WalletSettings wallets;
 };
 
 bool IsDatabaseUrl(std::string_view place);

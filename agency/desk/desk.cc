@@ -303,6 +303,7 @@ class LocalDesk final : public Desk {
     Json about = {{"agency", profile_.agency},
                   {"role", profile_.role},
                   {"issues_documents", !profile_.status_lists_url.empty()},
+                  {"has_wallet_front", !profile_.wallets.front.empty()},
                   {"training", IsTrainingNetwork(profile_.genesis_file)},
                   {"has_steward", !steward_file_.empty()},
                   {"may_sign", !steward_file_.empty() && is_private_},

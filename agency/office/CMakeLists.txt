@@ -1,4 +1,4 @@
-symbolon_room(office APART ^import/ COLD "^(certificate|national|notices|registry|travellers|waiting)/"
+symbolon_room(office APART ^import/ COLD "^(certificate|national|notices|registry|travellers|waiting|wallet)/"
               DEPENDS symbolon_client PkgConfig::sqlite3 PkgConfig::qrencode PkgConfig::zip PkgConfig::expat
               PkgConfig::uchardet Boost::locale ${CMAKE_DL_LIBS})
 # These are loaded when they are needed (certificate/drawing_libraries.h, vault/postgres_link.h).

@@ -5,6 +5,7 @@
 
 #include "api/tls.h"
 #include "base/status_macros.h"
+#include "client/bearer_tokens.h"
 #include "client/files.h"
 #include "client/patience.h"
 #include "files/atomic_file.h"
@@ -35,7 +36,7 @@ class RunningService final : public Service {
   absl::Status Start(const ServiceOptions& o, std::unique_ptr<office::Vault> vault) {
     RETURN_IF_ERROR(CheckServiceOptions(o));
     ASSIGN_OR_RETURN(const internal::Tls tls, ReadTls(o));
-    ASSIGN_OR_RETURN(const std::vector<std::string> tokens, internal::ReadTokens(o.token_file, o.note));
+    ASSIGN_OR_RETURN(const std::vector<std::string> tokens, ReadTokens(o.token_file, o.note));
     std::unique_ptr<office::Vault> for_tokens;
     if (vault) {
       ASSIGN_OR_RETURN(for_tokens, office::OpenerOfSame(o.profile, *vault)());

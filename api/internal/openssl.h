@@ -45,6 +45,11 @@ absl::StatusOr<std::string> WritePrivateKey(EVP_PKEY* key);
 absl::StatusOr<Digest> SpkiDigestOf(X509* certificate);
 absl::StatusOr<Digest> SpkiDigestOf(X509_PUBKEY* key);
 
+// For signatures with this key. EdDSA has its own.
+inline const EVP_MD* DigestFor(const EVP_PKEY* key) {
+  return EVP_PKEY_is_a(key, "ED25519") == 1 || EVP_PKEY_is_a(key, "ED448") == 1 ? nullptr : EVP_sha256();
+}
+
 // In UTF-8, and empty if the subject has none. Nothing if it cannot be decoded.
 std::optional<std::string> CommonNameIn(const X509_NAME* subject);
 

@@ -42,6 +42,7 @@ inline constexpr std::string_view kSnapshot = "symbolon/snapshot/v1";  // all st
 inline constexpr std::string_view kSnapshotSegment = "symbolon/segment/v1";
 inline constexpr std::string_view kSnapshotUpdate = "symbolon/update/v1";
 inline constexpr std::string_view kStatusPositions = "symbolon/positions/v1";
+inline constexpr std::string_view kRevokedSigner = "symbolon/revokedsigner/v1";
 inline constexpr std::string_view kOfficeRequest = "symbolon/officerequest/v1";
 inline constexpr std::string_view kOfficeLog = "symbolon/officelog/v1";  // the chain of an office's log
 inline constexpr std::string_view kOfficeLogExport = "symbolon/officelogexport/v1";

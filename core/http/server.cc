@@ -77,6 +77,7 @@ Wire ToWire(const Asked& request, Response response, const std::string& page_pol
   out.set(wire::field::content_type, beast::string_view(response.type.data(), response.type.size()));
   if (response.for_all_pages) out.set(wire::field::access_control_allow_origin, "*");
   out.set(wire::field::cache_control, response.is_final ? "public, max-age=31536000, immutable" : "no-cache");
+  if (response.is_secret) out.set(wire::field::cache_control, "no-store");
   out.set("X-Content-Type-Options", "nosniff");
   out.set("Content-Security-Policy", page_policy);
   out.set("Referrer-Policy", "no-referrer");
@@ -118,14 +119,25 @@ Bytes ClientCertificateOf(SSL* connection) {
   return der;
 }
 
-Incoming IncomingOf(const Asked& asked, ByteView client_certificate) {
+// A subscriber has a whole /64.
+Bytes PeerOf(const tcp::socket& socket) {
+  boost::system::error_code has_gone;
+  const asio::ip::address address = socket.remote_endpoint(has_gone).address();
+  const asio::ip::address_v6 wide =
+      address.is_v6() ? address.to_v6() : asio::ip::make_address_v6(asio::ip::v4_mapped, address.to_v4());
+  const auto bytes = wide.to_bytes();
+  return wide.is_v4_mapped() ? Bytes(bytes.end() - 4, bytes.end()) : Bytes(bytes.begin(), bytes.begin() + 8);
+}
+
+Incoming IncomingOf(const Asked& asked, ByteView client_certificate, ByteView peer) {
   const std::string_view target = ViewOf(asked.target());
   return {ViewOf(asked.method_string()),
           target.substr(0, target.find('?')),
           ViewOf(asked[wire::field::authorization]),
           ViewOf(asked["Idempotency-Key"]),
           client_certificate,
-          asked.body()};
+          asked.body(),
+          peer};
 }
 
 class BeastServer final : public Server {
@@ -252,6 +264,7 @@ class BeastServer final : public Server {
       std::list<Open>::const_iterator place;
       ~Leave() { open->erase(place); }
     } const leave{&open_, place};
+    const Bytes peer = PeerOf(connection.socket());
     Bytes client;
     if constexpr (!std::is_same_v<Stream, beast::tcp_stream>) {
       connection.expires_after(kPatience);
@@ -262,7 +275,7 @@ class BeastServer final : public Server {
     for (bool goes_on = true; goes_on;) {
       std::optional<internal::Unread> unread = co_await reader.ReadHeader();
       std::optional<Response> refused;
-      if (!unread) refused = Admit(IncomingOf(reader.request(), client));
+      if (!unread) refused = Admit(IncomingOf(reader.request(), client, peer));
       if (!unread && !refused && IsTooMuch(reader.request())) refused = refusal_(413, "log in first");
       if (!unread && !refused) unread = co_await reader.ReadBody();
       if (unread) refused = refusal_(unread->status, unread->why);
@@ -279,7 +292,8 @@ class BeastServer final : public Server {
         place->work = {};
       }
       const auto before = WorkOfThisThread();
-      Wire response = ToWire(request, co_await AnswerOnItsThread(IncomingOf(request, client)), page_policy_);
+      Wire response =
+          ToWire(request, co_await AnswerOnItsThread(IncomingOf(request, client, peer)), page_policy_);
       goes_on = response.keep_alive();
       const size_t bytes = response.body().size();
       if (!place->is_answered) {

@@ -23,6 +23,7 @@ struct Response {
   // Pages of others may read it in a browser (CORS).
   bool for_all_pages = false;
   const char* allow = "GET, HEAD";  // with 405
+  bool is_secret = false;           // no cache may store it
 };
 
 // Answers a GET request by its path. It may wait for the disk.
@@ -44,6 +45,7 @@ struct Incoming {
   std::string_view idempotency_key;  // likewise
   ByteView client_certificate;       // DER, as TLS has verified it; empty: none
   ByteView body;
+  ByteView peer = {};  // its IPv4 address, or the first half of its IPv6 address
 };
 
 // For a server that programs call: it decides on each request itself.

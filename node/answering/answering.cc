@@ -5,11 +5,13 @@
 #include <chrono>
 #include <utility>
 
+#include "api/revoked_signer.h"
 #include "api/status_list_numbers.h"
 #include "base/status_macros.h"
 #include "ledger/entries/entry_header.h"
 #include "node/answering/warnings.h"
 #include "node/certificates.h"
+#include "node/status_lists.h"
 #include "storage/disk/memory_only.h"
 
 #ifndef SYMBOLON_VERSION
@@ -359,6 +361,8 @@ absl::StatusOr<api::Verified> Answering::Verify(uint64_t attestation_number, api
 }
 
 absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, const Bytes& token) {
+  if (list >= api::kFirstRevokedSigner && api::IsRevokedSigner(token))
+    return KeepRevokedSigner(*context_, token);
   const ledger::Registry& registry = applying_->membership()->registry();
   const auto self = registry.FindNode(context_->self.value());
   const std::string agency = self                           ? self->agency->id

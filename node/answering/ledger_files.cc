@@ -4,11 +4,9 @@
 
 #include <algorithm>
 #include <charconv>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "api/status_list_numbers.h"
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -24,26 +22,6 @@ constexpr size_t kMaxRecentBytes = 8 << 20;
 constexpr size_t kMaxRecentFiles = 256;
 
 }  // namespace
-
-absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first) {
-  constexpr size_t kEnoughBytes = 1 << 20;
-  ASSIGN_OR_RETURN(const std::vector<std::string> names, context.options.disk->List(context.config.data_dir));
-  std::set<uint64_t> numbers;
-  for (const std::string& name : names) {
-    uint64_t number = 0;
-    std::from_chars(name.data() + name.find('-') + 1, name.data() + name.size(), number);
-    if (number >= first && name == api::StatusListFile(number)) numbers.insert(number);
-  }
-  Bytes lines;
-  for (const uint64_t number : numbers) {
-    if (lines.size() >= kEnoughBytes) break;
-    ASSIGN_OR_RETURN(const Bytes token,
-                     context.options.disk->Read(context.PathInData(api::StatusListFile(number)),
-                                                api::kMaxStatusListBytes));
-    lines += fmt::format("{} {}\n", number, token.substr(0, token.find('\n')));
-  }
-  return lines;
-}
 
 absl::StatusOr<LedgerFile> LedgerFiles::Read(std::string_view name) const {
   RETURN_IF_ERROR(may_serve_());

@@ -23,9 +23,6 @@
 
 namespace symbolon::node {
 
-// As GetSnapshotRequest.status_lists_from says (proto/status.proto). May wait for the disk.
-absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first);
-
 struct LedgerFile {
   Bytes bytes;
   bool is_final = false;  // it will never change

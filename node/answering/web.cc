@@ -5,10 +5,12 @@
 #include <string_view>
 #include <utility>
 
+#include "api/revoked_signer.h"
 #include "api/status_list_numbers.h"
 #include "base/status_macros.h"
 #include "node/answering/metrics_text.h"
 #include "node/answering/status_page.h"
+#include "node/status_lists.h"
 
 namespace symbolon::node {
 namespace {
@@ -66,6 +68,11 @@ http::Response Web::Answer(std::string_view path) const {
 }
 
 http::Response Web::AnswerStatusList(std::string_view text) const {
+  if (text == "revoked") {
+    absl::StatusOr<Bytes> lines = ReadStatusLists(*context_, api::kFirstRevokedSigner, SIZE_MAX);
+    return lines.ok() ? http::Response{.body = *std::move(lines), .for_all_pages = true}
+                      : http::Response{.status = 503};
+  }
   uint64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   const bool is_number = error == std::errc() && end == text.data() + text.size();

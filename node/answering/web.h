@@ -20,6 +20,7 @@ namespace symbolon::node {
 //   /health   200 while the process can go on
 //   /ready    200 while it answers clients
 //   /statuslists/N   which documents of this node's agency are still valid, as its registrar has signed it
+//   /statuslists/revoked  the revoked document signers of all agencies
 //   /status/...      the status snapshot, its segments and updates
 //   others    the files of an export, and what outside witnesses have cosigned
 //   POST /add-checkpoint   this node as a witness of other logs

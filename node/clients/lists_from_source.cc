@@ -4,8 +4,10 @@
 #include <utility>
 #include <vector>
 
+#include "api/revoked_signer.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "node/status_lists.h"
 
 namespace symbolon::node {
 namespace {
@@ -38,7 +40,17 @@ MonotonicTime ListsFromSource::Turn() {
   const std::optional<absl::Status> end = copier_.Take(Read(copier_.Next()));
   if (!end) return kAtOnce;
   if (end->ok()) clients_->SetCaughtUp();
+  if (end->ok() && context_->runtime->Now() >= signers_due_) CopyRevokedSigners();
   return context_->runtime->Now() + kBetweenListsOfSource;
+}
+
+void ListsFromSource::CopyRevokedSigners() {
+  signers_due_ = context_->runtime->Now() + std::chrono::minutes(1);
+  const std::string names[] = {"statuslists/revoked"};
+  const auto answers = connection_->Get(names);
+  if (!answers.ok() || answers->front().status != 200) return;
+  for (const Bytes& entry : api::RevokedSignersIn(answers->front().body))
+    KeepRevokedSigner(*context_, entry).IgnoreError();
 }
 
 absl::StatusOr<Bytes> ListsFromSource::Read(const Bytes& digest) {

@@ -1,6 +1,6 @@
 #pragma once
-// In a mirror: asks one source, every few seconds, for client lists that this mirror lacks. Each source has its own thread, so one that
-// is silent or withholds a list delays neither the others nor the ledger.
+// In a mirror: asks one source, every few seconds, for client lists that this mirror lacks, and every minute for revoked
+// document signers. Each source has its own thread, so one that is silent or withholds a list delays neither the others nor the ledger.
 
 #include <absl/status/statusor.h>
 
@@ -24,11 +24,13 @@ class ListsFromSource {
   ListsFromSource(Context* context, NamedClients* clients)
       : context_(context), clients_(clients), copier_(clients) {}
   MonotonicTime Turn();
+  void CopyRevokedSigners();
   absl::StatusOr<Bytes> Read(const Bytes& digest);
 
   Context* const context_;
   NamedClients* const clients_;
   ListCopier copier_;
+  MonotonicTime signers_due_{};
   std::unique_ptr<http::Connection> connection_;
   std::unique_ptr<Worker> worker_;
 };

@@ -22,7 +22,9 @@ MAY_INCLUDE = {
     'office': {'base', 'files', 'ledger', 'identity', 'lookup', 'api', 'http', 'client'},
     'desk': {'base', 'files', 'identity', 'http', 'client', 'office'},
     'serve': {'base', 'files', 'identity', 'api', 'http', 'client', 'office', 'proto'},
-    'cli': {'base', 'files', 'ledger', 'identity', 'lookup', 'storage', 'api', 'http', 'client', 'office', 'desk', 'serve'},
+    'front': {'base', 'files', 'identity', 'http', 'client', 'office'},
+    'cli': {'base', 'files', 'ledger', 'identity', 'lookup', 'storage', 'api', 'http', 'client', 'office', 'desk', 'serve',
+            'front'},
 }
 # Third-party headers that belong to some rooms, or folders of them.
 ONLY_IN = {
@@ -78,6 +80,8 @@ def violations(root):
                 yield f'{path.relative_to(root)}: rules get what is stored as an argument'
             for quote, name in INCLUDE.findall(text):
                 where = f'{path.relative_to(root)}: #include {name}'
+                if room == 'front' and name.startswith('office/') and name != 'office/certificate/words.h':
+                    yield f'{where}: the public front knows nothing of a vault'
                 first = name.split('/')[0]
                 if quote == '"' and first in MAY_INCLUDE | {'proto': 0} and first != room and first not in allowed:
                     yield f'{where}: {room}/ may not see {first}/'

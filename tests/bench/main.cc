@@ -35,6 +35,7 @@
 #include "tests/bench/table.h"
 #include "tests/bench/tagging.h"
 #include "tests/bench/travellers.h"
+#include "tests/bench/wallets.h"
 #include "tests/bench/writes.h"
 
 namespace symbolon::bench {
@@ -78,7 +79,7 @@ absl::Status Run(const Options& options) {
       {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
       {"lines", &MeasureLines},       {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
       {"locks", &MeasureLocks},       {"borders", &MeasureBorders},     {"national", &MeasureNational},
-      {"tagging", &MeasureTagging}};
+      {"tagging", &MeasureTagging},   {"wallets", &MeasureWallets}};
   absl::Status first;
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;

@@ -52,10 +52,10 @@ const char kUsage[] =
     "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N] "
     "[--released DIR]\n"
     "                      [--released-0.2 DIR] [--before DIR]\n"
-    "  Measures three nodes of this project, three of etcd and a gRPC echo, one after the other.\n"
+    "  Measures nodes of this project, members of etcd and a gRPC echo, one after the other.\n"
     "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
-    "  service, audit, lines, growth, locks, borders, national, tagging (all by default), mirrors and "
-    "desk.\n";
+    "  service, audit, lines, growth, locks, borders, national, tagging, wallets (all by default),\n"
+    "  mirrors and desk.\n";
 
 bool Options::Wants(const std::string& group) const {
   if (only.empty()) return group != "mirrors" && group != "desk";

@@ -64,8 +64,8 @@ class TwelveYears(unittest.TestCase):
         registrar = self.profile('THA-DOPA', 'registrar')
         self.must('publish', csv, '--mapping', mapping, *registrar)
         self.must('records', 'export', f'98{number:010}', '--out', self.folder / 'credential', *registrar)
-        self.must('present', self.folder / 'credential', '--disclose', 'birth_date', '--out', self.folder / f'{number}.code',
-                  *registrar)
+        self.must('present', self.folder / 'credential', '--disclose', 'birth_date', '--offline',
+                  '--out', self.folder / f'{number}.code', *registrar)
         return self.folder / f'{number}.code'
 
     def replace_node(self):

@@ -1,8 +1,32 @@
 #include "cli/commands/command.h"
 
 #include <algorithm>
+#include <initializer_list>
+#include <string>
 
 namespace symbolon::cli {
+namespace {
+
+// Each command stands in --help under the heading of those who use it. A test refuses a command that has no such heading.
+void AddAllCommands(CLI::App& app, Context& context) {
+  const auto add_for = [&](const std::string& users,
+                           std::initializer_list<void (*)(CLI::App&, Context&)> adders) {
+    for (const auto add : adders) add(app, context);
+    // Only now, because a command's own commands would inherit its heading.
+    for (CLI::App* command : app.get_subcommands({})) {
+      if (command->get_group() == app.get_group()) command->group("Commands for " + users);
+    }
+  };
+  add_for("everyone", {AddDemo, AddDesk, AddDoctor});
+  add_for("registrars", {AddPublish, AddRecords, AddNotices, AddClerk, AddSigner, AddOffice});
+  add_for("verifiers", {AddVerify, AddLookup, AddTravellers, AddStatus, AddSync});
+  add_for("holders", {AddPresent});
+  add_for("auditors", {AddAudit, AddEvidence, AddExport, AddJournal, AddOfficeLog});
+  add_for("operators and stewards",
+          {AddNetwork, AddOffices, AddNode, AddMember, AddClient, AddServe, AddSite, AddWalletFront});
+}
+
+}  // namespace
 
 void OnRun(CLI::App* command, Context& context,
            std::function<absl::StatusOr<ExitCode>(const Console&)> body) {
@@ -20,33 +44,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   app.fallthrough();
   app.set_version_flag("--version", context.version);
   app.add_flag("--json", context.json, "Print one JSON object per line (docs/reference/json-output.md)");
-  AddDesk(app, context);
-  AddServe(app, context);
-  AddNetwork(app, context);
-  AddOffices(app, context);
-  AddPublish(app, context);
-  AddRecords(app, context);
-  AddOffice(app, context);
-  AddNotices(app, context);
-  AddClerk(app, context);
-  AddOfficeLog(app, context);
-  AddPresent(app, context);
-  AddVerify(app, context);
-  AddSync(app, context);
-  AddSite(app, context);
-  AddLookup(app, context);
-  AddTravellers(app, context);
-  AddStatus(app, context);
-  AddAudit(app, context);
-  AddEvidence(app, context);
-  AddJournal(app, context);
-  AddExport(app, context);
-  AddDoctor(app, context);
-  AddNode(app, context);
-  AddMember(app, context);
-  AddClient(app, context);
-  AddSigner(app, context);
-  AddDemo(app, context);
+  AddAllCommands(app, context);
   std::reverse(arguments.begin(), arguments.end());  // as CLI11 wants it
   try {
     app.parse(std::move(arguments));

@@ -32,6 +32,7 @@ void AddMigrate(CLI::App& records, Context& context);      // likewise
 void AddTag(CLI::App& records, Context& context);          // likewise
 void AddReattest(CLI::App& records, Context& context);     // likewise
 void AddCertificate(CLI::App& records, Context& context);  // likewise
+void AddOffer(CLI::App& records, Context& context);        // likewise
 void AddImport(CLI::App& records, Context& context);       // likewise
 void AddOffice(CLI::App& app, Context& context);
 void AddNotices(CLI::App& app, Context& context);
@@ -44,6 +45,7 @@ void AddVerify(CLI::App& app, Context& context);
 void AddSync(CLI::App& app, Context& context);
 void AddSite(CLI::App& app, Context& context);
 void AddServe(CLI::App& app, Context& context);
+void AddWalletFront(CLI::App& app, Context& context);
 void AddLookup(CLI::App& app, Context& context);
 void AddTravellers(CLI::App& app, Context& context);
 void AddStatus(CLI::App& app, Context& context);

@@ -14,7 +14,6 @@
 #include "cli/reissue_all.h"
 #include "cli/waiting.h"
 #include "client/connect.h"
-#include "client/documents/claims.h"
 #include "client/documents/sd_jwt_vc.h"
 #include "client/documents/vds_nc.h"
 #include "client/files.h"
@@ -32,6 +31,7 @@
 #include "office/vault/notice_store.h"
 #include "office/vault/offices.h"
 #include "office/vault/staff.h"
+#include "office/wallet/documents.h"
 
 namespace symbolon::cli {
 namespace {
@@ -47,6 +47,7 @@ struct RecordsOptions {
   std::string out;
   std::string as = "credential";
   std::string holder_key;
+  bool without_iss = false;
   std::optional<uint64_t> survivor;  // revoke
   bool all = false;                  // reissue
   bool history = false;              // show
@@ -166,19 +167,11 @@ absl::StatusOr<std::string> AsCredential(const Console& console, const Office& o
 
 absl::StatusOr<std::string> AsDocument(const RecordsOptions& o, const Office& office,
                                        const FoundRecord& found) {
-  if (office.profile.status_lists_url.empty()) {
-    return absl::FailedPreconditionError(
-        o.office.profile + ": needs `status_lists`, where others learn whether a document is still valid");
-  }
-  const auto now_s = static_cast<int64_t>(NowMs() / 1000);
-  if (documents::ExpiryOf(found.held.record).value_or(INT64_MAX) <= now_s)
-    return absl::FailedPreconditionError(
-        "this document has expired, so nobody would accept it in another form");
-  ASSIGN_OR_RETURN(const documents::DocumentSigner signer, office::LoadSigner(office.profile));
-  const documents::StatusReference status =
-      office::StatusOfRecord(*office.vault, found.version.id, office::ListsOf(office.profile));
-  if (o.as == "vds-nc") return documents::IssueVdsNc(found.held.record, signer, status);
-  return documents::IssueSdJwtVc(found.held.record, signer, {now_s, status, o.holder_key});
+  ASSIGN_OR_RETURN(const office::DocumentParts parts,
+                   office::PartsOfDocument(office.profile, *office.vault, found.version.id));
+  if (o.as == "vds-nc") return documents::IssueVdsNc(parts.record, parts.signer, parts.status);
+  return documents::IssueSdJwtVc(parts.record, parts.signer,
+                                 {parts.now_s, parts.status, o.holder_key, !o.without_iss});
 }
 
 // Verifiers want a list of the last day.
@@ -405,7 +398,9 @@ void AddRecords(CLI::App& app, Context& context) {
                    "credential (for Symbolon), sd-jwt (for wallets), or vds-nc (a seal for border software)")
       ->capture_default_str()
       ->check(CLI::IsMember({"credential", "sd-jwt", "vds-nc"}));
-  write->add_option("--holder-key", o->holder_key, "Public key of the wallet (JWK), for sd-jwt");
+  write->add_option("--holder-key", o->holder_key, "Public key of the wallet (JWK or did:jwk), for sd-jwt");
+  write->add_flag("--without-iss", o->without_iss,
+                  "For sd-jwt: leave out the claim iss, which some wallets refuse");
   AddReasonOptions(*write, o->office);
   change("correct", "Replace a record with a corrected version", Act::kCorrect)
       ->add_option("--set", o->settings, "ATTRIBUTE=VALUE; may be repeated")
@@ -432,6 +427,7 @@ void AddRecords(CLI::App& app, Context& context) {
   AddWaiting(*records, context);
   AddMend(*records, context);
   AddCertificate(*records, context);
+  AddOffer(*records, context);
   AddRevived(*records, context);
   AddVault(*records, context);
   AddMigrate(*records, context);

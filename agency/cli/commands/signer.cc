@@ -2,14 +2,19 @@
 
 #include <fmt/format.h>
 
+#include "api/revoked_signer.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "cli/commands/command.h"
+#include "cli/confirm.h"
 #include "cli/network/certificates.h"
 #include "cli/office.h"
+#include "client/documents/jwt.h"
 #include "client/files.h"
 #include "client/governance/propose.h"
 #include "client/offices/roster.h"
+#include "client/offline/sync_lists.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
 #include "ledger/members/offices.h"
@@ -28,6 +33,8 @@ struct SignerOptions {
   std::string token;
   std::string request;
   std::string out;
+  std::string revoked;  // a file
+  bool yes = false;
 };
 
 // Both are beside the registrar's profile.
@@ -45,6 +52,11 @@ void TellExpiry(const Console& console, const Path& file, int64_t until_s) {
   console.Object({{"ok", true}, {"certificate", file.string()}, {"valid_until", until}});
 }
 
+absl::StatusOr<api::GeneratedAuthority> AuthorityOf(const SignerOptions& o) {
+  const Path beside = std::filesystem::absolute(o.profile).parent_path().parent_path() / "authority";
+  return ReadAuthority(o.authority.empty() ? beside : Path(o.authority));
+}
+
 // A certificate for the key, from the authority that the network knows.
 absl::Status Certify(const Console& console, const SignerOptions& o, const std::string& public_key,
                      const Path& out) {
@@ -56,8 +68,7 @@ absl::Status Certify(const Console& console, const SignerOptions& o, const std::
   }
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
-  const Path beside = std::filesystem::absolute(o.profile).parent_path().parent_path() / "authority";
-  const auto authority = ReadAuthority(o.authority.empty() ? beside : Path(o.authority));
+  const auto authority = AuthorityOf(o);
   if (!authority.ok()) {
     return Annotate(
         authority.status(),
@@ -169,6 +180,50 @@ absl::StatusOr<ExitCode> RenewSigner(const Console& console, const SignerOptions
   return kOk;
 }
 
+// Its file may have gone with the computer, but every status list and credential has a copy.
+absl::StatusOr<Bytes> SignerCertificateIn(const std::string& file) {
+  ASSIGN_OR_RETURN(const std::string text, files::ReadWholeFile(file, api::kMaxStatusListBytes));
+  if (absl::StatusOr<Bytes> der = api::CertificateDer(text); der.ok()) return der;
+  const auto jwt = documents::ReadJwt(ByteView(text).substr(0, text.find_first_of("~ \r\n")), "ES256");
+  if (jwt.ok()) return documents::CertificateIn(jwt->header);
+  return absl::InvalidArgumentError(
+      file + " is neither a signer's certificate, nor a status list or credential that it has signed");
+}
+
+absl::StatusOr<ExitCode> RevokeSigner(const Console& console, const SignerOptions& o) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
+  ASSIGN_OR_RETURN(const MembersNow now, AskMembers(o.profile, Remark));
+  ASSIGN_OR_RETURN(const Bytes der, SignerCertificateIn(o.revoked));
+  ASSIGN_OR_RETURN(const documents::SignerIdentity signer, documents::ReadSignerCertificate(der));
+  if (signer.agency != profile.agency)
+    return absl::InvalidArgumentError(
+        fmt::format("this is a signer of {}: only its own agency can revoke it", signer.agency));
+  ASSIGN_OR_RETURN(const Digest key, documents::SpkiDigestOf(signer.key));
+  const auto authority = AuthorityOf(o);
+  RETURN_IF_ERROR(Annotate(authority.status(), "name the authority's folder with --authority"));
+  ASSIGN_OR_RETURN(const std::string entry, api::SignRevokedSigner(*authority, {profile.agency, key}));
+  RETURN_IF_ERROR(api::ReadRevokedSigner(entry, documents::Issuers(now.trust).History()).status());
+  if (!o.yes) {
+    RETURN_IF_ERROR(Confirm(
+        console, "All credentials, seals and status lists that this key has signed will be refused for ever.",
+        "add --yes"));
+  }
+  const std::map<std::string, absl::Status> lacking = offline::SpreadRevokedSigner(profile, now.trust, entry);
+  Json nodes = Json::array();
+  for (const auto& [node, why] : lacking) {
+    console.Doubtful(fmt::format("{} has not taken it: {}", node, std::string(why.message())));
+    nodes.push_back(node);
+  }
+  const size_t have_it = now.trust.membership().in_force.members.size() - lacking.size();
+  if (have_it == 0) return absl::UnavailableError("no node has taken the revocation");
+  console.Good(
+      fmt::format("the signer with the key {} is revoked at {} nodes", ToHex(key).substr(0, 16), have_it));
+  if (!lacking.empty()) console.Line("  Run this again when the others are back.");
+  console.Line("  next: move signer.key away, and run `symbolon signer new` and `symbolon signer lists`");
+  console.Object({{"ok", lacking.empty()}, {"key", ToHex(key)}, {"nodes", have_it}, {"lacking", nodes}});
+  return lacking.empty() ? kOk : kNotChecked;
+}
+
 absl::StatusOr<ExitCode> PublishLists(const Console& console, const OfficeOptions& o) {
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o, OfficeNeeds::kRegistrar));
   if (office.profile.status_lists_url.empty()) {
@@ -222,6 +277,12 @@ void AddSigner(CLI::App& app, Context& context) {
   OnRun(make, context, [=](const Console& console) { return NewSigner(console, *o); });
   OnRun(ask_country(add("renew", "Renew the X.509 certificate, keeping the key")), context,
         [=](const Console& console) { return RenewSigner(console, *o); });
+  CLI::App* revoke =
+      add("revoke", "Revoke a stolen signer, and with it all documents that its key has signed");
+  revoke->add_option("FILE", o->revoked, "Its signer.crt, or a status list or credential that it has signed")
+      ->required();
+  revoke->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
+  OnRun(revoke, context, [=](const Console& console) { return RevokeSigner(console, *o); });
 
   auto office = std::make_shared<OfficeOptions>();
   CLI::App* lists = signer->add_subcommand("lists", "Publish the status lists");

@@ -1,5 +1,7 @@
 #include "cli/verify.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <termios.h>
 #include <unistd.h>
 
@@ -12,6 +14,7 @@
 #include "cli/scanner.h"
 #include "cli/verify_lines.h"
 #include "cli/verify_passport.h"
+#include "cli/wallet_counter.h"
 #include "client/check_address.h"
 #include "client/files.h"
 #include "client/offline/sync.h"
@@ -40,6 +43,10 @@ struct VerifyArguments {
   size_t signatures = 0;
   ChipFiles chip;
   std::string purpose = passports::kDefaultPurpose;
+  bool wallet = false;
+  std::string type;  // of what a wallet is asked for
+  std::vector<std::string> asked;
+  CounterOptions counter;
 };
 
 std::string NextStep(const identity::PresentationResult& result, bool offline) {
@@ -56,6 +63,8 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
   if (result.reason == ledger::Verdict::kOfficesDisagree) return "ask the issuing state before you accept it";
   if (result.reason == ledger::Verdict::kFormerNetwork)
     return "ask the holder for a certificate of today's network";
+  if (result.reason == ledger::Verdict::kSignerRevoked)
+    return "ask for the printed certificate, or for a new document";
   if (result.reason == ledger::Verdict::kBadZone) return "read the zone again, with all its lines";
   if (result.reason >= ledger::Verdict::kNumberOnly && result.reason < ledger::Verdict::kBadZone)
     return "";  // PrintPassport says it
@@ -89,8 +98,13 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   if (paper.zone && paper.passport) {
     PrintPassport(console, result, *paper.zone, *paper.passport, paper.chip && paper.chip->accepted);
   } else if (!console.json()) {
-    Print(console, result, /*is_paper=*/true);
+    Print(console, result, /*is_paper=*/true, /*is_printed=*/!paper.holder_signed);
   }
+  if (paper.holder_signed)
+    console.Line("  The holder's key has signed for this check. That proves a phone, not a face.");
+  if (!paper.not_shown.empty() && result.reason != ledger::Verdict::kNotAsAsked)
+    console.Line(
+        fmt::format("  Not shown, and perhaps not in the record: {}", fmt::join(paper.not_shown, ", ")));
   if (paper.chip) {
     for (const std::string& line : paper.chip->lines) console.Line(line);
   }
@@ -209,6 +223,29 @@ absl::StatusOr<ExitCode> Verify(const Console& console, const VerifyArguments& o
       absl::InvalidArgumentError("nothing was read: take the picture again, with the whole code on it"));
 }
 
+absl::StatusOr<ExitCode> VerifyWallet(const Console& console, const VerifyArguments& o,
+                                      PaperChecker& checker) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile));
+  const auto invite = [&]() -> absl::StatusOr<wallet::Invitation> {
+    if (o.type.empty() || o.asked.empty())
+      return absl::InvalidArgumentError("say what you need to see, such as: --type birth --ask birth_date");
+    ASSIGN_OR_RETURN(const wallet::Query query, wallet::Query::Of(o.type, o.asked));
+    RETURN_IF_ERROR(checker.RefreshIfDue());  // nobody should show data that cannot be checked
+    return wallet::AskWallet(profile.wallets, query);
+  };
+  return ServeWallet(
+      console, o.counter, invite, [&](const std::string& ticket) -> absl::StatusOr<std::optional<ExitCode>> {
+        std::optional<ExitCode> said;
+        RETURN_IF_ERROR(
+            wallet::CollectAnswer(profile.wallets, ticket, [&](const wallet::Answer& answer) -> absl::Status {
+              ASSIGN_OR_RETURN(const CheckedPaper paper, checker.CheckWallet(answer, CheckOptionsOf(o)));
+              said = SayPaper(console, o, paper);
+              return absl::OkStatus();
+            }).status());
+        return said;
+      });
+}
+
 // The files of a chip may stand where a paper does.
 absl::Status SortChipArguments(VerifyArguments& o) {
   if (o.presentation != "-" && !o.lines && HoldsChip(o.presentation)) {
@@ -282,15 +319,28 @@ void AddVerify(CLI::App& app, Context& context) {
       ->allow_extra_args(false)
       ->needs(csca);
   offline->excludes(profile);
+  auto* asks_wallet = verify->add_flag(
+      "--wallet", o->wallet, "Show a QR code to a wallet, and verify its answer (docs/guides/wallets.md)");
+  for (const char* const other :
+       {"PRESENTATION", "--lines", "--offline", "--chip", "--sod", "--dg2", "--dtc"})
+    asks_wallet->excludes(other);
+  verify->add_option("--type", o->type, "Record type that the wallet is asked for, such as birth")
+      ->needs(asks_wallet);
+  verify->add_option("--ask", o->asked, "Attributes that the wallet is asked for, with commas between them")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->needs(asks_wallet);
+  AddCounterOptions(*verify, o->counter, asks_wallet);
   OnRun(verify, context, [o, &context](const Console& console) -> absl::StatusOr<ExitCode> {
-    RETURN_IF_ERROR(SortChipArguments(*o));
+    if (!o->wallet) RETURN_IF_ERROR(SortChipArguments(*o));
     KeptChecker own;
     KeptChecker& kept = context.kept_checker != nullptr ? *context.kept_checker : own;
     if (o->policy.by_snapshot && o->or_offline.empty()) o->or_offline = offline::PostOf(o->profile).bundle;
     std::unique_ptr<PaperChecker> checker =
         kept.Take(o->offline ? TrustSources{.bundle = o->trust}
                              : TrustSources{o->profile, o->or_offline, o->policy.by_snapshot});
-    absl::StatusOr<ExitCode> code = Verify(console, *o, *checker);
+    absl::StatusOr<ExitCode> code =
+        o->wallet ? VerifyWallet(console, *o, *checker) : Verify(console, *o, *checker);
     kept.Keep(std::move(checker));
     return code;
   });

@@ -180,8 +180,9 @@ absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& n
   size_t taken = 0;
   for (const auto& [number, token] : lists) {
     const Path file = next.data / api::StatusListFile(number);
-    if (offline::SigningTimeOfList(files::ReadWholeFile(file, api::kMaxStatusListBytes).value_or("")) >=
-        offline::SigningTimeOfList(token))
+    if (files::FileExists(file) &&
+        offline::SigningTimeOfList(files::ReadWholeFile(file, api::kMaxStatusListBytes).value_or("")) >=
+            offline::SigningTimeOfList(token))
       continue;
     RETURN_IF_ERROR(WriteForNode(next, file, token));
     ++taken;

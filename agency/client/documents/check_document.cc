@@ -1,5 +1,6 @@
 #include "client/documents/check_document.h"
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/documents/claims.h"
 #include "client/documents/foreign.h"
@@ -38,6 +39,8 @@ bool IsWhole(ByteView text) {
 }
 
 Verdict WhyRefused(ByteView text, const absl::Status& refused) {
+  if (ReasonOf(refused) == kSignerRevoked) return Verdict::kSignerRevoked;
+  if (ReasonOf(refused) == kHolderNotProved) return Verdict::kHolderNotProved;
   switch (refused.code()) {  // of VerifySdJwtVc and VerifyVdsNc
     case absl::StatusCode::kFailedPrecondition:
       return Verdict::kExpired;
@@ -55,13 +58,15 @@ Verdict WhyRefused(ByteView text, const absl::Status& refused) {
 }
 
 absl::StatusOr<StatusReference> ReadCredential(ByteView text, const Issuers& issuers, int64_t now_s,
-                                               PresentationFacts& facts) {
+                                               const KeyBinding* binding, PresentationFacts& facts) {
+  Expectation expected{.now_s = now_s};
+  if (binding != nullptr) expected.audience = binding->audience, expected.nonce = binding->nonce;
   // What the holder has signed for another verifier says nothing here.
-  const ByteView shown = text.substr(0, text.rfind('~') + 1);
-  ASSIGN_OR_RETURN(VerifiedCredential credential, VerifySdJwtVc(shown, issuers, {.now_s = now_s}));
+  const ByteView shown = binding != nullptr ? text : text.substr(0, text.rfind('~') + 1);
+  ASSIGN_OR_RETURN(VerifiedCredential credential, VerifySdJwtVc(shown, issuers, expected));
   facts.issuer = credential.agency;
   facts.record_type = credential.type;
-  facts.holder_silent = credential.claims.contains("cnf");
+  facts.holder_silent = binding == nullptr && credential.claims.contains("cnf");
   ReadClaims(std::move(credential.claims), facts);
   return credential.status;
 }
@@ -96,15 +101,20 @@ bool IsDocument(ByteView text) {
   return LooksLikeCredential(text) || LooksLikeSeal(text);
 }
 
+bool IsCredential(ByteView text) {
+  return LooksLikeCredential(WithoutMargin(text));
+}
+
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options, bool linearizable) {
+                                           const identity::VerifyOptions& options, bool linearizable,
+                                           const KeyBinding* binding) {
   text = WithoutMargin(text);
   const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
-  const Issuers issuers(trust);
+  const Issuers issuers = Issuers(trust).Without(lists.revoked());
   PresentationFacts facts;
-  const absl::StatusOr<StatusReference> reference = LooksLikeSeal(text)
-                                                        ? ReadSeal(text, issuers, now_s, facts)
-                                                        : ReadCredential(text, issuers, now_s, facts);
+  const absl::StatusOr<StatusReference> reference =
+      binding == nullptr && LooksLikeSeal(text) ? ReadSeal(text, issuers, now_s, facts)
+                                                : ReadCredential(text, issuers, now_s, binding, facts);
   if (!reference.ok()) {
     if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, trust.registry())) {
       return {Verdict::kWrongNetwork,

@@ -10,9 +10,17 @@ namespace symbolon::documents {
 
 // Whether a text looks like one of them. It may still be damaged.
 bool IsDocument(ByteView text);
+bool IsCredential(ByteView text);
+
+// For whom, and on which occasion, the key of a credential's holder must have signed.
+struct KeyBinding {
+  std::string audience;
+  std::string nonce;
+};
 
 // Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork.
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options, bool linearizable = false);
+                                           const identity::VerifyOptions& options, bool linearizable = false,
+                                           const KeyBinding* binding = nullptr);
 
 }  // namespace symbolon::documents

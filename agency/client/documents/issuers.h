@@ -6,6 +6,8 @@
 
 namespace symbolon::documents {
 
+class RevokedSigners;
+
 // A view, for arguments: what it is made of must outlive it. Thread-safe.
 class Issuers {
  public:
@@ -14,6 +16,14 @@ class Issuers {
   Issuers(const ledger::Trust& trust)                                  // NOLINT(google-explicit-constructor)
       : registry_(&trust.registry()), trust_(&trust) {}
 
+  // The same, but these signers do not count.
+  Issuers Without(const RevokedSigners& revoked) const {
+    Issuers fewer = *this;
+    fewer.revoked_ = &revoked;
+    return fewer;
+  }
+
+  const RevokedSigners* revoked() const { return revoked_; }
   const ledger::Registry& registry() const { return *registry_; }
   // It reads all decisions. Empty for a registry alone.
   api::AgencyAuthorities History() const {
@@ -24,6 +34,7 @@ class Issuers {
  private:
   const ledger::Registry* registry_;
   const ledger::Trust* trust_ = nullptr;
+  const RevokedSigners* revoked_ = nullptr;
 };
 
 }  // namespace symbolon::documents

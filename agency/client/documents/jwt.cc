@@ -23,16 +23,6 @@ absl::StatusOr<Json> ReadPart(ByteView part, std::string_view what) {
   return json;
 }
 
-absl::StatusOr<Bytes> CertificateIn(const Json& header) {
-  const auto x5c = header.find("x5c");
-  if (x5c == header.end() || !x5c->is_array() || x5c->size() != 1 || !x5c->front().is_string()) {
-    return JwtRefused("the header has not one certificate (x5c), that of the signer");
-  }
-  const absl::StatusOr<Bytes> der = FromBase64(x5c->front().get_ref<const std::string&>());
-  if (!der.ok()) return JwtRefused("the certificate is not base64");
-  return *der;
-}
-
 // A date that is there must be one: else one reader would refuse what another accepts.
 absl::Status CheckDates(const Json& payload, int64_t now_s) {
   for (const char* name : {"iat", "nbf", "exp"}) {
@@ -51,6 +41,16 @@ absl::Status CheckDates(const Json& payload, int64_t now_s) {
 }
 
 }  // namespace
+
+absl::StatusOr<Bytes> CertificateIn(const Json& header) {
+  const auto x5c = header.find("x5c");
+  if (x5c == header.end() || !x5c->is_array() || x5c->size() != 1 || !x5c->front().is_string()) {
+    return JwtRefused("the header has not one certificate (x5c), that of the signer");
+  }
+  const absl::StatusOr<Bytes> der = FromBase64(x5c->front().get_ref<const std::string&>());
+  if (!der.ok()) return JwtRefused("the certificate is not base64");
+  return *der;
+}
 
 absl::StatusOr<Jwt> ReadJwt(ByteView token, std::string_view alg) {
   const size_t first = token.find('.');

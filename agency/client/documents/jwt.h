@@ -25,6 +25,9 @@ absl::StatusOr<Jwt> ReadJwt(ByteView token, std::string_view alg);
 // The same for ES256, and it must be of type `typ`.
 absl::StatusOr<Jwt> ParseJwt(ByteView token, std::string_view typ);
 
+// The one of a header's x5c, in DER.
+absl::StatusOr<Bytes> CertificateIn(const Json& header);
+
 absl::StatusOr<std::string> SignJwt(const DocumentSigner& signer, std::string_view typ, const Json& payload);
 
 struct VerifiedJwt {

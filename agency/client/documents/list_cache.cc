@@ -51,13 +51,15 @@ std::vector<Bytes> ListCache::Tokens() const {
   std::error_code error;
   for (std::filesystem::directory_iterator file(folder_, error), end; !error && file != end;
        file.increment(error)) {
-    if (file->path().extension() == ".jwt")
+    if (file->path().extension() == ".jwt" || file->path().extension() == kRevokedEnding)
       tokens.push_back(files::ReadWholeFile(file->path(), kMaxListFile).value_or(""));
   }
   return tokens;
 }
 
-absl::Status ListCache::Take(const Bytes& token, const Issuers& issuers, int64_t now_s) {
+absl::Status ListCache::Take(const Bytes& token, const Issuers& all, int64_t now_s) {
+  if (api::IsRevokedSigner(token)) return revoked_.Take(token, all);
+  const Issuers issuers = all.Without(revoked_);
   const std::string uri = AddressOfList(token);
   ASSIGN_OR_RETURN(const StatusList list, StatusList::Read(token, uri, issuers, now_s));
   Kept& kept = Find(list.agency(), uri, now_s);
@@ -83,12 +85,21 @@ absl::Status ListCache::Renew(std::set<std::string> more, const Issuers& issuers
   for (const Bytes& token : Tokens()) more.insert(AddressOfList(token));
   more.erase("");
   for (const std::string& uri : taken_) more.erase(uri);
+  std::set<std::string> servers;
+  for (const std::string& uri : more) servers.insert(uri.substr(0, uri.rfind('/')));
+  for (const std::string& url : servers) AskForRevoked(url, issuers).IgnoreError();  // its lists fail, too
   absl::Status first;
   for (const std::string& uri : more) {
     const absl::StatusOr<Bytes> token = Download(uri);
     first.Update(Annotate(token.ok() ? Take(*token, issuers, now_s) : token.status(), uri));
   }
   return first;
+}
+
+absl::Status ListCache::AskForRevoked(const std::string& url, const Issuers& issuers) {
+  ASSIGN_OR_RETURN(const http::Answer answer, http::Ask({.url = url + "/revoked"}));
+  for (const Bytes& entry : api::RevokedSignersIn(answer.body)) revoked_.Take(entry, issuers).IgnoreError();
+  return absl::OkStatus();
 }
 
 std::string ListCache::FileOf(const std::string& name) const {
@@ -114,7 +125,7 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
                                           const Issuers& issuers, int64_t now_s, int64_t max_age_s,
                                           bool linearizable) {
   const auto read = [&](ByteView token) -> absl::StatusOr<StatusList> {
-    ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, issuers, now_s));
+    ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, issuers.Without(revoked_), now_s));
     if (list.agency() != agency) return absl::InvalidArgumentError("another agency has signed it");
     return list;
   };

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "client/documents/issuers.h"
+#include "client/documents/revoked_signers.h"
 #include "client/documents/status_list.h"
 
 namespace symbolon::documents {
@@ -21,7 +22,11 @@ std::string ListsBeside(const std::string& file);
 class ListCache {
  public:
   // The folder is made when the first list comes. `online`: whether lists may be asked for.
-  ListCache(std::string folder, bool online) : folder_(std::move(folder)), online_(online) {}
+  ListCache(std::string folder, bool online)
+      : folder_(std::move(folder)), online_(online), revoked_(folder_) {}
+
+  // In the same folder. Their lists do not count.
+  RevokedSigners& revoked() { return revoked_; }
 
   // The newest list that is known of this agency at this address. Its server is asked for another one when the list says so
   // (ttl), and at most once a minute when there is no good one: none that was signed in the last `max_age_s` seconds. Errors
@@ -29,12 +34,15 @@ class ListCache {
   absl::StatusOr<StatusList> Get(const std::string& agency, const std::string& uri, const Issuers& issuers,
                                  int64_t now_s, int64_t max_age_s, bool linearizable = false);
 
-  // Keeps a list that comes from elsewhere, unless a newer one is known.
-  absl::Status Take(const Bytes& token, const Issuers& issuers, int64_t now_s);
+  // Keeps a list that comes from elsewhere, unless a newer one is known. Or the entry of a revoked signer.
+  absl::Status Take(const Bytes& token, const Issuers& all, int64_t now_s);
   // All that the folder has.
   std::vector<Bytes> Tokens() const;
   // Asks for each of these anew, and for those at `more`, unless this object has just taken it. The error is the first.
+  // Before, it asks their servers for revoked signers.
   absl::Status Renew(std::set<std::string> more, const Issuers& issuers, int64_t now_s);
+  // From a node's web port, or whatever serves its /statuslists at `url`. One that has no such page is no error.
+  absl::Status AskForRevoked(const std::string& url, const Issuers& issuers);
 
  private:
   struct Kept {
@@ -46,6 +54,7 @@ class ListCache {
 
   std::string folder_;
   bool online_;
+  RevokedSigners revoked_;
   std::map<std::string, Kept> kept_;  // by agency and address
   std::set<std::string> taken_;       // addresses
 };

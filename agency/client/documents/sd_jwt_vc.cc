@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <map>
 
+#include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/claims.h"
+#include "client/documents/holder_key.h"
 #include "client/documents/jwt.h"
 #include "client/documents/sd_jwt.h"
 #include "ledger/proofs/trust.h"
@@ -77,27 +79,12 @@ class Hidden {
   std::string disclosures_;
 };
 
-absl::StatusOr<P256Key> ReadJwk(const Json& jwk) {
-  const std::string* type = FindString(jwk, "kty");
-  const std::string* curve = FindString(jwk, "crv");
-  const std::string* x = FindString(jwk, "x");
-  const std::string* y = FindString(jwk, "y");
-  if (type == nullptr || *type != "EC" || curve == nullptr || *curve != "P-256" || x == nullptr ||
-      y == nullptr) {
-    return VcRefused("the holder's key is not a JWK on P-256");
-  }
-  const absl::StatusOr<Bytes> x_bytes = FromBase64Url(*x);
-  const absl::StatusOr<Bytes> y_bytes = FromBase64Url(*y);
-  if (!x_bytes.ok() || !y_bytes.ok()) return VcRefused("the holder's key is not in base64url");
-  return P256Key::FromPoint(*x_bytes, *y_bytes);
-}
-
 // RFC 9901 section 7.3.
 absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expectation& expected) {
   const Json* confirmation = FindObject(claims, "cnf");
-  const Json* jwk = confirmation != nullptr ? FindObject(*confirmation, "jwk") : nullptr;
-  if (jwk == nullptr) return VcRefused("it is bound to no holder's key (cnf.jwk)");
-  ASSIGN_OR_RETURN(const P256Key key, ReadJwk(*jwk));
+  if (confirmation == nullptr) return VcRefused("it is bound to no holder's key (cnf)");
+  ASSIGN_OR_RETURN(const P256Key key, HolderKeyIn(*confirmation));
+  if (parts.key_binding.empty()) return VcRefused("it is shown without a signature of the holder's key");
   ASSIGN_OR_RETURN(const Jwt binding, ParseJwt(parts.key_binding, kKeyBindingTyp));
   if (!key.Verify(binding.signed_part, binding.signature)) {
     return VcRefused("whoever shows it has not the holder's key");
@@ -110,9 +97,10 @@ absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expec
   const std::string* audience = FindString(binding.payload, "aud");
   const std::string* nonce = FindString(binding.payload, "nonce");
   const std::string* digest = FindString(binding.payload, "sd_hash");
-  if (audience == nullptr || *audience != expected.audience || nonce == nullptr || *nonce != expected.nonce) {
-    return VcRefused("the holder has signed for another verifier or another occasion");
-  }
+  if (nonce == nullptr || *nonce != expected.nonce)
+    return VcRefused("the holder has signed for another occasion (nonce), so this may be a replay");
+  if (audience == nullptr || *audience != expected.audience)
+    return VcRefused("the holder has signed for another verifier (aud)");
   if (digest == nullptr || *digest != ToBase64Url(View(Sha256(parts.bound)))) {
     return VcRefused("the holder has signed other disclosures");
   }
@@ -125,8 +113,7 @@ absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const D
                                          const Issuance& issuance) {
   Hidden hidden;
   RETURN_IF_ERROR(hidden.Add(record));
-  Json payload = {{"iss", signer.agency()},
-                  // The day is enough, and does not tell which credentials were issued together.
+  Json payload = {// The day is enough, and does not tell which credentials were issued together.
                   {"iat", issuance.now_s - issuance.now_s % kSecondsPerDay},
                   {"vct", CredentialType(*record.type)},
                   {"status", StatusClaim(issuance.status)},
@@ -134,10 +121,9 @@ absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const D
                   {"_sd", hidden.digests()}};
   if (const std::optional<int64_t> expiry = ExpiryOf(record)) payload["exp"] = *expiry;
   if (!issuance.holder_key.empty()) {
-    ASSIGN_OR_RETURN(const Json jwk, ReadJson(issuance.holder_key, "the holder's key"));
-    RETURN_IF_ERROR(ReadJwk(jwk).status());
-    payload["cnf"]["jwk"] = {{"kty", "EC"}, {"crv", "P-256"}, {"x", jwk["x"]}, {"y", jwk["y"]}};
+    ASSIGN_OR_RETURN(payload["cnf"], ConfirmationOf(issuance.holder_key));
   }
+  if (issuance.names_issuer) payload["iss"] = signer.agency();
   ASSIGN_OR_RETURN(const std::string token, SignJwt(signer, kCredentialTyp, payload));
   return token + "~" + hidden.disclosures();
 }
@@ -162,7 +148,7 @@ absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const Issuers& i
   }
   const bool binding_wanted = !expected.audience.empty() || !expected.nonce.empty();
   if (binding_wanted) {
-    RETURN_IF_ERROR(CheckKeyBinding(parts, credential.claims, expected));
+    RETURN_IF_ERROR(WithReason(CheckKeyBinding(parts, credential.claims, expected), kHolderNotProved));
   } else if (!parts.key_binding.empty()) {
     return VcRefused("the holder has signed for one verifier; say for whom and with which nonce");
   }

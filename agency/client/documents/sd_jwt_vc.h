@@ -16,12 +16,15 @@
 
 namespace symbolon::documents {
 
-inline constexpr char kCredentialTyp[] = "dc+sd-jwt";  // of the token in it
+inline constexpr char kCredentialTyp[] = "dc+sd-jwt";            // of the token in it
+inline constexpr char kHolderNotProved[] = "holder_not_proved";  // the reason of an error
 
 struct Issuance {
   int64_t now_s = 0;  // seconds since 1970
   StatusReference status;
-  std::string holder_key = {};  // of the wallet, a JWK; empty: whoever has the file can show it
+  std::string holder_key =
+      {};                    // of the wallet, a JWK or a did:jwk URL; empty: whoever has the file can show it
+  bool names_issuer = true;  // by `iss`, beside the certificate. Some wallets refuse one that is no URL
 };
 
 // "TOKEN~disclosure~...~", with a disclosure of every attribute. It contains personal data, so the caller wipes it.

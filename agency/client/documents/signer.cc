@@ -5,8 +5,11 @@
 #include <openssl/x509v3.h>
 
 #include "api/tls.h"
+#include "base/error_reason.h"
 #include "base/openssl.h"
+#include "base/sha256.h"
 #include "base/status_macros.h"
+#include "client/documents/revoked_signers.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/country.h"
 
@@ -112,6 +115,20 @@ absl::StatusOr<DocumentSigner> DocumentSigner::Make(P256Key key, const std::stri
   return signer;
 }
 
+absl::StatusOr<SignerIdentity> ReadSignerCertificate(ByteView certificate_der) {
+  ASSIGN_OR_RETURN(const Certificate certificate, ParseCertificate(certificate_der));
+  return ReadIdentity(certificate.get());
+}
+
+absl::StatusOr<Digest> SpkiDigestOf(const P256Key& key) {
+  unsigned char* der = nullptr;
+  const int size = i2d_PUBKEY(key.get(), &der);
+  if (size <= 0) return OpenSslError("writing a public key");
+  const Digest digest = Sha256(ByteView(reinterpret_cast<const char*>(der), static_cast<size_t>(size)));
+  OPENSSL_free(der);
+  return digest;
+}
+
 NamedInCertificate WhoIsNamedIn(ByteView certificate_der, const ledger::Registry& registry) {
   const absl::StatusOr<Certificate> certificate = ParseCertificate(certificate_der);
   if (!certificate.ok()) return NamedInCertificate::kUnreadable;
@@ -136,6 +153,10 @@ absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der, 
   if (agency == nullptr) {
     return absl::InvalidArgumentError("the signer's certificate names no agency of this network");
   }
+  ASSIGN_OR_RETURN(const Digest key, SpkiDigestOf(identity.key));
+  if (issuers.revoked() != nullptr && issuers.revoked()->Has({identity.agency, key}, issuers))
+    return WithReason(absl::UnauthenticatedError(identity.agency + " has revoked its signer"),
+                      kSignerRevoked);
   const auto check_by = [&](ByteView authority_der) -> absl::Status {
     ASSIGN_OR_RETURN(const Certificate authority, ParseCertificate(authority_der));
     return CheckIssuedBy(certificate.get(), authority.get(), now_s);

@@ -44,11 +44,17 @@ struct SignerIdentity {
   P256Key key;
 };
 
+// Of a certificate (DER) for signing documents, whoever has issued it.
+absl::StatusOr<SignerIdentity> ReadSignerCertificate(ByteView certificate_der);
+
 // Reads the certificate (DER) that came with a document. InvalidArgument unless it is for signing documents, names an
 // agency of the registry, was issued by an authority that the agency has or had, and is valid at `now_s` (seconds since 1970).
-// Unauthenticated: the stewards have withdrawn that authority.
+// Unauthenticated: the stewards have withdrawn that authority, or the agency has revoked the key (kSignerRevoked).
 absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate, const Issuers& issuers,
                                                       int64_t now_s);
+
+// As api::SpkiDigest of a certificate for this key.
+absl::StatusOr<Digest> SpkiDigestOf(const P256Key& key);
 
 // Whom a certificate (DER) names, true or not.
 enum class NamedInCertificate : uint8_t {

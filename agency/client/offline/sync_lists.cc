@@ -2,12 +2,14 @@
 
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_split.h>
+#include <absl/strings/strip.h>
 
 #include <future>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "client/documents/jwt.h"
@@ -18,27 +20,44 @@
 namespace symbolon::offline {
 namespace {
 
+using AskedNodes =
+    std::multimap<std::string, std::future<absl::StatusOr<std::map<uint64_t, Bytes>>>>;  // by agency
+
 // A registrar may have handed a list to any node of its agency, also to a mirror.
+AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& trust, uint64_t first,
+                          int timeout_ms) {
+  AskedNodes asked;
+  for (const ledger::Member& node : trust.membership().in_force.members)
+    asked.emplace(node.agency,
+                  std::async(std::launch::async, ListsAtNode, profile, node.name, first, timeout_ms));
+  if (!profile.mirror.empty())
+    asked.emplace(profile.agency,
+                  std::async(std::launch::async, ListsAtNode, profile, profile.node, first, timeout_ms));
+  return asked;
+}
+
 absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documents::ListCache& cache,
                            int64_t now_s) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
-  std::multimap<std::string, std::future<absl::StatusOr<std::map<uint64_t, Bytes>>>> asked;  // by agency
-  for (const ledger::Member& node : trust.membership().in_force.members)
-    asked.emplace(node.agency, std::async(std::launch::async, ListsAtNode, profile, node.name));
-  if (!profile.mirror.empty())
-    asked.emplace(profile.agency, std::async(std::launch::async, ListsAtNode, profile, profile.node));
+  AskedNodes asked = AskAllForLists(profile, trust, 0, /*timeout_ms=*/10'000);
+  bool has_answer = false;
   std::map<std::string, absl::Status> outcomes;
   for (auto& [agency, answer] : asked) {
     const auto tokens = answer.get();
     absl::Status& outcome = outcomes.try_emplace(agency, tokens.status()).first->second;
     if (!tokens.ok()) continue;
     outcome = absl::OkStatus();
+    has_answer = true;
     for (const auto& [number, token] : *tokens) {
       // A node also keeps the lists of offices that have stopped signing.
       const absl::Status taken = cache.Take(token, documents::Issuers(trust), now_s);
-      if (!absl::IsFailedPrecondition(taken)) outcome.Update(taken);
+      const bool has_ended = absl::IsFailedPrecondition(taken) ||
+                             ReasonOf(taken) == documents::kSignerRevoked ||
+                             (api::IsRevokedSigner(token) && absl::IsInvalidArgument(taken));
+      if (!has_ended) outcome.Update(taken);
     }
   }
+  if (has_answer) cache.revoked().NoteAsked();
   absl::Status first;
   for (const auto& [agency, outcome] : outcomes) first.Update(Annotate(outcome, agency));
   return first;
@@ -46,12 +65,12 @@ absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documen
 
 }  // namespace
 
-absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node) {
-  constexpr int kTimeoutMs = 10'000;
+absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
+                                                      uint64_t first, int timeout_ms) {
   constexpr size_t kMostLists = 20'000, kMostBytes = 64 << 20;
-  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, kTimeoutMs));
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, timeout_ms));
   std::map<uint64_t, Bytes> tokens;
-  for (uint64_t first = 0, bytes = 0; bytes < kMostBytes;) {
+  for (uint64_t bytes = 0; bytes < kMostBytes;) {
     const absl::StatusOr<Bytes> lines = client->ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first});
     if (absl::IsInvalidArgument(lines.status()) || absl::IsUnimplemented(lines.status()))
       return absl::UnimplementedError(
@@ -71,6 +90,38 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profi
   return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");
 }
 
+void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
+                         documents::RevokedSigners& known) {
+  bool has_answer = false;
+  for (auto& [agency, answer] :
+       AskAllForLists(profile, trust, api::kFirstRevokedSigner, /*timeout_ms=*/3000)) {
+    const auto entries = answer.get();
+    has_answer = has_answer || entries.ok() || absl::IsUnimplemented(entries.status());
+    if (!entries.ok()) continue;
+    for (const auto& [number, entry] : *entries) known.Take(entry, trust).IgnoreError();
+  }
+  if (has_answer) known.NoteAsked();
+}
+
+std::map<std::string, absl::Status> SpreadRevokedSigner(const ClientProfile& profile,
+                                                        const ledger::Trust& trust, const Bytes& entry) {
+  const auto hand_over = [&](const std::string& node) -> absl::Status {
+    ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client,
+                     ConnectTo(profile, node, /*timeout_ms=*/10'000));
+    absl::Status kept = client->PutStatusList(api::kFirstRevokedSigner, entry);
+    if (!absl::IsInvalidArgument(kept) && !absl::IsPermissionDenied(kept)) return kept;
+    return Annotate(kept, "it may need an upgrade");
+  };
+  std::map<std::string, std::future<absl::Status>> asked;
+  for (const ledger::Member& node : trust.membership().in_force.members)
+    asked.emplace(node.name, std::async(std::launch::async, hand_over, node.name));
+  std::map<std::string, absl::Status> lacking;
+  for (auto& [node, answer] : asked) {
+    if (absl::Status kept = answer.get(); !kept.ok()) lacking.emplace(node, std::move(kept));
+  }
+  return lacking;
+}
+
 int64_t SigningTimeOfList(ByteView token) {
   const auto jwt = documents::ReadJwt(token, "ES256");
   if (!jwt.ok() || !jwt->payload.contains("iat") || !jwt->payload["iat"].is_number_integer()) return 0;
@@ -81,8 +132,11 @@ absl::Status ImportLists(const std::string& bundle, const Post& post) {
   ASSIGN_OR_RETURN(const ledger::Trust trust, ReadNewestTrustFile(post.bundle));
   documents::ListCache own(documents::ListsBeside(post.bundle), /*online=*/false);
   absl::Status first;
-  for (const Bytes& token : documents::ListCache(documents::ListsBeside(bundle), false).Tokens())
-    first.Update(own.Take(token, documents::Issuers(trust), static_cast<int64_t>(NowMs() / 1000)));
+  for (const Bytes& token : documents::ListCache(documents::ListsBeside(bundle), false).Tokens()) {
+    const absl::Status taken =
+        own.Take(token, documents::Issuers(trust), static_cast<int64_t>(NowMs() / 1000));
+    if (ReasonOf(taken) != documents::kSignerRevoked) first.Update(taken);
+  }
   return first;
 }
 
@@ -94,6 +148,10 @@ absl::Status SyncLists(const Post& post, const ListSources& sources) {
   const auto now_s = static_cast<int64_t>(NowMs() / 1000);
   documents::ListCache cache(folder, /*online=*/true);
   absl::Status status = sources.nodes ? TakeFromNodes(post, trust, cache, now_s) : absl::OkStatus();
+  if (!sources.web_port.empty()) {
+    const std::string url(absl::StripSuffix(sources.web_port, "/"));
+    status.Update(cache.AskForRevoked(url + "/statuslists", trust));
+  }
   if (sources.web)
     status.Update(
         cache.Renew({sources.addresses.begin(), sources.addresses.end()}, documents::Issuers(trust), now_s));

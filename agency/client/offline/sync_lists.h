@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "client/documents/revoked_signers.h"
 #include "client/offline/sync.h"
 #include "client/profile.h"
 
@@ -21,10 +22,18 @@ struct ListSources {
   bool nodes = false;  // each has all lists of its agency; the post must have a profile
   bool web = false;    // for the other lists that the post or its profile has seen, and those at `addresses`
   std::vector<std::string> addresses = {};
+  std::string web_port = {};  // the URL of a node or mirror, for revoked signers
 };
 
-// All that one node has, by their numbers. Nothing is verified.
-absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node);
+// All that one node has from this number on, by their numbers. Nothing is verified.
+absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
+                                                      uint64_t first = 0, int timeout_ms = 10'000);
+// Asks all nodes, so that none can hide one. It waits three seconds for those that are away.
+void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
+                         documents::RevokedSigners& known);
+// Hands the entry to all nodes. Returns those that lack it, and why.
+std::map<std::string, absl::Status> SpreadRevokedSigner(const ClientProfile& profile,
+                                                        const ledger::Trust& trust, const Bytes& entry);
 // What a list says of itself, in seconds since 1970. 0: it cannot be read.
 int64_t SigningTimeOfList(ByteView token);
 

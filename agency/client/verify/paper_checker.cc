@@ -1,5 +1,8 @@
 #include "client/verify/paper_checker.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -11,6 +14,7 @@
 #include "client/connect.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
+#include "client/offline/sync_lists.h"
 #include "client/patience.h"
 #include "client/training.h"
 #include "client/verify/online.h"
@@ -77,7 +81,10 @@ CheckedPaper UnreadablePaper(const absl::Status& why) {
 
 Json PaperJson(const CheckedPaper& paper) {
   Json json = VerdictJson(paper.result);
-  if (paper.result.facts && !paper.passport) json.update(UnconfirmedJson(*paper.result.facts));
+  if (paper.result.facts && !paper.passport && !paper.holder_signed)
+    json.update(UnconfirmedJson(*paper.result.facts));
+  if (paper.holder_signed)
+    json.update({{"holder_signed", true}, {"proves_holder", false}, {"not_shown", paper.not_shown}});
   if (paper.chip) json["chip"] = paper.chip->json;
   if (paper.passport) json["passport"] = passports::FindingJson(*paper.passport);
   if (paper.zone) json["passport"]["zone"] = passports::ZoneJson(*paper.zone);
@@ -217,7 +224,12 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
   limits.now_ms = NowMs();
   CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
   if (documents::IsDocument(text)) {
-    paper.result = documents::CheckDocument(text, *trust_, *lists_, limits, options.linearizable);
+    if (client_ && (options.linearizable || lists_->revoked().IsDue())) {
+      ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile));
+      offline::LearnRevokedSigners(profile, *trust_, lists_->revoked());
+    }
+    paper.result =
+        documents::CheckDocument(text, *trust_, *lists_, limits, options.linearizable, prepared.binding);
     return paper;
   }
   const auto& presentation = prepared.presentation;
@@ -250,6 +262,28 @@ absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const Ch
   Prepared prepared{DecodeShown(text)};
   if (statuses_) statuses_->LookForRefusals();
   return Check(text, options, prepared);
+}
+
+absl::StatusOr<CheckedPaper> PaperChecker::CheckWallet(const wallet::Answer& answer,
+                                                       const CheckOptions& options) {
+  if (!answer.presentation.ok()) return UnreadablePaper(answer.presentation.status());
+  // Any other paper could be a copy.
+  if (!documents::IsCredential(*answer.presentation))
+    return CheckedPaper{.result = {ledger::Verdict::kNotAsAsked, "it is no SD-JWT credential", std::nullopt}};
+  Prepared prepared{.presentation = absl::InvalidArgumentError("a credential"), .binding = &answer.binding};
+  ASSIGN_OR_RETURN(CheckedPaper paper, CheckShown(*answer.presentation, options, prepared));
+  AddValidity(options, paper);
+  if (!paper.result.facts) return paper;
+  const identity::PresentationFacts& facts = *paper.result.facts;
+  paper.holder_signed = true;
+  paper.not_shown = answer.query.NotShown(facts);
+  if (paper.result.answer() == identity::Answer::kNotVerified || answer.query.IsAnsweredBy(facts))
+    return paper;
+  paper.result.reason = ledger::Verdict::kNotAsAsked;
+  paper.result.part = facts.record_type != &answer.query.type()
+                          ? fmt::format("it is no {}", answer.query.type().name)
+                          : fmt::format("it lacks {}", fmt::join(paper.not_shown, ", "));
+  return paper;
 }
 
 // What stays without an answer is asked for singly, which also finds another node.
@@ -309,27 +343,34 @@ absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const Ch
   const bool is_zone = passports::LooksLikeZone(text) || (text.empty() && options.chip.any());
   ASSIGN_OR_RETURN(CheckedPaper paper,
                    is_zone ? CheckZone(text, options) : CheckShown(text, options, prepared));
+  AddValidity(options, paper, is_zone);
+  return paper;
+}
+
+void PaperChecker::AddValidity(const CheckOptions& options, CheckedPaper& paper, bool is_zone) const {
   paper.is_training = is_training_;
   if (paper.passport && paper.passport->expired) paper.validity = kHasExpired;
   if (!is_zone && paper.result.facts) paper.validity = ValidityOf(*paper.result.facts, NowMs());
   if (paper.validity == kHasExpired && paper.result.reason == ledger::Verdict::kAccepted &&
       !options.accepts_expired)
     paper.result.reason = ledger::Verdict::kRecordExpired;
-  return paper;
 }
 
 absl::Status PaperChecker::AskPredecessors(std::string_view text, const CheckOptions& options,
                                            const Prepared& prepared, CheckedPaper& paper) {
   const bool is_document = documents::IsDocument(text);
   if (!is_document && !prepared.presentation.ok()) return absl::OkStatus();
+  // A predecessor knows neither this refusal, nor for whom a holder has signed.
+  if (paper.result.reason == ledger::Verdict::kSignerRevoked || prepared.binding != nullptr)
+    return absl::OkStatus();
   if (!predecessors_)
     predecessors_.emplace(
         sources_.bundle.empty() ? offline::PostOf(sources_.profile).bundle : sources_.bundle, note_);
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
   limits.signatures = 0;  // the number is meant for the voters of today
-  ASSIGN_OR_RETURN(auto former,
-                   predecessors_->Judge(text, is_document ? nullptr : &*prepared.presentation, limits));
+  ASSIGN_OR_RETURN(auto former, predecessors_->Judge(text, is_document ? nullptr : &*prepared.presentation,
+                                                     limits, trust_->genesis().created_ms));
   if (former) paper.result = *std::move(former);
   return absl::OkStatus();
 }

@@ -23,6 +23,7 @@
 #include "client/revocation.h"
 #include "client/verify/chip_report.h"
 #include "client/verify/validity.h"
+#include "client/wallet/request.h"
 
 namespace symbolon {
 
@@ -64,6 +65,8 @@ struct CheckedPaper {
       false;  // a node has just answered with an old status: the network or this clock is wrong
   bool is_training = false;                     // the network is
   std::optional<NewestVersion> successor = {};  // of a paper that was replaced, as a node says
+  bool holder_signed = false;  // a wallet has signed for this check, with the key in its credential
+  std::vector<std::string> not_shown = {};  // of what a wallet was asked for
 };
 
 // The verdict on what could not even be read as a text.
@@ -94,6 +97,9 @@ class PaperChecker {
   std::vector<absl::StatusOr<CheckedPaper>> CheckAll(const std::vector<std::string_view>& texts,
                                                      const CheckOptions& options);
 
+  // As Check. The credential must be what was asked for, and its holder's key must have signed for this request.
+  absl::StatusOr<CheckedPaper> CheckWallet(const wallet::Answer& answer, const CheckOptions& options);
+
   // As PassportChecker's Check and Count.
   absl::StatusOr<std::vector<passports::Finding>> CheckPassports(const std::vector<passports::Passport>& all,
                                                                  const passports::AskOptions& options);
@@ -118,6 +124,7 @@ class PaperChecker {
     // It counts only as long as the checker has this basis.
     std::optional<identity::PresentationResult> result = {};
     Basis basis = {};
+    const documents::KeyBinding* binding = nullptr;
   };
   using NodeAnswers = std::vector<std::optional<api::Verified>>;
 
@@ -131,6 +138,7 @@ class PaperChecker {
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
   absl::Status AskPredecessors(std::string_view text, const CheckOptions& options, const Prepared& prepared,
                                CheckedPaper& paper);
+  void AddValidity(const CheckOptions& options, CheckedPaper& paper, bool is_zone = false) const;
   absl::Status ReadBundle();
   bool asks() const { return client_ && !sources_.by_snapshot; }
   Basis basis() const { return {asks(), trust_->followed().size()}; }

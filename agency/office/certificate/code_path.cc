@@ -80,4 +80,19 @@ absl::Status WriteCodePicture(const std::string& file, const std::string& text) 
   return files::WriteFileAtomically(file, picture, 0600);
 }
 
+std::vector<std::string> CodeInBlocks(const std::string& text) {
+  constexpr const char* kBlocks[] = {"█", "▄", "▀", " "};
+  const Code code = Encode(text, QR_ECLEVEL_L);
+  const auto is_dark = [&](int x, int y) {
+    return x >= 0 && x < code->width && y >= 0 && y < code->width ? code->data[y * code->width + x] & 1 : 0;
+  };
+  std::vector<std::string> lines;
+  for (int y = -kQuietModules; code && y < code->width + kQuietModules; y += 2) {
+    std::string& line = lines.emplace_back();
+    for (int x = -kQuietModules; x < code->width + kQuietModules; ++x)
+      line += kBlocks[is_dark(x, y) + 2 * is_dark(x, y + 1)];
+  }
+  return lines;
+}
+
 }  // namespace symbolon::office

@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 
 #include <string>
+#include <vector>
 
 namespace symbolon::office {
 
@@ -26,5 +27,8 @@ absl::StatusOr<CodePath> DrawAnyText(const std::string& text, double side);
 // Any text as a picture of its own (SVG), with as few modules as it needs. Only the owner may read the file. ResourceExhausted when
 // no code holds the text.
 absl::Status WriteCodePicture(const std::string& file, const std::string& text);
+
+// The same as lines for a terminal with light text on a dark ground. Empty when no code holds the text.
+std::vector<std::string> CodeInBlocks(const std::string& text);
 
 }  // namespace symbolon::office

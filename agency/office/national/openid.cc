@@ -19,6 +19,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
+#include "http/form.h"
 
 namespace symbolon::office {
 namespace {
@@ -34,33 +35,6 @@ absl::Status NotAdmitted(const std::string& why) {
 absl::Status ProviderIsAway(const std::string& why) {
   return WithReason(absl::UnavailableError("the OpenID provider cannot be used: " + why),
                     "provider_unavailable");
-}
-
-// Nothing else authenticates the provider.
-bool IsProtected(const std::string& url) {
-  for (const std::string_view local : {"http://127.0.0.1", "http://localhost", "http://[::1]"}) {
-    if (!url.starts_with(local)) continue;
-    const std::string authority = url.substr(local.size(), url.find('/', local.size()) - local.size());
-    return authority.empty() ||
-           (authority[0] == ':' && std::all_of(authority.begin() + 1, authority.end(), absl::ascii_isdigit));
-  }
-  return url.starts_with("https://");
-}
-
-std::string PercentEncoded(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const bool is_plain = absl::ascii_isalnum(c) || c == '-' || c == '.' || c == '_' || c == '~';
-    out += is_plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<uint8_t>(c));
-  }
-  return out;
-}
-
-std::string FormOf(std::initializer_list<std::pair<const char*, std::string_view>> fields) {
-  std::string form;
-  for (const auto& [name, value] : fields)
-    form += fmt::format("{}{}={}", form.empty() ? "" : "&", name, PercentEncoded(value));
-  return form;
 }
 
 std::string FromVerifier(const char* purpose, const std::string& verifier) {
@@ -112,7 +86,7 @@ absl::StatusOr<std::unique_ptr<OpenIdProvider>> OpenIdProvider::Load(const std::
                                  "role_claim", "office_claim", "clerk_role", "auditor_role"}));
   std::unique_ptr<OpenIdProvider> made(new OpenIdProvider());
   ASSIGN_OR_RETURN(made->issuer_, top.String("issuer"));
-  if (!IsProtected(made->issuer_) || made->issuer_.ends_with("//"))
+  if (!http::IsProtected(made->issuer_) || made->issuer_.ends_with("//"))
     return top.Error("issuer", "must be an address with https://");
   ASSIGN_OR_RETURN(made->client_id_, top.String("client_id"));
   ASSIGN_OR_RETURN(made->scope_, top.StringOr("scope", "openid profile"));
@@ -144,7 +118,8 @@ absl::StatusOr<OpenIdProvider::Endpoints> OpenIdProvider::Discover() {
   if (TextOf(*said, "issuer") != issuer_) return ProviderIsAway("it calls itself " + TextOf(*said, "issuer"));
   const Endpoints found{TextOf(*said, "authorization_endpoint"), TextOf(*said, "token_endpoint"),
                         TextOf(*said, "userinfo_endpoint")};
-  if (!IsProtected(found.authorization) || !IsProtected(found.token) || !IsProtected(found.userinfo))
+  if (!http::IsProtected(found.authorization) || !http::IsProtected(found.token) ||
+      !http::IsProtected(found.userinfo))
     return ProviderIsAway("it needs endpoints for authorization, tokens and user info, with https://");
   const std::lock_guard lock(mutex_);
   return endpoints_.emplace(found);
@@ -155,25 +130,25 @@ absl::StatusOr<std::string> OpenIdProvider::Begin(OpenIdAnswer& answer) {
   ASSIGN_OR_RETURN(const Endpoints endpoints, Discover());
   answer.verifier = ToBase64Url(Secret<32>::Random().view());
   return endpoints.authorization + (endpoints.authorization.find('?') == std::string::npos ? "?" : "&") +
-         FormOf({{"response_type", "code"},
-                 {"client_id", client_id_},
-                 {"redirect_uri", answer.redirect_uri},
-                 {"scope", scope_},
-                 {"prompt", "login"},
-                 {"state", FromVerifier("state ", answer.verifier)},
-                 {"nonce", FromVerifier("nonce ", answer.verifier)},
-                 {"code_challenge", FromVerifier("", answer.verifier)},
-                 {"code_challenge_method", "S256"}});
+         http::FormOf({{"response_type", "code"},
+                       {"client_id", client_id_},
+                       {"redirect_uri", answer.redirect_uri},
+                       {"scope", scope_},
+                       {"prompt", "login"},
+                       {"state", FromVerifier("state ", answer.verifier)},
+                       {"nonce", FromVerifier("nonce ", answer.verifier)},
+                       {"code_challenge", FromVerifier("", answer.verifier)},
+                       {"code_challenge_method", "S256"}});
 }
 
 absl::StatusOr<documents::Json> OpenIdProvider::AskForTokens(const std::string& form, uint64_t now_ms,
                                                              OpenIdTokens& tokens) {
   ASSIGN_OR_RETURN(const Endpoints endpoints, Discover());
   http::Request request{endpoints.token, "", "application/x-www-form-urlencoded", form};
-  if (client_secret_.empty()) request.body += "&" + FormOf({{"client_id", client_id_}});
+  if (client_secret_.empty()) request.body += "&" + http::FormOf({{"client_id", client_id_}});
   if (!client_secret_.empty())
     request.authorization =
-        "Basic " + ToBase64(PercentEncoded(client_id_) + ":" + PercentEncoded(client_secret_));
+        "Basic " + ToBase64(http::PercentEncoded(client_id_) + ":" + http::PercentEncoded(client_secret_));
   ASSIGN_OR_RETURN(const documents::Json said, AskForJson(std::move(request)));
   tokens.access = TextOf(said, "access_token");
   if (said.contains("refresh_token")) tokens.refresh = TextOf(said, "refresh_token");
@@ -216,11 +191,12 @@ absl::StatusOr<OpenIdPerson> OpenIdProvider::Redeem(const OpenIdAnswer& answer, 
                                                     OpenIdTokens& tokens) {
   if (answer.state != FromVerifier("state ", answer.verifier))
     return NotAdmitted("this log-in was not begun in this tab");
-  ASSIGN_OR_RETURN(const documents::Json claims, AskForTokens(FormOf({{"grant_type", "authorization_code"},
-                                                                      {"code", answer.code},
-                                                                      {"redirect_uri", answer.redirect_uri},
-                                                                      {"code_verifier", answer.verifier}}),
-                                                              now_ms, tokens));
+  ASSIGN_OR_RETURN(const documents::Json claims,
+                   AskForTokens(http::FormOf({{"grant_type", "authorization_code"},
+                                              {"code", answer.code},
+                                              {"redirect_uri", answer.redirect_uri},
+                                              {"code_verifier", answer.verifier}}),
+                                now_ms, tokens));
   tokens.subject = TextOf(claims, "sub");
   if (TextOf(claims, "nonce") != FromVerifier("nonce ", answer.verifier) || tokens.subject.empty() ||
       tokens.subject.size() > kMaxSubjectBytes)
@@ -231,9 +207,10 @@ absl::StatusOr<OpenIdPerson> OpenIdProvider::Redeem(const OpenIdAnswer& answer, 
 absl::StatusOr<OpenIdPerson> OpenIdProvider::Confirm(uint64_t now_ms, OpenIdTokens& tokens) {
   absl::StatusOr<OpenIdPerson> person = AskWho(tokens);
   if (!absl::IsUnauthenticated(person.status()) || tokens.refresh.empty()) return person;
-  RETURN_IF_ERROR(AskForTokens(FormOf({{"grant_type", "refresh_token"}, {"refresh_token", tokens.refresh}}),
-                               now_ms, tokens)
-                      .status());
+  RETURN_IF_ERROR(
+      AskForTokens(http::FormOf({{"grant_type", "refresh_token"}, {"refresh_token", tokens.refresh}}), now_ms,
+                   tokens)
+          .status());
   return AskWho(tokens);
 }
 

@@ -25,8 +25,8 @@ inline constexpr uint32_t kMostWrongTries = 5;
 inline constexpr uint64_t kShutOutMs = uint64_t{15} * 60 * 1000;
 
 // What a named token may do.
-inline constexpr std::array<std::string_view, 9> kTokenRights = {
-    "verify", "find", "publish", "print", "correct", "suspend", "reinstate", "revoke", "notice"};
+inline constexpr std::array<std::string_view, 10> kTokenRights = {
+    "verify", "find", "publish", "print", "correct", "suspend", "reinstate", "revoke", "notice", "offer"};
 
 class ActQueue;
 

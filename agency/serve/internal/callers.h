@@ -29,9 +29,6 @@ struct Tls {
   std::string client_authorities;  // PEM
 };
 
-// One on each line, but for empty lines and comments. None without a file name. A file that does not exist is made.
-absl::StatusOr<std::vector<std::string>> ReadTokens(const std::string& file, const Note& note);
-
 struct Caller {
   Digest id{};
   std::shared_ptr<const office::StaffMember>

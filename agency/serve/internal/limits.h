@@ -14,7 +14,6 @@ inline constexpr int kMaxPdfs =
     50;  // so that a reply stays below the 4 MiB that gRPC clients take by default
 inline constexpr int kMaxNames = 64;         // attributes, answers, files, issuers or profiles of one request
 inline constexpr size_t kMaxKeyBytes = 255;  // of an idempotency key
-inline constexpr size_t kLeastTokenBytes = 16;
 inline constexpr uint64_t kKeysLastMs = uint64_t{7} * 86400 * 1000;
 
 inline constexpr std::chrono::seconds kMessageWithin{
@@ -26,10 +25,12 @@ inline constexpr int kOfficeRetryMs = 20'000;  // while the network is away
 
 inline constexpr int kMaxGrpcCalls = 512;
 inline constexpr int kMaxGrpcCallsOfCaller = 128;
-// Calls that wait for the office or for other states hold at most 128 and 20 of these, so codes are always checked.
-inline constexpr int kHttpThreads = 176;
+// Calls that wait for the office or for other states hold at most 128 and 20 of these, and those for wallets 16, so codes are
+// always checked.
+inline constexpr int kHttpThreads = 192;
 inline constexpr int kMaxOfficeCalls = 128;
 inline constexpr int kMaxSlowWaiting = 16;
 inline constexpr int kAskingAtOnce = 4;
+inline constexpr int kWalletCallsAtOnce = 8;
 
 }  // namespace symbolon::serve::internal

@@ -84,6 +84,13 @@ void Fill(const absl::Status& error, pb::Error& out) {
   out.set_reason(ReasonOf(error));
 }
 
+void Fill(const wallet::Invitation& invitation, pb::WalletInvitation& out) {
+  out.set_url(invitation.url);
+  out.set_tx_code(invitation.tx_code);
+  out.set_ticket(invitation.ticket);
+  Fill(invitation.until_ms, *out.mutable_until());
+}
+
 pb::Status StatusFor(ledger::Status status) {
   if (status == ledger::Status::kValid) return pb::STATUS_VALID;
   return status == ledger::Status::kSuspended ? pb::STATUS_SUSPENDED : pb::STATUS_REVOKED;
@@ -107,6 +114,8 @@ absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
   out.set_training(paper.is_training);
   if (paper.successor) out.set_successor_status(StatusFor(paper.successor->status));
   out.set_offline(paper.fell_back);
+  out.set_holder_signed(paper.holder_signed);
+  for (const std::string& name : paper.not_shown) out.add_not_shown(name);
   out.set_by_snapshot(paper.by_snapshot);
   if (result.facts) FillFacts(*result.facts, out);
   return absl::OkStatus();

@@ -22,6 +22,7 @@ std::string AsUtf8(std::string text);
 absl::Status FillFromJson(const Json& json, google::protobuf::Message& message);
 
 void Fill(uint64_t time_ms, google::protobuf::Timestamp& out);
+void Fill(const wallet::Invitation& invitation, pb::WalletInvitation& out);
 void Fill(const absl::Status& error, pb::Error& out);
 pb::Status StatusFor(ledger::Status status);
 absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out);

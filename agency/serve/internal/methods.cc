@@ -120,6 +120,8 @@ Methods::Methods(const ServiceOptions& options, pb::State fixed, std::unique_ptr
   Add("VerifyMany", "verify", &VerifierCalls::VerifyMany);
   Add("CheckList", "verify", &VerifierCalls::CheckList);
   Add("LookUp", "verify", &VerifierCalls::LookUp);
+  Add("AskWallet", "verify", &VerifierCalls::AskWallet);
+  Add("VerifyWallet", "verify", &VerifierCalls::VerifyWallet);
   Add("GetState", "", &VerifierCalls::GetState);
   Add("Publish", "publish", &RegistrarCalls::Publish);
   Add("PublishMany", "publish", &RegistrarCalls::PublishMany);
@@ -129,6 +131,8 @@ Methods::Methods(const ServiceOptions& options, pb::State fixed, std::unique_ptr
   Add("Suspend", "suspend", &RegistrarCalls::Suspend);
   Add("Reinstate", "reinstate", &RegistrarCalls::Reinstate);
   Add("Revoke", "revoke", &RegistrarCalls::Revoke);
+  Add("Offer", "offer", &RegistrarCalls::Offer);
+  Add("FinishOffer", "offer", &RegistrarCalls::FinishOffer);
   Add("DeliverNotice", "notice", &RegistrarCalls::DeliverNotice);
 }
 
@@ -140,6 +144,9 @@ const Method* Methods::Find(std::string_view path) const {
 
 void Methods::CountVerdicts(const Method::Message& reply) {
   if (const auto* const one = dynamic_cast<const pb::Verdict*>(&reply)) verdicts_[one->answer()]->Increment();
+  if (const auto* const shown = dynamic_cast<const pb::VerifyWalletReply*>(&reply);
+      shown != nullptr && shown->has_verdict())
+    CountVerdicts(shown->verdict());
   if (const auto* const many = dynamic_cast<const pb::VerifyManyReply*>(&reply)) {
     for (const pb::Verdict& one : many->verdicts()) verdicts_[one.answer()]->Increment();
   }

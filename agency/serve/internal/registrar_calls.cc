@@ -13,6 +13,7 @@
 #include "office/registry/reconciler.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
+#include "office/wallet/offer.h"
 
 namespace symbolon::serve::internal {
 namespace {
@@ -268,12 +269,45 @@ absl::Status RegistrarCalls::Revoke(const Caller& caller, const pb::ChangeReques
   return Change(caller, office::Act::kRevoke, request, {}, reply);
 }
 
+absl::StatusOr<std::unique_ptr<office::Vault>> RegistrarCalls::OwnVaultOf(const Caller& caller) {
+  ASSIGN_OR_RETURN(std::unique_ptr<office::Vault> vault, open_vault_());
+  vault->log().ActAs(caller.named ? caller.named->actor : unnamed_);
+  if (caller.named) RETURN_IF_ERROR(office::Staff(*vault).Resume(caller.named->actor));
+  return vault;
+}
+
+absl::Status RegistrarCalls::Offer(const Caller& caller, const pb::OfferRequest& request,
+                                   pb::WalletInvitation& reply) {
+  ASSIGN_OR_RETURN(const uint64_t attestation, NamedAttestation(request));
+  ASSIGN_OR_RETURN(const Turns::Turn turn, offers_.Take());
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options_.profile, options_.note));
+  ASSIGN_OR_RETURN(const std::unique_ptr<office::Vault> vault, OwnVaultOf(caller));
+  ASSIGN_OR_RETURN(const office::Version version, office::VersionOf(*vault, attestation));
+  ASSIGN_OR_RETURN(
+      const wallet::Invitation invitation,
+      office::OfferToWallet(profile, *vault, std::bind_front(&office::ActQueue::Run, &*queue_), version.id));
+  Fill(invitation, reply);
+  return absl::OkStatus();
+}
+
+absl::Status RegistrarCalls::FinishOffer(const Caller& caller, const pb::WalletTicket& request,
+                                         pb::FinishOfferReply& reply) {
+  ASSIGN_OR_RETURN(const Turns::Turn turn, offers_.Take());
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options_.profile, options_.note));
+  ASSIGN_OR_RETURN(const std::string holder_key, office::KeyOfWallet(profile, request.ticket()));
+  reply.set_waits(holder_key.empty());
+  reply.set_issued(!holder_key.empty());
+  if (holder_key.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::unique_ptr<office::Vault> vault, OwnVaultOf(caller));
+  return office::IssueToWallet(profile, *vault, std::bind_front(&office::ActQueue::Run, &*queue_),
+                               request.ticket(), holder_key);
+}
+
 absl::Status RegistrarCalls::DeliverNotice(const Caller& caller, const pb::DeliverNoticeRequest& request,
                                            pb::DeliverNoticeReply& reply) {
   ASSIGN_OR_RETURN(const Turns::Turn turn, notices_.Take());
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options_.profile, options_.note));
-  ASSIGN_OR_RETURN(const std::unique_ptr<office::Vault> vault, open_vault_());
-  vault->log().ActAs(caller.named ? caller.named->actor : unnamed_);
+  ASSIGN_OR_RETURN(const std::unique_ptr<office::Vault> vault, OwnVaultOf(caller));
   ASSIGN_OR_RETURN(office::Courier courier, office::Courier::Open(profile, *vault));
   ASSIGN_OR_RETURN(const office::Delivery delivery, courier.Receive(request.notice()));
   reply.set_outcome(delivery.outcome);

@@ -39,11 +39,16 @@ class RegistrarCalls {
   absl::Status Suspend(const Caller& caller, const pb::ChangeRequest& request, pb::RecordReply& reply);
   absl::Status Reinstate(const Caller& caller, const pb::ChangeRequest& request, pb::RecordReply& reply);
   absl::Status Revoke(const Caller& caller, const pb::ChangeRequest& request, pb::RecordReply& reply);
+  absl::Status Offer(const Caller& caller, const pb::OfferRequest& request, pb::WalletInvitation& reply);
+  absl::Status FinishOffer(const Caller& caller, const pb::WalletTicket& request,
+                           pb::FinishOfferReply& reply);
   absl::Status DeliverNotice(const Caller& caller, const pb::DeliverNoticeRequest& request,
                              pb::DeliverNoticeReply& reply);
 
  private:
   absl::StatusOr<office::Actor> ActorOf(const Caller& caller, const std::string& office_code = "");
+  // For work that waits for others, and so must not hold up the calls that share a vault.
+  absl::StatusOr<std::unique_ptr<office::Vault>> OwnVaultOf(const Caller& caller);
   absl::StatusOr<std::vector<office::RecordOutcome>> PublishAll(
       const office::Actor& actor, const std::vector<office::GivenRecord>& records);
   template <typename Request>
@@ -62,6 +67,7 @@ class RegistrarCalls {
   std::optional<ReplyFiller> filler_;
   Turns seats_{"calls to the office", kMaxOfficeCalls, 0};
   Turns notices_{"notices", 2, kMaxSlowWaiting};  // partners must not keep the office's own callers waiting
+  Turns offers_{"offers to wallets", kWalletCallsAtOnce, kMaxSlowWaiting};  // nor must the wallet front
 };
 
 }  // namespace symbolon::serve::internal

@@ -202,6 +202,32 @@ absl::Status VerifierCalls::LookUp(const pb::LookUpRequest& request, pb::LookUpR
   return replies_.Once("LookUp", request, reply, [&] { return for_asking_.With(look); });
 }
 
+absl::Status VerifierCalls::AskWallet(const pb::AskWalletRequest& request, pb::WalletInvitation& reply) {
+  ASSIGN_OR_RETURN(
+      const wallet::Query query,
+      wallet::Query::Of(request.record_type(), {request.attributes().begin(), request.attributes().end()}));
+  ASSIGN_OR_RETURN(const Turns::Turn turn, for_wallets_.Take());
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options_.profile, options_.note));
+  ASSIGN_OR_RETURN(const wallet::Invitation invitation, wallet::AskWallet(profile.wallets, query));
+  Fill(invitation, reply);
+  return absl::OkStatus();
+}
+
+absl::Status VerifierCalls::VerifyWallet(const pb::WalletTicket& request, pb::VerifyWalletReply& reply) {
+  ASSIGN_OR_RETURN(const Turns::Turn turn, for_wallets_.Take());
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(options_.profile, options_.note));
+  CheckOptions options = options_.check;
+  options.linearizable = request.linearizable();
+  const auto judge = [&](const wallet::Answer& answer) {
+    return for_codes_.With([&](PaperChecker& checker) {
+      return FillChecked(checker.CheckWallet(answer, options), *reply.mutable_verdict());
+    });
+  };
+  ASSIGN_OR_RETURN(const bool has_answered, wallet::CollectAnswer(profile.wallets, request.ticket(), judge));
+  reply.set_waits(!has_answered);
+  return absl::OkStatus();
+}
+
 absl::Status VerifierCalls::GetState(const pb::GetStateRequest&, pb::State& reply) {
   const offline::LinkState state = link_.state();
   reply = fixed_;

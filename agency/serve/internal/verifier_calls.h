@@ -21,6 +21,8 @@ class VerifierCalls {
   absl::Status VerifyMany(const pb::VerifyManyRequest& request, pb::VerifyManyReply& reply);
   absl::Status CheckList(const pb::CheckListRequest& request, pb::CheckListReply& reply);
   absl::Status LookUp(const pb::LookUpRequest& request, pb::LookUpReply& reply);
+  absl::Status AskWallet(const pb::AskWalletRequest& request, pb::WalletInvitation& reply);
+  absl::Status VerifyWallet(const pb::WalletTicket& request, pb::VerifyWalletReply& reply);
   absl::Status GetState(const pb::GetStateRequest& request, pb::State& reply);
 
   offline::LinkState link() const { return link_.state(); }
@@ -35,6 +37,7 @@ class VerifierCalls {
   offline::PostLink link_;
   Checkers for_codes_;
   Checkers for_asking_;  // other states may be slow to answer
+  Turns for_wallets_{"calls about wallets", kWalletCallsAtOnce, kWalletCallsAtOnce};  // and so may the front
 };
 
 }  // namespace symbolon::serve::internal

@@ -148,6 +148,10 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
     {Verdict::kRecordExpired, "record_expired", "The record is genuine, but its last day is over."},
     {Verdict::kFormerNetwork, "former_network",
      "The record is genuine, but its network has ended: nobody could revoke it there since."},
+    {Verdict::kSignerRevoked, "signer_revoked",
+     "The issuer has revoked the key that signs such documents: the holder needs a new one."},
+    {Verdict::kHolderNotProved, "holder_not_proved", "The holder's key has not signed for this check."},
+    {Verdict::kNotAsAsked, "not_as_asked", "The wallet has not shown what was asked for."},
 });
 
 const VerdictInfo* Find(Verdict verdict) {

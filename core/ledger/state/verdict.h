@@ -138,6 +138,11 @@ enum class Verdict : uint16_t {
 
   kRecordExpired = 270,
   kFormerNetwork = 271,
+  kSignerRevoked = 272,
+
+  // The answer of a wallet.
+  kHolderNotProved = 273,
+  kNotAsAsked = 274,
 };
 
 struct VerdictInfo {

@@ -21,6 +21,7 @@ import { Show } from './pages/show';
 import { Records } from './pages/records';
 import { Register } from './pages/register';
 import { Start } from './pages/start';
+import { Wallet } from './pages/wallet';
 import { agencyName, knowAgencies } from './parts/agencies';
 import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
@@ -59,6 +60,7 @@ const PAGES: Page[] = [
   { name: 'permissions', roles: ['registrar'], Content: Permissions },
   { name: 'log', roles: ['office_auditor'], Content: Log },
   { name: 'check', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Check },
+  { name: 'wallet', roles: ['verifier', 'registrar'], Content: Wallet },
   { name: 'paper', roles: ['verifier', 'registrar'], Content: Paper },
   { name: 'lookup', roles: ['verifier', 'registrar'], Content: Lookup },
   { name: 'list', roles: ['verifier', 'registrar', 'auditor'], Content: List },
@@ -91,7 +93,7 @@ function Desk() {
     return () => clearInterval(timer);
   }, [me]);
 
-  const pages = PAGES.filter((page) => me && rolesOf(me).some((role) => page.roles.includes(role)));
+  const pages = PAGES.filter((page) => me && rolesOf(me).some((role) => page.roles.includes(role)) && (page.name !== 'wallet' || me.has_wallet_front));
   const page = pages.find(({ name }) => name === shown) ?? pages[0];
   useEffect(() => {
     if (page) document.title = `${titleOf(page.name)} · Symbolon`;
@@ -127,7 +129,7 @@ function Desk() {
           {me && <CertificateBanner about={me} />}
           {error && <Trouble error={error} withDetail={error.reason === 'not_admitted'} />}
           {me?.login_needed && <Login hasProvider={me.has_provider} onDone={() => about().then((now) => (setError(undefined), setMe(now)))} />}
-          {me && page && ['check', 'list', 'lookup', 'paper'].includes(page.name) && <LinkBanner first={me.link} />}
+          {me && page && ['check', 'list', 'lookup', 'paper', 'wallet'].includes(page.name) && <LinkBanner first={me.link} />}
           {me && page && <page.Content about={me} key={page.name} />}
         </main>
       </div>

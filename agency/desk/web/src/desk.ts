@@ -27,6 +27,7 @@ export interface About {
   agency: string;
   role: 'registrar' | 'verifier' | 'auditor' | 'operator';
   issues_documents: boolean;
+  has_wallet_front: boolean;
   training: boolean;
   has_steward: boolean;
   /** A steward's own desk. */

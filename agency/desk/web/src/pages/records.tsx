@@ -12,6 +12,7 @@ import { Heading } from '../parts/heading';
 import { History } from '../parts/history';
 import { Trouble } from '../parts/trouble';
 import { Passphrase, runWithVault } from '../parts/vault';
+import { type Invitation, WalletCode } from '../parts/wallet_code';
 import { AskWhy, optionsOf, type Why } from '../parts/why';
 import { day, type Key, plainDigits, t, word } from '../words';
 
@@ -158,10 +159,11 @@ interface DetailsProps {
   record: Found;
   onAsk: (change: Change) => void;
   onSave: (as: string) => void;
+  onOffer: () => void;
   onRestrict: (restricted: boolean) => void;
   done?: Change;
 }
-function Details({ about, record, onAsk, onSave, onRestrict, done }: DetailsProps) {
+function Details({ about, record, onAsk, onSave, onOffer, onRestrict, done }: DetailsProps) {
   const typed = useMemo(() => typedIn(record.record_type, record.attributes), [record]);
   const ask = (change: Change) =>
     record.may_change && (
@@ -218,6 +220,11 @@ function Details({ about, record, onAsk, onSave, onRestrict, done }: DetailsProp
                 {t('records.save_wallet')}
               </button>
             )}
+            {isForHolder && about.has_wallet_front && record.status !== 'suspended' && (
+              <button type="button" class="quiet" onClick={onOffer}>
+                {t('wallet.offer')}
+              </button>
+            )}
             {mayRestrict && (
               <button type="button" class="quiet" onClick={() => onRestrict(!record.restricted)}>
                 {t(record.restricted ? 'records.unrestrict' : 'records.restrict')}
@@ -247,6 +254,8 @@ export function Records({ about }: { about: About }) {
   const [corrected, setCorrected] = useState<Record<string, string>>();
   const [done, setDone] = useState<Change>();
   const [warnings, setWarnings] = useState<{ attribute: string; reason: string }[]>([]); // of a correction
+  const [offer, setOffer] = useState<Invitation>();
+  const [isInWallet, setIsInWallet] = useState(false);
   const { busy, error, setError, attempt } = useAttempt();
 
   const show = async (chosen: Found, after?: Change) => {
@@ -254,6 +263,7 @@ export function Records({ about }: { about: About }) {
     setCorrected(undefined);
     setDone(after);
     setWarnings([]);
+    setIsInWallet(false);
     setRecord(readable(chosen));
     // The network knows whether it is valid now.
     if (chosen.attestation_number !== null) setRecord(readable(last(await runWithVault({ command: 'records show', options: one(chosen) }))));
@@ -306,6 +316,8 @@ export function Records({ about }: { about: About }) {
       await runWithVault({ command: 'records export', options: { ...one(record!), as, out } });
       saveAs(await read(out, 'application/json'), `${nameOf(record!)}.${as === 'credential' ? 'json' : 'txt'}`);
     });
+  const offerStep = async (options: Record<string, string>) => last(await runWithVault({ command: 'records offer', options }));
+  const makeOffer = () => attempt(async () => (setIsInWallet(false), setOffer(await offerStep(one(record!)))));
   const restrict = (restricted: boolean) =>
     attempt(async () => {
       await runWithVault({ command: restricted ? 'records restrict' : 'records unrestrict', options: one(record!) });
@@ -316,7 +328,7 @@ export function Records({ about }: { about: About }) {
   return (
     <div aria-busy={busy}>
       <Passphrase />
-      {!change && (
+      {!change && !offer && (
         <section>
           {!record && <h1>{t('records.title')}</h1>}
           <Search onSearch={search} busy={busy} />
@@ -324,20 +336,42 @@ export function Records({ about }: { about: About }) {
       )}
       <p role="status">{busy ? t('records.busy') : !record && done === 'erase' && t('records.erase_done')}</p>
       {error && <Trouble error={error} />}
+      {record && isInWallet && !change && (
+        <p class="notice" role="status">
+          {t('wallet.sent')}
+        </p>
+      )}
       {record &&
         warnings.map(({ attribute, reason }) => (
           <p key={attribute + reason} class="notice" role="status">
             {labelOf(attribute)}: {whyOfField(reason)}
           </p>
         ))}
-      {record && change === 'correct' && !corrected ? (
+      {record && offer ? (
+        <WalletCode
+          invitation={offer}
+          title={t('wallet.scan')}
+          step={(ticket) => offerStep({ ticket })}
+          onDone={() => (setOffer(undefined), setIsInWallet(true))}
+          onFail={(e) => (setOffer(undefined), setError(e))}
+          onCancel={() => setOffer(undefined)}
+        >
+          <p dir="auto">
+            <strong>{whose(record.attributes)}</strong>
+          </p>
+          <p>
+            {t('wallet.digits')}
+            <strong class="digits">{offer.tx_code}</strong>
+          </p>
+        </WalletCode>
+      ) : record && change === 'correct' && !corrected ? (
         <section>
           <CorrectForm type={record.record_type} attributes={record.attributes} follows={record.follows} onChange={setCorrected} onBack={back} />
         </section>
       ) : record && change ? (
         <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} asksWhy={!!about.user} onYes={doIt} onBack={back} />
       ) : record ? (
-        <Details about={about} record={record} onAsk={setChange} onSave={save} onRestrict={restrict} done={done} />
+        <Details about={about} record={record} onAsk={setChange} onSave={save} onOffer={makeOffer} onRestrict={restrict} done={done} />
       ) : (
         <>
           {found && <List found={found} onOpen={(chosen) => attempt(() => show(chosen))} />}

@@ -12,9 +12,11 @@ export interface Slot {
 const types = catalogue.record_types as Record<string, { slots: Slot[] }>;
 export const RECORD_TYPES = Object.keys(types);
 
+export const allSlotsOf = (type: string) => (types[type]?.slots ?? []).filter(({ presence }) => presence !== 'reserved');
+
 /** Without those that follow from others. */
 export function slotsOf(type: string): Slot[] {
-  return (types[type]?.slots ?? []).filter(({ presence }) => presence !== 'derived' && presence !== 'reserved');
+  return allSlotsOf(type).filter(({ presence }) => presence !== 'derived');
 }
 
 /** What somebody has typed, without what the program has found out from it. */

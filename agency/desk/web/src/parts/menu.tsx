@@ -2,7 +2,7 @@
 import { type Key, t } from '../words';
 
 const GROUPS = ['work', 'checks', 'settings'] as const;
-const CHECKS = ['check', 'paper', 'lookup', 'list', 'show'];
+const CHECKS = ['check', 'wallet', 'paper', 'lookup', 'list', 'show'];
 const SETTINGS = ['letterhead', 'permissions', 'health'];
 const groupOf = (name: string) => (CHECKS.includes(name) ? 'checks' : SETTINGS.includes(name) ? 'settings' : 'work');
 

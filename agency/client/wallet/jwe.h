@@ -1,0 +1,16 @@
+#pragma once
+// Encrypted answers of wallets: compact JWE with ECDH-ES on P-256, and A128GCM or A256GCM (RFC 7516, RFC 7518).
+
+#include <absl/status/statusor.h>
+
+#include <string>
+
+#include "base/bytes.h"
+#include "client/documents/p256_key.h"
+
+namespace symbolon::wallet {
+
+// InvalidArgument for other algorithms, and for what was altered or is for another key.
+absl::StatusOr<Bytes> DecryptJwe(const std::string& text, const documents::P256Key& key);
+
+}  // namespace symbolon::wallet

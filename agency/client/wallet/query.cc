@@ -1,0 +1,111 @@
+#include "client/wallet/query.h"
+
+#include <absl/strings/str_split.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+
+#include "client/documents/claims.h"
+#include "client/documents/sd_jwt_vc.h"
+
+namespace symbolon::wallet {
+namespace {
+
+bool Shows(const identity::PresentationFacts& facts, const identity::Slot* slot) {
+  return std::ranges::count(facts.attributes, slot, &identity::DisclosedAttribute::slot) > 0;
+}
+
+}  // namespace
+
+absl::StatusOr<Query> Query::Of(const std::string& type, const std::vector<std::string>& attributes) {
+  Query query;
+  query.type_ = identity::FindRecordType(type);
+  if (query.type_ == nullptr)
+    return absl::InvalidArgumentError("name a record type to ask for, such as birth");
+  if (attributes.empty() || attributes.size() > kMostAsked)
+    return absl::InvalidArgumentError(
+        fmt::format("ask for 1 to {} attributes, and only for what you need", kMostAsked));
+  for (const std::string& name : attributes) {
+    const identity::Slot* const slot = identity::FindSlot(*query.type_, name);
+    if (slot == nullptr || slot->presence == identity::Presence::kReserved) {
+      return absl::InvalidArgumentError(
+          fmt::format("a {} has no attribute `{}` (docs/specification/records.md)", type, name));
+    }
+    if (std::ranges::count(query.slots_, slot) == 0) query.slots_.push_back(slot);
+  }
+  return query;
+}
+
+std::vector<std::string> Query::attributes() const {
+  std::vector<std::string> names;
+  names.reserve(slots_.size());
+  for (const identity::Slot* const slot : slots_) names.emplace_back(slot->name);
+  return names;
+}
+
+// The largest first, as a wallet takes the first that it can.
+std::vector<Query::Slots> Query::AcceptedSets() const {
+  std::vector<Slots> sets = {slots_};
+  for (const std::string person : {"", "party_1_", "party_2_", "mother_", "father_", "spouse_"}) {
+    const bool is_relative = !person.empty() && !person.starts_with("party_");
+    const auto without = [&](Slots set, const std::function<bool(std::string_view)>& lacks) {
+      std::erase_if(set, [&](const identity::Slot* slot) {
+        return slot->name.starts_with(person) && lacks(slot->name.substr(person.size()));
+      });
+      return set;
+    };
+    const auto is_family = [](std::string_view name) { return name.starts_with("family_name"); };
+    const auto is_given = [](std::string_view name) { return name.starts_with("given_name"); };
+    const auto add = [&](const Slots& set) {
+      if (!set.empty() && std::ranges::count(sets, set) == 0) sets.push_back(set);
+    };
+    for (const Slots& set : std::vector(sets)) {
+      const Slots no_family = without(set, is_family), no_given = without(set, is_given);
+      if (no_family != set && no_given != set) add(no_given), add(no_family);
+    }
+    if (!is_relative) continue;
+    for (const Slots& set : std::vector(sets)) {
+      add(without(set, [&](std::string_view name) { return !is_family(name) && !is_given(name); }));
+      add(without(set, [](std::string_view) { return true; }));
+    }
+  }
+  std::ranges::stable_sort(sets, std::greater(), &Slots::size);
+  return sets;
+}
+
+documents::Json Query::Dcql() const {
+  using documents::Json;
+  const auto id_of = [&](const identity::Slot* slot) {
+    return std::string(1, static_cast<char>('a' + (std::ranges::find(slots_, slot) - slots_.begin())));
+  };
+  const std::vector<Slots> sets = AcceptedSets();
+  Json query = {{"id", kQueryId},
+                {"format", documents::kCredentialTyp},
+                {"meta", {{"vct_values", Json::array({documents::CredentialType(*type_)})}}}};
+  for (const identity::Slot* const slot : slots_) {
+    const std::vector<std::string> path = absl::StrSplit(documents::ClaimName(*slot), '.');
+    Json& claim = query["claims"].emplace_back(Json{{"path", path}});
+    if (sets.size() > 1) claim["id"] = id_of(slot);
+  }
+  for (size_t i = 0; sets.size() > 1 && i < sets.size(); ++i) {
+    for (const identity::Slot* const slot : sets[i]) query["claim_sets"][i].push_back(id_of(slot));
+  }
+  return {{"credentials", Json::array({query})}};
+}
+
+std::vector<std::string> Query::NotShown(const identity::PresentationFacts& facts) const {
+  std::vector<std::string> names;
+  for (const identity::Slot* const slot : slots_) {
+    if (!Shows(facts, slot)) names.emplace_back(slot->name);
+  }
+  return names;
+}
+
+bool Query::IsAnsweredBy(const identity::PresentationFacts& facts) const {
+  return std::ranges::any_of(AcceptedSets(), [&](const Slots& set) {
+    return std::ranges::all_of(set, [&](const identity::Slot* slot) { return Shows(facts, slot); });
+  });
+}
+
+}  // namespace symbolon::wallet

@@ -1,0 +1,40 @@
+#pragma once
+// What an officer asks of a wallet, as a DCQL query (OpenID4VP 1.0, section 6). Pure.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <vector>
+
+#include "client/documents/json.h"
+#include "identity/verify_presentation.h"
+
+namespace symbolon::wallet {
+
+inline constexpr char kQueryId[] = "record";
+inline constexpr size_t kMostAsked = 12;
+
+// A record may lack one of a person's two names, and relatives. A wallet shows nothing unless it has all that a query demands,
+// so these may be left out. All else must be shown.
+class Query {
+ public:
+  // InvalidArgument for an unknown type or attribute, and for too few or too many.
+  static absl::StatusOr<Query> Of(const std::string& type, const std::vector<std::string>& attributes);
+
+  const identity::RecordType& type() const { return *type_; }
+  std::vector<std::string> attributes() const;
+  documents::Json Dcql() const;
+
+  // Those that were asked for, and that the facts lack.
+  std::vector<std::string> NotShown(const identity::PresentationFacts& facts) const;
+  bool IsAnsweredBy(const identity::PresentationFacts& facts) const;
+
+ private:
+  using Slots = std::vector<const identity::Slot*>;
+  std::vector<Slots> AcceptedSets() const;
+
+  const identity::RecordType* type_ = nullptr;
+  Slots slots_;
+};
+
+}  // namespace symbolon::wallet

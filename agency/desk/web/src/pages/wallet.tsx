@@ -1,0 +1,99 @@
+// Asks a wallet for some attributes, and shows the verdict on its answer.
+import { useState } from 'preact/hooks';
+import type { Command, Json } from '../desk';
+import { useAttempt } from '../parts/attempt';
+import { Attributes } from '../parts/attributes';
+import { allSlotsOf, labelOf, RECORD_TYPES } from '../parts/catalogue';
+import { SelectField } from '../parts/select_field';
+import { InEnglish, Trouble } from '../parts/trouble';
+import { Origin, Verdict } from '../parts/verdict';
+import { type Invitation, WalletCode } from '../parts/wallet_code';
+import { t, word } from '../words';
+import { verify } from './check';
+
+const MOST_ASKED = 12;
+const USUAL = /^(party_\d_)?((family|given)_name_latin|birth_date|nationality)$|^(over_18_at_issue|(death|marriage)_date)$/;
+
+async function askWallet(options: Command['options']): Promise<Json> {
+  const { objects } = await verify(undefined, { ...options, wallet: true });
+  return objects[objects.length - 1];
+}
+
+function Result({ result, onNext }: { result: Json; onNext: () => void }) {
+  return (
+    <section class={`result ${result.answer}`} aria-live="assertive">
+      <Verdict result={result} of={result}>
+        {result.offline && <p>{t('check.offline')}</p>}
+        {result.answer === 'verified' && <p>{t('wallet.signed')}</p>}
+        {!result.attributes && result.part && <InEnglish text={result.part} />}
+      </Verdict>
+      {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
+      {result.not_shown?.length > 0 && <p class="notice">{t('wallet.not_shown', { list: result.not_shown.map(labelOf).join(' · ') })}</p>}
+      {result.issuer && <Origin result={result} />}
+      <button type="button" onClick={onNext}>
+        {t('check.next')}
+      </button>
+    </section>
+  );
+}
+
+export function Wallet() {
+  const [type, setType] = useState('birth');
+  const [asked, setAsked] = useState<string[]>([]);
+  const [invitation, setInvitation] = useState<Invitation>();
+  const [result, setResult] = useState<Json>();
+  const { busy, error, setError, attempt } = useAttempt();
+
+  if (result) return <Result result={result} onNext={() => setResult(undefined)} />;
+  if (invitation) {
+    return (
+      <WalletCode
+        invitation={invitation}
+        title={t('wallet.scan')}
+        step={(ticket) => askWallet({ ticket })}
+        onDone={(answer) => (setInvitation(undefined), setResult(answer))}
+        onFail={(e) => (setInvitation(undefined), setError(e))}
+        onCancel={() => setInvitation(undefined)}
+      >
+        <p>{t('wallet.asked', { list: asked.map(labelOf).join(' · ') })}</p>
+      </WalletCode>
+    );
+  }
+  const names = allSlotsOf(type).flatMap((slot) => (slot.type === 'bytes' ? [] : [slot.name]));
+  const tick = (name: string) => (
+    <label key={name}>
+      <input
+        type="checkbox"
+        checked={asked.includes(name)}
+        disabled={asked.length === MOST_ASKED && !asked.includes(name)}
+        onChange={(e) => setAsked(names.filter((one) => (one === name ? e.currentTarget.checked : asked.includes(one))))}
+      />
+      <span>{labelOf(name)}</span>
+    </label>
+  );
+  const others = names.filter((name) => !USUAL.test(name));
+  return (
+    <section aria-busy={busy}>
+      <h1>{t('wallet.title')}</h1>
+      <p>{t('wallet.how')}</p>
+      {error && <Trouble error={error} />}
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          void attempt(async () => setInvitation(await askWallet({ type, ask: asked })));
+        }}
+      >
+        <SelectField id="type" label={t('wallet.type')} value={type} choices={RECORD_TYPES.map((one) => [one, word('type', one)])} onChoose={(one) => (setType(one), setAsked([]))} />
+        <fieldset class="ticks bare">
+          <legend>{t('wallet.what')}</legend>
+          {names.filter((name) => USUAL.test(name)).map(tick)}
+          <details open={others.some((name) => asked.includes(name)) || undefined}>
+            <summary>{t('wallet.more')}</summary>
+            {others.map(tick)}
+          </details>
+        </fieldset>
+        <button disabled={busy || asked.length === 0}>{t('wallet.ask')}</button>
+      </form>
+    </section>
+  );
+}

@@ -1,0 +1,35 @@
+#pragma once
+// The wallet front: an agency's one public server for wallets (docs/specification/wallets.md). Offices and posts connect to it.
+// It has no vault and no signing key, and keeps its sessions in memory.
+
+#include <absl/status/statusor.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "base/tls_identity.h"
+
+namespace symbolon::front {
+
+struct FrontOptions {
+  std::string listen;
+  std::string url;  // under which wallets reach it, without a path; empty: where it listens, without TLS
+  LiveIdentity tls = {};
+  std::vector<std::string> tokens;  // of offices and posts
+  std::string name;                 // of the agency, as wallets show it
+  std::vector<std::string> languages = {"en"};
+  uint32_t requests_per_second = 50;  // of one address without a token
+  size_t sessions_of_token = 1000;
+};
+
+class Front {
+ public:
+  static absl::StatusOr<std::unique_ptr<Front>> Start(FrontOptions options);
+  virtual ~Front() = default;
+  virtual std::string url() const = 0;
+};
+
+}  // namespace symbolon::front

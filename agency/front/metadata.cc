@@ -1,0 +1,81 @@
+#include "front/metadata.h"
+
+#include <absl/strings/str_split.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "client/documents/claims.h"
+#include "client/documents/sd_jwt_vc.h"
+#include "client/wallet/front_link.h"
+#include "identity/display/sections.h"
+#include "office/certificate/words.h"
+
+namespace symbolon::front {
+namespace {
+
+using Json = documents::Json;
+
+// Empty for what no certificate prints.
+std::string LabelOf(const identity::RecordType& type, const identity::Slot& slot,
+                    const office::Language& language) {
+  const bool is_of_other =
+      documents::ClaimName(slot).starts_with(std::string(slot.name.substr(0, 6)) + '.') ||
+      slot.name.starts_with("party_");
+  for (const identity::CertificateSection& section : identity::SectionsOf(type)) {
+    for (const identity::CertificateRow& row : section.rows) {
+      if (std::ranges::count(identity::SlotsOf(row, type), &slot) == 0) continue;
+      const std::string_view label = office::WordFor(row.label, language);
+      return is_of_other ? fmt::format("{}: {}", office::WordFor(section.heading, language), label)
+                         : std::string(label);
+    }
+  }
+  return "";
+}
+
+Json ConfigurationOf(const identity::RecordType& type, const std::vector<std::string>& languages) {
+  Json shown = {{"claims", Json::array()}};
+  for (const std::string& code : languages)
+    shown["display"].push_back(
+        {{"name", office::WordFor(type.name, *office::FindLanguage(code))}, {"locale", code}});
+  for (const identity::Slot& slot : type.slots) {
+    if (slot.presence == identity::Presence::kReserved) continue;
+    const std::vector<std::string> path = absl::StrSplit(documents::ClaimName(slot), '.');
+    Json& claim = shown["claims"].emplace_back(Json{{"path", path}});
+    for (const std::string& code : languages) {
+      const std::string label = LabelOf(type, slot, *office::FindLanguage(code));
+      if (!label.empty()) claim["display"].push_back({{"name", label}, {"locale", code}});
+    }
+  }
+  const Json es256 = Json::array({"ES256"});
+  return {{"format", documents::kCredentialTyp},
+          {"vct", documents::CredentialType(type)},
+          {"cryptographic_binding_methods_supported", Json::array({"jwk", "did:jwk"})},
+          {"credential_signing_alg_values_supported", es256},
+          {"proof_types_supported", {{"jwt", {{"proof_signing_alg_values_supported", es256}}}}},
+          {"credential_metadata", shown}};
+}
+
+}  // namespace
+
+Json IssuerMetadata(const FrontOptions& options, const std::string& url) {
+  Json metadata = {{"credential_issuer", url},
+                   {"credential_endpoint", url + "/credential"},
+                   {"nonce_endpoint", url + "/nonce"}};
+  if (!options.name.empty()) metadata["display"] = Json::array({Json{{"name", options.name}}});
+  for (const identity::RecordType* const type : identity::AllRecordTypes())
+    metadata["credential_configurations_supported"][std::string(type->name)] =
+        ConfigurationOf(*type, options.languages);
+  return metadata;
+}
+
+Json AuthorizationServerMetadata(const std::string& url) {
+  return {{"issuer", url},
+          {"token_endpoint", url + "/token"},
+          {"token_endpoint_auth_methods_supported", Json::array({"none"})},
+          {"grant_types_supported", Json::array({wallet::kPreAuthorizedGrant})},
+          {"pre-authorized_grant_anonymous_access_supported", true}};
+}
+
+}  // namespace symbolon::front

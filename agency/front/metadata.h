@@ -1,0 +1,15 @@
+#pragma once
+// What a front tells wallets about itself (OpenID4VCI 1.0, section 12; RFC 8414). Pure.
+
+#include <string>
+
+#include "client/documents/json.h"
+#include "front/front.h"
+
+namespace symbolon::front {
+
+// Every record type is a credential configuration of the same name. Labels are those of printed certificates.
+documents::Json IssuerMetadata(const FrontOptions& options, const std::string& url);
+documents::Json AuthorizationServerMetadata(const std::string& url);
+
+}  // namespace symbolon::front

@@ -1,0 +1,94 @@
+#pragma once
+// The offers and requests that are open at a front. Each lasts five minutes, and works once. Errors are those of refusal.h.
+
+#include <absl/base/thread_annotations.h>
+#include <absl/status/statusor.h>
+#include <absl/synchronization/mutex.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+
+namespace symbolon::front {
+
+inline constexpr size_t kMostSessions = 10'000;
+inline constexpr int kMostWaitingWallets = 48;
+
+// Thread-safe. `owner` is the place of a counter's token in the front's file.
+class Sessions {
+ public:
+  explicit Sessions(size_t most_of_owner) : most_of_owner_(most_of_owner) {}
+
+  // For counters.
+  absl::Status OpenOffer(size_t owner, const std::string& id, std::string type, std::string tx_code);
+  // `request` is the signed one, or empty.
+  absl::Status OpenRequest(size_t owner, const std::string& id, std::string request);
+  struct News {
+    const char* name = nullptr;  // "holder_key" or "response"; null: the wallet has brought nothing yet
+    std::string text{};
+  };
+  absl::StatusOr<News> Poll(size_t owner, const std::string& id);
+  absl::Status Give(size_t owner, const std::string& id, std::string credential);
+  absl::Status Close(size_t owner, const std::string& id);
+
+  // For wallets. This one gives an access token. Three wrong codes end the offer.
+  absl::StatusOr<std::string> Redeem(const std::string& id, const std::string& tx_code);
+  // The record type that an access token is good for.
+  absl::StatusOr<std::string> TypeOf(const std::string& access_token);
+  // Waits 20 seconds for the office.
+  absl::StatusOr<std::string> AwaitCredential(const std::string& access_token, std::string holder_key);
+  absl::StatusOr<std::string> RequestOf(const std::string& id);
+  absl::Status Respond(const std::string& id, std::string response);
+
+  void ForgetExpired();
+  // Ends all, so that no wallet waits any more.
+  void Stop();
+
+ private:
+  struct Session {
+    enum State : uint8_t {
+      kOffered,
+      kRedeemed,
+      kHasKey,
+      kGiven,
+      kAsked,
+      kAnswered,
+      kUsed,
+      kWrongCodes,
+      kLeft
+    };
+
+    size_t owner = 0;
+    State state = kUsed;
+    std::string type{};
+    std::string secret{};  // the six digits, then the access token
+    std::string data{};    // what waits to be fetched; it may be personal
+    uint64_t until_ms = 0;
+    int wrong_codes = 0;
+
+    void End(State how) {
+      state = how;
+      std::string().swap(data);
+    }
+  };
+
+  absl::Status Open(const std::string& id, Session session);
+  void Sweep() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  std::shared_ptr<Session> Find(const std::string& id) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  absl::StatusOr<std::shared_ptr<Session>> FindOwn(size_t owner, const std::string& id)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  absl::StatusOr<std::shared_ptr<Session>> FindRedeemed(const std::string& access_token)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  absl::StatusOr<std::shared_ptr<Session>> FindAsked(const std::string& id)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+
+  const size_t most_of_owner_;
+  absl::Mutex mutex_;
+  std::map<std::string, std::shared_ptr<Session>> all_ ABSL_GUARDED_BY(mutex_);
+  std::map<size_t, size_t> counts_ ABSL_GUARDED_BY(mutex_);  // by owner
+  int waiting_ ABSL_GUARDED_BY(mutex_) = 0;
+};
+
+}  // namespace symbolon::front

@@ -1,0 +1,30 @@
+#pragma once
+// An office offers a record to a wallet, by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The front learns only its type,
+// and cannot ask for a record: the office's ticket names it. An offer with which nobody goes on issues nothing.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <functional>
+#include <string>
+
+#include "client/wallet/front_link.h"
+#include "office/publish/apply.h"
+
+namespace symbolon::office {
+
+// With a registrar, alone or in a queue.
+using RunErrand = std::function<absl::Status(Errand&)>;
+
+// It counts as an export under the office's rules. FailedPrecondition (`record_not_valid`) for what is revoked or suspended.
+absl::StatusOr<wallet::Invitation> OfferToWallet(const ClientProfile& profile, Vault& vault,
+                                                 const RunErrand& run, uint64_t id);
+
+// The public key of the wallet that has taken the offer. Empty: none has yet. Errors are those of wallet::CallFront.
+absl::StatusOr<std::string> KeyOfWallet(const ClientProfile& profile, const std::string& ticket);
+
+// Checks the record again, and sends its credential to that wallet. The vault must act for whoever has made the offer.
+absl::Status IssueToWallet(const ClientProfile& profile, Vault& vault, const RunErrand& run,
+                           const std::string& ticket, const std::string& holder_key);
+
+}  // namespace symbolon::office

@@ -1,0 +1,24 @@
+#pragma once
+// Queries and forms (application/x-www-form-urlencoded), and the addresses to which secrets may be sent. Pure.
+
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace symbolon::http {
+
+// Whether it has https, or stays on this machine.
+bool IsProtected(const std::string& url);
+
+// All but letters, digits, "-._~" and what is in `plain` becomes %XX.
+std::string PercentEncoded(std::string_view text, std::string_view plain = "");
+std::string FormOf(std::initializer_list<std::pair<const char*, std::string_view>> fields,
+                   std::string_view plain = "");
+
+// Nothing if an escape is broken, or a name is there twice.
+std::optional<std::map<std::string, std::string>> ReadForm(std::string_view text);
+
+}  // namespace symbolon::http
