@@ -7,6 +7,7 @@
 
 #include "cli/verify.h"
 #include "client/files.h"
+#include "identity/canonical/certificate_lines.h"
 
 namespace symbolon::cli {
 namespace {
@@ -43,7 +44,9 @@ void SayOfPerson(const Console& console, Found found, bool is_incomplete) {
 void SayOfCertificate(const Console& console, Found found, bool is_incomplete) {
   switch (found) {
     case Found::kOne:
-      return console.Good("CONFIRMED: a valid record has this number, these names and this date");
+      return console.Good(
+          "CONFIRMED: a valid record has these names, this date, and this number apart from separators and "
+          "leading zeros");
     case Found::kSeveral:
       return console.Doubtful("SEVERAL RECORDS have these lines");
     case Found::kNobody:
@@ -73,7 +76,26 @@ ExitCode ExitCodeOf(Found found) {
   return kNotVerified;
 }
 
-void Print(const Console& console, const std::vector<LookupFinding>& findings, bool of_certificate) {
+std::set<std::string> UncheckedLines(const identity::RecordType& type, const std::vector<std::string>& said) {
+  const std::vector<std::string> lines = identity::CertificateLines(type);
+  std::set<std::string> unchecked;
+  for (const std::string& one : said) {
+    const std::string name = one.substr(0, one.find('='));
+    const auto is_it = [&](const std::string& line) { return name == line || name == line + "_latin"; };
+    if (one.size() > name.size() + 1 && std::ranges::none_of(lines, is_it)) unchecked.insert(name);
+  }
+  return unchecked;
+}
+
+void SayLimitsOfCertificate(const Console& console, const std::set<std::string>& unchecked) {
+  console.Line("  The register may divide the number differently: 1/12, 11/2 and 0112 count as the same.");
+  console.Line(unchecked.empty() ? "  No other line of the paper is checked."
+                                 : fmt::format("  NOT CHECKED: {}, and any other line of the paper.",
+                                               fmt::join(unchecked, ", ")));
+}
+
+void Print(const Console& console, const std::vector<LookupFinding>& findings, bool of_certificate,
+           const std::set<std::string>& unchecked) {
   const Found found = SumUp(findings);
   const bool is_incomplete = std::ranges::any_of(findings, &LookupFinding::incomplete);
   of_certificate ? SayOfCertificate(console, found, is_incomplete)
@@ -91,7 +113,7 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings, b
     if (finding.incomplete) line("has records that are not searchable yet: ask again later");
     if (finding.left_today) line(fmt::format("answers {} more such questions today", *finding.left_today));
   }
-  if (found == Found::kOne && of_certificate) console.Line("  No other line of the paper is checked.");
+  if (found == Found::kOne && of_certificate) SayLimitsOfCertificate(console, unchecked);
   if (found == Found::kOne)
     console.Line("  Such a record exists. Whether it is about the person before you, only you can judge.");
   if (found == Found::kOne || found == Found::kSeveral || found == Found::kNotValid)

@@ -1,6 +1,7 @@
 #pragma once
 // What `symbolon lookup` says.
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,12 @@ namespace symbolon::cli {
 
 ExitCode ExitCodeOf(Found found);
 
-void Print(const Console& console, const std::vector<LookupFinding>& findings, bool of_certificate);
+// The names of the attributes in `said` that the profile `certificate` does not compare.
+std::set<std::string> UncheckedLines(const identity::RecordType& type, const std::vector<std::string>& said);
+// What a confirmed certificate does not show.
+void SayLimitsOfCertificate(const Console& console, const std::set<std::string>& unchecked);
+
+void Print(const Console& console, const std::vector<LookupFinding>& findings, bool of_certificate,
+           const std::set<std::string>& unchecked = {});
 
 }  // namespace symbolon::cli

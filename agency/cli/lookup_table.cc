@@ -20,7 +20,7 @@ namespace symbolon::cli {
 namespace {
 
 constexpr size_t kMaxAnswerBytes = size_t{256} << 20;
-constexpr char kBadLine[] = "bad_line";
+constexpr size_t kMostMistakesNamed = 20;
 constexpr char kNobodySoFar[] = "not_searchable";  // it is asked for again
 
 struct Row {
@@ -67,6 +67,14 @@ class Answers {
     of_[line] = fmt::format(",{},{}", answer, attestation);
   }
 
+  std::map<std::string, uint64_t> Totals() const {
+    std::map<std::string, uint64_t> totals;
+    for (const auto& [line, answer] : of_) {
+      if (!answer.empty()) ++totals[answer.substr(1, answer.find(',', 1) - 1)];
+    }
+    return totals;
+  }
+
   absl::Status Write() const {
     std::string text = header_;
     for (const auto& [line, answer] : of_) text += fmt::format("{}{}\n", line, answer);
@@ -97,15 +105,20 @@ absl::StatusOr<office::PeopleTable> OpenPeople(const Console& console, office::F
       fmt::format("the table does not show how to read it: add --answer {}", fmt::join(ids, " --answer ")));
 }
 
+// Empty if the person can be looked up.
+std::string MistakeIn(const office::PeopleTable& people, const absl::StatusOr<identity::Record>& person,
+                      const identity::RecordType& type, const identity::LookupProfile& by) {
+  if (!people.fault().empty()) return people.fault();
+  if (!person.ok()) return std::string(person.status().message());
+  if (!identity::LookupInputs(by, *person).empty()) return "";
+  return fmt::format("too little: {} needs {}", by.name, fmt::join(AttributesAsked(type, by), ", "));
+}
+
 // One question after the other.
 class Asker {
  public:
   Asker(const ClientProfile& profile, LookupWish wish, Answers& answers, TableSummary& summary)
       : profile_(profile), wish_(std::move(wish)), answers_(answers), summary_(summary) {}
-
-  bool IsEnough(const identity::Record& person) const {
-    return !identity::LookupInputs(*wish_.profiles[0], person).empty();
-  }
 
   // Whether it makes sense to go on. If the day's budget is too small for all, as many as possible are asked for.
   absl::StatusOr<bool> Ask(std::vector<Row> rows) {
@@ -179,15 +192,18 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
     std::vector<std::string> attributes;
     ASSIGN_OR_RETURN(const bool more, people->Next(line, attributes));
     absl::StatusOr<identity::Record> person = DescribePerson(type, attributes, by);
+    if (by->is_certificate()) summary.unchecked.merge(UncheckedLines(type, attributes));
     for (std::string& one : attributes) sodium_memzero(one.data(), one.size());
     if (go_on && (!more || rows.size() == api::kMaxLookups)) {
       ASSIGN_OR_RETURN(go_on, asker.Ask(std::exchange(rows, {})));
     }
     if (!more) break;
     on_progress(++summary.people);
+    const std::string mistake = MistakeIn(*people, person, type, *by);
+    if (!mistake.empty() && summary.mistakes.size() < kMostMistakesNamed) summary.mistakes[line] = mistake;
     if (answers.Has(line)) {
       ++summary.before;
-    } else if (!person.ok() || !asker.IsEnough(*person)) {
+    } else if (!mistake.empty()) {
       ++summary.bad;
       answers.Add(line, kBadLine, "");
     } else if (go_on) {
@@ -197,6 +213,7 @@ absl::StatusOr<TableSummary> LookUpTable(const Console& console, const ClientPro
     }
   }
   RETURN_IF_ERROR(answers.Write());  // bad lines after the last question
+  summary.totals = answers.Totals();
   return summary;
 }
 

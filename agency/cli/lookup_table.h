@@ -5,13 +5,18 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
+#include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/console.h"
 #include "client/lookup.h"
 
 namespace symbolon::cli {
+
+inline constexpr char kBadLine[] = "bad_line";
 
 struct LookupTable {
   // CSV or xlsx; its header has names of attributes, and each row below it a person.
@@ -30,6 +35,16 @@ struct TableSummary {
   uint64_t not_searchable = 0;  // of those: not found, and the issuer has records without tags
   uint64_t bad = 0;             // something is wrong in this line, or too little is known
   uint64_t not_answered = 0;    // too many questions for a day, or the issuer's node is away: call again
+
+  // Of the whole table, with what earlier calls have answered.
+  std::map<std::string, uint64_t> totals;    // by answer
+  std::map<uint64_t, std::string> mistakes;  // of the first bad lines, without their values
+  std::set<std::string> unchecked;           // as UncheckedLines
+
+  uint64_t Total(std::string_view answer) const {
+    const auto found = totals.find(std::string(answer));
+    return found == totals.end() ? 0 : found->second;
+  }
 };
 
 // `wish` says all but the people, and names one issuer. `on_progress` gets how many lines are done. If the table leaves open how

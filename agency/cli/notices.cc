@@ -19,6 +19,27 @@ std::string WithName(const Console& console, const identity::Record* record) {
   return record != nullptr && IsPersonThere(console) ? ": " + office::WhoseIs(*record) : "";
 }
 
+std::string WhyItWaits(const office::Dispatch& dispatch) {
+  if (dispatch.answer == office::kVaultRestored)
+    return "released before a restore: it may have left, or have been withheld since";
+  if (dispatch.answer != office::kProtectedPerson) return "the partner has refused it: " + dispatch.answer;
+  return fmt::format("stopped: a person in it may have sought protection. {}",
+                     dispatch.left == 0 ? "It has not left" : "An earlier copy may have left");
+}
+
+// What both records have. A missing date of birth or sex weakens a match, so these two are always there.
+void SayComparedRows(const Console& console, const Json& event, const identity::Record& record) {
+  const Json attributes = AttributesJson(record);
+  for (const identity::Slot& slot : record.type->slots) {
+    const std::string name(slot.name);
+    const bool have_both = event.contains(name) && attributes.contains(name);
+    if ((!have_both && name != "birth_date" && name != "sex") || name.starts_with("registration_")) continue;
+    console.Line(fmt::format("  {} {:<26} {:<24} {}",
+                             have_both && event[name] == attributes[name] ? ' ' : '!', name,
+                             event.value(name, "(none)"), attributes.value(name, "(none)")));
+  }
+}
+
 }  // namespace
 
 Json SayNotice(const Console& console, const office::ShownNotice& shown) {
@@ -43,18 +64,19 @@ Json SayDispatch(const Console& console, const office::ShownDispatch& shown) {
   const identity::Record* const record = shown.held ? &shown.held->record : nullptr;
   console.Line(fmt::format("--id {} --to {}  for {}  {}, {}{}", dispatch.record, dispatch.partner,
                            AgeText(NowMs() - std::min(NowMs(), dispatch.time_ms)),
-                           record == nullptr ? "erased record" : record->type->name, shown.kind,
-                           WithName(console, record)));
-  if (!refusal.empty())
-    console.Line(refusal == office::kProtectedPerson
-                     ? "  stopped: a person in it may have sought protection. An earlier copy may have left"
-                     : "  the partner has refused it: " + refusal);
+                           record == nullptr
+                               ? "erased record"
+                               : fmt::format("{} {}", record->type->name, shown.held->AsRegistered()),
+                           shown.kind, WithName(console, record)));
+  if (!refusal.empty()) console.Line("  " + WhyItWaits(dispatch));
   if (!dispatch.problem.empty()) console.Line("  " + dispatch.problem);
   return {{"id", dispatch.record},
           {"partner", dispatch.partner},
           {"state", kStates[dispatch.state]},
           {"since", TimeText(dispatch.time_ms)},
           {"kind", shown.kind},
+          {"number", record == nullptr ? Json() : Json(shown.held->AsRegistered())},
+          {"may_have_left", dispatch.left != 0},
           {"refusal", refusal},
           {"problem", dispatch.problem},
           {"record_type", record == nullptr ? Json() : Json(record->type->name)},
@@ -70,18 +92,16 @@ absl::StatusOr<Json> SaySideBySide(const Console& console, office::Vault& vault,
   if (!shown.notice.passport.empty())
     console.Line(fmt::format("  {:<26} {}", "passport (not attested)", shown.notice.passport));
   json["records"] = Json::array();
-  for (const auto& [stored, is_match, is_marked] : shown.records) {
+  for (const auto& [stored, is_match, is_marked, is_by_name_only, sex_differs] : shown.records) {
     const Json attributes = AttributesJson(stored.held->record);
-    console.Line(fmt::format("--attestation {}  {}{}{}", stored.version.attestation.value_or(0),
+    console.Line(fmt::format("--attestation {}  {}{}{}{}{}", stored.version.attestation.value_or(0),
                              Title(*stored.held), is_match ? "" : "; it does not match",
+                             is_by_name_only ? "; matched by name only" : "",
+                             sex_differs ? "; the sex differs" : "",
                              is_marked          ? "; suspended for this death"
                              : stored.suspended ? "; suspended"
                                                 : ""));
-    for (const auto& [name, value] : attributes.items()) {
-      if (!event.contains(name) || name.starts_with("registration_")) continue;
-      console.Line(fmt::format("  {} {:<26} {:<24} {}", event[name] == value ? ' ' : '!', name,
-                               event[name].get<std::string>(), value.get<std::string>()));
-    }
+    if (shown.event) SayComparedRows(console, event, stored.held->record);
     ASSIGN_OR_RETURN(const Json owner, OfficeJson(vault, stored.held->office.value_or(0)));
     json["records"].push_back({{"attestation_number", stored.version.attestation.value_or(0)},
                                {"record_type", stored.held->record.type->name},
@@ -89,6 +109,8 @@ absl::StatusOr<Json> SaySideBySide(const Console& console, office::Vault& vault,
                                {"office", owner},
                                {"attributes", attributes},
                                {"match", is_match},
+                               {"by_name_only", is_by_name_only},
+                               {"sex_differs", sex_differs},
                                {"suspended", stored.suspended},
                                {"marked", is_marked}});
   }

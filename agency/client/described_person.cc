@@ -26,10 +26,10 @@ ByteView AnyValue(const Slot& slot) {
 absl::Status WrongPart(const Slot& slot, identity::RejectCode reason) {
   const bool is_date = slot.type == ValueType::kBirthDate || slot.type == ValueType::kPartialDate ||
                        slot.type == ValueType::kDate;
-  return absl::InvalidArgumentError(
-      fmt::format("{}: {}", slot.name,
-                  is_date ? "write the date as 2024-12-31, or 2024 if only the year is known"
-                          : identity::ReasonSentence(reason)));
+  return absl::InvalidArgumentError(fmt::format(
+      "{}: {}", slot.name,
+      is_date ? "there is no such date: write the date as 2024-12-31, or 2024 if only the year is known"
+              : identity::ReasonSentence(reason)));
 }
 
 identity::Canonical<Bytes> LineOfPaper(const Slot& slot, ByteView text) {

@@ -1,10 +1,11 @@
 #pragma once
 // Knows which look-ups in an agency's records can miss a record that is there: because its batch has no tags yet, or only tags that
-// were made before the agency had a key for that look-up. It takes 16 bytes for each batch of the agency.
+// were made while the agency had no key for that look-up. It takes 16 bytes for each batch of the agency.
 
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -31,21 +32,25 @@ class UntaggedBatches {
   std::vector<uint16_t> Types(const IsEnded& is_ended);
 
  private:
-  // Counts the decisions that have brought new keys. 0: before the first, or never.
-  using Era = uint16_t;
+  using Keys = std::set<ledger::LookupKey>;
   struct Batch {
     uint64_t first_number;
     uint32_t count;
     uint16_t record_type;
-    Era tagged_in;
+    uint16_t tagged_with;  // a place in `key_sets_`
   };
 
+  // The place of that set together with the present keys.
+  uint16_t WithPresentKeys(uint16_t set);
+
   const std::string agency_;
-  Era era_ = 0;
-  std::map<ledger::LookupKey, Era> keys_;  // the present ones, and when each came
+  Keys keys_;  // the present ones
+  std::vector<Keys> key_sets_ = {{}};
   std::vector<Batch> batches_;
-  // By record type and era: so many of the first batches are known to have tags of that era or a later one, or to need none.
-  std::map<std::pair<uint16_t, Era>, size_t> settled_;
+  // These two hold until the keys change.
+  std::map<uint16_t, uint16_t> with_present_keys_;
+  // By record type and profile: so many of the first batches are known to have such tags, or to need none.
+  std::map<std::pair<uint16_t, uint16_t>, size_t> settled_;
 };
 
 }  // namespace symbolon::node

@@ -83,6 +83,20 @@ TEST(DescribedPerson, ACertificateIsConfirmedHoweverItIsTyped) {
                          LookupInput(Profile("certificate"), {"A7", "DANG<MUELLER", "1961-XX-XX"})}));
 }
 
+TEST(DescribedPerson, PersianAndArabicKeyboardsTypeTheSameName) {
+  const identity::Record record = identity::RecordWith(
+      "birth",
+      {{"family_name", "\u0643ر\u064Aم"}, {"given_name", "موس\u0649"}, {"birth_date", "1990-01-02"}});
+  const auto confirms = [&](const std::string& family, const std::string& given) {
+    return Confirms(
+        record, "7",
+        {"registration_number=7", "family_name=" + family, "given_name=" + given, "birth_date=1990-01-02"});
+  };
+  EXPECT_TRUE(confirms("\u06A9ر\u06CCم", "موس\u06CC"));
+  EXPECT_TRUE(confirms("\u0643ر\u064Aم", "موس\u064A"));
+  EXPECT_FALSE(confirms("\u06AFر\u06CCم", "موس\u06CC")) << "gaf is another letter";
+}
+
 TEST(DescribedPerson, MayBeHalfKnown) {
   EXPECT_EQ(InputsOf("birth", "birth_year_only",
                      {"given_name=Mali", "birth_date=1987", "sex=F", "birth_country=TH"})

@@ -32,7 +32,7 @@ test('an old Thai birth certificate is confirmed in the Philippines', async () =
     await press(page, 'Change what I typed');
     return said;
   };
-  assert.match(await check({}, 'Confirmed'), /The register has these lines[^]*910\/2567\/2[^]*กานต์/);
+  assert.match(await check({}, 'Confirmed'), /These lines match the register[^]*910\/2567\/2[^]*กานต์[^]*without separators and leading zeros/);
   assert.match(await check({ Year: '2566' }, 'No match'), /may be genuine all the same/);
   assert.doesNotMatch(await check({ 'Number in the register': '910/2567/3' }, 'No match'), /forged/i);
 
@@ -52,7 +52,7 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   office(VNM, 'notices', 'add-partner', file(THA), '--agreement', 'Consular convention', '--receive', 'death', '--yes');
   office(VNM, 'records', 'export', 'X9021003', '--out', file('credential'));
   office(VNM, 'present', file('credential'), '--disclose', 'document_number', '--offline', '--out', file('certificate'));
-  const him = { family_name: 'Nguyen', given_name: 'Van An', birth_date: '1978-04-30', sex: 'M', nationality: 'VNM' };
+  const him = { family_name: 'Nguyen', given_name: 'Van An', sex: 'M', nationality: 'VNM' };
   writeFileSync(file('death'), JSON.stringify({ ...him, registration_number: 'D-1', registration_date: '2024-08-20', death_date: '2024-08-19' }));
   office(THA, 'records', 'add', file('death'), '--type', 'death', '--keep-years', '100', '--yes');
 
@@ -77,7 +77,9 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   assert.equal(await home.getByRole('checkbox').count(), 1);
   await checkAccess(home);
   await checkLayout(home);
+  await home.getByRole('row', { name: /Date of birth.*—.*1978/ }).waitFor();
   await press(home, 'Suspend the ticked records');
+  await home.getByRole('listitem').getByText('Matched by name only').waitFor();
   await press(home, 'Yes, suspend them');
   await home.getByText('The records are suspended.').waitFor();
 

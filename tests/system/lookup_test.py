@@ -300,6 +300,32 @@ class Lookup(unittest.TestCase):
         self.assertEqual(symbolon(*check).code, 1)
 
 
+class Certificates(unittest.TestCase):
+    def test_the_answers_say_no_more_than_was_checked(self):
+        net = self.enterContext(Network(ONE_NODE))
+        permit(net, 'THA-DOPA', '--add', 'birth:certificate', '--budget', 'all:birth:certificate:registration:100')
+        register, mapping = write_births(net.folder, 2)
+        self.assertEqual(net.publish('THA-DOPA', register, mapping).code, 0)
+        first, second = ((row[0], row[5]) for row in csv.reader(register.read_text().splitlines()[1:]))
+        net.records('THA-DOPA', 'revoke', second[0], '--yes')
+
+        def said(*more):
+            return subprocess.run([BIN / 'symbolon', 'lookup', *more, '--issuer=THA-DOPA', '--type=birth', '--by=certificate',
+                                   '--purpose=registration', '--linearizable', '--profile', net.profile('THA-DOPA', 'verifier')],
+                                  stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False).stdout
+
+        one = said(f'registration_number={first[0][:3]}/{first[0][3:]}', 'family_name=Family', 'given_name=Given',
+                   f'birth_date={first[1]}', 'sex=M')
+        self.assertRegex(one, r'(?s)CONFIRMED.*apart from separators and leading zeros.*NOT CHECKED: sex,')
+        table = net.folder / 'papers.csv'
+        table.write_text('registration_number,birth_date,family_name,given_name\n' + ''.join(
+            f'{number},{born},Family,Given\n' for number, born in (first, second, ('7', '2026-02-30'), ('8', first[1]))))
+        for _ in range(2):
+            self.assertRegex(said('--table', table, '--answers', net.folder / 'answers.csv'),
+                             r'1 of 4 people have one valid.*\n✗ found, but not valid.*: 1\n. not found: 1\n'
+                             r'.*\n +line 4: birth_date: There is no such day')
+
+
 class NewKeys(unittest.TestCase):
     def test_the_seed_of_an_agency_is_replaced_while_look_ups_go_on(self):
         with Network(ONE_NODE) as net:

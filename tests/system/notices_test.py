@@ -8,7 +8,7 @@ import sys
 import time
 import unittest
 
-from network import LONG, ROOT, Network, start, symbolon, wait_until
+from network import BIN, LONG, ROOT, Network, start, symbolon, wait_until, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -31,6 +31,12 @@ class Offices(unittest.TestCase):
 
     def must(self, agency, *arguments):
         return self.net.must(*arguments, '--profile', self.net.profile(agency, 'registrar'))
+
+    def said(self, agency, *arguments):
+        """What a person reads."""
+        command = [BIN / 'symbolon', *map(str, arguments), '--profile', self.net.profile(agency, 'registrar')]
+        return subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                              check=False).stdout
 
     def refusal(self, agency, *arguments):
         return self.office(agency, *arguments).json['error'].get('reason')
@@ -108,7 +114,7 @@ class AtHome(Offices):
 
         self.must(VNM, 'records', 'revoke', 'D1', '--yes')
         self.assertEqual((self.waiting(), self.statuses(birth)), ([(1, 'revoked')], ['suspended']))
-        self.must(VNM, 'notices', 'undo', 1, '--yes')
+        self.assertIn(f'valid again: attestation {birth}\n', self.said(VNM, 'notices', 'undo', 1, '--yes'))
         self.assertEqual((self.waiting(), self.statuses(birth)), ([], ['valid']))
 
         # An old register is published after the death.
@@ -117,6 +123,15 @@ class AtHome(Offices):
         self.must(VNM, 'records', 'suspend', 'B5', '--ground', 'fraud', '--yes')
         self.must(VNM, 'notices', 'confirm', 2, '--attestation', late, '--yes')
         self.assertEqual(self.must(VNM, 'notices', 'undo', 2, '--yes')['still_suspended'], [late])
+
+        for notice, (name, more, words) in enumerate([('Thu', {'birth_date': ''}, r'by name only\n(.*\n)*.*! birth_date +\(none'),
+                                                      ('Ha', {'sex': 'M'}, 'the sex differs')], 3):
+            weak = self.add(VNM, 'birth', f'B{notice}0', given_name=name)
+            self.add(VNM, 'death', f'D{notice}', given_name=name, **more)
+            self.assertEqual(self.waiting(), [(notice, 'new')])
+            self.assertRegex(self.said(VNM, 'notices', 'show', notice), words)
+            self.assertEqual(self.refusal(VNM, 'notices', 'confirm', notice, '--attestation', weak, '--yes'), 'weak_match')
+            self.must(VNM, 'notices', 'confirm', notice, '--attestation', weak, '--yes', '--by-hand')
 
     def test_each_office_of_a_state_decides_about_its_own_records(self):
         self.agree(THA, VNM, '--send=death', '--country=VNM')
@@ -191,7 +206,7 @@ class Abroad(Offices):
 
         self.must(THA, 'records', 'correct', 'D1', '--set', 'death_date=2024-08-18', '--yes')
         self.assertEqual((self.outgoing(), self.carry(THA, VNM)), ([('waits', 'corrected')], []))
-        self.must(VNM, 'notices', 'exchange', '--now')
+        self.assertEqual(self.must(VNM, 'notices', 'show', 1)['state'], 'revoked')
         self.assertEqual(self.waiting(), [(1, 'revoked')])
         self.release('D1', STATEMENT)
         self.assertEqual((self.carry(THA, VNM), self.waiting()), (['received'], [(1, 'corrected')]))
@@ -241,7 +256,74 @@ class Abroad(Offices):
         self.release('D20', STATEMENT)
         self.assertEqual(self.must(THA, 'notices', 'exchange')['sent'], 1)
         self.add(THA, 'protection_status', 'R2', **others)
-        self.assertEqual((self.carry(THA, VNM), self.outgoing()), ([], [('waits', 'corrected')]))
+        self.assertEqual((self.carry(THA, VNM), self.outgoing()), ([], [('waits', 'new')]))
+        self.assertRegex(self.said(THA, 'notices', 'list'), r'death D20, new\n +stopped: .* may have left')
+
+        # Names in two scripts cannot be compared, so the date of birth decides.
+        thai = {**others, 'family_name': 'ตรัน', 'given_name': 'วันหุ่ง'}
+        for number, more in enumerate([{}, {'sex': 'M'}, {'birth_date': '1960-01-02'}], 30):
+            self.add(THA, 'death', f'D{number}', **{**thai, **more})
+            self.assertEqual(self.release(f'D{number}', STATEMENT).json.get('error', {}).get('reason'),
+                             None if more else 'protected_person')
+
+    def test_a_release_that_has_not_left_is_dropped(self):
+        for number in range(4):
+            self.add(THA, 'death', f'D{number}', birth_date=f'195{number}-01-02')
+            self.release(f'D{number}', STATEMENT)
+        self.must(THA, 'records', 'correct', 'D0', '--set', 'nationality=XXB', '--yes')
+        self.must(THA, 'records', 'revoke', 'D1', '--yes')
+        self.assertEqual(self.must(THA, 'notices', 'withdraw', 'D2', '--to', VNM)['withdrawal'], 'not_needed')
+        self.must(THA, 'records', 'correct', 'D3', '--set', 'death_date=2024-08-18', '--yes')
+        self.assertEqual((self.carry(THA, VNM), self.outgoing()), ([], [('waits', 'new')]))
+        self.assertEqual(self.refusal(THA, 'notices', 'withdraw', 'D0', '--to', VNM), 'never_sent')
+
+        self.release('D3', STATEMENT)
+        self.must(THA, 'notices', 'exchange')
+        shutil.copytree(self.folder(THA, 'outbox', VNM), self.folder(VNM, 'inbox') / VNM)
+        self.assertEqual([one['outcome'] for one in self.must(VNM, 'notices', 'exchange')['in']], ['received'])
+
+    def test_a_restored_vault_does_not_claim_to_know(self):
+        self.add(THA, 'death', 'D1')
+        self.add(THA, 'death', 'D2', given_name='Van Hung', birth_date='1960-01-01')
+        self.release('D1', STATEMENT)
+        (self.net.folder / 'passphrase').write_text('nobody will guess this')
+        backup = (self.net.folder / 'backup', '--backup-passphrase-file', self.net.folder / 'passphrase')
+        self.assertIn('add --backup-passphrase-file', self.said(THA, 'records', 'backup', '--out', backup[0]))
+        self.must(THA, 'records', 'backup', '--out', *backup)
+        office = self.net.profile(THA, 'registrar').parent
+        shutil.copytree(office, self.net.folder / 'copy')
+        self.add(THA, 'protection_status', 'R1')
+        self.release('D2', STATEMENT)
+        self.assertEqual(self.carry(THA, VNM), ['received'])
+
+        def lose_vault():
+            for file in office.glob('records.vault*'):
+                file.unlink()
+
+        # An old copy is put in the vault's place, and has D1 on its way.
+        lose_vault()
+        shutil.copytree(self.net.folder / 'copy', office, dirs_exist_ok=True)
+        stopped = self.office(THA, 'notices', 'exchange')
+        self.assertEqual((stopped.code, stopped.json['sent']), (3, 0))
+        self.assertIn('protection statuses that its vault lacks', stopped.json['problems'][0])
+
+        lose_vault()
+        self.assertIn('Decisions on notices since the backup are lost', self.said(THA, 'records', 'restore', *backup))
+        self.assertRegex(self.said(THA, 'notices', 'list'), r'death D1, new\n +released before a restore')
+        self.assertEqual(self.release('D1', STATEMENT).json['error']['reason'], 'statuses_lost')
+        self.assertEqual(self.refusal(THA, 'notices', 'resume', '--yes'), 'statuses_lost')
+        self.must(THA, 'records', 'revoke', 'D2', '--yes')
+        self.assertEqual(self.must(THA, 'notices', 'withdraw', 'D2', '--to', VNM)['withdrawal'], 'due_after_restore')
+        self.assertEqual((self.carry(THA, VNM), self.must(VNM, 'notices', 'show', 1)['state']), (['received'], 'withdrawn'))
+
+        table, mapping = write_births(self.net.folder, 1)
+        self.must(THA, 'publish', table, '--mapping', mapping, '--revoke-lost', '--yes')
+        self.assertEqual(self.release('D1', STATEMENT).json['error']['reason'], 'statuses_lost')
+        self.add(THA, 'protection_status', 'R1')
+        self.must(THA, 'notices', 'resume', '--yes')
+        self.assertEqual(self.release('D1', STATEMENT).json['error']['reason'], 'protected_person')
+        self.add(THA, 'death', 'D3', given_name='Thu', birth_date='1950-01-02')
+        self.assertEqual(self.release('D3', STATEMENT).code, 0)
 
     def test_a_kill_at_either_end_loses_none(self):
         count = 40 if LONG else 6

@@ -60,19 +60,50 @@ absl::StatusOr<ExitCode> OnePerson(const Console& console, LookupArguments o, co
                                    LookupWish wish) {
   AskForTheRest(console, wish, o.said);
   const absl::Status added = AddPerson(o.said, wish);
+  const std::set<std::string> unchecked = UncheckedLines(*wish.type, o.said);
   for (std::string& one : o.said) sodium_memzero(one.data(), one.size());
   RETURN_IF_ERROR(added);
   ASSIGN_OR_RETURN(const auto findings, LookUp(profile, wish));
   const bool of_certificate = wish.profiles[0]->is_certificate();
-  Print(console, findings[0], of_certificate);
+  Print(console, findings[0], of_certificate, unchecked);
   const identity::LookupProfile* const one_name = identity::FindLookupProfile("one_family_name");
   if (SumUp(findings[0]) == Found::kNobody && !of_certificate &&
       std::ranges::count(wish.profiles, one_name) == 0 &&
       identity::LookupQuestions(*one_name, wish.people[0]).size() > 1) {
     console.Line("  next: if the person may have two family names, one is enough with --by one_family_name");
   }
-  console.Object(ToJson(findings[0]));
+  Json json = ToJson(findings[0]);
+  if (of_certificate) json["unchecked"] = unchecked;
+  console.Object(json);
   return ExitCodeOf(SumUp(findings[0]));
+}
+
+// Returns the mistakes, for scripts.
+Json SayTotals(const Console& console, const TableSummary& s) {
+  const uint64_t one = s.Total(FoundName(Found::kOne)), not_valid = s.Total(FoundName(Found::kNotValid)),
+                 several = s.Total(FoundName(Found::kSeveral)),
+                 missed = s.Total(FoundName(Found::kNobody)) + s.not_searchable, bad = s.Total(kBadLine);
+  const std::string found = fmt::format(
+      "{} of {} people have one valid record{}", one, s.people,
+      s.before > 0 ? fmt::format("; earlier runs have answered {} of the {}", s.before, s.people) : "");
+  one > 0 ? console.Good(found) : console.Doubtful(found);
+  if (not_valid > 0)
+    console.Bad(fmt::format("found, but not valid, such as revoked or suspended: {}", not_valid));
+  if (several > 0) console.Doubtful(fmt::format("with several records: {}", several));
+  if (missed > 0) console.Doubtful(fmt::format("not found: {}", missed));
+  if (s.not_searchable > 0)
+    console.Doubtful(
+        fmt::format("{} of these may be among the issuer's records that are not searchable yet: run the same "
+                    "command again later",
+                    s.not_searchable));
+  if (bad > 0) console.Bad(fmt::format("lines that have a mistake, or say too little: {}", bad));
+  Json mistakes = Json::array();
+  for (const auto& [line, why] : s.mistakes) {
+    console.Line(fmt::format("  line {}: {}", line, why));
+    mistakes.push_back({{"line", line}, {"why", why}});
+  }
+  if (bad > s.mistakes.size()) console.Line("  the answers name the others as bad_line");
+  return mistakes;
 }
 
 absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArguments& o,
@@ -80,38 +111,32 @@ absl::StatusOr<ExitCode> ManyPeople(const Console& console, const LookupArgument
   if (wish.issuers.size() != 1 || wish.profiles.size() != 1)
     return absl::InvalidArgumentError(
         "a table is looked up at one issuer, and in one way: give --issuer and --by once");
-  const std::string needs = fmt::format("{} needs {}", wish.profiles[0]->name,
-                                        fmt::join(AttributesAsked(*wish.type, *wish.profiles[0]), ", "));
+  const bool of_certificate = wish.profiles[0]->is_certificate();
   std::optional<Progress> progress(std::in_place, console, "looking up", 0);
   ASSIGN_OR_RETURN(const TableSummary s, LookUpTable(console, profile, std::move(wish), o.table,
                                                      [&](uint64_t done) { progress->Set(done); }));
   progress.reset();
-  const std::string found = fmt::format("{} of {} people have one valid record; {} were answered before",
-                                        s.one, s.people, s.before);
-  s.one + s.before > 0 ? console.Good(found) : console.Doubtful(found);
-  if (s.other > 0) console.Doubtful(fmt::format("{} have none, several, or one that is not valid", s.other));
-  if (s.not_searchable > 0)
-    console.Doubtful(
-        fmt::format("{} of these were not found, but the issuer has records that are not searchable yet: run "
-                    "the same command again later",
-                    s.not_searchable));
-  if (s.bad > 0)
-    console.Bad(fmt::format("lines that have a mistake, or say too little: {} ({})", s.bad, needs));
+  const Json mistakes = SayTotals(console, s);
   if (s.not_answered > 0) {
     console.Bad(
         fmt::format("{} were not answered: the issuer's node is away, or permits no such questions, or no "
                     "more today. Run the same command again later: it goes on where it was",
                     s.not_answered));
   }
+  if (of_certificate && s.Total(FoundName(Found::kOne)) > 0) SayLimitsOfCertificate(console, s.unchecked);
   console.Line(fmt::format("  the answers are in {}", o.table.answers));
-  console.Object({{"ok", s.not_answered == 0},
-                  {"people", s.people},
-                  {"before", s.before},
-                  {"one", s.one},
-                  {"other", s.other},
-                  {"not_searchable", s.not_searchable},
-                  {"bad", s.bad},
-                  {"not_answered", s.not_answered}});
+  Json json = {{"ok", s.not_answered == 0},
+               {"people", s.people},
+               {"before", s.before},
+               {"one", s.one},
+               {"other", s.other},
+               {"not_searchable", s.not_searchable},
+               {"bad", s.bad},
+               {"not_answered", s.not_answered},
+               {"totals", s.totals},
+               {"mistakes", mistakes}};
+  if (of_certificate) json["unchecked"] = s.unchecked;
+  console.Object(json);
   return s.not_answered > 0 ? kNotChecked : kOk;
 }
 

@@ -33,12 +33,22 @@ struct NoticeOptions {
   bool all = false, again = false, by_hand = false, yes = false;
 };
 
-// What is known without the ledger is listed all the same.
-absl::Status FollowPartners(const Office& office) {
+// This notice, or those that are due.
+absl::Status AskLedger(const Office& office, std::optional<uint64_t> notice) {
   constexpr int kNodeWithinMs = 5000;
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(office.profile, kNodeWithinMs));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(office.profile));
-  return office::Inbox(*office.vault, NowMs()).Follow(*client, trust.network());
+  office::Inbox inbox(*office.vault, NowMs());
+  return notice ? inbox.FollowNow(*client, trust.network(), {*notice})
+                : inbox.Follow(*client, trust.network());
+}
+
+// What is known without the ledger is shown all the same.
+bool FollowPartners(const Console& console, const Office& office, std::optional<uint64_t> notice = {}) {
+  const absl::Status asked = AskLedger(office, notice);
+  if (!asked.ok())
+    console.Doubtful("partners may have revoked a record since: " + std::string(asked.message()));
+  return asked.ok();
 }
 
 absl::StatusOr<ExitCode> ListNotices(const Console& console, const NoticeOptions& o) {
@@ -59,10 +69,7 @@ absl::StatusOr<ExitCode> ListNotices(const Console& console, const NoticeOptions
   const bool is_page = console.desk_user() != nullptr;
   ASSIGN_OR_RETURN(const bool has_compared, inbox.Compare(is_page ? 500 : UINT64_MAX));
   ASSIGN_OR_RETURN(const bool has_collected, outbox.Collect(is_page ? 100'000 : UINT64_MAX));
-  if (const absl::Status followed = FollowPartners(office); !followed.ok()) {
-    console.Doubtful("partners may have revoked a record since: " + std::string(followed.message()));
-    json["followed"] = false;
-  }
+  json["followed"] = FollowPartners(console, office);
   bool has_more = !has_compared || !has_collected;
   for (const bool waiting : {true, false}) {
     ASSIGN_OR_RETURN(const auto all, office::NoticeDecisions(*office.vault, NowMs())
@@ -93,6 +100,8 @@ absl::StatusOr<ExitCode> ListNotices(const Console& console, const NoticeOptions
 absl::StatusOr<ExitCode> ShowNotice(const Console& console, const NoticeOptions& o) {
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   RETURN_IF_ERROR(office::Inbox(*office.vault, NowMs()).Compare(0).status());
+  ASSIGN_OR_RETURN(const office::StoredNotice stored, office::NoticeStore(*office.vault).Get(o.notice));
+  const bool is_followed = stored.record || FollowPartners(console, office, o.notice);
   ASSIGN_OR_RETURN(const office::ShownNotice shown,
                    office::NoticeDecisions(*office.vault, NowMs()).Show(o.notice, o.search));
   std::vector<uint64_t> ids;
@@ -107,7 +116,8 @@ absl::StatusOr<ExitCode> ShowNotice(const Console& console, const NoticeOptions&
         office::HandOut(*office.vault, office::Act::kExport, {}, fmt::format("notice {}", o.notice)));
     RETURN_IF_ERROR(files::WriteFileAtomically(o.out, shown.notice.presentation + '\n', 0600));
   }
-  ASSIGN_OR_RETURN(const Json json, SaySideBySide(console, *office.vault, shown));
+  ASSIGN_OR_RETURN(Json json, SaySideBySide(console, *office.vault, shown));
+  json["followed"] = is_followed;
   console.Object(json);
   return kOk;
 }
@@ -137,17 +147,26 @@ absl::StatusOr<ExitCode> DecideDeath(const Console& console, const NoticeOptions
     console.Object({{"ok", true}, {"notice", o.notice}, {"suspended", o.attestations}});
     return kOk;
   }
-  ASSIGN_OR_RETURN(std::vector<uint64_t> staying, decisions.Undo(*office.registrar, o.notice, ids));
-  console.Good("these records are no longer marked as deceased");
-  for (uint64_t& one : staying) {
-    ASSIGN_OR_RETURN(const office::Version version, office.vault->Get(one));
-    one = version.attestation.value_or(0);
+  ASSIGN_OR_RETURN(office::Undone undone, decisions.Undo(*office.registrar, o.notice, ids));
+  for (std::vector<uint64_t>* const versions : {&undone.reinstated, &undone.staying}) {
+    for (uint64_t& one : *versions) {
+      ASSIGN_OR_RETURN(const office::Version version, office.vault->Get(one));
+      one = version.attestation.value_or(0);
+    }
+  }
+  console.Good(undone.reinstated.empty()
+                   ? "this death no longer counts against these records"
+                   : fmt::format("valid again: attestation {}", fmt::join(undone.reinstated, ", ")));
+  for (const uint64_t one : undone.staying) {
     console.Doubtful(
         fmt::format("attestation {0} stays suspended, because it may have another cause. To lift that: "
                     "symbolon records reinstate --attestation {0}",
                     one));
   }
-  console.Object({{"ok", true}, {"notice", o.notice}, {"still_suspended", staying}});
+  console.Object({{"ok", true},
+                  {"notice", o.notice},
+                  {"reinstated", undone.reinstated},
+                  {"still_suspended", undone.staying}});
   return kOk;
 }
 
@@ -166,7 +185,7 @@ absl::StatusOr<ExitCode> CloseNotice(const Console& console, const NoticeOptions
 
 absl::StatusOr<ExitCode> DecideDispatch(const Console& console, const NoticeOptions& o,
                                         std::string_view verb) {
-  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   ASSIGN_OR_RETURN(const office::Partner partner, office::FindPartner(*office.vault, o.partner));
   uint64_t id = o.choice.ids.empty() ? 0 : o.choice.ids[0];  // it may be erased
   if (id == 0) {
@@ -174,15 +193,43 @@ absl::StatusOr<ExitCode> DecideDispatch(const Console& console, const NoticeOpti
     id = found.version.id;
   }
   office::Outbox outbox(*office.vault, NowMs());
-  RETURN_IF_ERROR(verb == "release"    ? outbox.ReleaseTo(partner, id, o.release)
-                  : verb == "withdraw" ? outbox.Withdraw(partner, id)
-                                       : outbox.Withhold(partner, id));
+  Json json = {{"ok", true}, {"id", id}, {"partner", o.partner}};
+  bool leaves = verb != "withhold";
+  if (verb == "release") {
+    RETURN_IF_ERROR(AddRegistrar(console, office));
+    RETURN_IF_ERROR(outbox.ReleaseTo(*office.registrar, partner, id, o.release));
+  } else if (verb == "withdraw") {
+    constexpr const char* kNames[] = {"due", "due_after_restore", "not_needed"};
+    ASSIGN_OR_RETURN(const office::Withdrawal withdrawal, outbox.Withdraw(partner, id));
+    json["withdrawal"] = kNames[static_cast<size_t>(withdrawal)];
+    leaves = withdrawal != office::Withdrawal::kNotNeeded;
+    if (!leaves) console.Line("the notice had not left, so the partner hears nothing");
+    if (withdrawal == office::Withdrawal::kDueAfterRestore)
+      console.Line(
+          "this vault was restored, and cannot know whether a notice has left. A withdrawal names nobody");
+  } else {
+    RETURN_IF_ERROR(outbox.Withhold(partner, id));
+  }
   console.Good(
-      verb == "withhold"
-          ? "withheld from " + o.partner + ", also after a correction"
-          : fmt::format("it leaves for {} with the next `symbolon notices exchange`, or by a running service",
-                        o.partner));
-  console.Object({{"ok", true}, {"id", id}, {"partner", o.partner}});
+      leaves
+          ? fmt::format("it leaves for {} with the next `symbolon notices exchange`, or by a running service",
+                        o.partner)
+          : "withheld from " + o.partner + ", also after a correction");
+  console.Object(json);
+  return kOk;
+}
+
+absl::StatusOr<ExitCode> ResumeNotices(const Console& console, const NoticeOptions& o) {
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
+  if (!o.yes)
+    RETURN_IF_ERROR(Confirm(console,
+                            "You state that every protection status that the vault had lost is in it again, "
+                            "revoked ones too. Whoever is missing is not protected from notices.",
+                            "add --yes"));
+  RETURN_IF_ERROR(AddRegistrar(console, office));
+  ASSIGN_OR_RETURN(const bool was_stopped, office::Outbox(*office.vault, NowMs()).Resume(*office.registrar));
+  console.Good(was_stopped ? "notices can be released again" : "notices were not stopped");
+  console.Object({{"ok", true}, {"was_stopped", was_stopped}});
   return kOk;
 }
 
@@ -216,16 +263,19 @@ void AddNotices(CLI::App& app, Context& context) {
   confirm->add_option("--attestation", o->attestations, "A record to suspend; may be repeated")
       ->required()
       ->allow_extra_args(false);
-  confirm->add_flag("--by-hand", o->by_hand, "Also records that do not match");
+  confirm->add_flag("--by-hand", o->by_hand,
+                    "Also records that do not match, match by name only, or have another sex");
   CLI::App* undo = of_notice(add("undo", "Reinstate what a death has suspended", DecideDeath, false));
   undo->add_option("--attestation", o->attestations, "Only this record; may be repeated")
       ->allow_extra_args(false);
   CLI::App* dismiss =
       of_notice(add("dismiss", "File a notice without changing a record", CloseNotice, false));
   CLI::App* erase = of_notice(add("erase", "Destroy what a partner has sent", CloseNotice, true));
-  for (CLI::App* command : {confirm, undo, erase})
+  CLI::App* resume = add(
+      "resume", "After a restore: state that all lost protection statuses were entered again", ResumeNotices);
+  for (CLI::App* command : {confirm, undo, erase, resume})
     command->add_flag("--yes", o->yes, "Do not ask (needed in scripts)");
-  for (CLI::App* command : {confirm, undo, dismiss})
+  for (CLI::App* command : {confirm, undo, dismiss, resume})
     command->add_option("--reason", o->office.why.reason, "Why, for the office's log");
   const auto of_record = [&](const char* verb, const char* help) {
     CLI::App* command = add(verb, help, DecideDispatch, verb);

@@ -16,6 +16,7 @@
 #include "client/files.h"
 #include "client/patience.h"
 #include "files/atomic_file.h"
+#include "office/notices/partners.h"
 #include "office/publish/known.h"
 #include "office/vault/office_log.h"
 #include "office/vault/recovery_notes.h"
@@ -37,7 +38,8 @@ struct VaultOptions {
 absl::StatusOr<ExitCode> BackUp(const Console& console, const VaultOptions& o) {
   ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   RETURN_IF_ERROR(office.vault->CheckIsFile());
-  ASSIGN_OR_RETURN(std::string passphrase, NewPassphrase(console, "backup", o.backup_passphrase_file));
+  ASSIGN_OR_RETURN(std::string passphrase,
+                   NewPassphrase(console, "backup", o.backup_passphrase_file, "--backup-passphrase-file"));
   const WipeOnExit wipe(passphrase);
   RETURN_IF_ERROR(office.vault->BackUp(o.backup, passphrase));
   console.Good(
@@ -80,8 +82,10 @@ absl::Status CopyIntoPlace(const Console& console, const VaultOptions& o, const 
   if (error) return absl::NotFoundError(fmt::format("copying {}: {}", o.backup, error.message()));
   std::filesystem::permissions(unfinished, std::filesystem::perms(0600), error);
   {
-    const office::Opener opener{VaultKeyFile(profile),
-                                [&] { return AskPassphrase(console, "backup", o.backup_passphrase_file); }};
+    const office::Opener opener{VaultKeyFile(profile), [&] {
+                                  return AskPassphrase(console, "backup", o.backup_passphrase_file,
+                                                       "--backup-passphrase-file");
+                                }};
     auto vault = office::Vault::Open(unfinished, opener, false);
     const absl::Status opened =
         vault.ok() ? AdoptBackup(console, o, profile, **vault) : Annotate(vault.status(), o.backup);
@@ -181,6 +185,13 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
         "certificate.");
     console.Line("        Records that were entered one by one are in no table: enter them again.");
   }
+  ASSIGN_OR_RETURN(const std::vector<office::Partner> partners, office::PartnersOf(*office.vault));
+  json["has_partners"] = !partners.empty();
+  if (!partners.empty()) {
+    console.Line(
+        "  Decisions on notices since the backup are lost, and so are the notices that have arrived since. "
+        "Withhold or withdraw again: symbolon notices list");
+  }
   RETURN_IF_ERROR(ListUndecided(console, *office.vault, json));
   json.update({{"vault", office.vault->file()},
                {"erased", since.erased},
@@ -197,7 +208,8 @@ absl::StatusOr<ExitCode> ChangePassphrase(const Console& console, const VaultOpt
     RETURN_IF_ERROR(office.vault->ChangeLock("", key_file));
     console.Good("the vault opens with " + key_file);
   } else {
-    ASSIGN_OR_RETURN(std::string passphrase, NewPassphrase(console, "vault", o.backup_passphrase_file));
+    ASSIGN_OR_RETURN(std::string passphrase,
+                     NewPassphrase(console, "vault", o.backup_passphrase_file, "--new-passphrase-file"));
     const WipeOnExit wipe(passphrase);
     RETURN_IF_ERROR(office.vault->ChangeLock(passphrase, key_file));
     std::error_code gone;  // it opens nothing any more

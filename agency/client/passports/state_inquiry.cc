@@ -126,6 +126,11 @@ Finding NumberOnly(const Open& open, const PresentationResult& record) {
   if (finding.outcome != Outcome::kNumberOnly) return finding;
   if (open.passport->mrz.empty()) {
     Explain({Why::kNoZone, "", "only the number was given"}, finding);
+  } else if (!open.zone.untagged_at.empty()) {
+    Explain({Why::kNotSearchable, "",
+             fmt::format("the zone was not compared: some documents of {} are not searchable by it yet",
+                         open.zone.untagged_at)},
+            finding);
   } else if (open.zone.With(Status::kRevoked) != nullptr) {
     Explain(
         {Why::kZoneRevoked, "", "the record with this zone is revoked, and the valid one has another zone"},

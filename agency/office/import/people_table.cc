@@ -33,18 +33,20 @@ bool NeedsAnswer(const Question& question) {
   return !question.answer.empty() && (!usual.ok() || *usual != question.answer);
 }
 
-// Nothing if the cell cannot be read, or a spreadsheet has spoilt it.
-std::optional<std::string> ValueIn(const std::string& text, CellKind kind, const identity::Slot& slot,
-                                   const ProposedField* field) {
-  if (text.starts_with('#') || (kind == CellKind::kDate && !HoldsDate(slot))) return std::nullopt;
+absl::StatusOr<std::string> ValueIn(const std::string& text, CellKind kind, const identity::Slot& slot,
+                                    const ProposedField* field) {
+  if (text.starts_with('#') || (kind == CellKind::kDate && !HoldsDate(slot)))
+    return absl::InvalidArgumentError("a spreadsheet has spoilt this cell");
   if (field == nullptr) return text;
   if (HoldsDate(slot)) {
     const identity::Canonical<Bytes> date = DateReading{field->format, field->calendar}.Read(text);
-    if (!date.ok()) return std::nullopt;
+    if (!date.ok()) return absl::InvalidArgumentError(std::string(identity::ReasonSentence(date.reject())));
     return field->utc_offset ? LocalDate(*date, text, *field->utc_offset) : *date;
   }
   const auto value = field->values.find(text);
-  return slot.type == identity::ValueType::kSex && value != field->values.end() ? value->second : text;
+  if (slot.type != identity::ValueType::kSex || value == field->values.end()) return text;
+  if (!value->second) return absl::InvalidArgumentError("this code stands for no sex");
+  return *value->second;
 }
 
 }  // namespace
@@ -86,16 +88,20 @@ absl::StatusOr<bool> PeopleTable::Next(uint64_t& line, std::vector<std::string>&
     return absl::InvalidArgumentError(
         fmt::format("line {}: {}", row_.line, identity::ReasonSentence(*row_.problem)));
   line = row_.line;
+  fault_.clear();
   // Empty cells at the end of a line may be left out.
   if (row_.problem &&
-      (row_.problem != identity::RejectCode::kWrongColumnCount || row_.fields.size() > slots_.size()))
+      (row_.problem != identity::RejectCode::kWrongColumnCount || row_.fields.size() > slots_.size())) {
+    fault_ = identity::ReasonSentence(*row_.problem);
     return true;
+  }
   for (size_t i = 0; i < std::min(slots_.size(), row_.fields.size()); ++i) {
     const std::string text(absl::StripAsciiWhitespace(row_.fields[i]));
     if (slots_[i] == nullptr || text.empty() || text == "\\N") continue;
-    const std::optional<std::string> value =
+    const absl::StatusOr<std::string> value =
         ValueIn(text, row_.kind(i), *slots_[i], proposal_.FieldFor(*slots_[i]));
-    if (!value) {
+    if (!value.ok()) {
+      fault_ = fmt::format("{}: {}", slots_[i]->name, std::string(value.status().message()));
       attributes.clear();
       break;
     }

@@ -22,6 +22,8 @@ class PeopleTable {
   std::vector<Question> open_questions() const;
   // Sets `attributes` to "birth_date=2024-01-12" and so on, or to none if the row cannot be read. False at the end.
   absl::StatusOr<bool> Next(uint64_t& line, std::vector<std::string>& attributes);
+  // Why that row cannot be read, without its values. Empty: it can.
+  const std::string& fault() const { return fault_; }
 
  private:
   PeopleTable() = default;
@@ -30,6 +32,7 @@ class PeopleTable {
   std::vector<const identity::Slot*> slots_;  // of the columns; null for one without a name
   std::unique_ptr<Table> table_;
   TableRow row_;
+  std::string fault_;
 };
 
 }  // namespace symbolon::office

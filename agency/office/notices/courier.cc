@@ -13,8 +13,10 @@
 #include "base/text_encoding.h"
 #include "client/connect.h"
 #include "client/documents/jwt.h"
+#include "client/documents/list_cache.h"
 #include "client/files.h"
 #include "client/offices/ownership.h"
+#include "client/offline/sync_lists.h"
 #include "client/verify/online.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
@@ -27,6 +29,7 @@ namespace {
 
 constexpr int64_t kCardLastsS = int64_t{2} * 365 * 86400;
 constexpr uint64_t kFileAgainMs = 86'400'000, kCallAgainMs = 600'000;
+constexpr int kNodeWithinMs = 10'000;
 constexpr char kNoticeEnding[] = ".notice", kAnswerEnding[] = ".answer";
 
 int64_t SecondsNow() {
@@ -39,17 +42,19 @@ std::string FileNameOf(uint64_t thread, uint64_t sequence) {
   return ToHex(Sha256(fmt::format("{} {}", thread, sequence))).substr(0, kDigits);
 }
 
-// Without those that a program is still writing.
-std::vector<Path> FilesIn(const Path& folder) {
+// Without those that a program is still writing. A folder inside that cannot be read counts as a file, so somebody is told.
+std::vector<Path> FilesIn(const Path& folder, bool with_folders = false) {
   std::vector<Path> all;
-  std::error_code error;
+  std::error_code error, ignored;
   for (std::filesystem::directory_iterator file(folder, error), end; !error && file != end;
        file.increment(error)) {
     const std::string name = file->path().filename();
-    if (std::error_code ignored;
-        file->is_regular_file(ignored) && !name.starts_with('.') && !files::IsUnfinished(name))
-      all.push_back(file->path());
+    if (name.starts_with('.') || files::IsUnfinished(name)) continue;
+    if (file->is_regular_file(ignored)) all.push_back(file->path());
+    if (with_folders && file->is_directory(ignored) && !file->is_symlink(ignored))
+      std::ranges::copy(FilesIn(file->path(), true), std::back_inserter(all));
   }
+  if (error && with_folders) all.push_back(folder);
   std::ranges::sort(all);
   return all;
 }
@@ -74,18 +79,22 @@ Courier::Courier(ClientProfile profile, Vault& vault, documents::DocumentSigner 
       vault_(&vault),
       signer_(std::move(signer)),
       trust_(std::move(trust)),
-      client_(std::move(client)) {}
+      client_(std::move(client)),
+      revoked_(documents::ListsBeside(profile_.members_file)) {}
 
 absl::StatusOr<Courier> Courier::Open(const ClientProfile& profile, Vault& vault) {
-  constexpr int kNodeWithinMs = 10'000;
   ASSIGN_OR_RETURN(documents::DocumentSigner signer, LoadSigner(profile));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile, kNodeWithinMs));
-  // Sending needs no node. Receiving does, and fails later.
+  // Withdrawals need no node. All else does, and fails later.
   absl::StatusOr<ledger::Trust> trust = LoadTrust(profile, *client);
-  if (!trust.ok()) trust = LoadTrust(profile);
+  const bool is_online = trust.ok();
+  if (!is_online) trust = LoadTrust(profile);
   RETURN_IF_ERROR(trust.status());
   RETURN_IF_ERROR(vault.CheckNetwork(trust->network()));
-  return Courier(profile, vault, std::move(signer), *std::move(trust), std::move(client));
+  Courier courier(profile, vault, std::move(signer), *std::move(trust), std::move(client));
+  if (is_online && courier.revoked_.IsDue())
+    offline::LearnRevokedSigners(profile, courier.trust_, courier.revoked_);
+  return courier;
 }
 
 NoticeAddress Courier::address() const {
@@ -100,8 +109,9 @@ absl::StatusOr<std::string> Courier::Card() const {
 }
 
 absl::StatusOr<NoticeAddress> Courier::ReadCard(std::string_view text) {
-  const auto card = documents::VerifyJwt(std::string(absl::StripAsciiWhitespace(std::string(text))),
-                                         kCardTokenType, trust_, SecondsNow());
+  const auto card =
+      documents::VerifyJwt(std::string(absl::StripAsciiWhitespace(std::string(text))), kCardTokenType,
+                           documents::Issuers(trust_).Without(revoked_), SecondsNow());
   if (!card.ok())
     return Annotate(card.status(), "no valid card of a member, as `symbolon notices address` writes it");
   ASSIGN_OR_RETURN(NoticeAddress partner, ReadAddress(card->payload, trust_.network()));
@@ -155,7 +165,8 @@ absl::StatusOr<Delivery> Courier::Take(const Partner& partner, const NoticeMessa
 absl::StatusOr<Delivery> Courier::Receive(std::string_view envelope) {
   ASSIGN_OR_RETURN(std::string token, OpenEnvelope(envelope, vault_->key().NoticeSeed()));
   const WipeOnExit wipe(token);
-  const auto signed_by = documents::VerifyJwt(token, kNoticeTokenType, trust_, SecondsNow());
+  const auto signed_by = documents::VerifyJwt(token, kNoticeTokenType,
+                                              documents::Issuers(trust_).Without(revoked_), SecondsNow());
   if (!signed_by.ok())
     return WithReason(
         absl::InvalidArgumentError("no member has signed it: " + std::string(signed_by.status().message())),
@@ -190,7 +201,8 @@ absl::StatusOr<Delivery> Courier::Receive(std::string_view envelope) {
 
 // A file goes last, so after a kill it counts as repeated.
 absl::Status Courier::ReadInbox(const std::string& folder, Exchanged& done) {
-  for (const Path& file : FilesIn(Path(folder) / "inbox")) {
+  const Path inbox = Path(folder) / "inbox";
+  for (const Path& file : FilesIn(inbox, /*with_folders=*/true)) {
     absl::StatusOr<Bytes> text = files::ReadWholeFile(file, kMaxNoticeBytes);
     if (absl::IsNotFound(text.status())) continue;  // another program has taken it
     if (absl::IsResourceExhausted(text.status())) text = Bytes(kMaxNoticeBytes + 1, ' ');
@@ -207,7 +219,7 @@ absl::Status Courier::ReadInbox(const std::string& folder, Exchanged& done) {
     }
     const std::string outcome = IsRefusedForGood(delivery.status()) ? ReasonOf(delivery.status()) : "waits";
     done.in.push_back(delivery.value_or(Delivery{"", "", outcome, std::string(delivery.status().message())}));
-    done.in.back().name = file.filename();
+    done.in.back().name = file.lexically_relative(inbox);
   }
   return absl::OkStatus();
 }
@@ -226,11 +238,28 @@ absl::Status Courier::Post(const Partner& partner, const std::string& envelope, 
   return absl::OkStatus();
 }
 
+absl::Status Courier::CheckHasAllStatuses(Outbox& outbox) {
+  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile_, kNodeWithinMs));
+  ASSIGN_OR_RETURN(const std::unique_ptr<Registrar> registrar,
+                   Registrar::Open(profile_, *vault_, std::move(client), {.retry_for_ms = kNodeWithinMs}));
+  return outbox.CheckHasAllStatuses(*registrar);
+}
+
 absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged& done) {
   const uint64_t now_ms = NowMs();
   Outbox outbox(*vault_, now_ms);
   ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(*vault_));
-  ASSIGN_OR_RETURN(const std::vector<Dispatch> all, outbox.OnTheirWay());
+  // A clock that was ahead must not stop the repeating.
+  const auto is_due = [&](const Dispatch& one) {
+    return at_once || one.due_ms <= now_ms || one.due_ms > now_ms + kFileAgainMs;
+  };
+  const auto names_people = [](const Dispatch& one) { return one.kind != kNoticeWithdrawn; };
+  ASSIGN_OR_RETURN(std::vector<Dispatch> all, outbox.OnTheirWay());
+  absl::Status statuses;
+  if (std::ranges::any_of(all, [&](const Dispatch& one) { return is_due(one) && names_people(one); })) {
+    statuses = CheckHasAllStatuses(outbox);
+    ASSIGN_OR_RETURN(all, outbox.OnTheirWay());  // it may have waited for others who publish
+  }
   for (const Partner& partner : partners) {
     const Path out = Path(folder) / "outbox" / partner.name();
     const ledger::Agency* const agency = trust_.registry().FindAgency(partner.address.agency);
@@ -242,21 +271,23 @@ absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged
     std::set<std::string> wanted;
     for (const Dispatch& dispatch : all) {
       if (dispatch.partner != partner.name()) continue;
-      const std::string name =
-          *wanted.insert(FileNameOf(dispatch.thread, dispatch.sequence) + kNoticeEnding).first;
-      // A clock that was ahead must not stop the repeating.
-      if (!at_once && dispatch.due_ms > now_ms && dispatch.due_ms <= now_ms + kFileAgainMs) continue;
-      if (trouble.ok()) {
-        ASSIGN_OR_RETURN(NoticeMessage message, outbox.MessageOf(dispatch));
-        ASSIGN_OR_RETURN(const std::string envelope, Seal(std::move(message), partner));
-        trouble = partner.url.empty() ? WriteInto(out, name, envelope) : Post(partner, envelope, done);
+      const std::string name = FileNameOf(dispatch.thread, dispatch.sequence) + kNoticeEnding;
+      const bool is_stopped = names_people(dispatch) && ReasonOf(statuses) == kStatusesLost;
+      if (!is_stopped) wanted.insert(name);
+      if (!is_stopped && !is_due(dispatch)) continue;
+      absl::Status sent = trouble.ok() && names_people(dispatch) ? statuses : trouble;
+      if (sent.ok()) {
+        ASSIGN_OR_RETURN(std::optional<NoticeMessage> message, outbox.LetLeave(dispatch));
+        if (!message) continue;
+        ASSIGN_OR_RETURN(const std::string envelope, Seal(*std::move(message), partner));
+        sent = trouble = partner.url.empty() ? WriteInto(out, name, envelope) : Post(partner, envelope, done);
       }
       const std::string problem =
-          trouble.ok() ? "" : fmt::format("{}: {}", partner.name(), std::string(trouble.message()));
+          sent.ok() ? "" : fmt::format("{}: {}", partner.name(), std::string(sent.message()));
       RETURN_IF_ERROR(
-          outbox.NoteAttempt(dispatch, now_ms + (trouble.ok() ? kFileAgainMs : kCallAgainMs), problem));
-      if (trouble.ok()) ++done.sent;
-      if (!trouble.ok() && std::ranges::count(done.problems, problem) == 0) done.problems.push_back(problem);
+          outbox.NoteAttempt(dispatch, now_ms + (sent.ok() ? kFileAgainMs : kCallAgainMs), problem));
+      if (sent.ok()) ++done.sent;
+      if (!sent.ok() && std::ranges::count(done.problems, problem) == 0) done.problems.push_back(problem);
     }
     // What was answered, replaced or held back meanwhile must not leave any more.
     for (const Path& file : FilesIn(out)) {

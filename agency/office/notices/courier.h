@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/documents/revoked_signers.h"
 #include "client/documents/signer.h"
 #include "client/profile.h"
 #include "office/chore.h"
@@ -46,8 +47,8 @@ class Courier {
   // made this envelope. After any other error it may be given again.
   absl::StatusOr<Delivery> Receive(std::string_view envelope);
 
-  // Takes the files of FOLDER/inbox, and sends what is due: to a partner's service, or into FOLDER/outbox/PARTNER. With `at_once`,
-  // all is due, also the next look at the statuses of partners' records.
+  // Takes the files in and below FOLDER/inbox, and sends what is due: to a partner's service, or into FOLDER/outbox/PARTNER. With
+  // `at_once`, all is due, also the next look at the statuses of partners' records.
   absl::StatusOr<Exchanged> Exchange(const std::string& folder, bool at_once);
 
  private:
@@ -57,6 +58,7 @@ class Courier {
   absl::StatusOr<Delivery> Take(const Partner& partner, const NoticeMessage& message);
   absl::Status ReadInbox(const std::string& folder, Exchanged& done);
   absl::Status Post(const Partner& partner, const std::string& envelope, Exchanged& done);
+  absl::Status CheckHasAllStatuses(Outbox& outbox);
   absl::Status SendDue(const std::string& folder, bool at_once, Exchanged& done);
 
   ClientProfile profile_;
@@ -64,6 +66,7 @@ class Courier {
   documents::DocumentSigner signer_;
   ledger::Trust trust_;
   std::unique_ptr<api::Client> client_;
+  documents::RevokedSigners revoked_;
 };
 
 // "notices", beside the profile.

@@ -7,6 +7,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "office/notices/people.h"
 #include "office/publish/change_records.h"
 #include "office/publish/known.h"
 #include "office/vault/office_log.h"
@@ -86,7 +87,13 @@ absl::StatusOr<ShownNotice> NoticeDecisions::Show(uint64_t id, const std::string
       if (!stored.held || stored.version.standing != Standing::kValid || !stored.version.attestation ||
           !ProvesIdentity(*stored.held->record.type))
         continue;
-      shown.records.push_back({std::move(stored), std::ranges::count(matches, one) > 0, ids == &marked});
+      ComparedRecord& compared = shown.records.emplace_back(
+          ComparedRecord{std::move(stored), std::ranges::count(matches, one) > 0, ids == &marked});
+      if (!compared.is_match) continue;
+      const NamedPerson deceased = PeopleNamedIn(*shown.event, shown.notice.passport)[0],
+                        holder = PeopleNamedIn(compared.stored.held->record)[0];
+      compared.is_by_name_only = HaveOnlyNamesInCommon(deceased, holder);
+      compared.sex_differs = SexesDiffer(deceased, holder);
     }
   }
   return shown;
@@ -155,11 +162,18 @@ absl::Status NoticeDecisions::Confirm(Registrar& registrar, uint64_t id,
     if (!ProvesIdentity(*held.record.type))
       return absl::InvalidArgumentError("a death suspends births and documents, but no deaths or marriages");
     const ComparedRecord* const compared = FindCompared(shown, version);
-    if (!by_hand && held.standing == Standing::kValid &&
-        (compared == nullptr || !(compared->is_match || compared->is_marked)))
+    if (by_hand || held.standing != Standing::kValid || (compared != nullptr && compared->is_marked))
+      continue;
+    if (compared == nullptr || !compared->is_match)
       return NotNow("no_match",
                     "nothing was suspended: a record does not match this death. It may be a twin's or a "
                     "namesake's. If it is the right one, add --by-hand");
+    if (compared->is_by_name_only || compared->sex_differs)
+      return NotNow("weak_match",
+                    fmt::format("nothing was suspended: a record {}. It may be a namesake's. If it is "
+                                "the right one, add --by-hand",
+                                compared->sex_differs ? "has another sex than this death"
+                                                      : "matches this death by name only"));
   }
   const OfficeLog::As with_ground(vault_.log(),
                                   {vault_.log().actor(), {kGroundDeath, vault_.log().why().reason}});
@@ -167,8 +181,8 @@ absl::Status NoticeDecisions::Confirm(Registrar& registrar, uint64_t id,
   return Settle(notice, versions, by_hand ? "confirmed by hand" : "confirmed");
 }
 
-absl::StatusOr<std::vector<uint64_t>> NoticeDecisions::Undo(Registrar& registrar, uint64_t id,
-                                                            const std::vector<uint64_t>& versions) {
+absl::StatusOr<Undone> NoticeDecisions::Undo(Registrar& registrar, uint64_t id,
+                                             const std::vector<uint64_t>& versions) {
   RETURN_IF_ERROR(BeginChange(registrar, vault_, Act::kReinstate));
   ASSIGN_OR_RETURN(const ShownNotice shown, Show(id));
   std::vector<uint64_t> all, lifted, staying;
@@ -192,7 +206,7 @@ absl::StatusOr<std::vector<uint64_t>> NoticeDecisions::Undo(Registrar& registrar
   RETURN_IF_ERROR(is_all ? Settle(shown.notice, all, "undone")
                          : vault_.log().Note({Act::kSettle, IdRanges::Of(all),
                                               fmt::format("notice {}: undone in part", id)}));
-  return staying;
+  return Undone{lifted, staying};
 }
 
 absl::Status NoticeDecisions::Dismiss(uint64_t id) {

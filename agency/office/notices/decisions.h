@@ -14,9 +14,17 @@
 namespace symbolon::office {
 
 struct ComparedRecord {
-  StoredVersion stored;    // it is not erased
-  bool is_match = false;   // else it was searched for by hand, or matches no more
-  bool is_marked = false;  // it was suspended for this notice
+  StoredVersion stored;          // it is not erased
+  bool is_match = false;         // else it was searched for by hand, or matches no more
+  bool is_marked = false;        // it was suspended for this notice
+  bool is_by_name_only = false;  // of a match, as is the next
+  bool sex_differs = false;
+};
+
+// Ids of versions.
+struct Undone {
+  std::vector<uint64_t> reinstated{};
+  std::vector<uint64_t> staying{};  // suspended for another cause
 };
 
 struct ShownNotice {
@@ -37,12 +45,11 @@ class NoticeDecisions {
   absl::StatusOr<ShownNotice> Show(uint64_t id, const std::string& search = "");
 
   // Suspends these versions with the ground `death`, under the office's rules. FailedPrecondition if the death is not valid now
-  // (`death_not_valid`), or one is no match and `by_hand` is not set (`no_match`).
+  // (`death_not_valid`), or, without `by_hand`, one is no match (`no_match`), or one by name only or with another sex (`weak_match`).
   absl::Status Confirm(Registrar& registrar, uint64_t id, const std::vector<uint64_t>& versions,
                        bool by_hand);
-  // Takes that back, for these versions or for all. Returns those that stay suspended for another cause.
-  absl::StatusOr<std::vector<uint64_t>> Undo(Registrar& registrar, uint64_t id,
-                                             const std::vector<uint64_t>& versions);
+  // Takes that back, for these versions or for all.
+  absl::StatusOr<Undone> Undo(Registrar& registrar, uint64_t id, const std::vector<uint64_t>& versions);
   // It waits no more, and no record changes.
   absl::Status Dismiss(uint64_t id);
   // The same, and what a partner has sent is destroyed.

@@ -195,30 +195,34 @@ absl::Status Inbox::Follow(api::Client& client, const Digest& network, bool all)
                      store_.Due(all ? kNeverDue - 1 : now_ms_, after, kAtOnce));
     if (ids.empty()) return absl::OkStatus();
     after = ids.back();
-    std::vector<uint64_t> asked, numbers;
-    for (const uint64_t id : ids) {
-      ASSIGN_OR_RETURN(const StoredNotice notice, store_.Get(id));
-      if (!notice.record && notice.network == ToHex(network))
-        asked.push_back(id), numbers.push_back(notice.attestation);
-    }
-    if (asked.empty()) continue;
-    ASSIGN_OR_RETURN(const auto statuses,
-                     client.GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, nullptr));
-    ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
-    for (size_t i = 0; i < asked.size(); ++i) {
-      if (statuses[i] == api::AttestationStatus::kUnknown) continue;
-      const std::string status(ledger::StatusName(static_cast<ledger::Status>(statuses[i])));
-      RETURN_IF_ERROR(Update(asked[i], [&](StoredNotice& notice) -> absl::StatusOr<bool> {
-        if (notice.attestation != numbers[i] || notice.status == kNoticeWithdrawn)
-          return false;  // a message has come meanwhile
-        ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, store_.MarksBy(notice.id));
-        const bool matters = status != "revoked" && (!marks.empty() || !notice.presentation.empty());
-        notice.due_ms = matters ? now_ms_ + kFollowedEveryMs : kNeverDue;
-        return std::exchange(notice.status, status) != status;
-      }));
-    }
-    RETURN_IF_ERROR(transaction.Commit());
+    RETURN_IF_ERROR(FollowNow(client, network, ids));
   }
+}
+
+absl::Status Inbox::FollowNow(api::Client& client, const Digest& network, const std::vector<uint64_t>& ids) {
+  std::vector<uint64_t> asked, numbers;
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const StoredNotice notice, store_.Get(id));
+    if (!notice.record && notice.network == ToHex(network))
+      asked.push_back(id), numbers.push_back(notice.attestation);
+  }
+  if (asked.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto statuses,
+                   client.GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, nullptr));
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  for (size_t i = 0; i < asked.size(); ++i) {
+    if (statuses[i] == api::AttestationStatus::kUnknown) continue;
+    const std::string status(ledger::StatusName(static_cast<ledger::Status>(statuses[i])));
+    RETURN_IF_ERROR(Update(asked[i], [&](StoredNotice& notice) -> absl::StatusOr<bool> {
+      if (notice.attestation != numbers[i] || notice.status == kNoticeWithdrawn)
+        return false;  // a message has come meanwhile
+      ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, store_.MarksBy(notice.id));
+      const bool matters = status != "revoked" && (!marks.empty() || !notice.presentation.empty());
+      notice.due_ms = matters ? now_ms_ + kFollowedEveryMs : kNeverDue;
+      return std::exchange(notice.status, status) != status;
+    }));
+  }
+  return transaction.Commit();
 }
 
 absl::StatusOr<bool> Inbox::Has(const Partner& partner, const NoticeMessage& message) {

@@ -28,6 +28,8 @@ class Inbox {
   absl::Status CompareAgain();
   // Asks the ledger for the statuses of partners' records, once a day or with `all`.
   absl::Status Follow(api::Client& client, const Digest& network, bool all = false);
+  // The same for these notices, now.
+  absl::Status FollowNow(api::Client& client, const Digest& network, const std::vector<uint64_t>& ids);
 
   // Whether this message, or a later one of its thread, was taken before.
   absl::StatusOr<bool> Has(const Partner& partner, const NoticeMessage& message);

@@ -9,6 +9,7 @@
 #include "identity/canonical/number.h"
 #include "identity/present.h"
 #include "office/notices/people.h"
+#include "office/publish/change_records.h"
 #include "office/vault/approvals.h"
 #include "office/vault/office_log.h"
 
@@ -35,6 +36,30 @@ absl::StatusOr<std::optional<HeldRecord>> ValidRecord(Vault& vault, uint64_t id)
   ASSIGN_OR_RETURN(const Version version, vault.Get(id));
   if (version.erased || version.standing != Standing::kValid || !version.attestation) return std::nullopt;
   return vault.Record(id);
+}
+
+bool MayBeTold(const Partner& partner, const std::optional<HeldRecord>& valid) {
+  return valid && partner.HearsOf(valid->record) && !ShowsFlight(valid->record);
+}
+
+// Of a notice of the dispatch's version.
+std::string KindOfNotice(const Dispatch& dispatch) {
+  if (dispatch.left != 0 && dispatch.left != dispatch.record) return kNoticeCorrected;
+  return dispatch.left == 0 || dispatch.kind == kNoticeWithdrawn ? kNoticeNew : dispatch.kind;
+}
+
+// Finishing comes first: a batch that is on its way would count as lost.
+absl::Status CheckLedgerHasNoOtherStatus(Registrar& registrar, Vault& vault) {
+  RETURN_IF_ERROR(BeginChange(registrar, vault, Act::kExport));
+  ASSIGN_OR_RETURN(const Lost lost, registrar.FindLost());
+  const uint16_t type = identity::FindRecordType("protection_status")->type;
+  if (std::ranges::count(lost.batches, type, &LostBatch::record_type) == 0) return absl::OkStatus();
+  return WithReason(
+      absl::FailedPreconditionError(
+          "no notice leaves: this office has attested protection statuses that its vault lacks, and they may "
+          "be anybody's. Bring back the right vault, or settle the loss (docs/guides/recovery.md), enter "
+          "them again, and run `symbolon notices resume`"),
+      kStatusesLost);
 }
 
 }  // namespace
@@ -74,6 +99,30 @@ absl::StatusOr<std::vector<bool>> Outbox::WhoIsProtected(const std::vector<Named
   return found;
 }
 
+// Revoking what was lost does not bring it back, and nothing shows whether a new status is one of those.
+absl::Status Outbox::CheckHasAllStatuses(Registrar& registrar) {
+  RETURN_IF_ERROR(CheckLedgerHasNoOtherStatus(registrar, vault_));
+  ASSIGN_OR_RETURN(const bool has_lost, store_.HasLostStatuses());
+  if (!has_lost) return absl::OkStatus();
+  return WithReason(
+      absl::FailedPreconditionError(
+          "no notice leaves: this vault has lost protection statuses, and they may be anybody's. "
+          "Enter them all again, revoked ones too, and then run `symbolon notices resume`"),
+      kStatusesLost);
+}
+
+absl::StatusOr<bool> Outbox::Resume(Registrar& registrar) {
+  RETURN_IF_ERROR(CheckIsStateWide(vault_.log().actor()));
+  RETURN_IF_ERROR(vault_.log().CheckMayChange());
+  RETURN_IF_ERROR(CheckLedgerHasNoOtherStatus(registrar, vault_));
+  ASSIGN_OR_RETURN(const bool has_lost, store_.HasLostStatuses());
+  if (!has_lost) return false;
+  RETURN_IF_ERROR(vault_.log().Note(
+      {Act::kRelease, {}, "notices; stated: all lost protection statuses were entered again"}));
+  RETURN_IF_ERROR(store_.NoteStatusesAreBack());
+  return true;
+}
+
 // The thread comes from the first attestation, so that a vault that was restored continues it.
 absl::StatusOr<Dispatch> Outbox::DispatchFor(const Partner& partner, uint64_t id) {
   ASSIGN_OR_RETURN(const std::vector<Dispatch> all, store_.DispatchesOf(id));
@@ -81,10 +130,21 @@ absl::StatusOr<Dispatch> Outbox::DispatchFor(const Partner& partner, uint64_t id
   const auto known = std::ranges::find(all, partner.name(), &Dispatch::partner);
   if (known != all.end()) return *known;
   ASSIGN_OR_RETURN(const Version first, vault_.Get(std::ranges::min(versions)));
-  ASSIGN_OR_RETURN(const HeldRecord held, vault_.Record(id));
+  const absl::StatusOr<HeldRecord> held = vault_.Record(id);
+  if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());  // an erased one can be withdrawn
   const uint64_t thread = vault_.key().NumberHash(
       fmt::format("notice of {} for {}", first.attestation.value_or(0), partner.name()));
-  return Dispatch{0, id, held.office.value_or(0), partner.name(), thread};
+  return Dispatch{0, id, held.ok() ? held->office.value_or(0) : 0, partner.name(), thread};
+}
+
+// As it is now. Within a transaction.
+absl::StatusOr<std::optional<Dispatch>> Outbox::StillOnItsWay(const Dispatch& dispatch) {
+  ASSIGN_OR_RETURN(std::vector<Dispatch> all, store_.DispatchesOf(dispatch.record));
+  for (Dispatch& now : all) {
+    if (now.id == dispatch.id && now.sequence == dispatch.sequence && now.state == Dispatch::kOnItsWay)
+      return std::move(now);
+  }
+  return std::nullopt;
 }
 
 absl::Status Outbox::Set(Dispatch& dispatch, Dispatch::State state) {
@@ -123,21 +183,25 @@ absl::Status Outbox::FollowChanges() {
   if (stale.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
   ASSIGN_OR_RETURN(stale, store_.StaleDispatches());
+  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(vault_));
   for (Dispatch& dispatch : stale) {
     ASSIGN_OR_RETURN(const uint64_t id, vault_.NewestVersionOf(dispatch.record));
     ASSIGN_OR_RETURN(const Version newest, vault_.Get(id));
     if (!newest.attestation) continue;
     dispatch.record = id;
     dispatch.is_stale = false;
-    const bool has_ended = newest.standing != Standing::kValid;
-    if (has_ended && dispatch.sequence == 0 && dispatch.state == Dispatch::kWaits) {
+    ASSIGN_OR_RETURN(const std::optional<HeldRecord> valid, ValidRecord(vault_, id));
+    const auto partner = std::ranges::find(partners, dispatch.partner, &Partner::name);
+    const bool may_be_told = partner != partners.end() && MayBeTold(*partner, valid);
+    const bool is_open = dispatch.state == Dispatch::kWaits || dispatch.state == Dispatch::kOnItsWay;
+    if (dispatch.left == 0 && is_open && !may_be_told) {
       RETURN_IF_ERROR(store_.Remove(dispatch));
       continue;
     }
-    const bool partner_has_it = dispatch.sequence != 0 && dispatch.kind != kNoticeWithdrawn;
-    RETURN_IF_ERROR(Set(dispatch, partner_has_it && (has_ended || dispatch.state != Dispatch::kWithheld)
-                                      ? Dispatch::kWaits
-                                      : dispatch.state));
+    const bool waits = dispatch.left == 0 ? is_open
+                                          : dispatch.kind != kNoticeWithdrawn &&
+                                                (!valid || dispatch.state != Dispatch::kWithheld);
+    RETURN_IF_ERROR(Set(dispatch, waits ? Dispatch::kWaits : dispatch.state));
   }
   return transaction.Commit();
 }
@@ -175,11 +239,12 @@ absl::StatusOr<std::vector<ShownDispatch>> Outbox::List(Dispatch::State state, s
     if (all.size() == most || partner == partners.end() || !vault_.CheckMayShow(dispatch.record).ok())
       continue;
     ASSIGN_OR_RETURN(const std::optional<HeldRecord> valid, ValidRecord(vault_, dispatch.record));
-    if (!valid && dispatch.sequence == 0) continue;
-    std::string kind = dispatch.sequence == 0                     ? kNoticeNew
-                       : valid && partner->HearsOf(valid->record) ? kNoticeCorrected
-                                                                  : kNoticeWithdrawn;
-    if (state > Dispatch::kWithheld || dispatch.kind == kNoticeWithdrawn) kind = dispatch.kind;
+    if (!valid && dispatch.left == 0) continue;
+    const bool withdraws =
+        dispatch.left != 0 && (dispatch.kind == kNoticeWithdrawn || !MayBeTold(*partner, valid));
+    const std::string kind = state > Dispatch::kWithheld ? dispatch.kind
+                             : withdraws                 ? kNoticeWithdrawn
+                                                         : KindOfNotice(dispatch);
     absl::StatusOr<HeldRecord> held = vault_.Record(dispatch.record);
     all.push_back({std::move(dispatch), kind, held.ok() ? std::optional(*std::move(held)) : std::nullopt});
   }
@@ -194,7 +259,8 @@ absl::Status Outbox::Send(const Partner& partner, uint64_t id, bool withdraws, c
   ASSIGN_OR_RETURN(const Version version, vault_.Get(id));
   dispatch.record = id;
   dispatch.is_stale = !withdraws && version.standing == Standing::kEnded;
-  dispatch.kind = withdraws ? kNoticeWithdrawn : dispatch.sequence == 0 ? kNoticeNew : kNoticeCorrected;
+  dispatch.kind = withdraws ? kNoticeWithdrawn : KindOfNotice(dispatch);
+  if (withdraws && dispatch.left == 0) dispatch.left = id;
   dispatch.sequence = std::max(dispatch.sequence + 1, now_ms_);
   dispatch.due_ms = 0;
   dispatch.checked_below = checked_below;
@@ -204,8 +270,10 @@ absl::Status Outbox::Send(const Partner& partner, uint64_t id, bool withdraws, c
   return transaction.Commit();
 }
 
-absl::Status Outbox::ReleaseTo(const Partner& partner, uint64_t id, const Release& release) {
+absl::Status Outbox::ReleaseTo(Registrar& registrar, const Partner& partner, uint64_t id,
+                               const Release& release) {
   RETURN_IF_ERROR(vault_.CheckMayChange(id));
+  RETURN_IF_ERROR(CheckHasAllStatuses(registrar));
   ASSIGN_OR_RETURN(const std::optional<HeldRecord> held, ValidRecord(vault_, id));
   ASSIGN_OR_RETURN(const Version version, vault_.Get(id));
   ASSIGN_OR_RETURN(const bool is_suspended, vault_.IsSuspended(version.attestation.value_or(UINT64_MAX)));
@@ -241,15 +309,30 @@ absl::Status Outbox::ReleaseTo(const Partner& partner, uint64_t id, const Releas
   return Send(partner, id, /*withdraws=*/false, *passport, checked_below);
 }
 
-absl::Status Outbox::Withdraw(const Partner& partner, uint64_t id) {
+// In one transaction, so that the notice cannot leave between the question and the decision.
+absl::StatusOr<Withdrawal> Outbox::Withdraw(const Partner& partner, uint64_t id) {
   RETURN_IF_ERROR(vault_.CheckMayChange(id));
-  ASSIGN_OR_RETURN(const std::vector<Dispatch> all, store_.DispatchesOf(id));
-  const auto sent = std::ranges::find(all, partner.name(), &Dispatch::partner);
-  if (sent == all.end() || sent->sequence == 0)
-    return NotReleased("never_sent", partner.name() + " was never sent this record");
-  RETURN_IF_ERROR(vault_.log().Note(
-      {Act::kExport, IdRanges::Span(id, 1), "withdrawal of the notice to " + partner.name()}));
-  return Send(partner, sent->record, /*withdraws=*/true, "", 0);
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(const Dispatch dispatch, DispatchFor(partner, id));
+  ASSIGN_OR_RETURN(const bool is_from_backup, store_.IsFromBackup(id));
+  const Withdrawal withdrawal = dispatch.left != 0 ? Withdrawal::kDue
+                                : is_from_backup   ? Withdrawal::kDueAfterRestore
+                                                   : Withdrawal::kNotNeeded;
+  if (withdrawal != Withdrawal::kNotNeeded) {
+    RETURN_IF_ERROR(
+        vault_.log()
+            .Append({Act::kExport, IdRanges::Span(id, 1), "withdrawal of the notice to " + partner.name()})
+            .status());
+    RETURN_IF_ERROR(Send(partner, dispatch.record, /*withdraws=*/true, "", 0));
+  } else if (dispatch.state == Dispatch::kOnItsWay) {
+    RETURN_IF_ERROR(Withhold(partner, id));
+  } else {
+    return NotReleased("never_sent", partner.name() +
+                                         " has no notice of this record: none has left, or it "
+                                         "was withdrawn before");
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  return withdrawal;
 }
 
 absl::Status Outbox::Withhold(const Partner& partner, uint64_t id) {
@@ -291,17 +374,27 @@ absl::StatusOr<std::vector<Dispatch>> Outbox::OnTheirWay() {
       continue;
     }
     ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
-    to_check[i].answer = kProtectedPerson;
-    RETURN_IF_ERROR(Set(to_check[i], Dispatch::kWaits));
+    ASSIGN_OR_RETURN(std::optional<Dispatch> now, StillOnItsWay(to_check[i]));
+    if (!now) continue;
+    now->answer = kProtectedPerson;
+    RETURN_IF_ERROR(Set(*now, Dispatch::kWaits));
     RETURN_IF_ERROR(transaction.Commit());
   }
   return may_leave;
 }
 
-absl::StatusOr<NoticeMessage> Outbox::MessageOf(const Dispatch& dispatch) {
+// The message is made anew each time, so that the vault keeps no second copy of a person's data.
+absl::StatusOr<std::optional<NoticeMessage>> Outbox::LetLeave(const Dispatch& dispatch) {
+  ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
+  ASSIGN_OR_RETURN(std::optional<Dispatch> now, StillOnItsWay(dispatch));
+  if (!now) return std::nullopt;
   NoticeMessage message{dispatch.kind, dispatch.thread, dispatch.sequence};
   if (dispatch.kind == kNoticeWithdrawn) return message;
+  if (now->is_stale) return std::nullopt;
   ASSIGN_OR_RETURN(const identity::Credential credential, vault_.Credential(dispatch.record));
+  now->left = now->record;
+  RETURN_IF_ERROR(store_.Put(*now));
+  RETURN_IF_ERROR(transaction.Commit());
   std::vector<std::string> names;
   for (const identity::Slot& slot : credential.record.type->slots) {
     if (IsDisclosed(slot.name)) names.emplace_back(slot.name);
@@ -314,14 +407,11 @@ absl::StatusOr<NoticeMessage> Outbox::MessageOf(const Dispatch& dispatch) {
 
 absl::Status Outbox::NoteAttempt(const Dispatch& dispatch, uint64_t again_ms, const std::string& problem) {
   ASSIGN_OR_RETURN(Transaction transaction, store_.Begin());
-  ASSIGN_OR_RETURN(std::vector<Dispatch> all, store_.DispatchesOf(dispatch.record));
-  for (Dispatch& now : all) {
-    if (now.id != dispatch.id || now.sequence != dispatch.sequence || now.state != Dispatch::kOnItsWay)
-      continue;
-    now.due_ms = again_ms;
-    now.problem = problem;
-    RETURN_IF_ERROR(store_.Put(now));
-  }
+  ASSIGN_OR_RETURN(std::optional<Dispatch> now, StillOnItsWay(dispatch));
+  if (!now) return absl::OkStatus();
+  now->due_ms = again_ms;
+  now->problem = problem;
+  RETURN_IF_ERROR(store_.Put(*now));
   return transaction.Commit();
 }
 
@@ -335,6 +425,7 @@ absl::StatusOr<bool> Outbox::TakeAnswer(const Partner& partner, const NoticeMess
         dispatch.sequence != answer.sequence)
       continue;
     dispatch.answer = answer.answer;
+    if (dispatch.kind == kNoticeWithdrawn && answer.answer == kNoticeReceived) dispatch.left = 0;
     RETURN_IF_ERROR(Set(dispatch, answer.answer == kNoticeReceived ? Dispatch::kAnswered : Dispatch::kWaits));
     RETURN_IF_ERROR(vault_.log()
                         .Append({Act::kReceive, IdRanges::Span(dispatch.record, 1),

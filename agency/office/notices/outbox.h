@@ -10,11 +10,12 @@
 
 #include "office/notices/partners.h"
 #include "office/notices/walk.h"
+#include "office/publish/registrar.h"
 #include "office/vault/notice_store.h"
 
 namespace symbolon::office {
 
-inline constexpr char kProtectedPerson[] = "protected_person";
+inline constexpr char kProtectedPerson[] = "protected_person", kStatusesLost[] = "statuses_lost";
 
 // What the clerk states. It is logged.
 struct Release {
@@ -29,6 +30,12 @@ struct ShownDispatch {
   std::optional<HeldRecord> held{};
 };
 
+enum class Withdrawal : uint8_t {
+  kDue,
+  kDueAfterRestore,  // the vault cannot know whether the partner has a notice
+  kNotNeeded,        // the notice had not left, and is withheld
+};
+
 // Not thread-safe. `id` is that of any version of the record.
 class Outbox {
  public:
@@ -40,17 +47,23 @@ class Outbox {
   // Of the actor's office, the oldest first.
   absl::StatusOr<std::vector<ShownDispatch>> List(Dispatch::State state, size_t most);
 
+  // FailedPrecondition (kStatusesLost) if the office has attested protection statuses that the vault lacks. Then nothing but
+  // withdrawals may leave.
+  absl::Status CheckHasAllStatuses(Registrar& registrar);
+  // The office's statement, for the log, that it has entered them all again. False: none were lost.
+  absl::StatusOr<bool> Resume(Registrar& registrar);
+
   // It counts as an export under the office's rules. FailedPrecondition (kProtectedPerson) cannot be overridden.
-  absl::Status ReleaseTo(const Partner& partner, uint64_t id, const Release& release);
+  absl::Status ReleaseTo(Registrar& registrar, const Partner& partner, uint64_t id, const Release& release);
   // Tells a partner to disregard what it was sent.
-  absl::Status Withdraw(const Partner& partner, uint64_t id);
+  absl::StatusOr<Withdrawal> Withdraw(const Partner& partner, uint64_t id);
   // It holds for later versions, too, until a clerk releases one.
   absl::Status Withhold(const Partner& partner, uint64_t id);
 
   // All that were released and are not answered. One whose person has got a protection status since waits for a clerk again.
   absl::StatusOr<std::vector<Dispatch>> OnTheirWay();
-  // Made anew each time, so that the vault keeps no second copy of a person's data.
-  absl::StatusOr<NoticeMessage> MessageOf(const Dispatch& dispatch);
+  // Notes that it may leave, and gives its message. Nothing if it was stopped or replaced meanwhile.
+  absl::StatusOr<std::optional<NoticeMessage>> LetLeave(const Dispatch& dispatch);
   absl::Status NoteAttempt(const Dispatch& dispatch, uint64_t again_ms, const std::string& problem);
   // False: nothing waits for this answer.
   absl::StatusOr<bool> TakeAnswer(const Partner& partner, const NoticeMessage& answer);
@@ -64,6 +77,7 @@ class Outbox {
   absl::Status CollectNew(const std::vector<Partner>& partners, const std::vector<WalkedRecord>& records);
   absl::Status FollowChanges();
   absl::StatusOr<Dispatch> DispatchFor(const Partner& partner, uint64_t id);
+  absl::StatusOr<std::optional<Dispatch>> StillOnItsWay(const Dispatch& dispatch);
   absl::Status Set(Dispatch& dispatch, Dispatch::State state);
   absl::Status Send(const Partner& partner, uint64_t id, bool withdraws, const std::string& passport,
                     uint64_t checked_below);

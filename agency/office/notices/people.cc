@@ -39,6 +39,11 @@ bool ShareAWord(const NamedPerson::Spelling& a, const NamedPerson::Spelling& b) 
   return std::ranges::find_first_of(one, other) != one.end();
 }
 
+bool HaveSameScripts(const NamedPerson::Spelling& a, const NamedPerson::Spelling& b) {
+  return identity::ScriptsOf(Joined(InOrder(a.family, a.given))) ==
+         identity::ScriptsOf(Joined(InOrder(b.family, b.given)));
+}
+
 bool AnyNames(const NamedPerson& a, const NamedPerson& b,
               bool (*fit)(const NamedPerson::Spelling&, const NamedPerson::Spelling&)) {
   return std::ranges::any_of(a.names, [&](const auto& one) {
@@ -61,6 +66,16 @@ bool DatesAgree(const Bytes& a, const Bytes& b) {
          std::ranges::equal(a, b, [](char x, char y) { return x == y || x == 'X' || y == 'X'; });
 }
 
+bool HasYearOfBirth(const NamedPerson& person) {
+  const auto date = identity::ParseCanonicalDate(person.birth_date);
+  return date && date->year;
+}
+
+bool NationalitiesDiffer(const NamedPerson& a, const NamedPerson& b) {
+  const auto is_of_state = [](const Bytes& code) { return !code.empty() && !code.starts_with("XX"); };
+  return is_of_state(a.nationality) && is_of_state(b.nationality) && a.nationality != b.nationality;
+}
+
 }  // namespace
 
 std::vector<NamedPerson> PeopleNamedIn(const identity::Record& record, ByteView passport) {
@@ -81,6 +96,7 @@ std::vector<NamedPerson> PeopleNamedIn(const identity::Record& record, ByteView 
     if (person.names.empty() && person.personal_number.empty()) continue;
     person.heard_name = identity::HeardName(get("family_name_latin"), get("given_name_latin"));
     person.birth_date = get("birth_date");
+    person.sex = get("sex");
     person.nationality = get("nationality");
     person.birth_country = get("birth_country");
     person.is_subject = prefix.empty() || prefix.starts_with("party_");
@@ -103,6 +119,15 @@ bool MayBeTheDeceased(const NamedPerson& deceased, const NamedPerson& holder) {
     return true;
   return ShareANumber(deceased, holder) &&
          (AnyNames(deceased, holder, ShareAWord) || IsKnownAndSame(deceased.birth_date, holder.birth_date));
+}
+
+bool HaveOnlyNamesInCommon(const NamedPerson& deceased, const NamedPerson& holder) {
+  return !ShareANumber(deceased, holder) && !(HasYearOfBirth(deceased) && HasYearOfBirth(holder));
+}
+
+// X is unspecified.
+bool SexesDiffer(const NamedPerson& a, const NamedPerson& b) {
+  return (a.sex == "F" && b.sex == "M") || (a.sex == "M" && b.sex == "F");
 }
 
 std::vector<std::string> SearchesFor(const identity::Record& death, ByteView passport) {
@@ -142,9 +167,13 @@ bool MayHaveFled(const NamedPerson& named, const NamedPerson& protected_person) 
              other = identity::ParseCanonicalDate(protected_person.birth_date);
   if (one && other && one->year && other->year && std::abs(*one->year - *other->year) > kYearsOfEstimate)
     return false;
-  if (one && one->full() && named.birth_date == protected_person.birth_date &&
-      AnyNames(named, protected_person, ShareAWord))
-    return true;
+  if (one && one->full() && named.birth_date == protected_person.birth_date) {
+    if (AnyNames(named, protected_person, ShareAWord)) return true;
+    // Names in different scripts do not show that these are two people.
+    if (!AnyNames(named, protected_person, HaveSameScripts) && !SexesDiffer(named, protected_person) &&
+        !NationalitiesDiffer(named, protected_person))
+      return true;
+  }
   return IsKnownAndSame(named.heard_name, protected_person.heard_name) ||
          AnyNames(named, protected_person, IsSameSpelling);
 }

@@ -14,7 +14,7 @@ struct NamedPerson {
     std::vector<Bytes> family, given;  // identity::FoldedWords
   };
   std::vector<Spelling> names;
-  Bytes heard_name, birth_date, nationality, birth_country;
+  Bytes heard_name, birth_date, sex, nationality, birth_country;
   Bytes personal_number, birth_number, passport;
   bool is_subject = false;  // the record is about this person, and not about a relative
 };
@@ -24,6 +24,9 @@ std::vector<NamedPerson> PeopleNamedIn(const identity::Record& record, ByteView 
 
 // The names and the dates of birth fit, or a number does. A twin has other names, and most namesakes another date.
 bool MayBeTheDeceased(const NamedPerson& deceased, const NamedPerson& holder);
+// Two things that make such a match too weak to rely on. The first: no number is shared, and a year of birth is missing.
+bool HaveOnlyNamesInCommon(const NamedPerson& deceased, const NamedPerson& holder);
+bool SexesDiffer(const NamedPerson& a, const NamedPerson& b);
 // What to search a vault for, to find these holders.
 std::vector<std::string> SearchesFor(const identity::Record& death, ByteView passport);
 

@@ -17,6 +17,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr size_t kLongestStoredText = 1 << 20;
+constexpr char kRestoredBelow[] = "restored below", kStatusBatchesBack[] = "status batches back";
 
 std::string NextText(Reader& in) {
   return std::string(in.Vec32("text", 0, kLongestStoredText));
@@ -242,7 +243,7 @@ absl::StatusOr<std::vector<Dispatch>> NoticeStore::ReadDispatches(const std::str
     Reader in(head, "notice in the vault");
     all.push_back({id, get.Integer(1), get.Integer(2), NextText(in), in.U64("thread"),
                    static_cast<Dispatch::State>(get.Integer(3)), in.U64("time"), in.U64("sequence"),
-                   NextText(in), in.U64("due"), in.U64("checked"), NextText(in), NextText(in),
+                   NextText(in), in.U64("due"), in.U64("checked"), in.U64("left"), NextText(in), NextText(in),
                    vault_.key().Unseal(VaultKey::Sealed::kDispatchHint, id, get.Blob(5)).value_or(""),
                    get.Integer(6) != 0});
     if (!in.ExpectEnd().ok())
@@ -282,7 +283,8 @@ absl::Status NoticeStore::Put(Dispatch& dispatch) {
       .U64(dispatch.sequence)
       .Vec32(dispatch.kind)
       .U64(dispatch.due_ms)
-      .U64(dispatch.checked_below);
+      .U64(dispatch.checked_below)
+      .U64(dispatch.left);
   const Bytes head = vault_.key().Seal(VaultKey::Sealed::kDispatch, dispatch.id,
                                        out.Vec32(dispatch.answer).Vec32(dispatch.problem).bytes());
   const Bytes hint = vault_.key().Seal(VaultKey::Sealed::kDispatchHint, dispatch.id, dispatch.passport);
@@ -298,6 +300,48 @@ absl::Status NoticeStore::Put(Dispatch& dispatch) {
 
 absl::Status NoticeStore::Remove(const Dispatch& dispatch) {
   return Run("DELETE FROM dispatches WHERE id = ?", {dispatch.id}).status();
+}
+
+absl::StatusOr<bool> NoticeStore::IsFromBackup(uint64_t record) {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> below, vault_.settings().Number(kRestoredBelow));
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> versions, vault_.AllVersions(record));
+  return std::ranges::min(versions) < below.value_or(0);
+}
+
+// Each lost batch has a hold for ever, unless an earlier release has revoked it. So the count only grows.
+absl::StatusOr<uint64_t> NoticeStore::LostStatusBatches() {
+  RETURN_IF_ERROR(ReadBatchTypes());
+  ASSIGN_OR_RETURN(const auto entries,
+                   Run("SELECT entry FROM holds WHERE type = ?1 UNION SELECT entry FROM typed_batches JOIN "
+                       "batches USING (first) WHERE type = ?1 AND length(receipt) = 0",
+                       {identity::FindRecordType("protection_status")->type}));
+  return entries.size();
+}
+
+absl::StatusOr<bool> NoticeStore::HasLostStatuses() {
+  ASSIGN_OR_RETURN(const uint64_t lost, LostStatusBatches());
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> back, vault_.settings().Number(kStatusBatchesBack));
+  return lost > back.value_or(0);
+}
+
+absl::Status NoticeStore::NoteStatusesAreBack() {
+  ASSIGN_OR_RETURN(const uint64_t lost, LostStatusBatches());
+  return vault_.settings().Set(kStatusBatchesBack, lost);
+}
+
+// A suspension may have got another cause since the backup, and a released notice may have left or been held back.
+absl::Status NoticeStore::NoteRestored() {
+  RETURN_IF_ERROR(Run("UPDATE deceased SET is_cause = 0", {}).status());
+  ASSIGN_OR_RETURN(std::vector<Dispatch> released, Dispatches(Dispatch::kOnItsWay, std::nullopt, INT64_MAX));
+  for (Dispatch& dispatch : released) {
+    dispatch.state = Dispatch::kWaits;
+    dispatch.left = dispatch.record;
+    dispatch.answer = kVaultRestored;
+    dispatch.passport = dispatch.problem = "";
+    RETURN_IF_ERROR(Put(dispatch));
+  }
+  ASSIGN_OR_RETURN(const uint64_t next, vault_.NextId());
+  return vault_.settings().Set(kRestoredBelow, next);
 }
 
 absl::Status NoticeStore::NoteSuspension(const Version& version, const std::vector<uint64_t>& versions,
@@ -356,10 +400,12 @@ absl::Status NoticeStore::TakeOver(Vault& source, const MergedVault& merged) {
   for (Dispatch& dispatch : dispatches) {
     dispatch.id = dispatch.checked_below = 0;
     dispatch.record += merged.offset;
+    if (dispatch.left != 0) dispatch.left += merged.offset;
     dispatch.office = merged.office;
     RETURN_IF_ERROR(Put(dispatch));
   }
-  return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> restored, source.settings().Number(kRestoredBelow));
+  return restored ? vault_.settings().Set(kRestoredBelow, *restored + merged.offset) : absl::OkStatus();
 }
 
 absl::StatusOr<bool> IsDeceased(Vault& vault, uint64_t id) {

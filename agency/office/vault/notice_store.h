@@ -14,6 +14,8 @@
 namespace symbolon::office {
 
 inline constexpr uint64_t kNeverDue = INT64_MAX;
+// The answer of a dispatch that was on its way in the backup.
+inline constexpr char kVaultRestored[] = "vault_restored";
 
 // A death in this vault that other records match, or an event that a partner has reported.
 struct StoredNotice {
@@ -55,6 +57,7 @@ struct Dispatch {
   std::string kind{};          // of that release
   uint64_t due_ms = 0;         // then it is sent again
   uint64_t checked_below = 0;  // protection statuses with smaller ids were compared at that release
+  uint64_t left = 0;           // the version of which the partner may have a notice; 0: it has none
   std::string answer{};        // "received", or why it was not delivered
   std::string problem{};       // of the last attempt
   std::string passport{};      // personal data
@@ -118,16 +121,24 @@ class NoticeStore {
   absl::Status Put(Dispatch& dispatch);
   absl::Status Remove(const Dispatch& dispatch);
 
+  // Whether the record was in a backup that this vault was restored from. Then any partner may have a notice of it.
+  absl::StatusOr<bool> IsFromBackup(uint64_t record);
+  // Whether batches of protection statuses were lost since the office has last stated that it has entered them again.
+  absl::StatusOr<bool> HasLostStatuses();
+  absl::Status NoteStatusesAreBack();
+
   absl::Status PurgeDeleted() { return database_.PurgeDeleted(); }
 
   // For the vault, within its transactions. The first comes before the suspension is stored.
   absl::Status NoteSuspension(const Version& version, const std::vector<uint64_t>& versions, bool suspended,
                               uint64_t notice);
   absl::Status NoteErasure(const std::vector<uint64_t>& versions);
+  absl::Status NoteRestored();
   absl::Status TakeOver(Vault& source, const MergedVault& merged);
 
  private:
   absl::StatusOr<std::vector<uint64_t>> Run(const char* sql, const std::vector<uint64_t>& parameters);
+  absl::StatusOr<uint64_t> LostStatusBatches();
   absl::StatusOr<std::vector<DeathMark>> ReadMarks(const char* sql, uint64_t key);
   absl::StatusOr<std::vector<Dispatch>> ReadDispatches(const std::string& where,
                                                        const std::vector<uint64_t>& parameters);

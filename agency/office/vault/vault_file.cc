@@ -12,6 +12,7 @@
 #include "client/files.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
+#include "office/vault/notice_store.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/postgres.h"
@@ -164,10 +165,8 @@ absl::Status Vault::SetSealedSetting(std::string_view name, VaultKey::Sealed wha
 absl::Status Vault::NoteRestored() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   RETURN_IF_ERROR(RecoveryNotes(*this).BeginRestoring(0));
-  // A suspension may have got another cause since, and a released notice may have been held back.
-  RETURN_IF_ERROR(
-      database_->Execute("DELETE FROM table_suspensions; DELETE FROM sessions; UPDATE deceased SET is_cause "
-                         "= 0; UPDATE dispatches SET state = 0 WHERE state = 2"));
+  RETURN_IF_ERROR(database_->Execute("DELETE FROM table_suspensions; DELETE FROM sessions"));
+  RETURN_IF_ERROR(NoticeStore(*this).NoteRestored());
   RETURN_IF_ERROR(Log({Act::kRestore}));
   ASSIGN_OR_RETURN(Statement all, database_->Use("SELECT line FROM requests"));
   RETURN_IF_ERROR(log_->EndRequests(all, "vault_restored"));

@@ -1,5 +1,7 @@
 #include "identity/canonical/folded_name.h"
 
+#include <unicode/uscript.h>
+
 #include <string>
 
 #include "identity/canonical/unicode.h"
@@ -15,11 +17,12 @@ bool IsOptionalSign(char32_t c) {
   return is_accent || is_hebrew_or_arabic_point || is_tatweel_or_apostrophe;
 }
 
-// Latin letters that Unicode does not take apart.
-std::u32string_view WithoutStroke(const char32_t& c) {
-  constexpr std::pair<char32_t, std::u32string_view> kPlain[] = {{U'Đ', U"D"},  {U'Ð', U"D"}, {U'Ø', U"O"},
-                                                                 {U'Ł', U"L"},  {U'Ħ', U"H"}, {U'Æ', U"AE"},
-                                                                 {U'Œ', U"OE"}, {U'ẞ', U"SS"}};
+// Latin letters that Unicode does not take apart, and those that Persian and Arabic keyboards type differently: Farsi yeh, alef
+// maksura and keheh.
+std::u32string_view PlainLetter(const char32_t& c) {
+  constexpr std::pair<char32_t, std::u32string_view> kPlain[] = {
+      {U'Đ', U"D"},  {U'Ð', U"D"},  {U'Ø', U"O"},       {U'Ł', U"L"},       {U'Ħ', U"H"},      {U'Æ', U"AE"},
+      {U'Œ', U"OE"}, {U'ẞ', U"SS"}, {0x6CC, U"\u064A"}, {0x649, U"\u064A"}, {0x6A9, U"\u0643"}};
   for (const auto& [letter, plain] : kPlain) {
     if (c == letter) return plain;
   }
@@ -35,7 +38,7 @@ std::vector<Bytes> FoldedWords(ByteView name) {
   std::u32string word;
   for (const char32_t& c : Nfd(ToUpper(Nfkc(*text))) + U' ') {
     if (IsOptionalSign(c)) continue;
-    if (IsLetter(c) || IsMark(c) || IsNumber(c)) word += WithoutStroke(c);
+    if (IsLetter(c) || IsMark(c) || IsNumber(c)) word += PlainLetter(c);
     if (word.empty() || !(IsSeparator(c) || IsPunctuationOrSymbol(c))) continue;
     words.push_back(EncodeUtf8(word));
     word.clear();
@@ -47,6 +50,18 @@ Bytes FoldedName(ByteView name) {
   Bytes all;
   for (const Bytes& word : FoldedWords(name)) all += word;
   return all;
+}
+
+std::set<int> ScriptsOf(ByteView name) {
+  std::set<int> scripts;
+  const Canonical<std::u32string> text = DecodeUtf8(name);
+  if (!text.ok()) return scripts;
+  for (const char32_t c : *text) {
+    UErrorCode status = U_ZERO_ERROR;
+    const UScriptCode script = uscript_getScript(static_cast<UChar32>(c), &status);
+    if (IsLetter(c) && script != USCRIPT_COMMON) scripts.insert(script);
+  }
+  return scripts;
 }
 
 }  // namespace symbolon::identity

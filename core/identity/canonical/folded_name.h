@@ -2,6 +2,7 @@
 // A name in any script, without what people type differently: case, accents and separators (docs/specification/records.md section 2.9). Tags of
 // these values are published, so the rules never change. Pure.
 
+#include <set>
 #include <vector>
 
 #include "base/bytes.h"
@@ -12,5 +13,8 @@ namespace symbolon::identity {
 std::vector<Bytes> FoldedWords(ByteView name);
 // The same without anything between them.
 Bytes FoldedName(ByteView name);
+
+// A number for each script that its letters are of. Only for comparing two names.
+std::set<int> ScriptsOf(ByteView name);
 
 }  // namespace symbolon::identity

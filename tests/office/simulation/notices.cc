@@ -185,11 +185,12 @@ class NoticeHistory {
 
   absl::Status ReleaseDeath(int person) {
     Outbox outbox(vault(kHost), NowMs());
+    RETURN_IF_ERROR(registrar_->Finish().status());
     RETURN_IF_ERROR(outbox.Collect().status());
     ASSIGN_OR_RETURN(const Version death, Find(kHost, "death", person));
     const bool states = !OneIn(6);
     if (states && death.attestation) may_leave_.insert(*death.attestation);
-    RETURN_IF_ERROR(outbox.ReleaseTo(sites_[kHost].partner, death.id, {states}));
+    RETURN_IF_ERROR(outbox.ReleaseTo(*registrar_, sites_[kHost].partner, death.id, {states}));
     Demand(!Find(kHost, "protection_status", person).ok(), "the death of a protected person was released");
     must_arrive_[person] = death.attestation.value();
     return absl::OkStatus();
@@ -200,7 +201,7 @@ class NoticeHistory {
     Outbox outbox(vault(kHost), NowMs());
     must_arrive_.erase(person);
     RETURN_IF_ERROR(OneIn(2) ? outbox.Withhold(sites_[kHost].partner, death.id)
-                             : outbox.Withdraw(sites_[kHost].partner, death.id));
+                             : outbox.Withdraw(sites_[kHost].partner, death.id).status());
     may_leave_.erase(death.attestation.value_or(UINT64_MAX));
     return absl::OkStatus();
   }
@@ -214,7 +215,12 @@ class NoticeHistory {
     ASSIGN_OR_RETURN(const std::vector<Dispatch> leaving, outbox.OnTheirWay());
     std::vector<NoticeMessage> arriving;
     for (const Dispatch& dispatch : leaving) {
-      ASSIGN_OR_RETURN(const NoticeMessage message, outbox.MessageOf(dispatch));
+      if (dispatch.kind != kNoticeWithdrawn) may_have_left_.insert(dispatch.thread);
+      ASSIGN_OR_RETURN(const std::optional<NoticeMessage> left, outbox.LetLeave(dispatch));
+      if (!left) continue;
+      const NoticeMessage& message = *left;
+      Demand(message.kind != kNoticeWithdrawn || may_have_left_.contains(message.thread),
+             "a notice that never left is withdrawn");
       if (!message.presentation.empty()) {
         Demand(may_leave_.contains(AttestationIn(message)), "a notice has left without a release");
         Demand(!Find(kHost, "protection_status", person_of_.at(AttestationIn(message))).ok(),
@@ -384,6 +390,7 @@ class NoticeHistory {
   std::map<uint64_t, int> person_of_;  // by attestation
   std::map<int, uint64_t> must_arrive_;
   std::set<uint64_t> births_, may_leave_;
+  std::set<uint64_t> may_have_left_;  // threads
   std::set<int> may_be_suspended_, may_have_other_cause_, has_other_cause_;
 };
 

@@ -56,8 +56,8 @@ FAULTS = {
     ),
     "the office's clock says what is too old": (
         'publish/registrar_clock.cc',
-        r'trust_->date\(\)->time_ms',
-        'NowMs()',
+        r'(?s)clock\.head_ms(.*?)clock\.error_ms',
+        r'NowMs()\g<1>0',
         'destroyed without',
     ),
     "the office's clock dates a batch": ('publish/registrar.cc', r'\bNow\(\)', 'NowMs()', 'send it again later'),

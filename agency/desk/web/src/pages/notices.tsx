@@ -17,6 +17,8 @@ interface Dispatch {
   state: 'waits' | 'withheld' | 'on_its_way';
   since: string;
   kind: 'new' | 'corrected' | 'withdrawn';
+  number: string | null;
+  may_have_left: boolean;
   refusal: string;
   problem: string;
   record_type: string | null;
@@ -29,6 +31,8 @@ interface Listed {
   more: boolean;
   followed: boolean;
 }
+
+const STOPPED: Record<string, Key> = { protected_person: 'trouble.protected_person', vault_restored: 'notices.before_restore' };
 
 const run = async (verb: string, options: Command['options'] = {}): Promise<Json> => (await runWithVault({ command: `notices ${verb}`, options })).objects.pop();
 
@@ -74,7 +78,7 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
             {t('notices.release')}
           </button>
         )}
-        {(kind !== 'new' || of.state === 'on_its_way') && (
+        {of.may_have_left && (
           <button type="button" class={kind === 'withdrawn' ? '' : 'quiet'} disabled={busy} onClick={() => decide('withdraw', 'notices.released')}>
             {t('notices.withdraw')}
           </button>
@@ -109,11 +113,12 @@ function Items<Item extends Notice | Dispatch>({ title, all, always, onOpen }: {
               </strong>
               <span class="hint">
                 {one.record_type && `${word('type', one.record_type)} · `}
+                {'number' in one && one.number && <><bdi class="breakable">{one.number}</bdi> · </>}
                 <bdi>{'notice' in one ? sourceOf(one) : t(`notices.kind_${one.kind}`, { partner: partnerName(one.partner) })}</bdi> · {time('notice' in one ? one.time : one.since)}
               </span>
             </p>
             {'notice' in one && one.state !== 'new' && <p>{t(`notices.state_${one.state}`)}</p>}
-            {'refusal' in one && one.refusal && <p class="mistake">{t(one.refusal === 'protected_person' ? 'trouble.protected_person' : 'notices.refused')}</p>}
+            {'refusal' in one && one.refusal && <p class="mistake">{t(STOPPED[one.refusal] ?? 'notices.refused')}</p>}
             {'problem' in one && one.problem && <InEnglish text={one.problem} />}
             <div class="choices">
               <button type="button" class="quiet" onClick={() => onOpen(one as Item)}>

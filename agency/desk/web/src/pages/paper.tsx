@@ -55,6 +55,7 @@ function Result({ answer, of, lines }: { answer: Answer; of: Permission; lines: 
           </div>
         ))}
       </dl>
+      {confirmed && <p>{t('paper.number_means')}</p>}
       {left !== undefined && found !== 'used_up' && <p class="hint">{counted('lookup.left', left)}</p>}
     </section>
   );

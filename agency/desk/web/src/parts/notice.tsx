@@ -30,6 +30,8 @@ interface Compared {
   number: string;
   attributes: Values;
   match: boolean;
+  by_name_only: boolean;
+  sex_differs: boolean;
   suspended: boolean;
   marked: boolean;
 }
@@ -40,9 +42,12 @@ export const nameIn = (attributes: Values | null) => (attributes ? whose(attribu
 
 const withoutAccents = (text: string) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toUpperCase();
 
+/** Why only the clerk's own judgement can link this record to the death. */
+const doubtsOf = (one: Compared) => ([!one.match && 'no_match', one.by_name_only && 'by_name_only', one.sex_differs && 'sex_differs'].filter(Boolean) as string[]).map((doubt) => t(`notices.${doubt}` as Key)).join(' ');
+
 function SideBySide({ death, record }: { death: Values; record: Compared }) {
   const { record_type: type, attributes } = record;
-  const names = slotsOf(type).map(({ name }) => name).filter((name) => name in death && name in attributes && !name.startsWith('registration_'));
+  const names = slotsOf(type).map(({ name }) => name).filter((name) => name === 'birth_date' || name === 'sex' || (name in death && name in attributes && !name.startsWith('registration_')));
   return (
     <div class="scroll" tabIndex={0} role="region" aria-label={`${word('type', type)} ${record.number}`}>
       <table>
@@ -59,7 +64,7 @@ function SideBySide({ death, record }: { death: Values; record: Compared }) {
               <td>{labelOf(name)}</td>
               <td dir="auto">{valueOf('death', name, death[name])}</td>
               <td dir="auto">
-                {valueOf(type, name, attributes[name])} {withoutAccents(death[name]) !== withoutAccents(attributes[name]) && <strong class="mistake">{t('notices.differs')}</strong>}
+                {valueOf(type, name, attributes[name])} {withoutAccents(death[name] ?? '') !== withoutAccents(attributes[name] ?? '') && <strong class="mistake">{t('notices.differs')}</strong>}
               </td>
             </tr>
           ))}
@@ -71,7 +76,7 @@ function SideBySide({ death, record }: { death: Values; record: Compared }) {
 
 /** `onDone` gets a sentence that says what has happened, or nothing. */
 export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string) => void }) {
-  const [shown, setShown] = useState<Notice & { records: Compared[] }>();
+  const [shown, setShown] = useState<Notice & { records: Compared[]; followed: boolean }>();
   const [ticked, setTicked] = useState<number[]>([]);
   const [search, setSearch] = useState('');
   const [asked, setAsked] = useState<'confirm' | 'undo'>();
@@ -86,7 +91,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
   const chosen = records.filter((one) => ticked.includes(one.attestation_number));
   const decide = () =>
     attempt(async () => {
-      const options = { attestation: chosen.map((one) => String(one.attestation_number)), 'by-hand': chosen.some((one) => !one.match) };
+      const options = { attestation: chosen.map((one) => String(one.attestation_number)), 'by-hand': chosen.some(doubtsOf) };
       const done = await run(asked!, { yes: true, ...(asked === 'confirm' && options) });
       onDone(t(asked === 'confirm' ? 'notices.confirmed' : done.still_suspended.length > 0 ? 'notices.undone_in_part' : 'notices.undone'));
     });
@@ -109,7 +114,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
           {(asked === 'confirm' ? chosen : records.filter((one) => one.marked)).map((one) => (
             <li key={one.attestation_number}>
               <bdi>{whose(one.attributes)}</bdi> · {word('type', one.record_type)} · <bdi class="breakable">{one.number}</bdi>{' '}
-              {asked === 'confirm' && !one.match && <strong class="mistake">{t('notices.no_match')}</strong>}
+              {asked === 'confirm' && doubtsOf(one) && <strong class="mistake">{doubtsOf(one)}</strong>}
             </li>
           ))}
         </ul>
@@ -132,6 +137,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
           {word('type', type)} · <bdi>{sourceOf(shown)}</bdi> · {time(shown.time)}
         </p>
         {state !== 'new' && <p class="notice">{t(`notices.state_${state}`)}</p>}
+        {!shown.followed && <p class="notice">{t('notices.not_followed')}</p>}
         {attributes && <Attributes type={type} of={attributes} />}
         {shown.passport && (
           <p>
@@ -158,6 +164,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
                 </strong>
                 {one.suspended && ` · ${t(one.marked ? 'notices.marked' : 'records.status_suspended')}`}
               </label>
+              {one.match && !one.marked && doubtsOf(one) && <p class="mistake">{doubtsOf(one)}</p>}
               {attributes && <SideBySide death={attributes} record={one} />}
             </div>
           ))}
