@@ -28,6 +28,7 @@ namespace {
 constexpr int kTimeoutMs = 4000;
 constexpr uint64_t kBehindMs = 60'000;
 constexpr int64_t kDayMs = 86'400'000, kUrgentDays = 14;
+constexpr char kIfMajorityIsLost[] = "If they are lost for good: docs/operating/lost-majority.md";
 
 std::string RenewAllAt(const std::string& agency) {
   return fmt::format("On the machine of its authority: symbolon network renew-all DIR --agency {}", agency);
@@ -125,6 +126,7 @@ bool CheckOwnNode(const ClientProfile& profile, const ledger::Registry& registry
   if (!state.ok() || !DoubtedAgency(profile, registry, state->node_name).empty()) return false;
   for (api::Warning warning : state->warnings) {
     warning.reason = ReasonOfWarning(warning);
+    if (warning.reason == "no_quorum") warning.remedy += fmt::format(" {}", kIfMajorityIsLost);
     const std::string topic = TopicOf(warning.reason);
     checkup.Add({topic, std::move(warning)});
   }
@@ -136,6 +138,9 @@ bool CheckOwnNode(const ClientProfile& profile, const ledger::Registry& registry
 void CheckNodes(const ClientProfile& profile, const std::vector<NodeHead>& heads, bool node_has_spoken,
                 Checkup& checkup) {
   const NodeHead& newest = *std::ranges::max_element(heads, {}, &NodeHead::time_ms);
+  // A replacement is a decision, which needs a quorum.
+  const std::string replace =
+      checkup.Has("no_quorum") ? "docs/operating/lost-majority.md" : "symbolon network replace-node";
   for (const auto& [node, status, size, time_ms, report] : heads) {
     const bool is_own = node.agency == profile.agency;
     const std::string ask = is_own ? "" : fmt::format("Ask {} to do this. ", node.agency);
@@ -149,14 +154,16 @@ void CheckNodes(const ClientProfile& profile, const std::vector<NodeHead>& heads
       checkup.Add({"nodes",
                    {is_own && node.kind == ledger::NodeKind::kVoter,
                     fmt::format("{} does not answer: {}.", node.name, std::string(status.message())),
-                    ask + "Start it (systemctl start symbolon-node, or symbolon network up DIR). If it is "
-                          "lost: symbolon network replace-node",
+                    ask +
+                        "Start it (systemctl start symbolon-node, or symbolon network up DIR). If it is "
+                        "lost: " +
+                        replace,
                     "node_away"}});
     } else if (std::ranges::any_of(heads, says_old)) {
       if (!checkup.Has(is_own ? "old_copy" : "peer_old_copy"))
         checkup.Add({"nodes",
-                     {is_own, node.name + " runs on an old copy of its data.",
-                      ask + "Replace it: symbolon network replace-node", "node_old_copy"}});
+                     {is_own, node.name + " runs on an old copy of its data.", ask + "Replace it: " + replace,
+                      "node_old_copy"}});
     } else if (time_ms + kBehindMs < newest.time_ms) {
       checkup.Later(
           "nodes", "node_behind",
@@ -237,14 +244,22 @@ void CheckSnapshot(const CheckupOptions& options, Checkup& checkup) {
   checkup.Covers("snapshot");
   const Path bundle = options.bundle;
   const bool is_own = options.bundle == offline::PostOf(options.profile_file).bundle;
-  const std::string remedy =
-      fmt::format("symbolon sync{}{}",
-                  options.profile_file.empty() ? " --from SOURCE" : " --profile " + options.profile_file,
-                  is_own ? "" : " --out " + (bundle.parent_path() / "").string());
-  const auto trust = ReadNewestTrustFile(bundle);
-  const auto snapshot = trust.ok()
-                            ? offline::ReadNewestSnapshot(offline::SnapshotBeside(bundle), *trust, NoNote)
-                            : std::nullopt;
+  const std::string remedy = fmt::format(
+      "symbolon sync{}{}",
+      options.profile_file.empty() ? " --from SOURCE" : " --profile " + options.profile_file,
+      is_own ? "" : " --out " + (bundle.has_parent_path() ? bundle.parent_path() / "" : ".").string());
+  std::string refused;
+  const Note note = [&](const std::string& why) { refused = why; };
+  const auto trust = ReadNewestTrustFile(bundle, note);
+  if (!trust.ok()) {
+    return checkup.Urgent("snapshot", "no_trust",
+                          fmt::format("The trust bundle {} is {}, so nothing is verified offline.",
+                                      options.bundle, files::FileExists(bundle) ? "damaged" : "missing"),
+                          "Check the name of the file, or get a new trust.json: " + remedy);
+  }
+  const std::string file = offline::SnapshotBeside(bundle);
+  if (!files::FileExists(file)) refused = file + " is missing: using the last good one";
+  const auto snapshot = offline::ReadNewestSnapshot(file, *trust, note);
   if (!snapshot || !snapshot->statuses.CheckSegments().ok()) {
     return checkup.Urgent(
         "snapshot", "no_snapshot",
@@ -252,6 +267,7 @@ void CheckSnapshot(const CheckupOptions& options, Checkup& checkup) {
                     options.bundle),
         remedy);
   }
+  if (!refused.empty()) checkup.Later("snapshot", "snapshot_refused", refused + ".", remedy);
   const uint64_t now_ms = NowMs(), age_ms = now_ms - std::min(now_ms, snapshot->head.time_ms);
   if (snapshot->head.time_ms > now_ms && !checkup.Has("wrong_clock"))
     NoteClock(static_cast<int64_t>(now_ms - snapshot->head.time_ms), checkup);
@@ -291,9 +307,11 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
   } else {
     const bool has_leader = clock.ok() && client->Verify(0, {api::Freshness::Mode::kLinearizable, 0}).ok();
     if (!has_leader && !checkup.Has("no_quorum") && !checkup.Has("no_leader")) {
-      checkup.Urgent("nodes", "no_quorum",
-                     "The voters confirm nothing new: nobody can publish or revoke, and statuses grow old.",
-                     "Bring back the nodes that are away: docs/operating/runbooks.md#no-leader");
+      checkup.Urgent(
+          "nodes", "no_quorum",
+          "The voters confirm nothing new: nobody can publish or revoke, and statuses grow old.",
+          fmt::format("Bring back the nodes that are away: docs/operating/runbooks.md#no-leader. {}",
+                      kIfMajorityIsLost));
     }
     CheckNodes(profile, heads, node_has_spoken, checkup);
     CheckLookups(profile, trust.registry(), heads, checkup);

@@ -7,8 +7,10 @@
 
 #include "api/renewals.h"
 #include "api/status_list_numbers.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
+#include "client/documents/list_cache.h"
 #include "client/files.h"
 #include "client/offices/ownership.h"
 #include "client/offline/sync_lists.h"
@@ -35,6 +37,18 @@ std::string Said(const absl::Status& status) {
 
 Path SignerCertificate(const ClientProfile& profile) {
   return Path(profile.members_file).replace_filename("signer.crt");
+}
+
+void CheckNotRevoked(const ClientProfile& profile, const ledger::Trust& trust,
+                     const documents::DocumentSigner& signer, Checkup& checkup) {
+  documents::RevokedSigners revoked(documents::ListsBeside(profile.members_file));
+  offline::LearnRevokedSigners(profile, trust, revoked);
+  const auto accepted = documents::CheckSignerCertificate(
+      signer.certificate(), documents::Issuers(trust).Without(revoked), static_cast<int64_t>(NowMs() / 1000));
+  if (ReasonOf(accepted.status()) != documents::kSignerRevoked) return;
+  checkup.Urgent("certificates", documents::kSignerRevoked,
+                 "The document signer was revoked, so all that it signs is refused.",
+                 "Move signer.key away, and run: symbolon signer new");
 }
 
 absl::Status TryBatchKey(ClientProfile profile, const ledger::Registry& registry) {
@@ -74,6 +88,7 @@ void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup
     checkup.Urgent("token", "signer_key", "The document signer does not sign: " + Said(tried),
                    "Plug its token in. If the key is lost: symbolon signer new");
   }
+  if (signer.ok()) CheckNotRevoked(profile, trust, *signer, checkup);
   if (*days >= api::kRenewalWarningDays) return;
   checkup.Add(
       {"certificates",
@@ -144,12 +159,20 @@ absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& re
   return absl::OkStatus();
 }
 
+absl::Status CheckPagesOf(const std::string& file) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<Database> database, OpenDatabase(file, /*create=*/false));
+  ASSIGN_OR_RETURN(Statement check, database->Use("PRAGMA quick_check(1)"));
+  ASSIGN_OR_RETURN(const bool has_answer, check.Step());
+  return has_answer && check.Blob(0) == "ok" ? absl::OkStatus() : absl::DataLossError(file);
+}
+
 absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
                         Checkup& checkup) {
   ASSIGN_OR_RETURN(const std::unique_ptr<Vault> vault,
                    Vault::Open(VaultPlace(profile), opener, /*create=*/false));
   if (const absl::Status own = vault->CheckNetwork(trust.network()); !own.ok()) {
-    checkup.Urgent("database", "other_network", Said(own), "symbolon records reattest --predecessor EXPORT");
+    checkup.Urgent("database", "other_network", Said(own),
+                   "symbolon records reattest --predecessor EXPORT --agreement FILE");
     return absl::OkStatus();
   }
   if (const absl::Status writes = vault->CheckWrites(); !writes.ok()) {
@@ -181,10 +204,16 @@ bool HasPublished(const ClientProfile& profile, const ledger::Registry& registry
 }  // namespace
 
 void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
-                 Checkup& checkup) {
+                 bool reads_all, Checkup& checkup) {
   CheckKeys(profile, trust, checkup);
   checkup.Covers("database");
   if (!HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile, trust.registry()))) return;
+  if (reads_all && profile.vault_url.empty() && absl::IsDataLoss(CheckPagesOf(profile.vault_file))) {
+    return checkup.Urgent(
+        "database", "vault_damaged",
+        profile.vault_file + " is damaged: records may be lost, and backups fail.",
+        "Close its desk and its service, move that one file away, and run: symbolon records restore BACKUP");
+  }
   const absl::Status checked = CheckVault(profile, trust, opener, checkup);
   if (checked.ok()) return;
   checkup.Urgent("database", "no_vault", "The vault cannot be read: " + Said(checked),

@@ -6,8 +6,8 @@
 
 namespace symbolon::office {
 
-// It changes no record, and does not wait for the batch key.
+// It changes no record, and does not wait for the batch key. `reads_all`: of a vault's file, to find damage; a large one takes minutes.
 void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
-                 Checkup& checkup);
+                 bool reads_all, Checkup& checkup);
 
 }  // namespace symbolon::office

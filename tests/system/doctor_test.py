@@ -1,5 +1,8 @@
 """Each fault is planted, `doctor` names it, and its advice mends it."""
+import contextlib
+import os
 import shutil
+import sqlite3
 import tempfile
 import unittest
 
@@ -95,10 +98,16 @@ class Doctor(unittest.TestCase):
         self.named('registrar', 'list_missing', 'status_lists', 'signer lists')
         net.must('signer', 'lists', *self.registrar)
         post = ['--trust', net.folder / 'post' / 'trust.json']
-        self.named('verifier', 'no_snapshot', 'snapshot', 'symbolon sync', *post)
+        self.named('verifier', 'no_trust', 'snapshot', 'symbolon sync', *post)
         sync = ['sync', '--profile', net.profile(THA, 'verifier'), '--out', net.folder / 'post']
         net.must(*sync)
         self.well('verifier', *post)
+        for name in ('status.snapshot', 'trust.json'):
+            os.truncate(net.folder / 'post' / name, 50)
+            self.named('verifier', 'snapshot_refused', 'snapshot', 'symbolon sync', *post)
+            net.must(*sync)
+            self.well('verifier', *post)
+        self.assertTrue(symbolon('doctor', '--trust', 'nope.json').json['faults'][0]['remedy'].endswith('--out .'))
 
         self.clock.set(8)
         self.named('registrar', 'list_expires', 'status_lists', 'signer lists')
@@ -115,8 +124,15 @@ class Doctor(unittest.TestCase):
         (own / 'registrar' / 'batch.key').unlink()
         self.named('registrar', 'batch_key', 'token', 'member renew-key')
         net.must('member', 'renew-key', *steward, *self.registrar)
-        for file in (own / 'registrar').glob('records.vault*'):
-            file.unlink()
+        vault = own / 'registrar' / 'records.vault'
+        with contextlib.closing(sqlite3.connect(vault)) as database:
+            page, size = database.execute("SELECT rootpage, page_size FROM sqlite_master, pragma_page_size "
+                                          "WHERE name = 'records'").fetchone()
+        with open(vault, 'r+b') as file:
+            file.seek((page - 1) * size)
+            file.write(b'\xff' * size)
+        self.named('registrar', 'vault_damaged', 'database', 'move that one file away, and run: symbolon records restore')
+        vault.rename(net.folder / 'damaged')
         self.named('registrar', 'no_vault', 'database', 'records restore', '--prometheus', net.folder / 'doctor.prom')
         self.assertIn('_fault{agency="THA-DOPA",role="registrar",topic="database",reason="no_vault",urgent="true"} 1',
                       (net.folder / 'doctor.prom').read_text())
@@ -163,6 +179,7 @@ class Doctor(unittest.TestCase):
         shutil.copytree(data, net.folder / 'copy')
         net.kill('PHL-PSA')
         self.named('auditor', 'no_quorum', 'nodes', '#no-leader')
+        self.assertNotIn('replace-node', self.named('auditor', 'node_away', 'nodes', 'lost-majority.md')['remedy'])
         net.must('network', 'up', net.path)
         self.well('auditor')
 

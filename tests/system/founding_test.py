@@ -159,6 +159,7 @@ class Founding(unittest.TestCase):
         self.assertRegex(str([said for _, said in signed]), '^(?!.*0.1.0).*leave')
         copies = [tha.receive(copy) for copy, _ in signed]
         tha.must('member', 'submit', *copies, *tha.profile('operator'))
+        # Some of the others' certificates end within 30 days. That is shown, and does not change the exit code.
         self.assertEqual(tha.must('node', 'status', *tha.profile('operator'))['liars_tolerable'], 1)
         self.publish_and_verify(bgd, phl)
         self.assertFalse(bgd.must('records', 'letterhead', *bgd.profile('registrar'))['specimen'])

@@ -56,7 +56,10 @@ class LostMajority(unittest.TestCase):
                   for row in range(1, 6)]
         # Kenya will have only this backup.
         self.assertEqual(net.records('KEN-CRS', 'backup', '--out', folder / 'ken.backup', *passphrase).code, 0)
+        net.must('export', '--profile', net.profile(THA, 'auditor'), '--out', folder / 'early-ledger')
+        net.must('sync', '--profile', net.profile(THA, 'verifier'), '--out', folder / 'old-post')
         self.assertEqual(net.publish('KEN-CRS', *write_births(folder, 7)).code, 0)
+        self.assertEqual(net.records('KEN-CRS', 'reissue', number(5), '--yes').code, 0)
         for agency in (THA, 'KEN-CRS'):
             for command, row in (('revoke', 2), ('suspend', 3), ('erase', 4)):
                 self.assertEqual(net.records(agency, command, number(row), '--yes').code, 0)
@@ -71,9 +74,12 @@ class LostMajority(unittest.TestCase):
         bring_back, export, agree, found, move, verifiers = COMMANDS
         self.run_page(bring_back)
         self.assertEqual(net.publish(THA, *write_births(folder, 1, 6)).code, 0)
+        late = net.present(THA, number(6)).rename(folder / 'late')
 
         self.lose('PHL-PSA')
         self.run_page(export, agree, found)
+        (shutil.copytree(folder / 'old-ledger', folder / 'cut') / 'head').unlink()
+        self.assertIn('head is missing', symbolon('audit', '--bundle', folder / 'cut').json['error']['message'])
         self.assertEqual(len(net.must('member', 'list', *self.on_successor('PHL-PSA', 'verifier'))['agreement']), 64)
 
         copy, *rest = move.splitlines()
@@ -97,22 +103,41 @@ class LostMajority(unittest.TestCase):
         self.assertEqual(self.verdicts(THA, (1, 6)), ['accepted', 'accepted'])
 
         kenya = self.on_successor('KEN-CRS', 'registrar')
-        self.assertIn('records reattest',
-                      symbolon('records', 'restore', folder / 'ken.backup', *passphrase, *kenya).json['error']['message'])
-        moved = net.must('records', 'reattest', '--predecessor', folder / 'old-ledger', '--yes', *kenya)
-        self.assertEqual([moved[count] for count in ('valid', 'suspended', 'undecided')], [2, 1, 2])
+        self.assertTrue(net.must('records', 'restore', folder / 'ken.backup', *passphrase, *kenya)['needs_reattest'])
+        verifier, agreed = self.on_successor('PHL-PSA', 'verifier'), ['--agreement', folder / 'agreement.txt']
+        for command in (['records', 'reattest', '--yes', *kenya], ['sync', *verifier]):
+            early = [*command, '--predecessor', folder / 'early-ledger']
+            self.assertEqual(symbolon(*early, *agreed).json['error']['reason'], 'before_agreed_end')
+            self.assertIn('is not the agreement', symbolon(*early, '--agreement', folder / 'early-ledger' / 'checkpoint').out)
+            self.assertEqual(symbolon(*early).code, 2)
+        moved = net.must('records', 'reattest', '--predecessor', folder / 'old-ledger', *agreed, '--yes', *kenya)
+        self.assertEqual([moved[count] for count in ('valid', 'suspended', 'undecided')], [1, 1, 3])
+        waiting = {one['number']: one for one in symbolon('records', 'waiting', *kenya).json['undecided']}
+        self.assertEqual([waiting[number(row)]['change'] for row in (2, 4, 5)], ['revoked', 'revoked', 'replaced'])
+        net.must('records', 'reissue', '--attestation', waiting[number(5)]['attestation_number'], '--yes', *kenya)
         symbolon('publish', csv, '--mapping', mapping, '--skip-bad', *kenya)
         self.assertEqual(self.verdicts('KEN-CRS', range(1, 8)), ['accepted', None, 'suspended', None, 'accepted', None, None])
 
         self.run_page(verifiers)
-        net.must('sync', *self.on_successor('PHL-PSA', 'verifier'), '--out', folder / 'post')
-        net.must('sync', '--predecessor', folder / 'old-ledger', '--out', folder / 'post')
-        for how in (self.on_successor('PHL-PSA', 'verifier'), ['--offline', '--trust', folder / 'post' / 'trust.json']):
+        net.must('sync', *verifier, '--out', folder / 'stick')
+        self.assertEqual(len(net.must('sync', '--from', folder / 'stick', '--out', folder / 'post')['predecessors']), 1)
+        for how in (verifier, ['--offline', '--trust', folder / 'post' / 'trust.json']):
             said = [symbolon('verify', paper, *how) for paper in papers]
             self.assertEqual([(one.json['reason'], one.code) for one in said],
                              [('former_network', 4), ('revoked', 1), ('suspended', 1), ('revoked', 1), ('former_network', 4)])
             self.assertEqual(said[0].json['status']['value'], 'valid')
             self.assertEqual(symbolon('verify', short, *how).json['answer'], 'not_checked', 'without signatures, but not forged')
+
+        # A post that has only what it knew of the old network.
+        old, new = folder / 'old-post', folder / 'new-post'
+        for source in (verifier, ['--from', folder / 'stick'], ['--predecessor', folder / 'old-ledger', *agreed]):
+            self.assertIn(f'sync --predecessor {old} --out NEW', symbolon('sync', *source, '--out', old).json['error']['message'])
+        net.must('sync', *self.on_successor(THA, 'verifier'), '--out', new)
+        self.assertFalse(net.must('sync', '--predecessor', old, '--out', new)['is_agreed_end'])
+        self.assertEqual(symbolon('verify', papers[0], '--offline', '--trust', new / 'trust.json').json['reason'],
+                         'former_network')
+        net.must('sync', '--predecessor', old, *self.on_successor(THA, 'verifier'))
+        self.assertEqual(symbolon('verify', late, *self.on_successor(THA, 'verifier')).json['answer'], 'not_checked')
 
 
 if __name__ == '__main__':

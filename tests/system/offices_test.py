@@ -6,7 +6,7 @@ import shutil
 import unittest
 import urllib.request
 
-from network import ONE_NODE, THREE_NODES, Network, Result, long_test, start, symbolon, write_births
+from network import ONE_NODE, THREE_NODES, Network, Result, decide, long_test, start, symbolon, write_births
 from web_test import open_web_port, part
 
 AGENCY = 'THA-DOPA'
@@ -154,10 +154,12 @@ class Offices(unittest.TestCase):
             file.write('status_lists = "https://id.example/statuslists"\n' + text)
         self.assertEqual(self.net.must('signer', 'lists', '--profile', profile)['lists'], 1)
         stop = self.network('stop-office', '--name', 'North', '--yes')
-        steward = (self.net.path / AGENCY / 'steward').rename(away / AGENCY)
+        philippines = (away / 'PHL-PSA').rename(self.net.path / 'PHL-PSA' / 'steward')
+        decide(self.net.path, 'policy', '--agencies-renew-keys', 'no')
+        philippines.rename(away / 'PHL-PSA')
         undecided = symbolon(*stop)
         self.assertEqual((undecided.code, undecided.json.get('stopped')), (1, False), undecided.out)
-        steward.rename(self.net.path / AGENCY / 'steward')
+        self.net.must('member', 'sign', undecided.json['proposal'], '--steward', away / 'PHL-PSA' / 'steward.toml', '--yes')
         self.net.must(*stop)
         self.refused('no active office', 'signer', 'certify', asked, '--profile', self.first, '--out', self.net.folder / 'crt')
 

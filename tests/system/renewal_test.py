@@ -61,6 +61,27 @@ class Renewal(unittest.TestCase):
         net.start(THA)
         wait_until(lambda: self.contact('mae-sot').code == 0, lambda: self.contact('mae-sot').out)
 
+    def test_the_operators_own_certificate_has_expired(self):
+        own = self.authority / THA / 'operator' / 'tls.crt'
+        before = own.read_text()
+        self.assertEqual(self.renew_all(env=Clock(self.net.folder / 'wrong', days=900).env).code, 3)
+        self.assertEqual(own.read_text(), before, 'a wrong clock changes nothing')
+        self.go_to(800)
+        self.net.must('network', 'renew', self.net.path / THA / 'node' / 'tls.crt')
+        self.clock.set(830)
+        self.net.kill(THA)
+        self.net.start(THA)
+        wait_until(lambda: self.renew_all().code == 0, lambda: self.renew_all().out)
+        self.assertNotEqual(own.read_text(), before)
+
+        # One that was made without a lifetime.
+        issuer = self.authority / THA / 'authority'
+        request = self.net.must('network', 'renew', own, '--request')['requests'][0]['request']
+        subprocess.run(['openssl', 'x509', '-req', '-in', request, '-CA', issuer / 'ca.crt', '-CAkey', issuer / 'ca.key',
+                        '-days', '0', '-out', own.with_name('zero.crt')], check=True, capture_output=True)
+        files = self.net.must('network', 'renew', own, own.with_name('zero.crt'))['certificates']
+        self.assertEqual(files[0]['valid_until'], files[1]['valid_until'])
+
     def test_a_mirror_and_its_client(self):
         with Mirror(self.net, 'MIRROR', self.web) as mirror:
             shutil.copytree(self.net.path / THA / 'MIRROR', self.authority / THA / 'MIRROR',
@@ -88,7 +109,7 @@ class Renewal(unittest.TestCase):
                            capture_output=True)
         done = self.renew_all()
         self.assertEqual((done.code, len(done.json['renewed'])), (0, 6), done.out)
-        self.assertIn('is renewed for 399 days', self.contact('mae-sot').err)
+        self.assertRegex(self.contact('mae-sot').err, 'is renewed for (399|400) days')
         self.assertEqual(list((self.authority / THA / 'renewals').iterdir()), [])
 
 

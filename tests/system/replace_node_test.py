@@ -50,10 +50,19 @@ class ReplaceNode(unittest.TestCase):
     def test_a_dead_node_then_a_running_one_then_one_on_another_machine(self):
         net = self.net
         net.kill(THA)
-        self.check(net.replace_node(THA))
+
+        # As if the first run had been killed just before the node was complete.
+        command, own = ['network', 'replace-node', net.path, '--agency', THA], net.path / THA
+        (own / 'node-5').mkdir()
+        (own / 'node-5' / 'log.key').write_text('half')
+        (own / 'replacement.json').write_text(json.dumps({'making': 5, 'new_folder': str(own / 'node-5')}))
+        self.check(done := net.replace_node(THA))
+        self.assertEqual(done['directory'], str(own / 'node-5'))
+        again = net.must(*command, '--signed', *net.path.glob('*/steward/replacement'))
+        self.assertEqual((again['done'], again['name'], (own / 'node-6').exists()), (True, done['name'], False))
 
         # Another decision voids the signatures, and the same command proposes anew.
-        waits = symbolon('network', 'replace-node', net.path, '--agency', THA).json
+        waits = symbolon(*command).json
         decide(net.path, 'agency', 'KEN-CRS', '--name', 'Another name')
         self.check(net.replace_node(THA))
         self.assertEqual(net.status(THA)['node'], waits['name'])
@@ -83,6 +92,7 @@ class ReplaceNode(unittest.TestCase):
         # A steward must not remove another agency's node in the belief that it is replaced.
         proposal = symbolon(*command, '--seed', seed).json['proposal']
         other = symbolon('network', 'replace-node', net.path, '--agency', 'KEN-CRS').json['proposal']
+        self.assertIn('no replacement is under way', symbolon(*command[:-1], 'PHL-PSA', '--signed', proposal).out)
         with open(proposal) as file, open(other) as other_file:
             mixed = json.load(file)
             mixed['steps'][1] = json.load(other_file)['steps'][1]

@@ -40,6 +40,10 @@ void Print(const Console& console, const Audited& audit) {
     console.Line(fmt::format("  not read: {} does not belong to an export", name));
   }
   for (const WrongFile& wrong : audit.wrong_files) console.Bad(Describe(wrong));
+  if (!audit.wrong_files.empty() && audit.head_time_ms != 0) {
+    const auto head = ledger::DecodeSignedHead(audit.head, audit.trust->network());
+    if (head.ok()) console.Line(fmt::format("  the signed head covers {} entries", head->head.size));
+  }
   if (!audit.wrong_files.empty())
     console.Bad("the audit has failed: this export is not what the nodes have signed");
   if (audit.Agrees() && audit.later) {

@@ -47,8 +47,9 @@ absl::StatusOr<ExitCode> Doctor(const Console& console, DoctorOptions o) {
   } else {
     ASSIGN_OR_RETURN(profile, LoadProfile(options.profile_file));
     ASSIGN_OR_RETURN(const ledger::Trust trust, CheckClient(profile, options, checkup));
+    const bool reads_all = console.desk_user() == nullptr;  // a desk asks again and again
     if (profile.batch_key_id != 0)
-      office::CheckOffice(profile, trust, OpenerOf(console, o.office, profile), checkup);
+      office::CheckOffice(profile, trust, OpenerOf(console, o.office, profile), reads_all, checkup);
   }
   Print(console, checkup);
   console.Object(checkup.ToJson());

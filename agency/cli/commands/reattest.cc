@@ -19,19 +19,23 @@ namespace {
 struct ReattestOptions {
   OfficeOptions office{.of_any_network = true};
   std::string predecessor;
+  std::string agreement;
   bool yes = false;
 };
 
 absl::StatusOr<ExitCode> Reattest(const Console& console, const ReattestOptions& o) {
   ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
   ASSIGN_OR_RETURN(LastExport last, ReadLastExport(console.Watch("auditing"), o.predecessor));
+  const ledger::Head end = last.statuses.head().head;
+  console.Line(fmt::format("  {} ends with entry {}, on {}", o.predecessor, end.size,
+                           TimeText(last.trust.date()->time_ms)));
+  ASSIGN_OR_RETURN(const ledger::Trust successor, LoadTrust(office.profile));
+  RETURN_IF_ERROR(
+      Annotate(CheckAgreedEnd(o.agreement, successor.genesis(), last.trust.genesis(), end), o.predecessor));
   if (!o.yes && !office.vault->is_moving()) {
-    RETURN_IF_ERROR(Confirm(console,
-                            fmt::format("{} leaves {} for good. The export ends with entry {}, on {}: is it "
-                                        "the longest that any state has?",
-                                        office.vault->file(), last.trust.genesis().origin,
-                                        last.statuses.head().head.size, TimeText(last.trust.date()->time_ms)),
-                            "add --yes"));
+    RETURN_IF_ERROR(Confirm(
+        console, fmt::format("{} leaves {} for good.", office.vault->file(), last.trust.genesis().origin),
+        "add --yes"));
   }
   RETURN_IF_ERROR(AddRegistrar(console, office, /*moves_vault=*/true));
   std::optional<Progress> progress(std::in_place, console, "attesting", 0);
@@ -43,14 +47,19 @@ absl::StatusOr<ExitCode> Reattest(const Console& console, const ReattestOptions&
                            office.registrar->trust().genesis().origin, done.suspended));
   ASSIGN_OR_RETURN(const auto undecided, office::RecoveryNotes(*office.vault).Undecided());
   if (!undecided.empty()) {
-    console.Doubtful(fmt::format(
-        "{} were revoked without this vault, and are left out: symbolon records waiting", undecided.size()));
+    console.Doubtful(
+        fmt::format("{} were revoked or replaced without this vault, and wait for your decision: symbolon "
+                    "records waiting",
+                    undecided.size()));
   }
   console.Line("  next: symbolon records backup. Older backups do not open on this network");
   console.Line(fmt::format("  then: symbolon records certificate --published {} --out FILE.pdf",
                            TimeText(NowMs()).substr(0, 10)));
-  console.Object(
-      {{"ok", true}, {"valid", done.valid}, {"suspended", done.suspended}, {"undecided", undecided.size()}});
+  console.Object({{"ok", true},
+                  {"valid", done.valid},
+                  {"suspended", done.suspended},
+                  {"undecided", undecided.size()},
+                  {"head_size", end.size}});
   return kOk;
 }
 
@@ -62,6 +71,10 @@ void AddReattest(CLI::App& records, Context& context) {
       "reattest", "Attest the vault anew on the successor of a network that has ended");
   command
       ->add_option("--predecessor", o->predecessor, "Directory with the longest export of the former network")
+      ->required();
+  command
+      ->add_option("--agreement", o->agreement,
+                   "The members' agreement on its end, which the new genesis names")
       ->required();
   command->add_flag("--yes", o->yes, "Move the vault without being asked");
   AddOfficeOptions(*command, o->office);

@@ -12,6 +12,7 @@
 #include <string>
 #include <thread>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
@@ -34,6 +35,7 @@ struct PostSyncArguments {
   std::string out;
   std::string from;
   std::string predecessor;
+  std::string agreement;
   std::vector<std::string> lists;
   uint32_t every_s = 0;
 };
@@ -85,6 +87,27 @@ offline::Post ChoosePost(PostSyncArguments& o) {
                        : offline::Post{(Path(o.out) / "trust.json").string(), o.profile};
 }
 
+// A directory keeps its network, also when that has ended.
+absl::Status WithWayToSuccessor(const absl::Status& status, const std::string& out) {
+  if (out.empty() || ReasonOf(status) != "other_network") return status;
+  return WithReason(
+      absl::Status(
+          status.code(),
+          fmt::format(
+              "{0}. If the network of {1} has ended, sync its successor into a new directory, and then "
+              "run: symbolon sync --predecessor {1} --out NEW",
+              std::string(status.message()), out)),
+      "other_network");
+}
+
+void TellPredecessor(const Console& console, const offline::Synced& synced) {
+  console.Good(fmt::format(
+      "the predecessor's papers are called genuine, and never valid, with their status of {} (entry {})",
+      TimeText(synced.time_ms), synced.size));
+  console.Line(fmt::format("  Its network id is {}. Compare that id with your agency's.",
+                           ToHex(View(synced.network))));
+}
+
 absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArguments& o,
                                   const offline::Post& post, absl::Time& lists_due) {
   const auto sync = [&](const offline::Post& into) { return SyncPost(console, o, into); };
@@ -95,16 +118,27 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
     console.Note(is_site ? "the site keeps what it had"
                          : "what was here still counts, and the next sync resumes");
   }
-  RETURN_IF_ERROR(synced.status());
+  RETURN_IF_ERROR(WithWayToSuccessor(synced.status(), is_site ? "" : o.out));
   const bool imports = !o.from.empty() && o.from.find("://") == std::string::npos;
   if (!is_site && (imports || absl::Now() >= lists_due)) {
     const absl::Status lists =
         imports ? offline::ImportLists(Path(o.from) / "trust.json", post)
-                : offline::SyncLists(post, {.nodes = o.from.empty(), .web = true, .addresses = o.lists});
+                : offline::SyncLists(
+                      post, {.nodes = o.from.empty(), .web = true, .addresses = o.lists, .web_port = o.from});
     if (!lists.ok()) Remark("warning: a status list is not renewed: " + std::string(lists.message()));
     lists_due = absl::Now() + offline::kBetweenListSyncs;
   }
-  console.Object(TellSynced(console, post, *synced));
+  Json told = TellSynced(console, post, *synced);
+  told["predecessors"] = Json::array();
+  if (!is_site && (imports || !o.profile.empty())) {
+    const std::string source =
+        imports ? (Path(o.from) / "trust.json").string() : offline::PostOf(o.profile).bundle;
+    for (const offline::Synced& former : offline::CarryPredecessors(source, post, Remark)) {
+      TellPredecessor(console, former);
+      told["predecessors"].push_back(ToHex(View(former.network)));
+    }
+  }
+  console.Object(told);
   return kOk;
 }
 
@@ -148,17 +182,20 @@ absl::StatusOr<ExitCode> TakePredecessor(const Console& console, PostSyncArgumen
         "the check page knows one network: keep the predecessor's page at its address");
   const offline::Post post =
       o.out.empty() ? offline::PostOf(o.profile) : offline::Post{Path(o.out) / "trust.json", o.profile};
-  ASSIGN_OR_RETURN(const offline::Synced synced,
-                   offline::AddPredecessor(o.predecessor, post, console.Watch("auditing")));
-  const std::string network = ToHex(View(synced.network)), date = TimeText(synced.time_ms);
-  console.Good(fmt::format(
-      "the predecessor's papers are now called genuine, with their status of {}, and never valid", date));
-  console.Line(fmt::format("  Its network id is {}. Compare that id with your agency's.", network));
+  const auto synced = offline::AddPredecessor(o.predecessor, o.agreement, post, console.Watch("auditing"));
+  RETURN_IF_ERROR(WithWayToSuccessor(synced.status(), o.out));
+  TellPredecessor(console, *synced);
+  if (o.agreement.empty()) {
+    console.Doubtful(
+        "what was revoked after that is not red here. To learn it: symbolon sync --predecessor EXPORT "
+        "--agreement FILE");
+  }
   console.Object({{"ok", true},
-                  {"predecessor", network},
-                  {"as_of", date},
-                  {"head_size", synced.size},
-                  {"attestations", synced.attestations}});
+                  {"predecessor", ToHex(View(synced->network))},
+                  {"as_of", TimeText(synced->time_ms)},
+                  {"head_size", synced->size},
+                  {"attestations", synced->attestations},
+                  {"is_agreed_end", !o.agreement.empty()}});
   return kOk;
 }
 
@@ -200,6 +237,10 @@ void AddSync(CLI::App& app, Context& context) {
       ->excludes("--from")
       ->excludes("--every")
       ->excludes("--status-list");
+  command
+      ->add_option("--agreement", o->agreement,
+                   "The members' agreement on that network's end; an export needs it")
+      ->needs("--predecessor");
   OnRun(command, context, [=](const Console& console) { return RunSync(console, *o); });
 }
 

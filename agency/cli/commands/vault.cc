@@ -6,6 +6,7 @@
 #include <map>
 #include <tuple>
 
+#include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
@@ -136,6 +137,24 @@ Json ListHappened(const Console& console, const office::Lost& lost) {
   return all;
 }
 
+// It is compared with the predecessor's export when it moves.
+ExitCode TellRestoredOfPredecessor(const Console& console, const std::string& vault) {
+  console.Good(fmt::format("the records are back in {}. They were attested on another network", vault));
+  console.Line(
+      "  next, if that is the predecessor: symbolon records reattest --predecessor EXPORT --agreement FILE");
+  console.Object({{"ok", true},
+                  {"vault", vault},
+                  {"needs_reattest", true},
+                  {"restoring", true},
+                  {"happened", Json::array()},
+                  {"undecided", Json::array()},
+                  {"held", Json::array()},
+                  {"erased", 0},
+                  {"replaced", 0},
+                  {"lost", Json()}});
+  return kOk;
+}
+
 absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile, Remark));
   if (profile.vault_url.empty() == o.by_database || o.backup.empty() != o.by_database) {
@@ -145,8 +164,14 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) 
                                             "and then run `symbolon records restore --database`");
   }
   RETURN_IF_ERROR(o.by_database ? NoteDatabaseRestored(console, o) : CopyIntoPlace(console, o, profile));
+  ASSIGN_OR_RETURN(Office office, OpenOffice(console, o.office, OfficeNeeds::kVault));
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  // Only a network with an agreement can be a successor.
+  if (trust.genesis().agreement != Digest{} &&
+      ReasonOf(office.vault->CheckNetwork(trust.network())) == "other_network")
+    return TellRestoredOfPredecessor(console, office.vault->file());
   // The ledger knows what has happened since the backup was made.
-  ASSIGN_OR_RETURN(const Office office, OpenOffice(console, o.office, OfficeNeeds::kRegistrar));
+  RETURN_IF_ERROR(AddRegistrar(console, office));
   const absl::Status finished = office.registrar->Finish().status();
   if (IsAway(finished))
     return Annotate(finished, "the backup is in place; to finish, run `symbolon records waiting --send`");

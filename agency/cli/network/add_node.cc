@@ -44,6 +44,14 @@ std::string NextName(const std::vector<ledger::Node>& nodes, const std::string& 
 
 }  // namespace
 
+absl::StatusOr<uint64_t> FreeNodeNumber(const Path& network, const std::string& agency,
+                                        const ledger::Registry& members) {
+  ASSIGN_OR_RETURN(const std::vector<ledger::Node> known, KnownNodes(network, members));
+  uint64_t number = NextNumber(known);
+  while (files::FileExists(AddedNodeDir(network, agency, number))) ++number;
+  return number;
+}
+
 absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& wanted, int64_t now_s) {
   ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(GenesisFile(network).string(), kMaxGenesisBytes));
   ASSIGN_OR_RETURN(const ledger::Genesis genesis, ledger::DecodeGenesis(bytes));

@@ -31,6 +31,10 @@ struct NewNodeFolder {
   Path request;  // for the stewards
 };
 
+// One that no member has, and no folder here, not even an unfinished one.
+absl::StatusOr<uint64_t> FreeNodeNumber(const Path& network, const std::string& agency,
+                                        const ledger::Registry& members);
+
 // Makes DIR/<agency>/node-<number>, or the service's folders. The node is nobody's
 // before stewards have admitted it: symbolon member propose add-node.
 absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& wanted, int64_t now_s);

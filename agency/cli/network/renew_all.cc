@@ -4,21 +4,25 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
 #include "api/authorities.h"
 #include "api/certificate_checks.h"
+#include "api/refusal.h"
 #include "api/reissuing.h"
 #include "api/renewals.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "base/toml_table.h"
 #include "cli/network/certificates.h"
+#include "cli/network/undo.h"
 #include "client/connect.h"
 #include "client/governance/client_book.h"
 #include "client/governance/propose.h"
 #include "client/ledger_clock.h"
+#include "client/own_certificate.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
 
@@ -132,8 +136,10 @@ class Round {
   absl::Status Answer(const ClientProfile& profile, const std::string& node) {
     ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, kTimeoutMs));
     const auto renewals = client->ListRenewals();
-    if (absl::IsUnimplemented(renewals.status()))
-      return absl::UnimplementedError("it needs a newer version to pass certificates on");
+    if (absl::IsUnimplemented(renewals.status()) || api::IsUnknownCall(renewals.status())) {
+      return absl::UnimplementedError(
+          "its version passes no certificates on: upgrade the node. Until then: symbolon network renew FILE");
+    }
     RETURN_IF_ERROR(renewals.status());
     for (const api::Renewal& renewal : *renewals) {
       const auto key = api::SpkiDigest(renewal.certificate);
@@ -209,12 +215,33 @@ class Round {
   RenewalRound result_;
 };
 
-absl::Status CheckClock(MembersNow& now) {
-  ASSIGN_OR_RETURN(const LedgerClock clock, ReadLedgerClock(*now.client, now.trust));
+absl::Status CheckClock(api::Client& client, ledger::Trust& trust) {
+  ASSIGN_OR_RETURN(const LedgerClock clock, ReadLedgerClock(client, trust));
   if (clock.error_ms == 0) return absl::OkStatus();
   return absl::FailedPreconditionError(
       fmt::format("this computer's clock says {}, but the ledger's says {}: set the clock", TimeText(NowMs()),
                   TimeText(clock.head_ms)));
+}
+
+// Only the clock may have expired it. So the new one is tried beside it, until a node has confirmed the time.
+absl::StatusOr<RenewedCertificate> RenewExpiredOperator(ClientProfile profile, const Path& authority) {
+  const std::string file = profile.certificate_file;
+  profile.certificate_file += ".renewed";
+  Undo undo;
+  ASSIGN_OR_RETURN(const std::string old, files::ReadWholeFile(file, kMaxPemBytes));
+  RETURN_IF_ERROR(files::WriteFileAtomically(undo.WillMake(profile.certificate_file), old, 0644));
+  ASSIGN_OR_RETURN(const int64_t until_s,
+                   RenewFile(profile.certificate_file, authority, "", static_cast<int64_t>(NowMs() / 1000)));
+  ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile, kTimeoutMs));
+  RETURN_IF_ERROR(Annotate(CheckClock(*client, trust),
+                           fmt::format("{} has expired by this clock, which no node confirms. If the clock "
+                                       "is right, and the nodes' certificates "
+                                       "have expired too, renew each with symbolon network renew FILE",
+                                       file)));
+  ASSIGN_OR_RETURN(const std::string renewed, files::ReadWholeFile(profile.certificate_file, kMaxPemBytes));
+  RETURN_IF_ERROR(files::WriteFileAtomically(file, renewed, 0644));
+  return RenewedCertificate{file, until_s};
 }
 
 }  // namespace
@@ -236,8 +263,12 @@ absl::StatusOr<RenewalRound> RenewAll(const Path& network, const std::string& ag
   ClientAdmin admin = ClientAdminIn(network, agency);
   admin.profile_file = Profile(network, agency, "operator");
   ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(admin.profile_file, note));
+  std::optional<RenewedCertificate> first;
+  if (!issuer.private_key.empty() && DaysLeft(profile.certificate_file).value_or(0) < 0) {
+    ASSIGN_OR_RETURN(first, RenewExpiredOperator(profile, folder));
+  }
   ASSIGN_OR_RETURN(MembersNow now, AskMembers(admin.profile_file, NoNote));
-  RETURN_IF_ERROR(Annotate(CheckClock(now), "nothing was renewed"));
+  RETURN_IF_ERROR(Annotate(CheckClock(*now.client, now.trust), "nothing was renewed"));
   const ledger::Agency* const own = now.trust.registry().FindAgency(agency);
   if (own == nullptr || api::CertificateDer(issuer.certificate).value_or("") != own->ca_certificate) {
     return absl::FailedPreconditionError(
@@ -249,7 +280,9 @@ absl::StatusOr<RenewalRound> RenewAll(const Path& network, const std::string& ag
   round.RenewFiles();
   round.AnswerNodes();
   RETURN_IF_ERROR(round.NoteEnds(admin));
-  return round.Finish();
+  RenewalRound result = round.Finish();
+  if (first) result.renewed.insert(result.renewed.begin(), *first);
+  return result;
 }
 
 }  // namespace symbolon::cli

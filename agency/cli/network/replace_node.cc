@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <variant>
 
 #include "base/status_macros.h"
 #include "cli/announce_proposal.h"
@@ -12,6 +13,7 @@
 #include "cli/network/node_folder.h"
 #include "cli/network/service.h"
 #include "cli/network/tls_key.h"
+#include "cli/network/undo.h"
 #include "cli/network/up.h"
 #include "client/connect.h"
 #include "client/governance/admission.h"
@@ -36,6 +38,8 @@ class Replacement {
         now_(std::move(now)) {}
 
   absl::StatusOr<Json> Run() {
+    DropUnfinishedNode();
+    if (!files::FileExists(StateFile()) && !o_.copies.empty()) return TellIfDone();
     RETURN_IF_ERROR(files::FileExists(StateFile()) ? Resume() : Begin());
     RETURN_IF_ERROR(Prepare());
     ASSIGN_OR_RETURN(std::string waits_for, StartNext());
@@ -89,6 +93,46 @@ class Replacement {
     return seeds;
   }
 
+  // Signatures belong to a replacement that was begun before.
+  absl::StatusOr<Json> TellIfDone() const {
+    const std::string& file = o_.copies.front();
+    ASSIGN_OR_RETURN(const Admission copy, ReadAdmissionFile(file));
+    ASSIGN_OR_RETURN(const AdmissionCourse course, CourseOf(copy, now_.trust.genesis()));
+    const auto* const removal = std::get_if<ledger::RemoveNode>(&course.proposals.back().action);
+    const auto next = registry().FindNode(course.node.node.number);
+    const auto old = registry().FindNode(removal == nullptr ? 0 : removal->number);
+    if (course.node.agency != agency_ || !next || next->node->log_key != course.node.node.log_key || !old ||
+        old->node->IsMember()) {
+      return absl::FailedPreconditionError(
+          fmt::format("no replacement is under way in {}, and {} is of none that {} has made: run this where "
+                      "it was begun, or begin one without --signed",
+                      (o_.network / agency_).string(), file, agency_));
+    }
+    console_.Good(fmt::format("that is done: {} has replaced {}", next->node->name, old->node->name));
+    return Json{{"ok", true},
+                {"done", true},
+                {"waits_for", ""},
+                {"old", old->node->name},
+                {"name", next->node->name}};
+  }
+
+  // Of a run that was killed while it made the node. Nobody has seen these keys, so all begins anew.
+  void DropUnfinishedNode() const {
+    const Json noted = ParseJson(files::ReadWholeFile(StateFile(), kMaxProfileBytes).value_or(""));
+    if (!noted.is_object() || !noted.value("making", Json()).is_number_unsigned()) return;
+    const uint64_t number = noted["making"];
+    const bool is_service = noted.value("new_folder", Json()) == kServiceDir.string();
+    const Path folder = is_service ? kServiceDir : AddedNodeDir(o_.network, agency_, number);
+    const auto request = ReadNodeRequest(NodeRequest(folder));
+    if ((request.ok() && request->node.number == number) || registry().FindNode(number)) return;
+    std::error_code ignored;  // what stays is passed over, or named
+    if (!is_service) std::filesystem::remove_all(folder, ignored);
+    const Bytes config = files::ReadWholeFile(ConfigIn(folder), kMaxProfileBytes).value_or("");
+    if (config.find(fmt::format("\nnode = {}\n", number)) != Bytes::npos)
+      std::filesystem::remove(ConfigIn(folder), ignored);
+    std::filesystem::remove(StateFile(), ignored);
+  }
+
   absl::Status Begin() {
     ASSIGN_OR_RETURN(const ledger::Node old, ChooseOld());
     ASSIGN_OR_RETURN(const Path folder, FolderOfOld(old.name));
@@ -104,13 +148,19 @@ class Replacement {
     is_old_copy_ = state.ok() && std::ranges::count(state->warnings, "old_copy", &api::Warning::reason) > 0;
     NewNode wanted = o_.wanted;
     wanted.members = registry();
-    ASSIGN_OR_RETURN(const NewNodeFolder made,
-                     AddNodeFolder(o_.network, wanted, static_cast<int64_t>(NowMs() / 1000)));
+    ASSIGN_OR_RETURN(wanted.number, FreeNodeNumber(o_.network, agency_, registry()));
+    if (wanted.service) RETURN_IF_ERROR(CheckServiceIsFree());
+    const Path next = wanted.service ? kServiceDir : AddedNodeDir(o_.network, agency_, wanted.number);
     const Json noted = {{"old", old.name},
                         {"old_folder", folder.empty() ? "" : std::filesystem::absolute(folder).string()},
                         {"old_copy", is_old_copy_},
-                        {"new_folder", std::filesystem::absolute(made.folder).string()}};
-    RETURN_IF_ERROR(files::WriteFileAtomically(StateFile(), noted.dump(1) + "\n"));
+                        {"new_folder", std::filesystem::absolute(next).string()},
+                        {"making", wanted.number}};
+    Undo undo;
+    RETURN_IF_ERROR(files::WriteFileAtomically(undo.WillMake(StateFile()), noted.dump(1) + "\n"));
+    ASSIGN_OR_RETURN(const NewNodeFolder made,
+                     AddNodeFolder(o_.network, wanted, static_cast<int64_t>(NowMs() / 1000)));
+    undo.Keep();
     console_.Good(fmt::format("node {} {} at {}, in {}, is to replace {}", made.number, made.name,
                               made.address, made.folder.string(), old.name));
     return Resume();
@@ -118,7 +168,7 @@ class Replacement {
 
   absl::Status Resume() {
     ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(StateFile(), kMaxProfileBytes));
-    const Json noted = ParseJson(text);
+    Json noted = ParseJson(text);
     const auto field = [&](const char* name) {
       return noted.is_object() && noted.value(name, Json()).is_string() ? noted[name].get<std::string>() : "";
     };
@@ -127,6 +177,8 @@ class Replacement {
     if (!old || !request.ok())
       return absl::InvalidArgumentError(StateFile().string() +
                                         " names no replacement that could go on: delete it to begin anew");
+    if (noted.erase("making") > 0)
+      RETURN_IF_ERROR(files::WriteFileAtomically(StateFile(), noted.dump(1) + "\n"));
     request_ = *request;
     request_.node.kind = old->node->IsMember() ? old->node->kind : ledger::NodeKind::kVoter;
     old_number_ = old->node->number;

@@ -111,6 +111,7 @@ void Chronicle::Count(uint64_t time_ms, const std::string& agency, Counts more) 
 
 void Chronicle::Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict,
                     const ledger::Registry& before) {
+  if (verdict != ledger::Verdict::kAccepted) rejected_.push_back(entry.header.index);
   const ledger::EntryHeader& header = entry.header;
   const ledger::SignedBatch* const batch = entry.payload.batch();
   const ledger::SignedStatusTransaction* const status = entry.payload.status();

@@ -38,6 +38,8 @@ class Chronicle {
   void Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict, const ledger::Registry& before);
 
   const std::vector<Event>& events() const { return events_; }
+  // The indexes of the entries that were not accepted, ascending. They are not saved.
+  const std::vector<uint64_t>& rejected() const { return rejected_; }
   // {"months": [{month, agency, attested, revoked}], "days": [...], "newest_entries": [...], "history": [...]}
   // Days are only the last 120 up to the newest entry that counts, and entries only the newest 200.
   Json ToJson() const;
@@ -66,6 +68,7 @@ class Chronicle {
   std::map<std::pair<uint64_t, std::string>, Counts> days_;       // by day since 1970, and agency
   std::deque<Listed> newest_;
   std::vector<Event> events_;
+  std::vector<uint64_t> rejected_;
 };
 
 }  // namespace symbolon

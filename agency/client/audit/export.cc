@@ -91,6 +91,13 @@ absl::StatusOr<ExportReader> ExportReader::Open(const std::string& folder) {
         folder + ": " +
         Format0Message("an export", "audit it with that version's `symbolon audit --bundle`"));
   }
+  for (const char* const name : {"genesis", "head", "checkpoint"}) {
+    if (std::error_code error; std::filesystem::exists(path(folder) / name, error) || error) continue;
+    return absl::NotFoundError(
+        fmt::format("{} is missing, so {} is no export, or not all of one: copy it again, or make a new one "
+                    "(symbolon export)",
+                    (path(folder) / name).string(), folder));
+  }
   ExportReader reader;
   reader.folder_ = folder;
   ASSIGN_OR_RETURN(reader.genesis_, files::ReadWholeFile(path(folder) / "genesis", kMaxGenesisBytes));

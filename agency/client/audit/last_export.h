@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 
 #include <string>
+#include <vector>
 
 #include "client/observer.h"
 #include "ledger/proofs/trust.h"
@@ -15,9 +16,15 @@ struct LastExport {
   std::string folder;
   ledger::Trust trust;  // dated by its head
   ledger::StatusSnapshot statuses;
+  std::vector<uint64_t> rejected;  // indexes of entries, ascending
 };
 
 // Audits all of it. InvalidArgument unless it is sound. The caller must check which network it is of.
 absl::StatusOr<LastExport> ReadLastExport(const Observer& observer, const std::string& folder);
+
+// InvalidArgument unless the successor's genesis names the agreement in this file, and that has a checkpoint of `former`.
+// FailedPrecondition (`before_agreed_end`) if `head` lacks entries of that checkpoint.
+absl::Status CheckAgreedEnd(const std::string& agreement_file, const ledger::Genesis& successor,
+                            const ledger::Genesis& former, const ledger::Head& head);
 
 }  // namespace symbolon

@@ -2,9 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <utility>
+#include <variant>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/audit/last_export.h"
@@ -12,7 +15,6 @@
 #include "client/files.h"
 #include "client/offline/sync_lists.h"
 #include "client/profile.h"
-#include "client/verify/online.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::offline {
@@ -22,38 +24,73 @@ Path FolderBeside(const std::string& bundle) {
   return bundle + ".predecessors";
 }
 
-absl::StatusOr<Digest> NetworkOf(const Post& post) {
+absl::StatusOr<ledger::Trust> OwnTrustOf(const Post& post) {
   if (post.profile.empty()) {
-    ASSIGN_OR_RETURN(const ledger::Trust trust, ReadTrustFile(post.bundle));
-    return trust.network();
+    if (files::FileExists(post.bundle)) return ReadTrustFile(post.bundle);
+    return absl::NotFoundError(post.bundle + " is missing: sync this directory with the successor first");
   }
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
-  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
-  return trust.network();
+  return LoadTrust(profile);
 }
 
 // Its own network's papers would never be red again.
-absl::StatusOr<Post> PostOfFormer(const ledger::Trust& former, const Post& post) {
-  ASSIGN_OR_RETURN(const Digest own, NetworkOf(post));
-  if (own == former.network())
-    return absl::InvalidArgumentError("this is the network that the post belongs to, not its predecessor");
+absl::StatusOr<Post> PostOfFormer(const ledger::Trust& former, const ledger::Trust& own, const Post& post) {
+  const auto kept =
+      post.bundle == PostOf(post.profile).bundle ? own : ReadTrustFile(post.bundle).value_or(own);
+  if (own.network() == former.network() || kept.network() == former.network()) {
+    return WithReason(
+        absl::InvalidArgumentError("this is the network that the post belongs to, not its predecessor"),
+        "other_network");
+  }
   return Post{FolderBeside(post.bundle) / ToHex(former.network()).substr(0, 16) / "trust.json"};
+}
+
+// A statement does not name its network, so only its time tells it from a forgery of the successor's.
+bool MayBeOfFormer(const identity::Presentation& presentation, uint64_t before_ms) {
+  const auto* const signed_part = std::get_if<ledger::SignedStatement>(&presentation.proof);
+  return signed_part == nullptr || signed_part->statement.attested_at_ms <= before_ms;
 }
 
 }  // namespace
 
-absl::StatusOr<Synced> AddPredecessor(const std::string& from, const Post& post, const Observer& observer) {
+absl::StatusOr<Synced> AddPredecessor(const std::string& from, const std::string& agreement, const Post& post,
+                                      const Observer& observer) {
+  ASSIGN_OR_RETURN(const ledger::Trust own, OwnTrustOf(post));
+  const auto check_end = [&](const ledger::Trust& trust, const ledger::StatusSnapshot& statuses) {
+    return Annotate(CheckAgreedEnd(agreement, own.genesis(), trust.genesis(), statuses.head().head), from);
+  };
   if (files::FileExists(Path(from) / "head")) {
     ASSIGN_OR_RETURN(LastExport last, ReadLastExport(observer, from));
-    ASSIGN_OR_RETURN(const Post former, PostOfFormer(last.trust, post));
+    ASSIGN_OR_RETURN(const Post former, PostOfFormer(last.trust, own, post));
+    if (agreement.empty())
+      return absl::InvalidArgumentError(
+          "an export may end too early: name the members' agreement on its end with --agreement");
+    RETURN_IF_ERROR(check_end(last.trust, last.statuses));
     return Import(last.trust, std::move(last.statuses), former);
   }
   const std::string bundle = Path(from) / "trust.json";
   ASSIGN_OR_RETURN(const ledger::Trust trust, ReadTrustFile(bundle));
-  ASSIGN_OR_RETURN(const Post former, PostOfFormer(trust, post));
-  ASSIGN_OR_RETURN(const Synced synced, Import(bundle, SnapshotBeside(bundle), former));
+  ASSIGN_OR_RETURN(const Post former, PostOfFormer(trust, own, post));
+  ASSIGN_OR_RETURN(ProvedSnapshot snapshot, ReadSnapshotFile(SnapshotBeside(bundle), trust));
+  if (!agreement.empty()) RETURN_IF_ERROR(check_end(trust, snapshot.statuses));
+  ASSIGN_OR_RETURN(const Synced synced, Import(trust, std::move(snapshot.statuses), former));
   ImportLists(bundle, former).IgnoreError();  // without them, the status of documents is not known
   return synced;
+}
+
+std::vector<Synced> CarryPredecessors(const std::string& bundle, const Post& post, const Note& note) {
+  std::vector<Synced> carried;
+  std::error_code none;
+  if (std::filesystem::equivalent(FolderBeside(bundle), FolderBeside(post.bundle), none)) return carried;
+  for (const auto& folder : std::filesystem::directory_iterator(FolderBeside(bundle), none)) {
+    const absl::StatusOr<Synced> synced = AddPredecessor(folder.path(), "", post, {});
+    if (synced.ok()) {
+      carried.push_back(*synced);
+    } else if (ReasonOf(synced.status()) != "older_state") {
+      note("warning: a predecessor is not carried over: " + std::string(synced.status().message()));
+    }
+  }
+  return carried;
 }
 
 Predecessors::Predecessors(const std::string& bundle, const Note& note) {
@@ -72,17 +109,18 @@ Predecessors::Predecessors(const std::string& bundle, const Note& note) {
 }
 
 absl::StatusOr<std::optional<identity::PresentationResult>> Predecessors::Judge(
-    std::string_view text, const identity::Presentation* presentation,
-    const identity::VerifyOptions& limits) {
+    std::string_view text, const identity::Presentation* presentation, const identity::VerifyOptions& limits,
+    uint64_t founded_ms) {
+  std::optional<identity::PresentationResult> open;
   for (Former& former : all_) {
     identity::PresentationResult result =
         presentation == nullptr ? documents::CheckDocument(text, former.trust, former.lists, limits, false)
                                 : identity::VerifyPresentation(*presentation, former.trust, limits);
-    // Only one of its nodes could tell whether a short code is genuine.
-    if (const auto& date = former.trust.date(); result.reason == ledger::Verdict::kNeedsNode && date &&
-                                                AttestationOf(*presentation) < date->head.head.status_count) {
-      return identity::PresentationResult{
-          result.reason, "it may be of the network that has ended, whose nodes are gone", std::nullopt};
+    // A short code, or one that voters have signed whom this state does not know yet.
+    const uint64_t last_ms = former.trust.date() ? former.trust.date()->time_ms : 0;
+    if (presentation != nullptr && result.answer() == identity::Answer::kNotChecked &&
+        MayBeOfFormer(*presentation, std::max(founded_ms, last_ms))) {
+      open = {result.reason, "it may be of the network that has ended, whose nodes are gone", std::nullopt};
     }
     RETURN_IF_ERROR(former.statuses.Amend(result, former.trust, limits).status());
     if (!result.facts) continue;
@@ -93,7 +131,7 @@ absl::StatusOr<std::optional<identity::PresentationResult>> Predecessors::Judge(
                       : "its last status there is not known";
     return result;
   }
-  return std::nullopt;
+  return open;
 }
 
 }  // namespace symbolon::offline

@@ -1,8 +1,9 @@
 // The part of Registrar that takes a vault from a network that has ended to its successor. The vault may be an old copy, and the
-// export may be shorter than the ledger was. So a record stays valid only if neither says otherwise.
+// lost nodes may have had entries that the export lacks. So a record stays valid only if neither says otherwise.
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -50,6 +51,67 @@ absl::StatusOr<uint64_t> CountNotValid(ledger::StatusSnapshot& statuses, uint64_
   return not_valid;
 }
 
+// What the statuses at the end do not tell.
+struct StatusHistory {
+  std::map<uint64_t, uint64_t> successors;
+  std::map<uint64_t, bool> was_suspended;  // before any revocation
+  std::set<uint64_t> own_successors;       // in batches of the vault's offices
+};
+
+absl::StatusOr<StatusHistory> ReadStatusHistory(const LastExport& predecessor,
+                                                const std::set<Office>& offices) {
+  StatusHistory history;
+  std::map<uint64_t, uint64_t> batches;  // counts, by the first attestation
+  ASSIGN_OR_RETURN(ExportReader reader, ExportReader::Open(predecessor.folder));
+  const uint64_t size = predecessor.statuses.head().head.size;
+  for (uint64_t index = 1; index <= size; ++index) {
+    ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(index, size));
+    const auto header = ledger::DecodeEntryHeader(entry.header);
+    if (!header.ok() || std::ranges::binary_search(predecessor.rejected, index)) continue;
+    if (header->kind == ledger::Kind::kBatch) {
+      ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(header->payload));
+      if (offices.contains(OfficeOfBatch(batch.header)))
+        batches[header->first_attestation_number] = batch.header.count;
+    }
+    if (header->kind != ledger::Kind::kStatus) continue;
+    ASSIGN_OR_RETURN(const auto changes, ledger::DecodeSignedStatusTransaction(header->payload));
+    if (offices.empty() || changes.transaction.issuer != offices.begin()->first) continue;
+    for (const auto& [number, status, successor] : changes.transaction.changes) {
+      if (status != ledger::Status::kRevoked)
+        history.was_suspended[number] = status == ledger::Status::kSuspended;
+      if (!successor) continue;
+      history.successors[number] = *successor;
+      auto batch = batches.upper_bound(*successor);
+      if (batch == batches.begin()) continue;
+      --batch;
+      if (*successor - batch->first < batch->second) history.own_successors.insert(*successor);
+    }
+  }
+  return history;
+}
+
+// As Registrar::NoteChangeByOthers does after an ordinary restore.
+absl::Status NoteEndedOnPredecessor(Vault& vault, uint64_t id, uint64_t attestation,
+                                    const StatusHistory& history, ledger::StatusSnapshot& statuses) {
+  const auto next = history.successors.find(attestation);
+  auto change = ChangeByOthers::kRevoked;
+  if (next != history.successors.end()) {
+    ASSIGN_OR_RETURN(const std::optional<uint64_t> known, vault.ByAttestation(next->second));
+    change = !known && history.own_successors.contains(next->second) ? ChangeByOthers::kReplaced
+                                                                     : ChangeByOthers::kDuplicate;
+  }
+  // Who undoes a revocation does not mean to lift a suspension before it.
+  bool stays_suspended = false;
+  uint64_t newest = attestation;
+  for (;; newest = history.successors.at(newest)) {
+    if (history.was_suspended.contains(newest)) stays_suspended = history.was_suspended.at(newest);
+    if (change != ChangeByOthers::kReplaced || !history.successors.contains(newest)) break;
+  }
+  if (stays_suspended) RETURN_IF_ERROR(vault.SetSuspended(attestation, true));
+  ASSIGN_OR_RETURN(const std::optional<ledger::Status> status, statuses.StatusOf(newest));
+  return RecoveryNotes(vault).NoteUndecided(id, change, status.value_or(ledger::Status::kRevoked));
+}
+
 }  // namespace
 
 absl::Status Registrar::TakeBatchesOf(LastExport& predecessor) {
@@ -82,7 +144,8 @@ absl::Status Registrar::TakeBatchesOf(LastExport& predecessor) {
                      CountNotValid(predecessor.statuses, first, batch->header.count));
     RETURN_IF_ERROR(notes.AddHold({index, batch->header.record_type, header->time_ms, not_valid}));
     options_.note(
-        fmt::format("the vault lacks the {} records of entry {}: publish them from the register afterwards",
+        fmt::format("the vault lacks the {} records of entry {}: afterwards, publish the register with "
+                    "--skip-bad, and decide what `symbolon records waiting` lists",
                     batch->header.count, index));
   }
   // The vault that was lost may have made them anew, and revoked their records since.
@@ -94,6 +157,8 @@ absl::Status Registrar::TakeBatchesOf(LastExport& predecessor) {
 }
 
 absl::Status Registrar::TakeStatusesOf(LastExport& predecessor) {
+  ASSIGN_OR_RETURN(const std::set<Office> offices, OfficesIn(vault_));
+  ASSIGN_OR_RETURN(const StatusHistory history, ReadStatusHistory(predecessor, offices));
   const auto statuses_of =
       [&](const std::vector<uint64_t>& numbers) -> absl::StatusOr<std::vector<api::AttestationStatus>> {
     std::vector<api::AttestationStatus> statuses;
@@ -111,7 +176,7 @@ absl::Status Registrar::TakeStatusesOf(LastExport& predecessor) {
     if (version.standing != Standing::kValid || version.erased) return absl::OkStatus();
     return status == ledger::Status::kSuspended
                ? vault_.SetSuspended(attestation, true)
-               : RecoveryNotes(vault_).NoteUndecided(id, ChangeByOthers::kRevoked, status);
+               : NoteEndedOnPredecessor(vault_, id, attestation, history, predecessor.statuses);
   };
   return CatchUpWith(statuses_of, note, 0);
 }
