@@ -62,9 +62,9 @@ absl::Status CheckPlace(const std::string& dir, bool moved) {
   return absl::FailedPreconditionError(fmt::format(
       "{} is a copy of this node's data folder, or was moved to another disk. A copy does not know what the "
       "node has promised since: if it ran, entries that were acknowledged could be lost. Never start a copy "
-      "or a backup: replace the node under a new identity (symbolon network add-node; "
-      "docs/operating/nodes.md, "
-      "Backup); the ledger is on the other nodes. Only if this is the folder itself, moved while the node "
+      "or a backup: replace the node under a new identity (symbolon network replace-node; "
+      "docs/operating/replacing-a-node.md); the ledger is on the other nodes. Only if this is the folder "
+      "itself, moved while the node "
       "was "
       "stopped, and the node has run nowhere else since: start once with --moved",
       dir));

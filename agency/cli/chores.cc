@@ -34,7 +34,7 @@ absl::StatusOr<std::list<office::Chore>> StartChores(const Console& console, con
       return office::Vault::Open(VaultPlace(profile), {VaultKeyFile(profile), passphrase}, /*create=*/false);
     };
     chores.emplace_back(
-        "the signing of status lists", absl::Minutes(10), absl::Minutes(10),
+        "the signing of status lists", absl::Minutes(1), absl::Minutes(1),
         office::StatusListsChore(options.profile, of_service == nullptr
                                                       ? office::ActQueue::OpenVault(open_unasked)
                                                       : office::OpenerOfSame(options.profile, *of_service)),

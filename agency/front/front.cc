@@ -174,7 +174,9 @@ class RunningFront final : public Front {
   absl::StatusOr<Json> Credential(const std::string& access_token, ByteView body) {
     ASSIGN_OR_RETURN(const std::string type, sessions_.TypeOf(access_token));
     const Json asked = documents::ReadJson(body, "request").value_or(Json());
-    if (!asked.is_object()) return Refused("invalid_credential_request", "the body is no JSON object");
+    if (documents::FindString(asked, "credential_configuration_id") == nullptr)
+      return Refused("invalid_credential_request",
+                     "the body is no JSON object with credential_configuration_id");
     if (TextIn(asked, "credential_configuration_id") != type)
       return Refused("unknown_credential_configuration", "the offer is for the configuration " + type);
     const Json* const proofs = documents::FindObject(asked, "proofs");

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <vector>
 
 #include "client/documents/claims.h"
@@ -21,14 +22,19 @@ using Json = documents::Json;
 std::string LabelOf(const identity::RecordType& type, const identity::Slot& slot,
                     const office::Language& language) {
   const bool is_of_other =
-      documents::ClaimName(slot).starts_with(std::string(slot.name.substr(0, 6)) + '.') ||
-      slot.name.starts_with("party_");
+      std::ranges::any_of(std::array{"mother_", "father_", "spouse_", "party_"},
+                          [&](const char* person) { return slot.name.starts_with(person); });
   for (const identity::CertificateSection& section : identity::SectionsOf(type)) {
     for (const identity::CertificateRow& row : section.rows) {
-      if (std::ranges::count(identity::SlotsOf(row, type), &slot) == 0) continue;
-      const std::string_view label = office::WordFor(row.label, language);
-      return is_of_other ? fmt::format("{}: {}", office::WordFor(section.heading, language), label)
-                         : std::string(label);
+      const std::vector<const identity::Slot*> slots = identity::SlotsOf(row, type);
+      if (std::ranges::count(slots, &slot) == 0) continue;
+      std::string label(office::WordFor(row.label, language));
+      if (is_of_other) label = fmt::format("{}: {}", office::WordFor(section.heading, language), label);
+      // A printed line may have several attributes.
+      if (slot.name.ends_with("_latin")) return label + " (A–Z)";
+      if (slots.size() > 1 && slot.name.ends_with("_country")) return label + " (ISO 3166-1)";
+      if (slots.size() > 1 && slot.type == identity::ValueType::kInteger) return label + " (1, 2, …)";
+      return slot.type == identity::ValueType::kSubdivision ? label + " (ISO 3166-2)" : label;
     }
   }
   return "";

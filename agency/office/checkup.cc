@@ -10,7 +10,6 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
-#include "client/documents/list_cache.h"
 #include "client/files.h"
 #include "client/offices/ownership.h"
 #include "client/offline/sync_lists.h"
@@ -20,6 +19,7 @@
 #include "office/publish/lookup_tags.h"
 #include "office/publish/publish_lists.h"
 #include "office/vault/recovery_notes.h"
+#include "office/vault/sqlite.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -37,18 +37,6 @@ std::string Said(const absl::Status& status) {
 
 Path SignerCertificate(const ClientProfile& profile) {
   return Path(profile.members_file).replace_filename("signer.crt");
-}
-
-void CheckNotRevoked(const ClientProfile& profile, const ledger::Trust& trust,
-                     const documents::DocumentSigner& signer, Checkup& checkup) {
-  documents::RevokedSigners revoked(documents::ListsBeside(profile.members_file));
-  offline::LearnRevokedSigners(profile, trust, revoked);
-  const auto accepted = documents::CheckSignerCertificate(
-      signer.certificate(), documents::Issuers(trust).Without(revoked), static_cast<int64_t>(NowMs() / 1000));
-  if (ReasonOf(accepted.status()) != documents::kSignerRevoked) return;
-  checkup.Urgent("certificates", documents::kSignerRevoked,
-                 "The document signer was revoked, so all that it signs is refused.",
-                 "Move signer.key away, and run: symbolon signer new");
 }
 
 absl::Status TryBatchKey(ClientProfile profile, const ledger::Registry& registry) {
@@ -83,12 +71,17 @@ void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup
   }
   const std::optional<int64_t> days = DaysLeft(SignerCertificate(profile));
   if (!days) return;
+  documents::RevokedSigners revoked = RevokedSignersOf(profile);
+  offline::LearnRevokedSigners(profile, trust, revoked);
   const auto signer = LoadSigner(profile);
-  if (const absl::Status tried = signer.ok() ? signer->Sign(kProbe).status() : signer.status(); !tried.ok()) {
+  if (ReasonOf(signer.status()) == documents::kSignerRevoked) {
+    checkup.Urgent("certificates", documents::kSignerRevoked, "The document signer was revoked.",
+                   "Move signer.key away, and run: symbolon signer new");
+  } else if (const absl::Status tried = signer.ok() ? signer->Sign(kProbe).status() : signer.status();
+             !tried.ok()) {
     checkup.Urgent("token", "signer_key", "The document signer does not sign: " + Said(tried),
                    "Plug its token in. If the key is lost: symbolon signer new");
   }
-  if (signer.ok()) CheckNotRevoked(profile, trust, *signer, checkup);
   if (*days >= api::kRenewalWarningDays) return;
   checkup.Add(
       {"certificates",
@@ -159,13 +152,6 @@ absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& re
   return absl::OkStatus();
 }
 
-absl::Status CheckPagesOf(const std::string& file) {
-  ASSIGN_OR_RETURN(const std::unique_ptr<Database> database, OpenDatabase(file, /*create=*/false));
-  ASSIGN_OR_RETURN(Statement check, database->Use("PRAGMA quick_check(1)"));
-  ASSIGN_OR_RETURN(const bool has_answer, check.Step());
-  return has_answer && check.Blob(0) == "ok" ? absl::OkStatus() : absl::DataLossError(file);
-}
-
 absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust, const Opener& opener,
                         Checkup& checkup) {
   ASSIGN_OR_RETURN(const std::unique_ptr<Vault> vault,
@@ -208,7 +194,7 @@ void CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, const
   CheckKeys(profile, trust, checkup);
   checkup.Covers("database");
   if (!HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile, trust.registry()))) return;
-  if (reads_all && profile.vault_url.empty() && absl::IsDataLoss(CheckPagesOf(profile.vault_file))) {
+  if (reads_all && profile.vault_url.empty() && absl::IsDataLoss(CheckSqlitePages(profile.vault_file))) {
     return checkup.Urgent(
         "database", "vault_damaged",
         profile.vault_file + " is damaged: records may be lost, and backups fail.",

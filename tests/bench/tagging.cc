@@ -13,6 +13,7 @@
 #include "cli/network/process.h"
 #include "client/json.h"
 #include "files/atomic_file.h"
+#include "tests/bench/load.h"
 #include "tests/bench/lookup.h"
 #include "tests/bench/office.h"
 #include "tests/bench/program.h"

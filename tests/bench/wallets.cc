@@ -23,7 +23,8 @@ absl::Status MeasureWallets(const Options& /*options*/, const std::string& folde
   constexpr double kMegabyte = 1e6;
   RETURN_IF_ERROR(files::CreateDirectories(folder));
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
-  WalletSettings settings{.token_file = folder + "/tokens"};
+  WalletSettings settings;
+  settings.token_file = folder + "/tokens";
   RETURN_IF_ERROR(files::WriteFileAtomically(settings.token_file, wallet::RandomId()));
   const std::string log = folder + "/front.log";
   ASSIGN_OR_RETURN(const pid_t front,

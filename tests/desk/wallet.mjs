@@ -62,18 +62,18 @@ export class Wallet {
   }
 
   /** With the first set of claims that it has. */
-  async present({ dcql_query, client_id, nonce }, { binding = {}, withholds } = {}) {
+  async present({ dcql_query, client_id, nonce }, { binding = {}, withholds, adds } = {}) {
     const [{ claims, claim_sets = [claims.map(({ id }) => id)] }] = dcql_query.credentials;
     const own = await this.documents.getClaims(this.credential);
     const sets = claim_sets.map((ids) => claims.filter(({ id }) => ids.includes(id)).map(({ path }) => path));
     const paths = sets.find((set) => set.every((path) => path.reduce((at, name) => at?.[name], own) !== undefined));
     if (!paths) return undefined;
-    const frame = {};
+    const frame = adds ? { [adds]: true } : {};
     for (const [name, part] of paths) if (name !== withholds) frame[name] = part ? { ...frame[name], [part]: true } : true;
     return this.documents.present(this.credential, frame, { kb: { payload: { aud: client_id, nonce, iat: Math.floor(Date.now() / 1000), ...binding } } });
   }
 
-  /** Returns the presentation. `faults` has what it does otherwise than it should: `binding`, `withholds` or `presentation`. */
+  /** Returns the presentation. `faults` has what it does otherwise than it should: `binding`, `withholds`, `adds` or `presentation`. */
   async show(request, faults = {}) {
     const { params } = this.showing.parseOpenid4vpAuthorizationRequest({ authorizationRequest: request });
     const { authorizationRequestPayload } = await this.showing.resolveOpenId4vpAuthorizationRequest({ authorizationRequestPayload: params, responseMode: { type: 'direct_post' } });

@@ -74,4 +74,6 @@ test('wallets get the labels of the printed certificate', async () => {
   assert.deepEqual(display.map(({ locale }) => locale), ['en', 'th']);
   const labelOf = (name) => claims.find(({ path }) => path.join('.') === name).display[0].name;
   assert.deepEqual([labelOf('birthdate'), labelOf('father.given_name').split(':')[0]], ['Date of birth', 'Father']);
+  const labels = claims.flatMap((claim) => claim.display?.[0].name ?? []);
+  assert.deepEqual(labels, [...new Set(labels)]);
 });

@@ -107,6 +107,22 @@ test('a person with one name and no known father can do both, with a key in a di
   assert.equal((await check(wallet, `${names},sex`, { withholds: 'family_name' })).reason, 'not_as_asked');
 });
 
+test('a child with both parents fits a code, what was not asked for is dropped, and a divorce shows', async () => {
+  const wallet = await walletWith(KAN);
+  const family = ['', 'mother_', 'father_'].flatMap((person) => [`${person}family_name`, `${person}given_name`]);
+  assert.deepEqual(Object.keys((await check(wallet, family.join())).attributes), family);
+  assert.deepEqual((await check(wallet, 'birth_date', { adds: 'sex' })).attributes, { birth_date: '2024-01-12' });
+
+  const couple = { party_1_family_name: 'Ida', party_1_sex: 'F', party_2_family_name: 'Budi', party_2_sex: 'M', marriage_date: '2020-02-03', registration_date: '2020-02-03' };
+  const ends = [];
+  for (const more of [{ registration_number: 'W-1' }, { registration_number: 'W-2', dissolution_date: '2023-04-05', dissolution_kind: 'divorce' }]) {
+    writeFileSync(file('marriage'), JSON.stringify({ ...couple, ...more }));
+    office('records', 'add', file('marriage'), '--type', 'marriage', '--keep-years', '100', '--yes');
+    ends.push((await check(await walletWith(more.registration_number), 'marriage_date', {}, { type: 'marriage' })).validity);
+  }
+  assert.deepEqual(ends, ['end_not_disclosed', 'ended']);
+});
+
 test('with a request certificate, the front sees only ciphertext; a document signer is not taken for one', async () => {
   const wallet = await walletWith(KAN);
   const { profile } = signRequests();
@@ -220,7 +236,11 @@ test('a stolen signer is refused online, after a sync and on a USB stick, also w
   const { lacking, exit } = await last('signer', 'revoke', file('list'), '--yes', '--profile', registrar);
   assert.deepEqual([lacking, exit], [[`${PHL}-1`], 3]);
   symbolon('network', 'up', network.net);
-  assert.equal((await last('doctor', '--profile', registrar)).faults.filter(({ reason }) => reason === 'signer_revoked').length, 1);
+  const { faults } = await last('doctor', '--profile', registrar);
+  assert.deepEqual(faults.map(({ reason }) => reason).filter((reason) => /signer|vault/.test(reason)), ['signer_revoked']);
+  for (const command of [['records', 'offer', KAN], ['records', 'export', KAN, '--as', 'sd-jwt', '--out', file('paper')], ['signer', 'lists'], ['signer', 'renew']]) {
+    assert.equal((await last(...command, '--profile', registrar)).error.reason, 'signer_revoked');
+  }
 
   assert.deepEqual(await offline(), ['signer_revoked', 'signer_revoked', 'signer_revoked']);
   // The post's own node has missed it.
@@ -229,5 +249,5 @@ test('a stolen signer is refused online, after a sync and on a USB stick, also w
   rmSync(join(dirname(registrar), 'signer.key'));
   office('signer', 'new', '--country', 'TH');
   office('signer', 'lists');
-  assert.equal((await check(await walletWith(KAN), TWO, {}, { more: ['--linearizable'] })).reason, 'accepted');
+  assert.equal((await check(await walletWith(KAN))).reason, 'accepted');
 });

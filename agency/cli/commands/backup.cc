@@ -33,7 +33,7 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const BackupOptions& o)
   ASSIGN_OR_RETURN(const std::vector<std::string> files, RestoreBackup(o.backup, o.folder, passphrase));
   console.Good(fmt::format("{} files are back:", files.size()));
   for (const std::string& name : files) console.Line("  " + name);
-  console.Line("  next: if the node's data folder is lost, replace the node (symbolon network add-node)");
+  console.Line("  next: if the node's data folder is lost, replace the node (symbolon network replace-node)");
   console.Object({{"ok", true}, {"files", files}});
   return kOk;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "api/revoked_signer.h"
+#include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -168,6 +169,10 @@ absl::StatusOr<ExitCode> NewSigner(const Console& console, const SignerOptions& 
 
 // For the same key. Without another country, what the old certificate says stays.
 absl::StatusOr<ExitCode> RenewSigner(const Console& console, const SignerOptions& o) {
+  if (const absl::StatusOr<ClientProfile> profile = LoadProfile(o.profile); profile.ok()) {
+    absl::Status loads = office::LoadSigner(*profile).status();
+    if (ReasonOf(loads) == documents::kSignerRevoked) return loads;
+  }
   if (!o.country.empty()) {
     ASSIGN_OR_RETURN(const documents::P256Key key, documents::P256Key::ReadFile(SignerKeyOf(o).string()));
     RETURN_IF_ERROR(Certify(console, o, key));
@@ -216,6 +221,9 @@ absl::StatusOr<ExitCode> RevokeSigner(const Console& console, const SignerOption
   }
   const size_t have_it = now.trust.membership().in_force.members.size() - lacking.size();
   if (have_it == 0) return absl::UnavailableError("no node has taken the revocation");
+  office::RevokedSignersOf(profile)
+      .Take(entry, now.trust)
+      .IgnoreError();  // else it learns that from the nodes
   console.Good(
       fmt::format("the signer with the key {} is revoked at {} nodes", ToHex(key).substr(0, 16), have_it));
   if (!lacking.empty()) console.Line("  Run this again when the others are back.");

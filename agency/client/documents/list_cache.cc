@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -132,6 +133,8 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
   Kept& kept = Find(agency, uri, now_s);
   absl::StatusOr<StatusList> known =
       kept.token.empty() ? absl::NotFoundError("it is not known here") : read(kept.token);
+  // The office has probably signed another by now.
+  if (ReasonOf(known.status()) == kSignerRevoked) kept = {};
   const bool good = known.ok() && now_s - known->issued_s() <= max_age_s;
   // A clock that was set back must not keep it from asking.
   const bool just_asked = std::abs(now_s - kept.asked_s) < (good ? known->ttl_s() : kAskAgainS);

@@ -92,7 +92,8 @@ absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expec
   const std::optional<int64_t> issued = FindInteger(binding.payload, "iat");
   const int64_t clocks_differ = ledger::kClocksDifferMs / 1000;
   if (!issued || *issued > expected.now_s + clocks_differ || *issued < expected.now_s - kKeyBindingLifeS) {
-    return VcRefused("the holder has not signed just now");
+    return VcRefused(
+        "the holder has not signed just now, or the clock of the phone or of this machine is wrong");
   }
   const std::string* audience = FindString(binding.payload, "aud");
   const std::string* nonce = FindString(binding.payload, "nonce");

@@ -274,7 +274,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckWallet(const wallet::Answer& ans
   ASSIGN_OR_RETURN(CheckedPaper paper, CheckShown(*answer.presentation, options, prepared));
   AddValidity(options, paper);
   if (!paper.result.facts) return paper;
-  const identity::PresentationFacts& facts = *paper.result.facts;
+  identity::PresentationFacts& facts = *paper.result.facts;
+  answer.query.KeepAsked(facts);
   paper.holder_signed = true;
   paper.not_shown = answer.query.NotShown(facts);
   if (paper.result.answer() == identity::Answer::kNotVerified || answer.query.IsAnsweredBy(facts))

@@ -12,6 +12,8 @@
 namespace symbolon::wallet {
 namespace {
 
+constexpr char kEndOfMarriage[] = "dissolution_date";
+
 bool Shows(const identity::PresentationFacts& facts, const identity::Slot* slot) {
   return std::ranges::count(facts.attributes, slot, &identity::DisclosedAttribute::slot) > 0;
 }
@@ -23,7 +25,7 @@ absl::StatusOr<Query> Query::Of(const std::string& type, const std::vector<std::
   query.type_ = identity::FindRecordType(type);
   if (query.type_ == nullptr)
     return absl::InvalidArgumentError("name a record type to ask for, such as birth");
-  if (attributes.empty() || attributes.size() > kMostAsked)
+  if (attributes.empty() || attributes.size() - std::ranges::count(attributes, kEndOfMarriage) > kMostAsked)
     return absl::InvalidArgumentError(
         fmt::format("ask for 1 to {} attributes, and only for what you need", kMostAsked));
   for (const std::string& name : attributes) {
@@ -34,6 +36,8 @@ absl::StatusOr<Query> Query::Of(const std::string& type, const std::vector<std::
     }
     if (std::ranges::count(query.slots_, slot) == 0) query.slots_.push_back(slot);
   }
+  const identity::Slot* const end = identity::FindSlot(*query.type_, kEndOfMarriage);
+  if (end != nullptr && std::ranges::count(query.slots_, end) == 0) query.slots_.push_back(end);
   return query;
 }
 
@@ -45,8 +49,13 @@ std::vector<std::string> Query::attributes() const {
 }
 
 // The largest first, as a wallet takes the first that it can.
-std::vector<Query::Slots> Query::AcceptedSets() const {
+std::vector<Query::Slots> Query::AcceptedSets(bool is_brief) const {
   std::vector<Slots> sets = {slots_};
+  Slots lasting = slots_;
+  if (std::erase_if(lasting,
+                    [](const identity::Slot* slot) { return slot->name.starts_with("dissolution_"); }) > 0 &&
+      !lasting.empty())
+    sets.push_back(lasting);
   for (const std::string person : {"", "party_1_", "party_2_", "mother_", "father_", "spouse_"}) {
     const bool is_relative = !person.empty() && !person.starts_with("party_");
     const auto without = [&](Slots set, const std::function<bool(std::string_view)>& lacks) {
@@ -62,11 +71,12 @@ std::vector<Query::Slots> Query::AcceptedSets() const {
     };
     for (const Slots& set : std::vector(sets)) {
       const Slots no_family = without(set, is_family), no_given = without(set, is_given);
-      if (no_family != set && no_given != set) add(no_given), add(no_family);
+      if (no_family != set && no_given != set && !(is_brief && is_relative)) add(no_given), add(no_family);
     }
     if (!is_relative) continue;
     for (const Slots& set : std::vector(sets)) {
-      add(without(set, [&](std::string_view name) { return !is_family(name) && !is_given(name); }));
+      if (!is_brief)
+        add(without(set, [&](std::string_view name) { return !is_family(name) && !is_given(name); }));
       add(without(set, [](std::string_view) { return true; }));
     }
   }
@@ -74,12 +84,12 @@ std::vector<Query::Slots> Query::AcceptedSets() const {
   return sets;
 }
 
-documents::Json Query::Dcql() const {
+documents::Json Query::Dcql(bool is_brief) const {
   using documents::Json;
   const auto id_of = [&](const identity::Slot* slot) {
     return std::string(1, static_cast<char>('a' + (std::ranges::find(slots_, slot) - slots_.begin())));
   };
-  const std::vector<Slots> sets = AcceptedSets();
+  const std::vector<Slots> sets = AcceptedSets(is_brief);
   Json query = {{"id", kQueryId},
                 {"format", documents::kCredentialTyp},
                 {"meta", {{"vct_values", Json::array({documents::CredentialType(*type_)})}}}};
@@ -102,8 +112,13 @@ std::vector<std::string> Query::NotShown(const identity::PresentationFacts& fact
   return names;
 }
 
+void Query::KeepAsked(identity::PresentationFacts& facts) const {
+  std::erase_if(facts.attributes, [&](const auto& one) { return std::ranges::count(slots_, one.slot) == 0; });
+  facts.other_claims.clear();
+}
+
 bool Query::IsAnsweredBy(const identity::PresentationFacts& facts) const {
-  return std::ranges::any_of(AcceptedSets(), [&](const Slots& set) {
+  return std::ranges::any_of(AcceptedSets(/*is_brief=*/false), [&](const Slots& set) {
     return std::ranges::all_of(set, [&](const identity::Slot* slot) { return Shows(facts, slot); });
   });
 }

@@ -15,7 +15,7 @@ inline constexpr char kQueryId[] = "record";
 inline constexpr size_t kMostAsked = 12;
 
 // A record may lack one of a person's two names, and relatives. A wallet shows nothing unless it has all that a query demands,
-// so these may be left out. All else must be shown.
+// so these may be left out. All else must be shown. Of a marriage it also asks for the end, if there is one.
 class Query {
  public:
   // InvalidArgument for an unknown type or attribute, and for too few or too many.
@@ -23,15 +23,18 @@ class Query {
 
   const identity::RecordType& type() const { return *type_; }
   std::vector<std::string> attributes() const;
-  documents::Json Dcql() const;
+  // `is_brief`: a relative is shown with all that was asked, or not at all.
+  documents::Json Dcql(bool is_brief = false) const;
 
   // Those that were asked for, and that the facts lack.
   std::vector<std::string> NotShown(const identity::PresentationFacts& facts) const;
+  // Drops what a wallet has shown unasked.
+  void KeepAsked(identity::PresentationFacts& facts) const;
   bool IsAnsweredBy(const identity::PresentationFacts& facts) const;
 
  private:
   using Slots = std::vector<const identity::Slot*>;
-  std::vector<Slots> AcceptedSets() const;
+  std::vector<Slots> AcceptedSets(bool is_brief) const;
 
   const identity::RecordType* type_ = nullptr;
   Slots slots_;

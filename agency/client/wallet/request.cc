@@ -100,14 +100,17 @@ absl::StatusOr<Invitation> AskWallet(const WalletSettings& settings, const Query
   Json ticket = {{"id", id}, {"nonce", nonce}, {"type", query.type().name}, {"ask", query.attributes()}};
   Json session = {{"id", id}};
   if (settings.request_certificate_file.empty()) {
-    parameters = http::FormOf({{"client_id", client_id},
-                               {"response_type", "vp_token"},
-                               {"response_mode", "direct_post"},
-                               {"response_uri", response_uri},
-                               {"nonce", nonce},
-                               {"dcql_query", query.Dcql().dump()},
-                               {"client_metadata", metadata.dump()}},
-                              kPlainInCodes);
+    for (const bool is_brief : {false, true}) {
+      parameters = http::FormOf({{"client_id", client_id},
+                                 {"response_type", "vp_token"},
+                                 {"response_mode", "direct_post"},
+                                 {"response_uri", response_uri},
+                                 {"nonce", nonce},
+                                 {"dcql_query", query.Dcql(is_brief).dump()},
+                                 {"client_metadata", metadata.dump()}},
+                                kPlainInCodes);
+      if (parameters.size() <= kLongestCode) break;
+    }
   } else {
     ASSIGN_OR_RETURN(const RequestSigner signer, LoadRequestSigner(settings));
     client_id = signer.client_id;

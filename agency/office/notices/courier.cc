@@ -13,7 +13,6 @@
 #include "base/text_encoding.h"
 #include "client/connect.h"
 #include "client/documents/jwt.h"
-#include "client/documents/list_cache.h"
 #include "client/files.h"
 #include "client/offices/ownership.h"
 #include "client/offline/sync_lists.h"
@@ -80,7 +79,7 @@ Courier::Courier(ClientProfile profile, Vault& vault, documents::DocumentSigner 
       signer_(std::move(signer)),
       trust_(std::move(trust)),
       client_(std::move(client)),
-      revoked_(documents::ListsBeside(profile_.members_file)) {}
+      revoked_(RevokedSignersOf(profile_)) {}
 
 absl::StatusOr<Courier> Courier::Open(const ClientProfile& profile, Vault& vault) {
   ASSIGN_OR_RETURN(documents::DocumentSigner signer, LoadSigner(profile));

@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "api/status_list_numbers.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "client/documents/list_cache.h"
 #include "client/files.h"
 #include "client/offices/ownership.h"
 #include "files/atomic_file.h"
@@ -82,9 +84,25 @@ documents::StatusReference StatusOfRecord(const Vault& vault, uint64_t id, const
   return {AddressOf(owner.lists, place.list), place.index};
 }
 
+documents::RevokedSigners RevokedSignersOf(const ClientProfile& profile) {
+  return documents::RevokedSigners(documents::ListsBeside(profile.members_file));
+}
+
 absl::StatusOr<documents::DocumentSigner> LoadSigner(const ClientProfile& profile) {
-  return documents::DocumentSigner::Load(BesideProfile(profile, "signer.key"),
-                                         BesideProfile(profile, "signer.crt"));
+  absl::StatusOr<documents::DocumentSigner> signer = documents::DocumentSigner::Load(
+      BesideProfile(profile, "signer.key"), BesideProfile(profile, "signer.crt"));
+  if (absl::IsNotFound(signer.status()))
+    return Annotate(signer.status(), "the office needs a document signer (symbolon signer new)");
+  RETURN_IF_ERROR(signer.status());
+  ASSIGN_OR_RETURN(const documents::SignerIdentity own,
+                   documents::ReadSignerCertificate(signer->certificate()));
+  ASSIGN_OR_RETURN(const Digest key, documents::SpkiDigestOf(own.key));
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  if (!RevokedSignersOf(profile).Has({own.agency, key}, trust)) return signer;
+  return WithReason(
+      absl::FailedPreconditionError(
+          "the office's document signer was revoked: move signer.key away, and run: symbolon signer new"),
+      documents::kSignerRevoked);
 }
 
 absl::StatusOr<bool> HasDueLists(const ClientProfile& profile, Vault& vault) {

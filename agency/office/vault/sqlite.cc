@@ -271,6 +271,14 @@ absl::StatusOr<std::vector<std::string>> SqliteTables(Database& database) {
   }
 }
 
+// The quick check of SQLite 3.40 finds false NULLs in a table without rowid whose key has another order than its columns.
+absl::Status CheckSqlitePages(const std::string& file) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<Database> database, OpenSqlite(file, /*create=*/false));
+  ASSIGN_OR_RETURN(Statement check, database->Use("PRAGMA integrity_check(1)"));
+  ASSIGN_OR_RETURN(const bool has_answer, check.Step());
+  return has_answer && check.Blob(0) == "ok" ? absl::OkStatus() : absl::DataLossError(file);
+}
+
 absl::Status FreezeSqlite(Database& database) {
   for (const auto& [change, table] : {std::pair("INSERT", "log"),
                                       {"INSERT", "batches"},

@@ -16,6 +16,9 @@ absl::StatusOr<std::unique_ptr<Database>> OpenSqlite(const std::string& file, bo
 // For this connection alone, in a temporary file without a name. Nothing of it is synced.
 absl::StatusOr<std::unique_ptr<Database>> OpenTemporarySqlite();
 
+// Reads the whole file. DataLoss: it is damaged.
+absl::Status CheckSqlitePages(const std::string& file);
+
 // Writes all of it into an empty file.
 absl::Status CopySqlite(Database& database, const std::string& file);
 absl::StatusOr<std::vector<std::string>> SqliteTables(Database& database);

@@ -25,7 +25,8 @@ struct DocumentParts {
 // FailedPrecondition: the office has no address for its lists, or the record has expired.
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, uint64_t id);
 
-// Verifiers want a list of the last day. This signs each anew after twelve hours. It does nothing while `open` finds no vault, or
+// Verifiers want a list of the last day. This signs each anew after twelve hours, and hands over those that a node
+// has missed. It does nothing while `open` finds no vault, or
 // needs a passphrase.
 Chore::Work StatusListsChore(std::string profile_file, ActQueue::OpenVault open);
 

@@ -13,6 +13,7 @@
 #include "base/status_macros.h"
 #include "client/documents/sd_jwt_vc.h"
 #include "client/files.h"
+#include "client/offline/sync_lists.h"
 #include "http/form.h"
 #include "office/publish/publish_lists.h"
 #include "office/vault/approvals.h"
@@ -42,6 +43,8 @@ class OfferErrand final : public Errand {
       return WithReason(absl::FailedPreconditionError("this record is revoked, replaced or suspended"),
                         "record_not_valid");
     }
+    if (documents::RevokedSigners revoked = RevokedSignersOf(registrar.profile()); revoked.IsDue())
+      offline::LearnRevokedSigners(registrar.profile(), registrar.trust(), revoked);
     RETURN_IF_ERROR(vault.MarkListDue(id_, NowMs() - kHourMs));
     return Decided();
   }

@@ -56,7 +56,7 @@ export function next(result: Json): string {
   if (result.bad_file) return '';
   if (result.successor && result.successor.status !== 'valid') return t(`next.successor_${result.successor.status}` as Key);
   const died = result.answer === 'verified' && result.record_type === 'death';
-  const key = `next.${died ? 'death' : reasonOf(result)}`;
+  const key = `next.${died ? 'death' : result.answer === 'verified' && result.holder_signed ? 'wallet' : reasonOf(result)}`;
   return hasWords(key) ? t(key) : word('next', result.answer);
 }
 

@@ -40,6 +40,9 @@ const saidAs = (value: string) => (value === 'true' ? t('yes') : value === 'fals
 /** A fingerprint, or the machine-readable lines. */
 export const isCode = (value: string) => /[0-9A-Fa-f]{32}|[0-9A-Z<]{30}/.test(value);
 
+// Without their heading, these would seem to be the holder's own.
+const OF_SOMEBODY = /^(mother|father|spouse|party)_/;
+
 /** What a record says, in the words and the order of its printed certificate. */
 export function Attributes({ type, of }: { type: string; of: Record<string, Json> }) {
   const sections = useWords(type, of);
@@ -47,7 +50,7 @@ export function Attributes({ type, of }: { type: string; of: Record<string, Json
     <>
       {sections.map(({ heading, rows }) => (
         <div class="attributes" key={heading}>
-          {sections.length > 1 && heading && <p class="whose">{heading}</p>}
+          {(sections.length > 1 || OF_SOMEBODY.test(rows[0].attributes[0])) && heading && <p class="whose">{heading}</p>}
           <dl aria-label={heading || undefined}>
             {rows.map(({ label, value, in_english }) => (
               <div key={label}>
