@@ -114,9 +114,7 @@ absl::Status CheckBackup(Vault& vault, Checkup& checkup) {
 absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& registry, Vault& vault,
                         Checkup& checkup) {
   const ledger::Agency* const agency = registry.FindAgency(profile.agency);
-  if (agency == nullptr || profile.status_lists_url.empty() || !files::FileExists(SignerCertificate(profile)))
-    return absl::OkStatus();
-  checkup.Covers("status_lists");
+  if (agency == nullptr) return absl::OkStatus();
   const auto fault = [&](bool urgent, const char* reason, std::string what) {
     checkup.Add({"status_lists", {urgent, std::move(what), "symbolon signer lists", reason}});
   };
@@ -128,6 +126,17 @@ absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& re
     for (const auto& [number, token] : *lists)
       (*served)[number] = std::max((*served)[number], offline::SigningTimeOfList(token));
   }
+  if (profile.status_lists_url.empty() || !files::FileExists(SignerCertificate(profile))) {
+    if (served && served->contains(api::FirstListOf(OfficeOf(profile)))) {
+      checkup.Later("status_lists", "lists_abandoned",
+                    "This office has issued credentials or seals, but now lacks a signer or `status_lists`. "
+                    "So their status does not follow its records.",
+                    "Give the profile both (docs/guides/wallets.md). If the old signer was stolen: symbolon "
+                    "signer revoke");
+    }
+    return absl::OkStatus();
+  }
+  checkup.Covers("status_lists");
   ASSIGN_OR_RETURN(const auto lists, vault.SignedLists());
   bool is_due = false, is_missing = false;
   int64_t left_s = documents::kStatusListLifeS;

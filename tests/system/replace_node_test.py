@@ -23,10 +23,13 @@ class ReplaceNode(unittest.TestCase):
         net.must('signer', 'new', *registrar)
         net.must('signer', 'lists', *registrar)
         self.status_list = self.served()
+        other = net.profile('PHL-PSA', 'registrar')
+        net.must('signer', 'new', '--profile', other)
+        self.revoked = net.must('signer', 'revoke', other.with_name('signer.crt'), '--yes', '--profile', other)['key']
         self.look_up()
 
-    def served(self):
-        with urllib.request.urlopen(f'{self.web}/statuslists/0') as answer:
+    def served(self, name='0'):
+        with urllib.request.urlopen(f'{self.web}/statuslists/{name}') as answer:
             return answer.read()
 
     def look_up(self):
@@ -40,6 +43,7 @@ class ReplaceNode(unittest.TestCase):
         net = self.net
         self.assertEqual((done['done'], done['status_lists']), (True, 1))
         self.assertEqual(self.served(), self.status_list)
+        self.assertIn(self.revoked, self.served('revoked').decode())
         self.look_up()
         net.must('member', 'trust', '--profile', net.profile(THA, 'auditor'), '--out', net.folder / 'trust.json')
         journal = net.must('journal', 'verify', done['journal'], '--trust', net.folder / 'trust.json')

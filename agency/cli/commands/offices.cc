@@ -316,6 +316,7 @@ absl::StatusOr<ExitCode> StopOneOffice(const Console& console, const OfficesOpti
   Json says = TellDecision(console, admin, decision, "");
   if (decision.proposal.empty())
     console.Good(fmt::format("office {}, {}, is stopped", office.number, office.name));
+  console.Line("  This does not end its document signer. If that was stolen: symbolon signer revoke");
   says.update({{"office", office.number}, {"name", office.name}, {"stopped", decision.proposal.empty()}});
   console.Object(says);
   return decision.proposal.empty() ? kOk : kNotVerified;

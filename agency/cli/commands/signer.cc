@@ -127,7 +127,8 @@ absl::StatusOr<ExitCode> RequestSigner(const Console& console, const SignerOptio
   const std::string file = SignerKeyOf(o).replace_extension(".request");
   RETURN_IF_ERROR(WriteOfficeRequest(file, request));
   console.Good("the request is " + file);
-  console.Line("  next: the agency runs: symbolon signer certify signer.request --out signer.crt");
+  console.Line(
+      "  next: the agency runs: symbolon signer certify signer.request --out signer.crt --profile REGISTRAR");
   console.Line("  then: put that file beside the profile");
   console.Object({{"ok", true}, {"request", file}});
   return kOk;
@@ -227,7 +228,9 @@ absl::StatusOr<ExitCode> RevokeSigner(const Console& console, const SignerOption
   console.Good(
       fmt::format("the signer with the key {} is revoked at {} nodes", ToHex(key).substr(0, 16), have_it));
   if (!lacking.empty()) console.Line("  Run this again when the others are back.");
-  console.Line("  next: move signer.key away, and run `symbolon signer new` and `symbolon signer lists`");
+  console.Line(
+      "  next: the office moves signer.key away, gets another (symbolon signer new, or request), and runs: "
+      "symbolon signer lists");
   console.Object({{"ok", lacking.empty()}, {"key", ToHex(key)}, {"nodes", have_it}, {"lacking", nodes}});
   return lacking.empty() ? kOk : kNotChecked;
 }

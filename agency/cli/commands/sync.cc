@@ -223,7 +223,7 @@ void AddSync(CLI::App& app, Context& context) {
                       "profile's desk)");
   command->add_option(
       "--from", o->from,
-      "Import a directory that sync has written, or read the web port of a node or mirror (a URL)");
+      "Import a directory that sync has written, or read the HTTP port of a node or mirror (a URL)");
   command
       ->add_option("--status-list", o->lists,
                    "URL of a status list that no node gives, to be kept from now on; repeatable")
@@ -254,7 +254,7 @@ void AddSite(CLI::App& app, Context& context) {
   command->add_option("--profile", o->profile,
                       "Client profile (default: client.toml; not needed with --from)");
   command->add_option("--from", o->from,
-                      "As for sync: a directory, or the web port of a node or mirror (a URL)");
+                      "As for sync: a directory, or the HTTP port of a node or mirror (a URL)");
   AddPostPolicy(*command, *policy);
   // The page asks no node, and always judges by the snapshot.
   for (const char* const name : {"--distrust", "--by-snapshot"})

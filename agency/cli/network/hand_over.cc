@@ -180,14 +180,23 @@ absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& n
   size_t taken = 0;
   for (const auto& [number, token] : lists) {
     const Path file = next.data / api::StatusListFile(number);
-    if (files::FileExists(file) &&
-        offline::SigningTimeOfList(files::ReadWholeFile(file, api::kMaxStatusListBytes).value_or("")) >=
-            offline::SigningTimeOfList(token))
+    if (offline::SigningTimeOfList(files::ReadWholeFile(file, api::kMaxStatusListBytes).value_or("")) >=
+        offline::SigningTimeOfList(token))
       continue;
     RETURN_IF_ERROR(WriteForNode(next, file, token));
     ++taken;
   }
   return taken;
+}
+
+absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own_operator,
+                                 const ledger::Trust& trust) {
+  const auto entries = offline::RevokedSignersAtNodes(own_operator, trust);
+  if (!entries)
+    return absl::UnavailableError("no node says which document signers are revoked: run this again");
+  for (const auto& [number, entry] : *entries)
+    RETURN_IF_ERROR(WriteForNode(next, next.data / api::StatusListFile(number), entry));
+  return absl::OkStatus();
 }
 
 absl::Status ArchiveJournal(const NodePlace& old, const ledger::Genesis& genesis, const Path& auditor_profile,

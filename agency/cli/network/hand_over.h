@@ -31,7 +31,11 @@ absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePlace& 
 absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& next,
                                         const ClientProfile& own_operator);
 
-// Likewise, as an export in `out`. NotFound: the node had none.
+// From all other nodes.
+absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own_operator,
+                                 const ledger::Trust& trust);
+
+// As the status lists, as an export in `out`. NotFound: the node had none.
 absl::Status ArchiveJournal(const NodePlace& old, const ledger::Genesis& genesis, const Path& auditor_profile,
                             const Path& out);
 

@@ -297,6 +297,7 @@ class Replacement {
   // What is lost does not stop it: the old node may be gone for good.
   absl::Status Finish() {
     if (!old_.folder.empty() && RunsIn(old_.folder)) RETURN_IF_ERROR(StopIn(old_.folder));
+    RETURN_IF_ERROR(CarryRevokedSigners(next_, profile_, now_.trust));
     // An old copy has lists that call revoked documents valid.
     const auto lists = is_old_copy_ ? absl::FailedPreconditionError("it ran on an old copy")
                                     : CarryStatusLists(old_, next_, profile_);

@@ -207,7 +207,7 @@ absl::StatusOr<Bytes> GetFromWeb(http::Connection& web, const std::string& url, 
   if (status == 416) return absl::OutOfRangeError(what);
   if (status == 404 && name.starts_with("status/")) return NoSnapshotServed();
   return status >= 500 ? absl::UnavailableError(what)
-                       : absl::InvalidArgumentError(what + ": name the web port of a node or mirror");
+                       : absl::InvalidArgumentError(what + ": name the HTTP port of a node or mirror");
 }
 
 // The files are judged by all that the post knows. So a bundle that leaves out a change of voters cannot bring their keys back.

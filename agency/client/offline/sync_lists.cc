@@ -90,17 +90,31 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profi
   return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");
 }
 
-void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
-                         documents::RevokedSigners& known) {
+std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,
+                                                               const ledger::Trust& trust) {
+  const api::AgencyAuthorities authorities = documents::Issuers(trust).History();
+  std::map<uint64_t, Bytes> genuine;
   bool has_answer = false;
   for (auto& [agency, answer] :
        AskAllForLists(profile, trust, api::kFirstRevokedSigner, /*timeout_ms=*/3000)) {
     const auto entries = answer.get();
     has_answer = has_answer || entries.ok() || absl::IsUnimplemented(entries.status());
     if (!entries.ok()) continue;
-    for (const auto& [number, entry] : *entries) known.Take(entry, trust).IgnoreError();
+    for (const auto& [number, entry] : *entries) {
+      if (genuine.contains(number)) continue;
+      if (const auto signer = api::ReadRevokedSigner(entry, authorities); signer.ok())
+        genuine[signer->Number()] = entry;
+    }
   }
-  if (has_answer) known.NoteAsked();
+  return has_answer ? std::optional(genuine) : std::nullopt;
+}
+
+void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
+                         documents::RevokedSigners& known) {
+  const auto entries = RevokedSignersAtNodes(profile, trust);
+  if (!entries) return;
+  for (const auto& [number, entry] : *entries) known.Take(entry, trust).IgnoreError();
+  known.NoteAsked();
 }
 
 std::map<std::string, absl::Status> SpreadRevokedSigner(const ClientProfile& profile,

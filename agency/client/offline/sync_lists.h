@@ -6,6 +6,7 @@
 #include <absl/time/time.h>
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,7 +29,10 @@ struct ListSources {
 // All that one node has from this number on, by their numbers. Nothing is verified.
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
                                                       uint64_t first = 0, int timeout_ms = 10'000);
-// Asks all nodes, so that none can hide one. It waits three seconds for those that are away.
+// The genuine entries by their numbers. It asks all nodes, so that none can hide one, and waits three seconds for those that are
+// away. Nothing: none has answered.
+std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,
+                                                               const ledger::Trust& trust);
 void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
                          documents::RevokedSigners& known);
 // Hands the entry to all nodes. Returns those that lack it, and why.

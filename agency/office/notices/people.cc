@@ -15,7 +15,7 @@ namespace {
 
 using NameParts = std::vector<Bytes>;
 
-NameParts InOrder(NameParts first, const NameParts& second) {
+NameParts Concatenated(NameParts first, const NameParts& second) {
   first.insert(first.end(), second.begin(), second.end());
   return first;
 }
@@ -26,8 +26,8 @@ Bytes Joined(const NameParts& words) {
 
 // MINH ANH is MINHANH, the two names may be swapped, and a middle name may be missing.
 bool IsSameSpelling(const NamedPerson::Spelling& a, const NamedPerson::Spelling& b) {
-  NameParts fewer = InOrder(a.family, a.given), more = InOrder(b.family, b.given);
-  if (Joined(fewer) == Joined(more) || Joined(fewer) == Joined(InOrder(b.given, b.family))) return true;
+  NameParts fewer = Concatenated(a.family, a.given), more = Concatenated(b.family, b.given);
+  if (Joined(fewer) == Joined(more) || Joined(fewer) == Joined(Concatenated(b.given, b.family))) return true;
   if (fewer.size() > more.size()) std::swap(fewer, more);
   std::ranges::sort(fewer);
   std::ranges::sort(more);
@@ -35,13 +35,13 @@ bool IsSameSpelling(const NamedPerson::Spelling& a, const NamedPerson::Spelling&
 }
 
 bool ShareAWord(const NamedPerson::Spelling& a, const NamedPerson::Spelling& b) {
-  const NameParts one = InOrder(a.family, a.given), other = InOrder(b.family, b.given);
+  const NameParts one = Concatenated(a.family, a.given), other = Concatenated(b.family, b.given);
   return std::ranges::find_first_of(one, other) != one.end();
 }
 
 bool HaveSameScripts(const NamedPerson::Spelling& a, const NamedPerson::Spelling& b) {
-  return identity::ScriptsOf(Joined(InOrder(a.family, a.given))) ==
-         identity::ScriptsOf(Joined(InOrder(b.family, b.given)));
+  return identity::ScriptsOf(Joined(Concatenated(a.family, a.given))) ==
+         identity::ScriptsOf(Joined(Concatenated(b.family, b.given)));
 }
 
 bool AnyNames(const NamedPerson& a, const NamedPerson& b,
@@ -138,7 +138,7 @@ std::vector<std::string> SearchesFor(const identity::Record& death, ByteView pas
   const NameParts family = identity::FoldedWords(death.Get("family_name_latin")),
                   given = identity::FoldedWords(death.Get("given_name_latin"));
   const auto add = [&](const NameParts& words) { all.push_back(fmt::format("{}", fmt::join(words, " "))); };
-  const NameParts words = InOrder(family, given);
+  const NameParts words = Concatenated(family, given);
   add(words);
   // The vault finds whole words, so two may be one there, one may be two, and one may be missing.
   for (size_t i = 0; i < words.size(); ++i) {
