@@ -42,7 +42,8 @@ double GroupOperationsOnAllCores(uint64_t tags) {
 }  // namespace
 
 absl::Status MeasureTagging(const Options& options, const std::string& folder, Report& report) {
-  const uint64_t rows = options.rows;
+  const uint64_t rows =
+      std::min<uint64_t>(options.rows, 100'000);  // a million would take a quarter of an hour
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   const std::string &plain = network->agencies()[0], &later = network->agencies()[1],
