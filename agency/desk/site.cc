@@ -144,7 +144,7 @@ absl::Status WriteSitePage(const Path& folder, Json settings) {
 absl::Status CheckUnused(const std::string& folder) {
   for (const std::string& name : NamesIn(folder)) {
     const bool is_of_post = std::ranges::count(kSiteData, name) + std::ranges::count(kPostMemory, name) > 0;
-    if (is_of_post || name.starts_with('.') || files::IsUnfinished(name)) continue;
+    if (is_of_post || name == "statuslists" || name.starts_with('.') || files::IsUnfinished(name)) continue;
     return absl::FailedPreconditionError(fmt::format(
         "{} has other files, such as {}: the site needs a directory of its own, because all of it is public",
         folder, name));

@@ -10,6 +10,7 @@ from network import BIN, symbolon
 STEPS = {'network_init', 'network_up', 'publish', 'publish_again', 'verify', 'lookup_permitted', 'lookup', 'lookup_other',
          'certificate', 'tamper_value', 'tamper_salt', 'tamper_receipt', 'tamper_proof', 'revoke', 'revoked_everywhere',
          'leader_killed', 'none_lost_none_twice', 'catch_up', 'snapshot', 'offline_valid', 'offline_revoked',
+         'notice', 'before_confirmation', 'deceased', 'deceased_offline',
          'audit', 'flip', 'audit_finds_damage', 'repair', 'end'}
 
 

@@ -159,7 +159,7 @@ class WithOldFolder(unittest.TestCase):
 
 class OldFiles(WithOldFolder):
     def assert_named(self, what, text):
-        self.assertRegex(text, f'this is {what} of format 0 .*compatibility.md#format-0')
+        self.assertRegex(text, f'this is {what} of format 0 .*upgrading.md#format-0')
 
     def test_each_is_named(self):
         old, network = self.old, self.old / 'network'

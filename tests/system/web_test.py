@@ -118,7 +118,7 @@ class WebTest(unittest.TestCase):
 
             self.assertEqual(network.records('THA-DOPA', 'revoke', number, '--yes').code, 0)
             network.must('signer', 'lists', '--profile', registrar)
-            (kept,) = (desk.parent / 'statuslists').iterdir()
+            (kept,) = (file for file in (desk.parent / 'statuslists').iterdir() if file.name != 'asked')
             an_hour_ago = time.time() - 3601
             os.utime(kept, (an_hour_ago, an_hour_ago))
             self.assertEqual(check(seal, 1, 'revoked')['attributes']['given_name_latin'], 'KAN')

@@ -57,7 +57,9 @@ absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documen
       if (!has_ended) outcome.Update(taken);
     }
   }
-  if (has_answer) cache.revoked().NoteAsked();
+  // Only a verifier with this profile would ask again.
+  if (has_answer && documents::ListsBeside(post.profile) == documents::ListsBeside(post.bundle))
+    cache.revoked().NoteAsked();
   absl::Status first;
   for (const auto& [agency, outcome] : outcomes) first.Update(Annotate(outcome, agency));
   return first;
