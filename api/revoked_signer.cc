@@ -72,7 +72,7 @@ std::vector<Bytes> RevokedSignersIn(ByteView page) {
 }
 
 absl::StatusOr<RevokedSigner> ReadRevokedSigner(ByteView entry, const AgencyAuthorities& authorities) {
-  const absl::Status malformed = absl::InvalidArgumentError("this is no revocation of a document signer");
+  absl::Status malformed = absl::InvalidArgumentError("this is no revocation of a document signer");
   if (entry.size() > kMaxRevokedSignerBytes) return malformed;
   const std::vector<std::string> parts = absl::StrSplit(std::string(entry), ':');
   if (parts.size() != 4 || parts[0] != labels::kRevokedSigner) return malformed;

@@ -154,16 +154,15 @@ void CheckNodes(const ClientProfile& profile, const std::vector<NodeHead>& heads
       checkup.Add({"nodes",
                    {is_own && node.kind == ledger::NodeKind::kVoter,
                     fmt::format("{} does not answer: {}.", node.name, std::string(status.message())),
-                    ask +
-                        "Start it (systemctl start symbolon-node, or symbolon network up DIR). If it is "
-                        "lost: " +
-                        replace,
+                    fmt::format("{}Start it (systemctl start symbolon-node, or symbolon network up DIR). "
+                                "If it is lost: {}",
+                                ask, replace),
                     "node_away"}});
     } else if (std::ranges::any_of(heads, says_old)) {
       if (!checkup.Has(is_own ? "old_copy" : "peer_old_copy"))
         checkup.Add({"nodes",
-                     {is_own, node.name + " runs on an old copy of its data.", ask + "Replace it: " + replace,
-                      "node_old_copy"}});
+                     {is_own, node.name + " runs on an old copy of its data.",
+                      fmt::format("{}Replace it: {}", ask, replace), "node_old_copy"}});
     } else if (time_ms + kBehindMs < newest.time_ms) {
       checkup.Later(
           "nodes", "node_behind",

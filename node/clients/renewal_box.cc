@@ -1,5 +1,7 @@
 #include "node/clients/renewal_box.h"
 
+#include <absl/strings/str_cat.h>
+
 #include <map>
 #include <utility>
 
@@ -55,7 +57,7 @@ absl::StatusOr<std::string> RenewalBox::Renew(const api::Caller& caller, const D
   storage::Disk& disk = *context_->options.disk;
   const std::string folder = FolderOf(caller.agency), stem = folder + "/" + ToHex(key);
   const std::lock_guard lock(files_);
-  const std::string waiting = disk.Read(stem + kAnswered, api::kMaxRenewalBytes).value_or("");
+  std::string waiting = disk.Read(stem + kAnswered, api::kMaxRenewalBytes).value_or("");
   if (api::CheckRenewed(waiting, renewal.certificate, present, NowSeconds()).ok()) return waiting;
   if (const auto asked = ReadRequest(stem + kAsked); asked && asked->certificate == renewal.certificate)
     return "";
@@ -79,12 +81,13 @@ absl::StatusOr<std::vector<api::Renewal>> RenewalBox::List(const api::Caller& ca
   std::multimap<int64_t, api::Renewal> by_end;
   for (const std::string& name : disk.List(folder).value_or(std::vector<std::string>())) {
     if (!name.ends_with(kAsked)) continue;
-    std::optional<api::Renewal> asked = ReadRequest(folder + "/" + name);
+    const std::string file = absl::StrCat(folder, "/", name);
+    std::optional<api::Renewal> asked = ReadRequest(file);
     if (asked && IsAdmitted(asked->certificate, caller.agency)) {
       const int64_t end = api::CertificateExpiry(asked->certificate).value_or(0);
       by_end.emplace(end, *std::move(asked));
     } else {
-      RETURN_IF_ERROR(disk.Remove(folder + "/" + name));
+      RETURN_IF_ERROR(disk.Remove(file));
     }
   }
   size_t bytes = 0;

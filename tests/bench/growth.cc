@@ -32,10 +32,6 @@ constexpr int kVerifiers = 8;
 constexpr uint64_t kTimesSmaller = 50;
 constexpr std::chrono::minutes kLongestStart{10};
 
-double SecondsSince(Clock::time_point begin) {
-  return std::chrono::duration<double>(Clock::now() - begin).count();
-}
-
 // gRPC would back off after a refusal, and so wait longer than the node takes.
 bool Listens(const std::string& address) {
   sockaddr_in to = {};

@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -12,6 +13,10 @@ namespace symbolon::bench {
 
 // The n-th request (from 0) of one client. An error ends the whole load.
 using Client = std::function<absl::Status(uint64_t n)>;
+
+inline double SecondsSince(std::chrono::steady_clock::time_point start) {
+  return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+}
 
 struct Load {
   uint64_t requests = 0;

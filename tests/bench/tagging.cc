@@ -25,10 +25,6 @@ namespace {
 // The default profiles that need no province. The table has none, so it gets random tags of the other two.
 constexpr const char* kTaggedBy[] = {"no_place", "short_name", "name_set", "one_family_name"};
 
-double SecondsSince(std::chrono::steady_clock::time_point start) {
-  return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
-}
-
 // By the wall clock, so that what the cores take from each other counts.
 double GroupOperationsOnAllCores(uint64_t tags) {
   const unsigned cores = std::max(1U, std::thread::hardware_concurrency());

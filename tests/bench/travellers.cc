@@ -8,6 +8,7 @@
 #include "cli/commands/program.h"
 #include "client/verify/paper_checker.h"
 #include "files/atomic_file.h"
+#include "tests/bench/load.h"
 #include "tests/bench/symbolon_network.h"
 
 namespace symbolon::bench {
@@ -103,10 +104,6 @@ absl::Status IssuePassports(const std::string& folder, const std::string& state)
           .status());
   RETURN_IF_ERROR(RunSymbolon({"publish", table, "--mapping=" + mapping, "--yes", profile}).status());
   return RunSymbolon({"records", "revoke", PassportNumber(0), "--yes", profile}).status();
-}
-
-double SecondsSince(std::chrono::steady_clock::time_point start) {
-  return std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
 }
 
 absl::StatusOr<double> OneByOne(const std::string& profile, const std::vector<passports::Passport>& aboard) {

@@ -263,7 +263,7 @@ class Replacement {
     }
     if (!copies.empty()) RETURN_IF_ERROR(WriteAdmissionFile(file, proposal));
     ASSIGN_OR_RETURN(const Json shown, DescribeAdmission(proposal, now_.trust.genesis(), &now_.trust));
-    if (shown["problem"] != "") {
+    if (!shown.value("problem", "").empty()) {
       console_.Doubtful("another decision came first, so the proposal is made anew");
       RETURN_IF_ERROR(Propose());
       return Decide({});

@@ -13,8 +13,7 @@ constexpr std::string_view kDidJwk = "did:jwk:";
 
 absl::StatusOr<P256Key> ReadDidJwk(std::string_view url) {
   constexpr size_t kLongest = 1024;
-  const absl::Status refused =
-      absl::InvalidArgumentError("the holder's key is not a public key in a did:jwk URL");
+  absl::Status refused = absl::InvalidArgumentError("the holder's key is not a public key in a did:jwk URL");
   if (url.ends_with("#0")) url.remove_suffix(2);
   if (!url.starts_with(kDidJwk) || url.size() > kLongest) return refused;
   url.remove_prefix(kDidJwk.size());

@@ -44,8 +44,7 @@ absl::StatusOr<ShownNotice> NoticeDecisions::Read(uint64_t id) {
   if (!is_concerned && !shown.notice.record)
     return WithReason(absl::NotFoundError(fmt::format("notice {} is for other offices", id)),
                       "no_such_notice");
-  const absl::Status may_show =
-      shown.notice.record ? vault_.CheckMayShow(*shown.notice.record) : absl::OkStatus();
+  absl::Status may_show = shown.notice.record ? vault_.CheckMayShow(*shown.notice.record) : absl::OkStatus();
   if (!may_show.ok() && marks.empty()) return may_show;
   if (!may_show.ok()) return shown;  // what it has suspended can still be reinstated
   ASSIGN_OR_RETURN(shown.event, inbox_.EventOf(shown.notice));

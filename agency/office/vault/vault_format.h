@@ -30,13 +30,15 @@ absl::StatusOr<bool> HasAllTables(Database& database);
 // Leaves a higher format as it is.
 absl::Status RaiseFormat(Database& database, uint64_t format);
 
+inline constexpr char kForgetDecidedNotices[] =
+    "UPDATE notices SET content = NULL WHERE keep_until <= ? AND content IS NOT NULL "
+    "AND id NOT IN (SELECT notice FROM notice_tasks)";
+
 // Refused rows and lapsed requests stay for 30 days, and possible duplicates and the counts of clerks' acts for 90. A partner's
 // notice says how long it stays once it is decided. The parameter is the time.
 inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 2592000000)",
     "DELETE FROM lapsed WHERE time <= ? - 2592000000", "DELETE FROM twins WHERE time <= ? - 7776000000",
-    "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90",
-    "UPDATE notices SET content = NULL WHERE keep_until <= ? AND content IS NOT NULL AND id NOT IN (SELECT "
-    "notice FROM notice_tasks)"};
+    "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90", kForgetDecidedNotices};
 
 }  // namespace symbolon::office
