@@ -338,6 +338,15 @@ class NoticeHistory {
     }
   }
 
+  // A family name and a birthday are enough to be taken for a protected person. The clerk must be told.
+  bool WaitsForTwinsSake(int person) {
+    if (person > 1 || !Find(kHost, "protection_status", 1 - person).ok()) return false;
+    const auto waiting = Must(Outbox(vault(kHost), NowMs()).List(Dispatch::kWaits, 100));
+    return std::ranges::any_of(waiting, [&](const ShownDispatch& one) {
+      return one.held && PersonOf(one.held->record) == person && one.dispatch.answer == kProtectedPerson;
+    });
+  }
+
   void JudgeDelivery() {
     std::vector<ShownNotice> all;
     Must(Step(kHome, "review", [&] { return all = Must(Review()), absl::OkStatus(); }));
@@ -347,7 +356,8 @@ class NoticeHistory {
       const auto is_it = [&, attestation = attestation](const ShownNotice& one) {
         return !one.notice.record && one.notice.attestation == attestation && one.notice.status == "valid";
       };
-      Demand(std::ranges::count_if(all, is_it) == 1,
+      const auto arrived = std::ranges::count_if(all, is_it);
+      Demand(arrived == 1 || (arrived == 0 && WaitsForTwinsSake(person)),
              fmt::format("the notice about person {} was lost, or came twice", person));
     }
     for (int person = 0; person < std::ssize(kCitizens); ++person) {
