@@ -64,9 +64,10 @@ void PrintQuestions(const Console& console, const office::Proposal& proposal,
 }
 
 // Names of columns only, never what is in them.
-void PrintDoubts(const Console& console, const office::Proposal& proposal) {
+void PrintDoubts(const Console& console, const office::Proposal& proposal, bool has_keep_years) {
   console.Doubtful("Please check these in it:");
-  console.Line(fmt::format("  keep_years = {}: a guess. Your law decides", proposal.keep_years));
+  if (!has_keep_years)
+    console.Line(fmt::format("  keep_years = {}: a guess. Your law decides", proposal.keep_years));
   console.Line(
       fmt::format("  placeholders: \"{}\" mean \"none\"", fmt::join(proposal.placeholders, "\", \"")));
   for (const office::ProposedField& field : proposal.fields) {
@@ -157,7 +158,7 @@ absl::Status ProposeMappingFile(const Console& console, const ProposeMappingOpti
     console.Line(fmt::format("The names of the columns are in line {}", proposal.table.header_line));
   PrintRecords(console, records);
   PrintQuestions(console, proposal, known.answers);
-  PrintDoubts(console, proposal);
+  PrintDoubts(console, proposal, options.keep_years > 0);
   if (!mapping.ok()) {
     console.Bad(fmt::format("It cannot be used yet: {}", std::string(mapping.status().message())));
     for (const identity::Slot* const slot : proposal.missing)
