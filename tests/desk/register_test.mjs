@@ -397,7 +397,7 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   await button(page, 'Revoke this certificate').click();
   await page.getByText('Revoked ·').waitFor();
   writeFileSync(words, 'correct horse battery\n');
-  inManila('backup', '--out', join(network.folder, 'backup'), '--backup-passphrase-file', words);
+  inManila('backup', '--out', join(network.folder, 'manila.backup'), '--backup-passphrase-file', words);
   await goToStart();
   await page.getByText('Less than a day ago').waitFor();
   assert.equal(await page.getByText('Nothing is waiting').count(), 3);
@@ -464,7 +464,8 @@ longTest('a vault with a passphrase is opened once', async () => {
 });
 
 longTest('a birth that an outage has left half registered waits on the start page, and is sent again', async () => {
-  const dhaka = network.profile('BGD-ORG', 'registrar');
+  symbolon('network', 'add-office', join(network.folder, 'net'), '--agency', 'BGD-ORG', '--name', 'Dhaka');
+  const dhaka = network.profile('BGD-ORG', 'office-Dhaka');
   const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', dhaka));
   const waiting = () => JSON.parse(execFileSync(program, ['--json', 'records', 'waiting', '--profile', dhaka])); // needs no leader
   const [program, file] = [join(process.env.SYMBOLON_BIN, 'symbolon'), join(network.folder, 'birth.json')];
