@@ -69,8 +69,13 @@ void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup
     checkup.Urgent("lookups", "lookup_seed", "Nothing can be published: " + Said(keys.status()),
                    "Copy lookup.seed from the agency's node to " + profile.lookup_seed_file);
   }
+  if (!files::FileExists(SignerCertificate(profile))) return;
   const std::optional<int64_t> days = DaysLeft(SignerCertificate(profile));
-  if (!days) return;
+  if (!days) {
+    return checkup.Urgent(
+        "certificates", "signer_certificate", SignerCertificate(profile).string() + " cannot be read.",
+        "Bring back the agency's copy, or beside its authority: symbolon signer renew --country CODE");
+  }
   documents::RevokedSigners revoked = RevokedSignersOf(profile);
   offline::LearnRevokedSigners(profile, trust, revoked);
   const auto signer = LoadSigner(profile);
