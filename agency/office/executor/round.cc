@@ -179,9 +179,8 @@ absl::Status Executor::Round::Store(const Intent&, const EndMovePlan&) {
 
 absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStatus status) {
   std::optional<Cause> cause;
-  // The only other connector, the watched folder, publishes tables.
-  const bool is_opencrvs = vault_.log().actor().kind == Actor::Kind::kConnector;
-  if (status == InitialStatus::kSuspended) cause = Cause{is_opencrvs ? Cause::kOpenCrvs : Cause::kUnknown};
+  if (status == InitialStatus::kSuspended) cause = Cause{Cause::kUnknown};
+  if (status == InitialStatus::kSuspendedByOpenCrvs) cause = Cause{Cause::kOpenCrvs};
   if (status == InitialStatus::kSuspendedByTable) cause = Cause{Cause::kTable};
   ASSIGN_OR_RETURN(const PublishedBatch published,
                    registrar_.AttestReady(std::move(batch.records), batch.keep_until_ms, cause));

@@ -281,7 +281,7 @@ absl::Status Reconciler::Publish(const std::vector<Waiting>& batch, std::optiona
   const RegisteredEvent::State state = batch.front().found.state;
   ChangePlan plan;
   if (registrar_ != nullptr) plan.keep_until_ms = KeepUntilMs(*registrar_, events_.settings().keep_years);
-  if (state == RegisteredEvent::State::kRevoked) plan.initial_status = InitialStatus::kSuspended;
+  if (state == RegisteredEvent::State::kRevoked) plan.initial_status = InitialStatus::kSuspendedByOpenCrvs;
   Reconciled after = done_;
   for (const Waiting& waiting : batch) {
     ASSIGN_OR_RETURN(std::optional<HeldRecord> held, VersionOf(waiting));

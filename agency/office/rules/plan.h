@@ -59,7 +59,7 @@ struct StatusDecisions {
 };
 
 // The status with which new versions begin. A plan has at most ledger::kMaxStatusChanges suspended ones.
-enum class InitialStatus : uint8_t { kValid, kSuspended, kSuspendedByTable };
+enum class InitialStatus : uint8_t { kValid, kSuspended, kSuspendedByTable, kSuspendedByOpenCrvs };
 
 // The ordinary plan. It is stored in the vault before the ledger hears of it. Any combination of its parts is allowed.
 struct ChangePlan {
