@@ -256,8 +256,11 @@ class LocalDesk final : public Desk {
   }
   static std::string_view TokenOf(const http::Post& post) { return TokenIn(post.authorization); }
 
-  absl::StatusOr<app::Principal> ConfirmedUserOf(std::string_view token, bool is_at_work) {
-    const auto asked = sessions_.UserOf(token, NowMs(), is_at_work);
+  absl::StatusOr<app::Principal> ConfirmedUserOf(std::string_view token, bool is_at_work,
+                                                 office::OfficeEntry* its_office = nullptr) {
+    const office::Actor expected =
+        recent_.Use(token, NowMs(), /*is_at_work=*/false).value_or(office::Actor());
+    const auto asked = sessions_.UserOf(token, NowMs(), is_at_work, expected, its_office);
     if (!asked.ok() && !IsVaultAway(asked.status())) recent_.Forget(token);
     ASSIGN_OR_RETURN(const auto person, asked);
     if (!person) return UserWithoutLogIn();
@@ -266,11 +269,12 @@ class LocalDesk final : public Desk {
   }
 
   // While the database is away, a recent log-in stands in, and `is_confirmed` is false.
-  absl::StatusOr<app::Principal> UserOf(std::string_view token, bool is_at_work, bool& is_confirmed) {
+  absl::StatusOr<app::Principal> UserOf(std::string_view token, bool is_at_work, bool& is_confirmed,
+                                        office::OfficeEntry* its_office = nullptr) {
     const std::optional<office::Actor> recent = recent_.Use(token, NowMs(), is_at_work);
     is_confirmed = false;
     if (!recent || !monitor_->DoubtsDatabase()) {
-      absl::StatusOr<app::Principal> user = ConfirmedUserOf(token, is_at_work);
+      absl::StatusOr<app::Principal> user = ConfirmedUserOf(token, is_at_work, its_office);
       is_confirmed = user.ok();
       if (!recent || !IsVaultAway(user.status())) return user;
     }
@@ -348,7 +352,8 @@ class LocalDesk final : public Desk {
   // Pages ask this to see whether their session has ended, so it does not prolong it.
   absl::StatusOr<Json> About(std::string_view token) {
     bool is_confirmed = false;
-    const absl::StatusOr<app::Principal> user = UserOf(token, /*is_at_work=*/false, is_confirmed);
+    office::OfficeEntry own;
+    const absl::StatusOr<app::Principal> user = UserOf(token, /*is_at_work=*/false, is_confirmed, &own);
     if (!absl::IsUnauthenticated(user.status())) RETURN_IF_ERROR(user.status());
     Json about = {{"agency", profile_.agency},
                   {"role", profile_.role},
@@ -367,7 +372,6 @@ class LocalDesk final : public Desk {
     if (!is_confirmed) return about;
     ASSIGN_OR_RETURN(about["draft_key"], sessions_.DraftKeyOf(user->actor()));
     if (user->actor().office == office::kWholeAgency) return about;
-    ASSIGN_OR_RETURN(const office::OfficeEntry own, sessions_.OfficeOf(user->actor()));
     about["user"]["office"] = {{"code", own.code}, {"name", own.name}};
     return about;
   }

@@ -17,6 +17,7 @@
 #include "office/notices/inbox.h"
 #include "office/publish/tag_published.h"
 #include "office/vault/scheduled_backups.h"
+#include "office/vault/search_index.h"
 
 namespace symbolon::app {
 namespace {
@@ -35,6 +36,19 @@ PeriodicTask::Work Repeated(Application& application, const char* name, Operatio
     if constexpr (requires { request.last; }) request.last = reply.value_or(request.last);
     return reply.status();
   };
+}
+
+// It rests until a search has needed the keys. The pause between the steps lets callers come first.
+absl::Status AddSearchKeys(Connections& connections, const CallOptions& call,
+                           const absl::Notification& ends) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, connections.Profile());
+  const auto vault =
+      connections.LeaseVault(profile, nullptr, /*create=*/false, call.vault_key.get(), /*from_reserve=*/true);
+  if (!vault.ok()) return absl::OkStatus();
+  office::SearchIndex index(**vault);
+  if (index.Position().value_or(office::kFirstRecord) == office::kFirstRecord) return absl::OkStatus();
+  return index.CatchUp([&](auto...) { return !ends.WaitForNotificationWithTimeout(absl::Milliseconds(100)); })
+      .status();
 }
 
 // Health checks report a vault that is behind or away, so this is silent about those.
@@ -180,6 +194,8 @@ absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(Application& applicat
     tasks.emplace_back("the scheduled backup", absl::Minutes(1), absl::Minutes(10),
                        Repeated(application, "scheduled backup", BackUpIfDue{options.backups}, call),
                        call.warn);
+  tasks.emplace_back("the indexing for searches", absl::Minutes(1), absl::Minutes(5),
+                     std::bind_front(AddSearchKeys, std::ref(connections), call), call.warn);
   if (profile.tags_later)
     tasks.emplace_back("tagging", absl::Seconds(2), absl::Minutes(1),
                        Repeated(application, "tagging", TagNewRecords(), call), call.warn);

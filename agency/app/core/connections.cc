@@ -82,7 +82,8 @@ absl::StatusOr<std::unique_ptr<office::Vault>> Connections::OpenVault(const Clie
     return absl::NotFoundError("this " + profile.role +
                                " has no vault: give a registrar's profile with --profile");
   if (vault.ok() && (deferred || known || !options_.is_server)) KeepKeyOf(**vault);
-  if (vault.ok()) office::ImportMappingFiles(**vault, options_.profile_file, options_.note);
+  if (vault.ok() && !has_mappings_)
+    has_mappings_ = office::ImportMappingFiles(**vault, options_.profile_file, options_.note);
   return vault;
 }
 
@@ -106,6 +107,7 @@ absl::StatusOr<std::shared_ptr<office::Vault>> Connections::LeaseVault(const Cli
   bool are_usable = true;
   const auto is_usable = [&](office::Vault& vault) {
     are_usable = are_usable && vault.is_on_server() != profile.vault_url.empty() && vault.Refresh().ok();
+    if (!are_usable) has_mappings_ = false;  // A restored vault may lack them.
     return are_usable;
   };
   return (from_reserve ? reserve_ : vaults_).Lease(is_usable, open);

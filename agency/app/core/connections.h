@@ -88,6 +88,7 @@ class Connections {
   std::shared_ptr<const office::VaultKey> key_ ABSL_GUARDED_BY(mutex_);
   std::optional<AskPassphrase> later_ ABSL_GUARDED_BY(mutex_);  // from UnlockLater until the key is kept
   std::atomic<bool> was_file_ = false;                          // when the key was kept
+  std::atomic<bool> has_mappings_ = false;  // The folder of an older release was imported.
   // A desk runs up to 64 jobs at once.
   Pool<office::Vault> vaults_{"connections to the vault", {.leased = 64, .idle = 8}};
   Pool<office::Vault> reserve_{"connections to the vault", {.leased = 16, .idle = 4}};

@@ -11,12 +11,18 @@
 #include "client/statements.h"
 #include "client/status_change.h"
 #include "files/atomic_file.h"
+#include "identity/canonical/date.h"
 #include "office/certificate/code_path.h"
 #include "office/executor/publish_lists.h"
 #include "office/registry/given_records.h"
 #include "office/vault/approvals.h"
 #include "office/vault/causes.h"
+#include "office/vault/offices.h"
+#include "office/vault/read_scope.h"
+#include "office/vault/record_finder.h"
+#include "office/vault/recovery_notes.h"
 #include "office/vault/retention.h"
+#include "office/vault/search_index.h"
 #include "office/wallet/documents.h"
 
 namespace symbolon::app {
@@ -67,6 +73,51 @@ absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddRecord& request) {
                              request.decide == "valid", request.restricted};
 }
 
+// A server leaves a long backlog to its periodic task, because waiting searches would take up all its jobs.
+absl::Status CatchUpSearchKeys(Context& context) {
+  constexpr uint64_t kMostAtServer = 100'000;
+  const auto goes_on = [&](uint64_t done, uint64_t total) {
+    context.options().progress("indexing", done, total);
+    return !context.connections().options().is_server || total - done <= kMostAtServer;
+  };
+  ASSIGN_OR_RETURN(const bool is_ready, office::SearchIndex(context.vault()).CatchUp(goes_on));
+  context.options().progress("", 0, 0);
+  if (is_ready) return absl::OkStatus();
+  return WithReason(
+      absl::FailedPreconditionError(
+          "many new records are still being indexed: search by number or exact name, or try again later"),
+      "search_index_behind");
+}
+
+absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRecords& request) {
+  constexpr size_t kMostNameBytes = 400;
+  office::RecordQuery query{fmt::to_string(fmt::join(request.words, " ")),
+                            "",
+                            request.parent,
+                            request.type,
+                            {},
+                            request.similar,
+                            request.after};
+  if (!request.born.empty()) {
+    const auto date = identity::CanonicalDate(request.born);
+    if (!date.ok() || date->starts_with('X'))
+      return WithReason(absl::InvalidArgumentError("write the date of birth as YYYY-MM-DD, YYYY-MM or YYYY"),
+                        "bad_date");
+    query.born = *date;
+  }
+  if (!request.in_office.empty()) {
+    ASSIGN_OR_RETURN(const auto owner, office::Offices(context.vault()).Find(request.in_office));
+    query.office = owner.id;
+  }
+  if ((query.needs_search_keys() || query.office) && request.attestation.size() + request.id.size() > 0)
+    return absl::InvalidArgumentError("search for records or name their attestations, not both");
+  if (!query.needs_search_keys()) return query;
+  if (query.words.size() + query.parent.size() > kMostNameBytes)
+    return absl::InvalidArgumentError("these names are too long: a few words of each are enough");
+  RETURN_IF_ERROR(CatchUpSearchKeys(context));
+  return query;
+}
+
 AddRecord::Reply ReplyToAdd(const office::CheckedRecord& checked, uint64_t keep_years,
                             uint64_t agency_years) {
   office::RecordOutcome outcome = checked.outcome;
@@ -88,11 +139,26 @@ AddRecord::Reply ReplyToAdd(const office::CheckedRecord& checked, uint64_t keep_
 }  // namespace
 
 absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
-  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SelectAll(context));
-  ASSIGN_OR_RETURN(std::vector<RecordView> views, context.View(ids, IfWithheld::kSkip));
-  // If all are withheld, the caller learns why.
-  if (views.empty()) RETURN_IF_ERROR(context.View(ids.back()).status());
-  return Reply{std::move(views)};
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const office::RecordQuery query, PrepareQuery(context, *this));
+  const office::ReadScope reads(context.vault());
+  office::RecordPage page;
+  if (attestation.empty() && id.empty()) {
+    ASSIGN_OR_RETURN(page, office::FindPage(context.vault(), query, kMostFound));
+  } else {
+    ASSIGN_OR_RETURN(page.ids, SelectAll(context));
+  }
+  if (page.ids.empty())
+    return absl::NotFoundError(
+        "no record has all of these words: try the number of the record, one name only, or --similar");
+  ASSIGN_OR_RETURN(std::vector<RecordView> views, context.View(page.ids, IfWithheld::kSkip));
+  // If all are withheld, the caller learns why. But a page of undecided records must not hide the next one.
+  ASSIGN_OR_RETURN(const bool is_last,
+                   views.empty() && page.next ? office::RecoveryNotes(context.vault()).IsRestoring() : true);
+  if (views.empty() && is_last) RETURN_IF_ERROR(context.View(page.ids.back()).status());
+  Reply reply{std::move(views), page.next.has_value()};
+  if (page.next) reply.next = *page.next;
+  return reply;
 }
 
 absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {

@@ -32,12 +32,19 @@ struct RecordSelector {
 // Returns the version whose whole number this is. An empty `type` means any.
 absl::StatusOr<RecordId> SelectByNumber(Context& context, const std::string& number, const std::string& type);
 
-// Gives at most kMostFound records, the newest first.
+// Gives a page of at most kMostFound records, the newest first. office::RecordQuery explains the fields.
 struct FindRecords : RecordSelector {
   static constexpr Policy kPolicy{"records find", Right::kRead, Audit::kSearch};
+  std::string born{};  // YYYY-MM-DD, YYYY-MM or YYYY
+  std::string parent{}, in_office{};
+  bool similar = false;
+  uint64_t after = 0;
+  SYMBOLON_MORE_FIELDS(RecordSelector, born, parent, in_office, similar, after);
   struct Reply {
     std::vector<RecordView> records;
-    SYMBOLON_FIELDS(records);
+    bool more = false;
+    Omittable<uint64_t> next{};  // `after` of the next page
+    SYMBOLON_FIELDS(records, more, next);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

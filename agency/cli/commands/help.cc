@@ -27,6 +27,7 @@ constexpr std::string_view kHelpExamples[] = {
     "publish births.csv --mapping births.toml --check",
     "publish births.csv --mapping births.toml",
     "records find jaidee --type birth",
+    "records find kan jaidee --born 2024-01-12",
     "records show 910-2567-00002",
     "records add death.json --type death --keep-years 110",
     "records retention --type birth --years 110",

@@ -16,8 +16,9 @@ void PrintFoundRecords(const Console& console, const app::FindRecords::Reply& re
     console.Line(fmt::format("  {}  ({} {}{})", found.Title(), found.standing, found.published.substr(0, 10),
                              found.office ? ", office " + found.office->code : ""));
   }
-  if (reply.records.size() == app::kMostFound)
-    console.Line(fmt::format("  (the newest {} are shown)", app::kMostFound));
+  if (reply.next)
+    console.Line(
+        fmt::format("  (there are more: add --born DATE, or --after {} for the next page)", *reply.next));
 }
 
 void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& shown) {
@@ -233,8 +234,13 @@ void AddRecordChanges(CLI::App& records, Context& context) {
 void AddRecords(CLI::App& app, Context& context) {
   CLI::App* records = app.add_subcommand("records", "Find, correct, revoke and erase what was published");
   records->require_subcommand(1);
-  AddForRecord<app::FindRecords>(*records, context, "find", "Find records by number or name",
-                                 PrintFoundRecords);
+  auto& find = AddForRecord<app::FindRecords>(
+      *records, context, "find", "Find records by number, name, date of birth or parent", PrintFoundRecords);
+  find.command->add_option("--born", find.request.born, "YYYY-MM-DD, YYYY-MM or YYYY; implies --similar");
+  find.command->add_option("--parent", find.request.parent, "Names of the mother or the father");
+  find.command->add_option("--in-office", find.request.in_office, "Code of the office that owns the record");
+  find.command->add_flag("--similar", find.request.similar, "Also find names that sound alike");
+  find.command->add_option("--after", find.request.after, "Go on where the previous page has ended");
   auto& show = AddForRecord<app::ShowRecord>(*records, context, "show", "Show one record and its status",
                                              PrintShownRecord);
   show.command->add_flag("--history", show.request.history, "Also what the office's log says of it");

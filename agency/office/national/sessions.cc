@@ -16,6 +16,7 @@
 #include "client/profile.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/staff.h"
 
 namespace symbolon::office {
@@ -124,6 +125,8 @@ absl::Status Sessions::Write(Vault& vault, std::string_view token, const Session
 
 absl::Status Sessions::Change(Vault& vault, std::string_view token, uint64_t now_ms,
                               const std::function<void(Session&)>& change) {
+  const ReadScope reads(vault);
+  reads.PrefetchAtBegin([&] { Staff(vault).ReadSession(token).IgnoreError(); });
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   ASSIGN_OR_RETURN(Session session, Read(vault, token, now_ms));
   change(session);
@@ -240,12 +243,22 @@ absl::Status Sessions::AskProvider(Vault& vault, std::string_view token, uint64_
 }
 
 absl::StatusOr<std::optional<Actor>> Sessions::UserOf(std::string_view token, uint64_t now_ms,
-                                                      bool is_at_work) {
+                                                      bool is_at_work, const Actor& expected,
+                                                      OfficeEntry* its_office) {
   if (!AreNeeded()) return std::nullopt;
   if (token.empty()) return LogInNeeded("log in first");
   ASSIGN_OR_RETURN(const auto vault, open_vault_());
+  const ReadScope reads(*vault);
+  reads.Prefetch([&] {
+    Staff(*vault).ReadSession(token).IgnoreError();
+    Staff(*vault).CheckLogIn(expected).IgnoreError();
+    Offices(*vault).Get(expected.office).IgnoreError();
+  });
   ASSIGN_OR_RETURN(const Session session, Read(*vault, token, now_ms));
   RETURN_IF_ERROR(Staff(*vault).CheckLogIn(session.actor));
+  if (its_office != nullptr) {
+    ASSIGN_OR_RETURN(*its_office, Offices(*vault).Get(session.actor.office));
+  }
   const bool is_due = !session.tokens.subject.empty() && now_ms >= session.vouched_ms + kProviderCountsMs;
   RETURN_IF_ERROR(is_due ? AskProvider(*vault, token, now_ms) : CheckGrace(session, now_ms));
   if (is_at_work && now_ms >= session.used_ms + kUseIsNotedAfterMs)
@@ -259,11 +272,6 @@ absl::StatusOr<std::string> Sessions::DraftKeyOf(const Actor& user) {
   // Drafts wait in browsers, where re-keying cannot reach them.
   return fmt::format("{:016x}{:016x}", key->first().NumberHash("draft key 1 " + whose),
                      key->first().NumberHash("draft key 2 " + whose));
-}
-
-absl::StatusOr<OfficeEntry> Sessions::OfficeOf(const Actor& user) {
-  ASSIGN_OR_RETURN(const auto vault, open_vault_());
-  return Offices(*vault).Get(user.office);
 }
 
 }  // namespace symbolon::office

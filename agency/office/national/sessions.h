@@ -55,8 +55,9 @@ class Sessions {
   // Tells whether a desk of this vault has made the token. It reads nothing, so the session may have ended.
   bool IsGenuine(std::string_view token);
   // The person of a session, or nothing if no log-ins are needed. LogInNeeded if the session has ended. `is_at_work` prolongs it.
-  absl::StatusOr<std::optional<Actor>> UserOf(std::string_view token, uint64_t now_ms, bool is_at_work);
-  absl::StatusOr<OfficeEntry> OfficeOf(const Actor& user);
+  // It takes one round trip if `expected` is that person. `its_office` may be null.
+  absl::StatusOr<std::optional<Actor>> UserOf(std::string_view token, uint64_t now_ms, bool is_at_work,
+                                              const Actor& expected = {}, OfficeEntry* its_office = nullptr);
   // Returns an AES-128 key in hexadecimal, with which a page encrypts this person's unsaved work until they log in again.
   absl::StatusOr<std::string> DraftKeyOf(const Actor& user);
 

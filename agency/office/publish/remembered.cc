@@ -135,12 +135,13 @@ StoredMappings MappingFilesBeside(const std::string& profile_file) {
   return mappings;
 }
 
-void ImportMappingFiles(Vault& vault, const std::string& profile_file, const Note& warn) {
+bool ImportMappingFiles(Vault& vault, const std::string& profile_file, const Note& warn) {
   const absl::StatusOr<size_t> unassigned = MappingStore(vault).Import(MappingFilesBeside(profile_file));
   if (!unassigned.ok())
     warn("warning: the folder `mappings` is not imported yet: " + std::string(unassigned.status().message()));
   if (unassigned.value_or(0) > 0)
     warn("warning: some mappings of this server conflict, or belong to no office: symbolon records mappings");
+  return unassigned.ok();
 }
 
 }  // namespace symbolon::office

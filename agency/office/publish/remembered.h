@@ -37,6 +37,7 @@ absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::st
 // Reads the folder `mappings` beside this file, where releases before 0.4.0 remembered them.
 StoredMappings MappingFilesBeside(const std::string& profile_file);
 // Brings those into the vault, and warns of conflicts. After a failure it warns too, and the next call tries again.
-void ImportMappingFiles(Vault& vault, const std::string& profile_file, const Note& warn);
+// Returns whether that has succeeded.
+bool ImportMappingFiles(Vault& vault, const std::string& profile_file, const Note& warn);
 
 }  // namespace symbolon::office

@@ -12,6 +12,7 @@
 #include "identity/canonical/folded_name.h"
 #include "identity/canonical/heard_name.h"
 #include "identity/canonical/number.h"
+#include "office/model/held_record.h"
 
 namespace symbolon::office {
 namespace {
@@ -233,6 +234,54 @@ void AddSoundPairs(const NameSpelling& name, std::vector<Bytes>& pairs) {
   }
 }
 
+// Two neighbours count as a word, too, because MINH ANH is MINHANH.
+std::set<Bytes> SearchedWordsOf(const NamedPerson& person, Bytes (*form)(ByteView)) {
+  std::set<Bytes> all;
+  for (const NameSpelling& name : person.names) {
+    for (const NameParts& words : {name.family, name.given}) {
+      for (const Bytes& word : words) all.insert(form(word));
+      for (size_t i = 1; i < words.size(); ++i)
+        all.insert({form(words[i - 1] + words[i]), form(JoinedName(words))});
+    }
+  }
+  return all;
+}
+
+// Each reading of a name is a query.
+constexpr size_t kMostVariedWords = 6;
+
+// An empty name has one reading without words, which fits everybody. Mere punctuation has none.
+std::set<NameParts> ReadingsOfName(ByteView typed) {
+  const NameParts words = PartsOfName(typed);
+  std::set<NameParts> all = {words, SearchWords(typed)};
+  for (size_t i = 1; i < std::min(words.size(), kMostVariedWords); ++i) {
+    NameParts joined = words;
+    joined[i - 1] += joined[i];
+    joined.erase(joined.begin() + i);
+    all.insert(std::move(joined));
+  }
+  if (!typed.empty()) all.erase(NameParts());
+  return all;
+}
+
+std::set<NameParts> WithoutOneWord(const NamedPerson& person) {
+  std::set<NameParts> all;
+  for (size_t i = 0; !person.names.empty() && i < std::min(person.names[0].family.size(), kMostVariedWords);
+       ++i) {
+    NameParts words = person.names[0].family;
+    words.erase(words.begin() + i);
+    all.insert(std::move(words));
+  }
+  return all;
+}
+
+bool IsParent(const NamedPerson& person) {
+  return person.role == NamedPerson::kMother || person.role == NamedPerson::kFather;
+}
+
+// The kinds of search keys. Other keys have capital letters. A year with kWithoutDay is the period of a partial date.
+constexpr char kNamedKey[] = "named ", kBornKey[] = "born ", kParentKey[] = "parent ", kWithoutDay[] = "?";
+
 }  // namespace
 
 std::vector<NamedPerson> SubjectsOf(const identity::Record& record, ByteView passport) {
@@ -368,6 +417,71 @@ std::vector<Bytes> WideKeys(const NamedPerson& person) {
     }
   }
   return keys;
+}
+
+std::set<Bytes> SearchKeysOf(const identity::Record& record) {
+  std::set<Bytes> keys;
+  for (const NamedPerson& person : PeopleNamedIn(record)) {
+    std::vector<Bytes> periods;
+    if (person.role == NamedPerson::kSubject) periods = PeriodsOf(person.birth_date);
+    if (periods.size() == 2) periods.push_back(periods[0] + kWithoutDay);
+    for (const Bytes& period : periods) keys.insert(kBornKey + period);
+    for (const Bytes& sound : SearchedWordsOf(person, SoundOfWord)) {
+      if (IsParent(person)) keys.insert(kParentKey + sound);
+      for (const Bytes& period : periods) keys.insert(absl::StrCat(kNamedKey, sound, " ", period));
+    }
+  }
+  keys.erase(kBornKey);
+  return keys;
+}
+
+SoughtPerson::SoughtPerson(ByteView name, ByteView born, ByteView parent, bool similar)
+    : names_(ReadingsOfName(name)),
+      parents_(ReadingsOfName(parent)),
+      born_(born),
+      form_(similar || !born.empty() ? SoundOfWord : WithoutUmlauts) {
+  if (PeriodsOf(born).size() > 2 && PartsOfName(name).size() > 2) whole_.names = {{PartsOfName(name), {}}};
+}
+
+bool SoughtPerson::Fits(const identity::Record& record) const {
+  const auto is_called = [&](const NamedPerson& person, const std::set<NameParts>& readings) {
+    const std::set<Bytes> own = SearchedWordsOf(person, form_);
+    return std::ranges::any_of(readings, [&](const NameParts& words) {
+      return std::ranges::all_of(words, [&](const Bytes& word) { return own.contains(form_(word)); });
+    });
+  };
+  bool has_subject = false, has_parent = parents_.contains({});
+  for (const NamedPerson& person : PeopleNamedIn(record)) {
+    has_parent = has_parent || (IsParent(person) && is_called(person, parents_));
+    const std::vector<Bytes> periods = PeriodsOf(person.birth_date);
+    const bool is_born_then = born_.empty() || (periods.size() > 1 && DatesAgree(born_, person.birth_date)) ||
+                              (periods.size() > 2 && periods == PeriodsOf(born_));
+    has_subject |= person.role == NamedPerson::kSubject && is_born_then &&
+                   (is_called(person, names_) ||
+                    (is_called(person, WithoutOneWord(whole_)) && AnyNames(whole_, person, SoundAlike)));
+  }
+  return has_subject && has_parent;
+}
+
+std::set<std::vector<Bytes>> SoughtPerson::KeySets() const {
+  std::vector<Bytes> periods = PeriodsOf(born_);
+  periods.resize(periods.size() > 2 ? 2 : 1);
+  if (periods.size() == 2) periods[1] += kWithoutDay;
+  std::set<NameParts> names = WithoutOneWord(whole_), sets;
+  names.insert(names_.begin(), names_.end());
+  for (const Bytes& period : periods) {
+    for (NameParts keys : names) {
+      for (Bytes& word : keys) word = absl::StrCat(kNamedKey, SoundOfWord(word), " ", period);
+      if (keys.empty() && !period.empty()) keys.push_back(kBornKey + period);
+      for (NameParts all : parents_) {
+        for (Bytes& word : all) word = kParentKey + SoundOfWord(word);
+        all = Concatenated(std::move(all), keys);
+        std::ranges::sort(all);
+        sets.insert(std::move(all));
+      }
+    }
+  }
+  return sets;
 }
 
 }  // namespace symbolon::office

@@ -2,6 +2,7 @@
 // The one matcher of people: whom a record names, how alike two people are, and by which keys they find each other. All
 // functions are pure, and all comparisons of two people are symmetric. A match is only a hint for a clerk.
 
+#include <set>
 #include <vector>
 
 #include "identity/record.h"
@@ -58,5 +59,25 @@ std::vector<Bytes> PeriodsOf(ByteView date);
 std::vector<Bytes> NumbersOf(const NamedPerson& person);
 // Returns keys of which two people share one if MayHaveFled is true. They suit a small set of people: namesakes share one, too.
 std::vector<Bytes> WideKeys(const NamedPerson& person);
+
+// Returns the sounds of the subjects' and the parents' names. A subject's come with each period of birth, which is a key, too.
+std::set<Bytes> SearchKeysOf(const identity::Record& record);
+
+// Whom a clerk looks for: some words of the name, a canonical partial date, and some words of one parent's name. Each may be
+// empty. As in ComparePeople, names that only sound alike count if there is a date. With `similar`, they always do.
+class SoughtPerson {
+ public:
+  SoughtPerson(ByteView name, ByteView born, ByteView parent, bool similar);
+  bool Fits(const identity::Record& record) const;
+  // A record that fits has all SearchKeysOf in one of these sets.
+  std::set<std::vector<Bytes>> KeySets() const;
+
+ private:
+  std::set<std::vector<Bytes>> names_, parents_;  // the ways to divide each into words
+  Bytes born_;
+  NamedPerson
+      whole_;  // With a full date, a record may lack one of three or more words. Otherwise this has no name.
+  Bytes (*form_)(ByteView);
+};
 
 }  // namespace symbolon::office

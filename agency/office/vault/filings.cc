@@ -31,14 +31,17 @@ absl::Status Filings::Reload() {
 absl::StatusOr<std::vector<Bytes>> Filings::NumbersOf(RecordId id) {
   std::vector<Bytes> numbers;
   if (!is_used()) return numbers;
-  ASSIGN_OR_RETURN(const RecordIdentity record, vault_.records().IdentityOf(id));
-  ASSIGN_OR_RETURN(Statement get,
-                   database_.UseWith("SELECT sealed FROM filings WHERE record = ? ORDER BY place", record));
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_.UseWith("SELECT sealed, record FROM filings WHERE record = (WITH RECURSIVE earlier (one) AS "
+                        "(SELECT CAST(? AS BIGINT) UNION ALL SELECT replaces FROM records JOIN earlier ON id "
+                        "= one WHERE replaces + 0 < id) SELECT min(one) FROM earlier) ORDER BY place",
+                        id));
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return numbers;
     std::optional<Bytes> number =
-        vault_.key().Unseal(VaultKey::Sealed::kFiledNumber, record.value(), get.Blob(0));
+        vault_.key().Unseal(VaultKey::Sealed::kFiledNumber, get.Integer(1), get.Blob(0));
     if (!number)
       return absl::DataLossError(vault_.file() + ": a register number was damaged: restore a backup");
     numbers.push_back(*std::move(number));

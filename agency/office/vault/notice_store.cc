@@ -190,9 +190,10 @@ absl::StatusOr<std::vector<uint64_t>> NoticeStore::Due(uint64_t until_ms, uint64
 }
 
 absl::StatusOr<std::vector<uint64_t>> NoticeStore::Waiting(std::optional<OfficeId> office, uint64_t most) {
-  return database_.Integers(
-      "SELECT DISTINCT notice FROM notice_tasks WHERE office BETWEEN ? AND ? ORDER BY notice LIMIT ?",
-      Untyped(office).value_or(0), Untyped(office).value_or(INT64_MAX), most);
+  if (!office)
+    return database_.Integers("SELECT DISTINCT notice FROM notice_tasks ORDER BY notice LIMIT ?", most);
+  return database_.Integers("SELECT notice FROM notice_tasks WHERE office = ? ORDER BY notice LIMIT ?",
+                            office, most);
 }
 
 absl::StatusOr<std::vector<uint64_t>> NoticeStore::Newest(uint64_t most) {
@@ -269,7 +270,7 @@ absl::StatusOr<std::vector<Dispatch>> NoticeStore::DispatchesOf(RecordId record)
 
 absl::StatusOr<std::vector<Dispatch>> NoticeStore::Dispatches(Dispatch::State state,
                                                               std::optional<OfficeId> office, uint64_t most) {
-  return ReadDispatches("state = ? AND office BETWEEN ? AND ? ORDER BY id LIMIT ?",
+  return ReadDispatches("state = ? AND office BETWEEN ? AND ? ORDER BY id + 0 LIMIT ?",
                         {state, Untyped(office).value_or(0), Untyped(office).value_or(INT64_MAX), most});
 }
 

@@ -95,12 +95,11 @@ absl::StatusOr<std::vector<OfficeEntry>> Offices::List() {
 }
 
 absl::StatusOr<bool> Offices::IsWithin(OfficeId office, OfficeId top) {
-  for (size_t level = 0;
-       office != top && office != kWholeAgency && top != kWholeAgency && level < kMostOfficeLevels; ++level) {
-    ASSIGN_OR_RETURN(const OfficeEntry entry, Get(office));
-    office = entry.parent;
-  }
-  return office == top || top == kWholeAgency;
+  if (office == top || top == kWholeAgency) return true;
+  return database_.HasRow(
+      "SELECT 1 FROM (WITH RECURSIVE above (one) AS (SELECT CAST(?1 AS BIGINT) UNION SELECT parent FROM "
+      "offices JOIN above ON id = one) SELECT one FROM above) AS found WHERE one = ?2",
+      office, top);
 }
 
 absl::StatusOr<Actor> Offices::ActFor(Actor actor, const std::string& code) {

@@ -32,22 +32,29 @@ absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> PostgresIndex::Find(
 
 // The index gives all matches, in no order. If they are very many, reading the table from its end finds the newest sooner. The
 // server cannot estimate that, so each statement leaves it one way.
-absl::StatusOr<std::vector<RecordId>> PostgresIndex::FindWords(std::span<const uint64_t> words, size_t most) {
+absl::StatusOr<std::vector<RecordId>> PostgresIndex::FindWords(std::span<const uint64_t> words, size_t most,
+                                                               RecordId below,
+                                                               std::optional<OfficeId> office) {
   constexpr uint64_t kVeryMany = 50'000;
   const Bytes array = BigintArray(words);
   const uint64_t limit = std::min<uint64_t>(most, INT64_MAX);
+  const std::string owned =
+      office ? "(SELECT office FROM owners WHERE id = record) = ?4" : "CAST(?4 AS BIGINT) IS NULL";
   ASSIGN_OR_RETURN(
       Statement get,
-      database_.Use("SELECT record, count(*) OVER () FROM (SELECT record FROM record_keys WHERE words @> ? "
-                    "LIMIT ?) AS found ORDER BY record + 0 DESC LIMIT ?"));
-  get.Bind(0, ByteView(array)).Bind(1, kVeryMany).Bind(2, limit);
+      database_.UseWith(LastingSql("SELECT record, count(*) OVER () FROM (SELECT record FROM record_keys "
+                                   "WHERE words @> ?1 AND record + 0 < ?3 AND " +
+                                   owned + " LIMIT ?5) AS found ORDER BY record + 0 DESC LIMIT ?2"),
+                        array, limit, below, office, kVeryMany));
   for (std::vector<RecordId> found;; found.emplace_back(get.Integer(0))) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return found;
     if (get.Integer(1) == kVeryMany) break;
   }
   return database_.Integers<RecordId>(
-      "SELECT record FROM record_keys WHERE words[:] @> ? ORDER BY record DESC LIMIT ?", array, limit);
+      LastingSql("SELECT record FROM record_keys WHERE words[:] @> ?1 AND record < ?3 AND " + owned +
+                 " ORDER BY record DESC LIMIT ?2"),
+      array, limit, below, office);
 }
 
 absl::StatusOr<std::vector<RecordId>> PostgresIndex::FindAnyWord(std::span<const uint64_t> words) {

@@ -24,7 +24,8 @@ class PostgresIndex {
   absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> Find(RecordIndex::By by,
                                                                   std::span<const uint64_t> hashes);
   // Returns the newest versions that have all these words.
-  absl::StatusOr<std::vector<RecordId>> FindWords(std::span<const uint64_t> words, size_t most);
+  absl::StatusOr<std::vector<RecordId>> FindWords(std::span<const uint64_t> words, size_t most,
+                                                  RecordId below, std::optional<OfficeId> office);
   absl::StatusOr<std::vector<RecordId>> FindAnyWord(std::span<const uint64_t> words);
   // Returns those numbers that a version has, or that have ended without a record.
   absl::StatusOr<std::vector<uint64_t>> KnownNumbers(std::span<const uint64_t> numbers);

@@ -98,18 +98,26 @@ absl::Status RecordIndex::Expect(By by, const std::vector<uint64_t>& hashes) {
   return absl::OkStatus();
 }
 
-absl::StatusOr<std::vector<RecordId>> RecordIndex::FindWords(const std::vector<uint64_t>& words,
-                                                             size_t most) {
+absl::StatusOr<std::vector<RecordId>> RecordIndex::FindWords(const std::vector<uint64_t>& words, size_t most,
+                                                             RecordId below, std::optional<OfficeId> office) {
   if (words.empty()) return std::vector<RecordId>();
-  if (database_.is_server()) return PostgresIndex(database_).FindWords(words, most);
+  if (database_.is_server()) return PostgresIndex(database_).FindWords(words, most, below, office);
   ASSIGN_OR_RETURN(const Hold hold, HoldStill());
   ASSIGN_OR_RETURN(std::vector<RecordId> found, Find(kWord, words[0]));
   for (const uint64_t word : std::span(words).subspan(1)) {
+    if (found.empty()) break;
     ASSIGN_OR_RETURN(const std::vector<RecordId> ids, Find(kWord, word));
     std::erase_if(found, [&](RecordId id) { return !std::ranges::binary_search(ids, id, std::greater()); });
   }
-  found.resize(std::min(found.size(), most));
-  return found;
+  std::vector<RecordId> kept;
+  for (auto id = std::ranges::upper_bound(found, below, std::greater());
+       id != found.end() && kept.size() < most; ++id) {
+    ASSIGN_OR_RETURN(
+        const bool is_owned,
+        office ? database_.HasRow("SELECT 1 FROM owners WHERE id = ? AND office = ?", *id, office) : true);
+    if (is_owned && (kept.empty() || kept.back() != *id)) kept.push_back(*id);
+  }
+  return kept;
 }
 
 absl::StatusOr<std::vector<RecordId>> RecordIndex::Find(By by, uint64_t hash) {

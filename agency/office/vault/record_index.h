@@ -47,8 +47,10 @@ class RecordIndex {
   // Returns the versions with this hash, the newest first.
   absl::StatusOr<std::vector<RecordId>> Find(By by, uint64_t hash);
 
-  // Returns the newest versions that have all these words.
-  absl::StatusOr<std::vector<RecordId>> FindWords(const std::vector<uint64_t>& words, size_t most);
+  // Returns the newest versions that have all these words. They may be limited to smaller ids, and to one office.
+  absl::StatusOr<std::vector<RecordId>> FindWords(const std::vector<uint64_t>& words, size_t most,
+                                                  RecordId below = RecordId(INT64_MAX),
+                                                  std::optional<OfficeId> office = {});
   // Returns all versions that have any of these words, in no order, and perhaps more than once.
   absl::StatusOr<std::vector<RecordId>> FindAnyWord(const std::vector<uint64_t>& words);
   // Fetches these numbers or persons from a server in one query, for the duration of the present Hold.

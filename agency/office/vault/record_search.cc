@@ -10,12 +10,13 @@
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
-#include "identity/catalogue/catalogue.h"
 #include "identity/same_person.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/offices.h"
 #include "office/vault/people_index.h"
 #include "office/vault/postgres_index.h"
+#include "office/vault/read_scope.h"
+#include "office/vault/record_finder.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_storage.h"
@@ -73,11 +74,41 @@ absl::StatusOr<bool> IsMeantByNumber(Vault& vault, RecordId id, const HeldRecord
 }  // namespace
 
 absl::StatusOr<std::vector<RecordId>> RecordSearch::Find(std::string_view words, size_t most) {
-  return Search(words, most, /*names_one=*/false);
+  ASSIGN_OR_RETURN(RecordPage page, FindPage(vault_, {std::string(words)}, most));
+  return std::move(page.ids);
 }
 
 absl::StatusOr<std::vector<RecordId>> RecordSearch::FindMeant(std::string_view words, size_t most) {
-  return Search(words, most, /*names_one=*/true);
+  constexpr size_t kMostPassedOver = 500;  // Thousands of other offices may have this number, too.
+  const ReadScope reads(database_);
+  ASSIGN_OR_RETURN(RecordPage page, FindPage(vault_, {std::string(words)}, most + kMostPassedOver));
+  const auto number = identity::RegisterNumberInParts(page.named ? WithoutOffice(words) : words);
+  if (!number.ok() || number->find_first_of("0123456789") == Bytes::npos) {
+    page.ids.resize(std::min(page.ids.size(), most));
+    return std::move(page.ids);
+  }
+  const OfficeId own = vault_.log().office();
+  std::vector<RecordId> found;
+  std::set<OfficeId> with_number;
+  for (const RecordId id : page.ids) {
+    if (found.size() == most) break;
+    const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
+    if (absl::IsNotFound(held.status())) continue;
+    RETURN_IF_ERROR(held.status());
+    ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(id, held->number));
+    const bool repeats =
+        HasLocalNumbers(*held->record.type) &&
+        WithoutSpelling(held->number + " " + filed).find(WithoutSpelling(*number)) != Bytes::npos;
+    if (repeats && !page.named && own != kWholeAgency && held->office != own) continue;
+    ASSIGN_OR_RETURN(const bool is_meant, IsMeantByNumber(vault_, id, *held, *number, page.named));
+    if (!is_meant) continue;
+    if (repeats) with_number.insert(*held->office);
+    found.push_back(id);
+  }
+  if (with_number.size() < 2) return found;
+  return WithReason(absl::FailedPreconditionError(
+                        "several offices have this number: write OFFICE:NUMBER, with the office's code"),
+                    "ambiguous_number");
 }
 
 absl::StatusOr<std::optional<RecordId>> RecordSearch::FindValid(std::string_view words) {
@@ -218,7 +249,8 @@ std::string RecordSearch::NumberRange(const identity::RecordType& type,
 }
 
 // A record that is erased or damaged is still found by its number.
-absl::StatusOr<std::vector<IndexedRecord>> RecordSearch::KeysBetween(RecordId first, uint64_t count) {
+absl::StatusOr<std::vector<IndexedRecord>> RecordSearch::KeysBetween(
+    RecordId first, uint64_t count, const std::function<RecordKeys(const HeldRecord&)>& keys_of) {
   ASSIGN_OR_RETURN(Statement get,
                    database_.Use("SELECT id, number, sealed FROM records WHERE id >= ? AND id < ?"));
   get.Bind(0, first).Bind(1, first + count);
@@ -227,7 +259,7 @@ absl::StatusOr<std::vector<IndexedRecord>> RecordSearch::KeysBetween(RecordId fi
     if (!more) return records;
     IndexedRecord& record = records.emplace_back(IndexedRecord{RecordId(get.Integer(0)), {}});
     const absl::StatusOr<HeldRecord> held = vault_.records().Unsealed(record.id, get.Blob(2));
-    if (held.ok()) record.keys = KeysOf(*held);
+    if (held.ok()) record.keys = keys_of ? keys_of(*held) : KeysOf(*held);
     if (absl::IsFailedPrecondition(held.status())) return held.status();  // a newer program can read it
     record.keys.number = get.Integer(1);
   }
@@ -315,64 +347,6 @@ absl::Status RecordSearch::ExpectRecords(uint64_t count, const std::function<voi
   if (!has_begun) return absl::OkStatus();
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();
-}
-
-absl::StatusOr<std::vector<RecordId>> RecordSearch::Search(std::string_view words, size_t most,
-                                                           bool names_one) {
-  constexpr size_t kMostPassedOver = 500;
-  std::optional<OfficeId> named;
-  if (const size_t colon = words.find(':'); colon != std::string_view::npos) {
-    const absl::StatusOr<OfficeEntry> office = Offices(vault_).Find(std::string(words.substr(0, colon)));
-    if (!absl::IsNotFound(office.status())) RETURN_IF_ERROR(office.status());
-    if (office.ok()) named = office->id, words.remove_prefix(colon + 1);
-  }
-  const OfficeId office = named.value_or(vault_.log().office());
-  const auto number = identity::RegisterNumberInParts(words);
-  const bool is_number = number.ok() && number->find_first_of("0123456789") != Bytes::npos;
-  // Thousands of other offices may have this number, too.
-  std::vector<RecordId> ids;
-  std::vector<uint64_t> hashes;
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
-    if (!is_number || !HasLocalNumbers(*type)) continue;
-    ASSIGN_OR_RETURN(const std::vector<RecordId> own, WithNumberKey(NumberKey(*type, *number, office)));
-    ids.insert(ids.end(), own.begin(), own.end());
-  }
-  const std::set<RecordId> numbered_here(ids.begin(), ids.end());  // even if they were handed over since
-  if (is_number) {
-    ASSIGN_OR_RETURN(const std::vector<RecordId> renumbered, Filings(vault_).Find(*number));
-    ids.insert(ids.end(), renumbered.begin(), renumbered.end());
-  }
-  for (const Bytes& word : SearchWords(words)) hashes.push_back(vault_.key().WordHash(word));
-  ASSIGN_OR_RETURN(const std::vector<RecordId> by_words,
-                   index_.FindWords(hashes, std::max(most, most + kMostPassedOver)));
-  ids.insert(ids.end(), by_words.begin(), by_words.end());
-  std::vector<RecordId> found;
-  std::set<RecordId> seen;
-  std::set<OfficeId> with_number;
-  for (const RecordId id : ids) {
-    if (found.size() == most) break;
-    if (!seen.insert(id).second) continue;
-    const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
-    if (absl::IsNotFound(held.status())) continue;
-    RETURN_IF_ERROR(held.status());
-    ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(id, held->number));
-    const bool repeats =
-        names_one && is_number && HasLocalNumbers(*held->record.type) &&
-        WithoutSpelling(held->number + " " + filed).find(WithoutSpelling(*number)) != Bytes::npos;
-    if (!MaySee(vault_.log().actor(), *held) ||
-        ((named || (repeats && office != kWholeAgency)) && held->office != office &&
-         !(named && numbered_here.contains(id))))
-      continue;
-    ASSIGN_OR_RETURN(const bool is_meant,
-                     names_one&& is_number ? IsMeantByNumber(vault_, id, *held, *number, named) : true);
-    if (!is_meant) continue;
-    if (repeats) with_number.insert(*held->office);
-    found.push_back(id);
-  }
-  if (with_number.size() < 2) return found;
-  return WithReason(absl::FailedPreconditionError(
-                        "several offices have this number: write OFFICE:NUMBER, with the office's code"),
-                    "ambiguous_number");
 }
 
 }  // namespace symbolon::office

@@ -67,8 +67,9 @@ class RecordSearch {
   std::optional<uint64_t> PersonKey(const identity::Record& record) const;
   // Names the scope in which a number is unique: "birth", or "birth@12" for office 12 if such numbers repeat.
   std::string NumberRange(const identity::RecordType& type, std::optional<OfficeId> office) const;
-  // Computes the keys of a range of stored versions.
-  absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(RecordId first, uint64_t count);
+  // Computes the keys of a range of stored versions, by default with KeysOf.
+  absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(
+      RecordId first, uint64_t count, const std::function<RecordKeys(const HeldRecord&)>& keys_of = {});
   // Returns the hashes by which merged vaults knew this number without a record, and for each whether its separators agree.
   absl::StatusOr<std::map<uint64_t, bool>> KeysBeforeMerge(const identity::Record& record, ByteView number);
   // Tells whether different offices may use the same numbers for this type (OfficePolicy::local_types).
@@ -97,8 +98,6 @@ class RecordSearch {
   absl::Status ExpectRecords(uint64_t count, const std::function<void(uint64_t)>& on_rebuilding);
 
  private:
-  absl::StatusOr<std::vector<RecordId>> Search(std::string_view words, size_t most, bool names_one);
-
   Vault& vault_;
   Database& database_;
   RecordIndex& index_;

@@ -10,6 +10,7 @@
 #include "office/vault/record_writer.h"
 #include "office/vault/record_writer_filings.h"
 #include "office/vault/retention.h"
+#include "office/vault/search_index.h"
 #include "office/vault/vault_format.h"
 
 namespace symbolon::office {
@@ -141,12 +142,16 @@ absl::Status RecordWriter::ClearUndecided(RecordId id) {
 absl::Status RecordWriter::Destroy(const std::vector<RecordId>& ids) {
   constexpr size_t kMostAtOnce = 65'536;
   std::vector<IndexedRecord> erased;
+  // On a server, a version's words go all at once.
+  ASSIGN_OR_RETURN(const RecordId searchable,
+                   database_.is_server() ? kNoRecord : SearchIndex(vault_).Position());
   for (const RecordId id : ids) {
     const absl::StatusOr<HeldRecord> held = records_.Record(id);
     if (absl::IsNotFound(held.status())) continue;  // it was erased before
     RETURN_IF_ERROR(held.status());
     erased.push_back({id, vault_.search().KeysOf(*held)});
     erased.back().keys.number.reset();
+    if (id < searchable) SearchIndex(vault_).AddKeys(held->record, erased.back().keys);
     if (erased.size() == kMostAtOnce) RETURN_IF_ERROR(index_.Remove(std::exchange(erased, {})));
     RETURN_IF_ERROR(database_.Run("UPDATE records SET sealed = NULL WHERE id = ?", id));
     RETURN_IF_ERROR(database_.Run("DELETE FROM unswept WHERE id = ?", id));

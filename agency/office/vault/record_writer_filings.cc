@@ -159,6 +159,7 @@ absl::Status Refiler::SetOwner(RecordId id, OfficeId from, OfficeId to) {
   for (const RecordId version : versions) {
     for (const char* const sql :
          {"INSERT INTO owners VALUES (?1, ?2, 0) ON CONFLICT (id) DO UPDATE SET office = excluded.office",
+          "UPDATE print_tasks SET office = ?2 WHERE id = ?1",
           "UPDATE dispatches SET office = ?2 WHERE record = ?1"})
       RETURN_IF_ERROR(database_.Run(sql, version, to));
   }

@@ -12,6 +12,7 @@
 #include "office/vault/notice_keys.h"
 #include "office/vault/offices.h"
 #include "office/vault/postgres.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/record_writer.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/sqlite.h"
@@ -132,6 +133,7 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& place, con
 
 absl::Status Vault::Refresh() {
   if (database_->WasReplaced()) return absl::AbortedError(file() + " was moved or replaced: open it again");
+  const ReadScope reads(*database_);
   RETURN_IF_ERROR(IsNew(*database_).status());
   RETURN_IF_ERROR(CheckNotRestored());
   if (!is_on_server()) {  // a release that notes no shapes may have written to the file

@@ -32,6 +32,7 @@ constexpr std::string_view kPlainTables[] = {
     "offices: id parent code name",
     "owners: id office is_restricted",
     "predecessors: office former",
+    "print_tasks: id office",
     "publication_batches: first count added publication",
     "repeats: pair",
     "replies: key until sealed",

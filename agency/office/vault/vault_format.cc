@@ -127,6 +127,17 @@ CREATE TRIGGER IF NOT EXISTS followed AFTER UPDATE OF standing ON records WHEN n
   BEGIN UPDATE notices SET due = 0 WHERE record = new.id; UPDATE dispatches SET is_stale = 1 WHERE record = new.id; END;
 )";
 
+// These find an office's tasks. `print_tasks` has the rows of `unprinted` below the setting `print tasks below`.
+constexpr char kOwnTasksSchema[] = R"(
+CREATE TABLE IF NOT EXISTS print_tasks (id INTEGER PRIMARY KEY, office INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS own_print_tasks ON print_tasks (office, id);
+CREATE TRIGGER IF NOT EXISTS printed AFTER DELETE ON unprinted BEGIN DELETE FROM print_tasks WHERE id = old.id; END;
+CREATE INDEX IF NOT EXISTS own_items ON assigned (office, kind, item);
+CREATE INDEX IF NOT EXISTS own_notice_tasks ON notice_tasks (office, notice);
+CREATE INDEX IF NOT EXISTS refusal_times ON refusals (time);
+CREATE INDEX IF NOT EXISTS lapse_times ON lapsed (time);
+)";
+
 constexpr std::array kAddedSchemas = {
     // clang-format off
     kLogSchema,
@@ -142,6 +153,7 @@ constexpr std::array kAddedSchemas = {
     kSharedSchema,
     kNoticeSchema,
     kNoticeMatchSchema,
+    kOwnTasksSchema,
     kProtectionSchema,
     kCauseSchema,
     // clang-format on

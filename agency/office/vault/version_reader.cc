@@ -24,19 +24,22 @@ struct VersionReader::BatchRow {
 };
 
 absl::StatusOr<Version> VersionReader::Get(RecordId id) {
-  ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT standing, sealed IS NULL, replaces, status FROM "
-                                                "records LEFT JOIN undecided USING (id) WHERE id = ?"));
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_.Use("SELECT standing, sealed IS NULL, replaces, status, time, attestation + id - first FROM "
+                    "records LEFT JOIN undecided USING (id) LEFT JOIN batches ON first = (SELECT first FROM "
+                    "batches WHERE first <= ?1 ORDER BY first DESC LIMIT 1) WHERE id = ?1"));
   ASSIGN_OR_RETURN(const bool found, get.Bind(0, id).Step());
   if (!found) return absl::NotFoundError(fmt::format("{} has no record {}", database_.file(), id));
-  ASSIGN_OR_RETURN(const BatchRow batch, BatchOf(id));
+  if (get.IsNull(4))
+    return absl::DataLossError(fmt::format("{}: record {} has no batch", database_.file(), id));
   Version version{id,
                   static_cast<Standing>(get.Integer(0)),
                   get.Integer(1) != 0,
                   RecordId::From(get.MaybeInteger(2)),
-                  {},
-                  batch.time_ms};
+                  AttestationNumber::From(get.MaybeInteger(5)),
+                  get.Integer(4)};
   if (const auto status = get.MaybeInteger(3)) version.undecided = static_cast<ledger::Status>(*status);
-  if (batch.first_attestation) version.attestation = *batch.first_attestation + (id - batch.first);
   return version;
 }
 
@@ -113,9 +116,9 @@ absl::StatusOr<identity::Credential> VersionReader::Credential(RecordId id) {
 }
 
 absl::StatusOr<Bytes> VersionReader::Receipt(RecordId id) {
-  ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
-  ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT receipt FROM batches WHERE first = ?"));
-  RETURN_IF_ERROR(get.Bind(0, row.first).Step().status());
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use("SELECT receipt FROM batches WHERE first <= ? ORDER BY first DESC LIMIT 1"));
+  RETURN_IF_ERROR(get.Bind(0, id).Step().status());
   return Bytes(get.Blob(0));
 }
 
@@ -161,14 +164,25 @@ absl::StatusOr<RecordIdentity> VersionReader::IdentityOf(RecordId id) {
 }
 
 absl::StatusOr<RecordId> VersionReader::NewestVersionOf(RecordId id) {
-  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, AllVersions(id));
-  return std::ranges::max(ids);
+  while (true) {
+    ASSIGN_OR_RETURN(const auto next, database_.Integer<RecordId>(
+                                          "SELECT id FROM records WHERE replaces = ?1 AND id + 0 > ?1", id));
+    if (!next) return id;
+    id = *next;
+  }
 }
 
 absl::StatusOr<RecordId> VersionReader::NextId() {
   ASSIGN_OR_RETURN(const auto next, database_.Integer<RecordId>(
                                         "SELECT first + count FROM batches ORDER BY first DESC LIMIT 1"));
   return next.value_or(kFirstRecord);
+}
+
+absl::StatusOr<RecordId> VersionReader::FirstUnsettled() {
+  ASSIGN_OR_RETURN(const auto id, database_.Integer<RecordId>(
+                                      "SELECT coalesce((SELECT min(first + 0) FROM batches WHERE receipt IS "
+                                      "NULL), first + count) FROM batches ORDER BY first DESC LIMIT 1"));
+  return id.value_or(kFirstRecord);
 }
 
 absl::StatusOr<Access> VersionReader::AccessTo(RecordId id) {

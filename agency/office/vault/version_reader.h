@@ -40,6 +40,8 @@ class VersionReader {
   absl::StatusOr<RecordIdentity> IdentityOf(RecordId id);
   // Returns the smallest id that the next version can get.
   absl::StatusOr<RecordId> NextId();
+  // Returns the id from which on batches may still be withdrawn, so that other versions get their ids.
+  absl::StatusOr<RecordId> FirstUnsettled();
 
   // Tells what the log's current actor may do with the version.
   absl::StatusOr<Access> AccessTo(RecordId id);

@@ -18,6 +18,7 @@
 #include "office/rules/people.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/office_log.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/vault_format.h"
 #include "tables/proposal/proposal.h"
 #include "tables/table/spreadsheet_text.h"
@@ -62,7 +63,9 @@ struct Waiting::Row {
 absl::StatusOr<Waiting> Waiting::Open(Vault& vault, uint64_t now_ms) {
   ASSIGN_OR_RETURN(std::unique_ptr<Database> database, vault.Connect());
   Waiting waiting(vault, std::move(database), now_ms);
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*waiting.database_));
   for (const char* const sql : kForgetOldWaiting) RETURN_IF_ERROR(waiting.database_->Run(sql, now_ms));
+  RETURN_IF_ERROR(transaction.Commit());
   return waiting;
 }
 
@@ -74,21 +77,50 @@ uint64_t Waiting::MarkOf(const std::string& text) const {
 
 absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std::optional<uint64_t> only) {
   const Actor& actor = vault_->log().actor();
-  const char* const table = kind == kRefusal ? "refusals" : kind == kTwins ? "twins" : "unprinted";
-  const std::string assigned =
-      kind == kUnprinted ? "SELECT 1 FROM owners WHERE owners.id = unprinted.id"
-                         : fmt::format("SELECT 1 FROM assigned WHERE item = id AND kind = {}", int{kind});
-  const std::string is_own = HasWholeVault(actor) ? "0 = ?4"
-                             : actor.office == kWholeAgency
-                                 ? fmt::format("(EXISTS ({0} AND office = ?4) OR NOT EXISTS ({0}))", assigned)
-                                 : fmt::format("EXISTS ({} AND office = ?4)", assigned);
-  // An office has few of the versions that were never printed.
-  const std::string from = kind == kUnprinted && actor.office != kWholeAgency
-                               ? "owners JOIN unprinted USING (id) WHERE office = ?4"
-                               : fmt::format("{} WHERE {}", table, is_own);
+  const std::string assigned = fmt::format("FROM assigned WHERE kind = {}", int{kind});
+  const std::string is_own =
+      HasWholeVault(actor)
+          ? "0 = ?4"
+          : fmt::format("coalesce((SELECT min(office + 0) {} AND item = id), 0) = ?4", assigned);
+  const std::string ids =
+      actor.office == kWholeAgency
+          ? fmt::format("id FROM {} WHERE {} AND id", kind == kRefusal ? "refusals" : "twins", is_own)
+          : fmt::format("item {} AND office = ?4 AND item", assigned);
   const char* const sql =
-      LastingSql(fmt::format("SELECT id FROM {} AND id BETWEEN ?1 AND ?2 ORDER BY id DESC LIMIT ?3", from));
+      LastingSql(fmt::format("SELECT {} BETWEEN ?1 AND ?2 ORDER BY 1 DESC LIMIT ?3", ids));
   return database_->Integers(sql, only.value_or(0), only.value_or(INT64_MAX), most, actor.office);
+}
+
+// `print_tasks` is filled here and in bounded steps, so that publishing pays nothing for it. What it lacks yet is searched.
+absl::StatusOr<std::vector<RecordId>> Waiting::OwnUnprinted(uint64_t most) {
+  constexpr char kPosition[] = "print tasks below";
+  constexpr uint64_t kFew = 100, kInOneStep = 20'000, kMostSteps = 16;
+  if (HasWholeVault(vault_->log().actor()))
+    return database_->Integers<RecordId>("SELECT id FROM unprinted ORDER BY id DESC LIMIT ?", most);
+  ASSIGN_OR_RETURN(const RecordId settled, vault_->records().FirstUnsettled());
+  ASSIGN_OR_RETURN(const auto stored, Settings(*database_).Number(kPosition));
+  RecordId below(stored.value_or(0));
+  for (uint64_t step = 0; step < kMostSteps && below + kFew < settled; ++step) {
+    ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+    ASSIGN_OR_RETURN(const auto meanwhile, Settings(*database_).Number(kPosition));
+    if (meanwhile.value_or(0) != below.value()) break;  // Another program is at it.
+    const RecordId first = std::exchange(below, std::min(settled, below + kInOneStep));
+    RETURN_IF_ERROR(
+        database_->Run("INSERT INTO print_tasks SELECT id, coalesce(office, 0) FROM unprinted LEFT JOIN "
+                       "owners USING (id) WHERE id >= ? AND id < ? ON CONFLICT DO NOTHING",
+                       first, below));
+    RETURN_IF_ERROR(Settings(*database_).Set(kPosition, below.value()));
+    RETURN_IF_ERROR(transaction.Commit());
+  }
+  const OfficeId office = vault_->log().office();
+  return database_->Integers<RecordId>(
+      LastingSql(fmt::format(
+          "SELECT id FROM (SELECT id FROM {} = ?1 AND id >= ?2 ORDER BY id DESC LIMIT ?3) AS newer UNION "
+          "SELECT id FROM (SELECT id FROM print_tasks WHERE office = ?1 ORDER BY id DESC LIMIT ?3) AS older "
+          "ORDER BY id DESC LIMIT ?3",
+          office == kWholeAgency ? "unprinted LEFT JOIN owners USING (id) WHERE coalesce(office, 0)"
+                                 : "owners JOIN unprinted USING (id) WHERE office")),
+      office, below, most);
 }
 
 absl::Status Waiting::Keep(const Unpublished& head, const identity::RecordType* type,
@@ -273,26 +305,47 @@ absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
 absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) {
   ASSIGN_OR_RETURN(const auto ids, Own(kTwins, most + kMostClosedAtOnce));
   std::vector<PossibleDuplicate> all;
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  std::vector<uint64_t> settled;
+  std::optional<ReadScope> reads(std::in_place, *vault_, std::source_location::current());
+  const ReadScope own_reads(*database_);
+  const auto read_ahead = [&] {
+    for (const uint64_t id : std::span(ids).first(std::min(most, ids.size()))) Pair(id).IgnoreError();
+  };
+  reads->Prefetch([&] { own_reads.Prefetch(read_ahead); });
   for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
     ASSIGN_OR_RETURN(PossibleDuplicate pair, Pair(ids[i]));
     if (pair.records.size() < 2) {
-      RETURN_IF_ERROR(database_->Run(kDeletePair, ids[i]));
+      settled.push_back(ids[i]);
     } else {
       std::erase_if(pair.records,
                     [&](const auto& one) { return !MaySee(vault_->log().actor(), one.second); });
       if (pair.records.size() > 1) all.push_back(std::move(pair));
     }
   }
+  reads.reset();
+  if (settled.empty()) return all;
+  // Without the lock, a record may only have seemed to end, in the middle of its correction.
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  for (const uint64_t id : settled) {
+    ASSIGN_OR_RETURN(const PossibleDuplicate pair, Pair(id));
+    if (pair.records.size() < 2) RETURN_IF_ERROR(database_->Run(kDeletePair, id));
+  }
   RETURN_IF_ERROR(transaction.Commit());
   return all;
 }
 
 absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
-  ASSIGN_OR_RETURN(const auto ids, Own(kUnprinted, most + kMostClosedAtOnce));
+  ASSIGN_OR_RETURN(const auto ids, OwnUnprinted(most + kMostClosedAtOnce));
+  const ReadScope reads(*vault_);
+  reads.Prefetch([&] {
+    for (const RecordId id : std::span(ids).first(std::min(most, ids.size()))) {
+      if (const auto one = vault_->records().Get(id); one.ok())
+        vault_->records().IsSuspended(one->attestation).IgnoreError();
+    }
+  });
   std::vector<Version> all;
   for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
-    ASSIGN_OR_RETURN(const Version version, vault_->records().Get(RecordId(ids[i])));
+    ASSIGN_OR_RETURN(const Version version, vault_->records().Get(ids[i]));
     if (!version.attestation || version.standing != Standing::kValid) continue;
     ASSIGN_OR_RETURN(const bool is_suspended, vault_->records().IsSuspended(version.attestation));
     // A clerk who acts for a lower office does not see its restricted records.

@@ -79,9 +79,10 @@ class Waiting {
   Waiting(Vault& vault, std::unique_ptr<Database> database, uint64_t now_ms)
       : vault_(&vault), database_(std::move(database)), now_ms_(now_ms) {}
 
-  enum Kind : uint8_t { kRefusal = 0, kTwins = 1, kUnprinted };  // as in the table `assigned`
+  enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
   // The newest items of the actor's office, or `only` if that is one of them.
   absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {});
+  absl::StatusOr<std::vector<RecordId>> OwnUnprinted(uint64_t most);
   uint64_t MarkOf(const std::string& text) const;
   absl::StatusOr<Unpublished> Head(uint64_t id);
   absl::StatusOr<PossibleDuplicate> Pair(uint64_t id);
