@@ -13,7 +13,8 @@ import time
 import unittest
 
 from network import LONG, ONE_NODE, ROOT, Network, long_test, start, symbolon, wait_until, write_births
-from postgres import Postgres
+from postgres import CountingProxy, Postgres
+from readiness_test import Desk
 from web_test import open_web_port
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -292,6 +293,36 @@ class Offices(State):
     def clerk(self, name, code):
         self.must('clerk', 'add', name, f'--office={code}', '--new-passphrase-file', self.file(name, f'the words of {name}'))
         return '--clerk', name, '--clerk-passphrase-file', self.net.folder / name
+
+    def test_a_desk_makes_few_round_trips(self):
+        proxy = CountingProxy(self, self.server)
+        self.url = proxy.url
+        self.share()
+        table, mapping = write_births(self.net.folder, 120)
+        self.must('publish', table, '--mapping', mapping, '--office=N1', '--yes')
+        self.clerk('ana', 'N')
+        desk = Desk(self, self.profile)
+        desk.session = desk.api('login', {'name': 'ana', 'passphrase': 'the words of ana'})[1]['token']
+
+        def trips(work):
+            """The least of some turns, because periodic tasks use the database, too."""
+            return min(len(proxy.during(lambda: work(turn))) for turn in range(4))
+
+        def find(count, **request):
+            reply = desk.call('records find', **request)[1]
+            self.assertEqual((len(reply['records']), reply['more']), (count, count == 50))
+            return reply.get('next')
+
+        self.assertLessEqual(trips(lambda _: self.assertEqual(desk.api('about', {})[1]['user']['office']['code'], 'N')), 2)
+        # Prolonging the session takes two more, at most every ten seconds.
+        self.assertLessEqual(trips(lambda turn: find(1, words=[f'98{turn + 1:010}'])), 10)
+        self.assertLessEqual(trips(lambda turn: find(50, words=['Family'], after=120 - 20 * turn)), 10)
+        self.assertLessEqual(trips(lambda turn: find(5, words=['Famili Givven'], born=f'2023-01-0{turn + 2}')), 13)
+        self.assertEqual(find(20, born='2023', in_office='N1', after=find(50, in_office='N1', after=71)), None)
+        self.assertEqual(self.found('Family', '--in-office=N2'), [])
+        self.assertEqual(self.found('Given', '--born=2023-01-02', '--parent=Nobody'), [])
+        self.assertIn('YYYY-MM-DD', self.refusal('records', 'find', 'Given', '--born=2023-02-30'))
+        self.assertEqual(self.must('records', 'waiting', '--office=N1')['to_print']['count'], 120)
 
     def test_reasons_requests_and_warnings_stay_in_their_offices(self):
         self.share()

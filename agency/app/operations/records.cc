@@ -1,5 +1,7 @@
 #include "app/operations/records.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "app/core/context.h"

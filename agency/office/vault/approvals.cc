@@ -12,6 +12,7 @@
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/publications.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/staff.h"
 #include "office/vault/upgrade.h"
 #include "office/vault/vault_format.h"
@@ -339,6 +340,12 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
 }
 
 absl::StatusOr<std::vector<LapsedRequest>> Approvals::Lapsed() {
+  const ReadScope reads(vault_);
+  reads.Prefetch([&] {
+    const auto lines = database_.Integers("SELECT line FROM lapsed ORDER BY line DESC LIMIT 2000");
+    for (const uint64_t line : lines.value_or(std::vector<uint64_t>()))
+      vault_.log().Read(line, line).IgnoreError();
+  });
   ASSIGN_OR_RETURN(Statement get,
                    database_.Use("SELECT line, time, why FROM lapsed ORDER BY line DESC LIMIT 5000"));
   constexpr size_t kMostListed = 100;

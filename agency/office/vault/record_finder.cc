@@ -27,6 +27,7 @@ class RecordFinder {
   absl::StatusOr<RecordPage> Run(size_t most) {
     constexpr size_t kMostAtOnce = 1024;
     const ReadScope reads(vault_);
+    ASSIGN_OR_RETURN(without_keys_, person_ ? SearchIndex(vault_).Position() : kNoRecord);
     RecordPage page{.named = named_};
     uint64_t below = query_.after == 0 ? UINT64_MAX : query_.after, last = 0;
     for (size_t count = 2 * std::min(most, kMostAtOnce / 2) + 1;; count = kMostAtOnce) {
@@ -56,28 +57,24 @@ class RecordFinder {
     return vault_.storage().index().FindWords(hashes, most, below, office_);
   }
 
-  absl::StatusOr<std::vector<RecordId>> WithoutSearchKeys(RecordId below, size_t most) {
-    ASSIGN_OR_RETURN(const RecordId first, SearchIndex(vault_).Position());
-    return vault_.storage().database().Integers<RecordId>(
-        "SELECT id FROM records WHERE id >= ? AND id < ? ORDER BY id DESC LIMIT ?", first, below, most);
-  }
-
   // Returns each source's ids with their rank. No source depends on another, so they can share a round trip.
   auto AskSources(RecordId below, size_t most) {
     std::vector<std::pair<uint64_t, absl::StatusOr<std::vector<RecordId>>>> all;
     RecordSearch& search = vault_.search();
+    Database& database = vault_.storage().database();
     for (const identity::RecordType* const type : identity::AllRecordTypes()) {
       if (number_ && search.HasLocalNumbers(*type))
         all.emplace_back(kNumberedHereRank, search.WithNumberKey(search.NumberKey(*type, *number_, office_)));
     }
     if (number_) all.emplace_back(kRenumberedRank, Filings(vault_).Find(*number_));
     if (person_ && !number_) {
-      all.emplace_back(0,
-                       WithoutSearchKeys(below, most));  // first, because another program may be adding them
+      all.emplace_back(0, database.Integers<RecordId>(
+                              "SELECT id FROM records WHERE id >= ? AND id < ? ORDER BY id DESC LIMIT ?",
+                              without_keys_, below, most));
       for (const std::vector<Bytes>& keys : person_->KeySets())
         all.emplace_back(0, WithWords(keys, below, most));
     } else if (query_.words.empty() && query_.office) {
-      all.emplace_back(0, vault_.storage().database().Integers<RecordId>(
+      all.emplace_back(0, database.Integers<RecordId>(
                               "SELECT id FROM owners WHERE office = ? AND id < ? ORDER BY id DESC LIMIT ?",
                               office_, below, most));
     } else {
@@ -119,6 +116,7 @@ class RecordFinder {
   const std::optional<OfficeId> named_, office_;
   std::optional<Bytes> number_;
   std::optional<SoughtPerson> person_;
+  RecordId without_keys_{};              // All versions from this one on are candidates.
   std::map<RecordId, uint64_t> ranked_;  // A record is listed only at its highest place.
 };
 

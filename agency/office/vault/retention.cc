@@ -100,17 +100,19 @@ absl::StatusOr<uint64_t> Retention::PausedUntil() {
 
 absl::StatusOr<std::vector<KeptRecord>> Retention::Expired(uint64_t time_ms, std::optional<OfficeId> office,
                                                            uint64_t most) {
-  return ReadKept(
-      database_,
-      "SELECT id, until FROM (SELECT id, keep_until AS until FROM batches JOIN records ON id >= first AND "
+  // Each half is limited by itself, so that it follows its index and ends early.
+  static const char* const sql = LastingSql(fmt::format(
+      "SELECT * FROM (SELECT id, keep_until AS until FROM batches JOIN records AS due ON id >= first AND "
       "id < first + count WHERE keep_until <= ?1 AND receipt IS NOT NULL AND sealed IS NOT NULL AND "
-      "NOT EXISTS (SELECT 1 FROM retention WHERE retention.id = records.id) "
-      "UNION ALL SELECT id, until FROM retention WHERE until <= ?1 AND NOT EXISTS "
-      "(SELECT 1 FROM batches WHERE receipt IS NULL AND id >= first AND id < first + count)) AS due "
-      "WHERE NOT EXISTS (SELECT 1 FROM records WHERE replaces = due.id) AND "
-      "coalesce((SELECT office FROM owners WHERE owners.id = due.id), 0) BETWEEN ?2 AND ?3 "
+      "NOT EXISTS (SELECT 1 FROM retention WHERE retention.id = due.id) {0}) AS by_batch "
+      "UNION ALL SELECT * FROM (SELECT id, until FROM retention AS due WHERE until <= ?1 AND NOT EXISTS "
+      "(SELECT 1 FROM batches WHERE receipt IS NULL AND id >= first AND id < first + count) {0}) AS own "
       "ORDER BY until LIMIT ?4",
-      time_ms, office.value_or(kWholeAgency), office.value_or(OfficeId(INT64_MAX)), most);
+      "AND NOT EXISTS (SELECT 1 FROM records WHERE replaces = due.id) AND "
+      "coalesce((SELECT office FROM owners WHERE owners.id = due.id), 0) BETWEEN ?2 AND ?3 ORDER BY 2 LIMIT "
+      "?4"));
+  return ReadKept(database_, sql, time_ms, office.value_or(kWholeAgency),
+                  office.value_or(OfficeId(INT64_MAX)), most);
 }
 
 absl::StatusOr<std::vector<KeptRecord>> Retention::Expiring(uint64_t now_ms, uint64_t most) {

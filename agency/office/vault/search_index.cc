@@ -28,11 +28,10 @@ void SearchIndex::AddKeys(const identity::Record& record, RecordKeys& keys) cons
 
 absl::StatusOr<bool> SearchIndex::CatchUp(absl::FunctionRef<bool(uint64_t, uint64_t)> goes_on) {
   constexpr uint64_t kFew = 32, kInOneStep = 1000;
+  const ReadScope reads(vault_);
   for (bool is_first = true;; is_first = false) {
-    std::optional<ReadScope> reads(std::in_place, vault_, std::source_location::current());
     ASSIGN_OR_RETURN(const RecordId first, Position());
     ASSIGN_OR_RETURN(const RecordId end, vault_.records().FirstUnsettled());
-    reads.reset();
     if (end <= first + kFew) return true;
     if (!is_first && !goes_on(first - kFirstRecord, end - kFirstRecord)) return false;
     RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());  // It would replace a version's words later.

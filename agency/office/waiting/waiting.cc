@@ -277,18 +277,19 @@ absl::StatusOr<Unpublished> Waiting::RefusedInFull(uint64_t id) {
 
 // With fewer than two records if it is settled.
 absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
-  ASSIGN_OR_RETURN(const auto times, database_->Integers("SELECT time FROM twins WHERE id = ?", id));
   ASSIGN_OR_RETURN(
-      const auto numbers,
-      database_->Integers("SELECT one FROM twins WHERE id = ?1 UNION SELECT other FROM twins WHERE id = ?1",
-                          id));
+      Statement get,
+      database_->UseWith(
+          "SELECT one, other, time, pair FROM twins LEFT JOIN repeats ON pair = id WHERE id = ?", id));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return PossibleDuplicate{id};
   std::set<RecordId> ids;
-  for (const uint64_t number : numbers) {
+  for (const uint64_t number : {get.Integer(0), get.Integer(1)}) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_->search().WithNumberKey(number));
     ids.insert(versions.begin(), versions.end());
   }
-  PossibleDuplicate pair{id, times.empty() ? 0 : times[0]};
-  ASSIGN_OR_RETURN(const bool is_repeat, database_->HasRow("SELECT 1 FROM repeats WHERE pair = ?", id));
+  PossibleDuplicate pair{id, get.Integer(2)};
+  const bool is_repeat = !get.IsNull(3);
   for (const RecordId one : ids) {
     ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(*vault_, one));
     if (!stored.held) continue;
@@ -306,12 +307,11 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) 
   ASSIGN_OR_RETURN(const auto ids, Own(kTwins, most + kMostClosedAtOnce));
   std::vector<PossibleDuplicate> all;
   std::vector<uint64_t> settled;
-  std::optional<ReadScope> reads(std::in_place, *vault_, std::source_location::current());
+  std::optional<ReadScope> reads(std::in_place, *vault_, Here());
   const ReadScope own_reads(*database_);
-  const auto read_ahead = [&] {
+  reads->Prefetch([&] {
     for (const uint64_t id : std::span(ids).first(std::min(most, ids.size()))) Pair(id).IgnoreError();
-  };
-  reads->Prefetch([&] { own_reads.Prefetch(read_ahead); });
+  });
   for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
     ASSIGN_OR_RETURN(PossibleDuplicate pair, Pair(ids[i]));
     if (pair.records.size() < 2) {
