@@ -11,6 +11,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/sqlite.h"
 
 namespace symbolon::app {
@@ -94,14 +95,13 @@ absl::StatusOr<std::unique_ptr<StoredReplies>> StoredReplies::In(std::shared_ptr
   return std::unique_ptr<StoredReplies>(new StoredReplies(std::move(database), std::move(salts)));
 }
 
-absl::StatusOr<std::vector<Bytes>> StoredReplies::PresentSalts() {
-  const absl::MutexLock lock(&mutex_);
+absl::Status StoredReplies::FollowKey() {
   absl::Status checked = database_->CheckKey();
-  if (checked.ok()) return salts_;
   if (ReasonOf(checked) != "rekeying") return checked;
   ASSIGN_OR_RETURN(const office::VaultKey key, connections_->PresentKey());
   database_->BindKey(key.Mark());
-  return salts_ = SaltsOfReplies(key);
+  salts_ = SaltsOfReplies(key);
+  return absl::OkStatus();
 }
 
 absl::Status StoredReplies::Claim(const Digest& row) {
@@ -117,21 +117,47 @@ absl::Status StoredReplies::Claim(const Digest& row) {
   return absl::OkStatus();
 }
 
-absl::StatusOr<std::optional<Bytes>> StoredReplies::Read(const Digest& row) {
-  const absl::MutexLock lock(&mutex_);
-  ASSIGN_OR_RETURN(office::Statement get,
-                   database_->Use("SELECT sealed FROM replies WHERE key = ? AND until >= ?"));
-  ASSIGN_OR_RETURN(const bool found, get.Bind(0, View(row)).Bind(1, NowMs()).Step());
-  return found ? std::optional(Bytes(get.Blob(0))) : std::nullopt;
+absl::Status StoredReplies::Read(Job& job) {
+  job.salt = salts_.front();
+  for (const Bytes& salt : salts_) {
+    const Digest row = RowOfReply(salt, job.request);
+    ASSIGN_OR_RETURN(office::Statement get, database_->UseWith("SELECT sealed, until FROM replies WHERE key = ?", View(row)));
+    ASSIGN_OR_RETURN(const bool found, get.Step());
+    if (!found || get.Integer(1) < NowMs()) continue;
+    job.salt = salt;
+    job.sealed = get.Blob(0);
+    break;
+  }
+  return absl::OkStatus();
 }
 
-absl::Status StoredReplies::Write(const Digest& row, ByteView sealed) {
-  const absl::MutexLock lock(&mutex_);
+absl::Status StoredReplies::Write(const std::vector<Job*>& jobs) {
   ASSIGN_OR_RETURN(office::Transaction transaction, office::Transaction::Begin(*database_));
   RETURN_IF_ERROR(database_->Run("DELETE FROM replies WHERE until < ?", NowMs()));
-  RETURN_IF_ERROR(database_->Run("INSERT INTO replies VALUES (?, ?, ?) ON CONFLICT DO NOTHING", View(row),
-                                 NowMs() + kKeysLastMs, sealed));
+  for (const Job* const job : jobs) {
+    const Digest row = RowOfReply(job->salt, job->request);
+    RETURN_IF_ERROR(database_->Run("INSERT INTO replies VALUES (?, ?, ?) ON CONFLICT DO NOTHING", View(row),
+                                   NowMs() + kKeysLastMs, job->sealed));
+  }
   return transaction.Commit();
+}
+
+// Callers who arrive together share one round trip to read, and one commit.
+void StoredReplies::Serve(const Gatherer<Job>::Take& take) {
+  std::vector<Job*> to_read, to_write;
+  for (Job* const job : take()) (job->stores ? to_write : to_read).push_back(job);
+  const absl::Status written = to_write.empty() ? absl::OkStatus() : Write(to_write);
+  for (Job* const job : to_write) job->status = written;
+  if (to_read.empty()) return;
+  const office::ReadScope reads(*database_);
+  reads.Prefetch([&] {
+    for (const Job* const job : to_read) {
+      Job dry{job->request};
+      Read(dry).IgnoreError();
+    }
+  });
+  const absl::Status has_key = office::CatchingExceptions([this] { return FollowKey(); });
+  for (Job* const job : to_read) job->status = has_key.ok() ? Read(*job) : has_key;
 }
 
 // A crash may come between the work and its note. So all that the office does can be repeated (office/registry/given_records.h).
@@ -140,28 +166,30 @@ absl::StatusOr<std::optional<Bytes>> StoredReplies::Once(const Request& request,
                                                          const Note& warn) {
   if (request.key.size() > kMaxKeyBytes)
     return absl::InvalidArgumentError(fmt::format("an idempotency key has at most {} bytes", kMaxKeyBytes));
-  ASSIGN_OR_RETURN(const std::vector<Bytes> salts, PresentSalts());
-  const Digest row = RowOfReply(salts.front(), request);
+  const Digest row = RowOfReply("", request);
   RETURN_IF_ERROR(Claim(row));
   const absl::Cleanup release = [&] {
     const absl::MutexLock lock(&mutex_);
     at_work_.erase(row);
   };
-  for (const Bytes& salt : salts) {
-    ASSIGN_OR_RETURN(const std::optional<Bytes> stored, Read(RowOfReply(salt, request)));
-    if (!stored) continue;
+  Job job{request};
+  gatherer_.Run(job);
+  RETURN_IF_ERROR(job.status);
+  if (job.sealed) {
     if (connections_ != nullptr) RETURN_IF_ERROR(CheckMayReplay(*connections_));
-    if (std::optional<Bytes> reply = OpenReply(SecretOfReply(salt, request), *stored)) return reply;
+    if (std::optional<Bytes> reply = OpenReply(SecretOfReply(job.salt, request), *job.sealed)) return reply;
     return WithReason(
         absl::FailedPreconditionError("this idempotency key was that of another request: take a new one"),
         "key_reused");
   }
   ASSIGN_OR_RETURN(Bytes reply, work());
-  const Digest secret = SecretOfReply(salts.front(), request);
+  job.stores = true;
+  job.sealed = SealReply(SecretOfReply(job.salt, request), std::move(reply));
+  gatherer_.Run(job);
   // The work is done, so an error would only make the caller repeat it.
-  if (const absl::Status kept = Write(row, SealReply(secret, std::move(reply))); !kept.ok())
+  if (!job.status.ok())
     warn("a reply was not stored, so a repeated request would be carried out again: " +
-         std::string(kept.message()));
+         std::string(job.status.message()));
   return std::nullopt;
 }
 

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "app/core/application.h"
+#include "base/gatherer.h"
 #include "base/bytes.h"
 
 namespace symbolon::office {
@@ -46,19 +47,31 @@ class StoredReplies {
                                             const Note& warn);
 
  private:
+  // Looks a request's reply up, or else stores `sealed`.
+  struct Job {
+    const Request& request;
+    bool stores = false;
+    Bytes salt{};  // of the reply, or else the present one
+    std::optional<Bytes> sealed{};
+    absl::Status status{};
+  };
+
   StoredReplies(std::shared_ptr<office::Database> database, std::vector<Bytes> salts)
       : salts_(std::move(salts)), database_(std::move(database)) {}
   static absl::StatusOr<std::unique_ptr<StoredReplies>> In(std::shared_ptr<office::Database> database,
                                                            std::vector<Bytes> salts);
-  absl::StatusOr<std::vector<Bytes>> PresentSalts();
+  absl::Status FollowKey();
   absl::Status Claim(const Digest& row);
-  absl::StatusOr<std::optional<Bytes>> Read(const Digest& row);
-  absl::Status Write(const Digest& row, ByteView sealed);
+  absl::Status Read(Job& job);
+  absl::Status Write(const std::vector<Job*>& jobs);
+  void Serve(const Gatherer<Job>::Take& take);
 
   Connections* connections_ = nullptr;  // This is null for a file.
+  // Only the thread that runs Serve uses these two.
+  std::vector<Bytes> salts_;
+  const std::shared_ptr<office::Database> database_;
+  Gatherer<Job> gatherer_{[this](const Gatherer<Job>::Take& take) { Serve(take); }, absl::InfiniteDuration()};
   absl::Mutex mutex_;
-  std::vector<Bytes> salts_ ABSL_GUARDED_BY(mutex_);
-  const std::shared_ptr<office::Database> database_ ABSL_GUARDED_BY(mutex_);
   std::set<Digest> at_work_ ABSL_GUARDED_BY(mutex_);
   int waiting_ ABSL_GUARDED_BY(mutex_) = 0;
 };

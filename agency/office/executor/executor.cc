@@ -18,6 +18,8 @@
 #include "office/vault/office_log.h"
 #include "office/vault/publications.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/read_scope.h"
+#include "office/vault/staff.h"
 #include "office/vault/record_writer_filings.h"
 
 namespace symbolon::office {
@@ -51,6 +53,18 @@ struct RoundClaims {
   std::set<uint64_t> numbers;
   size_t records = 0;
 };
+
+void PrefetchAll(Vault& vault, std::span<Mutation* const> mutations, void (Mutation::*read)(Vault&) const) {
+  ReadScope(vault).Prefetch([&] {
+    for (const Mutation* const mutation : mutations) {
+      const OfficeLog::As as(vault.log(), mutation->author);
+      CatchingExceptions([&] {
+        (mutation->*read)(vault);
+        return Staff(vault).CheckLogIn(mutation->author.actor);
+      }).IgnoreError();
+    }
+  });
+}
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RenumberPlan& plan) {
   return Refiler(vault, writer).Renumber(plan);
@@ -113,7 +127,10 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
   Round round(*this);
   RoundClaims claims;
   std::vector<Mutation*> taken, later;
+  const ReadScope reads(vault_);
+  PrefetchAll(vault_, mutations, &Mutation::PrefetchPrepare);
   for (Mutation* const mutation : mutations) {
+    if (reads.has_written()) PrefetchAll(vault_, {&mutation, 1}, &Mutation::PrefetchPrepare);
     const OfficeLog::As as(vault_.log(), mutation->author);
     absl::StatusOr<Decided> decided;
     mutation->status =
@@ -128,6 +145,7 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
     }
   }
   const std::vector<Round::Entry> entries = std::move(round).Send();
+  PrefetchAll(vault_, taken, &Mutation::PrefetchFinish);
   for (size_t i = 0; i < taken.size(); ++i) {
     const OfficeLog::As as(vault_.log(), *entries[i].author);
     taken[i]->status = CatchingExceptions([&] { return taken[i]->Finish(vault_, entries[i].status); });

@@ -34,6 +34,9 @@ class Mutation {
   virtual absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) = 0;
   // Runs once if there was a plan. `applied` says whether that was permitted and carried out. Returns the final status.
   virtual absl::Status Finish(Vault& vault, absl::Status applied) = 0;
+  // These are dry runs of what the two will read (ReadScope::Prefetch), so that a round's callers share their round trips.
+  virtual void PrefetchPrepare(Vault& /*vault*/) const {}
+  virtual void PrefetchFinish(Vault& /*vault*/) const {}
 
   Author author;
   Note warn = NoNote;  // gets the registrar's warnings in a WriteQueue, possibly on another caller's thread

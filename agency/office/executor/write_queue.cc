@@ -22,15 +22,27 @@ absl::Status WriteQueue::Lock() {
   if (is_stale_.exchange(false)) registrar_.reset();
   const auto now = std::chrono::steady_clock::now();
   // A restore replaces the file, and a change in the former one would be lost.
-  if (registrar_ && now < opened_ + kConnectionsLast && IsStillUsable(*vault_)) return registrar_->Relock();
+  if (registrar_ && now < opened_ + kConnectionsLast && IsStillUsable(*vault_)) {
+    reads_.emplace(*vault_, Here());
+    return registrar_->Relock();
+  }
+  const std::string former_url = registrar_ && now >= opened_ + kConnectionsLast ? registrar_->profile().vault_url : "";
   registrar_.reset();
   opened_ = now;
-  ASSIGN_OR_RETURN(vault_, open_vault_());
   const Note warn = [this](const std::string& text) {
     options_.note(text);
     for (const Job* const job : jobs_) job->warn(text);
   };
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file_, warn));
+  const auto is_as_new = [this] {
+    const ReadScope reads(*vault_);
+    return IsStillUsable(*vault_) && vault_->Refresh().ok();
+  };
+  // Opening a vault on a server takes many round trips.
+  if (former_url.empty() || former_url != profile.vault_url || !is_as_new()) {
+    ASSIGN_OR_RETURN(vault_, open_vault_());
+  }
+  reads_.emplace(*vault_, Here());
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, dial_ ? dial_(profile) : Connect(profile));
   ASSIGN_OR_RETURN(registrar_, Registrar::Open(profile, *vault_, std::move(client), options_));
   return absl::OkStatus();
@@ -42,6 +54,7 @@ absl::Status WriteQueue::RunJobs() {
     if (const auto* const mutation = std::get_if<Mutation*>(&job->task)) mutations.push_back(*mutation);
   }
   Executor(*registrar_).ApplyTogether(mutations);
+  reads_.reset();
   absl::Status begun;
   for (const Job* const job : jobs_) {
     const auto* const work = std::get_if<const TurnWork*>(&job->task);
@@ -61,6 +74,7 @@ void WriteQueue::Serve(const Gatherer<Job>::Take& take) {
   absl::Status served = CatchingExceptions([this] { return Lock(); });
   jobs_ = take();
   if (served.ok()) served = CatchingExceptions([this] { return RunJobs(); });
+  reads_.reset();
   if (registrar_) registrar_->Unlock();
   for (const Job* const job : std::exchange(jobs_, {})) {
     if (!served.ok()) job->status = served;

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/gatherer.h"
+#include "office/vault/read_scope.h"
 #include "office/executor/executor.h"
 
 namespace symbolon::office {
@@ -58,9 +59,10 @@ class WriteQueue {
   const OpenVault open_vault_;
   const RegistrarOptions options_;
   const Dial dial_;
-  // Only the thread that runs Serve uses the next four.
+  // Only the thread that runs Serve uses the next five.
   std::atomic<bool> is_stale_ = false;
   std::unique_ptr<Vault> vault_;
+  std::optional<ReadScope> reads_;  // It lasts from taking the turn to the end of the mutations.
   std::unique_ptr<Registrar> registrar_;
   std::chrono::steady_clock::time_point opened_;
   std::vector<Job*> jobs_;

@@ -279,6 +279,24 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
   return checked;
 }
 
+void PublishMutation::PrefetchPrepare(Vault& vault) const {
+  for (const GivenRecord& given : records_) {
+    RecordOutcome outcome;
+    ImportedRow row = ReadGiven(given, outcome);
+    Comparison found;
+    PeopleFindings people;
+    if (row.record && row.ok()) CompareGiven(vault, given, row, *row.record, outcome, found, people).IgnoreError();
+  }
+}
+
+void PublishMutation::PrefetchFinish(Vault& vault) const {
+  for (const auto& [place, held] : new_) {
+    const RecordId id = vault.search().Newest(*held.record.type, held.number).value_or(std::nullopt).value_or(kNoRecord);
+    if (id != kNoRecord) vault.records().Get(id).IgnoreError();
+    vault.search().SamePerson(held.record, held.number).IgnoreError();
+  }
+}
+
 absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& vault) {
   const ledger::Agency* const agency = registrar.trust().registry().FindAgency(registrar.profile().agency);
   outcomes_.assign(records_.size(), {});

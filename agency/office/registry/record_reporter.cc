@@ -7,6 +7,7 @@
 #include "office/registry/given_records.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/staff.h"
 
 namespace symbolon::office {
@@ -19,11 +20,17 @@ RecordReporter::RecordReporter(std::string profile_file, WriteQueue::OpenVault o
       gatherer_(std::bind_front(&RecordReporter::Serve, this), absl::FromChrono(kMutationBeginsWithin)) {}
 
 void RecordReporter::Serve(const Gatherer<Job>::Take& take) {
-  // The file from before a restore would still have records that were erased or restricted since.
-  if (vault_ && !IsStillUsable(*vault_)) vault_.reset();
-  std::vector<Job*> to_print;
+  const std::vector<Job*> jobs = take();
   if (is_stale_.exchange(false)) vault_.reset();
-  for (Job* const job : take()) {
+  std::optional<ReadScope> reads;
+  if (vault_) reads.emplace(*vault_, Here()).Prefetch([&] { Prefetch(jobs); });
+  // The file from before a restore would still have records that were erased or restricted since.
+  if (vault_ && !IsStillUsable(*vault_)) {
+    reads.reset();
+    vault_.reset();
+  }
+  std::vector<Job*> to_print;
+  for (Job* const job : jobs) {
     job->status = CatchingExceptions([&] { return Read(*job); });
     if (job->status.ok() && job->options && !job->ids.empty()) to_print.push_back(job);
   }
@@ -54,6 +61,25 @@ absl::StatusOr<Actor> RecordReporter::ActFor(const Actor& actor, const std::stri
   Job job{actor, office_code};
   RETURN_IF_ERROR(Run(job));
   return job.actor;
+}
+
+// This is a dry run of what Read, Print and Draw ask for.
+void RecordReporter::Prefetch(const std::vector<Job*>& jobs) {
+  VersionReader& records = vault_->records();
+  for (const Job* const job : jobs) {
+    const OfficeLog::As acting(vault_->log(), {job->actor});
+    Staff(*vault_).CheckLogIn(job->actor).IgnoreError();
+    Offices(*vault_).ActFor(job->actor, job->office_code).IgnoreError();
+    for (const RecordReport& report : job->reports) {
+      records.IsSuspended(report.attestation).IgnoreError();
+      const std::optional<RecordId> id = records.ByAttestation(report.attestation).value_or(std::nullopt);
+      if (!id) continue;
+      records.AccessTo(*id).IgnoreError();
+      records.Get(*id).IgnoreError();
+      records.Receipt(*id).IgnoreError();
+      if (!job->ids.empty()) records.Credential(*id).IgnoreError();
+    }
+  }
 }
 
 absl::Status RecordReporter::Read(Job& job) {
@@ -90,6 +116,8 @@ absl::Status RecordReporter::Print(const std::vector<Job*>& jobs) {
     for (const RecordReport* const report : job->to_print) numbers.push_back(report->attestation.value());
   }
   const auto statements = voters_->Get(numbers);
+  const ReadScope reads(*vault_);
+  reads.PrefetchAtBegin([&] { Prefetch(jobs); });
   return vault_->InOneCommit([&] {
     ptrdiff_t first = 0;
     for (Job* const job : jobs) {

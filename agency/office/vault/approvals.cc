@@ -15,6 +15,7 @@
 #include "office/vault/staff.h"
 #include "office/vault/upgrade.h"
 #include "office/vault/vault_format.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -274,6 +275,24 @@ absl::Status Approvals::CheckIsNamed(const std::string& otherwise) {
   return is_named ? Staff(vault_).CheckLogIn(actor) : LogInNeeded(otherwise);
 }
 
+// No rule counts such an intent, and it settles no request. So it needs no transaction.
+absl::StatusOr<bool> Approvals::IsUnregulated(const Intent& intent) {
+  ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
+  for (const auto& [act, count] : intent.counts) {
+    if (count > 0 && rules.contains(act)) return false;
+  }
+  ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT line, sealed, until FROM requests"));
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return true;
+    Bytes plain = vault_.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    const absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
+    if (!request.ok() || get.Integer(2) <= now_ms_ || (request->intent.act == intent.act && request->asker.stamp == vault_.log().actor().stamp))
+      return false;
+  }
+}
+
 absl::Status Approvals::Permit(const Intent& wanted) {
   OfficeLog& log = vault_.log();
   log.SetApprover("");
@@ -284,6 +303,13 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   if (intent.is_restricted && log.actor().is_visiting) return OnlyItsOwnOffice();
   ASSIGN_OR_RETURN(Authorization allowed, Authorize(intent, log.actor(), {}));
   if (allowed.kind == Authorization::kExempt) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool is_unregulated, IsUnregulated(intent));
+  if (is_unregulated) return absl::OkStatus();
+  const ReadScope reads(database_);
+  reads.PrefetchAtBegin([&] {
+    log.EndOldRequests(now_ms_).IgnoreError();
+    ReadState().IgnoreError();
+  });
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, Load());
   const Bytes asked = EncodeAsked(log.actor(), log.why(), intent);

@@ -50,6 +50,7 @@ class Approvals {
   absl::Status Delete(uint64_t number);
   absl::StatusOr<bool> CheckRecords(const Intent& intent);
   std::string TallyName(Act act) const;
+  absl::StatusOr<bool> IsUnregulated(const Intent& intent);
   absl::StatusOr<ApprovalState> ReadState();
   absl::Status Count(const Intent& intent);
   absl::StatusOr<uint64_t> Ask(const Intent& intent);

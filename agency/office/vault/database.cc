@@ -1,5 +1,9 @@
 #include "office/vault/database.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <span>
 #include <mutex>
 #include <set>
 
@@ -17,6 +21,25 @@ const char* LastingSql(std::string sql) {
   static auto& all = *new std::set<std::string>;
   const std::lock_guard lock(mutex);
   return all.insert(std::move(sql)).first->c_str();
+}
+
+absl::Status Database::InsertInParts(const char* verb, const char* table, const Rows& rows, std::initializer_list<size_t> counts) {
+  std::span<const Rows::Value> rest = rows.values;
+  for (const size_t count : counts) {
+    const size_t size = count * rows.columns;
+    if (rest.size() < size) continue;
+    const std::vector<std::string> row(count, fmt::format("({})", fmt::join(std::string(rows.columns, '?'), ", ")));
+    const char* const sql = LastingSql(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
+    for (; rest.size() >= size; rest = rest.subspan(size)) {
+      ASSIGN_OR_RETURN(Statement add, Use(sql));
+      for (int i = 0; std::cmp_less(i, size); ++i) {
+        if (const auto* const number = std::get_if<uint64_t>(&rest[i])) add.Bind(i, *number);
+        if (const auto* const bytes = std::get_if<Bytes>(&rest[i])) add.Bind(i, ByteView(*bytes));
+      }
+      RETURN_IF_ERROR(add.Run());
+    }
+  }
+  return absl::OkStatus();
 }
 
 namespace {
@@ -81,30 +104,34 @@ absl::Status Database::CheckKey() {
   return FitsKey(mark.value_or(0)) ? absl::OkStatus() : KeyIsReplaced();
 }
 
-absl::StatusOr<Transaction> Transaction::Begin(Database& database) {
-  RETURN_IF_ERROR(database.writing_ == 0 ? database.Begin(/*writes=*/true)
-                                         : database.Execute("SAVEPOINT part"));
+absl::StatusOr<Transaction> Transaction::Begin(Database& database, CodePlace place) {
+  if (database.writing_ == 0) {
+    ++database.write_id_;
+    database.Prefetch([&] { database.CheckKey().IgnoreError(); }, /*at_begin=*/true);
+  }
+  RETURN_IF_ERROR(database.writing_ == 0 ? database.Begin(/*writes=*/true, place) : database.Run("SAVEPOINT part"));
   Transaction transaction(&database, ++database.writing_);
   if (transaction.depth_ == 1) RETURN_IF_ERROR(database.CheckKey());
   return transaction;
 }
 
-absl::StatusOr<Transaction> Transaction::BeginReading(Database& database) {
+absl::StatusOr<Transaction> Transaction::BeginReading(Database& database, CodePlace place) {
   if (database.IsInTransaction()) return Transaction(nullptr, 0);
-  RETURN_IF_ERROR(database.Begin(/*writes=*/false));
+  RETURN_IF_ERROR(database.Begin(/*writes=*/false, place));
   return Transaction(&database, 0);
 }
 
 Database::Transaction::~Transaction() {
   if (database_ == nullptr) return;
   if (depth_ > 0) --database_->writing_;
+  if (depth_ > 1) ++database_->write_id_;
   // After some errors there is nothing to take back.
   (depth_ > 1 ? database_->Execute("ROLLBACK TO part; RELEASE part") : database_->End(/*commits=*/false))
       .IgnoreError();
 }
 
 absl::Status Transaction::Commit() {
-  RETURN_IF_ERROR(depth_ > 1 ? database_->Execute("RELEASE part") : database_->End(/*commits=*/true));
+  RETURN_IF_ERROR(depth_ > 1 ? database_->Run("RELEASE part") : database_->End(/*commits=*/true));
   if (depth_ > 0) --database_->writing_;
   database_ = nullptr;
   return absl::OkStatus();

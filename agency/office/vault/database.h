@@ -2,6 +2,7 @@
 // The SQL interface that sqlite.h and postgres.h implement. Statements are written once, in the SQL that both know. Tables
 // and triggers are written for SQLite.
 
+#include <absl/functional/function_ref.h>
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
@@ -102,13 +103,18 @@ struct Rows {
 // Returns a copy of a composed statement at an address that never changes, as Database::Use needs. It is thread-safe.
 const char* LastingSql(std::string sql);
 
+// A source file and a line. As a default argument, Here gives the caller's. Clang 14 lacks std::source_location.
+using CodePlace = std::pair<std::string_view, int>;
+inline CodePlace Here(const char* file = __builtin_FILE(), int line = __builtin_LINE()) { return {file, line}; }
+
 // The first setting has the VaultKey::Mark with which a connection may write. The second exists while the vault is being re-keyed.
 inline constexpr char kKeyMark[] = "key mark", kRekeying[] = "rekeying";
 // Returns Unavailable with the reason `rekeying`.
 absl::Status KeyIsReplaced();
 
 // One connection, which is not thread-safe. Several processes may have one each, and writers wait for each other. A commit is
-// durable when it returns.
+// durable when it returns. A server gets a write that returns no rows only with the next read or the commit, which then reports
+// its error. After an error there, the whole transaction fails.
 class Database {
  public:
   class Transaction;
@@ -179,16 +185,29 @@ class Database {
   // Overwrites the copies of deleted rows in the database's own log. Call it outside a transaction.
   virtual absl::Status PurgeDeleted() = 0;
 
+  // ReadScope calls and describes these three.
+  virtual void BeginScope(CodePlace /*place*/) {}
+  virtual void EndScope() {}
+  virtual void Prefetch(absl::FunctionRef<void()> /*reads*/, bool /*at_begin*/) {}
+  bool is_writing() const { return writing_ > 0; }
+  // It changes with each write transaction, and with each rollback of a part.
+  uint64_t write_id() const { return write_id_; }
+
+ protected:
+  // Each statement has one of `counts` rows. These must descend to 1.
+  absl::Status InsertInParts(const char* verb, const char* table, const Rows& rows, std::initializer_list<size_t> counts);
+
  private:
   // The stored number also tells whether releases before 0.4.0 may open the vault.
   virtual absl::StatusOr<uint64_t> StoredFormat() = 0;
   virtual absl::Status StoreFormat(uint64_t number) = 0;
-  virtual absl::Status Begin(bool writes) = 0;
+  virtual absl::Status Begin(bool writes, CodePlace place) = 0;
   virtual absl::Status End(bool commits) = 0;
   virtual bool IsInTransaction() const = 0;
 
   std::optional<uint64_t> key_mark_;
   int writing_ = 0;  // So many write transactions are nested.
+  uint64_t write_id_ = 0;
 };
 
 // Reads and writes the table `settings`. A value is bytes or a number.
@@ -214,9 +233,9 @@ class Settings {
 class Database::Transaction {
  public:
   // Begins to write. If transactions are nested, only the outermost commit reaches the disk.
-  static absl::StatusOr<Transaction> Begin(Database& database);
+  static absl::StatusOr<Transaction> Begin(Database& database, CodePlace place = Here());
   // Sees one state of the database, and keeps no writer waiting. Within another transaction it does nothing.
-  static absl::StatusOr<Transaction> BeginReading(Database& database);
+  static absl::StatusOr<Transaction> BeginReading(Database& database, CodePlace place = Here());
   Transaction(Transaction&& other) noexcept
       : database_(std::exchange(other.database_, nullptr)), depth_(other.depth_) {}
   Transaction& operator=(Transaction&&) = delete;

@@ -23,6 +23,7 @@
 #include "office/vault/number_shape.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/staff.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -104,6 +105,7 @@ absl::StatusOr<uint64_t> Fallback::Hash(ByteView text) {
 // The file is read first and the settings last, so that neither a commit nor a recovery in between looks like a loss.
 absl::StatusOr<FallbackState> Fallback::State() {
   const SeenPosition seen = ReadSeen(File("seen"));
+  const ReadScope reads(vault_);
   ASSIGN_OR_RETURN(const bool lacks, LogLacks(vault_.log(), seen));
   ASSIGN_OR_RETURN(const auto numbers, settings_.Numbers("recovery"));
   std::map<std::string, uint64_t> noted(numbers.begin(), numbers.end());

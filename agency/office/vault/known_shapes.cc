@@ -61,12 +61,13 @@ absl::Status KnownShapes::NoteShapes(std::span<const HeldRecord> records) {
 
 // Earlier releases note no shapes, so their records are read once.
 absl::Status KnownShapes::LearnShapes(const VaultBatch* added) {
-  ASSIGN_OR_RETURN(const RecordId next, vault_.records().NextId());
+  ASSIGN_OR_RETURN(const RecordId next, added != nullptr ? added->first + added->records.size() : vault_.records().NextId());
   ASSIGN_OR_RETURN(const std::optional<uint64_t> below, Settings(database_).Number("shapes below"));
   ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT id, sealed FROM records WHERE id >= ? AND id < ?"));
-  get.Bind(0, below.value_or(0)).Bind(1, added != nullptr ? added->first : next);
+  const RecordId end = added != nullptr ? added->first : next;
+  get.Bind(0, below.value_or(0)).Bind(1, end);
   while (true) {
-    ASSIGN_OR_RETURN(const bool more, get.Step());
+    ASSIGN_OR_RETURN(const bool more, below == end.value() ? false : get.Step());
     if (!more) break;
     if (get.Blob(1).empty()) RETURN_IF_ERROR(NoteShapeless(RecordId(get.Integer(0))));
     if (const auto held = vault_.records().Unsealed(RecordId(get.Integer(0)), get.Blob(1)); held.ok())

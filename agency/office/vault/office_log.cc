@@ -18,6 +18,7 @@
 #include "client/files.h"
 #include "office/vault/activity.h"
 #include "office/vault/merged_vault.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/vault_format.h"
 
 namespace symbolon::office {
@@ -128,7 +129,8 @@ absl::StatusOr<uint64_t> OfficeLog::Append(const AuditEvent& event) {
     RETURN_IF_ERROR(CheckMayChange());
   const bool is_explained = event.is_explained && (MayNeedApproval(event.act) || event.act == Act::kSubmit ||
                                                    event.act >= Act::kRequest);
-  ASSIGN_OR_RETURN(LogHead head, Head());
+  const bool is_known = database_.is_writing() && std::exchange(appended_in_, {}) == database_.write_id();
+  ASSIGN_OR_RETURN(LogHead head, is_known ? appended_head_ : Head());
   const uint64_t first = head.lines + 1;
   for (const IdRanges& part : event.records.Split(kMostRangesInALine)) {
     LogLine line{.time_ms = NowMs(),
@@ -153,10 +155,13 @@ absl::StatusOr<uint64_t> OfficeLog::Append(const AuditEvent& event) {
     for (const auto& [from, to] : event.records.ranges())
       RETURN_IF_ERROR(database_.Run("DELETE FROM unprinted WHERE id BETWEEN ? AND ?", from, to));
   }
+  appended_head_ = head;
+  appended_in_ = database_.write_id();
   return first;
 }
 
 absl::Status OfficeLog::Note(const AuditEvent& event) {
+  const ReadScope reads(database_);
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(Append(event).status());
   return transaction.Commit();

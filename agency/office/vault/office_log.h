@@ -111,6 +111,8 @@ class OfficeLog {
   Author author_;
   std::atomic<OfficeId> office_ = kWholeAgency;
   bool is_indexed_ = false;  // A log never loses its index, so true can be cached.
+  LogHead appended_head_{};  // It holds while Database::write_id is `appended_in_`.
+  std::optional<uint64_t> appended_in_;
 };
 
 }  // namespace symbolon::office

@@ -13,6 +13,7 @@
 #include "office/model/cause.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_format.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -106,6 +107,10 @@ absl::StatusOr<std::vector<RecordId>> PeopleIndex::Candidates(const NamedPerson&
 absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::Find(const NamedPerson& person,
                                                            const identity::Record* source) {
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids, Candidates(person, source));
+  const ReadScope reads(vault_);
+  reads.Prefetch([&] {
+    for (const RecordId id : ids) vault_.records().Record(id).IgnoreError();
+  });
   std::vector<PersonMatch> matches;
   for (const RecordId id : ids) {
     absl::StatusOr<HeldRecord> held = vault_.records().Record(id);

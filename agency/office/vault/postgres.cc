@@ -1,15 +1,18 @@
 #include "office/vault/postgres.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <absl/functional/function_ref.h>
 #include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
 #include <charconv>
 #include <map>
+#include <algorithm>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "office/vault/postgres_reads.h"
 #include "office/vault/postgres_cluster.h"
 
 namespace symbolon::office {
@@ -60,6 +63,16 @@ std::string InPostgresTerms(const std::string& sql) {
        {"x''", "''::bytea"}});
 }
 
+size_t CountParameters(const std::string& sql) {
+  size_t count = 0;
+  for (size_t at = 0; (at = sql.find('$', at)) != sql.npos;) count = std::max<size_t>(count, std::strtoul(&sql[++at], nullptr, 10));
+  return count;
+}
+
+absl::Status NotInDryRun() {
+  return absl::CancelledError("a dry run cannot wait for the database");
+}
+
 class Postgres final : public Database {
  public:
   Postgres(std::string url, PostgresCluster& cluster, std::unique_ptr<PostgresLink> link)
@@ -77,11 +90,19 @@ class Postgres final : public Database {
   }
 
   absl::Status Execute(const std::string& sql) override {
-    return Write([&] { return link_->Execute(InPostgresTerms(sql)); }).status();
+    return Write([&] {
+      RETURN_IF_ERROR(Flush());
+      return link_->Execute(InPostgresTerms(sql)).status();
+    });
   }
 
   absl::Status Insert(const char* table, const Rows& rows) override {
     if (rows.values.empty()) return absl::OkStatus();
+    if (dry_run_) return NotInDryRun();
+    // COPY is faster for many rows, but takes round trips of its own.
+    if (constexpr size_t kFewRows = 128; rows.values.size() <= kFewRows * rows.columns)
+      return Write([&] { return InsertInParts("INSERT", table, rows, {16, 4, 1}); });
+    RETURN_IF_ERROR(Flush());
     Writer out;
     out.Label("PGCOPY\n\377\r\n").U64(0);
     for (size_t i = 0; i < rows.values.size(); ++i) {
@@ -107,13 +128,15 @@ class Postgres final : public Database {
         "replace(current_setting('application_name'), ' process', ' since ' || "
         "extract(epoch FROM clock_timestamp())::bigint || ' process'), false) {}({})",
         kLease.count(), waits ? "FROM pg_advisory_lock" : "WHERE pg_try_advisory_lock", kTurnLock);
-    ASSIGN_OR_RETURN(const PostgresLink::Result taken, AwaitLock("", sql));
+    ReadAfresh(Here());
+    ASSIGN_OR_RETURN(const Result taken, AwaitLock(/*begins=*/false, sql));
     link_->set_has_turn(SYMBOLON_PQ(ntuples)(taken.get()) == 1);
     return link_->has_turn();
   }
   void EndTurn() override {
     if (!link_->has_turn()) return;
     link_->set_has_turn(false);
+    reads_.DropAnswers();
     link_
         ->Execute(
             "RESET idle_session_timeout; SELECT pg_advisory_unlock_all(), set_config('application_name', "
@@ -137,31 +160,61 @@ class Postgres final : public Database {
   // That is left to the server (docs/operating/national.md#what-the-database-knows).
   absl::Status PurgeDeleted() override { return absl::OkStatus(); }
 
+  void BeginScope(CodePlace place) override {
+    if (++scopes_ == 1) reads_.Visit(place);
+  }
+  void EndScope() override {
+    if (--scopes_ == 0) reads_.Visit(std::nullopt);
+    if (keeps_answers()) return;
+    reads_.DropAnswers();
+    failure_ = absl::OkStatus();
+  }
+  void Prefetch(absl::FunctionRef<void()> reads, bool at_begin) override {
+    constexpr int kMostLevels = 8;
+    if (dry_run_) return reads();
+    const absl::Cleanup end = [this] { dry_run_.reset(); };
+    if (reads_.is_full()) reads_.DropAnswers();
+    for (int level = 0; level < kMostLevels && !reads_.is_full(); ++level) {
+      dry_run_ = DryRun{.wants_all = at_begin};
+      reads();
+      if (at_begin || !dry_run_->lacks_answers) return;
+      // The next read reports a failure, so that it does not wait for the server a second time.
+      failure_ = Send().status();
+      if (!failure_.ok() || !dry_run_->may_go_further) return;
+    }
+  }
+
  private:
-  using Work = absl::FunctionRef<absl::StatusOr<PostgresLink::Result>()>;
+  using Request = PostgresLink::Request;
+  using Result = PostgresLink::Result;
+  struct DryRun {
+    bool wants_all = false, lacks_answers = false, may_go_further = false;
+  };
 
   // All rows come at once.
   class Query final : public Statement::Prepared {
    public:
     Query(Postgres& database, std::string_view sql)
-        : database_(database), sql_(WithDollars(sql)), writes_(!sql.starts_with("SELECT")) {}
+        : database_(database), sql_(WithDollars(sql)),
+          writes_(!sql.starts_with("SELECT") || sql.starts_with("SELECT gin_clean")),
+          has_rows_(sql.starts_with("WITH") || sql.find("RETURNING") != sql.npos),
+          request_{sql_, std::vector<Rows::Value>(CountParameters(sql_))} {}
 
     void Restart() override { rows_.reset(); }
-    void Unbind() override { parameters_.clear(); }
+    void Unbind() override { std::ranges::fill(request_.parameters, Rows::Value()); }
     void Bind(int parameter, uint64_t value) override {
-      At(parameter) = {PostgresLink::Parameter::kNumber, value};
+      if (parameter < std::ssize(request_.parameters)) request_.parameters[parameter] = value;
     }
     void Bind(int parameter, ByteView value) override {
-      At(parameter) = {PostgresLink::Parameter::kBytes, 0, value};
+      if (parameter < std::ssize(request_.parameters)) request_.parameters[parameter] = Bytes(value);
     }
 
     absl::StatusOr<bool> Step() override {
       if (!rows_) {
-        const auto run = [this] { return database_.link_->Run(sql_, parameters_); };
-        ASSIGN_OR_RETURN(rows_, writes_ ? database_.Write(run) : database_.Ask(run));
+        ASSIGN_OR_RETURN(rows_, writes_ ? database_.Change(request_, has_rows_) : database_.Read(request_));
         row_ = -1;
       }
-      if (++row_ == SYMBOLON_PQ(ntuples)(rows_.get())) rows_.reset();
+      if (rows_ && ++row_ == SYMBOLON_PQ(ntuples)(rows_.get())) rows_.reset();
       return rows_ != nullptr;
     }
 
@@ -186,34 +239,101 @@ class Postgres final : public Database {
     }
 
    private:
-    PostgresLink::Parameter& At(int parameter) {
-      if (std::cmp_greater_equal(parameter, parameters_.size())) parameters_.resize(parameter + 1);
-      return parameters_[parameter];
-    }
-
     Postgres& database_;
     const std::string sql_;
-    const bool writes_;
-    std::vector<PostgresLink::Parameter> parameters_;
-    PostgresLink::Result rows_;
+    const bool writes_, has_rows_;
+    Request request_;
+    Result rows_;
     int row_ = -1;
   };
 
-  // For what changes nothing, and so may be repeated on a new connection.
-  absl::StatusOr<PostgresLink::Result> Ask(Work work) {
-    absl::StatusOr<PostgresLink::Result> result = work();
-    if (result.ok() || !link_->is_broken() || is_in_transaction_ || link_->has_turn()) return result;
+  // Within a transaction nobody else changes what this connection sees.
+  bool keeps_answers() const { return is_in_transaction_ || scopes_ > 0; }
+  void ReadAfresh(CodePlace place) {
+    reads_.DropAnswers();
+    if (scopes_ > 0) reads_.Visit(place);
+  }
+
+  // A dry run guesses that a read finds nothing, but only if its callers have had to cope with that before.
+  absl::StatusOr<Result> Read(const Request& read) {
+    if (link_->is_broken() || !keeps_answers()) reads_.DropAnswers();
+    Result answer = reads_.Find(read);
+    if (dry_run_ && (!answer || dry_run_->wants_all)) reads_.Want(read);
+    if (answer) return answer;
+    if (dry_run_) {
+      dry_run_->lacks_answers = true;
+      if (reads_.HasBeenEmpty(read.sql)) return answer;
+      dry_run_->may_go_further = true;
+      return NotInDryRun();
+    }
+    queue_.push_back(read);
+    ASSIGN_OR_RETURN(answer, Send());
+    if (keeps_answers()) reads_.Keep(read, answer);
+    return answer;
+  }
+
+  absl::StatusOr<Result> Change(const Request& write, bool has_rows) {
+    constexpr size_t kMostQueuedBytes = 256 << 10;
+    absl::StatusOr<Result> result = Result();
+    RETURN_IF_ERROR(Write([&] {
+      reads_.NoteWrite(write);
+      queue_.push_back(write);
+      queued_bytes_ += write.bytes();
+      if (has_rows || queued_bytes_ > kMostQueuedBytes || !failure_.ok()) result = Send();
+      return result.status();
+    }));
+    return result;
+  }
+
+  // Makes one round trip with the queue and the wanted reads, and returns the result of the queue's last statement.
+  absl::StatusOr<Result> Send() {
+    std::vector<Request> all = std::exchange(queue_, {});
+    const size_t queued = all.size();
+    queued_bytes_ = 0;
+    std::set<Request> wanted = reads_.TakeWanted();
+    RETURN_IF_ERROR(is_in_transaction_ ? failure_ : std::exchange(failure_, {}));
+    if (queued > 0) wanted.erase(all.back());
+    all.insert(all.end(), wanted.begin(), wanted.end());
+    const absl::StatusOr<std::vector<Result>> results = RunOrRepeat(all);
+    if (!results.ok()) {
+      reads_.DropAnswers();
+      reads_.ForgetPlaces();
+      // The statement may belong to a part that seemed to have succeeded, so no savepoint may rescue the transaction.
+      if (is_in_transaction_) failure_ = results.status();
+      return results.status();
+    }
+    for (size_t i = queued; i < all.size(); ++i) {
+      reads_.Keep(all[i], (*results)[i]);
+      if (dry_run_ && SYMBOLON_PQ(ntuples)((*results)[i].get()) > 0) dry_run_->may_go_further = true;
+    }
+    return queued == 0 ? nullptr : (*results)[queued - 1];
+  }
+
+  // Comes before a write that bypasses the queue.
+  absl::Status Flush() {
+    absl::Status sent = queue_.empty() ? failure_ : Send().status();
+    reads_.DropAnswers();
+    return sent;
+  }
+
+  // Until a transaction has begun, nothing is changed, so it may all be repeated on a new connection.
+  absl::StatusOr<std::vector<Result>> RunOrRepeat(const std::vector<Request>& requests) {
+    const bool has_begun = !std::exchange(is_begin_queued_, false) && is_in_transaction_;
+    absl::StatusOr<std::vector<Result>> results = link_->Run(requests);
+    if (results.ok() || !link_->is_broken() || has_begun || link_->has_turn()) return results;
+    reads_.DropAnswers();
     ASSIGN_OR_RETURN(link_, cluster_.Link());
-    return work();
+    return link_->Run(requests);
   }
 
   // Waits for a minute, in attempts that are shorter than a lease. So the other connections of a frozen program leave the
   // queue, where each would otherwise get a lease of its own.
-  absl::StatusOr<PostgresLink::Result> AwaitLock(const char* begin, const std::string& take) {
+  absl::StatusOr<Result> AwaitLock(bool begins, const std::string& take) {
     constexpr int kAttempts = 12;
-    const std::string sql = fmt::format("{} SET LOCAL lock_timeout = '5s'; {}", begin, take);
     for (int attempt = 1;; ++attempt) {
-      absl::StatusOr<PostgresLink::Result> taken = Ask([&] { return link_->Execute(sql); });
+      if (begins) queue_.push_back({"BEGIN"});
+      queue_.insert(queue_.end(), {{"SELECT set_config('lock_timeout', '5s', true)"}, {take}});
+      absl::StatusOr<Result> taken = Send();
       if (taken.ok() || is_in_transaction_) return taken;
       // The turn may have been granted just as the time ran out, and a rollback would not give it back.
       link_->Execute(link_->has_turn() ? "ROLLBACK" : "ROLLBACK; SELECT pg_advisory_unlock_all()")
@@ -223,38 +343,55 @@ class Postgres final : public Database {
   }
 
   // Writers have their turn one after the other, as in SQLite.
-  absl::StatusOr<PostgresLink::Result> Write(Work work) {
-    if (is_in_transaction_) return work();
+  absl::Status Write(absl::FunctionRef<absl::Status()> work) {
+    if (dry_run_) return NotInDryRun();
+    if (is_in_transaction_)
+      return only_reads_ ? absl::InternalError(name_ + ": this transaction may only read") : work();
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*this));
-    ASSIGN_OR_RETURN(PostgresLink::Result result, work());
-    RETURN_IF_ERROR(transaction.Commit());
-    return result;
+    RETURN_IF_ERROR(work());
+    return transaction.Commit();
   }
 
-  absl::Status Begin(bool writes) override {
+  absl::Status Begin(bool writes, CodePlace place) override {
+    if (dry_run_) return NotInDryRun();
     if (is_in_transaction_) return absl::InternalError(name_ + ": a transaction has begun already");
-    absl::Status begun =
-        writes
-            ? AwaitLock(
-                  "BEGIN ISOLATION LEVEL READ COMMITTED;",
-                  fmt::format("SELECT pg_advisory_xact_lock({}); SET LOCAL lock_timeout = '60s'", kWriteLock))
-                  .status()
-            : Ask([&] { return link_->Execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"); }).status();
-    is_in_transaction_ = begun.ok();
-    return begun;
+    ReadAfresh(place);
+    if (writes) {
+      const std::string sql = fmt::format("SELECT set_config('lock_timeout', '60s', true) FROM pg_advisory_xact_lock({})", kWriteLock);
+      RETURN_IF_ERROR(AwaitLock(/*begins=*/true, sql).status());
+    } else {
+      queue_.push_back({"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"});
+    }
+    is_in_transaction_ = true;
+    is_begin_queued_ = only_reads_ = !writes;
+    return absl::OkStatus();
   }
   absl::Status End(bool commits) override {
     if (!std::exchange(is_in_transaction_, false)) return absl::OkStatus();
-    return commits ? link_->Commit() : link_->Execute("ROLLBACK").status();
+    std::vector<Request> rest = std::exchange(queue_, {});
+    absl::Status status = std::exchange(failure_, {});
+    if (std::exchange(is_begin_queued_, false)) return status;
+    if (commits && status.ok()) status = link_->Commit(std::move(rest));
+    const bool is_committed = commits && status.ok();
+    if (!is_committed) status.Update(link_->Execute("ROLLBACK").status());
+    if (scopes_ == 0) reads_.Visit(std::nullopt);
+    if (scopes_ == 0 || !(is_committed || only_reads_)) reads_.DropAnswers();
+    return status;
   }
-  bool IsInTransaction() const override { return is_in_transaction_; }
+  bool IsInTransaction() const override { return is_in_transaction_ || dry_run_ || (scopes_ > 0 && link_->has_turn()); }
 
   const std::string url_;
   const std::string name_;
   PostgresCluster& cluster_;
   std::unique_ptr<PostgresLink> link_;
   std::map<const char*, Query> statements_;
-  bool is_in_transaction_ = false;
+  bool is_in_transaction_ = false, only_reads_ = false, is_begin_queued_ = false;
+  std::vector<Request> queue_;
+  size_t queued_bytes_ = 0;
+  absl::Status failure_;
+  PostgresReads reads_;
+  int scopes_ = 0;
+  std::optional<DryRun> dry_run_;
 };
 
 }  // namespace

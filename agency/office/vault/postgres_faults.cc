@@ -46,7 +46,7 @@ absl::Status DiagnoseStandby(PostgresCluster& cluster, PostgresLink& link,
   }
   if (standbys[1] != "0") {
     RETURN_IF_ERROR(link.Execute("BEGIN; SELECT pg_logical_emit_message(true, 'symbolon', '')").status());
-    if (link.Commit(kProbeWithin).ok()) return absl::OkStatus();
+    if (link.Commit({}, kProbeWithin).ok()) return absl::OkStatus();
     RETURN_IF_ERROR(cluster.Link().status());
   }
   faults.push_back(DatabaseFault(

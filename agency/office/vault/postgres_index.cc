@@ -71,7 +71,7 @@ absl::Status PostgresIndex::Add(std::span<const IndexedRecord> records) {
   }
   RETURN_IF_ERROR(database_.Insert("record_keys", rows));
   // The pending list sorts a batch's words, which halves the time to index them. But each search would read all of it.
-  return database_.Execute("SELECT gin_clean_pending_list('words')");
+  return database_.Run("SELECT gin_clean_pending_list('words')");
 }
 
 absl::Status PostgresIndex::Remove(std::span<const IndexedRecord> records) {

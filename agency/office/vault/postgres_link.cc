@@ -24,7 +24,7 @@ namespace {
 constexpr std::chrono::seconds kHeartbeatEvery{1}, kOverdueAfter{3};
 // A program that hangs loses its lease after this time. It is longer than a registrar's patience with the network.
 constexpr std::chrono::seconds kHeartbeatsLast{140};
-constexpr Oid kByteaType = 17;
+constexpr std::string_view kCommitSql = "COMMIT";
 
 // The keepalives free the locks of a machine that has lost its power. All statements are written for indexes, and a plan that was
 // made for an empty table is kept while that grows.
@@ -33,7 +33,7 @@ constexpr char kSessionSettings[] =
     "SET tcp_user_timeout = 15000; SET lock_timeout = '60s'; "
     "SET enable_seqscan = off; SET enable_hashjoin = off; SET enable_mergejoin = off; SET jit = off; "
     "SET max_parallel_workers_per_gather = 0; SET plan_cache_mode = force_generic_plan; "
-    "SET client_min_messages = warning; "
+    "SET client_min_messages = warning; SET default_transaction_isolation = 'read committed'; "
     "SET symbolon.checks_key = 'on'; "  // The triggers of a re-keyed vault ask for this.
     "SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> "
     "'remote_apply'";
@@ -109,9 +109,9 @@ absl::Status TransactionPooler(const std::string& url) {
 }
 
 absl::StatusOr<std::vector<PostgresHost>> PostgresHosts(const std::string& url) {
-  if (Libpq() == nullptr)
+  if (Libpq() == nullptr || dlsym(Libpq(), "PQpipelineSync") == nullptr)
     return absl::FailedPreconditionError(
-        "a vault on PostgreSQL needs the library libpq: install the package libpq5");
+        "a vault on PostgreSQL needs the library libpq, version 14 or later: install the package libpq5");
   ASSIGN_OR_RETURN(auto options, ParsePostgresAddress(url));
   std::vector<PostgresHost> hosts(1);
   for (const std::string key : {"host", "hostaddr", "port"}) {
@@ -281,10 +281,10 @@ absl::StatusOr<PostgresLink::Result> PostgresLink::Await(int sent, std::chrono::
   absl::StatusOr<Result> last = Result();
   while (true) {
     RETURN_IF_ERROR(Transfer(begun, within));
-    Result next(SYMBOLON_PQ(getResult)(connection_));
+    Result next(SYMBOLON_PQ(getResult)(connection_), &SYMBOLON_PQ(clear));
     if (!next) return last;
     const ExecStatusType status = SYMBOLON_PQ(resultStatus)(next.get());
-    if (status == PGRES_COPY_IN) return next;
+    if (status == PGRES_COPY_IN || status == PGRES_PIPELINE_SYNC) return next;
     last = status == PGRES_FATAL_ERROR ? absl::StatusOr<Result>(ErrorOf(next.get())) : std::move(next);
     if (is_broken()) return last;
   }
@@ -304,41 +304,67 @@ absl::StatusOr<std::vector<std::string>> PostgresLink::Row(const std::string& sq
   return row;
 }
 
-absl::StatusOr<const PostgresLink::Prepared*> PostgresLink::Prepare(const std::string& sql) {
-  if (const auto known = prepared_.find(sql); known != prepared_.end()) return &known->second;
-  Prepared made{fmt::format("s{}", prepared_.size()), {}};
-  RETURN_IF_ERROR(
-      Await(SYMBOLON_PQ(sendPrepare)(connection_, made.name.c_str(), sql.c_str(), 0, nullptr), kAnswerWithin)
-          .status());
-  ASSIGN_OR_RETURN(const Result described,
-                   Await(SYMBOLON_PQ(sendDescribePrepared)(connection_, made.name.c_str()), kAnswerWithin));
-  for (int i = 0; i < SYMBOLON_PQ(nparams)(described.get()); ++i)
-    made.types.push_back(SYMBOLON_PQ(paramtype)(described.get(), i));
-  return &prepared_.emplace(sql, std::move(made)).first->second;
+size_t PostgresLink::Request::bytes() const {
+  size_t sum = sql.size();
+  for (const Rows::Value& value : parameters) {
+    if (const auto* const blob = std::get_if<Bytes>(&value)) sum += blob->size();
+  }
+  return sum;
 }
 
 // Numbers go as digits, which suit every type that the server has inferred.
-absl::StatusOr<PostgresLink::Result> PostgresLink::Run(const std::string& sql,
-                                                       const std::vector<Parameter>& parameters) {
-  ASSIGN_OR_RETURN(const auto call, BeginCall());
-  ASSIGN_OR_RETURN(const Prepared* const prepared, Prepare(sql));
-  const size_t count = prepared->types.size();
+bool PostgresLink::Enqueue(const std::string& name, const Request& request) {
+  const size_t count = request.parameters.size();
   std::vector<std::string> digits(count);
   std::vector<const char*> values(count);
   std::vector<int> sizes(count), is_binary(count);
-  for (size_t i = 0; i < std::min(count, parameters.size()); ++i) {
-    if (parameters[i].kind == Parameter::kNull) continue;
-    const bool is_number = parameters[i].kind == Parameter::kNumber;
-    if (is_number) digits[i] = std::to_string(static_cast<int64_t>(parameters[i].number));
-    const ByteView value = is_number ? digits[i] : parameters[i].bytes;
-    values[i] = value.empty() ? "" : value.data();
-    sizes[i] = static_cast<int>(value.size());
-    is_binary[i] = !is_number || prepared->types[i] == kByteaType ? 1 : 0;
+  for (size_t i = 0; i < count; ++i) {
+    if (const auto* const number = std::get_if<uint64_t>(&request.parameters[i])) {
+      digits[i] = std::to_string(static_cast<int64_t>(*number));
+      values[i] = digits[i].c_str();
+    } else if (const auto* const bytes = std::get_if<Bytes>(&request.parameters[i])) {
+      values[i] = bytes->data();
+      sizes[i] = static_cast<int>(bytes->size());
+      is_binary[i] = 1;
+    }
   }
-  return Await(
-      SYMBOLON_PQ(sendQueryPrepared)(connection_, prepared->name.c_str(), static_cast<int>(count),
-                                     values.data(), sizes.data(), is_binary.data(), /*resultFormat=*/1),
-      kAnswerWithin);
+  // The earlier answers must not wait for a commit, which has a shorter timeout.
+  if (request.sql == kCommitSql && SYMBOLON_PQ(sendFlushRequest)(connection_) != 1) return false;
+  return SYMBOLON_PQ(sendQueryPrepared)(connection_, name.c_str(), static_cast<int>(count), values.data(),
+                                        sizes.data(), is_binary.data(), /*resultFormat=*/1) == 1;
+}
+
+absl::StatusOr<std::vector<PostgresLink::Result>> PostgresLink::Run(const std::vector<Request>& requests,
+                                                                    std::chrono::seconds commit_within) {
+  ASSIGN_OR_RETURN(const auto call, BeginCall());
+  was_warned_ = false;
+  bool is_sent = SYMBOLON_PQ(enterPipelineMode)(connection_) == 1;
+  std::vector<std::pair<std::string_view, bool>> steps;  // a text, and whether this step only prepares it
+  for (const Request& request : requests) {
+    auto named = prepared_.find(request.sql);
+    if (named == prepared_.end()) {
+      named = prepared_.emplace(request.sql, fmt::format("s{}", names_++)).first;
+      is_sent &= SYMBOLON_PQ(sendPrepare)(connection_, named->second.c_str(), named->first.c_str(), 0, nullptr) == 1;
+      steps.emplace_back(request.sql, true);
+    }
+    // A commit must never follow a statement that was left out.
+    if (!is_sent || !Enqueue(named->second, request)) return Break(SYMBOLON_PQ(errorMessage)(connection_));
+    steps.emplace_back(request.sql, false);
+  }
+  const int sent = SYMBOLON_PQ(pipelineSync)(connection_);
+  std::vector<Result> results;
+  absl::Status status;
+  for (const auto& [sql, prepares] : steps) {
+    absl::StatusOr<Result> result = Await(sent, sql == kCommitSql && !prepares ? commit_within : kAnswerWithin);
+    if (is_broken()) return result.status();
+    status.Update(result.status());
+    if (prepares && !status.ok()) prepared_.erase(std::string(sql));
+    if (!prepares && status.ok()) results.push_back(*std::move(result));
+  }
+  status.Update(Await(sent, kAnswerWithin).status());
+  if (!is_broken() && SYMBOLON_PQ(exitPipelineMode)(connection_) != 1) return Break(SYMBOLON_PQ(errorMessage)(connection_));
+  RETURN_IF_ERROR(status);
+  return results;
 }
 
 absl::Status PostgresLink::Copy(const char* table, ByteView data) {
@@ -356,15 +382,14 @@ absl::Status PostgresLink::Copy(const char* table, ByteView data) {
 }
 
 // When its wait for the standby is cancelled, a commit succeeds with a mere warning.
-absl::Status PostgresLink::Commit(std::chrono::seconds within) {
-  ASSIGN_OR_RETURN(const auto call, BeginCall());
-  was_warned_ = false;
-  ASSIGN_OR_RETURN(const Result result, Await(SYMBOLON_PQ(sendQuery)(connection_, "COMMIT"), within));
+absl::Status PostgresLink::Commit(std::vector<Request> requests, std::chrono::seconds within) {
+  requests.push_back({kCommitSql});
+  ASSIGN_OR_RETURN(const std::vector<Result> results, Run(requests, within));
   if (was_warned_)
     return DatabaseIsAway(url_, fmt::format("a change counts as unconfirmed, because its commit gave the "
                                             "warning \"{}\". Tell the database's administrator",
                                             LastPostgresWarning()));
-  if (std::string_view(SYMBOLON_PQ(cmdStatus)(result.get())) == "COMMIT") return absl::OkStatus();
+  if (std::string_view(SYMBOLON_PQ(cmdStatus)(results.back().get())) == kCommitSql) return absl::OkStatus();
   return absl::InternalError(PostgresName(url_) + ": a transaction has failed");
 }
 

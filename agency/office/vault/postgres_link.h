@@ -14,6 +14,7 @@
 #include <thread>
 #include <vector>
 
+#include "office/vault/database.h"
 #include "base/bytes.h"
 
 namespace symbolon::office {
@@ -51,15 +52,15 @@ class PostgresLink {
     virtual absl::Status CheckServer(const std::string& server_id, bool is_silent) = 0;
   };
 
-  struct Clear {
-    void operator()(PGresult* result) const { SYMBOLON_PQ(clear)(result); }
-  };
-  using Result = std::unique_ptr<PGresult, Clear>;
+  using Result = std::shared_ptr<PGresult>;
 
-  struct Parameter {
-    enum Kind : uint8_t { kNull, kNumber, kBytes } kind = kNull;
-    uint64_t number = 0;
-    ByteView bytes{};
+  // One statement, with a value for each of $1, $2 and so on.
+  struct Request {
+    std::string_view sql;
+    std::vector<Rows::Value> parameters{};
+
+    size_t bytes() const;
+    auto operator<=>(const Request&) const = default;
   };
 
   // Connects to a writable server. Until BeginSession, each answer must come within kProbeWithin.
@@ -85,18 +86,15 @@ class PostgresLink {
   absl::StatusOr<Result> Execute(const std::string& sql);
   // The same, but returns only the first row, which is empty if there is none.
   absl::StatusOr<std::vector<std::string>> Row(const std::string& sql);
-  // Runs a statement with the parameters $1, $2 and so on. The result is binary.
-  absl::StatusOr<Result> Run(const std::string& sql, const std::vector<Parameter>& parameters);
+  // Runs the statements in one round trip, up to the first that fails. The results are binary.
+  absl::StatusOr<std::vector<Result>> Run(const std::vector<Request>& requests, std::chrono::seconds commit_within = kCommitWithin);
   // `data` is in the binary format of COPY.
   absl::Status Copy(const char* table, ByteView data);
-  absl::Status Commit(std::chrono::seconds within = kCommitWithin);
+  // Runs the statements and commits, in one round trip.
+  absl::Status Commit(std::vector<Request> requests, std::chrono::seconds within = kCommitWithin);
 
  private:
   using Clock = std::chrono::steady_clock;
-  struct Prepared {
-    std::string name;
-    std::vector<Oid> types;
-  };
 
   PostgresLink(std::string url, PostgresHost host) : url_(std::move(url)), host_(std::move(host)) {}
   absl::Status Open();
@@ -105,7 +103,7 @@ class PostgresLink {
   absl::StatusOr<std::unique_lock<std::mutex>> BeginCall();
   absl::Status CheckServer(bool is_silent);
   absl::Status Transfer(Clock::time_point begun, std::chrono::seconds within);
-  absl::StatusOr<const Prepared*> Prepare(const std::string& sql);
+  bool Enqueue(const std::string& name, const Request& request);
   // `sent` is what libpq's function has returned.
   absl::StatusOr<Result> Await(int sent, std::chrono::seconds within);
   absl::Status ErrorOf(const PGresult* result);
@@ -120,8 +118,9 @@ class PostgresLink {
   std::atomic<PGconn*> connection_ = nullptr;
   std::atomic<Clock::time_point> last_call_{};
   std::atomic<bool> has_turn_ = false;
-  std::map<std::string, Prepared> prepared_;
-  bool was_warned_ = false;
+  std::map<std::string, std::string, std::less<>> prepared_;  // the names, by text
+  uint64_t names_ = 0;
+  std::atomic<bool> was_warned_ = false;
   absl::Notification ends_;
   std::thread keeper_;
 };

@@ -16,6 +16,8 @@
 #include "office/vault/renewals.h"
 #include "office/vault/retention.h"
 #include "office/vault/tag_limits.h"
+#include "office/vault/read_scope.h"
+#include "office/vault/postgres_index.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -28,6 +30,14 @@ RecordWriter::RecordWriter(Vault& vault, const WritePermit& /*permit*/)
       log_(vault.log()) {}
 
 absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instead_of) {
+  const ReadScope reads(database_);
+  reads.PrefetchAtBegin([&] {  // AddRecords asks for these.
+    std::vector<uint64_t> persons;
+    for (const RecordKeys& keys : batch.keys) {
+      if (keys.person && keys.not_before != kAfterAllRecords) persons.push_back(*keys.person);
+    }
+    PostgresIndex(database_).Find(RecordIndex::kPerson, persons).IgnoreError();
+  });
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   if (instead_of) RETURN_IF_ERROR(Remove(*instead_of));
   RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
@@ -57,12 +67,17 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
 
 absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
                                    AttestationNumber first_attestation) {
+  constexpr char kHasHistory[] = "SELECT 1 FROM causes WHERE record >= ?1 UNION ALL SELECT 1 FROM records WHERE id >= ?1 AND replaces + 0 > 0 LIMIT 1";
+  const ReadScope reads(database_);
+  reads.PrefetchAtBegin([&] { database_.HasRow(kHasHistory, first).IgnoreError(); });
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  ASSIGN_OR_RETURN(const bool has_history, database_.HasRow(kHasHistory, first));
   RETURN_IF_ERROR(
       database_.Run("UPDATE batches SET receipt = ?, entry = ?, attestation = ?, body = x'' WHERE first = ?",
                     receipt, entry_index, first_attestation, first));
-  RETURN_IF_ERROR(SuspendNewVersions(first, first_attestation));
   RETURN_IF_ERROR(vault_.network().CountTransaction());
+  if (!has_history) return transaction.Commit();
+  RETURN_IF_ERROR(SuspendNewVersions(first, first_attestation));
   // Only a record's newest version keeps its content. One that was revoked before never passes SetDone again.
   ASSIGN_OR_RETURN(
       const std::vector<RecordId> continued,

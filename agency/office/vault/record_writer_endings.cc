@@ -93,6 +93,8 @@ absl::Status RecordWriter::ExtendRetention(const std::vector<RecordId>& ids, uin
 }
 
 absl::StatusOr<uint64_t> RecordWriter::EraseExpired(uint64_t now_ms) {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> next_ms, database_.Integer(kNextExpiry));
+  if (next_ms > now_ms) return 0;
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(log_.EndOldRequests(now_ms));
   for (const char* const sql : kForgetOldWaiting) {

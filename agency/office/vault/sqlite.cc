@@ -3,7 +3,6 @@
 #include <absl/strings/str_replace.h>
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <sqlite3.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -12,7 +11,6 @@
 #include <chrono>
 #include <filesystem>
 #include <map>
-#include <span>
 #include <thread>
 #include <utility>
 
@@ -193,26 +191,7 @@ class Sqlite final : public Database {
 
   // Many in one statement, because each run of it builds a table for the condition of a partial index.
   absl::Status Insert(const char* table, const Rows& rows) override {
-    constexpr size_t kAtOnce = 64;
-    const auto sql = [&](size_t count) {
-      const std::vector<std::string> row(
-          count, fmt::format("({})", fmt::join(std::string(rows.columns, '?'), ", ")));
-      return LastingSql(fmt::format("INSERT OR FAIL INTO {} VALUES {}", table, fmt::join(row, ", ")));
-    };
-    std::span<const Rows::Value> rest = rows.values;
-    for (const size_t count : {kAtOnce, size_t{1}}) {
-      const size_t size = count * rows.columns;
-      if (rest.size() < size) continue;
-      for (const char* const text = sql(count); rest.size() >= size; rest = rest.subspan(size)) {
-        ASSIGN_OR_RETURN(Statement add, Use(text));
-        for (int i = 0; std::cmp_less(i, size); ++i) {
-          if (const auto* const number = std::get_if<uint64_t>(&rest[i])) add.Bind(i, *number);
-          if (const auto* const bytes = std::get_if<Bytes>(&rest[i])) add.Bind(i, ByteView(*bytes));
-        }
-        RETURN_IF_ERROR(add.Run());
-      }
-    }
-    return absl::OkStatus();
+    return InsertInParts("INSERT OR FAIL", table, rows, {64, 1});
   }
 
   absl::StatusOr<uint64_t> StoredFormat() override {
@@ -240,7 +219,7 @@ class Sqlite final : public Database {
                : ErrorOf(connection_);
   }
 
-  absl::Status Begin(bool writes) override { return Execute(writes ? "BEGIN IMMEDIATE" : "BEGIN"); }
+  absl::Status Begin(bool writes, CodePlace /*place*/) override { return Execute(writes ? "BEGIN IMMEDIATE" : "BEGIN"); }
   absl::Status End(bool commits) override { return Execute(commits ? "COMMIT" : "ROLLBACK"); }
   bool IsInTransaction() const override { return sqlite3_get_autocommit(connection_) == 0; }
 

@@ -190,6 +190,18 @@ absl::Status AddTables(Database& database) {
   return Settings(database).Set("schema", View(SchemaStamp()));
 }
 
+std::vector<std::string_view> TriggersOn(std::string_view table) {
+  std::vector<std::string_view> bodies;
+  for (const std::string_view schema : kAddedSchemas) {
+    for (size_t at = 0; (at = schema.find("CREATE TRIGGER", at)) != schema.npos;) {
+      const size_t name = schema.find(" ON ", at) + 4, body = schema.find("BEGIN ", at);
+      at = schema.find("END;", body);
+      if (schema.substr(name).starts_with(table)) bodies.push_back(schema.substr(body, at + 4 - body));
+    }
+  }
+  return bodies;
+}
+
 absl::StatusOr<bool> HasAllTables(Database& database) {
   ASSIGN_OR_RETURN(const std::optional<Bytes> stamp, Settings(database).Get("schema"));
   return stamp == View(SchemaStamp());
