@@ -40,3 +40,5 @@ add_test(NAME office.simulation_of_world_on_postgres COMMAND ${world_on_postgres
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)
 symbolon_long_test(seeds world_on_postgres ${world_on_postgres} --seconds 600)
 set_property(TEST long.world PROPERTY TIMEOUT 4000)
+
+add_test(NAME office.postgres_test COMMAND ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:office_test> --gtest_filter=PostgresPipeline.*)

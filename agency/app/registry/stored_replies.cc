@@ -121,7 +121,8 @@ absl::Status StoredReplies::Read(Job& job) {
   job.salt = salts_.front();
   for (const Bytes& salt : salts_) {
     const Digest row = RowOfReply(salt, job.request);
-    ASSIGN_OR_RETURN(office::Statement get, database_->UseWith("SELECT sealed, until FROM replies WHERE key = ?", View(row)));
+    ASSIGN_OR_RETURN(office::Statement get,
+                     database_->UseWith("SELECT sealed, until FROM replies WHERE key = ?", View(row)));
     ASSIGN_OR_RETURN(const bool found, get.Step());
     if (!found || get.Integer(1) < NowMs()) continue;
     job.salt = salt;

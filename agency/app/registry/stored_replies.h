@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "app/core/application.h"
-#include "base/gatherer.h"
 #include "base/bytes.h"
+#include "base/gatherer.h"
 
 namespace symbolon::office {
 class Database;

@@ -17,10 +17,10 @@
 #include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/vault/publications.h"
-#include "office/vault/record_writer.h"
 #include "office/vault/read_scope.h"
-#include "office/vault/staff.h"
+#include "office/vault/record_writer.h"
 #include "office/vault/record_writer_filings.h"
+#include "office/vault/staff.h"
 
 namespace symbolon::office {
 namespace {

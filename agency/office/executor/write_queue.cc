@@ -26,7 +26,8 @@ absl::Status WriteQueue::Lock() {
     reads_.emplace(*vault_, Here());
     return registrar_->Relock();
   }
-  const std::string former_url = registrar_ && now >= opened_ + kConnectionsLast ? registrar_->profile().vault_url : "";
+  const std::string former_url =
+      registrar_ && now >= opened_ + kConnectionsLast ? registrar_->profile().vault_url : "";
   registrar_.reset();
   opened_ = now;
   const Note warn = [this](const std::string& text) {

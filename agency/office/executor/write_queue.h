@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/gatherer.h"
-#include "office/vault/read_scope.h"
 #include "office/executor/executor.h"
+#include "office/vault/read_scope.h"
 
 namespace symbolon::office {
 

@@ -285,13 +285,15 @@ void PublishMutation::PrefetchPrepare(Vault& vault) const {
     ImportedRow row = ReadGiven(given, outcome);
     Comparison found;
     PeopleFindings people;
-    if (row.record && row.ok()) CompareGiven(vault, given, row, *row.record, outcome, found, people).IgnoreError();
+    if (row.record && row.ok())
+      CompareGiven(vault, given, row, *row.record, outcome, found, people).IgnoreError();
   }
 }
 
 void PublishMutation::PrefetchFinish(Vault& vault) const {
   for (const auto& [place, held] : new_) {
-    const RecordId id = vault.search().Newest(*held.record.type, held.number).value_or(std::nullopt).value_or(kNoRecord);
+    const RecordId id =
+        vault.search().Newest(*held.record.type, held.number).value_or(std::nullopt).value_or(kNoRecord);
     if (id != kNoRecord) vault.records().Get(id).IgnoreError();
     vault.search().SamePerson(held.record, held.number).IgnoreError();
   }

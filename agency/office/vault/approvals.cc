@@ -12,10 +12,10 @@
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/publications.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/staff.h"
 #include "office/vault/upgrade.h"
 #include "office/vault/vault_format.h"
-#include "office/vault/read_scope.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -288,7 +288,8 @@ absl::StatusOr<bool> Approvals::IsUnregulated(const Intent& intent) {
     Bytes plain = vault_.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
     const WipeOnExit wipe(plain);
     const absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
-    if (!request.ok() || get.Integer(2) <= now_ms_ || (request->intent.act == intent.act && request->asker.stamp == vault_.log().actor().stamp))
+    if (!request.ok() || get.Integer(2) <= now_ms_ ||
+        (request->intent.act == intent.act && request->asker.stamp == vault_.log().actor().stamp))
       return false;
   }
 }

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <span>
 #include <mutex>
 #include <set>
+#include <span>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
@@ -23,13 +23,16 @@ const char* LastingSql(std::string sql) {
   return all.insert(std::move(sql)).first->c_str();
 }
 
-absl::Status Database::InsertInParts(const char* verb, const char* table, const Rows& rows, std::initializer_list<size_t> counts) {
+absl::Status Database::InsertInParts(const char* verb, const char* table, const Rows& rows,
+                                     std::initializer_list<size_t> counts) {
   std::span<const Rows::Value> rest = rows.values;
   for (const size_t count : counts) {
     const size_t size = count * rows.columns;
     if (rest.size() < size) continue;
-    const std::vector<std::string> row(count, fmt::format("({})", fmt::join(std::string(rows.columns, '?'), ", ")));
-    const char* const sql = LastingSql(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
+    const std::vector<std::string> row(count,
+                                       fmt::format("({})", fmt::join(std::string(rows.columns, '?'), ", ")));
+    const char* const sql =
+        LastingSql(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
     for (; rest.size() >= size; rest = rest.subspan(size)) {
       ASSIGN_OR_RETURN(Statement add, Use(sql));
       for (int i = 0; std::cmp_less(i, size); ++i) {
@@ -109,7 +112,8 @@ absl::StatusOr<Transaction> Transaction::Begin(Database& database, CodePlace pla
     ++database.write_id_;
     database.Prefetch([&] { database.CheckKey().IgnoreError(); }, /*at_begin=*/true);
   }
-  RETURN_IF_ERROR(database.writing_ == 0 ? database.Begin(/*writes=*/true, place) : database.Run("SAVEPOINT part"));
+  RETURN_IF_ERROR(database.writing_ == 0 ? database.Begin(/*writes=*/true, place)
+                                         : database.Run("SAVEPOINT part"));
   Transaction transaction(&database, ++database.writing_);
   if (transaction.depth_ == 1) RETURN_IF_ERROR(database.CheckKey());
   return transaction;

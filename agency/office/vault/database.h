@@ -105,7 +105,9 @@ const char* LastingSql(std::string sql);
 
 // A source file and a line. As a default argument, Here gives the caller's. Clang 14 lacks std::source_location.
 using CodePlace = std::pair<std::string_view, int>;
-inline CodePlace Here(const char* file = __builtin_FILE(), int line = __builtin_LINE()) { return {file, line}; }
+inline CodePlace Here(const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
+  return {file, line};
+}
 
 // The first setting has the VaultKey::Mark with which a connection may write. The second exists while the vault is being re-keyed.
 inline constexpr char kKeyMark[] = "key mark", kRekeying[] = "rekeying";
@@ -195,7 +197,8 @@ class Database {
 
  protected:
   // Each statement has one of `counts` rows. These must descend to 1.
-  absl::Status InsertInParts(const char* verb, const char* table, const Rows& rows, std::initializer_list<size_t> counts);
+  absl::Status InsertInParts(const char* verb, const char* table, const Rows& rows,
+                             std::initializer_list<size_t> counts);
 
  private:
   // The stored number also tells whether releases before 0.4.0 may open the vault.

@@ -21,9 +21,9 @@
 #include "identity/same_person.h"
 #include "office/rules/hold.h"
 #include "office/vault/number_shape.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/staff.h"
-#include "office/vault/read_scope.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {

@@ -61,7 +61,8 @@ absl::Status KnownShapes::NoteShapes(std::span<const HeldRecord> records) {
 
 // Earlier releases note no shapes, so their records are read once.
 absl::Status KnownShapes::LearnShapes(const VaultBatch* added) {
-  ASSIGN_OR_RETURN(const RecordId next, added != nullptr ? added->first + added->records.size() : vault_.records().NextId());
+  ASSIGN_OR_RETURN(const RecordId next,
+                   added != nullptr ? added->first + added->records.size() : vault_.records().NextId());
   ASSIGN_OR_RETURN(const std::optional<uint64_t> below, Settings(database_).Number("shapes below"));
   ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT id, sealed FROM records WHERE id >= ? AND id < ?"));
   const RecordId end = added != nullptr ? added->first : next;

@@ -11,9 +11,9 @@
 #include "identity/canonical/number.h"
 #include "office/model/by_hand.h"
 #include "office/model/cause.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_format.h"
-#include "office/vault/read_scope.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {

@@ -5,15 +5,15 @@
 #include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <charconv>
 #include <map>
-#include <algorithm>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
-#include "office/vault/postgres_reads.h"
 #include "office/vault/postgres_cluster.h"
+#include "office/vault/postgres_reads.h"
 
 namespace symbolon::office {
 namespace {
@@ -65,7 +65,8 @@ std::string InPostgresTerms(const std::string& sql) {
 
 size_t CountParameters(const std::string& sql) {
   size_t count = 0;
-  for (size_t at = 0; (at = sql.find('$', at)) != sql.npos;) count = std::max<size_t>(count, std::strtoul(&sql[++at], nullptr, 10));
+  for (size_t at = 0; (at = sql.find('$', at)) != sql.npos;)
+    count = std::max<size_t>(count, std::strtoul(&sql[++at], nullptr, 10));
   return count;
 }
 
@@ -195,7 +196,8 @@ class Postgres final : public Database {
   class Query final : public Statement::Prepared {
    public:
     Query(Postgres& database, std::string_view sql)
-        : database_(database), sql_(WithDollars(sql)),
+        : database_(database),
+          sql_(WithDollars(sql)),
           writes_(!sql.starts_with("SELECT") || sql.starts_with("SELECT gin_clean")),
           has_rows_(sql.starts_with("WITH") || sql.find("RETURNING") != sql.npos),
           request_{sql_, std::vector<Rows::Value>(CountParameters(sql_))} {}
@@ -357,7 +359,8 @@ class Postgres final : public Database {
     if (is_in_transaction_) return absl::InternalError(name_ + ": a transaction has begun already");
     ReadAfresh(place);
     if (writes) {
-      const std::string sql = fmt::format("SELECT set_config('lock_timeout', '60s', true) FROM pg_advisory_xact_lock({})", kWriteLock);
+      const std::string sql = fmt::format(
+          "SELECT set_config('lock_timeout', '60s', true) FROM pg_advisory_xact_lock({})", kWriteLock);
       RETURN_IF_ERROR(AwaitLock(/*begins=*/true, sql).status());
     } else {
       queue_.push_back({"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"});
@@ -378,7 +381,9 @@ class Postgres final : public Database {
     if (scopes_ == 0 || !(is_committed || only_reads_)) reads_.DropAnswers();
     return status;
   }
-  bool IsInTransaction() const override { return is_in_transaction_ || dry_run_ || (scopes_ > 0 && link_->has_turn()); }
+  bool IsInTransaction() const override {
+    return is_in_transaction_ || dry_run_ || (scopes_ > 0 && link_->has_turn());
+  }
 
   const std::string url_;
   const std::string name_;

@@ -344,7 +344,8 @@ absl::StatusOr<std::vector<PostgresLink::Result>> PostgresLink::Run(const std::v
     auto named = prepared_.find(request.sql);
     if (named == prepared_.end()) {
       named = prepared_.emplace(request.sql, fmt::format("s{}", names_++)).first;
-      is_sent &= SYMBOLON_PQ(sendPrepare)(connection_, named->second.c_str(), named->first.c_str(), 0, nullptr) == 1;
+      is_sent &=
+          SYMBOLON_PQ(sendPrepare)(connection_, named->second.c_str(), named->first.c_str(), 0, nullptr) == 1;
       steps.emplace_back(request.sql, true);
     }
     // A commit must never follow a statement that was left out.
@@ -355,14 +356,16 @@ absl::StatusOr<std::vector<PostgresLink::Result>> PostgresLink::Run(const std::v
   std::vector<Result> results;
   absl::Status status;
   for (const auto& [sql, prepares] : steps) {
-    absl::StatusOr<Result> result = Await(sent, sql == kCommitSql && !prepares ? commit_within : kAnswerWithin);
+    absl::StatusOr<Result> result =
+        Await(sent, sql == kCommitSql && !prepares ? commit_within : kAnswerWithin);
     if (is_broken()) return result.status();
     status.Update(result.status());
     if (prepares && !status.ok()) prepared_.erase(std::string(sql));
     if (!prepares && status.ok()) results.push_back(*std::move(result));
   }
   status.Update(Await(sent, kAnswerWithin).status());
-  if (!is_broken() && SYMBOLON_PQ(exitPipelineMode)(connection_) != 1) return Break(SYMBOLON_PQ(errorMessage)(connection_));
+  if (!is_broken() && SYMBOLON_PQ(exitPipelineMode)(connection_) != 1)
+    return Break(SYMBOLON_PQ(errorMessage)(connection_));
   RETURN_IF_ERROR(status);
   return results;
 }

@@ -14,8 +14,8 @@
 #include <thread>
 #include <vector>
 
-#include "office/vault/database.h"
 #include "base/bytes.h"
+#include "office/vault/database.h"
 
 namespace symbolon::office {
 
@@ -87,7 +87,8 @@ class PostgresLink {
   // The same, but returns only the first row, which is empty if there is none.
   absl::StatusOr<std::vector<std::string>> Row(const std::string& sql);
   // Runs the statements in one round trip, up to the first that fails. The results are binary.
-  absl::StatusOr<std::vector<Result>> Run(const std::vector<Request>& requests, std::chrono::seconds commit_within = kCommitWithin);
+  absl::StatusOr<std::vector<Result>> Run(const std::vector<Request>& requests,
+                                          std::chrono::seconds commit_within = kCommitWithin);
   // `data` is in the binary format of COPY.
   absl::Status Copy(const char* table, ByteView data);
   // Runs the statements and commits, in one round trip.

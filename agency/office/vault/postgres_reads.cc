@@ -69,13 +69,17 @@ bool PostgresReads::is_full() const {
 void PostgresReads::NoteWrite(const Request& write) {
   const std::set<std::string_view>& tables = Of(write.sql).written_tables;
   const Bytes* const setting = write.sql.starts_with("INSERT INTO settings VALUES (CAST($1 AS TEXT), $2) ON")
-                                   ? std::get_if<Bytes>(write.parameters.data()) : nullptr;
+                                   ? std::get_if<Bytes>(write.parameters.data())
+                                   : nullptr;
   for (const auto& [known, sql] : answered_) {
     for (const std::string_view table : tables) {
       if (!known->words.contains(table)) continue;
-      if (setting == nullptr || table != "settings" || !known->names_its_settings || sql.find(*setting) != sql.npos)
+      if (setting == nullptr || table != "settings" || !known->names_its_settings ||
+          sql.find(*setting) != sql.npos)
         known->answers.clear();
-      std::erase_if(known->answers, [&](const auto& one) { return !one.first.empty() && one.first[0] == write.parameters[0]; });
+      std::erase_if(known->answers, [&](const auto& one) {
+        return !one.first.empty() && one.first[0] == write.parameters[0];
+      });
     }
   }
 }

@@ -3,7 +3,6 @@
 
 #include <absl/functional/function_ref.h>
 
-
 #include "office/vault/database.h"
 
 namespace symbolon::office {
@@ -18,7 +17,9 @@ class Vault;
 // nobody else adds a version, and Transaction::BeginReading does nothing within a scope.
 class ReadScope {
  public:
-  explicit ReadScope(Database& database, CodePlace place = Here()) : database_(database) { database_.BeginScope(place); }
+  explicit ReadScope(Database& database, CodePlace place = Here()) : database_(database) {
+    database_.BeginScope(place);
+  }
   explicit ReadScope(Vault& vault, CodePlace place = Here());
   ~ReadScope() { database_.EndScope(); }
   ReadScope(const ReadScope&) = delete;
@@ -28,7 +29,9 @@ class ReadScope {
   // where an unanswered read fails or finds no rows, and a write fails. So `reads` must ignore errors and keep no result.
   void Prefetch(absl::FunctionRef<void()> reads) const { database_.Prefetch(reads, /*at_begin=*/false); }
   // Makes one such dry run, whose reads go with the beginning of the next transaction.
-  void PrefetchAtBegin(absl::FunctionRef<void()> reads) const { database_.Prefetch(reads, /*at_begin=*/true); }
+  void PrefetchAtBegin(absl::FunctionRef<void()> reads) const {
+    database_.Prefetch(reads, /*at_begin=*/true);
+  }
   // Tells whether a write transaction has dropped the answers since this scope began.
   bool has_written() const { return database_.write_id() != write_id_; }
 

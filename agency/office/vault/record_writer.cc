@@ -11,13 +11,13 @@
 #include "office/vault/notice_store.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/people_index.h"
+#include "office/vault/postgres_index.h"
 #include "office/vault/protected_people.h"
 #include "office/vault/publications.h"
+#include "office/vault/read_scope.h"
 #include "office/vault/renewals.h"
 #include "office/vault/retention.h"
 #include "office/vault/tag_limits.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/postgres_index.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -67,7 +67,9 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
 
 absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
                                    AttestationNumber first_attestation) {
-  constexpr char kHasHistory[] = "SELECT 1 FROM causes WHERE record >= ?1 UNION ALL SELECT 1 FROM records WHERE id >= ?1 AND replaces + 0 > 0 LIMIT 1";
+  constexpr char kHasHistory[] =
+      "SELECT 1 FROM causes WHERE record >= ?1 UNION ALL SELECT 1 FROM records WHERE id >= ?1 AND replaces + "
+      "0 > 0 LIMIT 1";
   const ReadScope reads(database_);
   reads.PrefetchAtBegin([&] { database_.HasRow(kHasHistory, first).IgnoreError(); });
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));

@@ -219,7 +219,9 @@ class Sqlite final : public Database {
                : ErrorOf(connection_);
   }
 
-  absl::Status Begin(bool writes, CodePlace /*place*/) override { return Execute(writes ? "BEGIN IMMEDIATE" : "BEGIN"); }
+  absl::Status Begin(bool writes, CodePlace /*place*/) override {
+    return Execute(writes ? "BEGIN IMMEDIATE" : "BEGIN");
+  }
   absl::Status End(bool commits) override { return Execute(commits ? "COMMIT" : "ROLLBACK"); }
   bool IsInTransaction() const override { return sqlite3_get_autocommit(connection_) == 0; }
 

@@ -66,7 +66,9 @@ class Vault {
   absl::Status Reload();
 
   // Begins a transaction, so that several changes reach the disk together. They must erase nothing.
-  absl::StatusOr<Transaction> Begin(CodePlace place = Here()) { return Transaction::Begin(*database_, place); }
+  absl::StatusOr<Transaction> Begin(CodePlace place = Here()) {
+    return Transaction::Begin(*database_, place);
+  }
   absl::Status InOneCommit(const std::function<void()>& work);
   // Opens another connection, for the tables that others keep beside the records.
   absl::StatusOr<std::unique_ptr<Database>> Connect() const;

@@ -46,11 +46,13 @@ inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90", kForgetDecidedNotices};
 // The earliest time at which one of those statements finds work, a request lapses, or a record may expire.
 inline constexpr char kNextExpiry[] =
-    "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals WHERE id IN (SELECT refusal FROM refused) "
+    "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals WHERE id IN (SELECT refusal "
+    "FROM refused) "
     "UNION ALL SELECT min(time) + 2592000000 FROM lapsed "
     "UNION ALL SELECT min(time) + 7776000000 FROM twins "
     "UNION ALL SELECT (min(day) + 90) * 86400000 FROM activity "
-    "UNION ALL SELECT min(keep_until) FROM notices WHERE content IS NOT NULL AND id NOT IN (SELECT notice FROM notice_tasks) "
+    "UNION ALL SELECT min(keep_until) FROM notices WHERE content IS NOT NULL AND id NOT IN (SELECT notice "
+    "FROM notice_tasks) "
     "UNION ALL SELECT min(until) FROM requests "
     "UNION ALL SELECT min(keep_until) FROM batches "
     "UNION ALL SELECT min(until) FROM retention) AS times";
