@@ -186,6 +186,29 @@ TEST_F(OfflinePost, ASyncResumesWhileTheLedgerGoesOn) {
   EXPECT_THAT(segments, ElementsAre(0, 1, 2)) << "each once, and then only updates";
 }
 
+TEST_F(OfflinePost, ARunningProgramGoesOnFromWhatItHasCheckedAndMendsTheFiles) {
+  world_.Set(1, Status::kRevoked);
+  world_.Set(2, Status::kRevoked);
+  CheckedSnapshot checked;
+  SnapshotSource source = world_.Source();
+  ASSERT_EQ(SyncFrom(source, post_, {}, &checked).status(), absl::OkStatus());
+  Bytes altered = Contents(SnapshotBeside(post_.bundle));
+  altered[altered.size() - 9] ^= 0x40;
+  for (const char* const name : {"status.snapshot", ".status.snapshot.newest"})
+    ASSERT_TRUE(files::WriteFileAtomically(folder_ / "post" / name, altered).ok());
+  source.read = [read = source.read](api::SnapshotPart part) {
+    EXPECT_EQ(part.kind, api::SnapshotPart::Kind::kUpdate);
+    return read(part);
+  };
+  ASSERT_EQ(SyncFrom(source, post_, {}, &checked).status(), absl::OkStatus());
+  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+
+  world_.Set(3, Status::kRevoked);
+  Sync(post_);  // by another program
+  ASSERT_EQ(SyncFrom(source, post_, {}, &checked).status(), absl::OkStatus());
+  EXPECT_EQ(Reason(OldPaper(3)), Verdict::kRevoked);
+}
+
 TEST_F(OfflinePost, ASourceThatHidesARevocationIsRefused) {
   Sync(post_);
   const Bytes before = Contents(SnapshotBeside(post_.bundle));

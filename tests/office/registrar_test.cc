@@ -20,6 +20,7 @@
 #include "office/model/by_hand.h"
 #include "office/publish/known.h"
 #include "office/rules/correct.h"
+#include "office/vault/kept_lists.h"
 #include "office/vault/office_log.h"
 #include "office/vault/record_writer.h"
 #include "tests/client/test_node.h"
@@ -141,6 +142,24 @@ class RegistrarTest : public testing::Test {
   StubbornNode* node_ = nullptr;
   std::unique_ptr<Registrar> registrar_;
 };
+
+TEST_F(RegistrarTest, KeptListsTakeOnlyOwnChangesAndEndWithALostBatch) {
+  using enum ledger::Status;
+  for (uint64_t id = 1; id <= 70; ++id) Keep(Held(std::to_string(id), "Mora", "2020-01-01"), id, 10 * id);
+  KeptLists kept = KeptLists::Open(*vault_).value();
+  ASSERT_TRUE(kept.Put(0, Bytes(32 << 10, '\0')).ok());
+  ASSERT_TRUE(kept.SetPosition(70).ok());
+  ASSERT_TRUE(
+      kept.Apply({{3, 1, kRevoked}, {15, 400, kSuspended}, {691, 9, kRevoked}, {700, 50, kRevoked}}).ok());
+  ASSERT_TRUE(kept.Apply({{20, 1, kValid}}).ok());
+  EXPECT_EQ(ledger::RunsIn(kept.Get(0)->value()),
+            (ledger::StatusRuns{{3, 39, kSuspended}, {70, 1, kRevoked}}));
+  EXPECT_EQ(KeptLists::Open(*vault_)->Position().value(), 70U);
+
+  ASSERT_TRUE(vault_->writer(TestPermit::Make()).AddLost("batch", 1, 71, AttestationNumber(710), 0).ok());
+  EXPECT_FALSE(KeptLists::Open(*vault_)->Position().value());
+  EXPECT_FALSE(KeptLists::Open(*vault_)->Get(0).value());
+}
 
 TEST_F(RegistrarTest, PositionsTellNothingOfTheOrderInTheRegister) {
   std::vector<HeldRecord> records;

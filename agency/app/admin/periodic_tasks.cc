@@ -11,7 +11,6 @@
 #include "client/files.h"
 #include "ledger/entries/batch_limits.h"
 #include "office/executor/begin.h"
-#include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 #include "office/notices/courier.h"
 #include "office/notices/inbox.h"
@@ -98,7 +97,6 @@ absl::StatusOr<PublishStatusLists::Reply> PublishStatusLists::Run(Context& conte
 }
 
 absl::StatusOr<Done> RenewStatusLists::Run(Context& context) const {
-  constexpr uint64_t kRenewedAfterMs = uint64_t{12} * 3600 * 1000;  // verifiers want a list of the last day
   RETURN_IF_ERROR(context.OpenProfile());
   if (!HasVault(context.profile())) return Done();
   const absl::Status opened = context.OpenVault({.any_network = true});
@@ -106,18 +104,17 @@ absl::StatusOr<Done> RenewStatusLists::Run(Context& context) const {
   RETURN_IF_ERROR(opened);
   office::Vault& vault = context.vault();
   ASSIGN_OR_RETURN(const auto lists, vault.outbox().SignedLists());
-  for (const auto& [list, time_ms] : lists) {
-    if (time_ms != 0 && time_ms + kRenewedAfterMs < NowMs())
-      RETURN_IF_ERROR(vault.outbox().MarkListSigned(list, 0));
-  }
-  ASSIGN_OR_RETURN(const bool is_due, office::HasDueLists(context.profile(), vault));
-  if (!is_due) return Done();
+  // One list that stays due shows the office that renewing fails.
+  const auto oldest = std::ranges::min_element(lists, {}, [](const auto& list) { return list.second; });
+  const bool is_due = oldest != lists.end() && oldest->second + office::kListRenewedAfterMs < NowMs();
+  if (is_due && oldest->second != 0) RETURN_IF_ERROR(vault.outbox().MarkListSigned(oldest->first, 0));
+  if (!office::SignsLists(context.profile())) return Done();
   // It gives up at once, because clerks would wait for the batch key meanwhile.
-  ASSIGN_OR_RETURN(auto client, Connect(context.profile(), /*timeout_ms=*/10'000));
+  ASSIGN_OR_RETURN(auto client, Connect(context.profile(), /*timeout_ms=*/is_due ? 10'000 : 2000));
+  if (!is_due && !office::AreListsBehind(*client, vault).value_or(false)) return Done();
   ASSIGN_OR_RETURN(const auto registrar,
                    office::Registrar::Open(context.profile(), vault, std::move(client), {.retry_for_ms = 0}));
-  RETURN_IF_ERROR(office::Executor(*registrar).FinishPending().status());
-  RETURN_IF_ERROR(office::PublishDueLists(*registrar, vault));
+  RETURN_IF_ERROR(office::PublishStatusLists(*registrar, vault, office::WhichLists::kOld).status());
   return Done();
 }
 

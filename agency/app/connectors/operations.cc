@@ -84,7 +84,8 @@ absl::StatusOr<Done> SignPaperStatuses::Run(Context& context) const {
   ASSIGN_OR_RETURN(const auto due, vault.outbox().DueLists());
   if (context.profile().status_lists_url.empty() || (only_if_due && due.empty())) return Done();
   absl::Status status = context.OpenRegistrar();
-  if (status.ok()) status = office::PublishStatusLists(context.registrar(), vault).status();
+  if (status.ok())
+    status = office::PublishStatusLists(context.registrar(), vault, office::WhichLists::kNeeded).status();
   RETURN_IF_ERROR(Annotate(status, "printed codes keep their old status until the lists are signed"));
   return Done();
 }

@@ -34,7 +34,7 @@ absl::StatusOr<AttestationNumber> AttestationFound(office::Vault& vault, const i
 absl::StatusOr<bool> IsChanging(office::Vault& vault, const std::optional<office::Version>& version) {
   if (!version || version->standing == office::Standing::kEnded) return false;
   if (!version->attestation || version->standing != office::Standing::kValid) return true;
-  ASSIGN_OR_RETURN(const auto due, vault.outbox().DueSuspensions());
+  ASSIGN_OR_RETURN(const auto due, vault.outbox().DueSuspensions(1, *version->attestation));
   return std::ranges::count(due, *version->attestation) > 0;
 }
 

@@ -70,7 +70,8 @@ RefusedInput RefusedInputOf(const office::Unpublished& one) {
 }
 
 absl::Status CountUnsentChanges(office::Vault& vault, Tasks::Unsent& unsent) {
-  ASSIGN_OR_RETURN(std::vector<AttestationNumber> changed, vault.outbox().DueSuspensions());
+  ASSIGN_OR_RETURN(std::vector<AttestationNumber> changed,
+                   vault.outbox().DueSuspensions(kMostCountedChanges + 1));
   ASSIGN_OR_RETURN(const std::vector<office::DueChange> due, vault.outbox().Due(kMostCountedChanges + 1));
   for (const office::DueChange& change : due) changed.push_back(change.attestation);
   unsent.more = CutWaiting(changed, kMostCountedChanges);

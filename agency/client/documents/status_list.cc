@@ -22,14 +22,20 @@ absl::Status ListRefused(const std::string& why) {
   return absl::InvalidArgumentError("status list: " + why);
 }
 
-absl::StatusOr<Bytes> Compress(const Bytes& packed) {
-  uLongf size = compressBound(packed.size());
-  Bytes compressed(size, '\0');
-  if (compress2(reinterpret_cast<Bytef*>(compressed.data()), &size, Data(packed), packed.size(),
-                Z_BEST_COMPRESSION) != Z_OK) {
-    return absl::InternalError("compressing a status list failed");
-  }
-  compressed.resize(size);
+// Shuffled statuses repeat nothing but runs. A search for other matches takes ever longer as a list fills, and gains nothing.
+absl::StatusOr<Bytes> Compress(Bytes packed) {
+  Bytes compressed(2 * packed.size(), '\0');
+  z_stream stream{};
+  stream.next_in = reinterpret_cast<Bytef*>(packed.data());
+  stream.avail_in = static_cast<uInt>(packed.size());
+  stream.next_out = reinterpret_cast<Bytef*>(compressed.data());
+  stream.avail_out = static_cast<uInt>(compressed.size());
+  const bool is_done =
+      deflateInit2(&stream, Z_BEST_COMPRESSION, Z_DEFLATED, MAX_WBITS, MAX_MEM_LEVEL, Z_RLE) == Z_OK &&
+      deflate(&stream, Z_FINISH) == Z_STREAM_END;
+  compressed.resize(stream.total_out);
+  deflateEnd(&stream);
+  if (!is_done) return absl::InternalError("compressing a status list failed");
   return compressed;
 }
 
@@ -97,7 +103,7 @@ absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const S
     const uint32_t bit = positions[i] * kBits;
     packed[bit / 8] = static_cast<char>(packed[bit / 8] | static_cast<int>(statuses[i]) << bit % 8);
   }
-  ASSIGN_OR_RETURN(const Bytes compressed, Compress(packed));
+  ASSIGN_OR_RETURN(const Bytes compressed, Compress(std::move(packed)));
   return SignJwt(signer, kStatusListType,
                  {{"iss", signer.agency()},
                   {"sub", uri},

@@ -66,8 +66,9 @@ void PostLink::Run() {
     state_.segments = total;
   }};
   std::future<void> lists;  // a node that is away must not hold up the snapshot
+  CheckedSnapshot checked;
   for (absl::Time lists_due = absl::InfinitePast();;) {
-    const absl::Status synced = SyncFromNodes(post_, observer).status();
+    const absl::Status synced = SyncFromNodes(post_, observer, &checked).status();
     ReadDates();
     if (synced.ok() && absl::Now() >= lists_due) {
       lists = std::async(std::launch::async, [this] { SyncLists(post_, {.nodes = true}).IgnoreError(); });

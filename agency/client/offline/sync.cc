@@ -110,9 +110,9 @@ class Download {
 
   uint64_t received_bytes() const { return received_bytes_; }
 
-  absl::StatusOr<ledger::StatusSnapshot> Get(const std::optional<ProvedSnapshot>& kept) {
+  absl::StatusOr<ledger::StatusSnapshot> Get(const std::optional<ProvedSnapshot>& kept, bool is_checked) {
     // An update would carry damage on.
-    if (kept && kept->statuses.CheckSegments().ok()) {
+    if (kept && (is_checked || kept->statuses.CheckSegments().ok())) {
       const auto update = Update(kept->head.size);
       if (update.ok()) return kept->statuses.Updated(*update);
       if (!absl::IsOutOfRange(update.status())) return update.status();
@@ -238,7 +238,8 @@ Post PostOf(const std::string& profile) {
   return {profile + ".trust.json", profile};
 }
 
-absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer) {
+absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer,
+                                CheckedSnapshot* checked) {
   ASSIGN_OR_RETURN(const files::FileDescriptor lock, LockPost(post));
   ASSIGN_OR_RETURN(std::optional<ledger::Trust> trust, TrustOf(post));
   if (!trust) {
@@ -249,11 +250,16 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   RETURN_IF_ERROR(source.follow(*trust));
   RETURN_IF_ERROR(KeepTrust(post, *trust));
   const std::string file = SnapshotBeside(post.bundle);
-  const std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(file, *trust, [&](const std::string&) {
+  std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(file, *trust, [&](const std::string&) {
     observer.note(file + " is damaged, outdated or foreign: getting a new one");
   });
+  const bool is_checked =
+      kept && checked != nullptr && *checked && (*checked)->head().head == kept->statuses.head().head;
+  if (is_checked) {
+    ASSIGN_OR_RETURN(kept->statuses, (*checked)->Updated({kept->statuses.head(), 0, {}}));
+  }
   Download download(source, post, observer, *trust);
-  absl::StatusOr<ledger::StatusSnapshot> statuses = download.Get(kept);
+  absl::StatusOr<ledger::StatusSnapshot> statuses = download.Get(kept, is_checked);
   if (!statuses.ok()) return WithReason(statuses.status(), kOnlyBundle);
   ASSIGN_OR_RETURN(const ProvedSnapshot next, Prove(*std::move(statuses), *trust));
   // Another node may not have the newest signatures of the same head yet.
@@ -261,11 +267,12 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   const bool stays = kept && absl::IsFailedPrecondition(newer) && next.head.size == kept->head.size;
   if (!stays) RETURN_IF_ERROR(newer);
   ASSIGN_OR_RETURN(Synced synced, KeepAll(post, *trust, stays ? *kept : next));
+  if (checked != nullptr) *checked = next.statuses;
   synced.received_bytes = download.received_bytes();
   return synced;
 }
 
-absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer) {
+absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer, CheckedSnapshot* checked) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile, observer.note));
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
   const auto follow = [&](ledger::Trust& trust) -> absl::Status {
@@ -277,7 +284,7 @@ absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer)
     auto bytes = client->ReadSnapshot(part);
     return absl::IsUnimplemented(bytes.status()) ? NoSnapshotServed() : std::move(bytes);
   };
-  return SyncFrom({follow, read}, post, observer);
+  return SyncFrom({follow, read}, post, observer, checked);
 }
 
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer) {

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -47,11 +48,17 @@ struct SnapshotSource {
   std::function<absl::StatusOr<Bytes>(api::SnapshotPart)> read;
 };
 
+// The snapshot that a running program has last checked and written. Its next sync hashes only the segments that change, and
+// replaces whatever damage the files have got meanwhile.
+using CheckedSnapshot = std::optional<ledger::StatusSnapshot>;
+
 // Gets an update, or else the segments. Those that have arrived stay on disk, and the next call resumes behind them. Progress counts
 // segments. With nodes of release 0.1.0 it renews the bundle, and then gives Unimplemented.
-absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer);
+absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer,
+                                CheckedSnapshot* checked = nullptr);
 // The same over gRPC. The post must have a profile.
-absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer);
+absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
+                                     CheckedSnapshot* checked = nullptr);
 // The same from the web port of a node or mirror, or from a cache in front of it. The post must know its network.
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer);
 

@@ -8,24 +8,22 @@
 #include "api/status_list_numbers.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "client/connect.h"
 #include "client/files.h"
 #include "client/ownership.h"
 #include "files/atomic_file.h"
+#include "ledger/snapshot/parts.h"
 #include "office/executor/begin.h"
+#include "office/vault/kept_lists.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr size_t kAskedAtOnce = 1000;
+constexpr uint64_t kMostEntriesBehind = 500;
 
 std::string AddressOf(const OfficeLists& lists, uint64_t list) {
   return fmt::format("{}/{}", lists.url, api::FirstListOf(lists.office) + list);
-}
-
-documents::DocumentStatus StatusFrom(api::AttestationStatus status) {
-  if (status == api::AttestationStatus::kValid) return documents::DocumentStatus::kValid;
-  return status == api::AttestationStatus::kSuspended ? documents::DocumentStatus::kSuspended
-                                                      : documents::DocumentStatus::kRevoked;
 }
 
 // The lists of the vault itself, or of one that was merged.
@@ -40,14 +38,29 @@ ListOwner OwnerOfLists(const Vault& vault, const MergedVault* merged, const Offi
           merged->key.StatusListSecret()};
 }
 
-// By the ledger, for the places from `first` to below `end`. What the vault has lost is revoked.
-absl::StatusOr<std::vector<documents::DocumentStatus>> StatusesOfPlaces(api::Client& client, Vault& vault,
-                                                                        ListPlace first, uint64_t end) {
-  std::vector<documents::DocumentStatus> statuses(
-      std::min<uint64_t>(documents::kRecordsPerList, end - std::min(first.place, end)),
-      documents::DocumentStatus::kRevoked);
-  if (first.place == 0) statuses[0] = documents::DocumentStatus::kValid;  // ids begin with 1
-  for (uint64_t next = std::max<uint64_t>(first.place, 1); next < first.place + statuses.size();) {
+// The places of one list that are taken.
+struct TakenPlaces {
+  ListPlace first;
+  uint64_t count = 0;
+};
+
+absl::StatusOr<TakenPlaces> PlacesOfList(Vault& vault, uint64_t number) {
+  const MergedVault* const merged =
+      number >> kMergedShift == 0 ? nullptr : &vault.merged().at((number >> kMergedShift) - 1);
+  const uint64_t first = (number - (merged == nullptr ? 0 : merged->List(0))) * documents::kRecordsPerList;
+  ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
+  const uint64_t end = merged == nullptr ? PlaceOfId(vault.merged(), next).place : merged->count + 1;
+  return TakenPlaces{{merged, first},
+                     std::min<uint64_t>(documents::kRecordsPerList, end - std::min(first, end))};
+}
+
+// Asks the ledger about every place, and packs the answers as KeptLists does. What the vault has lost is revoked.
+absl::StatusOr<Bytes> StatusesOfPlaces(api::Client& client, Vault& vault, const TakenPlaces& places) {
+  const auto [first, count] = places;
+  Bytes packed(documents::kRecordsPerList / 4, '\0');
+  if (count > 0) ledger::SetRun(packed, {0, count, ledger::Status::kRevoked});
+  if (first.place == 0) ledger::SetRun(packed, {0, 1, ledger::Status::kValid});  // ids begin with 1
+  for (uint64_t next = std::max<uint64_t>(first.place, 1); next < first.place + count;) {
     ASSIGN_OR_RETURN(
         const std::vector<DueChange> versions,
         vault.records().Attested(IdOfPlace(vault.merged(), {first.merged, next}) - 1, kAskedAtOnce));
@@ -60,10 +73,97 @@ absl::StatusOr<std::vector<documents::DocumentStatus>> StatusesOfPlaces(api::Cli
     for (size_t i = 0; i < versions.size(); ++i) {
       const auto [merged, place] = PlaceOfId(vault.merged(), versions[i].id);
       if (merged != first.merged) continue;
-      if (place - first.place < statuses.size()) statuses[place - first.place] = StatusFrom(answers[i]);
+      if (place - first.place < count && answers[i] <= api::AttestationStatus::kSuspended)
+        ledger::SetRun(packed, {place - first.place, 1, static_cast<ledger::Status>(answers[i])});
       next = place + 1;
     }
   }
+  return packed;
+}
+
+// What another agency's node says must not outlast one signing.
+bool AsksOwnNode(Registrar& registrar) {
+  return DoubtedAgency(registrar.profile(), registrar.trust().registry(), registrar.client().NodeName())
+      .empty();
+}
+
+// Returns everybody's changes after `since` and at least up to `last`, in two steps: a snapshot update ends at the newest
+// signed head, and the entries give the rest. Fails with OutOfRange if there are too many.
+absl::StatusOr<std::vector<ledger::StatusRuns>> StatusChangesBetween(Registrar& registrar, uint64_t since,
+                                                                     uint64_t last) {
+  // The registrar's client would turn to another agency's node if this one has no update, and lists cannot be put there.
+  const auto node = ConnectTo(registrar.profile(), registrar.client().NodeName(), /*timeout_ms=*/10'000);
+  const auto bytes =
+      node.ok() ? (*node)->ReadSnapshot({api::SnapshotPart::Kind::kUpdate, since}) : node.status();
+  ledger::SnapshotUpdate update;
+  if (bytes.ok()) {
+    ASSIGN_OR_RETURN(update, ledger::DecodeUpdate(*bytes, registrar.trust().network()));
+    since = update.head.head.size;
+  }
+  if (since + 2 * kMostEntriesBehind < last) return absl::OutOfRangeError("too much has changed");
+  ledger::UpdateBuilder rest;
+  const auto add = [&](const api::LedgerEntry& entry) -> absl::Status {
+    ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(entry.header));
+    since = header.index;
+    return rest.Add(header, static_cast<ledger::Verdict>(entry.verdict));
+  };
+  if (since < last) RETURN_IF_ERROR(registrar.client().ReadEntries(since + 1, last, add));
+  if (since < last || !AsksOwnNode(registrar)) return absl::UnavailableError("the node has changed");
+  return std::vector{std::move(update.runs), rest.Runs()};
+}
+
+// Brings the kept lists up to the ledger, and returns their position. Returns nothing if they cannot be used now.
+absl::StatusOr<std::optional<uint64_t>> UpdateKeptLists(Registrar& registrar, Vault& vault, KeptLists& kept) {
+  api::AsOf now;
+  RETURN_IF_ERROR(registrar.client().GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, &now).status());
+  // A batch without its receipt has no numbers here, so its changes would be passed over.
+  ASSIGN_OR_RETURN(const std::vector<RecordId> pending, vault.outbox().Pending());
+  if (!pending.empty() || !AsksOwnNode(registrar)) return std::nullopt;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> since, kept.Position());
+  if (since == now.applied_index) return since;
+  const auto steps = since && *since < now.applied_index
+                         ? StatusChangesBetween(registrar, *since, now.applied_index)
+                         : absl::OutOfRangeError("no position");
+  if (!steps.ok() && !absl::IsOutOfRange(steps.status())) return std::nullopt;
+  ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
+  if (!steps.ok()) RETURN_IF_ERROR(kept.Clear());
+  for (size_t i = 0; steps.ok() && i < steps->size(); ++i) RETURN_IF_ERROR(kept.Apply((*steps)[i]));
+  RETURN_IF_ERROR(kept.SetPosition(now.applied_index));
+  RETURN_IF_ERROR(transaction.Commit());
+  return now.applied_index;
+}
+
+// Reads a list in full while others have the turn. The position then goes back, because the list may lack their changes.
+absl::Status ReadListAside(Registrar& registrar, Vault& vault, uint64_t number) {
+  ASSIGN_OR_RETURN(KeptLists kept, KeptLists::Open(vault));
+  ASSIGN_OR_RETURN(const auto before, UpdateKeptLists(registrar, vault, kept));
+  if (!before) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const TakenPlaces places, PlacesOfList(vault, number));
+  absl::StatusOr<Bytes> packed;
+  RETURN_IF_ERROR(registrar.WithoutKey([&, &client = registrar.client()] {
+    return (packed = StatusesOfPlaces(client, vault, places)).status();
+  }));
+  ASSIGN_OR_RETURN(const auto after, kept.Position());
+  if (!after || !AsksOwnNode(registrar)) return absl::OkStatus();
+  RETURN_IF_ERROR(kept.SetPosition(std::min(*before, *after)));
+  return kept.Put(number, *packed);
+}
+
+// `kept` is null if the kept lists are not current.
+absl::StatusOr<std::vector<documents::DocumentStatus>> StatusesOfList(Registrar& registrar, Vault& vault,
+                                                                      KeptLists* kept, uint64_t number,
+                                                                      const TakenPlaces& places) {
+  using enum documents::DocumentStatus;
+  ASSIGN_OR_RETURN(std::optional<Bytes> packed, kept != nullptr ? kept->Get(number) : std::optional<Bytes>());
+  if (!packed) {
+    ASSIGN_OR_RETURN(packed, StatusesOfPlaces(registrar.client(), vault, places));
+    if (kept != nullptr && AsksOwnNode(registrar)) RETURN_IF_ERROR(kept->Put(number, *packed));
+  }
+  std::vector statuses(documents::kRecordsPerList, kValid);
+  for (const ledger::StatusRun& run : ledger::RunsIn(*packed))
+    std::fill_n(&statuses[run.first], run.count,
+                run.status == ledger::Status::kSuspended ? kSuspended : kRevoked);
+  statuses.resize(places.count);
   return statuses;
 }
 
@@ -80,29 +180,53 @@ documents::StatusReference StatusOfRecord(const Vault& vault, RecordId id, const
   return {AddressOf(owner.lists, place.list), place.index};
 }
 
+bool SignsLists(const ClientProfile& profile) {
+  return !profile.status_lists_url.empty() && files::FileExists(SignerCertificate(profile));
+}
+
 absl::StatusOr<bool> HasDueLists(const ClientProfile& profile, Vault& vault) {
-  if (profile.status_lists_url.empty() || !files::FileExists(SignerCertificate(profile))) return false;
+  if (!SignsLists(profile)) return false;
   ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault.outbox().DueLists());
   return !due.empty();
 }
 
-absl::StatusOr<uint64_t> PublishStatusLists(Registrar& registrar, Vault& vault) {
+absl::StatusOr<uint64_t> PublishStatusLists(Registrar& registrar, Vault& vault, WhichLists which) {
   RETURN_IF_ERROR(LoadSigner(registrar.profile()).status());
   RETURN_IF_ERROR(Executor(registrar).FinishPending().status());
-  RETURN_IF_ERROR(CheckNothingLost(registrar, vault));
+  if (which != WhichLists::kOld) RETURN_IF_ERROR(CheckNothingLost(registrar, vault));
   ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
-  uint64_t count = 0;
-  const auto mark = [&](const MergedVault* merged, uint64_t end) {
-    for (uint64_t place = 0; place < end; place += documents::kRecordsPerList, ++count)
-      RETURN_IF_ERROR(
-          vault.outbox().MarkListDue(IdOfPlace(vault.merged(), {merged, std::max<uint64_t>(place, 1)})));
-    return absl::OkStatus();
-  };
-  RETURN_IF_ERROR(mark(nullptr, PlaceOfId(vault.merged(), next).place));
-  for (const MergedVault& merged : vault.merged())
-    RETURN_IF_ERROR(mark(&merged, merged.count == 0 ? 0 : merged.count + 1));
-  RETURN_IF_ERROR(PublishDueLists(registrar, vault));
-  return count;
+  const uint64_t newest = (PlaceOfId(vault.merged(), next).place - 1) / documents::kRecordsPerList;
+  std::vector<uint64_t> numbers;
+  for (uint64_t list = 0; list <= newest; ++list) numbers.push_back(list);
+  for (const MergedVault& merged : vault.merged()) {
+    for (uint64_t list = 0; merged.count > 0 && list <= merged.count / documents::kRecordsPerList; ++list)
+      numbers.push_back(merged.List(list));
+  }
+  ASSIGN_OR_RETURN(KeptLists kept, KeptLists::Open(vault));
+  RETURN_IF_ERROR(UpdateKeptLists(registrar, vault, kept).status());
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> at_hand, kept.Numbers());
+  ASSIGN_OR_RETURN(const auto times, vault.outbox().SignedLists());
+  for (const uint64_t number : numbers) {
+    if (which == WhichLists::kAll || !std::ranges::binary_search(at_hand, number))
+      RETURN_IF_ERROR(ReadListAside(registrar, vault, number));
+    const bool is_old = times.contains(number) && times.at(number) + kListRenewedAfterMs < NowMs();
+    const bool is_needed = which == WhichLists::kNeeded && (number == newest || !times.contains(number));
+    if (!is_old && !is_needed && which != WhichLists::kAll) continue;
+    // Only one is due at a time, because whoever has the turn signs all that are.
+    RETURN_IF_ERROR(registrar.LetOthersWork());
+    RETURN_IF_ERROR(Executor(registrar).FinishPending().status());
+    RETURN_IF_ERROR(vault.outbox().MarkListSigned(number, 0));
+    RETURN_IF_ERROR(PublishDueLists(registrar, vault));
+  }
+  return numbers.size();
+}
+
+absl::StatusOr<bool> AreListsBehind(api::Client& client, Vault& vault) {
+  ASSIGN_OR_RETURN(KeptLists kept, KeptLists::Open(vault));
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> position, kept.Position());
+  api::AsOf now;
+  RETURN_IF_ERROR(client.GetStatus({0}, {}, &now).status());
+  return position.value_or(0) + kMostEntriesBehind < now.applied_index;
 }
 
 absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
@@ -116,17 +240,18 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
       std::ranges::any_of(lost.batches, [](const LostBatch& batch) { return batch.not_valid > 0; });
   api::Client& client = registrar.client();
   const auto now_s = static_cast<int64_t>(registrar.Now() / 1000);
-  ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
   ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault.outbox().DueLists());
+  ASSIGN_OR_RETURN(KeptLists kept, KeptLists::Open(vault));
+  ASSIGN_OR_RETURN(const auto position, UpdateKeptLists(registrar, vault, kept));
   for (const uint64_t number : due) {
-    const MergedVault* const merged =
-        number >> kMergedShift == 0 ? nullptr : &vault.merged().at((number >> kMergedShift) - 1);
+    ASSIGN_OR_RETURN(const TakenPlaces places, PlacesOfList(vault, number));
+    const MergedVault* const merged = places.first.merged;
     if (merged != nullptr && merged->is_of_predecessor) {
       RETURN_IF_ERROR(vault.outbox().MarkListSigned(number, registrar.Now()));
       continue;
     }
     const auto [lists, secret] = OwnerOfLists(vault, merged, ListsOf(registrar.profile()));
-    const uint64_t list = number - (merged == nullptr ? 0 : merged->List(0));
+    const uint64_t list = places.first.place / documents::kRecordsPerList;
     if (list >= api::MaxListsOf(lists.office)) {
       return absl::OutOfRangeError(
           fmt::format("an office has at most {} status lists, so documents of its newer records cannot be "
@@ -134,10 +259,8 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
                       "further records from a new office",
                       list));
     }
-    ASSIGN_OR_RETURN(
-        std::vector<documents::DocumentStatus> statuses,
-        StatusesOfPlaces(client, vault, {merged, list * documents::kRecordsPerList},
-                         merged == nullptr ? PlaceOfId(vault.merged(), next).place : merged->count + 1));
+    ASSIGN_OR_RETURN(std::vector<documents::DocumentStatus> statuses,
+                     StatusesOfList(registrar, vault, position ? &kept : nullptr, number, places));
     // A copy of a merged vault may have gone on publishing.
     if (doubts_rest || merged != nullptr)
       statuses.resize(documents::kRecordsPerList, documents::DocumentStatus::kSuspended);

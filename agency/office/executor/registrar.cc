@@ -460,9 +460,8 @@ absl::StatusOr<std::vector<uint64_t>> Registrar::ChangeStatus(std::vector<ledger
 
 absl::Status Registrar::TellSuspensions() {
   while (true) {
-    ASSIGN_OR_RETURN(std::vector<AttestationNumber> due, vault_.outbox().DueSuspensions());
+    ASSIGN_OR_RETURN(const auto due, vault_.outbox().DueSuspensions(ledger::kMaxStatusChanges));
     if (due.empty()) return absl::OkStatus();
-    due.resize(std::min<size_t>(due.size(), ledger::kMaxStatusChanges));
     std::vector<ledger::StatusChange> changes;
     for (const AttestationNumber attestation : due) {
       ASSIGN_OR_RETURN(const bool suspended, vault_.records().IsSuspended(attestation));

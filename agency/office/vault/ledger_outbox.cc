@@ -60,9 +60,11 @@ absl::StatusOr<std::vector<DueChange>> LedgerOutbox::Due(size_t most) {
   return due;
 }
 
-absl::StatusOr<std::vector<AttestationNumber>> LedgerOutbox::DueSuspensions() {
+absl::StatusOr<std::vector<AttestationNumber>> LedgerOutbox::DueSuspensions(uint64_t most,
+                                                                            AttestationNumber from) {
   return database_.Integers<AttestationNumber>(
-      "SELECT attestation FROM due_suspensions ORDER BY attestation");
+      "SELECT attestation FROM due_suspensions WHERE attestation >= ? ORDER BY attestation LIMIT ?", from,
+      most);
 }
 
 absl::StatusOr<bool> LedgerOutbox::IsSuspensionDue(AttestationNumber attestation) {

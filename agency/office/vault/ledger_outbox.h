@@ -25,7 +25,8 @@ class LedgerOutbox {
   // Returns the revocations, replacements and erasures that can be sent now.
   absl::StatusOr<std::vector<DueChange>> Due(size_t most);
   // Returns the attestations whose suspension or reinstatement is to be sent.
-  absl::StatusOr<std::vector<AttestationNumber>> DueSuspensions();
+  absl::StatusOr<std::vector<AttestationNumber>> DueSuspensions(uint64_t most = INT64_MAX,
+                                                                AttestationNumber from = {});
   // Tells whether the attestation is suspended, and the ledger may not know that yet.
   absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
 

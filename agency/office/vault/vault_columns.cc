@@ -51,7 +51,8 @@ constexpr std::string_view kPlainTables[] = {
     "unswept: id",
 };
 
-constexpr std::string_view kDisposableTables[] = {"buckets", "record_keys", "runs", "sessions", "words"};
+constexpr std::string_view kDisposableTables[] = {"buckets", "kept_lists", "record_keys",
+                                                  "runs",    "sessions",   "words"};
 
 // Returns the tables by name, each with its columns as kPlainTables writes them.
 absl::StatusOr<std::map<std::string, std::string>> ColumnsByTable(Database& database) {

@@ -6,6 +6,7 @@
 #include "base/status_macros.h"
 #include "office/vault/causes.h"
 #include "office/vault/filings.h"
+#include "office/vault/kept_lists.h"
 #include "office/vault/notice_matches.h"
 #include "office/vault/people_index.h"
 #include "office/vault/postgres_index.h"
@@ -135,6 +136,7 @@ constexpr std::array kAddedSchemas = {
     kTagLimitsSchema,
     kPublicationSchema,
     kRecoverySchema,
+    kKeptListsSchema,
     kFilingSchema,
     kPeopleSchema,
     kServingSchema,

@@ -83,6 +83,7 @@ class VaultKey {
     kPartners = 31,
     kNoticeKeys = 65,
     kMappings = 66,
+    kKeptList = 73,
     kProtected = 40
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
