@@ -1,4 +1,5 @@
 // The cases of the operations on a vault as a whole: upkeep, backups and migrations.
+#include "office/vault/kept_lists.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {
@@ -57,6 +58,27 @@ WALK(RenewStatusLists, kAdminister, Reach::kAll) {
 
 WALK(SignPaperStatuses, kFollowRegister, Reach::kAll) {
   ExpectListSigned(step);
+}
+
+// Only a full reading removes a mark from a place that no record has.
+TEST(StatusLists, ASuspensionReadsOnlyChangesAndTheCommandReadsAll) {
+  SharedVault& shared = SharedVault::Common();
+  shared.Do(PublishStatusLists());
+  const auto vault = shared.Open();
+  auto kept = office::KeptLists::Open(*vault).value();
+  const ledger::StatusRun mark{100'000, 1, ledger::Status::kRevoked};
+  Bytes packed = kept.Get(0)->value();
+  ledger::SetRun(packed, mark);
+  ASSERT_TRUE(kept.Put(0, packed).ok());
+
+  const Entry entry = shared.Publish({});
+  shared.Do(SetStatuses{{entry.attestation}, "suspended"});
+  ledger::SetRun(packed, {entry.id.value(), 1, ledger::Status::kSuspended});
+  ledger::StatusRuns expected = ledger::RunsIn(packed);
+  EXPECT_EQ(ledger::RunsIn(kept.Get(0)->value()), expected);
+  shared.Do(PublishStatusLists());
+  expected.pop_back();
+  EXPECT_EQ(ledger::RunsIn(kept.Get(0)->value()), expected);
 }
 
 WALK(ImportCredentials, kAdminister, Reach::kWholeVault, kOwnVault) {
