@@ -83,25 +83,31 @@ void AppendAttributeLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView
 }
 
 absl::StatusOr<RecordTree> RecordTree::Build(const Record& record, const RecordSecret& secret) {
+  return FromSalts(record, SaltDeriver(secret, TypeIdOf(*record.type)).All());
+}
+
+absl::StatusOr<RecordTree> RecordTree::FromSalts(const Record& record, const Salts& salts) {
   size_t size = 0;
   for (const Slot& slot : record.type->slots) {
     const std::optional<Bytes>& value = record.values[slot.number];
     if (absl::Status status = CheckValue(slot, value); !status.ok()) return status;
     size += LeafSize(slot.name, value);
   }
-  Bytes leaves;
-  leaves.reserve(size);  // growing would leave salts in freed memory
+  Bytes leaves(size, '\0');
   const WipeOnExit wipe(leaves);
   const TypeId type = TypeIdOf(*record.type);
-  const SaltDeriver salts(secret, type);
+  char* leaf = leaves.data();
+  Digest salt;
   RecordTree tree;
   for (const Slot& slot : record.type->slots) {
-    const size_t start = leaves.size();
-    Digest salt = salts.Salt(slot.number);
-    AppendAttributeLeaf(type, slot.number, salt, slot.name, record.values[slot.number], leaves);
-    sodium_memzero(salt.data(), salt.size());
-    tree.nodes_[kSlotCount + slot.number] = ledger::LeafHash(ByteView(leaves).substr(start));
+    const std::optional<ByteView> value = record.values[slot.number];
+    const size_t length = LeafSize(slot.name, value);
+    std::memcpy(salt.data(), salts.data() + slot.number * salt.size(), salt.size());
+    WriteLeaf(type, slot.number, salt, slot.name, value, leaf);
+    tree.nodes_[kSlotCount + slot.number] = ledger::LeafHash(ByteView(leaf, length));
+    leaf += length;
   }
+  sodium_memzero(salt.data(), salt.size());
   for (size_t node = kSlotCount - 1; node > 0; --node) {
     tree.nodes_[node] = ledger::NodeHash(tree.nodes_[2 * node], tree.nodes_[2 * node + 1]);
   }

@@ -4,8 +4,6 @@
 #include <array>
 #include <cstring>
 
-#include "base/labels.h"
-
 namespace symbolon::identity {
 
 HmacSha512::HmacSha512(ByteView key) {
@@ -27,22 +25,36 @@ std::array<uint8_t, 64> HmacSha512::Mac(ByteView message) const {
 
 SaltDeriver::SaltDeriver(const RecordSecret& secret, TypeId type) : hmac_(secret.view()), type_(type) {}
 
-Digest SaltDeriver::Salt(uint8_t slot) const {
+SaltInput SaltInputOf(TypeId type, uint8_t slot) {
   constexpr ByteView label = labels::kSalt;
-  std::array<uint8_t, label.size() + 5> input;
+  SaltInput input;
   std::memcpy(input.data(), label.data(), label.size());
   uint8_t* p = input.data() + label.size();
   p[0] = 0;
-  p[1] = static_cast<uint8_t>(type_.type >> 8);
-  p[2] = static_cast<uint8_t>(type_.type);
-  p[3] = type_.version;
+  p[1] = static_cast<uint8_t>(type.type >> 8);
+  p[2] = static_cast<uint8_t>(type.type);
+  p[3] = type.version;
   p[4] = slot;
-  std::array<uint8_t, 64> mac = hmac_.Mac(View(input));
+  return input;
+}
+
+Digest SaltDeriver::Salt(uint8_t slot) const {
+  std::array<uint8_t, 64> mac = hmac_.Mac(View(SaltInputOf(type_, slot)));
   Digest salt;
   std::copy_n(mac.begin(), salt.size(), salt.begin());
   // The second half is never disclosed, so it must not stay in memory.
   sodium_memzero(mac.data(), mac.size());
   return salt;
+}
+
+Salts SaltDeriver::All() const {
+  Salts all;
+  for (size_t slot = 0; slot < kSlotCount; ++slot) {
+    Digest salt = Salt(static_cast<uint8_t>(slot));
+    std::ranges::copy(salt, all.data() + slot * salt.size());
+    sodium_memzero(salt.data(), salt.size());
+  }
+  return all;
 }
 
 }  // namespace symbolon::identity

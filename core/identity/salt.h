@@ -7,11 +7,14 @@
 #include <cstdint>
 
 #include "base/bytes.h"
+#include "base/labels.h"
 #include "base/secret.h"
+#include "identity/catalogue/catalogue.h"
 
 namespace symbolon::identity {
 
 using RecordSecret = Secret<32>;
+using Salts = Secret<kSlotCount * sizeof(Digest)>;  // of all slots, in their order
 
 // Type and version of a record. Every leaf of a record tree contains them.
 struct TypeId {
@@ -35,6 +38,10 @@ class HmacSha512 {
   crypto_auth_hmacsha512_state keyed_;
 };
 
+// The message of the HMAC below.
+using SaltInput = std::array<uint8_t, labels::kSalt.size() + 5>;
+SaltInput SaltInputOf(TypeId type, uint8_t slot);
+
 // Derives the salts of one record:
 //   salt(slot) = first 32 bytes of HMAC-SHA-512(secret, label || u16 type || u8 version || u8 slot).
 class SaltDeriver {
@@ -42,6 +49,7 @@ class SaltDeriver {
   SaltDeriver(const RecordSecret& secret, TypeId type);
 
   Digest Salt(uint8_t slot) const;
+  Salts All() const;
 
  private:
   HmacSha512 hmac_;

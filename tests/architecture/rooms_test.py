@@ -33,7 +33,7 @@ MAY_INCLUDE = {
 ONLY_IN = {
     'grpc': {'api', 'serve/internal'}, 'google/': {'api', 'serve/internal'}, 'rocksdb': {'storage'}, 'unicode/': {'base', 'identity', 'tables'},
     'qrencode': {'office'}, 'sqlite3': {'office/vault'}, 'libpq': {'office/vault'},
-    'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'},
+    'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'}, 'intel-ipsec-mb': {'office/executor'},
     'zip.h': {'tables'}, 'expat.h': {'tables'}, 'uchardet': {'tables'}, 'curl/': {'http'},
     'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve'}, 'spdlog': {'node'},
     'openssl/x509': {'api', 'client/documents', 'files'},

@@ -51,6 +51,20 @@ TEST(LookupTags, DoNotShowOfWhomLessIsKnown) {
   EXPECT_EQ(MakeLookupTags(keys, {&mali})->lists[0].size(), 3u) << "also in a batch of her own";
 }
 
+TEST(LookupTags, EarlyOnesAreUsedUnlessTheRecordMustNotBeFound) {
+  const identity::Record kan = RecordWith("birth", {{"family_name_latin", "JAIDEE"},
+                                                    {"birth_date", "2024-01-12"},
+                                                    {"sex", "F"},
+                                                    {"birth_country", "THA"}});
+  const std::vector<OfficeLookupKey> keys = Keys();
+  const std::vector<ledger::LookupTag> early = *OwnTagsOf(keys, kan, ""),
+                                       reversed(early.rbegin(), early.rend());
+  const auto made = MakeLookupTags(keys, {&kan, &kan, &kan}, {}, {TagScope::kNone}, {early, reversed});
+  for (const OfficeLookupKey& key : keys) EXPECT_FALSE(Has(made->lists[0], key, kan));
+  EXPECT_EQ(made->lists[1], reversed);
+  EXPECT_EQ(made->lists[2], early);
+}
+
 // A thief has the ledger, the source code and the public keys, and guesses everything about Kan correctly.
 TEST(LookupTags, ConfirmNoGuessWithoutTheSeed) {
   const identity::Record kan = RecordWith("birth", {{"family_name_latin", "JAIDEE"},

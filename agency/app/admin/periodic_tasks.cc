@@ -64,7 +64,8 @@ absl::StatusOr<TagNewRecords::Reply> TagNewRecords::Run(Context& context) const 
   Reply state = last;
   if (start >= state.next_full_pass) state.done_below = office::kNoRecord;  // there may be new keys
   ASSIGN_OR_RETURN(state.seen, vault.records().NextId());
-  if (state.seen >= last.seen + ledger::kMaxBatchCount ||
+  if (office::IsBackgroundTaggingPaused(context.profile()) ||
+      state.seen >= last.seen + ledger::kMaxBatchCount ||
       state.seen == std::max(state.done_below, office::kFirstRecord))
     return state;
   ASSIGN_OR_RETURN(auto client, Connect(context.profile()));
@@ -76,7 +77,9 @@ absl::StatusOr<TagNewRecords::Reply> TagNewRecords::Run(Context& context) const 
   // What is published meanwhile comes first.
   const auto goes_on = [&](uint64_t, uint64_t) {
     const auto newest = vault.records().NextId().value_or(end);
-    return is_whole = !ends_within(absl::ZeroDuration()) && newest < state.seen + ledger::kMaxBatchCount &&
+    return is_whole = !ends_within(absl::ZeroDuration()) &&
+                      !office::IsBackgroundTaggingPaused(context.profile()) &&
+                      newest < state.seen + ledger::kMaxBatchCount &&
                       (newest == end || steady_clock::now() < start + std::chrono::minutes(1));
   };
   RETURN_IF_ERROR(office::TagPublished(vault, *registrar, {state.done_below, goes_on}).status());

@@ -54,19 +54,6 @@ struct TagInputs {
   std::vector<Bytes> all;
 };
 
-absl::Status AddOwnTags(const identity::Record& record, ByteView number, TagScope scope,
-                        const std::vector<OfficeLookupKey>& keys, std::vector<LookupTag>& tags) {
-  for (const OfficeLookupKey& key : keys) {
-    TagInputs inputs;
-    if (Allows(scope, *key.profile)) inputs.Add(record, number, *key.profile, keys);
-    for (const Bytes& input : inputs.all) {
-      ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input));
-      tags.push_back({key.profile->id, tag});
-    }
-  }
-  return absl::OkStatus();
-}
-
 absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,
                         const std::vector<ByteView>& numbers, const std::vector<TagScope>& scopes,
                         const std::vector<OfficeLookupKey>& keys, TagsByRecord& lists) {
@@ -77,8 +64,10 @@ absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,
   for (size_t worker = 0; worker < workers; ++worker) {
     threads.emplace_back([&, worker] {
       for (size_t i = next++; i < records.size() && results[worker].ok(); i = next++) {
-        if (records[i] != nullptr)
-          results[worker] = AddOwnTags(*records[i], numbers[i], scopes[i], keys, lists[i]);
+        if (records[i] == nullptr || (!lists[i].empty() && scopes[i] == TagScope::kAll)) continue;
+        auto tags = OwnTagsOf(keys, *records[i], numbers[i], scopes[i]);
+        results[worker] = tags.status();
+        if (tags.ok()) lists[i] = *std::move(tags);
       }
     });
   }
@@ -166,12 +155,29 @@ absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& inpu
   return tags[0];
 }
 
+absl::StatusOr<std::vector<LookupTag>> OwnTagsOf(const std::vector<OfficeLookupKey>& keys,
+                                                 const identity::Record& record, ByteView number,
+                                                 TagScope scope) {
+  std::vector<LookupTag> tags;
+  for (const OfficeLookupKey& key : keys) {
+    TagInputs inputs;
+    if (Allows(scope, *key.profile)) inputs.Add(record, number, *key.profile, keys);
+    for (const Bytes& input : inputs.all) {
+      ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input));
+      tags.push_back({key.profile->id, tag});
+    }
+  }
+  return tags;
+}
+
 absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys,
                                         const std::vector<const identity::Record*>& records,
-                                        std::vector<ByteView> numbers, std::vector<TagScope> scopes) {
+                                        std::vector<ByteView> numbers, std::vector<TagScope> scopes,
+                                        TagsByRecord early) {
+  early.resize(records.size());
   scopes.resize(records.size());
   numbers.resize(records.size());
-  MadeTags made{TagsByRecord(records.size()), absl::OkStatus()};
+  MadeTags made{std::move(early), absl::OkStatus()};
   if (!keys.empty() && !keys[0].ask) RETURN_IF_ERROR(AddOwnTags(records, numbers, scopes, keys, made.lists));
   std::vector<const LookupProfile*> used;
   for (const OfficeLookupKey& key : keys) {

@@ -30,6 +30,11 @@ absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile&
 
 absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input);
 
+// Returns all tags of one record, without random ones. It needs the first office's keys, and is thread-safe.
+absl::StatusOr<std::vector<ledger::LookupTag>> OwnTagsOf(const std::vector<OfficeLookupKey>& keys,
+                                                         const identity::Record& record, ByteView number,
+                                                         TagScope scope = TagScope::kAll);
+
 struct MadeTags {
   // One for each record. They are equally long, so that nobody sees of whom less is known: what is missing are random tags, by
   // which nobody is found.
@@ -37,10 +42,10 @@ struct MadeTags {
   absl::Status left_out;  // why the node gave no tags of some key. Then no record has one of that key
 };
 // A null record was erased. `numbers` are those of the records, with their separators. Outside its
-// scope, a record gets random tags. It works on all cores.
+// scope, a record gets random tags. It works on all cores. `early` has OwnTagsOf for any of the records.
 absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys,
                                         const std::vector<const identity::Record*>& records,
-                                        std::vector<ByteView> numbers = {},
-                                        std::vector<TagScope> scopes = {});
+                                        std::vector<ByteView> numbers = {}, std::vector<TagScope> scopes = {},
+                                        std::vector<std::vector<ledger::LookupTag>> early = {});
 
 }  // namespace symbolon::office

@@ -22,15 +22,16 @@
 #include "files/lock.h"
 #include "files/token.h"
 #include "identity/commit.h"
-#include "identity/record_tree.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
+#include "office/executor/commitment.h"
 #include "office/executor/lookup_tags.h"
 #include "office/executor/publish_lists.h"
 #include "office/vault/record_writer.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/tag_limits.h"
+#include "office/vault/tag_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -101,9 +102,9 @@ std::vector<uint32_t> Shuffled(size_t count) {
 
 absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, std::unique_ptr<HeldRecord> held) {
   randombytes_buf(held->secret.data(), held->secret.size());
-  ASSIGN_OR_RETURN(const identity::RecordTree tree, identity::RecordTree::Build(held->record, held->secret));
+  ASSIGN_OR_RETURN(const Digest commitment, CommitmentOf(held->record, held->secret));
   RecordKeys keys = vault.search().KeysOf(*held, held->office);
-  return ReadyRecord{std::move(held), tree.commitment(), std::move(keys)};
+  return ReadyRecord{std::move(held), commitment, std::move(keys)};
 }
 
 absl::StatusOr<std::unique_ptr<Registrar>> Registrar::Open(const ClientProfile& profile, Vault& vault,
@@ -192,9 +193,14 @@ absl::Status Registrar::LetOthersWork() {
   return WithoutKey(absl::OkStatus);
 }
 
+std::vector<ledger::LookupKey> Registrar::LookupKeys() const {
+  const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency);
+  return agency == nullptr ? std::vector<ledger::LookupKey>() : agency->lookup.keys;
+}
+
 // Tags can be added later, so no birth waits for them.
 absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commitments,
-                                                      const VaultBatch& batch) {
+                                                      std::vector<EarlyTags> early, VaultBatch& batch) {
   const std::vector<HeldRecord>& records = batch.records;
   ASSIGN_OR_RETURN(const bool tags_now,
                    profile_.tags_later&& records.size() > 1 ? RepeatsANumber(vault_, batch) : true);
@@ -211,7 +217,14 @@ absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commit
     numbers.emplace_back(held.number);
     ASSIGN_OR_RETURN(scopes.emplace_back(), TagLimits(vault_).ScopeOfNew(held));
   }
-  ASSIGN_OR_RETURN(MadeTags made, MakeLookupTags(keys, contents, std::move(numbers), std::move(scopes)));
+  const uint64_t mark = MarkOfKeys(vault_, LookupKeys());
+  std::vector<std::vector<ledger::LookupTag>> known(early.size());
+  for (size_t i = 0; i < early.size(); ++i) {
+    if (early[i].keys == mark) known[i] = std::move(early[i].tags);
+  }
+  ASSIGN_OR_RETURN(MadeTags made,
+                   MakeLookupTags(keys, contents, std::move(numbers), std::move(scopes), std::move(known)));
+  if (made.left_out.ok()) batch.tagged_with = mark;
   // With some of its tags, nodes would call the batch searchable, and a replaced match would be red.
   ASSIGN_OR_RETURN(const bool needs_all, made.left_out.ok() ? false : RepeatsANumber(vault_, batch));
   if (needs_all) RETURN_IF_ERROR(CheckMayLackTags(vault_, batch, made.left_out));
@@ -232,17 +245,19 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
   VaultBatch batch;
   batch.records.reserve(records.size());
   std::vector<Digest> commitments;
+  std::vector<EarlyTags> early;
   std::vector<uint32_t> order = Shuffled(records.size());
   if (!shuffles) std::ranges::sort(order);
   for (const uint32_t i : order) {
     if (records[i].held->record.type != type)
       return absl::InvalidArgumentError("a batch has records of one type");
     commitments.push_back(records[i].commitment);
+    early.push_back(std::move(records[i].early));
     batch.keys.push_back(std::move(records[i].keys));
     batch.records.push_back(std::move(*records[i].held));
     records[i].held.reset();  // while it is in the cache
   }
-  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), batch));
+  ASSIGN_OR_RETURN(const ledger::BatchBody body, MakeBody(std::move(commitments), std::move(early), batch));
 
   batch.time_ms = Now();
   ledger::BatchHeader header;
@@ -358,7 +373,7 @@ absl::StatusOr<PublishedBatch> Registrar::SendAndConfirm(VaultBatch& batch) {
       options_.retry_for_ms, [&] { return CheckReceipt(submitted, batch.signed_batch, *client_, *trust_); });
   RETURN_IF_ERROR(entry.status());
   RETURN_IF_ERROR(writer_->Confirm(batch.first, submitted.receipt, entry->index,
-                                   AttestationNumber(entry->first_attestation_number)));
+                                   AttestationNumber(entry->first_attestation_number), batch.tagged_with));
   ASSIGN_OR_RETURN(const ledger::SignedBatch header, ledger::DecodeSignedBatch(batch.signed_batch));
   return PublishedBatch{header.header.sequence, entry->index,
                         AttestationNumber(entry->first_attestation_number), header.header.count,

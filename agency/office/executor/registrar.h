@@ -80,6 +80,8 @@ class Registrar {
   const ClientProfile& profile() const { return profile_; }
   api::Client& client() { return *client_; }
   ledger::Trust& trust() { return *trust_; }
+  // The agency's keys for all record types, as far as trust() has followed the ledger.
+  std::vector<ledger::LookupKey> LookupKeys() const;
 
  private:
   // Everything that writes is private, and runs only on behalf of the executor.
@@ -132,7 +134,8 @@ class Registrar {
   absl::Status TellSuspensions();
 
   // The records of `batch` are in the order of the commitments.
-  absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments, const VaultBatch& batch);
+  absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments, std::vector<EarlyTags> early,
+                                             VaultBatch& batch);
 
   absl::StatusOr<VaultBatch> Make(std::vector<ReadyRecord> records, uint64_t sequence, bool shuffles);
   absl::StatusOr<api::Submitted> Send(VaultBatch& batch);

@@ -61,6 +61,7 @@ struct VaultBatch {
   std::vector<HeldRecord> records;
   std::optional<Cause> to_suspend{};  // All records get this cause of a suspension.
   std::vector<RecordKeys> keys{};  // RecordWriter::Add consumes these, or computes them if they are missing.
+  std::optional<uint64_t> tagged_with{};  // The body has all tags of the keys with this MarkOfKeys.
 };
 
 // Describes a batch that the ledger has. Its ids and its attestation numbers are both consecutive.

@@ -11,9 +11,11 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/ownership.h"
 #include "files/atomic_file.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
+#include "office/executor/lookup_tags.h"
 #include "office/model/by_hand.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/credential_folder.h"
@@ -40,6 +42,7 @@
 #include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/vault/protected_people.h"
+#include "office/vault/tag_notes.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -92,6 +95,7 @@ class Publisher {
   }
 
   absl::StatusOr<Survey> SurveyRows(const Mapping& mapping) {
+    const files::FileDescriptor pause = PauseBackgroundTagging(registrar_.profile());
     RETURN_IF_ERROR(revoked_rows_.Begin(mapping));
     RETURN_IF_ERROR(Filings(vault_).CheckIsOpen(vault_.log().office()));
     ASSIGN_OR_RETURN(ended_rows_, EndedRows::Read(options_.file, mapping));
@@ -245,19 +249,32 @@ class Publisher {
     return absl::OkStatus();
   }
 
+  // With these, the cores compute the next batch's tags while one is stored and sent. The batch itself reports any failure.
+  std::vector<OfficeLookupKey> KeysForEarlyTags(const identity::RecordType& type) const {
+    if (registrar_.profile().tags_later || OfficeOf(registrar_.profile()) != 0) return {};
+    return LoadLookupKeys(registrar_.profile(), registrar_.trust(), type.type)
+        .value_or(std::vector<OfficeLookupKey>());
+  }
+
   // Records are made ready ahead of their turn. But only then are they compared with the vault, which others may have changed.
   absl::Status PublishPlanned(const Mapping& mapping, const Survey& survey) {
+    const files::FileDescriptor pause = PauseBackgroundTagging(registrar_.profile());
     RETURN_IF_ERROR(vault_.search().ExpectRecords(expected_, options_.on_rebuilding));
     ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
     source->Follow(survey.trail);
     ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records,
                      OpenRecords(*source, mapping, /*is_checked=*/true));
+    const std::vector<OfficeLookupKey> keys = KeysForEarlyTags(*mapping.type);
+    const uint64_t mark = MarkOfKeys(vault_, registrar_.LookupKeys());
     RowPipeline<RowToPublish> pipeline;
     pipeline.wants = [&](uint64_t place) { return place < is_planned_.size() && is_planned_[place]; };
     pipeline.prepare = [&](RowToPublish& row) {
       row.ready = row.ok() ? MakeReady(vault_, std::make_unique<HeldRecord>(row.key, *std::move(row.record)))
                            : FileChanged(options_.file);
       if (row.ready.ok()) row.ready->held->written = std::move(row.written);
+      if (!row.ready.ok() || !is_stranger_[row.place] || row.status == RowStatus::kRevoked) return;
+      if (auto tags = OwnTagsOf(keys, row.ready->held->record, row.ready->held->number); tags.ok())
+        row.ready->early = {mark, *std::move(tags)};
     };
     uint64_t done = 0;
     pipeline.take = [&](std::span<RowToPublish> rows) -> absl::Status {

@@ -1,9 +1,11 @@
 #include "office/publish/tag_published.h"
 
+#include <fcntl.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <future>
 
 #include "base/status_macros.h"
@@ -13,7 +15,6 @@
 #include "ledger/entries/tag_transaction.h"
 #include "office/executor/lookup_tags.h"
 #include "office/publish/known.h"
-#include "office/publish/unsearchable.h"
 #include "office/vault/tag_limits.h"
 #include "office/vault/tag_notes.h"
 
@@ -43,14 +44,9 @@ absl::Status SendTags(Registrar& registrar, const AttestedBatch& batch, const le
       .status();
 }
 
-std::vector<ledger::LookupKey> PresentKeys(Registrar& registrar) {
-  return LookupRulesOf(registrar.trust(), registrar.profile().agency).keys;
-}
-
-uint64_t MarkOfKeys(const Vault& vault, const std::vector<ledger::LookupKey>& keys) {
-  Bytes all = "look-up keys";
-  for (const ledger::LookupKey& key : keys) all += View(key.key);
-  return vault.key().first().NumberHash(all);
+files::FileDescriptor OpenKeyFolder(const ClientProfile& profile) {
+  const auto folder = std::filesystem::path(profile.batch_key_file).parent_path() / ".";
+  return files::FileDescriptor(open(folder.c_str(), O_RDONLY | O_CLOEXEC));
 }
 
 // By record type and profile: the entry that has brought its newest key.
@@ -80,18 +76,24 @@ class Tagger {
       : vault_(vault),
         registrar_(registrar),
         options_(options),
-        keys_(PresentKeys(registrar)),
+        keys_(registrar.LookupKeys()),
         notes_(vault, MarkOfKeys(vault, keys_)) {}
 
   absl::StatusOr<TaggedRecords> Run() {
     ASSIGN_OR_RETURN(end_, vault_.records().NextId());
+    if (options_.only_due) {
+      RETURN_IF_ERROR(Pass(TagPass::kDue));
+      return TaggedRecords{tagged_, 0};
+    }
+    RETURN_IF_ERROR(notes_.RaiseWatermark());
     // What another server has begun comes second: it may have been killed.
-    if (!options_.only_due && vault_.is_on_server()) RETURN_IF_ERROR(Pass(TagPass::kOrdinaryNotBegun));
-    if (!options_.only_due) RETURN_IF_ERROR(Pass(TagPass::kOrdinary));
+    if (vault_.is_on_server()) RETURN_IF_ERROR(Pass(TagPass::kOrdinaryNotBegun));
     // A revoked duplicate must not be found before its survivor.
-    RETURN_IF_ERROR(Pass(options_.only_due ? TagPass::kDue : TagPass::kLimited));
-    ASSIGN_OR_RETURN(const uint64_t all, notes_.CountAll(options_.from));
-    return TaggedRecords{tagged_, all - tagged_};
+    for (const TagPass pass : {TagPass::kOrdinary, TagPass::kLimited, TagPass::kDue})
+      RETURN_IF_ERROR(Pass(pass));
+    RETURN_IF_ERROR(notes_.RaiseWatermark());
+    ASSIGN_OR_RETURN(const uint64_t all, notes_.CountAll());
+    return TaggedRecords{tagged_, all - std::min(all, tagged_)};
   }
 
  private:
@@ -143,6 +145,7 @@ class Tagger {
       ASSIGN_OR_RETURN(const ledger::SignedBatch sent, ledger::DecodeSignedBatch(job->batch.signed_batch));
       ASSIGN_OR_RETURN(std::vector<OfficeLookupKey> keys,
                        LoadLookupKeys(registrar_.profile(), registrar_.trust(), sent.header.record_type));
+      if (keys.empty() && pass != TagPass::kDue) RETURN_IF_ERROR(notes_.NoteDone(below_));
       if (keys.empty()) continue;
       ASSIGN_OR_RETURN(job->records, vault_.records().RecordsOf(job->batch.first, job->batch.count));
       ASSIGN_OR_RETURN(job->limits, TagLimits(vault_).Of(job->batch));
@@ -224,7 +227,7 @@ class Tagger {
     ASSIGN_OR_RETURN(const bool is_done, notes_.IsDone(job.batch.first));
     if (is_done && !job.HasDue()) return absl::OkStatus();
     RETURN_IF_ERROR(FollowMembers(registrar_.client(), registrar_.trust()).status());
-    if (PresentKeys(registrar_) != keys_)
+    if (registrar_.LookupKeys() != keys_)
       return absl::AbortedError("the agency has other look-up keys now: run `symbolon records tag` again");
     RETURN_IF_ERROR(LeaveOutErased(job, made));
     ASSIGN_OR_RETURN(const ledger::TagLists tags, ledger::TagLists::Make(std::move(made.lists)));
@@ -286,12 +289,28 @@ void TagWhatIsDue(Vault& vault, Registrar& registrar) {
                            std::string(tagged.message()));
 }
 
+// A low priority is not enough: it counts only within a control group, and the nodes work for the tags, too. This lock ends with its
+// process, and is independent of the flock() by which programs take turns. If it fails, only speed is lost.
+files::FileDescriptor PauseBackgroundTagging(const ClientProfile& profile) {
+  files::FileDescriptor folder = OpenKeyFolder(profile);
+  struct flock lock = {};
+  lock.l_type = F_RDLCK;
+  fcntl(folder.get(), F_OFD_SETLK, &lock);
+  return folder;
+}
+
+bool IsBackgroundTaggingPaused(const ClientProfile& profile) {
+  struct flock lock = {};
+  lock.l_type = F_WRLCK;
+  return fcntl(OpenKeyFolder(profile).get(), F_OFD_GETLK, &lock) == 0 && lock.l_type == F_RDLCK;
+}
+
 absl::StatusOr<std::set<std::string>> LookUpsThatFind(Vault& vault, Registrar& registrar, RecordId id) {
   FollowMembers(registrar.client(), registrar.trust()).IgnoreError();  // Restricting needs no network.
   ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(id));
   ASSIGN_OR_RETURN(const TagScope scope, TagLimits(vault).ScopeOf(id));
   std::set<std::string> names;
-  for (const ledger::LookupKey& key : PresentKeys(registrar)) {
+  for (const ledger::LookupKey& key : registrar.LookupKeys()) {
     const identity::LookupProfile* const by = identity::FindLookupProfile(key.profile);
     if (by == nullptr || key.record_type != held.record.type->type || !Allows(scope, *by)) continue;
     if (!identity::LookupInputs(*by, held.record, held.number).empty()) names.emplace(by->name);

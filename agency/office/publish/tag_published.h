@@ -30,6 +30,10 @@ absl::StatusOr<TaggedRecords> TagPublished(Vault& vault, Registrar& registrar,
 // warning, and they stay due.
 void TagWhatIsDue(Vault& vault, Registrar& registrar);
 
+// While the result is open, the desks and services of this office and machine leave the cores to the caller.
+files::FileDescriptor PauseBackgroundTagging(const ClientProfile& profile);
+bool IsBackgroundTaggingPaused(const ClientProfile& profile);
+
 // Returns the look-up profiles by which the agency's present keys find a version, once it is tagged.
 absl::StatusOr<std::set<std::string>> LookUpsThatFind(Vault& vault, Registrar& registrar, RecordId id);
 

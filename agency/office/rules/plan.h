@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "ledger/entries/batch.h"
 #include "office/model/ids.h"
 #include "office/model/notice.h"
 #include "office/model/publication.h"
@@ -31,11 +32,18 @@ struct StoredVersion {
   uint64_t keep_until_ms = 0;
 };
 
+// All look-up tags of a record, computed before its batch. They count only if the agency still has the same keys then.
+struct EarlyTags {
+  uint64_t keys = 0;  // as MarkOfKeys returns them
+  std::vector<ledger::LookupTag> tags{};
+};
+
 // A record with a new secret, and with the hashes that take most of the time of publishing it.
 struct ReadyRecord {
   std::unique_ptr<HeldRecord> held;
   Digest commitment{};
   RecordKeys keys;
+  EarlyTags early{};
 };
 
 // A number that the source register (OpenCRVS) has reinstated.

@@ -16,6 +16,7 @@
 #include "office/vault/renewals.h"
 #include "office/vault/retention.h"
 #include "office/vault/tag_limits.h"
+#include "office/vault/tag_notes.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -56,11 +57,13 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
 }
 
 absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
-                                   AttestationNumber first_attestation) {
+                                   AttestationNumber first_attestation, std::optional<uint64_t> tagged_with) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(
       database_.Run("UPDATE batches SET receipt = ?, entry = ?, attestation = ?, body = x'' WHERE first = ?",
                     receipt, entry_index, first_attestation, first));
+  // Not before: another batch may get the ids of a pending one.
+  if (tagged_with) RETURN_IF_ERROR(TagNotes(vault_, *tagged_with).NoteDone(first));
   RETURN_IF_ERROR(SuspendNewVersions(first, first_attestation));
   RETURN_IF_ERROR(vault_.network().CountTransaction());
   // Only a record's newest version keeps its content. One that was revoked before never passes SetDone again.

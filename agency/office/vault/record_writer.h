@@ -28,7 +28,7 @@ class RecordWriter {
   absl::Status Add(VaultBatch& batch, std::optional<RecordId> instead_of = std::nullopt);
   // Notes that the ledger has the batch, and queues the suspension of each version whose record has a cause.
   absl::Status Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
-                       AttestationNumber first_attestation);
+                       AttestationNumber first_attestation, std::optional<uint64_t> tagged_with = {});
   // Drops a batch that the ledger will never have. The versions that it would have replaced stay valid.
   absl::Status Forget(RecordId first);
   // Sets or lifts the restriction of a record, which later versions inherit. Only the owning office may do so.

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "ledger/proofs/trust.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -15,32 +16,40 @@ struct BatchToTag : AttestedBatch {
   Bytes signed_batch;
 };
 
-// Selects unfinished batches. Ordinary ones have no version with a TagLimit.
+// Selects unfinished batches. Ordinary ones have no version with a TagLimit. kDue selects all that have due tags.
 enum class TagPass : uint8_t { kOrdinaryNotBegun = 0, kOrdinary = 1, kLimited = 2, kDue = 3 };
+
+// Returns a number that stands for all look-up keys of the agency, or 0 if it has none.
+uint64_t MarkOfKeys(const Vault& vault, const std::vector<ledger::LookupKey>& keys);
 
 // The class is not thread-safe.
 class TagNotes {
  public:
-  // `keys` stands for all look-up keys of the agency. What was noted with others does not count.
+  // `keys` is a MarkOfKeys. What was noted with others does not count.
   TagNotes(Vault& vault, uint64_t keys);
+
+  // Stores up to where all batches are done, going on from where that was last. Take and CountAll then read only later batches.
+  absl::Status RaiseWatermark();
 
   // Returns the newest unfinished batch that begins in [from, below). It counts as begun from now on.
   absl::StatusOr<std::optional<BatchToTag>> Take(RecordId from, RecordId below, TagPass pass);
   absl::StatusOr<bool> IsDone(RecordId first);
-  absl::Status NoteDone(RecordId first) { return Set(first, kDone); }
+  absl::Status NoteDone(RecordId first);
 
   // Counts the records of the batch that are not erased.
   absl::StatusOr<uint64_t> CountKept(const AttestedBatch& batch);
-  // Counts the records of all batches from this id on.
-  absl::StatusOr<uint64_t> CountAll(RecordId from);
+  // Counts the records of all batches on this network.
+  absl::StatusOr<uint64_t> CountAll();
 
  private:
   enum State : uint8_t { kBegun = 1, kDone = 2 };
-  absl::Status Set(RecordId first, State state);
+  absl::StatusOr<std::optional<BatchToTag>> Newest(RecordId from, RecordId below, TagPass pass);
   absl::StatusOr<uint64_t> Ask(const char* sql, RecordId id, uint64_t other);
 
   Database& database_;
-  const uint64_t keys_;
+  const uint64_t keys_, moves_;
+  RecordId watermark_{};
+  uint64_t records_below_ = 0;
 };
 
 }  // namespace symbolon::office
