@@ -51,7 +51,8 @@ absl::StatusOr<std::vector<fs::path>> FilesIn(const std::string& path) {
     if (IsDataFolder(i->path())) i.disable_recursion_pending();
     // A vault has backups of its own: a copy of the file may be broken, and would bring back what was erased.
     const bool is_vault = i->path().filename().string().find(".vault") != std::string::npos;
-    const bool is_kept = !is_vault && i->path().extension() != ".log";
+    const bool is_kept =
+        !is_vault && i->path().extension() != ".log" && i->path().extension() != ".audit-cache";
     if (i->is_regular_file(error) && is_kept) files.push_back(i->path());
   }
   if (error) return absl::UnavailableError(fmt::format("{}: {}", path, error.message()));

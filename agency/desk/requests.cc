@@ -3,12 +3,16 @@
 #include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 
 #include "app/table.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/files.h"
+#include "client/profile.h"
 
 namespace symbolon::desk {
 namespace {
@@ -71,7 +75,10 @@ const std::vector<Command>& Commands() {
       {"present", kVerify, kFile, {{"disclose"}, {"offline", kFlag}, {"full", kFlag}, {"qr", kFile}, kOut}},
       {"records mend", kPublish, kFile, {{"mapping", kFile}, {"cells", kFile}, kOut, {"changes", kFile}}},
       {"member lookup-keys", kManageLookUps, kFlag, {{"budget"}, {"add"}}},
-      {"audit", kAuditLedger, kFlag, {{"since", kFile}, {"report", kFile}, {"number"}, {"before"}}},
+      {"audit",
+       kAuditLedger,
+       kFlag,
+       {{"since", kFile}, {"report", kFile}, {"number"}, {"before"}, {"full", kFlag}}},
       {"journal show", kAuditLedger, kFlag, {{"first"}, {"last"}, {"head", kFile}}},
       {"journal export", kAuditLedger, kFlag, {{"one-file", kFlag}, kOut}},
       {"node status", kVerify, kName, {{"history", kFlag}, {"timeout"}}},
@@ -102,6 +109,16 @@ absl::StatusOr<std::string> ValueOf(Takes takes, const Json& value, const Reques
   if (takes == Takes::kName && text.find_first_of("/.") != std::string::npos)
     return app::UnknownInRequest("a node of this name");
   return text;
+}
+
+// A successor network gets a state of its own. A desk that may not write beside its profile replays everything.
+absl::Status AddAuditState(const std::string& profile_file, std::vector<std::string>& arguments) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
+  const std::string folder = std::filesystem::absolute(profile_file).parent_path();
+  if (access(folder.c_str(), W_OK) == 0)
+    arguments.push_back(fmt::format("--state={}/audit-state/{}", folder, ToHex(trust.network())));
+  return absl::OkStatus();
 }
 
 absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Command& command, const Json& options,
@@ -228,7 +245,9 @@ absl::StatusOr<Work> DecodeCommand(const Json& asked, const Request& request) {
   const auto command = std::ranges::find(Commands(), name, &Command::name);
   if (command == Commands().end()) return DecodeReleasedForm(name, options, words, request);
   RETURN_IF_ERROR(AuthorizeRequest(request, command->right));
-  ASSIGN_OR_RETURN(const auto arguments, ArgumentsOf(*command, options, words, request));
+  ASSIGN_OR_RETURN(auto arguments, ArgumentsOf(*command, options, words, request));
+  if (name == "audit" && !options.contains("before"))
+    RETURN_IF_ERROR(AddAuditState(std::string(request.profile), arguments));
   return std::bind_front(request.run, arguments);
 }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -18,6 +19,11 @@ std::string IssuerOf(const DecodedEntry& entry) {
 
 std::string Name(Verdict verdict) {
   return std::string(VerdictName(verdict));
+}
+
+std::span<const StatusChange> StatusChangesIn(const DecodedEntry& entry) {
+  if (entry.payload.status() == nullptr) return {};
+  return entry.payload.status()->transaction.changes;
 }
 
 // What differs, for a person; empty when the heads are the same.
@@ -53,16 +59,17 @@ std::string_view AuditCheckName(AuditCheck check) {
   return "unknown";
 }
 
-Auditor::Auditor(State state, std::vector<Waypoint> waypoints)
-    : state_(std::move(state)), waypoints_(std::move(waypoints)) {
+Auditor::Auditor(State state, std::vector<Waypoint> waypoints, const AttestationSource* batches)
+    : state_(std::move(state)), batches_(batches), waypoints_(std::move(waypoints)) {
   std::stable_sort(waypoints_.begin(), waypoints_.end(),
                    [](const Waypoint& a, const Waypoint& b) { return a.head.size < b.head.size; });
   if (!waypoints_.empty()) end_ = waypoints_.back().head.size;
 }
 
-absl::StatusOr<Auditor> Auditor::Start(const Genesis& genesis, std::vector<Waypoint> waypoints) {
+absl::StatusOr<Auditor> Auditor::Start(const Genesis& genesis, std::vector<Waypoint> waypoints,
+                                       const AttestationSource* batches) {
   ASSIGN_OR_RETURN(State state, State::AtGenesis(genesis));
-  Auditor auditor(std::move(state), std::move(waypoints));
+  Auditor auditor(std::move(state), std::move(waypoints), batches);
   auditor.CheckWaypoints();
   return auditor;
 }
@@ -103,17 +110,23 @@ bool Auditor::Add(const DecodedEntry& entry, const EntryClaim& claim, SignatureM
     return Find(index, IssuerOf(entry), AuditCheck::kBody, entry.body_fault(),
                 std::string(VerdictSentence(entry.body_fault())));
   }
-  const absl::StatusOr<Outcome> outcome = state_.Apply(entry, issuers_, memo);
+  const uint64_t were_suspended =
+      std::ranges::count_if(StatusChangesIn(entry), [&](const StatusChange& change) {
+        return state_.StatusOf(change.attestation_number) == Status::kSuspended;
+      });
+  const absl::StatusOr<Outcome> outcome =
+      state_.Apply(entry, batches_ != nullptr ? *batches_ : issuers_, memo);
   if (!outcome.ok()) {
     return Find(index, IssuerOf(entry), AuditCheck::kVerdict, Verdict::kAccepted,
                 std::string(outcome.status().message()));
   }
-  Count(entry, *outcome);
+  Count(entry, *outcome, were_suspended);
   return Compare(entry, *outcome, claim) && CheckWaypoints();
 }
 
-void Auditor::Count(const DecodedEntry& entry, const Outcome& outcome) {
-  if (outcome.attested.has_value()) issuers_.Append(outcome.attested->count, outcome.attested->issuer);
+void Auditor::Count(const DecodedEntry& entry, const Outcome& outcome, uint64_t were_suspended) {
+  if (outcome.attested.has_value() && batches_ == nullptr)
+    issuers_.Append(outcome.attested->count, outcome.attested->issuer);
   state_.SourceKnows(state_.attestation_count());
   if (report_.entries == 0) report_.first_time_ms = state_.place().time_ms;
   ++report_.entries;
@@ -124,7 +137,13 @@ void Auditor::Count(const DecodedEntry& entry, const Outcome& outcome) {
     return;
   }
   ++report_.accepted;
-  if (outcome.attested.has_value()) report_.by_issuer[IssuerOf(entry)] += outcome.attested->count;
+  const std::span<const StatusChange> changes = StatusChangesIn(entry);
+  if (!outcome.attested.has_value() && changes.empty()) return;
+  const auto now = [&](Status status) { return std::ranges::count(changes, status, &StatusChange::status); };
+  const std::string issuer = IssuerOf(entry);
+  if (outcome.attested.has_value()) report_.by_issuer[issuer] += outcome.attested->count;
+  report_.revoked_by_issuer[issuer] += now(Status::kRevoked);
+  report_.suspended_by_issuer[issuer] += now(Status::kSuspended) - were_suspended;
 }
 
 bool Auditor::Compare(const DecodedEntry& entry, const Outcome& outcome, const EntryClaim& claim) {
@@ -156,7 +175,6 @@ void Auditor::CountStatuses() {
 }
 
 AuditReport Auditor::Finish() {
-  CountStatuses();
   const Head head = state_.MakeHead();
   report_.root = head.ledger_root;
   report_.status_root = head.status_root;

@@ -3,7 +3,7 @@
 // heads. Says which entry is the first wrong one, whose it is, and which check it fails.
 //
 // The caller hands over the entries one by one, in order. It may stop at any entry, and go on later from what Save() gave.
-// Memory is that of the state and of an IssuerRegister.
+// Memory is that of the state, and of an IssuerRegister unless the caller keeps the batches.
 
 #include <absl/status/statusor.h>
 
@@ -76,11 +76,13 @@ struct AuditReport {
 class Auditor {
  public:
   // `waypoints` in any order; the ledger must end with the largest. The caller has verified their signatures.
-  static absl::StatusOr<Auditor> Start(const Genesis& genesis, std::vector<Waypoint> waypoints);
+  // `batches`, if given, must know each accepted batch before the next entry is added.
+  static absl::StatusOr<Auditor> Start(const Genesis& genesis, std::vector<Waypoint> waypoints,
+                                       const AttestationSource* batches = nullptr);
   // Goes on with the entry after those that the saved auditor had seen. DataLoss when `saved` is damaged. The genesis and
-  // the waypoints must be the same as then.
+  // `batches` must be the same as then. Waypoints among those entries are not checked.
   static absl::StatusOr<Auditor> Resume(const Genesis& genesis, std::vector<Waypoint> waypoints,
-                                        ByteView saved);
+                                        ByteView saved, const AttestationSource* batches = nullptr);
   // All that it knows, as long as there is no finding.
   Bytes Save();
 
@@ -95,18 +97,20 @@ class Auditor {
 
   const AuditReport& report() const { return report_; }
   const State& state() const { return state_; }
+  Head MakeHead() { return state_.MakeHead(); }
   Verdict verdict() const { return verdict_; }  // on the last entry, by the rules
 
  private:
-  Auditor(State state, std::vector<Waypoint> waypoints);
+  Auditor(State state, std::vector<Waypoint> waypoints, const AttestationSource* batches);
   bool Find(uint64_t entry_index, std::string agency, AuditCheck check, Verdict verdict, std::string detail);
   bool CheckWaypoints();
-  void Count(const DecodedEntry& entry, const Outcome& outcome);
+  void Count(const DecodedEntry& entry, const Outcome& outcome, uint64_t were_suspended);
   void CountStatuses();
   bool Compare(const DecodedEntry& entry, const Outcome& outcome, const EntryClaim& claim);
 
   State state_;
-  IssuerRegister issuers_;
+  const AttestationSource* batches_;
+  IssuerRegister issuers_;           // empty if there are `batches_`
   std::vector<Waypoint> waypoints_;  // ascending by size
   size_t next_waypoint_ = 0;
   std::optional<uint64_t> end_;  // the largest waypoint's size

@@ -70,11 +70,15 @@ Bytes Auditor::Save() {
   const Bytes issuers = issuers_.Encode();
   out.U64(issuers.size()).Raw(issuers);
   WriteState(state_.Snapshot(), out);
+  if (batches_ == nullptr) return out.Take();
+  // Without the register of issuers, these cannot be counted again.
+  for (const auto& [issuer, issued] : report_.by_issuer)
+    out.U64(report_.revoked_by_issuer[issuer]).U64(report_.suspended_by_issuer[issuer]);
   return out.Take();
 }
 
 absl::StatusOr<Auditor> Auditor::Resume(const Genesis& genesis, std::vector<Waypoint> waypoints,
-                                        ByteView saved) {
+                                        ByteView saved, const AttestationSource* batches) {
   Reader in(saved, "interrupted audit");
   if (in.U8("version") != kAuditorVersion) in.Fail("version", "was written by another version: start anew");
   AuditReport report;
@@ -83,16 +87,23 @@ absl::StatusOr<Auditor> Auditor::Resume(const Genesis& genesis, std::vector<Wayp
   const ByteView issuers = in.CanHold(size, 1, "issuers") ? in.Raw(size, "issuers") : ByteView();
   const absl::StatusOr<StateSnapshot> snapshot = ReadState(in);
   if (!snapshot.ok()) return absl::DataLossError(snapshot.status().message());
+  if (batches != nullptr) {
+    for (const auto& [issuer, issued] : report.by_issuer) {
+      report.revoked_by_issuer[issuer] = in.U64("revoked attestations");
+      report.suspended_by_issuer[issuer] = in.U64("suspended attestations");
+    }
+  }
   if (const absl::Status end = in.ExpectEnd(); !end.ok()) return absl::DataLossError(end.message());
   ASSIGN_OR_RETURN(State state, State::Restore(genesis, *snapshot));
-  Auditor auditor(std::move(state), std::move(waypoints));
+  Auditor auditor(std::move(state), std::move(waypoints), batches);
   ASSIGN_OR_RETURN(auditor.issuers_, IssuerRegister::Decode(issuers));
-  if (auditor.issuers_.count() != auditor.state_.attestation_count() ||
+  if (auditor.issuers_.count() != (batches == nullptr ? auditor.state_.attestation_count() : 0) ||
       report.entries != auditor.state_.applied_index()) {
     return absl::DataLossError("interrupted audit: its parts are of different sizes: start anew");
   }
   report.attestations = auditor.state_.attestation_count();
   auditor.report_ = std::move(report);
+  if (batches == nullptr) auditor.CountStatuses();
   // Those that it has passed agreed.
   const auto& all = auditor.waypoints_;
   auditor.next_waypoint_ = static_cast<size_t>(std::ranges::count_if(all, [&](const Waypoint& waypoint) {

@@ -17,7 +17,8 @@ from workplace import PHL, THA, UNHCR, VOTERS, profile, read, steward
 NOT_KEPT = {'sentence', 'part', 'message', 'says', 'details', 'detail', 'decision', 'who_must_sign', 'warnings', 'odd',
             'age_seconds', 'version', 'received_bytes', 'unsearchable', 'follows', 'not_confirmed'}
 # Elections add entries and make clients send again, so these differ from run to run once the nodes have started.
-MOVING = {'entries', 'accepted_entries', 'newest_entries', 'root', 'head', 'head_size', 'signed_by', 'entry_index', 'as_of_index',
+MOVING = {'replayed', 'last_full_replay',
+          'entries', 'accepted_entries', 'newest_entries', 'root', 'head', 'head_size', 'signed_by', 'entry_index', 'as_of_index',
           'decided_at', 'in_force_at', 'bytes', 'heads', 'existing', 'checkpoint_size'}
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 

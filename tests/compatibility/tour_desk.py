@@ -298,6 +298,7 @@ def verifier(t):
 def auditor(t):
     page = Page(t, 'auditor', profile(THA, 'auditor', NATIONAL))
     entries = page.run('audit --number=0 --number=1 --report=>report.json')['entries']
+    page.run('audit --full')
     page.run(f'audit --since=<scratch/report.json --before={entries}', moving=['newest_entries'])
     page.run('journal export --one-file --out=>journal.file')
     page.run('journal show --first=2020-01-01 --last=2200-01-01 --head=<scratch/journal.file')

@@ -201,6 +201,7 @@ def keep(t):
     t.must(f'export {AUDITOR} --out export')
     t.must(f'audit {AUDITOR} --number 0 --number 1 --report report.json')
     t.wrote('audit report', 'report.json')
+    t.must(f'audit {AUDITOR} --state scratch/audit-state --full', 'state')
     # An audit that cannot write its report keeps the file from which it goes on.
     t.case('no folder for the report', 'audit --bundle export --trust trust.json --resume interrupted --report none/report.json')
     assert pathlib.Path('interrupted').exists(), 'the audit has not saved how far it is'

@@ -30,6 +30,9 @@ test('an auditor checks everything, finds who did what, and compares with last m
   symbolon('records', 'revoke', '910-2567-00002', '--yes', '--profile', registrar);
   await page.setInputFiles('input[type=file]', report);
   await page.getByText('nothing of that time was changed').waitFor();
+  await page.getByText('Entries checked now: 1.').waitFor();
+  await page.getByRole('button', { name: 'Check from the beginning' }).click();
+  await page.getByText(`Entries checked now: ${JSON.parse(readFileSync(report, 'utf8')).entries + 1}.`).waitFor();
 
   // A report of another history.
   const other = JSON.parse(readFileSync(report, 'utf8'));

@@ -9,6 +9,7 @@
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
 #include "client/audit/audit_report.h"
+#include "client/audit/audit_state.h"
 #include "client/files.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
@@ -23,6 +24,8 @@ struct AuditOptions {
   std::string since;
   std::string report;
   std::string resume;
+  std::string state;
+  bool full = false;
   std::vector<uint64_t> numbers;
   uint64_t before = 0;
 };
@@ -31,6 +34,7 @@ void Print(const Console& console, const Audited& audit) {
   const ledger::AuditReport& r = audit.report;
   console.Line(fmt::format("  {} entries, {} attestations; {} entries accepted", r.entries, r.attestations,
                            r.accepted));
+  if (audit.full_replay_ms != 0) console.Line("  replayed now: " + DescribeReplayed(audit));
   for (const auto& [issuer, count] : r.by_issuer)
     console.Line(fmt::format("  {:<14} {}", issuer, DescribeIssued(r, issuer)));
   for (const auto& [verdict, count] : r.rejected) {
@@ -59,11 +63,13 @@ void Print(const Console& console, const Audited& audit) {
   if (r.finding) console.Bad(Describe(*r.finding));
 }
 
-absl::StatusOr<Audited> Run(const Console& console, const AuditOptions& o, Chronicle& chronicle) {
+absl::StatusOr<Audited> Run(const Console& console, const AuditOptions& o, Chronicle* chronicle,
+                            AuditState* state) {
   if (!o.bundle.empty())
-    return AuditBundle(console.Watch("auditing"), o.bundle, o.trust, o.since, &chronicle, o.resume);
+    return AuditBundle(console.Watch("auditing"), o.bundle, o.trust, o.since, chronicle, o.resume, nullptr,
+                       state);
   ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile, Remark));
-  return AuditNode(console.Watch("auditing"), profile, o.since, &chronicle, o.resume);
+  return AuditNode(console.Watch("auditing"), profile, o.since, chronicle, o.resume, state);
 }
 
 // The text for a printer, beside the JSON.
@@ -101,7 +107,10 @@ absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {
         "--report names the file for JSON, e.g. report.json; the text is written beside it, as report.txt");
   }
   Chronicle chronicle(o.numbers);
-  ASSIGN_OR_RETURN(const Audited audit, Run(console, o, chronicle));
+  const auto run = [&](Chronicle* told, AuditState* state) { return Run(console, o, told, state); };
+  ASSIGN_OR_RETURN(const Audited audit, o.state.empty() ? run(&chronicle, nullptr)
+                                                        : AuditState::Audit(console.Watch("auditing"),
+                                                                            o.state, o.full, chronicle, run));
   Print(console, audit);
   for (const Event& event : chronicle.events()) {
     console.Line(fmt::format("  {}  {}: {} by {} (entry {})", TimeText(event.time_ms), event.attestation,
@@ -147,6 +156,10 @@ void AddAudit(CLI::App& app, Context& context) {
       ->excludes("--number")
       ->excludes("--report")
       ->excludes("--resume");
+  audit->add_option("--state", o->state, "Folder that keeps what was verified: replay only new entries")
+      ->excludes("--resume")
+      ->excludes("--before");
+  audit->add_flag("--full", o->full, "Replay all entries even with --state");
   OnRun(audit, context, [=](const Console& console) { return Audit(console, *o); });
 }
 

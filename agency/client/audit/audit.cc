@@ -23,16 +23,6 @@ namespace {
 constexpr size_t kMaxHeadFile = 8 << 20;
 constexpr uint64_t kEntriesOfPage = 50;
 
-// A head's bytes, as they are or in the field `head` of a JSON text.
-absl::StatusOr<Bytes> HeadIn(const std::string& file) {
-  ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
-  if (!bytes.starts_with('{')) return bytes;
-  const Json json = ParseJson(bytes);
-  const Json head = json.is_object() ? json.value("head", Json()) : Json();
-  if (head.is_string()) return FromBase64(head.get_ref<const std::string&>());
-  return absl::InvalidArgumentError(file + ": has no field head: it says nothing about an earlier ledger");
-}
-
 // A bundle without a date still proves its decisions.
 LaterEntries KnownTo(const ledger::Trust& trust) {
   LaterEntries known{0, 0, "the trust bundle"};
@@ -65,11 +55,12 @@ absl::StatusOr<Bytes> HeadOfSize(api::Client& client, const Digest& network, uin
 // What both audits begin with. The head has been verified.
 absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, const std::string& since_file,
                                                     Chronicle* chronicle, const std::string& progress_file,
-                                                    std::optional<SavedAudit> saved, Audited& out) {
+                                                    std::optional<SavedAudit> saved, AuditState* state,
+                                                    Audited& out) {
   const ledger::Trust& trust = *out.trust;
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ledger::DecodeSignedHead(out.head, trust.network()));
   out.head_time_ms = trust.VerifyHead(end)->time_ms;
-  ReplayPlan plan{out.head, {}, since_file, chronicle, progress_file};
+  ReplayPlan plan{out.head, {}, since_file, chronicle, progress_file, state};
   if (!since_file.empty()) {
     ASSIGN_OR_RETURN(plan.since, HeadIn(since_file));
     ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, since_file));
@@ -79,6 +70,7 @@ absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, co
   ASSIGN_OR_RETURN(std::unique_ptr<Replay> replay,
                    Replay::Start(observer, trust, std::move(plan), std::move(saved)));
   if (goes_on) observer.note(fmt::format("going on after entry {}", replay->begin() - 1));
+  if (state != nullptr) out.verified_before = replay->begin() - 1;
   return replay;
 }
 
@@ -172,6 +164,15 @@ absl::StatusOr<ledger::EntryHeader> ProveEntry(api::Client& client, const Bytes&
 
 }  // namespace
 
+absl::StatusOr<Bytes> HeadIn(const std::string& file) {
+  ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
+  if (!bytes.starts_with('{')) return bytes;
+  const Json json = ParseJson(bytes);
+  const Json head = json.is_object() ? json.value("head", Json()) : Json();
+  if (head.is_string()) return FromBase64(head.get_ref<const std::string&>());
+  return absl::InvalidArgumentError(file + ": has no field head: it says nothing about an earlier ledger");
+}
+
 absl::StatusOr<Json> EntriesBefore(const ClientProfile& profile, uint64_t before,
                                    const std::string& since_file) {
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
@@ -206,7 +207,7 @@ absl::StatusOr<Json> EntriesBefore(const ClientProfile& profile, uint64_t before
 
 absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
                                   const std::string& since_file, Chronicle* chronicle,
-                                  const std::string& progress_file) {
+                                  const std::string& progress_file, AuditState* state) {
   ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   Audited out;
@@ -217,7 +218,7 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(out.head, *out.trust, "the node's newest head"));
   if (known.size > end.head.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
-                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), out));
+                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state, out));
   const auto add = [&](api::LedgerEntry entry) {
     return replay->Add([entry = std::move(entry)]() -> absl::StatusOr<Replay::Entry> {
       RETURN_IF_ERROR(ledger::CheckRules(entry.header));
@@ -239,7 +240,8 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
 absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string& folder,
                                     const std::string& trust_file, const std::string& since_file,
                                     Chronicle* chronicle, const std::string& progress_file,
-                                    const std::function<void(const ledger::State&)>& take_state) {
+                                    const std::function<void(const ledger::State&)>& take_state,
+                                    AuditState* state) {
   ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
   ASSIGN_OR_RETURN(ExportReader reader, ExportReader::Open(folder));
   Audited out;
@@ -260,7 +262,7 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
   const ledger::Head end = ledger::DecodeSignedHead(out.head, out.trust->network())->head;
   if (known.size > end.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
-                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), out));
+                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state, out));
   const absl::Status replayed = ReplayExport(reader, end.size, *replay);
   if (absl::IsUnimplemented(replayed)) return replayed;  // the program is too old
   out.report = replay->auditor().Finish();
@@ -288,7 +290,9 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
   }
   if (take_state) take_state(replay->auditor().state());
   const std::vector<uint64_t>& members = replay->auditor().state().membership().history;
-  ASSIGN_OR_RETURN(out.wrong_files, CheckOtherFiles(reader, *out.trust, end, members));
+  ASSIGN_OR_RETURN(out.wrong_files,
+                   CheckOtherFiles(reader, *out.trust, end, members, out.verified_before == 0));
+  if (out.verified_before > 0) return out;
   ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size, !members.empty()));
   return out;
 }

@@ -16,6 +16,8 @@
 
 namespace symbolon {
 
+class AuditState;
+
 // Entries that are proved to follow those that were audited.
 struct LaterEntries {
   uint64_t size = 0;  // of the ledger, at least
@@ -27,6 +29,10 @@ struct Audited {
   ledger::AuditReport report;
   Bytes head;  // the signed head up to which the ledger was replayed
   uint64_t head_time_ms = 0;
+  // Of an audit with a state:
+  uint64_t verified_before = 0;  // so many entries were not replayed now
+  uint64_t full_replay_ms = 0;   // when the last full replay began; 0 unless the ledger is sound
+  std::string repeated_because;  // why it could not go on, and replayed all entries
   // Of an export:
   std::vector<WrongFile> wrong_files;
   std::vector<std::string> unknown_files;      // they belong to no export, and were not read
@@ -40,17 +46,20 @@ struct Audited {
   bool Agrees() const { return !report.finding && wrong_files.empty(); }
 };
 
+// A head's bytes, as they are or in the field `head` of a JSON text.
+absl::StatusOr<Bytes> HeadIn(const std::string& file);
+
 // Both audits end at a head that a majority of the voters has signed. `since_file` holds an earlier one,
 // which the ledger must still agree with: the file `head` of an export, or the field `head` of an audit's
 // report or of a trust bundle. Empty: none.
 //
 // In `progress_file` an audit notes how far it is. If the file is there already, the audit goes on from there, and comes to the
-// same result as one without a pause. The caller removes the file in the end. Empty: none.
+// same result as one without a pause. The caller removes the file in the end. Empty: none. `state` comes from AuditState::Audit.
 
 // Streams every entry from the profile's node, up to its newest final head. The other agencies' nodes say whether there are more.
 absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
                                   const std::string& since_file, Chronicle* chronicle = nullptr,
-                                  const std::string& progress_file = "");
+                                  const std::string& progress_file = "", AuditState* state = nullptr);
 
 // The 50 entries in front of entry `before`, or all if there are fewer, newest first and as EntryJson has them. Nothing is replayed:
 // each is proved to be under the head in `since_file`, or else the newest one, and its verdict is the node's word.
@@ -63,6 +72,7 @@ absl::StatusOr<Json> EntriesBefore(const ClientProfile& profile, uint64_t before
 absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string& folder,
                                     const std::string& trust_file, const std::string& since_file,
                                     Chronicle* chronicle = nullptr, const std::string& progress_file = "",
-                                    const std::function<void(const ledger::State&)>& take_state = nullptr);
+                                    const std::function<void(const ledger::State&)>& take_state = nullptr,
+                                    AuditState* state = nullptr);
 
 }  // namespace symbolon

@@ -52,6 +52,12 @@ std::string DescribeMissing(const Audited& audit) {
       later.size - audit.report.entries, later.proved_by, TimeText(later.time_ms));
 }
 
+std::string DescribeReplayed(const Audited& audit) {
+  const uint64_t first = audit.verified_before + 1, last = audit.report.entries;
+  return fmt::format("{}; the last full replay was on {}", first > last ? "no entry" : Entries(first, last),
+                     TimeText(audit.full_replay_ms));
+}
+
 Json AuditJson(const Audited& audit) {
   const ledger::AuditReport& r = audit.report;
   Json rejected = Json::object(), signers = Json::array(), wrong = Json::array();
@@ -86,6 +92,10 @@ Json AuditJson(const Audited& audit) {
                {"signed_by", signers},
                {"wrong_files", wrong},
                {"unknown_files", audit.unknown_files}};
+  json["replayed"] = {{"first_entry", audit.verified_before + 1},
+                      {"entries", r.entries - audit.verified_before}};
+  if (audit.full_replay_ms != 0) json["last_full_replay"] = TimeText(audit.full_replay_ms);
+  if (!audit.repeated_because.empty()) json["repeated_because"] = audit.repeated_because;
   json["missing"] = nullptr;
   if (audit.later && audit.Agrees()) {
     json["missing"] = {{"entries", audit.later->size - r.entries},

@@ -1,6 +1,6 @@
 #pragma once
 // What an audit has found, for programs and for a court. Both depend on the ledger, its signed heads and the options alone: who
-// repeats an audit gets the same report.
+// repeats an audit without a state gets the same report.
 
 #include <string>
 
@@ -17,6 +17,9 @@ std::string Describe(const ledger::AuditFinding& finding);
 
 // Of an audit with `later`: up to where the history is sound, and how much is missing.
 std::string DescribeMissing(const Audited& audit);
+
+// Of a sound audit with a state: which entries it replayed now, and when all were replayed last.
+std::string DescribeReplayed(const Audited& audit);
 
 // Plain text in lines of at most 78 characters, for a printer.
 std::string AuditText(const Audited& audit);

@@ -121,6 +121,7 @@ void TellWhat(const Audited& audit, Page& page) {
   page.Section("Which ledger, from when to when");
   page.Row("Read from", audit.of_export ? "an export, that is, files" : "a running node");
   page.Row("Entries", r.entries == 0 ? "none" : fmt::format("1 to {}", r.entries));
+  if (audit.full_replay_ms != 0) page.Row("Replayed now", DescribeReplayed(audit));
   page.Row("First entry", r.entries == 0 ? "" : TimeText(r.first_time_ms));
   page.Row("Last entry", r.entries == 0 ? "" : TimeText(r.last_time_ms));
   page.Row("Attestations", fmt::format("{}", r.attestations));
@@ -137,7 +138,9 @@ void TellWhat(const Audited& audit, Page& page) {
 
 void TellHow(const Audited& audit, Page& page) {
   page.Section("What an audit checks");
-  page.Paragraph("An audit reads every entry, from the first one on. It takes no samples.");
+  page.Paragraph(audit.verified_before > 0
+                     ? "This audit went on from what earlier audits had verified, and read every later entry."
+                     : "An audit reads every entry, from the first one on. It takes no samples.");
   page.Blank();
   page.Item(
       "The fingerprint of all entries must be the one that the offices signed. Otherwise something was "
@@ -151,7 +154,8 @@ void TellHow(const Audited& audit, Page& page) {
       "Every entry must keep the rules of the network: who may issue what, who may revoke what, who may "
       "become a member.");
   page.Item("The status of all attestations, and the members, must be those that the nodes have signed.");
-  if (audit.of_export) page.Item("Every other file of the export must be what follows from the entries.");
+  if (audit.of_export && audit.verified_before == 0)
+    page.Item("Every other file of the export must be what follows from the entries.");
   if (audit.earlier) {
     page.Item(fmt::format("The ledger must begin with the {} entries that the nodes had signed earlier.",
                           audit.earlier->size));
@@ -207,6 +211,9 @@ void TellLimits(const Audited& audit, Page& page) {
       "to an attestation must be checked with that document.");
   page.Item(
       "That a key was used by the agency's own staff. Whoever has an agency's key can sign in its name.");
+  if (audit.verified_before > 0)
+    page.Item(
+        "That this copy still holds the earlier entries undamaged. Only a full replay reads all of it.");
   page.Item("The exact time. Times are those of the nodes' clocks.");
   page.Item("Anything that happened after the last entry.");
   page.Item(

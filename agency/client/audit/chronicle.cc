@@ -24,11 +24,6 @@ std::string TypeName(const ledger::BatchHeader& batch) {
   return type != nullptr ? std::string(type->name) : fmt::format("type {}", batch.record_type);
 }
 
-std::string WhatHappened(const ledger::StatusChange& change) {
-  if (change.successor) return fmt::format("replaced by {}", *change.successor);
-  return std::string(ledger::StatusName(change.status));
-}
-
 // The others are Raft's own, and of no interest to anybody.
 bool IsListed(const ledger::DecodedPayload& payload) {
   return SignedPartOf(payload).has_value() || payload.decision() != nullptr;
@@ -94,6 +89,11 @@ Json ListedJson(const ledger::EntryHeader& header, ledger::Verdict verdict, cons
 }
 
 }  // namespace
+
+std::string WhatHappened(const ledger::StatusChange& change) {
+  if (change.successor) return fmt::format("replaced by {}", *change.successor);
+  return std::string(ledger::StatusName(change.status));
+}
 
 Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const ledger::Registry& before) {
   const ledger::DecodedPayload payload = ledger::DecodePayload(header, {});

@@ -26,6 +26,8 @@ struct Event {
   std::string what;  // "attested", "revoked", "suspended", "valid", "replaced by 31"
 };
 
+std::string WhatHappened(const ledger::StatusChange& change);
+
 // What an entry says, with its first changes only. Null for one of Raft's own. `before`: the registry in front of it.
 Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const ledger::Registry& before);
 
@@ -37,7 +39,9 @@ class Chronicle {
   // In order. A replay has found the entry to be sound, with this verdict, under this registry.
   void Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict, const ledger::Registry& before);
 
+  const std::vector<uint64_t>& numbers() const { return numbers_; }
   const std::vector<Event>& events() const { return events_; }
+  void set_events(std::vector<Event> events) { events_ = std::move(events); }
   // The indexes of the entries that were not accepted, ascending. They are not saved.
   const std::vector<uint64_t>& rejected() const { return rejected_; }
   // {"months": [{month, agency, attested, revoked}], "days": [...], "newest_entries": [...], "history": [...]}
@@ -63,7 +67,7 @@ class Chronicle {
 
   void Count(uint64_t time_ms, const std::string& agency, Counts more);
 
-  const std::vector<uint64_t> numbers_;
+  std::vector<uint64_t> numbers_;
   std::map<std::pair<std::string, std::string>, Counts> months_;  // by month and agency
   std::map<std::pair<uint64_t, std::string>, Counts> days_;       // by day since 1970, and agency
   std::deque<Listed> newest_;

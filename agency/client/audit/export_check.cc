@@ -115,12 +115,13 @@ bool IsOfExport(const std::string& name, uint64_t size, bool has_members) {
 
 absl::StatusOr<std::vector<WrongFile>> CheckOtherFiles(ExportReader& reader, const ledger::Trust& trust,
                                                        const ledger::Head& head,
-                                                       const std::vector<uint64_t>& members) {
+                                                       const std::vector<uint64_t>& members,
+                                                       bool with_tiles) {
   std::vector<WrongFile> wrong;
   ASSIGN_OR_RETURN(const Bytes genesis, ledger::EncodeGenesis(trust.genesis()));
   if (reader.genesis() != genesis) wrong.push_back({"genesis", 0, 0, kAltered});
   RETURN_IF_ERROR(CheckMembers(reader, head.size, members, wrong));
-  RETURN_IF_ERROR(CheckUpperTiles(reader, head.size, wrong));
+  if (with_tiles) RETURN_IF_ERROR(CheckUpperTiles(reader, head.size, wrong));
   if (!IsCheckpointOf(head, reader.head().checkpoint, trust))
     wrong.push_back({"checkpoint", head.size, head.size, kAltered});
   return wrong;

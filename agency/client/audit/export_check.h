@@ -25,10 +25,10 @@ struct WrongFile {
 };
 
 // The files that follow from the entries: upper tiles, genesis, members and checkpoint. The entries were found to be sound, up
-// to this head. `members`: the indexes of all that changed the members.
+// to this head. `members`: the indexes of all that changed the members. To check the tiles, all leaves are read.
 absl::StatusOr<std::vector<WrongFile>> CheckOtherFiles(ExportReader& reader, const ledger::Trust& trust,
                                                        const ledger::Head& head,
-                                                       const std::vector<uint64_t>& members);
+                                                       const std::vector<uint64_t>& members, bool with_tiles);
 
 // Names of files that belong to no export of this size.
 absl::StatusOr<std::vector<std::string>> UnknownFiles(const std::string& folder, uint64_t size,

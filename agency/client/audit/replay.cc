@@ -22,7 +22,9 @@ absl::StatusOr<std::unique_ptr<Replay>> Replay::Start(const Observer& observer, 
     waypoints.push_back({since.head, plan.since_name});
   }
   if (!saved) {
-    ASSIGN_OR_RETURN(ledger::Auditor auditor, ledger::Auditor::Start(trust.genesis(), std::move(waypoints)));
+    ASSIGN_OR_RETURN(ledger::Auditor auditor,
+                     plan.state != nullptr ? plan.state->Begin(trust, std::move(waypoints))
+                                           : ledger::Auditor::Start(trust.genesis(), std::move(waypoints)));
     return std::unique_ptr<Replay>(new Replay(observer, std::move(plan), std::move(auditor), end.head.size));
   }
   if (saved->head != plan.head || saved->since != plan.since ||
@@ -76,6 +78,7 @@ absl::Status Replay::Judge(Ready next) {
   const auto before = auditor_.state().registry_pointer();
   if (!auditor_.Add(entry.entry, entry.claim, &next.memo)) return absl::CancelledError("something was found");
   if (plan_.chronicle != nullptr) plan_.chronicle->Add(entry.entry, auditor_.verdict(), *before);
+  if (plan_.state != nullptr) RETURN_IF_ERROR(plan_.state->Add(entry.entry, auditor_));
   observer_.progress(auditor_.report().entries, size_);
   return plan_.progress_file.empty() ? absl::OkStatus() : SaveWhenDue();
 }

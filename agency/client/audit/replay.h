@@ -11,7 +11,7 @@
 #include <string>
 
 #include "base/in_order.h"
-#include "client/audit/chronicle.h"
+#include "client/audit/audit_state.h"
 #include "client/audit/saved_audit.h"
 #include "client/observer.h"
 #include "ledger/auditor.h"
@@ -25,6 +25,7 @@ struct ReplayPlan {
   std::string since_name;          // in findings
   Chronicle* chronicle = nullptr;  // is told of every entry, if not null
   std::string progress_file;       // where the replay notes how far it is; empty: nowhere
+  AuditState* state = nullptr;     // says where the replay begins, and is told of every entry, if not null
 };
 
 class Replay {

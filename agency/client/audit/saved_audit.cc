@@ -15,8 +15,10 @@ constexpr char kSavedAuditLabel[] = "symbolon interrupted audit 1";
 }  // namespace
 
 absl::Status SaveAudit(const std::string& file, const SavedAudit& audit) {
+  // A rejected decision may hold text that is no UTF-8.
+  const std::string chronicle = audit.chronicle.dump(-1, ' ', false, Json::error_handler_t::replace);
   Writer out;
-  out.Label(kSavedAuditLabel).Vec32(audit.head).Vec32(audit.since).Vec32(audit.chronicle.dump());
+  out.Label(kSavedAuditLabel).Vec32(audit.head).Vec32(audit.since).Vec32(chronicle);
   ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file));
   // The auditor's part is as large as the status register: it is not copied.
   RETURN_IF_ERROR(growing.Append(out.bytes()));

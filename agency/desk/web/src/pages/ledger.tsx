@@ -7,7 +7,7 @@ import { agencyInSentence, happened } from '../parts/ledger_words';
 import { InEnglish, Trouble } from '../parts/trouble';
 import { number, plainDigits, t, time } from '../words';
 
-// The audit of so many entries takes too long to be repeated whenever the page opens.
+// Without a state to go on from, the audit of so many entries takes too long to be repeated whenever the page opens.
 const MANY_ENTRIES = 10_000;
 
 function Verdict({ audit, since }: { audit: Json; since: boolean }) {
@@ -17,15 +17,16 @@ function Verdict({ audit, since }: { audit: Json; since: boolean }) {
         <h1>{audit.missing ? t('ledger.sound_up_to', { entry: number(audit.entries) }) : t(audit.ok ? 'ledger.sound' : 'ledger.unsound')}</h1>
         {audit.missing && <p>{t('ledger.missing', { count: number(audit.missing.entries) })}</p>}
         {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
+        {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries), time: time(audit.last_full_replay) })}</p>}
         {audit.ok && since && <p>{t('ledger.since_agrees')}</p>}
         {audit.finding && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}
       </div>
-      {audit.finding && <InEnglish text={audit.finding.detail} />}
+      {(audit.finding || audit.repeated_because) && <InEnglish text={audit.finding?.detail ?? audit.repeated_because} />}
     </section>
   );
 }
 
-/** Who did what to one attestation, and when. Found by a replay of its own, so that nobody has to be believed. */
+/** Who did what to one attestation, and when. Found in the desk's own audit, so that nobody has to be believed. */
 function History() {
   const [events, setEvents] = useState<Json[]>();
   const [asked, setAsked] = useState(0);
@@ -96,15 +97,17 @@ export function Ledger(_: { about: About }) {
     }
     setJob(undefined);
   };
-  const start = async (earlier?: File) => {
+  const start = async (earlier?: File, full = false) => {
     const file = newFile('json');
-    const options = { report: file, ...(earlier && { since: await send(earlier, 'json') }) };
+    const options = { report: file, full, ...(earlier && { since: await send(earlier, 'json') }) };
     return run({ command: 'audit', options, about: { audit_report: file, compared: earlier !== undefined } }, setJob);
   };
   const replay = (earlier?: File) => show(() => start(earlier));
   const goOn = async () => {
     const last = (await jobs()).filter((one) => one.about?.audit_report).pop();
-    return last && (!last.done || (last.exit <= 1 && last.total >= MANY_ENTRIES)) ? finish(last, setJob) : start();
+    if (!last || (last.done && !(last.exit <= 1 && last.total >= MANY_ENTRIES))) return start();
+    const result = await finish(last, setJob);
+    return last.done && result.objects[0].last_full_replay ? start() : result;
   };
   useEffect(() => void show(goOn), []);
 
@@ -139,6 +142,9 @@ export function Ledger(_: { about: About }) {
             </label>
             <button type="button" class="quiet" onClick={() => replay()}>
               {t('ledger.again')}
+            </button>
+            <button type="button" class="quiet" onClick={() => show(() => start(undefined, true))}>
+              {t('ledger.full')}
             </button>
           </div>
           <UnusualInLedger audit={audit} />

@@ -1,0 +1,159 @@
+#include "client/audit/audit_index.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <set>
+
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "files/atomic_file.h"
+
+namespace symbolon {
+namespace {
+
+constexpr size_t kEntryRowBytes = 54, kChangeRowBytes = 33, kRowChecksumBytes = 8;
+constexpr uint64_t kNumbersInIndexBlock = 1024;
+
+Digest IndexedDigestOf(const ledger::Head& head) {
+  return Sha256(ledger::EncodeHead({}, head));
+}
+
+}  // namespace
+
+absl::Status AuditIndex::Open(const std::string& folder, const Json& saved) {
+  *this = AuditIndex();
+  started_ms_ = saved.value("started_ms", NowMs());
+  issuers_ = saved.value("issuers", issuers_);
+  last_changes_ = saved.value("last_changes", last_changes_);
+  entries_ = {kEntryRowBytes, saved.value("entries", uint64_t{0}), folder + "/entries.audit-cache"};
+  changes_ = {kChangeRowBytes, saved.value("changes", uint64_t{0}), folder + "/changes.audit-cache"};
+  for (Rows* const rows : {&entries_, &changes_}) {
+    rows->file = files::FileDescriptor(open(rows->path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+    const auto bytes = static_cast<off_t>(rows->count * (rows->width + kRowChecksumBytes));
+    if (!rows->file.valid() || ftruncate(rows->file.get(), bytes) != 0)
+      return files::ErrnoStatus(errno, "opening", rows->path);
+    if (rows->count > 0) RETURN_IF_ERROR(Read(*rows, rows->count).status());
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Json> AuditIndex::Sync() const {
+  for (const Rows* const rows : {&entries_, &changes_}) {
+    if (fdatasync(rows->file.get()) != 0) return files::ErrnoStatus(errno, "syncing", rows->path);
+  }
+  return Json{{"started_ms", started_ms_},
+              {"issuers", issuers_},
+              {"last_changes", last_changes_},
+              {"entries", entries_.count},
+              {"changes", changes_.count}};
+}
+
+// A row fits neither in another place nor in another index.
+Bytes AuditIndex::WithChecksum(uint64_t position, ByteView row) const {
+  const Digest checksum = Sha256(Writer().U64(started_ms_).U64(position).Raw(row).bytes());
+  return Bytes(row).append(View(checksum).substr(0, kRowChecksumBytes));
+}
+
+absl::Status AuditIndex::Append(Rows& rows, ByteView row) {
+  const Bytes bytes = WithChecksum(rows.count + 1, row);
+  const ssize_t written = pwrite(rows.file.get(), bytes.data(), bytes.size(), rows.count++ * bytes.size());
+  if (written != std::ssize(bytes))
+    damage_.Update(files::ErrnoStatus(written < 0 ? errno : ENOSPC, "writing", rows.path));
+  return damage_;
+}
+
+absl::StatusOr<Bytes> AuditIndex::Read(const Rows& rows, uint64_t position) const {
+  Bytes bytes(rows.width + kRowChecksumBytes, '\0');
+  const ssize_t got = pread(rows.file.get(), bytes.data(), bytes.size(), (position - 1) * bytes.size());
+  const ByteView row = ByteView(bytes).substr(0, rows.width);
+  if (got == std::ssize(bytes) && bytes == WithChecksum(position, row)) return bytes;
+  damage_.Update(
+      absl::DataLossError(fmt::format("{}: row {} is damaged: check the disk", rows.path, position)));
+  return damage_;
+}
+
+absl::Status AuditIndex::Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict,
+                             const ledger::Head& head) {
+  const bool accepted = verdict == ledger::Verdict::kAccepted;
+  const std::optional<ledger::SignedPart> part = SignedPartOf(entry.payload);
+  const std::string issuer = accepted && part ? part->issuer : "";
+  const size_t place = std::ranges::find(issuers_, issuer) - issuers_.begin();
+  if (place == issuers_.size()) issuers_.push_back(issuer);
+  const uint32_t count = entry.header.attestation_count;
+  Writer row;
+  row.U64(head.status_count - count).U32(count).U16(place).U64(entry.header.time_ms);
+  RETURN_IF_ERROR(Append(entries_, row.Fixed(IndexedDigestOf(head)).bytes()));
+  last_changes_.resize(head.status_count / kNumbersInIndexBlock + 1);
+  if (!accepted || entry.payload.status() == nullptr) return absl::OkStatus();
+  for (const auto& [number, status, successor] : entry.payload.status()->transaction.changes) {
+    uint64_t& last = last_changes_[number / kNumbersInIndexBlock];
+    Writer change;
+    // No attestation replaces itself, so its own number stands for no successor.
+    change.U64(last).U64(number).U64(size()).U8(static_cast<uint8_t>(status)).U64(successor.value_or(number));
+    RETURN_IF_ERROR(Append(changes_, change.bytes()));
+    last = changes_.count;
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<AuditIndex::EntryRow> AuditIndex::ReadEntry(uint64_t index) const {
+  ASSIGN_OR_RETURN(const Bytes bytes, Read(entries_, index));
+  Reader in(bytes, "indexed entry");
+  ledger::BatchRef batch{index, in.U64("first number"), in.U32("count"), issuers_.at(in.U16("issuer"))};
+  batch.accepted = !batch.issuer.empty();
+  return EntryRow{std::move(batch), in.U64("time"), in.Fixed32("head")};
+}
+
+absl::StatusOr<bool> AuditIndex::LedTo(const ledger::Head& head) const {
+  ASSIGN_OR_RETURN(const EntryRow row, ReadEntry(head.size));
+  return row.head == IndexedDigestOf(head);
+}
+
+absl::StatusOr<std::optional<ledger::BatchRef>> AuditIndex::BatchOf(uint64_t number) const {
+  for (uint64_t low = 1, high = size(); number - last_found_.first_number >= last_found_.count;) {
+    if (low > high) return std::nullopt;
+    ASSIGN_OR_RETURN(const EntryRow middle, ReadEntry((low + high) / 2));
+    last_found_ = middle.batch;
+    if (number < last_found_.first_number) {
+      high = last_found_.entry_index - 1;
+    } else {
+      low = last_found_.entry_index + 1;
+    }
+  }
+  return last_found_;
+}
+
+absl::Status AuditIndex::AddChangesOf(uint64_t number, std::vector<Event>& events) const {
+  for (uint64_t position = last_changes_.at(number / kNumbersInIndexBlock); position != 0;) {
+    ASSIGN_OR_RETURN(const Bytes bytes, Read(changes_, position));
+    Reader in(bytes, "indexed change");
+    position = in.U64("previous change");
+    if (in.U64("number") != number) continue;
+    ASSIGN_OR_RETURN(const EntryRow row, ReadEntry(in.U64("entry")));
+    ledger::StatusChange change{number, static_cast<ledger::Status>(in.U8("status")), in.U64("successor")};
+    if (change.successor == number) change.successor.reset();
+    events.push_back({number, row.batch.entry_index, row.time_ms, row.batch.issuer, WhatHappened(change)});
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<Event>> AuditIndex::History(const std::vector<uint64_t>& numbers) const {
+  std::vector<Event> events;
+  std::set<uint64_t> attested;
+  for (const uint64_t number : numbers) {
+    ASSIGN_OR_RETURN(const std::optional<ledger::BatchRef> batch, BatchOf(number));
+    if (!batch || !batch->accepted) continue;
+    ASSIGN_OR_RETURN(const EntryRow row, ReadEntry(batch->entry_index));
+    events.push_back({number, batch->entry_index, row.time_ms, batch->issuer, "attested"});
+    attested.insert(number);
+  }
+  for (const uint64_t number : attested) RETURN_IF_ERROR(AddChangesOf(number, events));
+  std::ranges::stable_sort(events, {}, &Event::entry);
+  return events;
+}
+
+}  // namespace symbolon

@@ -1,0 +1,70 @@
+#pragma once
+// What an audit remembers of each entry and each change of status, in two files that only grow.
+//
+// Every row has a checksum, and is found by its position. So a row that is damaged or missing is DataLoss, never "there is
+// none". Not thread-safe.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <vector>
+
+#include "client/audit/chronicle.h"
+#include "client/json.h"
+#include "files/file_descriptor.h"
+#include "ledger/proofs/head.h"
+#include "ledger/state/attestation_source.h"
+
+namespace symbolon {
+
+class AuditIndex : public ledger::AttestationSource {
+ public:
+  // Opens the index as it was when Sync gave `saved`, and drops later rows. An empty object starts a new index.
+  absl::Status Open(const std::string& folder, const Json& saved);
+  // Makes all rows durable.
+  absl::StatusOr<Json> Sync() const;
+
+  // Adds the next entry, which has led to `head`.
+  absl::Status Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict, const ledger::Head& head);
+
+  uint64_t size() const { return entries_.count; }
+  uint64_t started_ms() const { return started_ms_; }
+  // The first error in reading or writing a row since Open.
+  const absl::Status& damage() const { return damage_; }
+
+  // Whether the entries led to exactly this head. Its size is from 1 to size().
+  absl::StatusOr<bool> LedTo(const ledger::Head& head) const;
+  absl::StatusOr<std::optional<ledger::BatchRef>> BatchOf(uint64_t number) const override;
+  // The events that a Chronicle of these attestations collects in a full replay.
+  absl::StatusOr<std::vector<Event>> History(const std::vector<uint64_t>& numbers) const;
+
+ private:
+  // Rows of one width, counted from 1.
+  struct Rows {
+    size_t width = 0;  // without the checksum
+    uint64_t count = 0;
+    std::string path{};
+    files::FileDescriptor file{};
+  };
+  struct EntryRow {
+    ledger::BatchRef batch{};  // of another kind of entry, the count is 0
+    uint64_t time_ms = 0;
+    Digest head{};
+  };
+
+  Bytes WithChecksum(uint64_t position, ByteView row) const;
+  absl::Status Append(Rows& rows, ByteView row);
+  absl::StatusOr<Bytes> Read(const Rows& rows, uint64_t position) const;
+  absl::StatusOr<EntryRow> ReadEntry(uint64_t index) const;
+  absl::Status AddChangesOf(uint64_t number, std::vector<Event>& events) const;
+
+  uint64_t started_ms_ = 0;
+  Rows entries_, changes_;
+  std::vector<std::string> issuers_;
+  // For each block of attestations, the position of its last change, or 0. Each change names the one before it in its block.
+  std::vector<uint64_t> last_changes_;
+  mutable ledger::BatchRef last_found_;
+  mutable absl::Status damage_;
+};
+
+}  // namespace symbolon

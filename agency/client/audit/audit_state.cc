@@ -1,0 +1,125 @@
+#include "client/audit/audit_state.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include "base/sha256.h"
+#include "base/status_macros.h"
+#include "base/text_encoding.h"
+#include "client/audit/audit_report.h"
+#include "client/audit/saved_audit.h"
+#include "files/atomic_file.h"
+#include "files/lock.h"
+
+namespace symbolon {
+namespace {
+
+// A checksum guards it, not its signatures: the head stays binding when its signers are no longer trusted.
+std::string KeptHeadText(ByteView head) {
+  return Json{{"head", ToBase64(head)}, {"sha256", ToHex(Sha256(head))}}.dump();
+}
+
+absl::StatusOr<ledger::Head> ReadKeptHead(const std::string& file, const Digest& network) {
+  const Bytes bytes = HeadIn(file).value_or("");
+  const std::string text = KeptHeadText(bytes);
+  const auto head = ledger::DecodeSignedHead(bytes, network);
+  if (head.ok() && files::ReadWholeFile(file, text.size()).value_or("") == text) return head->head;
+  return absl::DataLossError(
+      file +
+      ": is missing, damaged or of another network: restore it, or move its folder away and "
+      "compare the ledger with your last report (--since)");
+}
+
+}  // namespace
+
+absl::StatusOr<Audited> AuditState::Audit(const Observer& observer, const std::string& folder, bool full,
+                                          Chronicle& chronicle, const Run& run) {
+  RETURN_IF_ERROR(files::CreateDirectories(folder, 0700));
+  ASSIGN_OR_RETURN(const files::FileDescriptor lock, files::LockFolder(folder));
+  AuditState first(folder, full);
+  absl::StatusOr<Audited> audit = first.Attempt(chronicle, run);
+  if (first.doubt_.empty()) return audit;
+  observer.note(fmt::format("replaying all entries, because of this: {}", first.doubt_));
+  audit = AuditState(folder, true).Attempt(chronicle, run);
+  if (audit.ok()) audit->repeated_because = first.doubt_;
+  return audit;
+}
+
+absl::StatusOr<Audited> AuditState::Attempt(Chronicle& chronicle, const Run& run) {
+  ASSIGN_OR_RETURN(Audited audit, run(&chronicle_, this));
+  // The replay takes a failure of the index for a finding, but the ledger is not to blame.
+  auto history = index_.damage().ok() ? index_.History(chronicle.numbers()) : index_.damage();
+  if (absl::IsDataLoss(history.status())) doubt_ = std::string(history.status().message());
+  RETURN_IF_ERROR(history.status());
+  if (audit.verified_before > 0 && !audit.Agrees()) {
+    doubt_ = audit.report.finding ? Describe(*audit.report.finding) : Describe(audit.wrong_files.front());
+    return audit;
+  }
+  if (audit.Agrees()) audit.full_replay_ms = index_.started_ms();
+  if (audit.Agrees() && !auditor_.empty()) RETURN_IF_ERROR(Keep(audit.head));
+  chronicle = std::move(chronicle_);
+  chronicle.set_events(*std::move(history));
+  return audit;
+}
+
+absl::StatusOr<ledger::Auditor> AuditState::Begin(const ledger::Trust& trust,
+                                                  std::vector<ledger::Waypoint> waypoints) {
+  end_ = waypoints.front().head.size;
+  const bool cached = files::FileExists(cache_file_);
+  if (cached || files::FileExists(head_file_)) {
+    ASSIGN_OR_RETURN(const ledger::Head kept, ReadKeptHead(head_file_, trust.network()));
+    // A node that is catching up looks the same as one that has lost entries, so this is no finding.
+    if (end_ < kept.size) {
+      return absl::FailedPreconditionError(
+          fmt::format("this ledger ends at entry {}, so it does not extend the {} entries that were audited "
+                      "before: audit a newer "
+                      "export, or a node that is not behind. If there is none, entries were removed, and "
+                      "--since {} without --state proves it",
+                      end_, kept.size, head_file_));
+    }
+    waypoints.push_back({kept, "the head of the last audit"});
+  }
+  if (cached && !full_) {
+    absl::StatusOr<ledger::Auditor> auditor = Continue(trust.genesis(), waypoints);
+    doubt_ = std::string(auditor.status().message());
+    return auditor;
+  }
+  // If this replay finds something, no later audit may skip it.
+  if (cached && unlink(cache_file_.c_str()) != 0) return files::ErrnoStatus(errno, "removing", cache_file_);
+  RETURN_IF_ERROR(files::SyncDirectory(folder_));
+  RETURN_IF_ERROR(index_.Open(folder_, Json::object()));
+  return ledger::Auditor::Start(trust.genesis(), std::move(waypoints), &index_);
+}
+
+// The auditor appends the new entries to its own tree. So if it comes to the new head, that head extends the old one.
+absl::StatusOr<ledger::Auditor> AuditState::Continue(const ledger::Genesis& genesis,
+                                                     const std::vector<ledger::Waypoint>& waypoints) {
+  const std::optional<SavedAudit> saved = LoadSavedAudit(cache_file_).value_or(std::nullopt);
+  if (!saved || !saved->chronicle.contains("index")) return absl::DataLossError(cache_file_ + ": is damaged");
+  RETURN_IF_ERROR(index_.Open(folder_, saved->chronicle["index"]));
+  RETURN_IF_ERROR(chronicle_.Restore(saved->chronicle));
+  if (index_.size() > end_) return absl::DataLossError(cache_file_ + ": is of a longer ledger");
+  for (const ledger::Waypoint& waypoint : waypoints) {
+    if (waypoint.head.size > index_.size()) continue;
+    ASSIGN_OR_RETURN(const bool agrees, waypoint.head.size == 0 ? false : index_.LedTo(waypoint.head));
+    if (!agrees)
+      return absl::DataLossError(waypoint.name + " is not of the entries that were audited before");
+  }
+  return ledger::Auditor::Resume(genesis, waypoints, saved->auditor, &index_);
+}
+
+absl::Status AuditState::Add(const ledger::DecodedEntry& entry, ledger::Auditor& auditor) {
+  RETURN_IF_ERROR(index_.Add(entry, auditor.verdict(), auditor.MakeHead()));
+  if (index_.size() == end_) auditor_ = auditor.Save();
+  return absl::OkStatus();
+}
+
+// After a kill between the two files, the next audit goes on from the older cache, and passes the head on its way.
+absl::Status AuditState::Keep(const Bytes& head) {
+  SavedAudit saved{head, {}, chronicle_.Save(), std::move(auditor_)};
+  ASSIGN_OR_RETURN(saved.chronicle["index"], index_.Sync());
+  RETURN_IF_ERROR(files::WriteFileAtomically(head_file_, KeptHeadText(head)));
+  return SaveAudit(cache_file_, saved);
+}
+
+}  // namespace symbolon

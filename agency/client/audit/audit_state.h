@@ -1,0 +1,48 @@
+#pragma once
+// A folder in which audits keep what they have verified, so that each replays only the new entries.
+//
+// Every later ledger must extend the head that is kept there. All else is a cache. If that is damaged, or a continued audit
+// finds anything wrong, all entries are replayed: a finding is always that of a full replay.
+
+#include "client/audit/audit.h"
+#include "client/audit/audit_index.h"
+
+namespace symbolon {
+
+class AuditState {
+ public:
+  // Calls AuditNode or AuditBundle with these arguments.
+  using Run = std::function<absl::StatusOr<Audited>(Chronicle*, AuditState*)>;
+
+  // Makes the folder if need be, and waits for other audits that use it. `full` replays all entries in any case.
+  // FailedPrecondition if the ledger ends before the kept head. DataLoss if that head is lost, or is of another network.
+  static absl::StatusOr<Audited> Audit(const Observer& observer, const std::string& folder, bool full,
+                                       Chronicle& chronicle, const Run& run);
+
+  // For Replay: the auditor that has seen all entries which need no replay. The ledger ends at the first waypoint.
+  absl::StatusOr<ledger::Auditor> Begin(const ledger::Trust& trust, std::vector<ledger::Waypoint> waypoints);
+  // For Replay: the auditor has just found this entry to be sound.
+  absl::Status Add(const ledger::DecodedEntry& entry, ledger::Auditor& auditor);
+
+ private:
+  AuditState(const std::string& folder, bool full)
+      : folder_(folder),
+        head_file_(folder + "/head.json"),
+        cache_file_(folder + "/auditor.state"),
+        full_(full) {}
+
+  absl::StatusOr<Audited> Attempt(Chronicle& chronicle, const Run& run);
+  absl::StatusOr<ledger::Auditor> Continue(const ledger::Genesis& genesis,
+                                           const std::vector<ledger::Waypoint>& waypoints);
+  absl::Status Keep(const Bytes& head);
+
+  const std::string folder_, head_file_, cache_file_;
+  const bool full_;
+  uint64_t end_ = 0;
+  AuditIndex index_;
+  Chronicle chronicle_{std::vector<uint64_t>()};
+  Bytes auditor_;      // as saved after the last entry; empty if that was not replayed
+  std::string doubt_;  // why this attempt must be repeated in full
+};
+
+}  // namespace symbolon
