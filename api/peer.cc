@@ -56,6 +56,25 @@ bool IsSameAppend(const consensus::Message& a, const consensus::Message& b) {
          x->entries.size() == y->entries.size();
 }
 
+bool IsAppend(const consensus::Message& message) {
+  return std::holds_alternative<consensus::AppendRequest>(message.body);
+}
+
+// A follower applies nothing before its leader names a size. So this can wait for that message, or else for a heartbeat.
+bool IsOnlyProof(const consensus::Message& message) {
+  const auto* request = std::get_if<consensus::SignRequest>(&message.body);
+  return request != nullptr && !request->again && request->certificate == nullptr && request->named.empty();
+}
+
+// Whether it asks for nothing but an ACK of the few entries in `next`, which nobody can give before those arrive.
+bool AsksOnlyAbout(const consensus::Message& message, const consensus::Message& next) {
+  constexpr size_t kFewBytes = 64 << 10;
+  const auto* request = std::get_if<consensus::SignRequest>(&message.body);
+  const auto* append = std::get_if<consensus::AppendRequest>(&next.body);
+  return request != nullptr && append != nullptr && !request->again && request->certificate == nullptr &&
+         request->named.index == append->prev.index + append->entries.size() && Weight(next) < kFewBytes;
+}
+
 // What calls are made with. Those under way do not need it any more.
 struct Stubs {
   std::shared_ptr<const TlsIdentity> identity;  // that the connection shows
@@ -127,14 +146,17 @@ class GrpcPeer final : public Peer {
   bool ForwardOnStream(const Transaction& transaction, Done<Forwarded>& done);
 
   void Send(const consensus::Message& message) override {
-    const size_t weight = Weight(message);
-    {
-      const std::lock_guard lock(mutex_);
-      if (!open_ || queued_bytes_ + weight > options_.max_queued_bytes || IsRepeated(message)) return;
-      queue_.push_back(message);
-      queued_bytes_ += weight;
-    }
+    Enqueue(message);
     WriteNext();
+  }
+
+  // It leaves with the next message that is sent, at the latest.
+  void Enqueue(const consensus::Message& message) {
+    const size_t weight = Weight(message);
+    const std::lock_guard lock(mutex_);
+    if (!open_ || queued_bytes_ + weight > options_.max_queued_bytes || IsRepeated(message)) return;
+    queue_.push_back(message);
+    queued_bytes_ += weight;
   }
 
   bool Reachable() const override {
@@ -188,6 +210,7 @@ class GrpcPeer final : public Peer {
     internal::DeliverCall* call = nullptr;
     std::optional<consensus::Message> message;
     std::vector<v1::ForwardRequest> forwards;
+    bool waits_for_next = false;
     {
       const std::lock_guard lock(mutex_);
       if (!open_ || writing_ || (queue_.empty() && !forwards_.IsDue())) return;
@@ -195,6 +218,7 @@ class GrpcPeer final : public Peer {
         message = std::move(queue_.front());
         queue_.pop_front();
         queued_bytes_ -= Weight(*message);
+        waits_for_next = !IsAppend(*message) && (!queue_.empty() || IsOnlyProof(*message));
       }
       forwards = forwards_.TakeUnsent();
       writing_ = true;
@@ -204,7 +228,7 @@ class GrpcPeer final : public Peer {
     v1::ConsensusMessage written =
         message ? internal::ToProto(*message, options_.network) : v1::ConsensusMessage();
     for (v1::ForwardRequest& forward : forwards) *written.add_forwards() = std::move(forward);
-    call->Write(std::move(written));
+    call->Write(std::move(written), waits_for_next);
     const std::lock_guard lock(mutex_);
     --writers_;
     idle_.notify_all();
@@ -470,8 +494,13 @@ class TwoLinks final : public Peer {
 
   void Send(const consensus::Message& message) override {
     // Appends without entries, too: they must not overtake the others.
-    const bool is_append = std::holds_alternative<consensus::AppendRequest>(message.body);
-    (is_append ? bulk_ : urgent_)->Send(message);
+    (IsAppend(message) ? bulk_ : urgent_)->Send(message);
+  }
+  // A packet costs both sides more than the messages in it.
+  void SendBefore(const consensus::Message& message, const consensus::Message& next) override {
+    if (AsksOnlyAbout(message, next)) return bulk_->Enqueue(message);
+    if (!IsAppend(message) && !IsAppend(next)) return urgent_->Enqueue(message);
+    Send(message);
   }
   bool Reachable() const override { return urgent_->Reachable() && bulk_->Reachable(); }
   uint64_t LastContactMs() const override {

@@ -51,6 +51,10 @@ class Peer {
   virtual void ReadClientList(const Bytes& /*digest*/, const Done<Bytes>& done) {
     done(absl::UnimplementedError(""));
   }
+  // As Send, where the caller sends `next` at once afterwards. The two may then share a packet.
+  virtual void SendBefore(const consensus::Message& message, const consensus::Message& /*next*/) {
+    Send(message);
+  }
 };
 
 }  // namespace symbolon::api

@@ -59,6 +59,8 @@ Bytes TileKey(uint8_t level, uint64_t tile, uint8_t offset);
 Bytes SequenceKey(ByteView issuer, uint32_t key_id, uint64_t sequence);
 // In the same family, which has no empty issuer: u8 0 || u64 attestation number -> u64 index of the entry that revoked it
 Bytes RevocationKey(uint64_t attestation_number);
+// Likewise: this prefix || a key of LedgerStore::PutCoverage
+inline constexpr ByteView kCoveragePrefix{"\0coverage", 9};
 
 // ---- tags: u16 range of marks || u64 last entry of the run
 Bytes TagRowKey(uint16_t range, uint64_t last_entry);

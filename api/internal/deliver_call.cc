@@ -9,14 +9,14 @@ void DeliverCall::Start(v1::ConsensusTransport::Stub* stub) {
   StartCall();
 }
 
-void DeliverCall::Write(v1::ConsensusMessage message) {
+void DeliverCall::Write(v1::ConsensusMessage message, bool waits_for_next) {
   {
     const std::lock_guard lock(mutex_);
     if (broken_) return;
     writing_ = true;
   }
   message_ = std::move(message);
-  StartWrite(&message_);
+  StartWrite(&message_, waits_for_next ? grpc::WriteOptions().set_buffer_hint() : grpc::WriteOptions());
 }
 
 void DeliverCall::OnReadDone(bool ok) {

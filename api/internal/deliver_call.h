@@ -25,7 +25,8 @@ class DeliverCall final : public grpc::ClientBidiReactor<v1::ConsensusMessage, v
 
   void Start(v1::ConsensusTransport::Stub* stub);
   // One at a time, between the first on_reply or on_ready and the end. A message on a broken stream is lost.
-  void Write(v1::ConsensusMessage message);
+  // `waits_for_next`: gRPC may keep it until the next one is written.
+  void Write(v1::ConsensusMessage message, bool waits_for_next);
   void Cancel() { context_.TryCancel(); }
 
   void OnReadDone(bool ok) override;

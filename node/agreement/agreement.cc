@@ -76,7 +76,9 @@ absl::StatusOr<std::unique_ptr<Agreement>> Agreement::Open(Context* context, sto
                                metrics->log_sync_seconds.Observe(seconds);
                              }},
       context->runtime, std::move(raft), log, static_cast<LoopListener*>(agreement.get()),
-      [peers = &agreement->peers_](const consensus::Message& message) { peers->Send(message); });
+      [peers = &agreement->peers_](std::span<const consensus::Message> messages) {
+        peers->SendAll(messages);
+      });
   return agreement;
 }
 

@@ -1,5 +1,8 @@
 #include "node/agreement/certifying.h"
 
+#include <map>
+#include <memory>
+
 #include "base/labels.h"
 #include "base/status_macros.h"
 #include "ledger/merkle/proof_builder.h"
@@ -51,12 +54,23 @@ consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* lo
                                      const std::function<KnownMembers()>& known, const LogTail* tail,
                                      const storage::LedgerStore* store) {
   consensus::Certifying out;
-  out.sign = [network, log_key](const consensus::Claim& claim) {
-    return SignClaim(network, claim, *log_key);
+  // This node's newest ACK and LOCK come back in certificates, and need no check there.
+  const auto own =
+      std::make_shared<std::map<consensus::Claim::Kind, std::pair<consensus::Claim, Signature>>>();
+  out.sign = [network, log_key, own](const consensus::Claim& claim) {
+    const Signature signature = SignClaim(network, claim, *log_key);
+    if (log_key->Failure().ok()) (*own)[claim.kind] = {claim, signature};
+    return signature;
   };
-  out.check = [network, known](consensus::NodeId voter, const consensus::Claim& claim,
-                               const Signature& signature) {
-    return known().Check(voter, BytesOfClaim(network, claim), signature);
+  out.check = [network, log_key, known, own](consensus::NodeId voter, const consensus::Claim& claim,
+                                             const Signature& signature) {
+    const KnownMembers members = known();
+    const auto signer = members.newest().registry->FindNode(voter.value());
+    const auto made = own->find(claim.kind);
+    const bool is_own = signer && signer->node->log_key == log_key->public_key() && made != own->end() &&
+                        made->second == std::pair(claim, signature);
+    return is_own ? consensus::Signing::Check::kGood
+                  : members.Check(voter, BytesOfClaim(network, claim), signature);
   };
   out.configurations_ahead = [known] { return known().Ahead(); };
   out.root = [tail, store](consensus::Index last, std::span<const consensus::Entry> more) {

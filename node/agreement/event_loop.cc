@@ -8,7 +8,7 @@
 namespace symbolon::node {
 EventLoop::EventLoop(Options options, Runtime* runtime, std::unique_ptr<consensus::Raft> raft,
                      storage::RaftLog* log, LoopListener* listener,
-                     std::function<void(const consensus::Message&)> send)
+                     std::function<void(std::span<const consensus::Message>)> send)
     : options_(std::move(options)),
       runtime_(runtime),
       raft_(std::move(raft)),
@@ -167,9 +167,9 @@ void EventLoop::CarryOutEffects() {
 }
 
 void EventLoop::CarryOut(consensus::Effects effects) {
-  for (const consensus::Message& message : effects.messages_now) {
-    if (MaySend(message)) send_(message);
-  }
+  std::erase_if(effects.messages_now,
+                [this](const consensus::Message& message) { return !MaySend(message); });
+  send_(effects.messages_now);
   handed_ = std::max(handed_, effects.token);
   if (effects.token.value() != 0 || effects.hard_state || !effects.append.empty() ||
       !effects.messages_after_persist.empty()) {

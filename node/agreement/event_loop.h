@@ -11,6 +11,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "consensus/raft.h"
@@ -74,7 +75,7 @@ class EventLoop {
 
   // All must outlive the loop. `send` must not block; it is called from the loop's and the writer's turns.
   EventLoop(Options options, Runtime* runtime, std::unique_ptr<consensus::Raft> raft, storage::RaftLog* log,
-            LoopListener* listener, std::function<void(const consensus::Message&)> send);
+            LoopListener* listener, std::function<void(std::span<const consensus::Message>)> send);
   ~EventLoop();  // Stop()
 
   void Start();
@@ -123,7 +124,7 @@ class EventLoop {
   Runtime* const runtime_;
   const std::unique_ptr<consensus::Raft> raft_;
   LoopListener* const listener_;
-  const std::function<void(const consensus::Message&)> send_;
+  const std::function<void(std::span<const consensus::Message>)> send_;
   LogWriter writer_;
   std::atomic<bool> failed_{false};
 

@@ -1,5 +1,6 @@
 #include "node/agreement/log_writer.h"
 
+#include <algorithm>
 #include <chrono>
 #include <iterator>
 
@@ -93,9 +94,9 @@ absl::Status LogWriter::Carry(std::vector<Job>* jobs) {
   }
   if (entries != 0)
     callbacks_.written(entries, std::chrono::duration<double>(runtime_->Now() - begin).count());
-  for (const Job& job : *jobs) {
-    for (const consensus::Message& message : job.messages) callbacks_.send(message);
-  }
+  std::vector<consensus::Message> messages;
+  for (Job& job : *jobs) std::ranges::move(job.messages, std::back_inserter(messages));
+  callbacks_.send(messages);
   if (jobs->back().token.value() != 0) callbacks_.persisted(jobs->back().token);
   return absl::OkStatus();
 }

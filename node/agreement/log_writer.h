@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <span>
 #include <vector>
 
 #include "consensus/effects.h"
@@ -27,7 +28,7 @@ class LogWriter {
   };
 
   struct Callbacks {
-    std::function<void(const consensus::Message&)> send;
+    std::function<void(std::span<const consensus::Message>)> send;
     std::function<void(consensus::PersistToken)> persisted;  // this token and all before it
     std::function<void(const absl::Status&)> failed;         // once; nothing is written or sent after it
     // So many entries became durable in so many seconds.

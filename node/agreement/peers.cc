@@ -33,7 +33,14 @@ void Peers::SetMembers(const std::vector<ledger::Member>& members) {
   callbacks_.changed();
 }
 
-void Peers::Send(const consensus::Message& message) {
+void Peers::SendAll(std::span<const consensus::Message> messages) {
+  for (auto it = messages.begin(); it != messages.end(); ++it) {
+    const auto next = std::ranges::find(it + 1, messages.end(), it->to, &consensus::Message::to);
+    Send(*it, next == messages.end() ? nullptr : &*next);
+  }
+}
+
+void Peers::Send(const consensus::Message& message, const consensus::Message* next) {
   std::shared_ptr<api::Peer> peer;
   bool guest = false;
   {
@@ -44,7 +51,8 @@ void Peers::Send(const consensus::Message& message) {
       guest = found->second.guest;
     }
   }
-  if (peer) peer->Send(message);
+  if (peer && next != nullptr) peer->SendBefore(message, *next);
+  if (peer && next == nullptr) peer->Send(message);
   if (peer && !guest) return;
   bool changed = false;
   {

@@ -12,6 +12,7 @@
 #include <mutex>
 #include <optional>
 #include <set>
+#include <span>
 #include <vector>
 
 #include "api/peer.h"
@@ -51,7 +52,10 @@ class Peers {
   void SetMembers(const std::vector<ledger::Member>& members);
 
   // Never blocks. A message to whom no connection leads is lost, and one is made if the node is known.
-  void Send(const consensus::Message& message);
+  // `next`: what the caller sends to the same node at once afterwards, if anything.
+  void Send(const consensus::Message& message, const consensus::Message* next = nullptr);
+  // In order. Those to one node may share a packet.
+  void SendAll(std::span<const consensus::Message> messages);
 
   // Null when there is none.
   std::shared_ptr<api::Peer> Find(consensus::NodeId node) const;

@@ -143,20 +143,34 @@ UntaggedBatches::IsEnded Lookups::IsEnded() const {
   };
 }
 
-absl::Status Lookups::ReadEntries(const ledger::Agency& agency) {
-  constexpr uint64_t kEntriesAtOnce = 500;
-  if (!untagged_) untagged_.emplace(agency.id);
-  const storage::LedgerStore& stored = *applying_->ledger();
-  for (const uint64_t last = std::min(applying_->view()->applied_index, read_ + kEntriesAtOnce); read_ < last;
-       ++read_) {
-    ASSIGN_OR_RETURN(const ledger::Verdict verdict, stored.VerdictOf(read_ + 1));
-    ASSIGN_OR_RETURN(const Bytes header, stored.Header(read_ + 1));
-    if (verdict == ledger::Verdict::kAccepted) untagged_->Take(ledger::DecodeEntry(header, {}));
+// The rows share a database with the applied entries, and are written after them. So no crash leaves them ahead of the ledger, and they
+// go when that is made again. A program that does not know them only leaves them behind.
+absl::StatusOr<bool> Lookups::ReadEntries(const ledger::Agency& agency, uint64_t last,
+                                          const std::function<void(UntaggedBatches&)>& ask) {
+  // Each takes some tens of milliseconds.
+  constexpr uint64_t kEntriesAtOnce = 2000, kBatchesAtOnce = 10'000;
+  storage::LedgerStore& stored = *applying_->ledger();
+  absl::Status readable;
+  const auto seek = [&](const Bytes& key) {
+    auto row = stored.SeekCoverage(key);
+    readable.Update(row.status());
+    return std::move(row).value_or(std::nullopt);
+  };
+  UntaggedBatches untagged(agency.id, seek, kBatchesAtOnce);
+  uint64_t read = untagged.Position();
+  for (const uint64_t end = std::min(last, read + kEntriesAtOnce); read < end; untagged.SetPosition(++read)) {
+    ASSIGN_OR_RETURN(const ledger::Verdict verdict, stored.VerdictOf(read + 1));
+    ASSIGN_OR_RETURN(const Bytes header, stored.Header(read + 1));
+    if (verdict == ledger::Verdict::kAccepted) untagged.Take(ledger::DecodeEntry(header, {}));
   }
-  return absl::OkStatus();
+  ask(untagged);
+  RETURN_IF_ERROR(readable);
+  RETURN_IF_ERROR(stored.PutCoverage(untagged.changes()));
+  return read >= last && !untagged.is_exhausted();
 }
 
 void Lookups::ReadOn() {
+  const uint64_t applied = applying_->view()->applied_index;
   const MembershipViewPtr members = applying_->membership();
   const auto self = members->registry().FindNode(context_->self.value());
   if (!self) return;
@@ -170,16 +184,23 @@ void Lookups::ReadOn() {
           .ok();
     });
   }
+  std::vector<uint16_t> types;
+  const auto ask = [&](UntaggedBatches& untagged) { types = untagged.Types(IsEnded()); };
   // The search for rot reports an entry that cannot be read.
-  if (ReadEntries(agency).ok() && !IsBehind()) untagged_types_.Renew(untagged_->Types(IsEnded()));
+  if (!ReadEntries(agency, applied, ask).value_or(false)) return;
+  untagged_types_.Renew(std::move(types));
+  reported_ = applied;
 }
 
-// What the node has not read since its start may be untagged.
+// What the node has not read yet may be untagged.
 bool Lookups::IsIncomplete(const ledger::Agency& agency, const api::LookupQuestion& question) {
   const uint64_t applied = applying_->view()->applied_index;
   const std::lock_guard lock(reading_);
-  return !ReadEntries(agency).ok() || read_ < applied ||
-         !untagged_->FindsAll(question.record_type, question.profile, IsEnded());
+  bool finds_all = false;
+  const auto ask = [&](UntaggedBatches& untagged) {
+    finds_all = untagged.FindsAll(question.record_type, question.profile, IsEnded());
+  };
+  return !ReadEntries(agency, applied, ask).value_or(false) || !finds_all;
 }
 
 absl::Status Lookups::Failed(const absl::Status& why) {

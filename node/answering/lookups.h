@@ -6,9 +6,9 @@
 #include <absl/status/statusor.h>
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <vector>
 
 #include "api/backend.h"
@@ -39,12 +39,15 @@ class Lookups {
   bool HasAllSeeds() const { return has_all_seeds_; }
   std::vector<uint16_t> UntaggedTypes() const { return *untagged_types_.Get(); }
   // Whether ReadOn has work.
-  bool IsBehind() const { return journal_ && read_ < applying_->view()->applied_index; }
-  // Brings both some hundred entries nearer to the ledger's end. It waits for the disk.
+  bool IsBehind() const { return journal_ && reported_ < applying_->view()->applied_index; }
+  // Brings both some thousand entries nearer to the ledger's end. It waits for the disk.
   void ReadOn();
 
  private:
-  absl::Status ReadEntries(const ledger::Agency& agency) ABSL_EXCLUSIVE_LOCKS_REQUIRED(reading_);
+  // Reads on towards entry `last`, lets `ask` look, and stores what was learnt. False: its answers may not hold for `last`.
+  absl::StatusOr<bool> ReadEntries(const ledger::Agency& agency, uint64_t last,
+                                   const std::function<void(UntaggedBatches&)>& ask)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(reading_);
   UntaggedBatches::IsEnded IsEnded() const;
   // Whether the question's look-up may miss a record.
   bool IsIncomplete(const ledger::Agency& agency, const api::LookupQuestion& question);
@@ -58,9 +61,8 @@ class Lookups {
   RateLimit log_limit_;
 
   std::mutex reading_;
-  std::optional<UntaggedBatches> untagged_ ABSL_GUARDED_BY(reading_);
   std::vector<ledger::LookupKey> keys_with_seeds_ ABSL_GUARDED_BY(reading_);
-  std::atomic<uint64_t> read_{0};  // the index of the last entry that `untagged_` has seen
+  std::atomic<uint64_t> reported_{0};  // the entry for which the next two hold
   std::atomic<bool> has_all_seeds_{false};
   Live<std::vector<uint16_t>> untagged_types_;
 };

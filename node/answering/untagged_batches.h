@@ -1,11 +1,14 @@
 #pragma once
 // Knows which look-ups in an agency's records can miss a record that is there: because its batch has no tags yet, or only tags that
-// were made while the agency had no key for that look-up. It takes 16 bytes for each batch of the agency.
+// were made while the agency had no key for that look-up.
+//
+// All that it knows is in rows (docs/specification/storage.md). It holds only those that it has changed.
 
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <set>
+#include <optional>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,37 +23,46 @@ class UntaggedBatches {
  public:
   // Whether all attestations of a batch are revoked. Nobody can tag one whose vault is lost, and nobody needs to find it.
   using IsEnded = std::function<bool(uint64_t first_number, uint32_t count)>;
+  using Row = std::pair<Bytes, Bytes>;
+  // The first stored row at or after a key.
+  using Seek = std::function<std::optional<Row>(const Bytes& key)>;
 
-  explicit UntaggedBatches(std::string agency) : agency_(std::move(agency)) {}
+  // Goes on from the stored rows. It passes at most `patience` batches in search of an untagged one.
+  explicit UntaggedBatches(std::string agency, Seek stored = nullptr, size_t patience = SIZE_MAX);
 
   // With each accepted entry, in order. Its body is not needed.
   void Take(const ledger::DecodedEntry& entry);
+  // The index up to which the caller has given it the entries.
+  uint64_t Position() const;
+  void SetPosition(uint64_t index);
 
-  // Whether a look-up by this profile finds every record of this type. True if there is no such look-up.
+  // Whether a look-up by this profile is known to find every record of this type. True if there is no such look-up.
   bool FindsAll(uint16_t record_type, uint16_t profile, const IsEnded& is_ended);
-  // The record types of which some look-up does not, ascending.
+  // The record types of which some look-up is not, ascending.
   std::vector<uint16_t> Types(const IsEnded& is_ended);
+  // Whether a search may have been cut short. The next object goes on with it.
+  bool is_exhausted() const { return patience_ == 0; }
+
+  // The caller stores all of them, or none.
+  const std::map<Bytes, Bytes>& changes() const { return changes_; }
 
  private:
-  using Keys = std::set<ledger::LookupKey>;
-  struct Batch {
-    uint64_t first_number;
-    uint32_t count;
-    uint16_t record_type;
-    uint16_t tagged_with;  // a place in `key_sets_`
-  };
+  struct Batch;
 
-  // The place of that set together with the present keys.
-  uint16_t WithPresentKeys(uint16_t set);
+  std::optional<Row> RowFrom(const Bytes& key) const;
+  Bytes ValueAt(const Bytes& key) const;      // empty if there is no such row
+  uint64_t NumberAt(const Bytes& key) const;  // 0 if there is none
+  std::optional<Batch> BatchFrom(uint16_t record_type, uint64_t number) const;
+  // `is_tagged`: it has just got the tags of the present keys.
+  void Put(uint16_t record_type, Batch batch, bool is_tagged);
+  // Whether each batch of their record type has the tags of one of these keys, or needs none.
+  bool Cover(std::span<const ledger::LookupKey> keys, const IsEnded& is_ended);
 
   const std::string agency_;
-  Keys keys_;  // the present ones
-  std::vector<Keys> key_sets_ = {{}};
-  std::vector<Batch> batches_;
-  // These two hold until the keys change.
-  std::map<uint16_t, uint16_t> with_present_keys_;
-  // By record type and profile: so many of the first batches are known to have such tags, or to need none.
-  std::map<std::pair<uint16_t, uint16_t>, size_t> settled_;
+  const Seek stored_;
+  size_t patience_;
+  std::map<Bytes, Bytes> changes_;
+  std::vector<ledger::LookupKey> keys_;  // the present ones, ascending
 };
 
 }  // namespace symbolon::node

@@ -481,6 +481,23 @@ absl::StatusOr<std::optional<uint64_t>> LedgerStore::RevokedBy(uint64_t attestat
   return ParseU64Key(value);
 }
 
+absl::StatusOr<std::optional<std::pair<Bytes, Bytes>>> LedgerStore::SeekCoverage(ByteView key) const {
+  const auto it = impl_->database->Iterate(Family::kSequences);
+  it->Seek(Bytes(kCoveragePrefix).append(key));
+  RETURN_IF_ERROR(impl_->database->Convert(it->status(), "reading which batches have tags"));
+  if (!it->Valid() || !it->key().starts_with(ToSlice(kCoveragePrefix))) return std::nullopt;
+  return std::optional(
+      std::pair(Bytes(ToView(it->key()).substr(kCoveragePrefix.size())), it->value().ToString()));
+}
+
+absl::Status LedgerStore::PutCoverage(const std::map<Bytes, Bytes>& rows) {
+  if (rows.empty()) return absl::OkStatus();
+  rocksdb::WriteBatch batch;
+  for (const auto& [key, value] : rows)
+    batch.Put(impl_->database->handle(Family::kSequences), Bytes(kCoveragePrefix) + key, value);
+  return impl_->database->Write(&batch, /*sync=*/false, "storing which batches have tags");
+}
+
 absl::StatusOr<std::optional<UsedSequence>> LedgerStore::FindSequence(std::string_view issuer,
                                                                       uint32_t key_id,
                                                                       uint64_t sequence) const {

@@ -6,6 +6,7 @@
 #include <absl/status/statusor.h>
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -150,6 +151,12 @@ class LedgerStore : public ledger::AttestationSource {
                                                 size_t limit) const;
   // `match` as FindTag gave it, or any attestation with its batch. NotFound when the entry has no tags for it.
   absl::StatusOr<ProvedTags> ProveTags(const TagMatch& match) const;
+
+  // ---- coverage: rows in which the node notes which batches have which look-up tags
+  // Key and value of the first row at or after `key`.
+  absl::StatusOr<std::optional<std::pair<Bytes, Bytes>>> SeekCoverage(ByteView key) const;
+  // In one atomic write, not synced. A crash that keeps it keeps all that was applied before.
+  [[nodiscard]] absl::Status PutCoverage(const std::map<Bytes, Bytes>& rows);
 
   // ---- sequences
   absl::StatusOr<std::optional<UsedSequence>> FindSequence(std::string_view issuer, uint32_t key_id,

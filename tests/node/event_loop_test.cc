@@ -58,7 +58,7 @@ class EventLoopTest : public testing::Test {
     loop_ = std::make_unique<EventLoop>(
         EventLoop::Options{.tick = std::chrono::milliseconds(10), .silent_after_ticks = kSilentAfter},
         &runtime_, *Raft::Create(options, log_->hard_state(), log_.get()), log_.get(), &listener_,
-        [this](const Message& message) { sent_.push_back(message); });
+        [this](std::span<const Message> all) { sent_.insert(sent_.end(), all.begin(), all.end()); });
     loop_->Start();
   }
 

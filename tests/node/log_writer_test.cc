@@ -27,7 +27,10 @@ class LogWriterTest : public testing::Test {
     writer_ = std::make_unique<LogWriter>(
         &runtime_, log_.get(),
         LogWriter::Callbacks{
-            .send = [this](const consensus::Message& message) { sent_.push_back(message.term.value()); },
+            .send =
+                [this](std::span<const consensus::Message> messages) {
+                  for (const consensus::Message& message : messages) sent_.push_back(message.term.value());
+                },
             .persisted = [this](consensus::PersistToken token) { persisted_ = token.value(); },
             .failed = [this](const absl::Status&) { ++failed_; }});
   }

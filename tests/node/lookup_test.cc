@@ -166,6 +166,19 @@ TEST_F(Lookup, TheJournalSaysWhoAskedAndNothingThatAClientInvents) {
                                          "registration: budget used up", "registration: budget used up"));
 }
 
+TEST_F(Lookup, ARestartedNodeKnowsWhichBatchesLackTags) {
+  Permit(10);
+  const TestBatch batch = net_.MakeBatch(kIssuer, 1, 3), tags = net_.MakeTags(kIssuer, 2, 0, 3);
+  const auto registrar = [&] { return net_.NewClient(kIssuer, Role::kRegistrar, kIssuer); };
+  ASSERT_TRUE(registrar()->SubmitBatch(batch.signed_bytes, batch.body).ok());
+  EXPECT_TRUE(Ask(Question(People(1))).value().incomplete);
+  RestartIssuer();
+  EXPECT_TRUE(Ask(Question(People(1))).value().incomplete);
+  ASSERT_TRUE(Eventually([&] { return registrar()->SubmitTags(tags.signed_bytes, tags.body).ok(); }));
+  RestartIssuer();
+  EXPECT_FALSE(Ask(Question(People(1))).value().incomplete);
+}
+
 TEST_F(Lookup, AQuestionThatMakesNoSenseIsNotCounted) {
   Permit(5);
   const lookup::Blinded blinded = People(1);
