@@ -7,37 +7,15 @@
 #include "base/status_macros.h"
 #include "tests/bench/bulk_etcd.h"
 #include "tests/bench/bulk_symbolon.h"
-#include "tests/bench/echo.h"
 #include "tests/bench/etcd_client.h"
 #include "tests/bench/proof_size.h"
+#include "tests/bench/turns.h"
 
 namespace symbolon::bench {
 namespace {
 
 constexpr double kMiB = 1024.0 * 1024.0;
 constexpr double kMustBeKept = 64;  // commitment and tag
-
-struct EchoFigures {
-  Load load;
-  double cpu_us = 0;
-};
-
-absl::StatusOr<EchoFigures> MeasureEcho(const Options& options, const std::string& folder,
-                                        size_t request_bytes, size_t reply_bytes) {
-  ASSIGN_OR_RETURN(const auto process, EchoProcess::Start(folder, reply_bytes));
-  std::vector<std::unique_ptr<EchoClient>> connections;
-  std::vector<Client> load;
-  for (int i = 0; i < options.clients; ++i) {
-    connections.push_back(std::make_unique<EchoClient>(process->port(), process->tls(), request_bytes));
-    RETURN_IF_ERROR(connections.back()->Call());
-    load.push_back([&, i](uint64_t) { return connections[i]->Call(); });
-  }
-  EchoFigures out;
-  const double cpu = CpuSeconds(process->pid());
-  ASSIGN_OR_RETURN(out.load, RunSeconds(load, options.read_seconds));
-  out.cpu_us = (CpuSeconds(process->pid()) - cpu) / static_cast<double>(out.load.requests) * 1e6;
-  return out;
-}
 
 void AddBatches(const BulkSymbolon& ours, const BulkEtcd& etcd, Report& report) {
   report.Add({.what = "attestations in signed batches",
@@ -58,16 +36,7 @@ void AddBatches(const BulkSymbolon& ours, const BulkEtcd& etcd, Report& report) 
   report.Add("etcd transactions: processor time of all members per item", etcd.fill_cpu_us, "us");
 }
 
-void AddVerify(const BulkSymbolon& ours, const EchoFigures& echo, const BulkEtcd& etcd, Report& report) {
-  report.Add({.what = "verify, one node: number in, status and proof out",
-              .against = fmt::format("gRPC C++ mTLS echo, {} bytes in, {} out", ours.request_bytes,
-                                     ours.reply_bytes),
-              .unit = "/s",
-              .value = ours.verify.per_second(),
-              .reference = echo.load.per_second(),
-              .at_least = 0.7,
-              .aim = 0.85,
-              .note = "clients share the cores with the server"});
+void AddVerify(const BulkSymbolon& ours, const BulkEtcd& etcd, Report& report) {
   report.Add({.what = "verify, one node",
               .against = "etcd linearizable get",
               .unit = "/s",
@@ -87,8 +56,6 @@ void AddVerify(const BulkSymbolon& ours, const EchoFigures& echo, const BulkEtcd
   report.Add("verify: median", ours.verify.p50_ms, "ms");
   report.Add("verify: 99th percentile", ours.verify.p99_ms, "ms");
   report.Add("verify: processor time of the node per request", ours.verify_cpu_us, "us");
-  report.Add("echo: processor time of the server per request", echo.cpu_us, "us");
-  report.Add("echo: median", echo.load.p50_ms, "ms");
   report.Add("verify, linearizable, at a follower", ours.verify_linearizable.per_second(), "/s");
   report.Add("verify, linearizable: median", ours.verify_linearizable.p50_ms, "ms");
   report.Add("VerifyMany, four streams", ours.stream_per_second, "/s");
@@ -175,21 +142,24 @@ absl::Status AddProofSizes(const BulkSymbolon& ours, Report& report) {
   return absl::OkStatus();
 }
 
-}  // namespace
-
-absl::Status MeasureBulk(const Options& options, const std::string& folder, Report& report) {
+absl::Status MeasureBesideEtcd(const Options& options, const std::string& folder, Report& report) {
   ASSIGN_OR_RETURN(const BulkSymbolon ours, MeasureBulkSymbolon(options, folder + "/symbolon"));
-  Progress("echo");
-  ASSIGN_OR_RETURN(const EchoFigures echo,
-                   MeasureEcho(options, folder + "/echo", ours.request_bytes, ours.reply_bytes));
   ASSIGN_OR_RETURN(const BulkEtcd etcd,
                    MeasureBulkEtcd(options, folder + "/etcd", ours.bytes_per_attestation));
   AddBatches(ours, etcd, report);
-  AddVerify(ours, echo, etcd, report);
+  AddVerify(ours, etcd, report);
   AddMemory(ours, etcd, report);
   AddDisk(ours, etcd, report);
   AddAudit(ours, report);
   return AddProofSizes(ours, report);
+}
+
+}  // namespace
+
+absl::Status MeasureBulk(const Options& options, const std::string& folder, Report& report) {
+  RunPart(options, "bulk.echo", report, [&] { return MeasureBesideEcho(options, folder + "/echo", report); });
+  RunPart(options, "bulk.etcd", report, [&] { return MeasureBesideEtcd(options, folder + "/etcd", report); });
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::bench

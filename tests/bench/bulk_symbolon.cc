@@ -9,8 +9,10 @@
 #include "ledger/entries/batch_limits.h"
 #include "proto/verification.pb.h"
 #include "provision/process.h"
+#include "tests/bench/echo.h"
 #include "tests/bench/symbolon_network.h"
 #include "tests/bench/test_batches.h"
+#include "tests/bench/turns.h"
 
 namespace symbolon::bench {
 namespace {
@@ -138,17 +140,23 @@ class WebReaders {
   std::vector<pid_t> pids_;
 };
 
-// At one node that does not lead: any node can answer.
-absl::Status Read(const Options& options, SymbolonNetwork& network, BulkSymbolon& out) {
+// To one node that does not lead: any node can answer. Returns its agency.
+absl::StatusOr<std::string> ConnectVerifiers(const Options& options, SymbolonNetwork& network,
+                                             Connections& connections, BulkSymbolon& out) {
   ASSIGN_OR_RETURN(const std::string leader, network.Leader());
   const std::string& agency = network.agencies()[network.agencies()[0] == leader ? 1 : 0];
-  ASSIGN_OR_RETURN(const pid_t pid, network.Pid(agency));
-  Connections connections;
   for (int i = 0; i < options.clients; ++i) {
     ASSIGN_OR_RETURN(auto client, network.Connect(agency, "verifier"));
     RETURN_IF_ERROR(LookAtOneReply(*client, out));  // connects
     connections.push_back(std::move(client));
   }
+  return agency;
+}
+
+absl::Status Read(const Options& options, SymbolonNetwork& network, BulkSymbolon& out) {
+  Connections connections;
+  ASSIGN_OR_RETURN(const std::string agency, ConnectVerifiers(options, network, connections, out));
+  ASSIGN_OR_RETURN(const pid_t pid, network.Pid(agency));
   ASSIGN_OR_RETURN(
       out.verify, RunVerify(connections, {}, options.read_seconds, out.attestations, pid, out.verify_cpu_us));
   {
@@ -184,6 +192,43 @@ absl::StatusOr<BulkSymbolon> MeasureBulkSymbolon(const Options& options, const s
   out.disk_bytes_per_attestation =
       disk / static_cast<double>(network->agencies().size()) / static_cast<double>(out.attestations);
   return out;
+}
+
+absl::Status MeasureBesideEcho(const Options& options, const std::string& folder, Report& report) {
+  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::StartRecommended(folder, options.clients));
+  BulkSymbolon ours;
+  RETURN_IF_ERROR(Fill(options, *network, ours));
+  Connections connections;
+  ASSIGN_OR_RETURN(const std::string agency, ConnectVerifiers(options, *network, connections, ours));
+  ASSIGN_OR_RETURN(const pid_t node, network->Pid(agency));
+  ASSIGN_OR_RETURN(const auto echo, EchoProcess::Start(folder + "/echo", ours.reply_bytes));
+  std::vector<Client> callers;
+  for (int i = 0; i < options.clients; ++i) {
+    const auto client = std::make_shared<EchoClient>(echo->port(), echo->tls(), ours.request_bytes);
+    RETURN_IF_ERROR(client->Call());
+    callers.emplace_back([client](uint64_t) { return client->Call(); });
+  }
+  const std::string against =
+      fmt::format("gRPC C++ mTLS echo, {} bytes in, {} out", ours.request_bytes, ours.reply_bytes);
+  const Row rate{.what = "verify, one node: number in, status and proof out",
+                 .against = against,
+                 .unit = "/s",
+                 .at_least = 0.8,
+                 .aim = 0.85};
+  const Row wait{.what = "verify, one node: median",
+                 .against = against,
+                 .unit = "ms",
+                 .lower_is_better = true,
+                 .at_least = 1.25,
+                 .aim = 1.2};
+  Compare(options.turns, {rate, wait}, report, [&](Side side, uint64_t) -> absl::StatusOr<Figures> {
+    double cpu_us = 0;
+    ASSIGN_OR_RETURN(const Load load, side == kReference ? RunSeconds(callers, options.turn_seconds)
+                                                         : RunVerify(connections, {}, options.turn_seconds,
+                                                                     ours.attestations, node, cpu_us));
+    return Figures{load.per_second(), load.p50_ms};
+  });
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::bench

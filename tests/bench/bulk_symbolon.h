@@ -10,6 +10,7 @@
 #include "tests/bench/load.h"
 #include "tests/bench/options.h"
 #include "tests/bench/process_stats.h"
+#include "tests/bench/table.h"
 
 namespace symbolon::bench {
 
@@ -39,5 +40,8 @@ struct BulkSymbolon {
 };
 
 absl::StatusOr<BulkSymbolon> MeasureBulkSymbolon(const Options& options, const std::string& folder);
+
+// Fills such a ledger. Then a follower and the gRPC echo answer by turns.
+absl::Status MeasureBesideEcho(const Options& options, const std::string& folder, Report& report);
 
 }  // namespace symbolon::bench

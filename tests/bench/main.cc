@@ -5,11 +5,11 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <span>
 #include <string_view>
 
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "tests/bench/aged.h"
 #include "tests/bench/audit_export.h"
 #include "tests/bench/borders.h"
 #include "tests/bench/bulk.h"
@@ -80,30 +80,27 @@ absl::Status Run(const Options& options) {
       {"service", &MeasureService},   {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
       {"lines", &MeasureLines},       {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
       {"locks", &MeasureLocks},       {"borders", &MeasureBorders},     {"national", &MeasureNational},
-      {"tagging", &MeasureTagging},   {"wallets", &MeasureWallets},     {"people", &MeasurePeople}};
-  absl::Status first;
+      {"tagging", &MeasureTagging},   {"wallets", &MeasureWallets},     {"people", &MeasurePeople},
+      {"aged", &MeasureAged}};
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;
     const OthersWatch others;
-    const auto said = [&] { return report.rows.size() + report.details.size() + report.setup.size(); };
+    const auto said = [&] {
+      return report.rows.size() + report.details.size() + report.setup.size() + report.failures.size();
+    };
     const size_t before = said();
-    const size_t rows_before = report.rows.size();
     absl::Status status = measure(options, folder.path() + "/" + name, report);
     if (status.ok() && said() == before) status = absl::InternalError("it has given no figures");
-    status = Annotate(status, name);
-    for (const Row& row : std::span(report.rows).subspan(rows_before))
-      Progress(fmt::format("{}: {:.6g} against {:.6g} {}", row.what, row.value, row.reference, row.unit));
+    report.NoteIfFailed(name, status);
     report.Add(fmt::format("{}: share of the processors that other programs took", name),
                100 * others.Share(), "%");
-    if (!status.ok()) report.setup.emplace_back("not measured", std::string(status.message()));
-    if (first.ok()) first = status;
   }
-  if (first.ok() && report.details.empty()) return absl::InvalidArgumentError("--only names no group");
+  if (report.details.empty()) return absl::InvalidArgumentError("--only names no group");
   fmt::print("{}", report.Text());
   if (!options.json_file.empty()) {
     RETURN_IF_ERROR(files::WriteFileAtomically(options.json_file, report.ToJson().dump(2) + "\n"));
   }
-  return first;
+  return report.failures.empty() ? absl::OkStatus() : absl::InternalError(report.failures.front());
 }
 
 int Main(int argc, char** argv) {

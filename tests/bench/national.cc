@@ -1,7 +1,5 @@
 #include "tests/bench/national.h"
 
-#include <absl/cleanup/cleanup.h>
-#include <absl/strings/ascii.h>
 #include <fmt/format.h>
 
 #include <array>
@@ -13,85 +11,139 @@
 #include "office/vault/vault.h"
 #include "tests/bench/load.h"
 #include "tests/bench/office.h"
+#include "tests/bench/office_table.h"
+#include "tests/bench/postgres_server.h"
 #include "tests/bench/program.h"
 #include "tests/bench/served.h"
 #include "tests/bench/symbolon_network.h"
+#include "tests/bench/turns.h"
 
 namespace symbolon::bench {
 namespace {
 
 constexpr int kCallers = 32, kSearchTurns = 9;
 
-absl::StatusOr<std::string> PostgresScript(const Path& folder, std::vector<std::string> words) {
-  words.insert(words.begin(), SYMBOLON_POSTGRES_SCRIPT);
-  RETURN_IF_ERROR(RunToItsEnd(words, folder / "postgres.log"));
-  ASSIGN_OR_RETURN(const Bytes said, files::ReadWholeFile(folder / "postgres.log", 1 << 20));
-  return std::string(absl::StripAsciiWhitespace(said));
+absl::StatusOr<std::unique_ptr<Served>> ServeAnOffice(const Path& profile, const std::string& programs = "") {
+  RETURN_IF_ERROR(AddOffices(profile, 1, programs));
+  ASSIGN_OR_RETURN(
+      const Finished made,
+      RunSymbolon(profile, {"clerk", "token", "hospital", "--office=1", "--may=verify,publish,print"},
+                  programs));
+  auto served = std::make_unique<Served>(made.reply.value("token", ""));
+  ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
+  RETURN_IF_ERROR(served->Start(profile, "--keep-years=100", program));
+  return served;
 }
 
-absl::Status MoveToPostgres(const Path& folder, const std::string& server, const std::string& agency) {
-  ASSIGN_OR_RETURN(const std::string url, PostgresScript(folder, {"database", server, agency}));
-  ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
-  return RunToItsEnd({program, "records", "migrate", "--to", url, "--yes", "--profile",
-                      cli::Profile(folder, agency, "registrar")},
-                     folder / "migrate.log");
-}
-
-struct Registrations {
-  Load alone, together;
-  double peak_mib = 0;
-};
-
-// Each call gets the code of its certificate. One that is refused ends the benchmark.
-absl::StatusOr<Registrations> RegisterSingly(const Options& options, const Path& profile,
-                                             const Path& released = {}) {
-  Served served;
-  RETURN_IF_ERROR(served.Start(profile, "--keep-years=100", released));
+// Each call gets the code of its certificate. One that is refused is an error.
+absl::StatusOr<Load> RegisterSingly(Served& served, int callers, double seconds) {
   static std::atomic<uint64_t> count = 0;
   const Client caller = [&served](uint64_t) {
     const uint64_t number = ++count;
+    const auto birth = DrawBirth(number);
     service::v1::PublishRequest request;
+    request.set_idempotency_key(fmt::format("registration-{}", number));
     request.mutable_certificate()->set_without_pdf(true);
     request.mutable_record()->set_type("birth");
-    request.mutable_record()->mutable_attributes()->insert(
-        {{"registration_number", fmt::format("88{:010}", number)},
-         {"registration_date", "2024-03-01"},
-         {"family_name", "Jaidee"},
-         {"given_name", fmt::format("Mali{:c}{:c}", 'a' + number % 23, 'a' + number / 23 % 19)},
-         {"sex", "F"},
-         {"birth_date", fmt::format("{}-{:02}-{:02}", 1950 + number % 73, 1 + number % 11, 1 + number % 28)},
-         {"birth_country", "THA"}});
+    request.mutable_record()->mutable_attributes()->insert(birth.begin(), birth.end());
     service::v1::RecordReply reply;
     RETURN_IF_ERROR(served.Call("/symbolon.service.v1.Registrar/Publish", request, reply));
     return reply.code().empty() ? absl::InternalError("a registration has no code") : absl::OkStatus();
   };
-  Registrations done;
   RETURN_IF_ERROR(caller(0));
-  ASSIGN_OR_RETURN(done.alone, RunSeconds({caller}, options.read_seconds));
-  if (!released.empty()) return done;  // it refuses many callers
-  ASSIGN_OR_RETURN(done.together, RunSeconds(std::vector<Client>(kCallers, caller), options.read_seconds));
-  done.peak_mib = static_cast<double>(MemoryOf(served.pid()).peak) / (1 << 20);
-  return done;
+  return RunSeconds(std::vector<Client>(callers, caller), seconds);
 }
 
-void AddRegistrations(const char* where, const Registrations& now, const Load& released, Report& report) {
-  report.Add({.what = fmt::format("single registrations from {} callers, {}", kCallers, where),
-              .against = "one caller of 0.2.0",
-              .unit = "/s",
-              .value = now.together.per_second(),
-              .reference = released.per_second(),
-              .at_least = 20,
-              .aim = 70,
-              .note = "through the service, each with its code; none is refused"});
-  report.Add({.what = fmt::format("one registration with its code, {}", where),
-              .against = "0.2.0",
-              .unit = "ms",
-              .value = now.alone.p50_ms,
-              .reference = released.p50_ms,
-              .lower_is_better = true,
-              .at_least = 1.0 / 3,
-              .aim = 0.2,
-              .note = "median of a lone caller"});
+struct RegistrationMarks {
+  std::string where, against;
+  double rate = 1, wait = 1;
+  int callers_of_reference = kCallers;
+};
+
+void CompareRegistrations(const Options& options, const std::array<Served*, 2>& services,
+                          const RegistrationMarks& marks, Report& report) {
+  const Row rate{.what = fmt::format("single registrations from {} callers, {}", kCallers, marks.where),
+                 .against = marks.against,
+                 .unit = "/s",
+                 .at_least = marks.rate,
+                 .aim = marks.rate};
+  const Row wait{.what = "one registration of a lone caller, " + marks.where,
+                 .against = marks.against,
+                 .unit = "ms",
+                 .lower_is_better = true,
+                 .at_least = marks.wait,
+                 .aim = marks.wait};
+  Compare(options.turns, {rate, wait}, report, [&](Side side, uint64_t) -> absl::StatusOr<Figures> {
+    const int callers = side == kMeasured ? kCallers : marks.callers_of_reference;
+    ASSIGN_OR_RETURN(const Load together, RegisterSingly(*services[side], callers, options.turn_seconds));
+    ASSIGN_OR_RETURN(const Load alone, RegisterSingly(*services[side], 1, options.turn_seconds / 4.0));
+    return Figures{together.per_second(), alone.p50_ms};
+  });
+}
+
+// Both sides have a follower as their node, because the leader's agency would have an advantage.
+absl::StatusOr<std::array<std::string, 2>> TwoFollowers(const SymbolonNetwork& network) {
+  ASSIGN_OR_RETURN(const std::string leader, network.Leader());
+  std::vector<std::string> others = network.agencies();
+  std::erase(others, leader);
+  return std::array{others[0], others[1]};
+}
+
+absl::Status MeasureBesideSqlite(const Options& options, const std::string& folder, Report& report) {
+  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
+  ASSIGN_OR_RETURN(const auto server, PostgresServer::Start(folder));
+  ASSIGN_OR_RETURN(const auto agencies, TwoFollowers(*network));
+  const auto profile = [&](Side side) { return cli::Profile(folder, agencies[side], "registrar"); };
+  RETURN_IF_ERROR(server->MoveIn(profile(kMeasured), "vault"));
+  const uint64_t rows = options.rows / options.turns;
+  const Row row{.what = fmt::format("tables of {} rows into PostgreSQL", rows),
+                .against = "into SQLite",
+                .unit = "/s",
+                .at_least = 0.5,
+                .aim = 1};
+  Compare(options.turns, {row}, report, [&](Side side, uint64_t turn) -> absl::StatusOr<Figures> {
+    ASSIGN_OR_RETURN(const Publication done,
+                     PublishBirths(*network, agencies[side], turn * rows, rows, rows));
+    return Figures{done.rows_per_second};
+  });
+  RETURN_IF_ERROR(server->Settle("vault"));
+  ASSIGN_OR_RETURN(const auto postgres, ServeAnOffice(profile(kMeasured)));
+  ASSIGN_OR_RETURN(const auto sqlite, ServeAnOffice(profile(kReference)));
+  CompareRegistrations(options, {postgres.get(), sqlite.get()}, {"PostgreSQL", "SQLite", 0.9, 1.5}, report);
+  return absl::OkStatus();
+}
+
+absl::Status MeasureDistantDatabase(const Options& options, const std::string& folder, Report& report) {
+  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
+  ASSIGN_OR_RETURN(const auto server, PostgresServer::Start(folder, std::chrono::milliseconds(2)));
+  ASSIGN_OR_RETURN(const auto agencies, TwoFollowers(*network));
+  std::array<std::unique_ptr<Served>, 2> services;
+  for (const Side side : {kMeasured, kReference}) {
+    const std::string programs = side == kReference ? options.before : "";
+    const Path profile = cli::Profile(folder, agencies[side], "registrar");
+    RETURN_IF_ERROR(server->MoveIn(profile, agencies[side], programs));
+    ASSIGN_OR_RETURN(services[side], ServeAnOffice(profile, programs));
+  }
+  CompareRegistrations(options, {services[kMeasured].get(), services[kReference].get()},
+                       {"2 ms from PostgreSQL", "the programs of --before", 10, 0.25}, report);
+  return absl::OkStatus();
+}
+
+// That release has no offices, and refuses many callers.
+absl::Status MeasureBesideRelease(const Options& options, const std::string& folder, Report& report) {
+  if (options.released_0_2.empty()) {
+    report.setup.emplace_back("not compared", "registrations: --released-0.2 names no folder");
+    return absl::OkStatus();
+  }
+  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
+  ASSIGN_OR_RETURN(const auto agencies, TwoFollowers(*network));
+  const auto profile = [&](Side side) { return cli::Profile(folder, agencies[side], "registrar"); };
+  Served now, released;
+  RETURN_IF_ERROR(now.Start(profile(kMeasured), "--keep-years=100"));
+  RETURN_IF_ERROR(
+      released.Start(profile(kReference), "--keep-years=100", Path(options.released_0_2) / "symbolon"));
+  CompareRegistrations(options, {&now, &released}, {"SQLite", "one caller of 0.2.0", 20, 1.0 / 3, 1}, report);
+  return absl::OkStatus();
 }
 
 // Searches a second, for records drawn from the first `rows`. Each opens what it finds.
@@ -149,73 +201,54 @@ absl::Status MeasureSearches(const std::array<Path, 2>& profiles, const std::arr
   return absl::OkStatus();
 }
 
-}  // namespace
-
-absl::Status MeasureNational(const Options& options, const std::string& folder, Report& report) {
+absl::Status MeasureTenfold(const Options& options, const std::string& folder, Report& report) {
   const uint64_t rows = options.rows;
   ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
-  const std::string &on_file = network->agencies()[0], &small = network->agencies()[1],
-                    &large = network->agencies()[2];
+  ASSIGN_OR_RETURN(const auto server, PostgresServer::Start(folder));
+  const std::string &small = network->agencies()[0], &large = network->agencies()[1];
   const auto profile = [&](const std::string& agency) { return cli::Profile(folder, agency, "registrar"); };
-  ASSIGN_OR_RETURN(const std::string server,
-                   PostgresScript(folder, {"start", "shared_buffers=8GB", "max_wal_size=8GB"}));
-  const absl::Cleanup stop = [&] { PostgresScript(folder, {"stop", server}).IgnoreError(); };
-
-  Registrations released;
-  if (!options.released_0_2.empty()) {
-    ASSIGN_OR_RETURN(released,
-                     RegisterSingly(options, profile(large), Path(options.released_0_2) / "symbolon"));
-  }
-  for (const std::string& agency : {small, large}) RETURN_IF_ERROR(MoveToPostgres(folder, server, agency));
-  Progress(fmt::format("{} rows into SQLite, and into PostgreSQL", rows));
-  ASSIGN_OR_RETURN(const Publication sqlite, PublishBirths(*network, on_file, 0, rows, rows));
-  ASSIGN_OR_RETURN(const Publication postgres, PublishBirths(*network, small, 0, rows, rows));
-  report.Add({.what = fmt::format("{} rows into PostgreSQL", rows),
-              .against = "into SQLite",
-              .unit = "/s",
-              .value = postgres.rows_per_second,
-              .reference = sqlite.rows_per_second,
-              .at_least = 0.5,
-              .aim = 1,
-              .note = "`symbolon publish`; the server shares the machine, and has no standby"});
-  // Otherwise the server does that beside the registrations.
-  for (const char* const sql : {"VACUUM ANALYZE", "CHECKPOINT"})
-    RETURN_IF_ERROR(PostgresScript(folder, {"sql", server, small, sql}).status());
-  ASSIGN_OR_RETURN(const Registrations in_file, RegisterSingly(options, profile(on_file)));
-  ASSIGN_OR_RETURN(const Registrations in_small, RegisterSingly(options, profile(small)));
-  if (options.released_0_2.empty()) {
-    report.setup.emplace_back("not compared", "registrations: --released-0.2 names no folder");
-  } else {
-    AddRegistrations("SQLite", in_file, released.alone, report);
-    AddRegistrations("PostgreSQL", in_small, released.alone, report);
-  }
-
-  Progress("ten times as many rows");
+  for (const std::string& agency : {small, large}) RETURN_IF_ERROR(server->MoveIn(profile(agency), agency));
+  RETURN_IF_ERROR(PublishBirths(*network, small, 0, rows, rows).status());
   ASSIGN_OR_RETURN(const Publication tenfold, PublishBirths(*network, large, 0, 10 * rows, 10 * rows));
   // COPY leaves its pages out of the server's cache. Otherwise the disk would be measured, and only for the larger vault.
   for (const std::string& agency : {large, small}) {
     RETURN_IF_ERROR(
-        PostgresScript(folder,
-                       {"sql", server, agency,
-                        "CREATE EXTENSION pg_prewarm; SELECT sum(pg_prewarm(oid)) FROM pg_class WHERE "
-                        "relnamespace = 'public'::regnamespace AND relkind IN ('r', 'i')"})
-            .status());
+        server->Sql(agency,
+                    "CREATE EXTENSION pg_prewarm; SELECT sum(pg_prewarm(oid)) FROM pg_class WHERE "
+                    "relnamespace = 'public'::regnamespace AND relkind IN ('r', 'i')"));
   }
   RETURN_IF_ERROR(MeasureSearches({profile(small), profile(large)}, {rows, 10 * rows}, report));
-  ASSIGN_OR_RETURN(const Registrations in_large, RegisterSingly(options, profile(large)));
+  ASSIGN_OR_RETURN(const auto in_large, ServeAnOffice(profile(large)));
+  ASSIGN_OR_RETURN(const auto in_small, ServeAnOffice(profile(small)));
+  CompareRegistrations(options, {in_large.get(), in_small.get()},
+                       {"ten times as many records", fmt::format("with {}", rows), 0.7, 1.3}, report);
   report.Add({.what = "memory of the service, with ten times as many records",
               .against = fmt::format("with {}", rows),
               .unit = "MiB",
-              .value = in_large.peak_mib,
-              .reference = in_small.peak_mib,
+              .value = static_cast<double>(MemoryOf(in_large->pid()).peak) / (1 << 20),
+              .reference = static_cast<double>(MemoryOf(in_small->pid()).peak) / (1 << 20),
               .lower_is_better = true,
               .at_least = 1.2,
               .aim = 1,
               .note = "the peak of the process, after the registrations"});
   report.Add("national: rows of the tenfold table", tenfold.rows_per_second, "/s");
-  report.Add("national: registrations into the tenfold vault", in_large.together.per_second(), "/s");
   report.Add("national: database for each record",
-             static_cast<double>(DiskBytes(server + "/data/base")) / static_cast<double>(11 * rows), "bytes");
+             static_cast<double>(DiskBytes(server->folder() + "/data/base")) / static_cast<double>(11 * rows),
+             "bytes");
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::Status MeasureNational(const Options& options, const std::string& folder, Report& report) {
+  RunPart(options, "national.registrations", report,
+          [&] { return MeasureBesideSqlite(options, folder + "/registrations", report); });
+  RunPart(options, "national.distant", report,
+          [&] { return MeasureDistantDatabase(options, folder + "/distant", report); });
+  RunPart(options, "national.released", report,
+          [&] { return MeasureBesideRelease(options, folder + "/released", report); });
+  RunPart(options, "national.tenfold", report,
+          [&] { return MeasureTenfold(options, folder + "/tenfold", report); });
   return absl::OkStatus();
 }
 

@@ -30,6 +30,18 @@ std::string DrawName(std::mt19937_64& random, double names) {
   return name;
 }
 
+std::map<std::string, std::string> DrawBirth(uint64_t number) {
+  std::mt19937_64 random(number);
+  const uint64_t year = 1940 + random() % 84, month = 1 + random() % 12, day = 1 + random() % 28;
+  return {{"registration_number", fmt::format("88{:010}", number)},
+          {"registration_date", "2024-03-01"},
+          {"family_name", DrawName(random, kFamilyNames)},
+          {"given_name", DrawName(random, kGivenNames)},
+          {"sex", random() % 2 == 0 ? "F" : "M"},
+          {"birth_date", fmt::format("{}-{:02}-{:02}", year, month, day)},
+          {"birth_country", "THA"}};
+}
+
 const char kBirthsMapping[] = R"(version = 1
 record_type = "birth"
 keep_years = 100

@@ -23,6 +23,8 @@ void MakeQuick(Options& options) {
   options.single_requests = 1600;
   options.attestations = uint64_t{1} << 17;
   options.read_seconds = 2;
+  options.turns = 3;
+  options.age = 20'000;
   options.failovers = 2;
   options.sustained_seconds = 10;
   options.grow_to = 3'000'000;
@@ -32,6 +34,9 @@ void MakeQuick(Options& options) {
 
 void MakeTiny(Options& options) {
   options.tiny = true;
+  options.turns = 1;
+  options.turn_seconds = 1;
+  options.age = 1000;
   options.clients = 3;
   options.single_requests = 120;
   options.attestations = 4096;
@@ -51,15 +56,22 @@ const char kUsage[] =
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
     "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N] "
     "[--released DIR]\n"
-    "                      [--released-0.2 DIR] [--before DIR]\n"
+    "                      [--released-0.2 DIR] [--before DIR] [--turns N] [--turn-seconds N]\n"
+    "                      [--age N] [--own-percent N] [--aged DIR] [--aged-vault sqlite|postgres]\n"
     "  Measures nodes of this project, members of etcd and a gRPC echo, one after the other.\n"
     "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
-    "  service, audit, lines, growth, locks, borders, national, tagging, wallets, people (all by default),\n"
-    "  mirrors and desk.\n";
+    "  service, audit, lines, growth, locks, borders, national, tagging, wallets, people, aged\n"
+    "  (all by default), mirrors and desk. --only also takes these parts of a group:\n"
+    "  aged.{make,restart,pages,upkeep,audit,operations,starts}, bulk.{echo,etcd}, "
+    "tagging.{background,tags},\n"
+    "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds}.\n";
 
 bool Options::Wants(const std::string& group) const {
   if (only.empty()) return group != "mirrors" && group != "desk";
-  return ("," + only + ",").find("," + group + ",") != std::string::npos;
+  const auto has = [&](const std::string& text) {
+    return ("," + only + ",").find("," + text) != std::string::npos;
+  };
+  return has(group + ",") || has(group + ".") || has(group.substr(0, group.find('.')) + ",");
 }
 
 absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
@@ -109,6 +121,20 @@ absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
       options.released_0_2 = value;
     } else if (name == "--before") {
       options.before = value;
+    } else if (name == "--turns") {
+      ASSIGN_OR_RETURN(options.turns, Number(name, value, 1, 100));
+    } else if (name == "--turn-seconds") {
+      ASSIGN_OR_RETURN(options.turn_seconds, Number(name, value, 1, 600));
+    } else if (name == "--age") {
+      ASSIGN_OR_RETURN(options.age, Number(name, value, 1000, 100'000'000));
+    } else if (name == "--own-percent") {
+      ASSIGN_OR_RETURN(options.own_percent, Number(name, value, 1, 100));
+    } else if (name == "--aged") {
+      options.aged = value;
+    } else if (name == "--aged-vault") {
+      if (value != "sqlite" && value != "postgres")
+        return absl::InvalidArgumentError("--aged-vault must be sqlite or postgres");
+      options.aged_on_postgres = value == "postgres";
     } else {
       return absl::InvalidArgumentError(fmt::format("{} is unknown", name));
     }

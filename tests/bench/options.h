@@ -23,10 +23,17 @@ struct Options {
   int borders_seconds = 600;      // of batches over slow links
   std::string released;           // a folder with the programs of the release d1e6dca; empty: none
   std::string released_0_2;       // the same of d1613575
-  std::string before;  // one with the programs that `locks` and `people` compare with; empty: these
-  bool tiny = false;   // only show that each stage works: a stage shrinks its own constants too
+  std::string
+      before;  // one with the programs that `locks`, `people` and `national` compare with; empty: these
+  uint64_t turns = 5;         // of each side of a comparison
+  uint64_t turn_seconds = 2;  // of a turn that is a load
+  uint64_t age = 200'000;     // ledger entries of the older state
+  uint64_t own_percent = 25;  // of those entries; the rest are another agency's
+  std::string aged;           // a folder that keeps the aged states between runs; empty: none
+  bool aged_on_postgres = false;
+  bool tiny = false;  // only show that each stage works: a stage shrinks its own constants too
 
-  // Whether a group of rows is wanted. kUsage lists them.
+  // Whether a group of rows, or a part such as "aged.audit", is wanted. kUsage lists them.
   bool Wants(const std::string& group) const;
 };
 

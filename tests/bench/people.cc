@@ -12,7 +12,9 @@
 #include "provision/process.h"
 #include "tests/bench/load.h"
 #include "tests/bench/office_table.h"
+#include "tests/bench/program.h"
 #include "tests/bench/symbolon_network.h"
+#include "tests/bench/turns.h"
 
 namespace symbolon::bench {
 namespace {
@@ -135,19 +137,36 @@ absl::StatusOr<uint64_t> PublishPopulation(PeopleOffice& office, uint64_t people
                         "--skip-bad");
 }
 
-absl::Status MeasureHolds(PeopleOffice office, PeopleOffice before, uint64_t people, Report& report) {
-  const uint64_t ended = people / 100;
+absl::StatusOr<std::unique_ptr<SymbolonNetwork>> StartPeopleNetwork(const Path& folder) {
+  return SymbolonNetwork::Start(folder, 1, {"BGD-ORG", "PHL-PSA", "THA-DOPA", "VNM-XNC"},
+                                R"(birth", "death)");
+}
+
+absl::Status MeasurePopulation(const Options& options, const std::string& folder, Report& report) {
+  const uint64_t people = options.rows, ended = people / 100;
+  const Row row{.what = fmt::format("{} rows published into a vault with ended records", people),
+                .against = "the programs of --before",
+                .unit = "/s",
+                .at_least = 1,
+                .aim = 1.2};
+  Compare(options.turns, {row}, report, [&](Side side, uint64_t) -> absl::StatusOr<Figures> {
+    ASSIGN_OR_RETURN(const auto network, StartPeopleNetwork(folder));
+    ASSIGN_OR_RETURN(const Path program, SymbolonIn(side == kReference ? options.before : ""));
+    ASSIGN_OR_RETURN(const std::string leader, network->Leader());  // so that neither side is forwarded
+    PeopleOffice office{program, folder, leader};
+    RETURN_IF_ERROR(PublishPopulation(office, people, ended).status());
+    return Figures{static_cast<double>(people - ended) / office.seconds};
+  });
+  return absl::OkStatus();
+}
+
+absl::Status MeasureHolds(const Options& options, const std::string& folder, Report& report) {
+  ASSIGN_OR_RETURN(const auto network, StartPeopleNetwork(folder));
+  ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
+  PeopleOffice office{program, folder, network->agencies()[0]};
+  const uint64_t people = options.rows, ended = people / 100;
   const auto others = static_cast<double>(people - ended);
-  RETURN_IF_ERROR(PublishPopulation(before, people, ended).status());
   ASSIGN_OR_RETURN(const uint64_t needless, PublishPopulation(office, people, ended));
-  report.Add({.what = "rows published into a vault with ended records",
-              .against = "the programs of --before",
-              .unit = "/s",
-              .value = others / office.seconds,
-              .reference = others / before.seconds,
-              .at_least = 0.85,
-              .aim = 1,
-              .note = ""});
   report.Add({.what = "people who wait needlessly",
               .against = "one in 10,000",
               .unit = "rows",
@@ -166,12 +185,8 @@ absl::Status MeasureHolds(PeopleOffice office, PeopleOffice before, uint64_t peo
       fmt::format("of {} ended records, {} returns and {} twins wait", ended, returns, twins));
 }
 
-}  // namespace
-
-absl::Status MeasurePeople(const Options& options, const std::string& folder, Report& report) {
-  ASSIGN_OR_RETURN(
-      const auto network,
-      SymbolonNetwork::Start(folder, 1, {"BGD-ORG", "PHL-PSA", "THA-DOPA", "VNM-XNC"}, R"(birth", "death)"));
+absl::Status MeasureDeaths(const Options& options, const std::string& folder, Report& report) {
+  ASSIGN_OR_RETURN(const auto network, StartPeopleNetwork(folder));
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   const auto office = [&](size_t i) {
     return PeopleOffice{program, network->folder(), network->agencies()[i]};
@@ -189,10 +204,18 @@ absl::Status MeasurePeople(const Options& options, const std::string& folder, Re
               .at_least = 2,
               .aim = 1.2,
               .note = "`notices list --again` for 100 deaths, none of which is missed"});
-  Progress(fmt::format("{} people, twice", options.rows));
-  PeopleOffice before = office(3);
-  if (!options.before.empty()) before.program = Path(options.before) / "symbolon";
-  return MeasureHolds(office(2), before, options.rows, report);
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::Status MeasurePeople(const Options& options, const std::string& folder, Report& report) {
+  RunPart(options, "people.publishing", report,
+          [&] { return MeasurePopulation(options, folder + "/publishing", report); });
+  RunPart(options, "people.deaths", report,
+          [&] { return MeasureDeaths(options, folder + "/deaths", report); });
+  RunPart(options, "people.holds", report, [&] { return MeasureHolds(options, folder + "/holds", report); });
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::bench

@@ -28,6 +28,8 @@ inline constexpr char kServedToken[] = "that-of-the-benchmark";
 // A running `symbolon serve`, and a connection to it.
 class Served {
  public:
+  // Calls go with this token of `symbolon clerk token`, or else with that of a token file.
+  explicit Served(std::string token = kServedToken) : token_(std::move(token)) {}
   ~Served() {
     if (pid_ <= 0) return;
     kill(pid_, SIGKILL);
@@ -43,9 +45,11 @@ class Served {
                       address = fmt::format("127.0.0.1:{}", ports.at(0));
     http_ = fmt::format("127.0.0.1:{}", ports.at(1));
     RETURN_IF_ERROR(files::WriteFileAtomically(tokens, kServedToken));
-    ASSIGN_OR_RETURN(pid_, cli::SpawnDetached({program, "serve", "--profile", profile, "--token-file", tokens,
-                                               "--grpc", address, "--http", http_, "--rate=100000", option},
-                                              profile.string() + ".log"));
+    ASSIGN_OR_RETURN(pid_,
+                     cli::SpawnDetached({program, "serve", "--profile", profile,
+                                         token_ == kServedToken ? "--token-file=" + tokens : "--named-tokens",
+                                         "--grpc", address, "--http", http_, "--rate=100000", option},
+                                        profile.string() + ".log"));
     channel_ = grpc::CreateChannel(address, grpc::InsecureChannelCredentials());
     for (service::v1::State state; !state.has_snapshot_as_of();
          std::this_thread::sleep_for(std::chrono::milliseconds(50)))
@@ -69,7 +73,7 @@ class Served {
   // On a new connection, as a script would.
   absl::Status VerifyByHttp(const std::string& code) const {
     ASSIGN_OR_RETURN(const http::Answer answer,
-                     http::Ask({"http://" + http_ + "/v1/verify", fmt::format("Bearer {}", kServedToken),
+                     http::Ask({"http://" + http_ + "/v1/verify", fmt::format("Bearer {}", token_),
                                 "application/json", Json{{"code", code}}.dump()}));
     return answer.body.starts_with("{\"verified\":true") ? absl::OkStatus()
                                                          : absl::InternalError(answer.body);
@@ -101,12 +105,13 @@ class Served {
   }
 
  private:
-  static void Prepare(grpc::ClientContext& context) {
+  void Prepare(grpc::ClientContext& context) const {
     context.set_deadline(std::chrono::system_clock::now() + std::chrono::minutes(2));
     context.set_wait_for_ready(true);
-    context.AddMetadata("authorization", fmt::format("Bearer {}", kServedToken));
+    context.AddMetadata("authorization", fmt::format("Bearer {}", token_));
   }
 
+  std::string token_;
   pid_t pid_ = 0;
   std::string http_;
   std::shared_ptr<grpc::Channel> channel_;

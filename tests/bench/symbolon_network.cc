@@ -9,11 +9,13 @@
 
 #include "base/status_macros.h"
 #include "client/connect.h"
+#include "client/governance/founder.h"
 #include "client/governance/proposal_file.h"
 #include "client/governance/submit.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/init.h"
+#include "provision/node_folder.h"
 #include "provision/plan.h"
 #include "provision/process.h"
 #include "provision/up.h"
@@ -65,6 +67,17 @@ absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::StartRecommend
   return network;
 }
 
+absl::StatusOr<std::unique_ptr<SymbolonNetwork>> SymbolonNetwork::StartWithGuest(const Path& folder,
+                                                                                 int issuers,
+                                                                                 const std::string& voter,
+                                                                                 const std::string& guest) {
+  std::unique_ptr<SymbolonNetwork> network(new SymbolonNetwork(folder));
+  network->guest_ = guest;
+  RETURN_IF_ERROR(network->Create(issuers, Plan({voter, guest}, R"(birth", "death)", nullptr)));
+  RETURN_IF_ERROR(cli::NetworkUp(folder).status());
+  return network;
+}
+
 absl::Status SymbolonNetwork::DecideOnOneLiar() {
   ProposalFile proposal = FirstProposal(trust_->network(), 1);
   for (const std::string& agency : agencies_) {
@@ -94,7 +107,7 @@ absl::Status SymbolonNetwork::Create(int issuers, const std::string& plan_text) 
   RETURN_IF_ERROR(cli::InitNetwork(plan, plan_text, folder_, NowMs()));
   RETURN_IF_ERROR(AddIssuers(issuers));
   ASSIGN_OR_RETURN(agencies_, cli::AgenciesOf(folder_));
-  return OpenWebPorts();
+  return guest_.empty() ? OpenWebPorts() : absl::OkStatus();
 }
 
 absl::Status SymbolonNetwork::OpenWebPorts() {
@@ -115,8 +128,10 @@ absl::Status SymbolonNetwork::AddIssuers(int issuers) {
   ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxGenesisBytes));
   ASSIGN_OR_RETURN(ledger::Genesis genesis, ledger::DecodeGenesis(bytes));
   std::vector<ledger::Agency>& agencies = genesis.registry.agencies;
+  const auto guest = std::ranges::find(agencies, guest_, &ledger::Agency::id);
+  if (guest != agencies.end()) guest->nodes.clear();
   for (int i = 0; i < issuers; ++i) {
-    ledger::Agency& agency = agencies[i % agencies.size()];
+    ledger::Agency& agency = guest != agencies.end() ? *guest : agencies[i % agencies.size()];
     Issuer issuer;
     issuer.agency = agency.id;
     issuer.key_id = agency.batch_keys.back().id + 1;
@@ -130,6 +145,7 @@ absl::Status SymbolonNetwork::AddIssuers(int issuers) {
   trust_ = std::make_unique<ledger::Trust>(std::move(trust));
   for (const ledger::Agency& agency : agencies) {
     RETURN_IF_ERROR(files::WriteFileAtomically(cli::GenesisFile(cli::StewardDir(folder_, agency.id)), bytes));
+    if (agency.nodes.empty()) continue;
     storage::Options options;
     options.dir = DataFolder(agency.id);
     options.create_if_missing = true;
@@ -144,6 +160,7 @@ absl::Status SymbolonNetwork::AddIssuers(int issuers) {
 absl::StatusOr<std::unique_ptr<api::Client>> SymbolonNetwork::Connect(const std::string& agency,
                                                                       const std::string& role) const {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(cli::Profile(folder_, agency, role).string()));
+  if (agency == guest_) return cli::ConnectToNode(profile, FoundingNodeName(agencies_.front()), kTimeoutMs);
   return ConnectTo(profile, "", kTimeoutMs);
 }
 

@@ -39,6 +39,10 @@ class SymbolonNetwork {
       const std::string& type = "birth", const Sites* sites = nullptr);
   // Four voters with f = 1.
   static absl::StatusOr<std::unique_ptr<SymbolonNetwork>> StartRecommended(const Path& folder, int issuers);
+  // One voter, and a member without a node, which has all `issuers`. Both issue births and deaths.
+  static absl::StatusOr<std::unique_ptr<SymbolonNetwork>> StartWithGuest(const Path& folder, int issuers,
+                                                                         const std::string& voter,
+                                                                         const std::string& guest);
   // Ends the nodes and removes the folder.
   ~SymbolonNetwork();
 
@@ -75,6 +79,7 @@ class SymbolonNetwork {
 
   const Path folder_;
   std::vector<std::string> agencies_;
+  std::string guest_;  // empty: none
   std::vector<Issuer> issuers_;
   std::map<std::string, std::string> web_addresses_;  // by agency
   std::unique_ptr<ledger::Trust> trust_;

@@ -1,8 +1,11 @@
 #include "tests/bench/table.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cmath>
+
+#include "tests/bench/load.h"
 
 namespace symbolon::bench {
 namespace {
@@ -31,6 +34,28 @@ double Percentile(std::vector<double> values, size_t percent) {
   return values[values.size() * percent / 100];
 }
 
+double Median(std::vector<double> values) {
+  std::sort(values.begin(), values.end());
+  return (values[(values.size() - 1) / 2] + values[values.size() / 2]) / 2;
+}
+
+void Report::Add(Row row) {
+  Progress(fmt::format(
+      "{}: {} against {} {}, {}{}", row.what, Number(row.value), Number(row.reference), row.unit, Score(row),
+      row.ratios.empty() ? "" : fmt::format(" (turns: {:.2f})", fmt::join(row.ratios, " "))));
+  rows.push_back(std::move(row));
+}
+
+void Report::Add(std::string name, double value, std::string unit) {
+  Progress(fmt::format("{}: {} {}", name, Number(value), unit));
+  details.push_back({std::move(name), value, std::move(unit)});
+}
+
+void Report::NoteIfFailed(const std::string& what, const absl::Status& status) {
+  if (!status.ok())
+    Progress("not measured: " + failures.emplace_back(what + ": " + std::string(status.message())));
+}
+
 std::string Row::reached() const {
   const auto reaches = [&](double mark) { return lower_is_better ? score() <= mark : score() >= mark; };
   return reaches(aim) ? "aim" : reaches(at_least) ? "least" : "below";
@@ -39,6 +64,7 @@ std::string Row::reached() const {
 std::string Report::Text() const {
   std::string out;
   for (const auto& [name, value] : setup) out += fmt::format("{:<12} {}\n", name, value);
+  for (const std::string& failure : failures) out += fmt::format("not measured {}\n", failure);
   out += fmt::format("\n{:<46} {:>10} {:<8} {:>10}  {:>9} {:>9} {:>9}  {:<7} {}\n", "what", "value", "unit",
                      "reference", "ratio", "at least", "aim", "reached", "against");
   for (const Row& row : rows) {
@@ -56,6 +82,7 @@ std::string Report::Text() const {
 Json Report::ToJson() const {
   Json json;
   for (const auto& [name, value] : setup) json["setup"][name] = value;
+  json["failures"] = failures;
   for (const Row& row : rows) {
     json["rows"].push_back({{"what", row.what},
                             {"value", row.value},
@@ -63,6 +90,7 @@ Json Report::ToJson() const {
                             {"against", row.against},
                             {"reference", row.reference},
                             {row.as_excess ? "excess" : "ratio", row.score()},
+                            {"turns", row.ratios},
                             {"at_least", row.at_least},
                             {"aim", row.aim},
                             {"reached", row.reached()},

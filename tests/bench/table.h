@@ -1,6 +1,8 @@
 #pragma once
 // The table of results: each row a value of this project, a reference of the same run, and their ratio.
 
+#include <absl/status/status.h>
+
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -11,9 +13,7 @@ namespace symbolon::bench {
 using Json = nlohmann::ordered_json;
 
 double Percentile(std::vector<double> values, size_t percent);
-inline double Median(std::vector<double> values) {
-  return Percentile(std::move(values), 50);
-}
+double Median(std::vector<double> values);
 
 struct Row {
   std::string what;
@@ -26,10 +26,14 @@ struct Row {
   double at_least = 0;
   double aim = 0;
   bool as_excess =
-      false;         // the reference is a part that nobody can do without: what counts is what comes on top
-  std::string note;  // how it was taken, in a few words
+      false;           // the reference is a part that nobody can do without: what counts is what comes on top
+  std::string note{};  // how it was taken, in a few words
+  std::vector<double> ratios{};  // of each turn; if there are any, their median is the score
 
-  double score() const { return as_excess ? value - reference : value / reference; }
+  double score() const {
+    if (!ratios.empty()) return Median(ratios);
+    return as_excess ? value - reference : value / reference;
+  }
   // "aim", "least" or "below": which of the two marks the score reaches.
   std::string reached() const;
 };
@@ -45,11 +49,12 @@ struct Report {
   std::vector<std::pair<std::string, std::string>> setup;
   std::vector<Row> rows;
   std::vector<Detail> details;
+  std::vector<std::string> failures;
 
-  void Add(Row row) { rows.push_back(std::move(row)); }
-  void Add(std::string name, double value, std::string unit) {
-    details.push_back({std::move(name), value, std::move(unit)});
-  }
+  // Each of these also prints a line at once.
+  void Add(Row row);
+  void Add(std::string name, double value, std::string unit);
+  void NoteIfFailed(const std::string& what, const absl::Status& status);
   std::string Text() const;
   Json ToJson() const;
 };

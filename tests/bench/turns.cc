@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 
 #include "base/status_macros.h"
 #include "tests/bench/process_stats.h"
@@ -47,6 +48,8 @@ absl::StatusOr<std::vector<Outcome>> TakeTurns(std::span<const Contender> conten
         clients.emplace_back([&](uint64_t n) { return client(first + from + n); });
       const double cpu = CpuSeconds(contenders[i].nodes), client_cpu = CpuSeconds(getpid());
       ASSIGN_OR_RETURN(loads[i].emplace_back(), RunCount(clients, to - from));
+      outcomes[i].rates.push_back(loads[i].back().per_second());
+      outcomes[i].waits_ms.push_back(loads[i].back().p50_ms);
       const double to_us = 1e6 / static_cast<double>(each * width);
       outcomes[i].cpu_us += (CpuSeconds(contenders[i].nodes) - cpu) * to_us;
       outcomes[i].client_cpu_us += (CpuSeconds(getpid()) - client_cpu) * to_us;
@@ -70,8 +73,39 @@ absl::StatusOr<std::vector<Outcome>> RunByTurns(std::span<const Contender> conte
                    TakeTurns(contenders, width, few, each, std::min(each, kMostTurns)));
   ASSIGN_OR_RETURN(const std::vector<Outcome> alone,
                    TakeTurns(contenders, 1, few + each, few, std::min(few, kMostTurns)));
-  for (size_t i = 0; i < outcomes.size(); ++i) outcomes[i].alone = alone[i].load;
+  for (size_t i = 0; i < outcomes.size(); ++i) {
+    outcomes[i].alone = alone[i].load;
+    outcomes[i].waits_ms = alone[i].waits_ms;
+  }
   return outcomes;
+}
+
+Row WithTurns(Row row, const std::vector<double>& values, const std::vector<double>& references) {
+  row.value = Median(values);
+  row.reference = Median(references);
+  for (size_t i = 0; i < values.size(); ++i) row.ratios.push_back(values[i] / references[i]);
+  return row;
+}
+
+void Compare(uint64_t turns, const std::vector<Row>& rows, Report& report, const Turn& measure) {
+  std::vector<std::array<std::vector<double>, 2>> taken(rows.size());
+  for (uint64_t step = 0; step < 2 * turns; ++step) {
+    const uint64_t turn = step / 2;
+    const Side side = (step + turn) % 2 == 0 ? kMeasured : kReference;
+    const absl::StatusOr<Figures> figures =
+        Interrupted() ? absl::CancelledError("interrupted") : measure(side, turn);
+    if (!figures.ok()) return report.NoteIfFailed(rows[0].what, figures.status());
+    for (size_t i = 0; i < rows.size(); ++i) taken[i][side].push_back(figures->at(i));
+  }
+  for (size_t i = 0; i < rows.size(); ++i)
+    report.Add(WithTurns(rows[i], taken[i][kMeasured], taken[i][kReference]));
+}
+
+void RunPart(const Options& options, const std::string& name, Report& report,
+             const std::function<absl::Status()>& part) {
+  if (!options.Wants(name) || Interrupted()) return;
+  Progress(name);
+  report.NoteIfFailed(name, part());
 }
 
 }  // namespace symbolon::bench
