@@ -19,6 +19,10 @@
 #include "office/vault/sqlite.h"
 #include "office/vault/staff.h"
 #include "tests/identity/records.h"
+#include "tests/office/sqlite_work.h"
+#include "office/vault/log_index.h"
+#include "office/vault/offices.h"
+#include "office/vault/upgrade.h"
 #include "tests/office/test_permit.h"
 
 namespace symbolon::office {
@@ -88,8 +92,8 @@ class OfficeLogTest : public testing::Test {
     }
     return all;
   }
-  std::string Export(const std::string& name) {
-    EXPECT_TRUE(ExportLog(*vault_, File(name)).ok());
+  std::string Export(const std::string& name, const LogPart& part = {}) {
+    EXPECT_TRUE(ExportLog(*vault_, File(name), part).ok());
     return *files::ReadWholeFile(File(name), 1 << 20);
   }
   std::string FaultOf(const std::string& text, const std::optional<LogHead>& earlier = {}) {
@@ -233,6 +237,103 @@ TEST_F(OfficeLogTest, ATableKeepsReasonsAsText) {
   Because("=SUM(1,\"2\")");
   End({1, 2}, Standing::kToRevoke);
   EXPECT_THAT(Export("log.csv"), HasSubstr(",revoke,id 1-2,2,,,,\"'=SUM(1,\"\"2\"\")\","));
+}
+
+TEST_F(OfficeLogTest, AnExportGoesOnFromAHead) {
+  const LogHead older = *vault_->log().Head();
+  Publish(Birth(11));
+  const LogHead head = *vault_->log().Head(), other{head.lines, older.hash};
+  End({1}, Standing::kToRevoke);
+  const std::string text = Export("rest", {.after = head});
+  EXPECT_THAT(text, testing::AllOf(HasSubstr("revoke"), Not(HasSubstr("publish"))));
+  EXPECT_EQ(FaultOf(text, head), "");
+  EXPECT_EQ(FaultOf(text, older), "lines 2 to 2 are in neither export");
+  EXPECT_THAT(FaultOf(text, other), HasSubstr("rewritten"));
+  EXPECT_TRUE(absl::IsFailedPrecondition(ExportLog(*vault_, File("other"), {.after = other}).status()));
+}
+
+TEST_F(OfficeLogTest, AnAuditorFiltersByOfficeAndNumberAndLearnsNothingElse) {
+  ASSERT_TRUE(Offices(*vault_).Import({{1, "N1", "North"}, {2, "S1", "South"}}).ok());
+  const OfficeId north = Offices(*vault_).Find("N1")->id, south = Offices(*vault_).Find("S1")->id;
+  ActAs({Actor::Kind::kClerk, "ana", "stamp", north});
+  Publish(Birth(11), Birth(12));
+  ASSERT_TRUE(vault_->writer(TestPermit::Make()).Restrict(RecordId(2), true).ok());
+  ActAs({Actor::Kind::kClerk, "ana", "stamp", south});
+  ASSERT_TRUE(vault_->log().NoteReading(Act::kView, {RecordId(1)}).ok());
+  EXPECT_EQ(ReasonOf(SearchLog(*vault_, {.office = north}).status()), kReasonOtherOffice);
+
+  ActAs({Actor::Kind::kAuditor, "eva", "stamp"});
+  EXPECT_THAT(Lines({.actor = "ANA", .office = north}), ElementsAre("ana publish 1-2", "ana restrict 2"));
+  EXPECT_THAT(Lines({.number = "N1:11"}), ElementsAre("ana publish 1-2", "ana view 1"));
+  EXPECT_THAT(Lines({.until_ms = 1000, .number = "11"}), ElementsAre());
+  const absl::Status unknown = SearchLog(*vault_, {.number = "13"}).status();
+  EXPECT_TRUE(absl::IsNotFound(unknown));
+  for (const char* const text : {"12", "Kan", "Kan 11", "Kan:11", "S1:11"})
+    EXPECT_EQ(SearchLog(*vault_, {.number = text}).status(), unknown) << text;
+  const std::vector<std::string> rows = absl::StrSplit(Export("north.csv", {.filter = {.office = north}}), "\r\n");
+  using testing::EndsWith;
+  EXPECT_THAT(rows, ElementsAre(EndsWith(",office,register_numbers"), EndsWith(",N1,"), EndsWith(",N1,no. 11"), ""));
+  EXPECT_FALSE(ExportLog(*vault_, File("signed"), {.filter = {.office = north}}).ok());
+}
+
+TEST_F(OfficeLogTest, LinesThatAnOlderReleaseHasNotIndexedAreFound) {
+  Publish(Birth(11));
+  Sql("CREATE TABLE earlier AS SELECT * FROM mentions");
+  Publish(Birth(12));
+  Sql("DELETE FROM mentions; INSERT INTO mentions SELECT * FROM earlier");
+  Publish(Birth(13));
+  const auto database = *vault_->Connect();
+  for (const uint64_t complete : {2, 4}) {
+    EXPECT_EQ(*LogIndex(*database, vault_->key()).CompleteUpTo(), complete);
+    EXPECT_THAT(Lines({.act = "publish"}), ElementsAre("it publish 1", "it publish 2", "it publish 3"));
+    ASSERT_TRUE(CompleteLogIndex(*vault_).ok());
+  }
+}
+
+TEST_F(OfficeLogTest, QueriesAndErasuresCostNoMoreInALongLog) {
+  const SqliteWork work;
+  Reopen();
+  Publish(Birth(11));
+  const auto steps_after = [&](uint64_t lines) {
+    Transaction transaction = *vault_->Begin();
+    for (uint64_t i = 0; i < lines; ++i) {
+      const IdRanges ids = IdRanges::Span(RecordId(100 + i), 1);
+      EXPECT_TRUE(vault_->log().Tie(*vault_->log().Append({Act::kView, ids}), ids).ok());
+    }
+    SqliteWork::steps = 0;
+    EXPECT_THAT(Lines({.act = "publish", .from_ms = 1}), ElementsAre("it publish 1"));
+    EXPECT_THAT(Lines({.actor = "it", .act = "publish"}), ElementsAre("it publish 1"));
+    EXPECT_THAT(Lines({.number = "11"}), ElementsAre("it publish 1"));
+    EXPECT_THAT(Lines({.until_ms = 1000}), ElementsAre());
+    EXPECT_TRUE(vault_->log().DestroyTexts(IdRanges::Of({RecordId(1), RecordId(9000)})).ok());
+    const uint64_t steps = SqliteWork::steps;
+    EXPECT_EQ(Lines({.actor = "it", .act = "view", .most = 9999}).size(), lines);
+    return steps;
+  };
+  const uint64_t young = steps_after(100);
+  EXPECT_LT(steps_after(1000), young * 13 / 10);
+}
+
+TEST_F(OfficeLogTest, AnErasureReachesTextsAboutRangesOfEveryLength) {
+  for (const uint64_t count : {1, 1024, 1025, 1026, 90'000}) {
+    ASSERT_TRUE(vault_->log().Tie(1, IdRanges::Span(RecordId(1), count)).ok());
+    for (const uint64_t beyond : {1, 0}) {
+      ASSERT_TRUE(vault_->log().DestroyTexts(IdRanges::Span(RecordId(count + beyond), 1)).ok());
+      EXPECT_EQ(*(*vault_->Connect())->Integer("SELECT count(*) FROM ties"), beyond) << count;
+    }
+  }
+}
+
+TEST_F(OfficeLogTest, LostAndRefusedBatchesAreNoTracesOfAnOlderRelease) {
+  ASSERT_TRUE(vault_->writer(TestPermit::Make()).AddLost("signed", 10, 9, AttestationNumber(500), 0).ok());
+  Reopen();
+  EXPECT_EQ(*LogLinesOfOlderReleases(*vault_), 1u);
+  VaultBatch batch;
+  batch.records.push_back(Birth(11));
+  ASSERT_TRUE(vault_->writer(TestPermit::Make()).Add(batch).ok());
+  ASSERT_TRUE(vault_->writer(TestPermit::Make()).Forget(batch.first).ok());
+  Reopen();
+  EXPECT_EQ(*LogLinesOfOlderReleases(*vault_), 1u);
 }
 
 TEST_F(OfficeLogTest, TheSuccessorOfASuspendedVersionIsSuspendedBeforeItGetsACredential) {

@@ -24,6 +24,8 @@
 #include "office/vault/record_writer.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/records.h"
+#include "tests/office/sqlite_work.h"
+#include "office/vault/recovery_notes.h"
 #include "tests/office/test_permit.h"
 
 namespace symbolon::office {
@@ -253,6 +255,51 @@ TEST_F(RegistrarTest, WhatAThiefHasSignedIsFoundAmongTheOfficesOwn) {
 }
 
 // Publishing a whole register takes hours. A clerk who must revoke something gets a turn after the next batch.
+// Calls every tenth attestation suspended, and fails when it is asked about `fails_at` or a later one.
+class InterruptedNode : public TestNode {
+ public:
+  uint64_t fails_at = 0, asked = 0;
+
+  absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers, api::Freshness, api::AsOf*) override {
+    std::vector<api::AttestationStatus> all;
+    for (const uint64_t number : numbers) {
+      if (number >= fails_at) return absl::PermissionDeniedError("interrupted");
+      all.push_back(number % 10 == 0 ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid);
+    }
+    asked += all.size();
+    return all;
+  }
+};
+
+TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChanged) {
+  const SqliteWork work;
+  registrar_.reset();
+  vault_ = *Vault::Open(vault_->file(), {vault_->file() + ".key", {}}, false, SystemUser());
+  auto owned = std::make_unique<InterruptedNode>();
+  InterruptedNode& node = *owned;
+  registrar_ = *Registrar::Open(profile_, *vault_, std::move(owned), {});
+  constexpr char kSingleRegistrations[] = R"(
+      WITH RECURSIVE ids (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM ids WHERE id < 10000)
+      INSERT INTO records SELECT id, id, 4 * (id % 7 = 0), NULL, x'00' FROM ids;
+      INSERT INTO batches SELECT id, 1, 0, 1 << 60, id, id + 3, x'', x'', x'00' FROM records;
+      INSERT INTO settings SELECT 'suspended ' || (id + 3), x'' FROM records WHERE id % 10 = 7 AND standing = 0)";
+  ASSERT_TRUE((*vault_->Connect())->Execute(kSingleRegistrations).ok());
+  const auto compared_until = [&](uint64_t attestation) {
+    EXPECT_TRUE(vault_->backups().NoteRestored().ok());
+    node.fails_at = attestation;
+    SqliteWork::statements = 0;
+    EXPECT_EQ(Executor(*registrar_).FinishPending().status().message(), "interrupted");
+    return std::exchange(node.asked, 0);
+  };
+  EXPECT_EQ(compared_until(9000), 8192u);
+  EXPECT_LE(SqliteWork::statements, 81u);
+  EXPECT_EQ(compared_until(10'000), 1024u);
+  node.ledger.AppendBatch(0, 1);
+  EXPECT_EQ(compared_until(9000), 8192u);
+  ASSERT_TRUE(AddErasures({"another"}, vault_->erasures_file()).ok());
+  EXPECT_EQ(compared_until(9000), 8192u);
+}
+
 TEST_F(RegistrarTest, WhoWaitsForTheKeyIsNextWhenOthersAreLetWork) {
   std::promise<void> waits;
   std::atomic<bool> had_turn = false;

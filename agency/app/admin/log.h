@@ -12,7 +12,10 @@ struct ShowLog {
   std::string actor{}, act{};
   uint64_t before = 0;  // only lines with smaller numbers; 0: all
   size_t most = office::LogQuery().most;
-  SYMBOLON_FIELDS(id, actor, act, before);
+  std::string from{}, to{};  // the first and the last day, as YYYY-MM-DD in UTC
+  std::string by_office{};  // the code of the office for which the actor was working
+  std::string number{};  // a register number, or OFFICE:NUMBER
+  SYMBOLON_FIELDS(id, actor, act, before, from, to, by_office, number);
   struct Reply {
     bool ok = false;  // none of the lines is damaged
     std::string head;
@@ -41,7 +44,7 @@ struct ListUnusualDays {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// The verdict on an export: its first fault, or else its length and head.
+// The verdict on an export: its first fault, or else the number of its lines and the log's head.
 struct LogExport {
   bool ok = false;
   std::string file, key, fault;
@@ -52,12 +55,15 @@ struct LogExport {
   ExitCode exit_code() const { return ok ? kOk : kNotVerified; }
 };
 
-// Writes the whole log as signed JSON lines, or as a table if `out` ends in .csv.
+// Writes the log as signed JSON lines, or as a table if `out` ends in .csv.
 struct ExportLog {
   static constexpr Policy kPolicy{"log export", Right::kReadLog, Audit::kChange};
   File out{};
   std::string merged{};  // the code of an office, for the log of its former vault
-  SYMBOLON_FIELDS(out);
+  std::string head{};  // only the lines after this head of an earlier export
+  std::optional<office::RecordId> id{};  // this and the rest filter a table, as in ShowLog
+  std::string actor{}, act{}, from{}, to{}, by_office{}, number{};
+  SYMBOLON_FIELDS(out, head, id, actor, act, from, to, by_office, number);
   using Reply = LogExport;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -13,9 +13,10 @@ struct LogEntry {
   office::LogLine line;
   std::vector<std::string> numbers{};  // of its records, as far as the caller may see them
   std::string actor_office{};          // the code of the office that its author has now
+  std::string office_then{};  // the code of LogLine::office
 };
 
-// The fields of the line as an export has them, and the other two.
+// The fields of the line as an export has them, and the others.
 void to_json(Json& json, const LogEntry& entry);
 
 // The lines that match, the oldest first. The vault must be open.

@@ -45,6 +45,16 @@ void PrintUnusualDays(const Console& console, const app::ListUnusualDays::Reply&
                   : console.Line("only a vault with offices counts what its clerks do");
 }
 
+void AddLogFilters(CLI::App& command, auto& request) {
+  command.add_option("--id", request.id, "Only about the record with this id in the vault, in all its versions");
+  command.add_option("--number", request.number, "The same by its register number, or OFFICE:NUMBER");
+  command.add_option("--actor", request.actor, "Only what this person has done or approved");
+  command.add_option("--act", request.act, "Only this act, such as revoke");
+  command.add_option("--by-office", request.by_office, "Only what was done for the office with this code");
+  command.add_option("--from", request.from, "First day, as YYYY-MM-DD in UTC");
+  command.add_option("--to", request.to, "Last day");
+}
+
 }  // namespace
 
 void AddOfficeLog(CLI::App& app, Context& context) {
@@ -52,17 +62,14 @@ void AddOfficeLog(CLI::App& app, Context& context) {
       "log", "Read, export and check an office's log of who did what (docs/guides/clerks.md)");
   log->require_subcommand(1);
   auto& show = AddOperation<app::ShowLog>(*log, context, "show", "Show the newest lines", PrintOfficeLog);
-  show.command->add_option("--id", show.request.id,
-                           "Only about the record with this id in the vault, in all its versions");
-  show.command->add_option("--actor", show.request.actor, "Only what this person has done or approved");
-  show.command->add_option("--act", show.request.act, "Only this act, such as revoke");
+  AddLogFilters(*show.command, show.request);
   show.command->add_option("--before", show.request.before, "Only lines with smaller numbers");
   show.command->add_option("--lines", show.request.most, "How many at most")
       ->capture_default_str()
       ->check(CLI::Range(1, 10'000));
 
   auto& write =
-      AddOperation<app::ExportLog>(*log, context, "export", "Export the whole log", PrintWrittenLog);
+      AddOperation<app::ExportLog>(*log, context, "export", "Export the log", PrintWrittenLog);
   write.command
       ->add_option("--out", write.request.out,
                    "File to write: signed JSON lines; .csv: a table, which cannot be checked")
@@ -70,6 +77,8 @@ void AddOfficeLog(CLI::App& app, Context& context) {
   write.command->add_option(
       "--merged", write.request.merged,
       "Instead: the log that the vault of the office with this code had before it was merged");
+  write.command->add_option("--head", write.request.head, "Only the lines after this head, LINES:HASH");
+  AddLogFilters(*write.command, write.request);
 
   AddOperation<app::ListUnusualDays>(
       *log, context, "unusual", "List clerks and services that were unusually busy in the last seven days",

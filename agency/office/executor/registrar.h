@@ -115,12 +115,13 @@ class Registrar {
   absl::StatusOr<bool> IsLost(AttestationNumber attestation);
   absl::Status ReadClock();
   // For the versions after this id: applies the erasures and restrictions that the vault has lost, and gives `note` the status of
-  // each other one. Without the two functions it compares no status, and ends no restore.
+  // each valid one that differs. Without the two functions it compares no status, and ends no restore. With a `basis`, it
+  // stores its progress (RecoveryNotes::NoteProgress).
   absl::Status CatchUpWith(
       const std::function<absl::StatusOr<std::vector<api::AttestationStatus>>(const std::vector<uint64_t>&)>&
           statuses_of,
       const std::function<absl::Status(RecordId id, AttestationNumber attestation, ledger::Status)>& note,
-      RecordId after);
+      RecordId after, const std::optional<Digest>& basis = {});
   absl::Status CatchUp();
   absl::Status TakeBatchesOf(LastExport& predecessor);
   absl::Status TakeStatusesOf(LastExport& predecessor);

@@ -18,6 +18,7 @@
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/record_writer.h"
+#include "base/sha256.h"
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
@@ -116,6 +117,7 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
   std::map<AttestationNumber, LostChange> newest;   // by attestation
   std::vector<uint64_t> entries;                    // with our batches and changes
   std::map<AttestationNumber, bool> was_suspended;  // before any revocation
+  std::vector<uint64_t> known = {0};  // the next entries with batches of the vault
   lost.latest.clear();
   ASSIGN_OR_RETURN(const uint64_t checked, vault_.network().CheckedEntry());
   first_entry = std::max(first_entry, checked + 1);
@@ -126,8 +128,10 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
       const auto batch = ledger::DecodeSignedBatch(header->payload);
       if (!batch.ok() || !is_ours(batch->header)) return absl::OkStatus();
       entries.push_back(header->index);
-      ASSIGN_OR_RETURN(const bool known, vault_.network().KnowsBatchIn(header->index));
-      if (known) return absl::OkStatus();
+      if (!known.empty() && known.back() < header->index) {
+        ASSIGN_OR_RETURN(known, RecoveryNotes(vault_).KnownEntries(header->index));
+      }
+      if (std::ranges::binary_search(known, header->index)) return absl::OkStatus();
       lost.batches.push_back({header->index, AttestationNumber(header->first_attestation_number),
                               batch->header.count, header->time_ms, Bytes(header->payload),
                               batch->header.record_type});
@@ -274,15 +278,27 @@ absl::Status Registrar::CatchUp() {
   ASSIGN_OR_RETURN(const std::optional<RecordId> after, notes.RestoringAfter());
   if (!after) return absl::OkStatus();
   RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
+  // What an interrupted run has compared still holds, unless our keys have signed since, or more erasures are known.
+  Digest basis = Sha256({View(trust_->network()), fmt::to_string(*after)});
+  ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
+  for (const std::string& line : erasures) basis = Sha256({View(basis), line});
+  if (const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency)) {
+    for (const ledger::BatchKey& key : KeysOfOffice(*agency, OfficeOf(profile_))) {
+      const auto ask = [&] { return client_->NextSequence(profile_.agency, key.id); };
+      ASSIGN_OR_RETURN(const uint64_t next, AskPatiently(options_.retry_for_ms, ask));
+      basis = Sha256({View(basis), fmt::to_string(next)});
+    }
+  }
+  ASSIGN_OR_RETURN(const RecordId done, notes.Progress(basis));
   return CatchUpWith(std::bind_front(&Registrar::StatusesNow, this),
-                     std::bind_front(&Registrar::NoteChangeByOthers, this), *after);
+                     std::bind_front(&Registrar::NoteChangeByOthers, this), std::max(*after, done), basis);
 }
 
 absl::Status Registrar::CatchUpWith(
     const std::function<absl::StatusOr<std::vector<api::AttestationStatus>>(const std::vector<uint64_t>&)>&
         statuses_of,
     const std::function<absl::Status(RecordId id, AttestationNumber attestation, ledger::Status)>& note,
-    RecordId after) {
+    RecordId after, const std::optional<Digest>& basis) {
   RecoveryNotes notes(vault_);
   ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
   if (!note && erasures.empty()) return absl::OkStatus();
@@ -297,14 +313,18 @@ absl::Status Registrar::CatchUpWith(
     numbers.reserve(some.size());
     for (const DueChange& version : some) numbers.push_back(version.attestation.value());
     ASSIGN_OR_RETURN(const auto now, note ? statuses_of(numbers) : std::vector<api::AttestationStatus>());
+    ASSIGN_OR_RETURN(const auto all_kept, notes.KeptBetween(some.front().id, last));
     for (size_t i = 0; i < some.size(); ++i) {
-      if (erasures.contains(notes.RestrictionMark(some[i].attestation)))
+      const bool is_kept = all_kept.contains(some[i].id);
+      const RecoveryNotes::Kept kept = is_kept ? all_kept.at(some[i].id) : RecoveryNotes::Kept();
+      const auto own = kept.is_suspended ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid;
+      if (!(kept.is_valid && kept.is_restricted) && erasures.contains(notes.RestrictionMark(some[i].attestation)))
         RETURN_IF_ERROR(RestrictAgain(vault_, *writer_, some[i].id));
+      if (!is_kept) continue;
       if (erasures.contains(notes.ErasureMark(some[i].attestation))) {
-        ASSIGN_OR_RETURN(const Version version, vault_.records().Get(some[i].id));
-        if (!version.erased) erased.push_back(version.id);
-        if (!version.erased) caught_up_.changed.insert(some[i].attestation);
-      } else if (note && now[i] <= api::AttestationStatus::kSuspended) {
+        erased.push_back(some[i].id);
+        caught_up_.changed.insert(some[i].attestation);
+      } else if (note && kept.is_valid && now[i] != own && now[i] <= api::AttestationStatus::kSuspended) {
         RETURN_IF_ERROR(note(some[i].id, some[i].attestation, static_cast<ledger::Status>(now[i])));
       }
       RETURN_IF_ERROR(RepeatLateDecisions(vault_, *writer_, erasures, some[i]));
@@ -312,6 +332,7 @@ absl::Status Registrar::CatchUpWith(
     const OfficeLog::As as_ledger = AsLedger(vault_.log());
     RETURN_IF_ERROR(writer_->Erase(erased));
     caught_up_.erased += erased.size();
+    if (basis && some.size() == ledger::kMaxStatusChanges) RETURN_IF_ERROR(notes.NoteProgress(*basis, last));
   }
 }
 

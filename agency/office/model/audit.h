@@ -39,6 +39,7 @@ struct LogLine {
   Digest hash{};              // This is the hash of the chain up to this line.
   std::string merged_from{};  // A line from the log of a merged vault has that office's code here.
   bool is_damaged = false;    // The line was changed or removed, so only its number is known.
+  OfficeId office{};  // The actor was working for this office.
 };
 
 struct LogHead {
@@ -53,6 +54,11 @@ struct LogQuery {
   uint64_t before = 0;  // Unless this is 0, only lines with smaller numbers match.
   size_t most = 50;
   bool ends_at_publication = false;  // The search stops where `record` was first published.
+  OfficeId office{};  // Unless this is kWholeAgency, only lines with this LogLine::office match.
+  uint64_t from_ms = 0, until_ms = UINT64_MAX;  // The end is not included.
+  std::string number{};  // NUMBER or OFFICE:NUMBER selects records in place of `record`.
+
+  bool operator==(const LogQuery&) const = default;
 };
 
 struct UnusualDay {

@@ -19,6 +19,10 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/vault/offices.h"
+#include "office/vault/log_index.h"
+#include "office/vault/number_shape.h"
+#include "office/vault/vault_storage.h"
+#include "identity/canonical/number.h"
 #include "tables/table/spreadsheet_text.h"
 
 namespace symbolon::office {
@@ -34,6 +38,7 @@ absl::Status CheckMayReadAll(Vault& vault) {
 }
 
 constexpr char kLogFormat[] = "symbolon office log 1", kRekeyedLogFormat[] = "symbolon office log 2";
+constexpr char kContinuedLogFormat[] = "symbolon office log 3";
 constexpr uint64_t kLogLinesAtOnce = 1000;
 constexpr size_t kMaxExportedLineBytes = 1 << 20;
 
@@ -84,14 +89,24 @@ std::string FollowLogLine(const LogLine& line, LogHead& head) {
   return fmt::format("the reason in line {} was changed", number);
 }
 
-std::string LogRow(const LogLine& line) {
+std::string Shifted(const std::string& ids, uint64_t offset) {
+  std::vector<RecordId> all = RangesIn(ids).First(SIZE_MAX);
+  for (RecordId& id : all) id += offset;
+  return IdRanges::Of(std::move(all)).Text();
+}
+
+absl::StatusOr<std::string> LogRow(Vault& vault, const LogLine& line, const MergedVault* merged) {
   if (line.is_damaged) return SpreadsheetLine({std::to_string(line.number), "", "", "", "damaged"}, ',');
+  LogLine today = line;
+  if (merged != nullptr) today.records = Shifted(line.records, merged->offset);
+  ASSIGN_OR_RETURN(const std::vector<Bytes> numbers, NumbersOf(vault, today));
+  ASSIGN_OR_RETURN(const OfficeEntry office, Offices(vault).Get(merged ? merged->office : line.office));
   // A spreadsheet would make a date of "7-12".
   const auto ids = [](const std::string& text) { return text.empty() ? text : "id " + text; };
   return SpreadsheetLine(
       {std::to_string(line.number), TimeText(line.time_ms), line.actor_kind, line.actor, line.act,
        ids(line.records), std::to_string(RangesIn(line.records).count()), ids(line.successors), line.detail,
-       line.ground, line.reason, IsReasonDestroyed(line) ? "yes" : "", line.approver},
+       line.ground, line.reason, IsReasonDestroyed(line) ? "yes" : "", line.approver, office.code, numbers.empty() ? "" : fmt::format("no. {}", fmt::join(numbers, ", "))},
       ',');
 }
 
@@ -158,35 +173,32 @@ class ExportReader {
   std::string buffer_ = std::string(kMaxExportedLineBytes, '\0');
 };
 
-std::string Shifted(const std::string& ids, uint64_t offset) {
-  std::vector<RecordId> all = RangesIn(ids).First(SIZE_MAX);
-  for (RecordId& id : all) id += offset;
-  return IdRanges::Of(std::move(all)).Text();
-}
-
 // False ends the reading.
 using TakeLine = std::function<bool(LogLine&)>;
 
-// All of these show the newest first, up to the line `last`.
-absl::Status ReadBackwards(OfficeLog& log, uint64_t last, const TakeLine& take) {
-  for (uint64_t count = 0; last > 0; last -= count) {
-    count = std::min(last, kLogLinesAtOnce);
+// All of these show the newest first.
+absl::Status ReadBackwards(OfficeLog& log, LogIndex::Span span, const TakeLine& take) {
+  for (uint64_t count = 32, last = span.last; last >= span.first; last -= count) {
+    count = std::min({2 * count, last - span.first + 1, kLogLinesAtOnce});
     ASSIGN_OR_RETURN(std::vector<LogLine> lines, log.Read(last - count + 1, last));
     if (!std::all_of(lines.rbegin(), lines.rend(), take)) break;
   }
   return absl::OkStatus();
 }
 
-absl::Status ReadBy(OfficeLog& log, const std::string& name, uint64_t last, const TakeLine& take) {
-  for (uint64_t before = last + 1;;) {
-    ASSIGN_OR_RETURN(const std::vector<uint64_t> numbers, log.LinesBy(name, before, kLogLinesAtOnce));
-    if (numbers.empty()) return absl::OkStatus();
+absl::Status ReadIndexed(Vault& vault, const LogQuery& query, LogIndex::Span span, const TakeLine& take) {
+  LogIndex index(vault.storage().database(), vault.key());
+  RETURN_IF_ERROR(index.KeepDays(query, span));
+  if (query.actor.empty() && query.act.empty() && query.office == kWholeAgency)
+    return ReadBackwards(vault.log(), span, take);
+  while (span.first <= span.last) {
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> numbers, index.TakeNewest(query, span));
     for (const uint64_t number : numbers) {
-      ASSIGN_OR_RETURN(std::vector<LogLine> lines, log.Read(number, number));
+      ASSIGN_OR_RETURN(std::vector<LogLine> lines, vault.log().Read(number, number));
       if (!take(lines[0])) return absl::OkStatus();
     }
-    before = numbers.back();
   }
+  return absl::OkStatus();
 }
 
 // Lines of a merged vault have numbers of their own, so they come only with the first page.
@@ -194,7 +206,7 @@ absl::Status ReadAbout(Vault& vault, const std::vector<RecordId>& versions, uint
                        const TakeLine& take) {
   std::set<uint64_t, std::greater<>> own, before_merge;
   for (const RecordId id : versions) {
-    ASSIGN_OR_RETURN(const std::vector<uint64_t> numbers, vault.log().LinesAbout(id));
+    ASSIGN_OR_RETURN(const auto numbers, LogIndex(vault.storage().database(), vault.key()).LinesAbout(id));
     for (const uint64_t number : numbers) {
       if (number <= last) own.insert(number);
       if (number >> kMergedShift != 0 && with_merged) before_merge.insert(number);
@@ -205,7 +217,7 @@ absl::Status ReadAbout(Vault& vault, const std::vector<RecordId>& versions, uint
     if (!take(lines[0])) return absl::OkStatus();
   }
   for (const MergedVault& merged : vault.merged()) {
-    if (!merged.Has(std::ranges::min(versions))) continue;
+    if (std::ranges::none_of(versions, [&](RecordId id) { return merged.Has(id); })) continue;
     ASSIGN_OR_RETURN(const OfficeEntry office, Offices(vault).Get(merged.office));
     for (const uint64_t number : before_merge) {
       if (number >> kMergedShift != merged.number) continue;
@@ -214,10 +226,96 @@ absl::Status ReadAbout(Vault& vault, const std::vector<RecordId>& versions, uint
       for (std::string* const ids : {&lines[0].records, &lines[0].successors})
         *ids = Shifted(*ids, merged.offset);
       lines[0].merged_from = office.code;
-      if (!take(lines[0])) break;
+      lines[0].office = merged.office;
+      if (!take(lines[0])) return absl::OkStatus();
     }
   }
   return absl::OkStatus();
+}
+
+// The search also takes names, of which an auditor must learn nothing. So each hit has to have the whole number.
+absl::StatusOr<std::vector<RecordId>> VersionsWithNumber(Vault& vault, const std::string& text) {
+  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, vault.search().FindMeant(text, INT32_MAX));
+  const bool has_code = Offices(vault).Find(text.substr(0, text.find(':'))).ok();
+  const auto number = identity::RegisterNumberInParts(has_code ? text.substr(text.find(':') + 1) : text);
+  std::vector<RecordId> all;
+  for (const RecordId id : ids) {
+    ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(id));
+    ASSIGN_OR_RETURN(std::vector<Bytes> numbers, Filings(vault).NumbersOf(id));
+    numbers.push_back(held.number);
+    if (!number.ok() || !HasSpellingOf(numbers, *number)) continue;
+    ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));
+    all.insert(all.end(), versions.begin(), versions.end());
+  }
+  if (!all.empty()) return all;
+  return absl::NotFoundError("no record that you may see has this number. An erased one has only its id");
+}
+
+bool LineMatches(const LogLine& line, const LogQuery& query, const std::vector<RecordId>& versions) {
+  if (line.is_damaged) return true;
+  if (line.time_ms < query.from_ms || line.time_ms >= query.until_ms) return false;
+  if (query.office != kWholeAgency && line.office != query.office) return false;
+  if (!query.act.empty() && line.act != query.act) return false;
+  if (!query.actor.empty() && !absl::EqualsIgnoreCase(line.actor, query.actor) &&
+      !absl::EqualsIgnoreCase(line.approver, query.actor))
+    return false;
+  const IdRanges records = RangesIn(line.records);
+  return versions.empty() || std::ranges::any_of(versions, [&](RecordId id) { return records.Has(id); });
+}
+
+absl::Status ReadMatching(Vault& vault, const LogQuery& query, const TakeLine& on_match) {
+  if (!query.act.empty() && !ActNamed(query.act)) {
+    const std::set<std::string_view> names(ActNames().begin(), ActNames().end());
+    return absl::InvalidArgumentError(fmt::format("no act has this name: try {}", fmt::join(names, ", ")));
+  }
+  std::vector<RecordId> versions;
+  if (!query.record) RETURN_IF_ERROR(CheckMayReadAll(vault));
+  Access access = Access::kChange;
+  if (query.record) {
+    if (vault.log().actor().kind != Actor::Kind::kAuditor) {
+      ASSIGN_OR_RETURN(access, vault.records().AccessTo(*query.record));
+    }
+    if (access == Access::kHidden) return NoSuchRecord();
+    ASSIGN_OR_RETURN(versions, vault.records().AllVersions(*query.record));
+  } else if (!query.number.empty()) {
+    ASSIGN_OR_RETURN(versions, VersionsWithNumber(vault, query.number));
+  }
+  ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
+  const uint64_t last = query.before == 0 ? head.lines : std::min(head.lines, query.before - 1);
+  const auto take = [&](LogLine& line) {
+    if (!LineMatches(line, query, versions)) return true;
+    if (access == Access::kRead) {  // why is a matter of the jurisdiction
+      line.ground = line.reason = line.salt = line.commitment = line.successors = "";
+      line.records = IdRanges::Of(versions).Text();
+    }
+    // Earlier lines with these ids are about a batch that was withdrawn.
+    const bool is_last = query.ends_at_publication && line.act == ActName(Act::kPublish) &&
+                         RangesIn(line.records).Has(std::ranges::min(versions));
+    return on_match(line) && !is_last;
+  };
+  ASSIGN_OR_RETURN(const bool has_all, versions.empty() ? false : vault.log().IsIndexed());
+  ASSIGN_OR_RETURN(const uint64_t indexed, has_all ? last : LogIndex(vault.storage().database(), vault.key()).CompleteUpTo());
+  if (indexed < last) return ReadBackwards(vault.log(), {1, last}, take);
+  return versions.empty() ? ReadIndexed(vault, query, {1, last}, take) : ReadAbout(vault, versions, last, query.before == 0, take);
+}
+
+absl::Status WriteMatching(Vault& vault, const LogQuery& filter, files::GrowingFile& out, ExportedLog& done) {
+  absl::Status written;
+  done.matches = 0;
+  RETURN_IF_ERROR(ReadMatching(vault, filter, [&](const LogLine& line) {
+    if (line.is_damaged) done.fault = fmt::format("line {} was changed or removed in the vault", line.number);
+    ++*done.matches;
+    const absl::StatusOr<std::string> row = LogRow(vault, line, nullptr);
+    written = row.ok() ? out.Append(*row) : row.status();
+    return written.ok();
+  }));
+  return written;
+}
+
+absl::Status CheckLogContinues(OfficeLog& log, const LogHead& head) {
+  ASSIGN_OR_RETURN(const std::vector<LogLine> lines, log.Read(head.lines, head.lines));
+  if (!lines[0].is_damaged && lines[0].hash == head.hash) return absl::OkStatus();
+  return absl::FailedPreconditionError("the log does not continue this head: it was rewritten, restored from a backup, or is that of another vault. Export all of it");
 }
 
 std::string FaultOfLines(ExportReader& in, SignedLines& all, const std::optional<LogHead>& earlier,
@@ -270,7 +368,7 @@ absl::StatusOr<LogHead> ParseLogHead(const std::string& text) {
   const size_t colon = text.find(':');
   const absl::StatusOr<Digest> hash = DigestFromHex(text.substr(colon + 1));
   uint64_t lines = 0;
-  if (colon != std::string::npos && hash.ok() && absl::SimpleAtoi(text.substr(0, colon), &lines))
+  if (colon != std::string::npos && hash.ok() && absl::SimpleAtoi(text.substr(0, colon), &lines) && lines < INT64_MAX)
     return LogHead{lines, *hash};
   return absl::InvalidArgumentError("a head is the number of lines, a colon, and 64 hexadecimal digits");
 }
@@ -291,49 +389,11 @@ absl::StatusOr<std::vector<Bytes>> NumbersOf(Vault& vault, const LogLine& line) 
 }
 
 absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& query) {
-  if (!query.act.empty() && !ActNamed(query.act)) {
-    const std::set<std::string_view> names(ActNames().begin(), ActNames().end());
-    return absl::InvalidArgumentError(fmt::format("no act has this name: try {}", fmt::join(names, ", ")));
-  }
-  std::vector<RecordId> versions;
-  if (!query.record) RETURN_IF_ERROR(CheckMayReadAll(vault));
-  Access access = Access::kChange;
-  if (query.record) {
-    if (vault.log().actor().kind != Actor::Kind::kAuditor) {
-      ASSIGN_OR_RETURN(access, vault.records().AccessTo(*query.record));
-    }
-    if (access == Access::kHidden) return NoSuchRecord();
-    ASSIGN_OR_RETURN(versions, vault.records().AllVersions(*query.record));
-  }
-  const auto matches = [&](const LogLine& line) {
-    if (line.is_damaged) return true;
-    if (!query.act.empty() && line.act != query.act) return false;
-    if (!query.actor.empty() && !absl::EqualsIgnoreCase(line.actor, query.actor) &&
-        !absl::EqualsIgnoreCase(line.approver, query.actor)) {
-      return false;
-    }
-    const IdRanges records = RangesIn(line.records);
-    return !query.record || std::ranges::any_of(versions, [&](RecordId id) { return records.Has(id); });
-  };
-  ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
   std::vector<LogLine> found;
-  const uint64_t last = query.before == 0 ? head.lines : std::min(head.lines, query.before - 1);
-  const auto take = [&](LogLine& line) {
-    if (!matches(line)) return true;
-    if (access == Access::kRead) {  // why is a matter of the jurisdiction
-      line.ground = line.reason = line.salt = line.commitment = line.successors = "";
-      line.records = IdRanges::Of(versions).Text();
-    }
+  RETURN_IF_ERROR(ReadMatching(vault, query, [&](LogLine& line) {
     found.push_back(std::move(line));
-    // Earlier lines with these ids are about a batch that was withdrawn.
-    return found.size() < query.most &&
-           !(query.ends_at_publication && found.back().act == ActName(Act::kPublish) &&
-             RangesIn(found.back().records).Has(std::ranges::min(versions)));
-  };
-  ASSIGN_OR_RETURN(const bool is_indexed, vault.log().IsIndexed());
-  RETURN_IF_ERROR(is_indexed && query.record ? ReadAbout(vault, versions, last, query.before == 0, take)
-                  : is_indexed && !query.actor.empty() ? ReadBy(vault.log(), query.actor, last, take)
-                                                       : ReadBackwards(vault.log(), last, take));
+    return found.size() < query.most;
+  }));
   return found;
 }
 
@@ -349,48 +409,56 @@ absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfRevocatio
   ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
   ASSIGN_OR_RETURN(const bool is_indexed, vault.log().IsIndexed());
   RETURN_IF_ERROR(is_indexed ? ReadAbout(vault, versions, head.lines, /*with_merged=*/true, take)
-                             : ReadBackwards(vault.log(), head.lines, take));
+                             : ReadBackwards(vault.log(), {1, head.lines}, take));
   return found;
 }
 
 absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file,
-                                      const std::string& merged_office) {
+                                      const LogPart& part) {
   RETURN_IF_ERROR(CheckMayReadAll(vault));
   const bool is_table = absl::EndsWithIgnoreCase(file, ".csv");
+  const bool is_filtered = part.filter != LogQuery();
+  if (is_filtered && (!is_table || !part.merged_office.empty() || part.after.lines > 0))
+    return absl::InvalidArgumentError("filtered lines are no chain: export them to a .csv file, without --head and --merged");
   if (files::FileExists(file))
     return absl::AlreadyExistsError(file + " exists: name another file, and keep earlier exports");
   const MergedVault* merged = nullptr;
-  if (!merged_office.empty()) {
-    ASSIGN_OR_RETURN(const OfficeEntry office, Offices(vault).Find(merged_office));
+  if (!part.merged_office.empty()) {
+    ASSIGN_OR_RETURN(const OfficeEntry office, Offices(vault).Find(part.merged_office));
     const auto found = std::ranges::find(vault.merged(), office.id, &MergedVault::office);
     if (found == vault.merged().end()) return absl::NotFoundError("no vault of this office was merged");
     merged = &*found;
   }
-  ASSIGN_OR_RETURN(files::GrowingFile out, files::GrowingFile::Create(file, 0600));
-  RETURN_IF_ERROR(vault.log().Note({Act::kExportLog, {}, is_table ? "csv" : "signed"}));
   const std::unique_ptr<OfficeLog> former(merged == nullptr ? nullptr
                                                             : new OfficeLog(vault.MergedLog(*merged)));
   OfficeLog& log = former ? *former : vault.log();
+  if (part.after.lines > 0) RETURN_IF_ERROR(CheckLogContinues(log, part.after));
+  ASSIGN_OR_RETURN(files::GrowingFile out, files::GrowingFile::Create(file, 0600));
+  RETURN_IF_ERROR(vault.log().Note({Act::kExportLog, {}, is_table ? "csv" : "signed"}));
   const SigningKey signer = log.Signer();
   ExportedLog done{signer.public_key()};
-  const Json header = HeaderOfExport(log.key(), done);
+  Json header = HeaderOfExport(log.key(), done);
+  done.left_out = part.after.lines;
+  if (done.left_out > 0) header.update({{"format", kContinuedLogFormat}, {"after", LogHeadText(part.after)}});
   ASSIGN_OR_RETURN(done.head, former ? (LogHead{merged->log_lines, merged->log_hash}) : log.Head());
   SignedLines all;
   RETURN_IF_ERROR(out.Append(
       is_table ? "\xef\xbb\xbf" + SpreadsheetLine({"line", "time", "actor_kind", "actor", "act", "records",
                                                    "count", "successors", "detail", "ground", "reason",
-                                                   "reason_destroyed", "approver"},
+                                                   "reason_destroyed", "approver", "office", "register_numbers"},
                                                   ',')
                : all.Add(header.dump())));
-  LogHead followed{0, ChainStart(done.first_key())};
-  for (uint64_t first = 1; first <= done.head.lines; first += kLogLinesAtOnce) {
+  if (is_filtered) RETURN_IF_ERROR(WriteMatching(vault, part.filter, out, done));
+  LogHead followed = done.left_out > 0 ? part.after : LogHead{0, ChainStart(done.first_key())};
+  for (uint64_t first = done.left_out + 1; !is_filtered && first <= done.head.lines; first += kLogLinesAtOnce) {
     ASSIGN_OR_RETURN(const std::vector<LogLine> lines,
                      log.Read(first, std::min(done.head.lines, first + kLogLinesAtOnce - 1)));
     std::string text;
     for (const LogLine& line : lines) {
       if (done.fault.empty()) done.fault = FollowLogLine(line, followed);
-      text += is_table ? LogRow(line)
-                       : all.Add(LogLineJson(line).dump(-1, ' ', false, Json::error_handler_t::replace));
+      ASSIGN_OR_RETURN(const std::string row, is_table ? LogRow(vault, line, merged)
+                       : all.Add(LogLineJson(line).dump(-1, ' ', false, Json::error_handler_t::replace)));
+text += row;
     }
     RETURN_IF_ERROR(out.Append(text));
   }
@@ -406,7 +474,7 @@ absl::StatusOr<ExportedLog> CheckLogExport(const std::string& file, const std::o
   const Json header = ParseJson(first);
   const absl::StatusOr<Digest> key = DigestFromHex(TextField(header, "key"));
   const std::string format = TextField(header, "format");
-  if ((format != kLogFormat && format != kRekeyedLogFormat) || !key.ok())
+  if ((format != kLogFormat && format != kRekeyedLogFormat && format != kContinuedLogFormat) || !key.ok())
     return absl::InvalidArgumentError(
         file + " is no signed export of an office's log; a .csv file cannot be checked");
   SignedLines all;
@@ -414,6 +482,13 @@ absl::StatusOr<ExportedLog> CheckLogExport(const std::string& file, const std::o
   ExportedLog found{*key};
   found.fault = FaultOfFormerKeys(header, found);
   found.head = {0, ChainStart(found.first_key())};
+  if (format == kContinuedLogFormat) {
+    ASSIGN_OR_RETURN(const LogHead after, ParseLogHead(TextField(header, "after")));
+    if (after.lines > 0) found.head = after;
+    found.left_out = after.lines;
+  }
+  if (earlier && earlier->lines < found.left_out)
+    found.fault = fmt::format("lines {} to {} are in neither export", earlier->lines + 1, found.left_out);
   if (found.fault.empty()) found.fault = FaultOfLines(in, all, earlier, found);
   return found;
 }

@@ -20,8 +20,8 @@ Json LogLineJson(const LogLine& line);
 std::string LogHeadText(const LogHead& head);
 absl::StatusOr<LogHead> ParseLogHead(const std::string& text);
 
-// Returns the matching lines, the newest first. Damaged lines match every query. A record's lines include those of its merged
-// vault, with today's ids.
+// Returns the matching lines, the newest first. A damaged line matches whenever it is read. A record's lines include those
+// of its merged vault, with today's ids. The number of a hidden record fails with the same NotFound as an unknown one.
 absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& query);
 
 // Returns the revocations that have a ground, the newest first: those of this record, or all if the log has no index. It checks
@@ -37,17 +37,25 @@ struct ExportedLog {
   LogHead head{};
   std::string fault{};                   // This describes the first fault, and is empty for a sound log.
   std::vector<PublicKey> former_keys{};  // These signed before a re-keying. The newest comes first.
+  uint64_t left_out = 0;  // The export begins after so many lines.
+  std::optional<uint64_t> matches{};  // A filtered export has so many lines.
 
   const PublicKey& first_key() const { return former_keys.empty() ? key : former_keys.back(); }
 };
 
-// Logs the export, and writes the whole log: signed JSON lines, or a table that cannot be checked if `file` ends in .csv.
-// A damaged log is written, too. With the code of an office, it is the log that its merged vault had.
-absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file,
-                                      const std::string& merged_office = "");
+// Selects what is exported. A filter goes with neither of the others.
+struct LogPart {
+  std::string merged_office{};  // This code selects the log that the office's merged vault had.
+  LogHead after{};  // The export fails unless the log continues this head.
+  LogQuery filter{};  // Only a table can be filtered. It then has the newest line first.
+};
+
+// Logs the export, and writes signed JSON lines, or a table that cannot be checked if `file` ends in .csv. A damaged log is
+// written, too.
+absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file, const LogPart& part = {});
 
 // Checks an export without a vault. With `earlier`, it must continue the log that had this head. The call fails only if the
-// file cannot be read, or is no export at all.
+// file cannot be read, or is no export at all. If lines are left out, no head vouches for the key: the caller must compare it.
 absl::StatusOr<ExportedLog> CheckLogExport(const std::string& file, const std::optional<LogHead>& earlier);
 
 }  // namespace symbolon::office

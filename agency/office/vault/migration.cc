@@ -17,6 +17,7 @@
 #include "office/vault/sqlite.h"
 #include "office/vault/staff.h"
 #include "office/vault/vault_format.h"
+#include "office/vault/upgrade.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -100,7 +101,7 @@ class Migration {
       RETURN_IF_ERROR(database.Execute(
           fmt::format("SELECT setval(pg_get_serial_sequence('{0}', 'id'), max(id)) FROM {0}", table)));
     RETURN_IF_ERROR(Staff(vault).MoveToTable());
-    RETURN_IF_ERROR(vault.log().IndexAll());
+    RETURN_IF_ERROR(CompleteLogIndex(vault));
     if (is_repeated) {  // The database may have been in use, and then restored to this point.
       RETURN_IF_ERROR(DoubtCauses(database));
       RETURN_IF_ERROR(RecoveryNotes(vault).BeginRestoring(kNoRecord));
@@ -117,7 +118,7 @@ class Migration {
     std::ranges::sort(names, std::greater());
     ASSIGN_OR_RETURN(const RecordId end, source_.records().NextId());
     for (const std::string& name : names) {
-      if (name == "words" || name == "runs" || name == "buckets") continue;  // indexes
+      if (name == "words" || name == "runs" || name == "buckets" || name == "mentions") continue;  // indexes
       ASSIGN_OR_RETURN(const CopiedTable table, Describe(target_, name));
       for (uint64_t first = 0, last = 0; last != INT64_MAX; first = last + 1) {
         ASSIGN_OR_RETURN(const Transaction reading, Transaction::BeginReading(source_.storage().database()));

@@ -1,13 +1,11 @@
 #include "office/vault/office_log.h"
 
-#include <absl/strings/ascii.h>
 #include <fmt/format.h>
 #include <pwd.h>
 #include <unistd.h>
 
 #include <array>
 #include <optional>
-#include <set>
 
 #include "base/encoding.h"
 #include "base/labels.h"
@@ -18,6 +16,7 @@
 #include "client/files.h"
 #include "office/vault/activity.h"
 #include "office/vault/merged_vault.h"
+#include "office/vault/log_index.h"
 #include "office/vault/vault_format.h"
 
 namespace symbolon::office {
@@ -27,10 +26,12 @@ using Sealed = VaultKey::Sealed;
 
 constexpr size_t kMostRangesInALine = 4096;
 constexpr size_t kReasonSaltBytes = 32;
-constexpr uint64_t kIdsInSubject = 64;
 
-uint64_t NameSubject(const VaultKey& key, const std::string& name) {
-  return key.NumberHash("lines of " + absl::AsciiStrToLower(name));
+// Completes a statement with the lines that are tied to any id from ?1 to ?2. A short range must begin nearby, and long ones are few.
+const char* WithTiedLines(const std::string& start) {
+  return LastingSql(start + " WHERE line IN (SELECT line FROM ties WHERE last - first < 1024 AND last >= ?1 AND "
+      "first BETWEEN ?1 - 1024 AND ?2 UNION ALL SELECT line FROM ties WHERE "
+      "last - first >= 1024 AND last >= ?1 AND first + 0 <= ?2)");
 }
 
 // In the order of the encoding.
@@ -103,9 +104,8 @@ absl::Status OfficeLog::Write(LogLine& line, LogHead& head) {
   const Bytes sealed_head = key_.Seal(Sealed::kLogHead, 0, Writer().U64(head.lines).Fixed(head.hash).bytes());
   RETURN_IF_ERROR(Settings(database_).Set("log head", sealed_head));
   ASSIGN_OR_RETURN(const bool is_indexed, IsIndexed());
-  if (!is_indexed) return absl::OkStatus();
-  if (!actor().stamp.empty()) RETURN_IF_ERROR(CountActivity(database_, key_, line));
-  return Index({&line, 1});
+  if (is_indexed && !actor().stamp.empty()) RETURN_IF_ERROR(CountActivity(database_, key_, line));
+  return LogIndex(database_, key_).Append(line);
 }
 
 // Only while the vault has all of its records: otherwise no erasure would ever destroy it.
@@ -139,7 +139,8 @@ absl::StatusOr<uint64_t> OfficeLog::Append(const AuditEvent& event) {
                  .successors = event.successors.Text(),
                  .detail = event.detail,
                  .ground = is_explained ? why().ground : "",
-                 .approver = is_explained ? author_.approver : ""};
+                 .approver = is_explained ? author_.approver : "",
+.office = actor().office};
     const bool has_reason = is_explained && !why().reason.empty() && part.count() > 0;
     if (has_reason) {
       line.salt = Secret<kReasonSaltBytes>::Random().view();
@@ -175,47 +176,6 @@ absl::StatusOr<bool> OfficeLog::IsIndexed() {
   return format >= kSharedFormat;
 }
 
-absl::Status OfficeLog::Index(std::span<const LogLine> lines, uint64_t offset) {
-  Rows rows{2};
-  for (const LogLine& line : lines) {
-    std::set<uint64_t> subjects;
-    for (const std::string* const name : {&line.actor, &line.approver}) {
-      if (!name->empty() && base_ == 0) subjects.insert(NameSubject(key_, *name));
-    }
-    const IdRanges ids = IdRanges::Parse(line.records).value_or(IdRanges());
-    for (const auto& [first, last] : ids.ranges()) {
-      for (uint64_t block = (first.value() + offset) / kIdsInSubject;
-           block <= (last.value() + offset) / kIdsInSubject; ++block)
-        subjects.insert(block);
-    }
-    for (const uint64_t subject : subjects) rows.Add(subject).Add(base_ + line.number);
-  }
-  return database_.Insert("mentions", rows);
-}
-
-absl::Status OfficeLog::IndexAll() {
-  constexpr uint64_t kAtOnce = 1000;
-  ASSIGN_OR_RETURN(const LogHead head, Head());
-  RETURN_IF_ERROR(database_.Execute("DELETE FROM mentions"));
-  for (uint64_t first = 1; first <= head.lines; first += kAtOnce) {
-    ASSIGN_OR_RETURN(const std::vector<LogLine> lines,
-                     Read(first, std::min(head.lines, first + kAtOnce - 1)));
-    RETURN_IF_ERROR(Index(lines));
-  }
-  return absl::OkStatus();
-}
-
-absl::StatusOr<std::vector<uint64_t>> OfficeLog::LinesAbout(RecordId id) {
-  return database_.Integers("SELECT line FROM mentions WHERE subject = ?", id.value() / kIdsInSubject);
-}
-
-absl::StatusOr<std::vector<uint64_t>> OfficeLog::LinesBy(const std::string& name, uint64_t before,
-                                                         uint64_t most) {
-  return database_.Integers(
-      "SELECT line FROM mentions WHERE subject = ? AND line < ? ORDER BY line DESC LIMIT ?",
-      NameSubject(key_, name), before, most);
-}
-
 absl::Status OfficeLog::Tie(uint64_t line, const IdRanges& records) {
   for (const auto& [first, last] : records.ranges())
     RETURN_IF_ERROR(
@@ -247,7 +207,7 @@ absl::Status OfficeLog::EndRequestsAbout(const IdRanges& records, std::string_vi
     ASSIGN_OR_RETURN(
         Statement about,
         database_.Use(
-            "SELECT DISTINCT line FROM requests JOIN ties USING (line) WHERE last >= ? AND first <= ?"));
+            WithTiedLines("SELECT line FROM requests")));
     RETURN_IF_ERROR(EndRequests(about.Bind(0, first).Bind(1, last), why));
   }
   return absl::OkStatus();
@@ -256,25 +216,23 @@ absl::Status OfficeLog::EndRequestsAbout(const IdRanges& records, std::string_vi
 absl::Status OfficeLog::DestroyTexts(const IdRanges& records) {
   RETURN_IF_ERROR(EndRequestsAbout(records, "record_ended"));
   for (const auto& [first, last] : records.ranges()) {
-    for (const char* const sql :
-         {"DELETE FROM reasons WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)",
-          "DELETE FROM ties WHERE line IN (SELECT line FROM ties WHERE last >= ?1 AND first <= ?2)"}) {
-      RETURN_IF_ERROR(database_.Run(sql, first, last));
-    }
+    for (const char* const start : {"DELETE FROM reasons", "DELETE FROM ties"})
+      RETURN_IF_ERROR(database_.Run(WithTiedLines(start), first, last));
   }
   return absl::OkStatus();
 }
 
 absl::StatusOr<std::vector<LogLine>> OfficeLog::Read(uint64_t first, uint64_t last) {
   ASSIGN_OR_RETURN(Statement get,
-                   database_.Use("SELECT log.sealed, reasons.sealed, line FROM log LEFT JOIN reasons "
-                                 "USING (line) WHERE line BETWEEN ? AND ? ORDER BY line"));
+                   database_.Use("SELECT log.sealed, reasons.sealed, line, office FROM log LEFT JOIN reasons USING (line) "
+"LEFT JOIN line_offices USING (line) WHERE line BETWEEN ? AND ? ORDER BY line"));
   std::vector<LogLine> lines;
   ASSIGN_OR_RETURN(bool more, get.Bind(0, base_ + first).Bind(1, base_ + last).Step());
   for (uint64_t number = first; number <= last; ++number) {
     const bool found = more && get.Integer(2) == base_ + number;
     std::optional<LogLine> line;
     if (found) line = DecodeLogLine(key_.Unseal(Sealed::kLogLine, number, get.Blob(0)).value_or(""));
+    if (line) line->office = OfficeId(get.Integer(3));
     if (line && !get.Blob(1).empty()) {
       const Bytes plain = key_.Unseal(Sealed::kReason, number, get.Blob(1)).value_or("");
       line->salt = plain.substr(0, kReasonSaltBytes);

@@ -7,7 +7,6 @@
 #include <atomic>
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -86,16 +85,8 @@ class OfficeLog {
   absl::StatusOr<LogHead> Head();
   // Returns the lines from `first` to `last`, which must not be past the head. Altered lines are marked as damaged.
   absl::StatusOr<std::vector<LogLine>> Read(uint64_t first, uint64_t last);
-  // Only a shared vault has an index of its log.
+  // Tells whether the vault is shared. Then every release indexes the lines by their records.
   absl::StatusOr<bool> IsIndexed();
-  // Indexes all lines, within the caller's transaction.
-  absl::Status IndexAll();
-  // Indexes lines whose record ids are greater by `offset` in this vault.
-  absl::Status Index(std::span<const LogLine> lines, uint64_t offset = 0);
-  // Returns the numbers of the lines that may be about this version, including their `base`.
-  absl::StatusOr<std::vector<uint64_t>> LinesAbout(RecordId id);
-  // Returns the newest lines below `before` that this person may have written or approved.
-  absl::StatusOr<std::vector<uint64_t>> LinesBy(const std::string& name, uint64_t before, uint64_t most);
 
   // Returns the key that signs exports. Re-keying replaces it.
   SigningKey Signer() const { return SigningKey::FromSeed(key_.LogSeed()); }

@@ -82,6 +82,7 @@ absl::Status RecordWriter::Forget(RecordId first) {
   RETURN_IF_ERROR(Remove(first));
   RETURN_IF_ERROR(Publications(vault_).MoveBatch(first, batch.records.size(), std::nullopt));
   RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
+  RETURN_IF_ERROR(vault_.shapes().LearnShapes());
   RETURN_IF_ERROR(LogWithdrawal(first, batch.records.size()));
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();

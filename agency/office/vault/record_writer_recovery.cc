@@ -14,6 +14,7 @@
 #include "office/vault/number_shape.h"
 #include "office/vault/publications.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/people_index.h"
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
@@ -27,6 +28,9 @@ absl::Status RecordWriter::AddLost(ByteView signed_batch, uint32_t count, uint64
   RETURN_IF_ERROR(database_.Run("INSERT INTO batches VALUES (?6, ?1, ?2, 0, ?3, ?4, ?5, x'', x'')",
                                 uint64_t{count}, time_ms, entry_index, first_attestation, signed_batch,
                                 first));
+  // Ids that these two have not seen would look like the work of an older release.
+  RETURN_IF_ERROR(vault_.shapes().LearnShapes());
+  RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
   return transaction.Commit();
 }
 
@@ -116,6 +120,7 @@ absl::Status RecordWriter::EndErasedNumbers(const std::set<std::string>& erasure
 }
 
 absl::Status RecordWriter::EndRestoring() {
+  RETURN_IF_ERROR(Settings(database_).Remove(kRestoreProgress));
   return Settings(database_).Remove("restoring");
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "base/encoding.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -55,6 +56,34 @@ absl::StatusOr<std::optional<RecordId>> RecoveryNotes::RestoringAfter() {
 absl::Status RecoveryNotes::BeginRestoring(RecordId after) {
   ASSIGN_OR_RETURN(const std::optional<RecordId> before, RestoringAfter());
   return Settings(database_).Set("restoring", std::min(after, before.value_or(after)).value());
+}
+
+absl::Status RecoveryNotes::NoteProgress(const Digest& basis, RecordId last) {
+  return Settings(database_).Set(kRestoreProgress, Writer().Fixed(basis).U64(last.value()).bytes());
+}
+
+absl::StatusOr<RecordId> RecoveryNotes::Progress(const Digest& basis) {
+  ASSIGN_OR_RETURN(const std::optional<Bytes> noted, Settings(database_).Get(kRestoreProgress));
+  if (!noted) return kNoRecord;
+  Reader in(*noted, kRestoreProgress);
+  return in.Fixed32("basis") == basis ? RecordId(in.U64("last")) : kNoRecord;
+}
+
+absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetween(RecordId first, RecordId last) {
+  constexpr char kStates[] =
+      "SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' || (SELECT "
+      "attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), is_restricted "
+      "FROM records LEFT JOIN owners USING (id) WHERE id BETWEEN ? AND ? AND sealed IS NOT NULL";
+  ASSIGN_OR_RETURN(Statement get, database_.UseWith(kStates, first, last));
+  for (std::map<RecordId, Kept> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    all[RecordId(get.Integer(0))] = {get.Integer(1) == 0, get.Integer(2) != 0, get.Integer(3) != 0};
+  }
+}
+
+absl::StatusOr<std::vector<uint64_t>> RecoveryNotes::KnownEntries(uint64_t first) {
+  return database_.Integers("SELECT entry FROM batches WHERE entry >= ? ORDER BY entry LIMIT 1000", first);
 }
 
 absl::StatusOr<std::map<RecordId, ChangeByOthers>> RecoveryNotes::Undecided() {

@@ -21,6 +21,8 @@ absl::Status AddErasures(std::set<std::string> marks, const std::string& file);
 // Adds the lines of one such file to another. Either may be missing.
 absl::Status MergeErasures(const std::string& from, const std::string& into);
 
+inline constexpr char kRestoreProgress[] = "restore progress";
+
 class RecoveryNotes {
  public:
   explicit RecoveryNotes(Vault& vault);
@@ -30,6 +32,16 @@ class RecoveryNotes {
   // Demands that comparison for the versions after this id, in addition to those that wait for it already.
   absl::Status BeginRestoring(RecordId after);
   absl::StatusOr<std::optional<RecordId>> RestoringAfter();
+  // These keep how far it has got. `basis` is a hash of what the vault is compared with: under another, nothing is done yet.
+  absl::Status NoteProgress(const Digest& basis, RecordId last);
+  absl::StatusOr<RecordId> Progress(const Digest& basis);
+  struct Kept {
+    bool is_valid = false, is_suspended = false, is_restricted = false;
+  };
+  // Describes the versions from `first` to `last` that are not erased, in one statement.
+  absl::StatusOr<std::map<RecordId, Kept>> KeptBetween(RecordId first, RecordId last);
+  // Returns the next thousand ledger entries from `first` on whose batches the vault has.
+  absl::StatusOr<std::vector<uint64_t>> KnownEntries(uint64_t first);
 
   // Returns the versions that have Version::undecided, and what has happened to each.
   absl::StatusOr<std::map<RecordId, ChangeByOthers>> Undecided();

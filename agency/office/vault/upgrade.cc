@@ -1,6 +1,7 @@
 #include "office/vault/upgrade.h"
 
 #include <algorithm>
+#include <map>
 
 #include "base/status_macros.h"
 #include "client/files.h"
@@ -11,10 +12,14 @@
 #include "office/vault/publications.h"
 #include "office/vault/retention.h"
 #include "office/vault/vault.h"
+#include "office/vault/log_index.h"
+#include "office/vault/staff.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
+
+constexpr uint64_t kLinesInOneStep = 1000;
 
 // Older releases did not note who had revoked a record. A ground shows a decision, unless it calls many rows an error.
 absl::Status NoteClerksEnding(Vault& vault, const LogLine& line, uint64_t offset) {
@@ -36,7 +41,6 @@ absl::Status NoteClerksEnding(Vault& vault, const LogLine& line, uint64_t offset
 }
 
 absl::Status NoteClerksEndings(Vault& vault, OfficeLog& log, uint64_t count, uint64_t offset) {
-  constexpr uint64_t kLinesInOneStep = 1000;
   for (uint64_t first = 1; first <= count; first += kLinesInOneStep) {
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(vault.storage().database()));
     ASSIGN_OR_RETURN(const auto lines, log.Read(first, std::min(count, first + kLinesInOneStep - 1)));
@@ -72,7 +76,32 @@ absl::Status FinishUpgrade(Vault& vault) {
     RETURN_IF_ERROR(NoteClerksEndings(vault, log, merged.log_lines, merged.offset));
   }
   RETURN_IF_ERROR(NoteClerksEndings(vault, vault.log(), head.ok() ? head->lines : 0, 0));
+  if (head.ok()) RETURN_IF_ERROR(CompleteLogIndex(vault));
   return settings.Remove(kUpgradeDue);
+}
+
+absl::Status CompleteLogIndex(Vault& vault) {
+  LogIndex index(vault.storage().database(), vault.key());
+  ASSIGN_OR_RETURN(LogHead head, vault.log().Head());
+  ASSIGN_OR_RETURN(uint64_t done, index.CompleteUpTo());
+  if (done >= head.lines) return absl::OkStatus();
+  const absl::StatusOr<std::vector<StaffMember>> members = Staff(vault).Members();
+  if (!absl::IsDataLoss(members.status())) RETURN_IF_ERROR(members.status());
+  std::map<std::pair<std::string, std::string>, OfficeId> offices;
+  for (const StaffMember& one : members.value_or(std::vector<StaffMember>()))
+    offices[{std::string(KindName(one.actor.kind)), one.actor.name}] = one.actor.office;
+  while (true) {
+    ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(vault.storage().database()));
+    ASSIGN_OR_RETURN(head, vault.log().Head());
+    ASSIGN_OR_RETURN(done, index.CompleteUpTo());
+    if (done >= head.lines) return transaction.Commit();
+    ASSIGN_OR_RETURN(auto lines, vault.log().Read(done + 1, std::min(head.lines, done + kLinesInOneStep)));
+    for (LogLine& line : lines) {
+      if (line.office == kWholeAgency) line.office = offices[{line.actor_kind, line.actor}];
+    }
+    RETURN_IF_ERROR(index.Extend(lines));
+    RETURN_IF_ERROR(transaction.Commit());
+  }
 }
 
 absl::StatusOr<uint64_t> LogLinesOfOlderReleases(Vault& vault) {

@@ -14,6 +14,8 @@ inline constexpr char kFirstUpgrade[] = "first upgrade";
 
 // Runs the conversions if they are due. After an interruption, the next call goes on.
 absl::Status FinishUpgrade(Vault& vault);
+// Indexes the log lines that older releases have written, in steps. They count for the office that their actor has now.
+absl::Status CompleteLogIndex(Vault& vault);
 // Returns the length that the log had at the last upgrade.
 absl::StatusOr<uint64_t> LogLinesOfOlderReleases(Vault& vault);
 

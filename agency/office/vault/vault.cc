@@ -186,17 +186,20 @@ OfficeLog Vault::MergedLog(const MergedVault& merged) {
 // In a vault from before the log, the first line says which records it knows nothing about.
 absl::Status Vault::Upgrade() {
   ASSIGN_OR_RETURN(const bool has_tables, HasAllTables(*database_));
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> shaped, Settings(*database_).Number("shapes below"));
+  ASSIGN_OR_RETURN(std::optional<uint64_t> shaped, Settings(*database_).Number("shapes below"));
   ASSIGN_OR_RETURN(RecordId next, records_.NextId());
   // Opening must not wait for those who write.
   if (has_tables && shaped == next.value()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
+  // A batch that was committed between those two reads is no trace of an older release.
+  ASSIGN_OR_RETURN(shaped, Settings(*database_).Number("shapes below"));
+  ASSIGN_OR_RETURN(next, records_.NextId());
+  if (has_tables && shaped == next.value()) return absl::OkStatus();
   if (!has_tables || !is_on_server()) RETURN_IF_ERROR(AddTables(*database_));
   RETURN_IF_ERROR(shapes_.LearnShapes());
   RETURN_IF_ERROR(Settings(*database_).Set(kUpgradeDue, ""));
   // With a damaged head the records can still be read.
   if (const absl::StatusOr<LogHead> head = log_.Head(); head.ok() && head->lines == 0) {
-    ASSIGN_OR_RETURN(next, records_.NextId());
     const OfficeLog::As as(log_, {SystemUser()});
     RETURN_IF_ERROR(log_.Add({Act::kBeginLog, IdRanges::Span(kFirstRecord, next - kFirstRecord)}));
   }

@@ -26,6 +26,7 @@ constexpr std::string_view kPlainTables[] = {
     "format: number",
     "holds: entry type time not_valid",
     "lapsed: line time why",
+    "line_offices: line office",
     "notice_matches: notice record is_decided",
     "notice_tasks: notice office",
     "number_shapes: type shape",

@@ -35,6 +35,9 @@ CREATE TABLE IF NOT EXISTS log (line INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS reasons (line INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS requests (line INTEGER PRIMARY KEY, until INTEGER NOT NULL, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS ties (line INTEGER, first INTEGER, last INTEGER NOT NULL, PRIMARY KEY (line, first)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS short_ties ON ties (first, last) WHERE last - first < 1024;
+CREATE INDEX IF NOT EXISTS long_ties ON ties (last, first) WHERE last - first >= 1024;
+CREATE TABLE IF NOT EXISTS line_offices (line INTEGER PRIMARY KEY, office INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS lapsed (line INTEGER PRIMARY KEY, time INTEGER NOT NULL, why BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS tally (act BLOB NOT NULL, until INTEGER NOT NULL, count INTEGER NOT NULL);
 )";
@@ -90,7 +93,7 @@ CREATE TABLE IF NOT EXISTS events (event INTEGER PRIMARY KEY, sealed BLOB NOT NU
 CREATE TABLE IF NOT EXISTS sessions (token INTEGER PRIMARY KEY, until INTEGER NOT NULL, sealed BLOB NOT NULL);
 )";
 // Empty until the vault is shared. A version without a row in `owners` is the agency's own. `assigned` says whose a row of
-// `refusals` (kind 0) or `twins` (1) is. `mentions` finds the log's lines by 64 ids, or by the keyed hash of a name.
+// `refusals` (kind 0) or `twins` (1) is. Only `mentions` (log_index.h) is filled in every vault.
 constexpr char kSharedSchema[] = R"(
 CREATE TABLE IF NOT EXISTS offices (id INTEGER PRIMARY KEY, parent INTEGER NOT NULL, code BLOB NOT NULL UNIQUE, name BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS owners (id INTEGER PRIMARY KEY, office INTEGER NOT NULL, is_restricted INTEGER NOT NULL);
@@ -108,6 +111,7 @@ CREATE TABLE IF NOT EXISTS merged (number INTEGER PRIMARY KEY, sealed_key BLOB N
 // For tag_notes.h and notice_store.h. Only causes_upgrade.cc reads `deceased`, and `table_suspensions` above.
 constexpr char kNoticeSchema[] = R"(
 CREATE TABLE IF NOT EXISTS tagging (first INTEGER PRIMARY KEY, keys INTEGER NOT NULL, state INTEGER NOT NULL);
+CREATE INDEX IF NOT EXISTS batches_lost ON batches (first) WHERE length(receipt) = 0;
 CREATE TABLE IF NOT EXISTS typed_batches (first INTEGER, type INTEGER, PRIMARY KEY (type, first)) WITHOUT ROWID;
 CREATE TABLE IF NOT EXISTS notices (id INTEGER PRIMARY KEY, record INTEGER, mark INTEGER, due INTEGER NOT NULL,
                                     keep_until INTEGER NOT NULL, head BLOB NOT NULL, content BLOB);

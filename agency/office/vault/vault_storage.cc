@@ -9,6 +9,7 @@
 #include "office/vault/people_index.h"
 #include "office/vault/staff.h"
 #include "office/vault/vault.h"
+#include "office/vault/upgrade.h"
 #include "office/vault/vault_format.h"
 
 namespace symbolon::office {
@@ -33,7 +34,7 @@ absl::Status VaultStorage::BeginSharing() {
   RETURN_IF_ERROR(BeginRuns([](uint64_t) {}).status());
   RETURN_IF_ERROR(database_.SetFormat(kSharedFormat));
   RETURN_IF_ERROR(Staff(vault_).MoveToTable());
-  return vault_.log().IndexAll();
+  return CompleteLogIndex(vault_);
 }
 
 absl::StatusOr<bool> VaultStorage::BeginRuns(const std::function<void(uint64_t)>& on_rebuilding) {
