@@ -304,6 +304,13 @@ class Offices(State):
         for who, reads_why in (pia, True), (sam, False):
             self.assertEqual('adoption' in json.dumps(self.must('records', 'show', 'B-1', '--history', *who)), reads_why)
         self.assertIn('only an auditor', self.refusal('log', 'show', *sam))
+        wanted = '--by-office=N1', '--act=publish', '--from=2020-01-01'
+        lines = self.must('log', 'show', *wanted)['lines']
+        self.assertEqual({(line['office'], line['act']) for line in lines}, {('N1', 'publish')})
+        table = self.must('log', 'export', '--out', self.net.folder / 'hill.csv', *wanted, '--to', lines[-1]['time'][:10])
+        self.assertEqual(table['lines'], len(lines))
+        self.assertEqual(self.must('log', 'show', '--to=2020-01-01')['lines'], [])
+        self.assertIn('YYYY-MM-DD', self.refusal('log', 'show', '--from=May'))
 
         self.must('clerk', 'rule', 'correct')
         self.refusal('records', 'correct', 'B-1', '--set=given_name=Witness', '--yes', *ana)

@@ -122,6 +122,9 @@ class Rekeying(unittest.TestCase):
 
         later = self.export('later')
         self.assertEqual(self.net.must('log', 'check', later, '--since', earlier)['key'], done['log_key'])
+        rest = self.export('rest', '--head', self.net.must('log', 'check', earlier)['head'])
+        self.net.must('log', 'check', rest, '--since', earlier)
+        self.assertIn('name that one with --since', symbolon('log', 'check', rest).out)
         self.assertNotEqual(self.net.must('log', 'check', earlier)['key'], done['log_key'])
         later.write_text(re.sub(r'"signature":"\w{8}', '"signature":"00000000', later.read_text(), count=1))
         self.assertIn('has not signed its successor', symbolon('log', 'check', later).out)

@@ -97,12 +97,12 @@ absl::StatusOr<std::vector<uint64_t>> LogIndex::LinesAbout(RecordId id) {
 
 absl::Status LogIndex::KeepDays(const LogQuery& query, Span& span) {
   if (query.from_ms == 0 && query.until_ms == UINT64_MAX) return absl::OkStatus();
-  // The recursion jumps from day to day, where a range would visit each line.
+  // The recursion jumps from day to day, where a range would visit each line. Only what begins with SELECT counts as a read.
   constexpr char kEnds[] =
-      "WITH RECURSIVE days (one) AS (SELECT CAST(?1 AS BIGINT) UNION ALL SELECT (SELECT subject FROM "
+      "SELECT * FROM (WITH RECURSIVE days (one) AS (SELECT CAST(?1 AS BIGINT) UNION ALL SELECT (SELECT subject FROM "
       "mentions WHERE subject > one ORDER BY subject LIMIT 1) FROM days WHERE one < ?2) "
       "SELECT min((SELECT line FROM mentions WHERE subject = one ORDER BY line LIMIT 1)), max((SELECT "
-      "line FROM mentions WHERE subject = one ORDER BY line DESC LIMIT 1)) FROM days WHERE one <= ?2";
+      "line FROM mentions WHERE subject = one ORDER BY line DESC LIMIT 1)) FROM days WHERE one <= ?2) AS ends";
   ASSIGN_OR_RETURN(Statement get, database_.UseWith(kEnds, DaySubject(query.from_ms), DaySubject(query.until_ms - 1)));
   RETURN_IF_ERROR(get.Step().status());
   span = {std::max(span.first, get.Integer(0)), std::min(span.last, get.Integer(1))};
