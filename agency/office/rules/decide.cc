@@ -22,10 +22,14 @@ absl::Status NotAllowed(std::string_view reason, const std::string& sentence) {
 }
 
 // An undo or the right table may bring such a record back, so a clerk's decision about it must not be lost.
-bool CountsThoughRevoked(const RecordChange& change, const StoredVersion& one) {
-  return (change.act == Act::kRevoke || change.act == Act::kSuspend) && !change.ground.value_or("").empty() &&
-         one.held && one.version.standing == Standing::kEnded && !one.version.undecided &&
-         one.ending != Ending::kByClerk;
+bool CountsThoughRevoked(Act act, std::string_view ground, const StoredVersion& one) {
+  return (act == Act::kRevoke || act == Act::kSuspend) && !ground.empty() && one.held &&
+         one.version.standing == Standing::kEnded && !one.version.undecided && one.ending != Ending::kByClerk;
+}
+
+bool HasEndedAlready(Act act, std::string_view ground, const StoredVersion& one) {
+  return one.version.standing == Standing::kEnded && !one.version.undecided &&
+         !CountsThoughRevoked(act, ground, one);
 }
 
 absl::Status DecideEnd(const RecordChange& change, const std::vector<StoredVersion>& named,
@@ -34,8 +38,7 @@ absl::Status DecideEnd(const RecordChange& change, const std::vector<StoredVersi
   uint64_t& revoked = decided.intent.counts[Act::kRevoke] = 0;  // erasing revokes, too
   for (const StoredVersion& one : named) {
     const Version& version = one.version;
-    const bool has_ended =
-        version.standing == Standing::kEnded && !version.undecided && !CountsThoughRevoked(change, one);
+    const bool has_ended = HasEndedAlready(change.act, change.ground.value_or(""), one);
     if (has_ended && (!erase || version.erased)) {
       return NotAllowed("revoked",
                         named.size() == 1
@@ -51,9 +54,9 @@ absl::Status DecideEnd(const RecordChange& change, const std::vector<StoredVersi
 }
 
 absl::Status DecideSuspension(const RecordChange& change, const StoredVersion& one, Decided& decided) {
-  if (!CountsThoughRevoked(change, one)) RETURN_IF_ERROR(CheckMaySuspend(one));
-  ChangeOutcome& outcome = decided.outcome;
   const std::string ground = change.ground.value_or("");
+  if (!CountsThoughRevoked(change.act, ground, one)) RETURN_IF_ERROR(CheckMaySuspend(one));
+  ChangeOutcome& outcome = decided.outcome;
   if (change.act == Act::kSuspend) {
     outcome.causes = PlanSuspension(one, ground, decided.plan.statuses);
     if (outcome.causes != one.causes) outcome.changed_causes = {Cause::OfGround(ground)};
@@ -267,6 +270,7 @@ absl::StatusOr<IntendedPlan> Decide(const std::vector<ledger::StatusChange>& cha
     });
     if (one == own.end()) continue;
     ids.push_back(one->version.id);
+    if (HasEndedAlready(intent.act, ground, *one)) continue;  // The ledger refuses it.
     if (intent.act == Act::kRevoke) statuses.to_revoke.push_back(ids.back());
     if (intent.act == Act::kSuspend) PlanSuspension(*one, ground, statuses);
     if (intent.act == Act::kReinstate) RETURN_IF_ERROR(PlanValidStatus(*one, ground, statuses));
