@@ -308,6 +308,17 @@ TEST(DeathRules, UndoingLiftsNoOtherCause) {
   EXPECT_EQ(ReasonOf(DecideUndo(7, records, {RecordId(1), RecordId(6)}).status()), "not_marked");
 }
 
+TEST(StatusRules, ARefusedRevocationWithoutAGroundDoesNotHinderTheRightTable) {
+  std::vector<StoredVersion> undone;
+  undone.emplace_back(ValidVersion(1)).version.standing = Standing::kEnded;
+  const std::vector<ledger::StatusChange> changes = {{0, ledger::Status::kRevoked, {}}};
+  const auto revoked_for = [&](const char* ground) {
+    return std::get<TransactionPlan>(Decide(changes, undone, ground).value().plan).statuses.to_revoke;
+  };
+  EXPECT_THAT(revoked_for(""), testing::IsEmpty());
+  EXPECT_THAT(revoked_for("fraud"), testing::ElementsAre(RecordId(1)));
+}
+
 TEST(SuspensionRules, EachGroundIsACauseOfItsOwn) {
   for (const std::string_view ground : kGrounds) EXPECT_EQ(CausesText({Cause::OfGround(ground)}), ground);
 }
