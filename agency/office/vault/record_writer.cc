@@ -18,6 +18,7 @@
 #include "office/vault/renewals.h"
 #include "office/vault/retention.h"
 #include "office/vault/tag_limits.h"
+#include "office/vault/tag_notes.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -66,7 +67,7 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
 }
 
 absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
-                                   AttestationNumber first_attestation) {
+                                   AttestationNumber first_attestation, std::optional<uint64_t> tagged_with) {
   constexpr char kHasHistory[] =
       "SELECT 1 FROM causes WHERE record >= ?1 UNION ALL SELECT 1 FROM records WHERE id >= ?1 AND replaces + "
       "0 > 0 LIMIT 1";
@@ -77,6 +78,8 @@ absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t en
   RETURN_IF_ERROR(
       database_.Run("UPDATE batches SET receipt = ?, entry = ?, attestation = ?, body = x'' WHERE first = ?",
                     receipt, entry_index, first_attestation, first));
+  // Not before: another batch may get the ids of a pending one.
+  if (tagged_with) RETURN_IF_ERROR(TagNotes(vault_, *tagged_with).NoteDone(first));
   RETURN_IF_ERROR(vault_.network().CountTransaction());
   if (!has_history) return transaction.Commit();
   RETURN_IF_ERROR(SuspendNewVersions(first, first_attestation));
@@ -99,6 +102,7 @@ absl::Status RecordWriter::Forget(RecordId first) {
   RETURN_IF_ERROR(Remove(first));
   RETURN_IF_ERROR(Publications(vault_).MoveBatch(first, batch.records.size(), std::nullopt));
   RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
+  RETURN_IF_ERROR(vault_.shapes().LearnShapes());
   RETURN_IF_ERROR(LogWithdrawal(first, batch.records.size()));
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();

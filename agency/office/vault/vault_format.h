@@ -46,8 +46,8 @@ inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90", kForgetDecidedNotices};
 // The earliest time at which one of those statements finds work, a request lapses, or a record may expire.
 inline constexpr char kNextExpiry[] =
-    "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals WHERE id IN (SELECT refusal "
-    "FROM refused) "
+    "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals "
+    "WHERE (SELECT min(place) FROM refused WHERE refusal = id) IS NOT NULL "
     "UNION ALL SELECT min(time) + 2592000000 FROM lapsed "
     "UNION ALL SELECT min(time) + 7776000000 FROM twins "
     "UNION ALL SELECT (min(day) + 90) * 86400000 FROM activity "
