@@ -318,10 +318,8 @@ absl::StatusOr<uint64_t> NoticeStore::LostStatusBatches() {
   RETURN_IF_ERROR(ReadBatchTypes());
   ASSIGN_OR_RETURN(
       const auto entries,
-      database_.Integers(
-          "SELECT entry FROM holds WHERE type = ?1 UNION SELECT entry FROM batches WHERE length(receipt) = 0 "
-          "AND (SELECT count(*) FROM typed_batches WHERE type = ?1 AND first = batches.first) > 0",
-          identity::FindRecordType("protection_status")->type));
+      database_.Integers("SELECT entry FROM holds WHERE type = ?1 UNION SELECT entry FROM batches WHERE length(receipt) = 0 AND (SELECT count(*) FROM typed_batches WHERE type = ?1 AND first = batches.first) > 0",
+                         identity::FindRecordType("protection_status")->type));
   return entries.size();
 }
 

@@ -24,7 +24,7 @@ namespace {
 constexpr std::chrono::seconds kHeartbeatEvery{1}, kOverdueAfter{3};
 // A program that hangs loses its lease after this time. It is longer than a registrar's patience with the network.
 constexpr std::chrono::seconds kHeartbeatsLast{140};
-constexpr std::string_view kCommitSql = "COMMIT";
+constexpr char kCommitSql[] = "COMMIT";
 
 // The keepalives free the locks of a machine that has lost its power. All statements are written for indexes, and a plan that was
 // made for an empty table is kept while that grows.
@@ -314,6 +314,12 @@ size_t PostgresLink::Request::bytes() const {
 
 // Numbers go as digits, which suit every type that the server has inferred.
 bool PostgresLink::Enqueue(const std::string& name, const Request& request) {
+  // The earlier answers must not wait for a commit, which has a shorter timeout. Tests of crashes look for its text.
+  if (request.sql == kCommitSql) {
+    return SYMBOLON_PQ(sendFlushRequest)(connection_) == 1 &&
+           SYMBOLON_PQ(sendQueryParams)(connection_, kCommitSql, 0, nullptr, nullptr, nullptr, nullptr, 0) ==
+               1;
+  }
   const size_t count = request.parameters.size();
   std::vector<std::string> digits(count);
   std::vector<const char*> values(count);
@@ -328,8 +334,6 @@ bool PostgresLink::Enqueue(const std::string& name, const Request& request) {
       is_binary[i] = 1;
     }
   }
-  // The earlier answers must not wait for a commit, which has a shorter timeout.
-  if (request.sql == kCommitSql && SYMBOLON_PQ(sendFlushRequest)(connection_) != 1) return false;
   return SYMBOLON_PQ(sendQueryPrepared)(connection_, name.c_str(), static_cast<int>(count), values.data(),
                                         sizes.data(), is_binary.data(), /*resultFormat=*/1) == 1;
 }
@@ -356,8 +360,7 @@ absl::StatusOr<std::vector<PostgresLink::Result>> PostgresLink::Run(const std::v
   std::vector<Result> results;
   absl::Status status;
   for (const auto& [sql, prepares] : steps) {
-    absl::StatusOr<Result> result =
-        Await(sent, sql == kCommitSql && !prepares ? commit_within : kAnswerWithin);
+    absl::StatusOr<Result> result = Await(sent, sql == kCommitSql ? commit_within : kAnswerWithin);
     if (is_broken()) return result.status();
     status.Update(result.status());
     if (prepares && !status.ok()) prepared_.erase(std::string(sql));

@@ -119,7 +119,7 @@ class PostgresLink {
   std::atomic<PGconn*> connection_ = nullptr;
   std::atomic<Clock::time_point> last_call_{};
   std::atomic<bool> has_turn_ = false;
-  std::map<std::string, std::string, std::less<>> prepared_;  // the names, by text
+  std::map<std::string, std::string, std::less<>> prepared_{{"COMMIT", ""}};  // the names, by text
   uint64_t names_ = 0;
   std::atomic<bool> was_warned_ = false;
   absl::Notification ends_;

@@ -17,10 +17,12 @@ int WatchCommits(sqlite3* connection, char** /*error*/, const void* /*api*/) {
   return SQLITE_OK;
 }
 
-decltype(&PQsendQuery) send_query = nullptr;
-int SendWithPower(PGconn* connection, const char* sql) {
+decltype(&PQsendQueryParams) send_query = nullptr;
+int SendWithPower(PGconn* connection, const char* sql, int count, const Oid* types, const char* const* values,
+                  const int* sizes, const int* formats, int result_format) {
   return send_query(connection,
-                    std::string_view(sql) == "COMMIT" && !TheMachine().HasPower() ? "ROLLBACK" : sql);
+                    std::string_view(sql) == "COMMIT" && !TheMachine().HasPower() ? "ROLLBACK" : sql, count,
+                    types, values, sizes, formats, result_format);
 }
 
 }  // namespace
@@ -30,7 +32,7 @@ void* FindSymbol(void* library, const char* name) asm("__wrap_dlsym");
 void* FindRealSymbol(void* library, const char* name) asm("__real_dlsym");
 void* FindSymbol(void* library, const char* name) {
   void* const found = FindRealSymbol(library, name);
-  if (std::string_view(name) != "PQsendQuery") return found;
+  if (std::string_view(name) != "PQsendQueryParams") return found;
   send_query = reinterpret_cast<decltype(send_query)>(found);
   return reinterpret_cast<void*>(SendWithPower);
 }
