@@ -212,7 +212,7 @@ class AgedPair {
   }
 
   absl::Status Audit() {
-    const uint64_t entries = options_.tiny ? 40 : 1000;
+    const uint64_t entries = options_.tiny ? 50 : 1000;
     for (AgedState& state : states_) {
       ASSIGN_OR_RETURN(const Figures whole,
                        Command(state.profile("auditor"), {"audit", "--state", state.folder() / "yesterday"}));

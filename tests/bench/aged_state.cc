@@ -12,6 +12,7 @@
 #include "client/connect.h"
 #include "files/atomic_file.h"
 #include "office/notices/decisions.h"
+#include "office/registry/given_records.h"
 #include "tests/bench/office_table.h"
 #include "tests/bench/program.h"
 #include "tests/bench/test_batches.h"
@@ -20,7 +21,7 @@
 namespace symbolon::bench {
 namespace {
 
-constexpr uint64_t kOffices = 50, kBirthsOfADay = 14, kDeathsOfADay = 2;
+constexpr uint64_t kOffices = 50, kBirthsOfADay = 44, kDeathsOfADay = 2;
 constexpr int kKeysOfGuest = 25;
 
 app::Principal OfficerOf(uint64_t office) {
@@ -46,7 +47,7 @@ absl::Status LiveBesideGuest(SymbolonNetwork& network, uint64_t entries, uint64_
     const uint64_t each = (own * (100 - own_percent) / own_percent - foreign) / guests.size();
     if (each > 0) RETURN_IF_ERROR(RunCount(guests, each).status());
     foreign += each * guests.size();
-    if (own % 5000 == 0) Progress(fmt::format("{} of {} entries", own + foreign, entries));
+    if (own % 1000 == 0) Progress(fmt::format("{} of {} entries", own + foreign, entries));
   }
   return absl::OkStatus();
 }
@@ -129,15 +130,36 @@ absl::Status AgedState::RegisterDeath(bool as_desk) {
   const uint64_t notice = shown.at("notice");
   const Json request = {{"notice", notice}, {"attestation", {person.attestation}}, {"yes", true}};
   if (as_desk) return Call("notices confirm", request, person.office).status();
-  ASSIGN_OR_RETURN(const auto officer,
-                   application_.Call(OfficerOf(0), app::ActForOffice{std::to_string(person.office)}));
   const auto confirm = [&](office::Registrar& registrar, office::Vault& vault) -> absl::Status {
     ASSIGN_OR_RETURN(const auto id,
                      vault.records().ByAttestation(office::AttestationNumber(person.attestation)));
     return office::NoticeDecisions(vault, NowMs())
         .Confirm(registrar, notice, {id.value()}, /*by_hand=*/false);
   };
-  return application_.connections().queue()->WithTurn({officer.actor}, confirm, NoNote);
+  return WithTurn(person.office, confirm);
+}
+
+absl::Status AgedState::WithTurn(uint64_t office, const office::TurnWork& work) {
+  ASSIGN_OR_RETURN(const auto officer,
+                   application_.Call(OfficerOf(0), app::ActForOffice{std::to_string(office)}));
+  return application_.connections().queue()->WithTurn({officer.actor}, work, NoNote);
+}
+
+// It stores what RegisterBirth does, but saves the questions to the node with which each turn begins.
+absl::Status AgedState::RegisterInTurn(office::Registrar& registrar, office::Vault& vault, uint64_t office) {
+  const uint64_t number = next_person_++;
+  for (const bool is_decided : {false, true}) {
+    const std::vector<office::GivenRecord> records = {{"birth", DrawBirth(number), is_decided}};
+    office::PublishMutation birth(records, 100);
+    ASSIGN_OR_RETURN(office::Decided decided, birth.Prepare(registrar, vault));
+    if (decided.plan.to_attest.empty()) continue;
+    const auto applied =
+        office::Executor(registrar).Apply({std::move(decided.intent), std::move(decided.plan)});
+    RETURN_IF_ERROR(birth.Finish(vault, applied.status()));
+    unchanged_.push_back({number, birth.outcomes()[0].attestation.value().value(), office});
+    return absl::OkStatus();
+  }
+  return absl::InternalError("a birth was refused: " + Json(DrawBirth(number)).dump());
 }
 
 absl::Status AgedState::LiveOneDay() {
@@ -146,10 +168,14 @@ absl::Status AgedState::LiveOneDay() {
   const auto office =
       static_cast<uint64_t>(std::pow(kOffices + 1, std::uniform_real_distribution()(random_)));
   app::ReportWithCertificates certificates{.without_pdf = true};
-  for (uint64_t i = 0; i < kBirthsOfADay; ++i) {
-    ASSIGN_OR_RETURN(const uint64_t attestation, RegisterBirth(office));
-    certificates.attestations.emplace_back(attestation);
-  }
+  const auto births = [&](office::Registrar& registrar, office::Vault& vault) {
+    for (uint64_t i = 0; i < kBirthsOfADay; ++i) {
+      RETURN_IF_ERROR(RegisterInTurn(registrar, vault, office));
+      certificates.attestations.emplace_back(unchanged_.back().attestation);
+    }
+    return absl::OkStatus();
+  };
+  RETURN_IF_ERROR(WithTurn(office, births));
   RETURN_IF_ERROR(application_.Call(OfficerOf(office), certificates).status());
   const Person person = TakeAnybody();
   const Json request = {

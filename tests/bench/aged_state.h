@@ -4,6 +4,7 @@
 #include <random>
 
 #include "app/core/application.h"
+#include "office/executor/write_queue.h"
 #include "office/model/given_record.h"
 #include "provision/layout.h"
 #include "tests/bench/options.h"
@@ -35,13 +36,15 @@ class AgedState {
   absl::Status RegisterDeath(bool as_desk = false);
   // One office's births and certificates, a correction and deaths.
   absl::Status LiveOneDay();
-  static constexpr uint64_t kEntriesOfADay = 20;
+  static constexpr uint64_t kEntriesOfADay = 50;
 
  private:
   struct Person {
     uint64_t number = 0, attestation = 0, office = 0;
   };
   absl::StatusOr<uint64_t> Register(office::GivenRecord record, uint64_t office);
+  absl::Status WithTurn(uint64_t office, const office::TurnWork& work);
+  absl::Status RegisterInTurn(office::Registrar& registrar, office::Vault& vault, uint64_t office);
   Person TakeAnybody();
 
   Path folder_;
