@@ -62,12 +62,12 @@ class VaultClasses(unittest.TestCase):
         self.assertEqual({(path.parent, path.suffix) for path in users}, {(VAULT, '.cc')})
 
     def test_rekeying_knows_every_table_and_every_kind_of_sealed_value(self):
-        """Re-keying itself checks the columns. It finds any sealed setting, and ends all sessions."""
+        """Re-keying itself checks the columns. It finds any sealed setting, and empties sessions and kept lists."""
         everything, listed = ''.join(sources(AGENCY).values()), (VAULT / 'vault_columns.cc').read_text()
         tables = set(re.findall(r'CREATE TABLE (?:IF NOT EXISTS )?([a-z_]+)', everything))
         self.assertEqual([table for table in tables if not re.search(f'"{table}[":]', listed)], [])
         known = re.findall(r'As::(k\w+)', listed) + re.findall(r'SealedSetting\([^;]*?Sealed::(k\w+)', everything)
-        self.assertEqual(set(re.findall(r'Sealed::(k\w+)', everything)) - set(known), {'kLogHead', 'kSession'})
+        self.assertEqual(set(re.findall(r'Sealed::(k\w+)', everything)) - set(known), {'kKeptList', 'kLogHead', 'kSession'})
 
     def test_only_the_writers_have_statements_that_change_records(self):
         found = [path for path, text in sources(AGENCY).items() if WRITES.search(text)]
