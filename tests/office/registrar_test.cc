@@ -20,10 +20,13 @@
 #include "office/model/by_hand.h"
 #include "office/publish/known.h"
 #include "office/rules/correct.h"
+#include "office/vault/kept_lists.h"
 #include "office/vault/office_log.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/recovery_notes.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/records.h"
+#include "tests/office/sqlite_work.h"
 #include "tests/office/test_permit.h"
 
 namespace symbolon::office {
@@ -142,6 +145,24 @@ class RegistrarTest : public testing::Test {
   std::unique_ptr<Registrar> registrar_;
 };
 
+TEST_F(RegistrarTest, KeptListsTakeOnlyOwnChangesAndEndWithALostBatch) {
+  using enum ledger::Status;
+  for (uint64_t id = 1; id <= 70; ++id) Keep(Held(std::to_string(id), "Mora", "2020-01-01"), id, 10 * id);
+  KeptLists kept = KeptLists::Open(*vault_).value();
+  ASSERT_TRUE(kept.Put(0, Bytes(32 << 10, '\0')).ok());
+  ASSERT_TRUE(kept.SetPosition(70).ok());
+  ASSERT_TRUE(
+      kept.Apply({{3, 1, kRevoked}, {15, 400, kSuspended}, {691, 9, kRevoked}, {700, 50, kRevoked}}).ok());
+  ASSERT_TRUE(kept.Apply({{20, 1, kValid}}).ok());
+  EXPECT_EQ(ledger::RunsIn(kept.Get(0)->value()),
+            (ledger::StatusRuns{{3, 39, kSuspended}, {70, 1, kRevoked}}));
+  EXPECT_EQ(KeptLists::Open(*vault_)->Position().value(), 70U);
+
+  ASSERT_TRUE(vault_->writer(TestPermit::Make()).AddLost("batch", 1, 71, AttestationNumber(710), 0).ok());
+  EXPECT_FALSE(KeptLists::Open(*vault_)->Position().value());
+  EXPECT_FALSE(KeptLists::Open(*vault_)->Get(0).value());
+}
+
 TEST_F(RegistrarTest, PositionsTellNothingOfTheOrderInTheRegister) {
   std::vector<HeldRecord> records;
   std::vector<Bytes> given, kept;
@@ -253,6 +274,52 @@ TEST_F(RegistrarTest, WhatAThiefHasSignedIsFoundAmongTheOfficesOwn) {
 }
 
 // Publishing a whole register takes hours. A clerk who must revoke something gets a turn after the next batch.
+// Calls every tenth attestation suspended, and fails when it is asked about `fails_at` or a later one.
+class InterruptedNode : public TestNode {
+ public:
+  uint64_t fails_at = 0, asked = 0;
+
+  absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
+                                                                api::Freshness, api::AsOf*) override {
+    std::vector<api::AttestationStatus> all;
+    for (const uint64_t number : numbers) {
+      if (number >= fails_at) return absl::PermissionDeniedError("interrupted");
+      all.push_back(number % 10 == 0 ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid);
+    }
+    asked += all.size();
+    return all;
+  }
+};
+
+TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChanged) {
+  const SqliteWork work;
+  registrar_.reset();
+  vault_ = *Vault::Open(vault_->file(), {vault_->file() + ".key", {}}, false, SystemUser());
+  auto owned = std::make_unique<InterruptedNode>();
+  InterruptedNode& node = *owned;
+  registrar_ = *Registrar::Open(profile_, *vault_, std::move(owned), {});
+  constexpr char kSingleRegistrations[] = R"(
+      WITH RECURSIVE ids (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM ids WHERE id < 10000)
+      INSERT INTO records SELECT id, id, 4 * (id % 7 = 0), NULL, x'00' FROM ids;
+      INSERT INTO batches SELECT id, 1, 0, 1 << 60, id, id + 3, x'', x'', x'00' FROM records;
+      INSERT INTO settings SELECT 'suspended ' || (id + 3), x'' FROM records WHERE id % 10 = 7 AND standing = 0)";
+  ASSERT_TRUE((*vault_->Connect())->Execute(kSingleRegistrations).ok());
+  const auto compared_until = [&](uint64_t attestation) {
+    EXPECT_TRUE(vault_->backups().NoteRestored().ok());
+    node.fails_at = attestation;
+    SqliteWork::statements = 0;
+    EXPECT_EQ(Executor(*registrar_).FinishPending().status().message(), "interrupted");
+    return std::exchange(node.asked, 0);
+  };
+  EXPECT_EQ(compared_until(9000), 8192u);
+  EXPECT_LE(SqliteWork::statements, 81u);
+  EXPECT_EQ(compared_until(10'000), 1024u);
+  node.ledger.AppendBatch(0, 1);
+  EXPECT_EQ(compared_until(9000), 8192u);
+  ASSERT_TRUE(AddErasures({"another"}, vault_->erasures_file()).ok());
+  EXPECT_EQ(compared_until(9000), 8192u);
+}
+
 TEST_F(RegistrarTest, WhoWaitsForTheKeyIsNextWhenOthersAreLetWork) {
   std::promise<void> waits;
   std::atomic<bool> had_turn = false;
@@ -295,7 +362,8 @@ TEST_F(RegistrarTest, ARoundKeepsTheInitialStatusAndOutlastsAnException) {
   EXPECT_TRUE(absl::IsInternal(throws.status));
   EXPECT_EQ(throws.status.ToString().find("Somchai"), std::string::npos);
   EXPECT_EQ(node_->bodies.size(), 1u);
-  EXPECT_TRUE(vault_->outbox().PendingBatch(RecordId(1)).value().to_suspend);
+  EXPECT_EQ(vault_->outbox().PendingBatch(RecordId(1)).value().to_suspend, Cause{Cause::kUnknown})
+      << "only OpenCRVS may give a cause that OpenCRVS lifts";
 }
 
 TEST_F(RegistrarTest, TheQueuePassesWarningsOnAndGivesTheKeyUpAfterAnException) {

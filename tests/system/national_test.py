@@ -335,6 +335,13 @@ class Offices(State):
         for who, reads_why in (pia, True), (sam, False):
             self.assertEqual('adoption' in json.dumps(self.must('records', 'show', 'B-1', '--history', *who)), reads_why)
         self.assertIn('only an auditor', self.refusal('log', 'show', *sam))
+        wanted = '--by-office=N1', '--act=publish', '--from=2020-01-01'
+        lines = self.must('log', 'show', *wanted)['lines']
+        self.assertEqual({(line['office'], line['act']) for line in lines}, {('N1', 'publish')})
+        table = self.must('log', 'export', '--out', self.net.folder / 'hill.csv', *wanted, '--to', lines[-1]['time'][:10])
+        self.assertEqual(table['lines'], len(lines))
+        self.assertEqual(self.must('log', 'show', '--to=2020-01-01')['lines'], [])
+        self.assertIn('YYYY-MM-DD', self.refusal('log', 'show', '--from=May'))
 
         self.must('clerk', 'rule', 'correct')
         self.refusal('records', 'correct', 'B-1', '--set=given_name=Witness', '--yes', *ana)
@@ -385,6 +392,27 @@ class Offices(State):
         self.assertIn('OFFICE:NUMBER', self.refusal('records', 'revoke', '1/2024', '--yes'))
         self.must('records', 'revoke', '1/2024', '--yes', '--office=N1')
         self.assertEqual([self.status('N1:1/2024'), self.status('N2:1/2024')], ['revoked', 'valid'])
+
+    def test_registrations_take_few_round_trips_and_share_those_under_the_turn(self):
+        proxy = CountingProxy(self, self.server)
+        self.url = proxy.url
+        self.share('--local-numbers=birth')
+        token = self.must('clerk', 'token', 'hospital', '--may=publish,print', '--office=N1')['token']
+        served = self.another_server('first')
+
+        def register(year):
+            request = {**registration(f'B-{year}', birth_date=f'{year}-08-05'), 'idempotencyKey': str(year)}
+            self.assertTrue(served.call('publish', request, token=token)['code'])
+        # The first calls open connections, and the proxy also counts the service's periodic tasks.
+        alone = min((proxy.during(lambda: register(year)) for year in range(1950, 1958)), key=len)
+        self.assertLessEqual(len(alone), 25, alone)
+
+        proxy.delay = 0.005
+        with concurrent.futures.ThreadPoolExecutor(32) as pool:
+            trips = proxy.during(lambda: list(pool.map(register, range(1960, 1992))))
+        turns = [trip[0] for trip in trips if 'pg_advisory_unlock_all' in trip[-1]]
+        self.assertLessEqual(len(turns), 16)
+        self.assertLessEqual(sum(trip[0] in turns for trip in trips), 18 * len(turns))
 
     def test_named_tokens_have_rights_offices_and_approvals(self):
         self.share()

@@ -80,6 +80,8 @@ class Registrar {
   const ClientProfile& profile() const { return profile_; }
   api::Client& client() { return *client_; }
   ledger::Trust& trust() { return *trust_; }
+  // The agency's keys for all record types, as far as trust() has followed the ledger.
+  std::vector<ledger::LookupKey> LookupKeys() const;
 
  private:
   // Everything that writes is private, and runs only on behalf of the executor.
@@ -115,12 +117,13 @@ class Registrar {
   absl::StatusOr<bool> IsLost(AttestationNumber attestation);
   absl::Status ReadClock();
   // For the versions after this id: applies the erasures and restrictions that the vault has lost, and gives `note` the status of
-  // each other one. Without the two functions it compares no status, and ends no restore.
+  // each valid one that differs. Without the two functions it compares no status, and ends no restore. With a `basis`, it
+  // stores its progress (RecoveryNotes::NoteProgress).
   absl::Status CatchUpWith(
       const std::function<absl::StatusOr<std::vector<api::AttestationStatus>>(const std::vector<uint64_t>&)>&
           statuses_of,
       const std::function<absl::Status(RecordId id, AttestationNumber attestation, ledger::Status)>& note,
-      RecordId after);
+      RecordId after, const std::optional<Digest>& basis = {});
   absl::Status CatchUp();
   absl::Status TakeBatchesOf(LastExport& predecessor);
   absl::Status TakeStatusesOf(LastExport& predecessor);
@@ -132,7 +135,8 @@ class Registrar {
   absl::Status TellSuspensions();
 
   // The records of `batch` are in the order of the commitments.
-  absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments, const VaultBatch& batch);
+  absl::StatusOr<ledger::BatchBody> MakeBody(std::vector<Digest> commitments, std::vector<EarlyTags> early,
+                                             VaultBatch& batch);
 
   absl::StatusOr<VaultBatch> Make(std::vector<ReadyRecord> records, uint64_t sequence, bool shuffles);
   absl::StatusOr<api::Submitted> Send(VaultBatch& batch);

@@ -33,7 +33,10 @@ class RecordFinder {
     for (size_t count = 2 * std::min(most, kMostAtOnce / 2) + 1;; count = kMostAtOnce) {
       ASSIGN_OR_RETURN(const std::vector<uint64_t> places, Candidates(reads, below, count));
       reads.Prefetch([&] {
-        for (const uint64_t place : places) vault_.records().Record(IdAt(place)).IgnoreError();
+        for (const uint64_t place : places) {
+          vault_.records().Record(IdAt(place)).IgnoreError();
+          vault_.records().NewestVersionOf(IdAt(place)).IgnoreError();
+        }
       });
       for (const uint64_t place : places) {
         ASSIGN_OR_RETURN(const bool fits, Fits(place));
@@ -104,6 +107,11 @@ class RecordFinder {
     const absl::StatusOr<HeldRecord> held = vault_.records().Record(IdAt(place));
     if (absl::IsNotFound(held.status())) return false;
     RETURN_IF_ERROR(held.status());
+    // While a correction is on its way, only the new version may have the restriction.
+    ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(IdAt(place)));
+    ASSIGN_OR_RETURN(const Access access,
+                     newest == IdAt(place) ? Access::kRead : vault_.records().AccessTo(newest));
+    if (access == Access::kHidden) return false;
     // An office's number goes on finding a record that it has handed over.
     return MaySee(vault_.log().actor(), *held) && (!query_.office || held->office == query_.office) &&
            (!named_ || held->office == named_ || place >= kNumberedHereRank) &&

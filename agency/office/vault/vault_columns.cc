@@ -26,6 +26,7 @@ constexpr std::string_view kPlainTables[] = {
     "format: number",
     "holds: entry type time not_valid",
     "lapsed: line time why",
+    "line_offices: line office",
     "notice_matches: notice record is_decided",
     "notice_tasks: notice office",
     "number_shapes: type shape",
@@ -52,7 +53,8 @@ constexpr std::string_view kPlainTables[] = {
     "unswept: id",
 };
 
-constexpr std::string_view kDisposableTables[] = {"buckets", "record_keys", "runs", "sessions", "words"};
+constexpr std::string_view kDisposableTables[] = {"buckets", "kept_lists", "record_keys",
+                                                  "runs",    "sessions",   "words"};
 
 // Returns the tables by name, each with its columns as kPlainTables writes them.
 absl::StatusOr<std::map<std::string, std::string>> ColumnsByTable(Database& database) {
