@@ -41,6 +41,28 @@ TEST(PeerTest, MessagesArriveInOrder) {
   }
 }
 
+TEST(PeerTest, AMessageThatWaitsArrivesWithTheNext) {
+  TestNetwork network;
+  const auto peer = network.PeerAsKenya();
+  ASSERT_TRUE(Eventually([&] { return peer->Reachable(); }));
+  const auto message = [](uint64_t term, consensus::MessageBody body) {
+    return consensus::Message{NodeId(kPeerNode), NodeId(kServerNode), Term(term), std::move(body)};
+  };
+  consensus::SignRequest request;
+  peer->Send(message(1, request));
+  peer->SendBefore(Vote(2), Vote(3));
+  peer->Send(Vote(3));
+  ASSERT_EQ(network.backend().WaitForMessages(3).size(), 3u);
+  consensus::AppendRequest append;
+  append.prev = {Index(9), Term(2)};
+  request.named = {Index(9), Term(2), {}};
+  peer->SendBefore(message(4, request), message(5, append));
+  peer->Send(message(5, append));
+  const auto arrived = network.backend().WaitForMessages(5);
+  ASSERT_EQ(arrived.size(), 5u);
+  for (size_t i = 0; i < arrived.size(); ++i) EXPECT_EQ(arrived[i].term, Term(i + 1));
+}
+
 TEST(PeerTest, EntriesArriveByteForByte) {
   TestNetwork network;
   const auto peer = network.PeerAsKenya();
