@@ -28,7 +28,7 @@ class AuditState {
   AuditState(const std::string& folder, bool full)
       : folder_(folder),
         head_file_(folder + "/head.json"),
-        cache_file_(folder + "/auditor.state"),
+        cache_file_(folder + "/state.audit-cache"),
         full_(full) {}
 
   absl::StatusOr<Audited> Attempt(Chronicle& chronicle, const Run& run);
