@@ -32,27 +32,33 @@ function(sanitize target regex)
   target_link_libraries(${target}_sanitized PRIVATE sanitizers)
 endfunction()
 
-# sanitized_tests(name PROGRAM target [SOURCES regex] WITH targets... [EXCEPT patterns...]): the test sanitized.<name>. It runs
-# the program's tests, or those in the sources that match, against the sanitized objects of the targets. A whole program's own
-# objects are used as they are: instrumenting them takes minutes, and the faults that matter are the product's.
+# sanitized_tests(name PROGRAM target [SOURCES glob] WITH targets... [EXCEPT patterns...]): the test sanitized.<name>. It runs
+# the program's tests, or the suites in these sources, against the sanitized objects of the targets. The program's own objects
+# are used as they are: instrumenting them takes minutes, and the faults that matter are the product's.
 function(sanitized_tests name)
   cmake_parse_arguments(T "" "PROGRAM;SOURCES" "WITH;EXCEPT" ${ARGN})
+  set(suites)
   if(T_SOURCES)
-    sanitize(${T_PROGRAM} "${T_SOURCES}" -O0)
-    set(tests ${T_PROGRAM}_sanitized)
-  else()
-    set(tests $<TARGET_OBJECTS:${T_PROGRAM}>)
+    file(GLOB_RECURSE sources ${CMAKE_SOURCE_DIR}/tests/${T_SOURCES})
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
+    foreach(source IN LISTS sources)
+      file(STRINGS ${source} cases REGEX "^TEST(_F|_P)?\\(")
+      list(TRANSFORM cases REPLACE "^[^(]*\\(([^,]*),.*" "\\1.*:*/\\1.*")
+      list(APPEND suites ${cases})
+    endforeach()
+    list(REMOVE_DUPLICATES suites)
+    list(JOIN suites : suites)
   endif()
   list(TRANSFORM T_WITH APPEND _sanitized)
   get_target_property(libraries ${T_PROGRAM} LINK_LIBRARIES)
   add_executable(sanitized_${name}_test EXCLUDE_FROM_ALL)
   add_dependencies(sanitized sanitized_${name}_test)
-  target_link_libraries(sanitized_${name}_test PRIVATE sanitizers ${T_WITH} ${tests} ${libraries})
+  target_link_libraries(sanitized_${name}_test PRIVATE sanitizers ${T_WITH} $<TARGET_OBJECTS:${T_PROGRAM}> ${libraries})
   add_dependencies(sanitized_${name}_test ${T_PROGRAM})
   # The ordinary libraries supply the rest. The objects stand before them, so their definitions win.
   target_link_options(sanitized_${name}_test PRIVATE -Wl,--allow-multiple-definition)
   list(JOIN T_EXCEPT : except)
-  symbolon_check(sanitized.${name} sanitized_${name}_test --gtest_brief=1 --gtest_filter=-${except})
+  symbolon_check(sanitized.${name} sanitized_${name}_test --gtest_brief=1 --gtest_filter=${suites}-${except})
   # LeakSanitizer needs ptrace, which many containers forbid.
   set_tests_properties(sanitized.${name} PROPERTIES
     FAIL_REGULAR_EXPRESSION "\\] 0 tests from" ENVIRONMENT "ASAN_OPTIONS=detect_leaks=0;UBSAN_OPTIONS=print_stacktrace=1")
@@ -73,7 +79,7 @@ sanitized_tests(consensus PROGRAM consensus_test WITH symbolon_base symbolon_con
   EXCEPT Simulation.*)
 sanitized_tests(ledger PROGRAM ledger_test WITH symbolon_base symbolon_ledger)
 sanitized_tests(identity PROGRAM identity_test WITH ${pure})
-sanitized_tests(http PROGRAM http_test SOURCES /server_test WITH symbolon_base symbolon_http
+sanitized_tests(http PROGRAM http_test SOURCES http/server_test.cc WITH symbolon_base symbolon_http
   EXCEPT *.HasFewOpenFilesHoweverManyAsk *.SilentAndSlowClientsKeepNobodyWaiting)
-sanitized_tests(documents PROGRAM client_test SOURCES ^tests/client/documents/ WITH ${pure} symbolon_client)
-sanitized_tests(import PROGRAM office_test SOURCES ^tests/office/import/ WITH ${pure} symbolon_tables)
+sanitized_tests(documents PROGRAM client_test SOURCES client/documents/*.cc WITH ${pure} symbolon_client)
+sanitized_tests(import PROGRAM office_test SOURCES office/import/*.cc WITH ${pure} symbolon_tables)
