@@ -137,11 +137,20 @@ absl::StatusOr<std::shared_ptr<PaperChecker>> Connections::LeaseChecker(bool ask
 }
 
 bool Connections::IsVaultCurrent() {
-  if (was_file_) return true;
+  bool is_current = false;
+  return was_file_ || (watchers_.Run(is_current) && is_current);
+}
+
+// One check serves all who have asked before it begins.
+void Connections::AnswerWatchers(const std::vector<bool*>& answers) {
   const std::shared_ptr<const office::VaultKey> known = key();
   const auto has_key = [&](office::Vault& kept) { return !known || kept.key().Mark() == known->Mark(); };
-  const auto vault = watched_.Lease(has_key, [this] { return OpenUnlockedVault(); });
-  return vault.ok() && watch_.IsCurrent(**vault);
+  office::CatchingExceptions([&] {
+    const auto vault = watched_.Lease(has_key, [this] { return OpenUnlockedVault(); });
+    const bool is_current = vault.ok() && watch_.IsCurrent(**vault);
+    for (bool* const answer : answers) *answer = is_current;
+    return vault.status();
+  }).IgnoreError();
 }
 
 void Connections::CloseIdle() {

@@ -9,6 +9,7 @@
 
 #include "app/core/application.h"
 #include "app/core/pool.h"
+#include "base/gatherer.h"
 #include "client/offline/post_link.h"
 #include "client/profile.h"
 #include "office/executor/vault_watch.h"
@@ -71,6 +72,8 @@ class Connections {
   bool IsVaultCurrent();
 
  private:
+  void AnswerWatchers(const std::vector<bool*>& answers);
+
   struct NodeLink {
     std::unique_ptr<api::Client> client;
     std::chrono::steady_clock::time_point opened;
@@ -92,8 +95,9 @@ class Connections {
   // A desk runs up to 64 jobs at once.
   Pool<office::Vault> vaults_{"connections to the vault", {.leased = 64, .idle = 8}};
   Pool<office::Vault> reserve_{"connections to the vault", {.leased = 16, .idle = 4}};
-  Pool<office::Vault> watched_{"connections to the vault",
-                               {.leased = 4, .idle = 4, .wait = std::chrono::seconds(1)}};
+  Pool<office::Vault> watched_{"connections to the vault", {.leased = 1, .idle = 1}};
+  Gatherer<bool> watchers_{[this](const Gatherer<bool>::Take& take) { AnswerWatchers(take()); },
+                           absl::Seconds(1)};
   Pool<NodeLink> nodes_{"connections to the nodes", {.leased = 64, .idle = 4}};
   std::optional<offline::PostLink> link_;
   Pool<PaperChecker> checkers_;

@@ -102,7 +102,7 @@ class Postgres final : public Database {
     if (dry_run_) return NotInDryRun();
     // COPY is faster for many rows, but takes round trips of its own.
     if (constexpr size_t kFewRows = 128; rows.values.size() <= kFewRows * rows.columns)
-      return Write([&] { return InsertInParts("INSERT", table, rows, {16, 4, 1}); });
+      return Write([&] { return InsertInParts("INSERT", table, rows, {16, 5, 4, 3, 2, 1}); });
     RETURN_IF_ERROR(Flush());
     Writer out;
     out.Label("PGCOPY\n\377\r\n").U64(0);
