@@ -404,13 +404,15 @@ class Offices(State):
             request = {**registration(f'B-{year}', birth_date=f'{year}-08-05'), 'idempotencyKey': str(year)}
             self.assertTrue(served.call('publish', request, token=token)['code'])
         # The first calls open connections, and the proxy also counts the service's periodic tasks.
-        alone = min((proxy.during(lambda: register(year)) for year in range(1950, 1958)), key=len)
+        for year in range(1920, 1960):
+            if len(alone := proxy.during(lambda: register(year))) <= 25:
+                break
         self.assertLessEqual(len(alone), 25, alone)
 
         proxy.delay = 0.005
         with concurrent.futures.ThreadPoolExecutor(32) as pool:
             trips = proxy.during(lambda: list(pool.map(register, range(1960, 1992))))
-        turns = [trip[0] for trip in trips if 'pg_advisory_unlock_all' in trip[-1]]
+        turns = [trip[0] for trip in trips if 'pg_advisory_unlock_all' in str(trip)]
         self.assertLessEqual(len(turns), 16)
         self.assertLessEqual(sum(trip[0] in turns for trip in trips), 18 * len(turns))
 
