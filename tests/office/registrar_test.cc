@@ -23,10 +23,10 @@
 #include "office/vault/kept_lists.h"
 #include "office/vault/office_log.h"
 #include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/records.h"
 #include "tests/office/sqlite_work.h"
+#include "office/vault/recovery_notes.h"
 #include "tests/office/test_permit.h"
 
 namespace symbolon::office {
@@ -279,8 +279,7 @@ class InterruptedNode : public TestNode {
  public:
   uint64_t fails_at = 0, asked = 0;
 
-  absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
-                                                                api::Freshness, api::AsOf*) override {
+  absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers, api::Freshness, api::AsOf*) override {
     std::vector<api::AttestationStatus> all;
     for (const uint64_t number : numbers) {
       if (number >= fails_at) return absl::PermissionDeniedError("interrupted");

@@ -5,7 +5,6 @@
 #include <map>
 #include <utility>
 
-#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/ownership.h"
 #include "client/patience.h"
@@ -19,6 +18,7 @@
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/record_writer.h"
+#include "base/sha256.h"
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
@@ -117,7 +117,7 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
   std::map<AttestationNumber, LostChange> newest;   // by attestation
   std::vector<uint64_t> entries;                    // with our batches and changes
   std::map<AttestationNumber, bool> was_suspended;  // before any revocation
-  std::vector<uint64_t> known = {0};                // the next entries with batches of the vault
+  std::vector<uint64_t> known = {0};  // the next entries with batches of the vault
   lost.latest.clear();
   ASSIGN_OR_RETURN(const uint64_t checked, vault_.network().CheckedEntry());
   first_entry = std::max(first_entry, checked + 1);
@@ -317,10 +317,8 @@ absl::Status Registrar::CatchUpWith(
     for (size_t i = 0; i < some.size(); ++i) {
       const bool is_kept = all_kept.contains(some[i].id);
       const RecoveryNotes::Kept kept = is_kept ? all_kept.at(some[i].id) : RecoveryNotes::Kept();
-      const auto own =
-          kept.is_suspended ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid;
-      if (!(kept.is_valid && kept.is_restricted) &&
-          erasures.contains(notes.RestrictionMark(some[i].attestation)))
+      const auto own = kept.is_suspended ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid;
+      if (!(kept.is_valid && kept.is_restricted) && erasures.contains(notes.RestrictionMark(some[i].attestation)))
         RETURN_IF_ERROR(RestrictAgain(vault_, *writer_, some[i].id));
       if (!is_kept) continue;
       if (erasures.contains(notes.ErasureMark(some[i].attestation))) {

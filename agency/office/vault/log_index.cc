@@ -73,8 +73,7 @@ absl::Status LogIndex::Extend(std::span<const LogLine> lines) {
   RETURN_IF_ERROR(database_.Run("DELETE FROM mentions WHERE subject = ?", complete));
   RETURN_IF_ERROR(database_.Execute("INSERT INTO mentions VALUES " + mentions + " ON CONFLICT DO NOTHING"));
   if (offices.empty()) return absl::OkStatus();
-  return database_.Execute("INSERT INTO line_offices VALUES " + offices.substr(1) +
-                           " ON CONFLICT DO NOTHING");
+  return database_.Execute("INSERT INTO line_offices VALUES " + offices.substr(1) + " ON CONFLICT DO NOTHING");
 }
 
 absl::Status LogIndex::AddMerged(std::span<const LogLine> lines, uint64_t base, uint64_t offset) {
@@ -100,14 +99,11 @@ absl::Status LogIndex::KeepDays(const LogQuery& query, Span& span) {
   if (query.from_ms == 0 && query.until_ms == UINT64_MAX) return absl::OkStatus();
   // The recursion jumps from day to day, where a range would visit each line. Only what begins with SELECT counts as a read.
   constexpr char kEnds[] =
-      "SELECT * FROM (WITH RECURSIVE days (one) AS (SELECT CAST(?1 AS BIGINT) UNION ALL SELECT (SELECT "
-      "subject FROM "
+      "SELECT * FROM (WITH RECURSIVE days (one) AS (SELECT CAST(?1 AS BIGINT) UNION ALL SELECT (SELECT subject FROM "
       "mentions WHERE subject > one ORDER BY subject LIMIT 1) FROM days WHERE one < ?2) "
       "SELECT min((SELECT line FROM mentions WHERE subject = one ORDER BY line LIMIT 1)), max((SELECT "
-      "line FROM mentions WHERE subject = one ORDER BY line DESC LIMIT 1)) FROM days WHERE one <= ?2) AS "
-      "ends";
-  ASSIGN_OR_RETURN(Statement get,
-                   database_.UseWith(kEnds, DaySubject(query.from_ms), DaySubject(query.until_ms - 1)));
+      "line FROM mentions WHERE subject = one ORDER BY line DESC LIMIT 1)) FROM days WHERE one <= ?2) AS ends";
+  ASSIGN_OR_RETURN(Statement get, database_.UseWith(kEnds, DaySubject(query.from_ms), DaySubject(query.until_ms - 1)));
   RETURN_IF_ERROR(get.Step().status());
   span = {std::max(span.first, get.Integer(0)), std::min(span.last, get.Integer(1))};
   return absl::OkStatus();
@@ -123,8 +119,7 @@ absl::StatusOr<std::vector<uint64_t>> LogIndex::TakeNewest(const LogQuery& query
   std::vector<uint64_t> three(all.begin(), all.end()), found;
   three.resize(3, *all.begin());
   for (const uint64_t subject : all) {
-    ASSIGN_OR_RETURN(Statement get, database_.UseWith(kNewest, three[0], three[1], three[2], subject,
-                                                      span.first, span.last, kPiece));
+    ASSIGN_OR_RETURN(Statement get, database_.UseWith(kNewest, three[0], three[1], three[2], subject, span.first, span.last, kPiece));
     for (uint64_t i = 0; i < kPiece && span.last > 0; ++i) {
       ASSIGN_OR_RETURN(const bool more, get.Step());
       if (more && get.Integer(1) == all.size()) found.push_back(get.Integer(0));

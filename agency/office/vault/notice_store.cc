@@ -192,8 +192,9 @@ absl::StatusOr<std::vector<uint64_t>> NoticeStore::Due(uint64_t until_ms, uint64
 absl::StatusOr<std::vector<uint64_t>> NoticeStore::Waiting(std::optional<OfficeId> office, uint64_t most) {
   if (!office)
     return database_.Integers("SELECT DISTINCT notice FROM notice_tasks ORDER BY notice LIMIT ?", most);
-  return database_.Integers("SELECT notice FROM notice_tasks WHERE office = ? ORDER BY notice LIMIT ?",
-                            office, most);
+  return database_.Integers(
+      "SELECT notice FROM notice_tasks WHERE office BETWEEN ?1 AND ?1 ORDER BY office, notice LIMIT ?2",
+      office, most);
 }
 
 absl::StatusOr<std::vector<uint64_t>> NoticeStore::Newest(uint64_t most) {

@@ -77,9 +77,10 @@ class RecordFinder {
       for (const std::vector<Bytes>& keys : person_->KeySets())
         all.emplace_back(0, WithWords(keys, below, most));
     } else if (query_.words.empty() && query_.office) {
-      all.emplace_back(0, database.Integers<RecordId>(
-                              "SELECT id FROM owners WHERE office = ? AND id < ? ORDER BY id DESC LIMIT ?",
-                              office_, below, most));
+      all.emplace_back(0,
+                       database.Integers<RecordId>("SELECT id FROM owners WHERE office BETWEEN ?1 AND ?1 AND "
+                                                   "id + 0 < ?2 ORDER BY office DESC, id DESC LIMIT ?3",
+                                                   office_, below, most));
     } else {
       all.emplace_back(0, WithWords(SearchWords(query_.words), below, most));
     }

@@ -12,9 +12,9 @@
 #include "base/text_encoding.h"
 #include "office/vault/fallback.h"
 #include "office/vault/number_shape.h"
-#include "office/vault/people_index.h"
 #include "office/vault/publications.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/people_index.h"
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {

@@ -7,9 +7,9 @@
 
 #include <algorithm>
 
-#include "base/encoding.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "base/encoding.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -69,8 +69,7 @@ absl::StatusOr<RecordId> RecoveryNotes::Progress(const Digest& basis) {
   return in.Fixed32("basis") == basis ? RecordId(in.U64("last")) : kNoRecord;
 }
 
-absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetween(RecordId first,
-                                                                                   RecordId last) {
+absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetween(RecordId first, RecordId last) {
   constexpr char kStates[] =
       "SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' || (SELECT "
       "attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), is_restricted "

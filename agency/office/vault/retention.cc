@@ -100,15 +100,15 @@ absl::StatusOr<uint64_t> Retention::PausedUntil() {
 
 absl::StatusOr<std::vector<KeptRecord>> Retention::Expired(uint64_t time_ms, std::optional<OfficeId> office,
                                                            uint64_t most) {
-  // Each half is limited by itself, so that it follows its index and ends early.
+  // Each half is limited by itself, so that it follows its index and ends early. With NOT EXISTS, a server sorts all.
   static const char* const sql = LastingSql(fmt::format(
       "SELECT * FROM (SELECT id, keep_until AS until FROM batches JOIN records AS due ON id >= first AND "
       "id < first + count WHERE keep_until <= ?1 AND receipt IS NOT NULL AND sealed IS NOT NULL AND "
-      "NOT EXISTS (SELECT 1 FROM retention WHERE retention.id = due.id) {0}) AS by_batch "
+      "(SELECT 1 FROM retention WHERE retention.id = due.id) IS NULL {0}) AS by_batch "
       "UNION ALL SELECT * FROM (SELECT id, until FROM retention AS due WHERE until <= ?1 AND NOT EXISTS "
       "(SELECT 1 FROM batches WHERE receipt IS NULL AND id >= first AND id < first + count) {0}) AS own "
       "ORDER BY until LIMIT ?4",
-      "AND NOT EXISTS (SELECT 1 FROM records WHERE replaces = due.id) AND "
+      "AND (SELECT 1 FROM records WHERE replaces = due.id LIMIT 1) IS NULL AND "
       "coalesce((SELECT office FROM owners WHERE owners.id = due.id), 0) BETWEEN ?2 AND ?3 ORDER BY 2 LIMIT "
       "?4"));
   return ReadKept(database_, sql, time_ms, office.value_or(kWholeAgency),

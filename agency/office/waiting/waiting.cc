@@ -75,6 +75,7 @@ uint64_t Waiting::MarkOf(const std::string& text) const {
                                                          : fmt::format("refused@{}:{}", office, text));
 }
 
+// Given `office = ?`, a server may walk through all offices' rows by id. A range and this order leave it only the office's index.
 absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std::optional<uint64_t> only) {
   const Actor& actor = vault_->log().actor();
   const std::string assigned = fmt::format("FROM assigned WHERE kind = {}", int{kind});
@@ -82,12 +83,14 @@ absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std
       HasWholeVault(actor)
           ? "0 = ?4"
           : fmt::format("coalesce((SELECT min(office + 0) {} AND item = id), 0) = ?4", assigned);
-  const std::string ids =
-      actor.office == kWholeAgency
-          ? fmt::format("id FROM {} WHERE {} AND id", kind == kRefusal ? "refusals" : "twins", is_own)
-          : fmt::format("item {} AND office = ?4 AND item", assigned);
-  const char* const sql =
-      LastingSql(fmt::format("SELECT {} BETWEEN ?1 AND ?2 ORDER BY 1 DESC LIMIT ?3", ids));
+  const std::string ids = actor.office == kWholeAgency
+                              ? fmt::format("id FROM {} WHERE {} AND id BETWEEN ?1 AND ?2 ORDER BY",
+                                            kind == kRefusal ? "refusals" : "twins", is_own)
+                              : fmt::format(
+                                    "item {} AND office BETWEEN ?4 AND ?4 AND item + 0 BETWEEN ?1 AND ?2 "
+                                    "ORDER BY office DESC, kind DESC,",
+                                    assigned);
+  const char* const sql = LastingSql(fmt::format("SELECT {} 1 DESC LIMIT ?3", ids));
   return database_->Integers(sql, only.value_or(0), only.value_or(INT64_MAX), most, actor.office);
 }
 
@@ -116,7 +119,8 @@ absl::StatusOr<std::vector<RecordId>> Waiting::OwnUnprinted(uint64_t most) {
   return database_->Integers<RecordId>(
       LastingSql(fmt::format(
           "SELECT id FROM (SELECT id FROM {} = ?1 AND id >= ?2 ORDER BY id DESC LIMIT ?3) AS newer UNION "
-          "SELECT id FROM (SELECT id FROM print_tasks WHERE office = ?1 ORDER BY id DESC LIMIT ?3) AS older "
+          "SELECT id FROM (SELECT id FROM print_tasks WHERE office BETWEEN ?1 AND ?1 ORDER BY office DESC, "
+          "id DESC LIMIT ?3) AS older "
           "ORDER BY id DESC LIMIT ?3",
           office == kWholeAgency ? "unprinted LEFT JOIN owners USING (id) WHERE coalesce(office, 0)"
                                  : "owners JOIN unprinted USING (id) WHERE office")),
