@@ -57,6 +57,11 @@ class VaultClasses(unittest.TestCase):
     def test_no_class_has_a_friend(self):
         self.assertEqual([path for path, text in sources(VAULT).items() if re.search(r'\bfriend\b', code_of(text))], [])
 
+    def test_no_statement_lies_on_the_stack(self):
+        """Database::Use knows a statement by its address, which another text may have later."""
+        local = re.compile(r'^ +const(?:expr)? char (\w+)\[\] =\s*"(?:SELECT|INSERT|UPDATE|DELETE|WITH) ', re.M)
+        self.assertEqual([(path.name, name) for path, text in sources(AGENCY).items() for name in local.findall(text)], [])
+
     def test_only_the_vault_uses_its_storage(self):
         users = [path for path, text in sources(AGENCY).items() if re.search(r'vault_storage\.h"|[.>]storage\(\)', text)]
         self.assertEqual({(path.parent, path.suffix) for path in users}, {(VAULT, '.cc')})

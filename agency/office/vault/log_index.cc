@@ -99,7 +99,7 @@ absl::StatusOr<std::vector<uint64_t>> LogIndex::LinesAbout(RecordId id) {
 absl::Status LogIndex::KeepDays(const LogQuery& query, Span& span) {
   if (query.from_ms == 0 && query.until_ms == UINT64_MAX) return absl::OkStatus();
   // The recursion jumps from day to day, where a range would visit each line. Only what begins with SELECT counts as a read.
-  constexpr char kEnds[] =
+  static constexpr char kEnds[] =
       "SELECT * FROM (WITH RECURSIVE days (one) AS (SELECT CAST(?1 AS BIGINT) UNION ALL SELECT (SELECT "
       "subject FROM "
       "mentions WHERE subject > one ORDER BY subject LIMIT 1) FROM days WHERE one < ?2) "
@@ -116,7 +116,7 @@ absl::Status LogIndex::KeepDays(const LogQuery& query, Span& span) {
 // Each subject goes on where the last one has stopped, so the rarest sets the pace.
 absl::StatusOr<std::vector<uint64_t>> LogIndex::TakeNewest(const LogQuery& query, Span& span) {
   constexpr uint64_t kPiece = 64;
-  constexpr char kNewest[] =
+  static constexpr char kNewest[] =
       "SELECT line, (SELECT count(*) FROM mentions WHERE line = own.line AND subject IN (?, ?, ?)) "
       "FROM mentions AS own WHERE subject = ? AND line BETWEEN ? AND ? ORDER BY line DESC LIMIT ?";
   const std::set<uint64_t> all = KeyedSubjects(key_, query);

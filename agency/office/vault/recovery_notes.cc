@@ -71,7 +71,7 @@ absl::StatusOr<RecordId> RecoveryNotes::Progress(const Digest& basis) {
 
 absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetween(RecordId first,
                                                                                    RecordId last) {
-  constexpr char kStates[] =
+  static constexpr char kStates[] =
       "SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' || (SELECT "
       "attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), is_restricted "
       "FROM records LEFT JOIN owners USING (id) WHERE id BETWEEN ? AND ? AND sealed IS NOT NULL";
