@@ -209,6 +209,32 @@ TEST_F(OfflinePost, ARunningProgramGoesOnFromWhatItHasCheckedAndMendsTheFiles) {
   EXPECT_EQ(Reason(OldPaper(3)), Verdict::kRevoked);
 }
 
+TEST_F(OfflinePost, AnIdleSyncStoresOnlySignaturesWhichDateNoOtherSnapshot) {
+  const std::string file = SnapshotBeside(post_.bundle);
+  const auto date = [&] {
+    return ReadNewestSnapshot(file, ReadNewestTrustFile(post_.bundle).value(), NoNote).value().head.time_ms;
+  };
+  CheckedSnapshot checked;
+  const auto sync_after = [&](uint64_t pause_ms) {
+    world_.now_ms += pause_ms;
+    EXPECT_EQ(SyncFrom(world_.Source(), post_, {}, &checked).value().time_ms, world_.now_ms);
+    EXPECT_EQ(date(), world_.now_ms);
+    return Contents(file);
+  };
+  world_.now_ms -= 2 * kOneHourMs;
+  const Bytes first = sync_after(0);
+  EXPECT_EQ(sync_after(60'000), first);
+  EXPECT_NE(sync_after(kOneHourMs), first);
+
+  const uint64_t before_revocation_ms = world_.now_ms;
+  world_.Set(1, Status::kRevoked);
+  world_.now_ms += 60'000;
+  ASSERT_TRUE(KeepRenewedHead(file, world_.Head(), world_.members.network().id()).ok());
+  EXPECT_EQ(date(), before_revocation_ms);
+  sync_after(0);
+  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+}
+
 TEST_F(OfflinePost, ASourceThatHidesARevocationIsRefused) {
   Sync(post_);
   const Bytes before = Contents(SnapshotBeside(post_.bundle));

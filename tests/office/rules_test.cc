@@ -19,6 +19,7 @@
 #include "office/rules/suspension.h"
 #include "office/vault/publications.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/recovery_notes.h"
 #include "office/vault/scheduled_backups.h"
 #include "office/vault/sqlite.h"
 #include "office/waiting/waiting.h"
@@ -250,6 +251,23 @@ TEST_F(OfficeRules, ScheduledBackupsDeleteOnlyTheirOwnOldest) {
     names.push_back(file.path().filename());
   EXPECT_THAT(names, testing::UnorderedElementsAre("by-hand.backup",
                                                    testing::EndsWith("-000002-1970-01-06T040000Z.backup")));
+}
+
+TEST_F(OfficeRules, ScheduledBackupsCopyErasuresWhenEitherFileChanges) {
+  const BackupSchedule schedule{folder_ + "/backups", "nobody will guess this", 24, 1};
+  std::filesystem::create_directories(schedule.folder);
+  std::string stamp;
+  const auto copied_bytes = [&] {
+    for (int run = 0; run < 2; ++run)
+      EXPECT_EQ(BackUpIfDue(*vault_, schedule, NowMs(), &stamp), absl::OkStatus());
+    return std::filesystem::file_size(ErasuresIn(schedule.folder));
+  };
+  for (const char* const mark : {"first", "second"}) {
+    ASSERT_TRUE(AddErasures({mark}, vault_->erasures_file()).ok());
+    EXPECT_EQ(copied_bytes(), std::filesystem::file_size(vault_->erasures_file()));
+  }
+  std::filesystem::remove(ErasuresIn(schedule.folder));
+  EXPECT_EQ(copied_bytes(), std::filesystem::file_size(vault_->erasures_file()));
 }
 
 StoredVersion ValidVersion(uint64_t id, const char* type = "birth") {

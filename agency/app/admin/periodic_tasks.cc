@@ -63,10 +63,11 @@ absl::Status WatchVault(Connections& connections, const CallOptions& call) {
 
 }  // namespace
 
-absl::StatusOr<Done> BackUpIfDue::Run(Context& context) const {
+absl::StatusOr<BackUpIfDue::Reply> BackUpIfDue::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
-  RETURN_IF_ERROR(office::BackUpIfDue(context.vault(), schedule, NowMs()));
-  return Done();
+  Reply state = last;
+  RETURN_IF_ERROR(office::BackUpIfDue(context.vault(), schedule, NowMs(), &state.erasures_stamp));
+  return state;
 }
 
 absl::StatusOr<TagNewRecords::Reply> TagNewRecords::Run(Context& context) const {

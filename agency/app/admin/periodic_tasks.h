@@ -22,7 +22,10 @@ using EndsWithin = std::function<bool(absl::Duration)>;
 struct BackUpIfDue {
   static constexpr Policy kPolicy{"periodic backup", Right::kAdminister, Audit::kChange};
   office::BackupSchedule schedule{};
-  using Reply = Done;
+  struct Reply : Done {
+    std::string erasures_stamp{};
+  };
+  Reply last{};
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 

@@ -68,13 +68,15 @@ void PostLink::Run() {
   std::future<void> lists;  // a node that is away must not hold up the snapshot
   CheckedSnapshot checked;
   for (absl::Time lists_due = absl::InfinitePast();;) {
-    const absl::Status synced = SyncFromNodes(post_, observer, &checked).status();
-    ReadDates();
+    const absl::StatusOr<Synced> result = SyncFromNodes(post_, observer, &checked);
+    const absl::Status& synced = result.status();
+    if (!result.ok()) ReadDates();
     if (synced.ok() && absl::Now() >= lists_due) {
       lists = std::async(std::launch::async, [this] { SyncLists(post_, {.nodes = true}).IgnoreError(); });
       lists_due = absl::Now() + kBetweenListSyncs;
     }
     const absl::MutexLock lock(&mutex_);
+    if (result.ok()) state_.snapshot_ms = result->time_ms;
     state_.segments = state_.segments_done = 0;
     state_.offline = IsAway(synced) && ReasonOf(synced) != kOnlyBundle;
     if (!state_.offline) state_.contact_ms = NowMs();

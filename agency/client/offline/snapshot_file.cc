@@ -7,6 +7,7 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "client/file_stamp.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 
@@ -16,6 +17,10 @@ namespace {
 // Hidden, so that copying a stick's files over a post's does not replace it.
 std::string LastGoodOf(const std::string& file) {
   return Path(file).replace_filename("." + Path(file).filename().string() + ".newest").string();
+}
+
+std::string RenewedHeadOf(const std::string& file) {
+  return Path(LastGoodOf(file)).replace_extension("head").string();
 }
 
 absl::StatusOr<Bytes> ReadSnapshotBytes(const std::string& file) {
@@ -36,6 +41,28 @@ absl::StatusOr<ProvedSnapshot> OpenWholeSnapshot(const absl::StatusOr<Bytes>& by
   ASSIGN_OR_RETURN(ProvedSnapshot snapshot, OpenSnapshot(bytes, trust));
   RETURN_IF_ERROR(snapshot.statuses.CheckSegments());
   return snapshot;
+}
+
+std::optional<ProvedSnapshot> ReadFileOrLastGood(const std::string& file, const ledger::Trust& trust,
+                                                 const Note& note) {
+  const auto copy = ReadSnapshotBytes(LastGoodOf(file));
+  const auto bytes = ReadSnapshotBytes(file);
+  auto kept = OpenSnapshot(copy, trust);
+  if (kept.ok() && (absl::IsNotFound(bytes.status()) || (bytes.ok() && *bytes == *copy)))
+    return *std::move(kept);
+  if (absl::IsNotFound(bytes.status())) return std::nullopt;
+
+  auto next = OpenWholeSnapshot(bytes, trust);
+  const absl::Status taken = next.ok() && kept.ok() ? MayReplace(*kept, *next) : next.status();
+  if (taken.ok()) {
+    // Who may not write here checks the file each time.
+    files::WriteFileAtomically(LastGoodOf(file), *bytes).IgnoreError();
+    return *std::move(next);
+  }
+  note(fmt::format("{} is refused ({}): {}", file, std::string(taken.message()),
+                   kept.ok() ? "using the last good one, of " + TimeText(kept->head.time_ms)
+                             : "revocations are not known here"));
+  return kept.ok() ? std::optional(*std::move(kept)) : std::nullopt;
 }
 
 }  // namespace
@@ -77,24 +104,23 @@ absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next) 
 
 std::optional<ProvedSnapshot> ReadNewestSnapshot(const std::string& file, const ledger::Trust& trust,
                                                  const Note& note) {
-  const auto copy = ReadSnapshotBytes(LastGoodOf(file));
-  const auto bytes = ReadSnapshotBytes(file);
-  auto kept = OpenSnapshot(copy, trust);
-  if (kept.ok() && (absl::IsNotFound(bytes.status()) || (bytes.ok() && *bytes == *copy)))
-    return *std::move(kept);
-  if (absl::IsNotFound(bytes.status())) return std::nullopt;
+  std::optional<ProvedSnapshot> kept = ReadFileOrLastGood(file, trust, note);
+  const auto head =
+      ledger::DecodeSignedHead(ReadSnapshotBytes(RenewedHeadOf(file)).value_or(""), trust.network());
+  if (!kept || !head.ok() || head->head != kept->statuses.head().head) return kept;
+  const auto facts = trust.VerifyHead(*head);
+  if (!facts.ok() || facts->time_ms <= kept->head.time_ms) return kept;
+  auto renewed = kept->statuses.Updated({*head, 0, {}});
+  if (!renewed.ok()) return kept;
+  return ProvedSnapshot{*std::move(renewed), *facts};
+}
 
-  auto next = OpenWholeSnapshot(bytes, trust);
-  const absl::Status taken = next.ok() && kept.ok() ? MayReplace(*kept, *next) : next.status();
-  if (taken.ok()) {
-    // Who may not write here checks the file each time.
-    files::WriteFileAtomically(LastGoodOf(file), *bytes).IgnoreError();
-    return *std::move(next);
-  }
-  note(fmt::format("{} is refused ({}): {}", file, std::string(taken.message()),
-                   kept.ok() ? "using the last good one, of " + TimeText(kept->head.time_ms)
-                             : "revocations are not known here"));
-  return kept.ok() ? std::optional(*std::move(kept)) : std::nullopt;
+std::string StampOfSnapshot(const std::string& file) {
+  return StampOfFile(file) + StampOfFile(LastGoodOf(file));
+}
+
+absl::Status KeepRenewedHead(const std::string& file, const ledger::SignedHead& head, const Digest& network) {
+  return files::WriteFileAtomically(RenewedHeadOf(file), ledger::EncodeSignedHead(network, head));
 }
 
 absl::Status KeepSnapshot(const std::string& file, const ledger::StatusSnapshot& snapshot,

@@ -35,6 +35,12 @@ absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next);
 std::optional<ProvedSnapshot> ReadNewestSnapshot(const std::string& file, const ledger::Trust& trust,
                                                  const Note& note);
 
+// Returns a text that changes with the file or its copy.
+std::string StampOfSnapshot(const std::string& file);
+
+// Stores newer signatures of the snapshot's head beside it. ReadNewestSnapshot verifies and uses them.
+absl::Status KeepRenewedHead(const std::string& file, const ledger::SignedHead& head, const Digest& network);
+
 // Writes the file and its copy, each atomically.
 absl::Status KeepSnapshot(const std::string& file, const ledger::StatusSnapshot& snapshot,
                           const Digest& network);

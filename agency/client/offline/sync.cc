@@ -98,6 +98,16 @@ absl::StatusOr<Synced> KeepAll(const Post& post, const ledger::Trust& trust, con
                 snapshot.statuses.head().head.status_count};
 }
 
+// Tells whether the trust's date is the head in the files, signed anew. A copy on a stick has only the signatures in the
+// file, so those must not get old.
+bool IsOnlySignedAnew(const CheckedSnapshot& checked, const ledger::Trust& trust, const std::string& file) {
+  constexpr uint64_t kRewrittenAfterMs = 3'600'000;
+  const auto& date = trust.date();
+  return checked.statuses && date && date->head.head == checked.statuses->head().head &&
+         date->time_ms >= checked.time_ms && date->time_ms < checked.time_ms + kRewrittenAfterMs &&
+         checked.stamp == StampOfSnapshot(file);
+}
+
 // Gets a snapshot from a source.
 class Download {
  public:
@@ -250,13 +260,18 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   RETURN_IF_ERROR(source.follow(*trust));
   RETURN_IF_ERROR(KeepTrust(post, *trust));
   const std::string file = SnapshotBeside(post.bundle);
+  if (const auto& date = trust->date();
+      date && checked != nullptr && IsOnlySignedAnew(*checked, *trust, file)) {
+    RETURN_IF_ERROR(KeepRenewedHead(file, date->head, trust->network()));
+    return Synced{trust->network(), date->head.head.size, date->time_ms, date->head.head.status_count};
+  }
   std::optional<ProvedSnapshot> kept = ReadNewestSnapshot(file, *trust, [&](const std::string&) {
     observer.note(file + " is damaged, outdated or foreign: getting a new one");
   });
-  const bool is_checked =
-      kept && checked != nullptr && *checked && (*checked)->head().head == kept->statuses.head().head;
+  const bool is_checked = kept && checked != nullptr && checked->statuses &&
+                          checked->statuses->head().head == kept->statuses.head().head;
   if (is_checked) {
-    ASSIGN_OR_RETURN(kept->statuses, (*checked)->Updated({kept->statuses.head(), 0, {}}));
+    ASSIGN_OR_RETURN(kept->statuses, checked->statuses->Updated({kept->statuses.head(), 0, {}}));
   }
   Download download(source, post, observer, *trust);
   absl::StatusOr<ledger::StatusSnapshot> statuses = download.Get(kept, is_checked);
@@ -267,7 +282,7 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   const bool stays = kept && absl::IsFailedPrecondition(newer) && next.head.size == kept->head.size;
   if (!stays) RETURN_IF_ERROR(newer);
   ASSIGN_OR_RETURN(Synced synced, KeepAll(post, *trust, stays ? *kept : next));
-  if (checked != nullptr) *checked = next.statuses;
+  if (checked != nullptr) *checked = {next.statuses, synced.time_ms, StampOfSnapshot(file)};
   synced.received_bytes = download.received_bytes();
   return synced;
 }

@@ -49,8 +49,13 @@ struct SnapshotSource {
 };
 
 // The snapshot that a running program has last checked and written. Its next sync hashes only the segments that change, and
-// replaces whatever damage the files have got meanwhile.
-using CheckedSnapshot = std::optional<ledger::StatusSnapshot>;
+// replaces whatever damage the files have got meanwhile. While neither the ledger nor the files change, it stores only the
+// head's new signatures, for up to an hour.
+struct CheckedSnapshot {
+  std::optional<ledger::StatusSnapshot> statuses{};
+  uint64_t time_ms = 0;  // of the head in the files
+  std::string stamp{};   // of the files
+};
 
 // Gets an update, or else the segments. Those that have arrived stay on disk, and the next call resumes behind them. Progress counts
 // segments. With nodes of release 0.1.0 it renews the bundle, and then gives Unimplemented.

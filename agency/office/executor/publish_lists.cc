@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <vector>
 
 #include "api/status_list_numbers.h"
@@ -55,7 +56,9 @@ absl::StatusOr<TakenPlaces> PlacesOfList(Vault& vault, uint64_t number) {
 }
 
 // Asks the ledger about every place, and packs the answers as KeptLists does. What the vault has lost is revoked.
-absl::StatusOr<Bytes> StatusesOfPlaces(api::Client& client, Vault& vault, const TakenPlaces& places) {
+// `nodes` gets all that have answered, because the client may turn to another node and back.
+absl::StatusOr<Bytes> StatusesOfPlaces(api::Client& client, Vault& vault, const TakenPlaces& places,
+                                       std::set<std::string>& nodes) {
   const auto [first, count] = places;
   Bytes packed(documents::kRecordsPerList / 4, '\0');
   if (count > 0) ledger::SetRun(packed, {0, count, ledger::Status::kRevoked});
@@ -69,6 +72,7 @@ absl::StatusOr<Bytes> StatusesOfPlaces(api::Client& client, Vault& vault, const 
     if (numbers.empty()) break;
     ASSIGN_OR_RETURN(const auto answers,
                      client.GetStatus(numbers, {api::Freshness::Mode::kLinearizable, 0}, nullptr));
+    nodes.insert(client.NodeName());
     ++next;
     for (size_t i = 0; i < versions.size(); ++i) {
       const auto [merged, place] = PlaceOfId(vault.merged(), versions[i].id);
@@ -82,9 +86,14 @@ absl::StatusOr<Bytes> StatusesOfPlaces(api::Client& client, Vault& vault, const 
 }
 
 // What another agency's node says must not outlast one signing.
+bool AreOwnNodes(Registrar& registrar, const std::set<std::string>& nodes) {
+  return std::ranges::all_of(nodes, [&](const std::string& node) {
+    return DoubtedAgency(registrar.profile(), registrar.trust().registry(), node).empty();
+  });
+}
+
 bool AsksOwnNode(Registrar& registrar) {
-  return DoubtedAgency(registrar.profile(), registrar.trust().registry(), registrar.client().NodeName())
-      .empty();
+  return AreOwnNodes(registrar, {registrar.client().NodeName()});
 }
 
 // Returns everybody's changes after `since` and at least up to `last`, in two steps: a snapshot update ends at the newest
@@ -104,6 +113,7 @@ absl::StatusOr<std::vector<ledger::StatusRuns>> StatusChangesBetween(Registrar& 
   ledger::UpdateBuilder rest;
   const auto add = [&](const api::LedgerEntry& entry) -> absl::Status {
     ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(entry.header));
+    if (!AsksOwnNode(registrar)) return absl::AbortedError("the node has changed");
     since = header.index;
     return rest.Add(header, static_cast<ledger::Verdict>(entry.verdict));
   };
@@ -140,11 +150,12 @@ absl::Status ReadListAside(Registrar& registrar, Vault& vault, uint64_t number) 
   if (!before) return absl::OkStatus();
   ASSIGN_OR_RETURN(const TakenPlaces places, PlacesOfList(vault, number));
   absl::StatusOr<Bytes> packed;
+  std::set<std::string> nodes;
   RETURN_IF_ERROR(registrar.WithoutKey([&, &client = registrar.client()] {
-    return (packed = StatusesOfPlaces(client, vault, places)).status();
+    return (packed = StatusesOfPlaces(client, vault, places, nodes)).status();
   }));
   ASSIGN_OR_RETURN(const auto after, kept.Position());
-  if (!after || !AsksOwnNode(registrar)) return absl::OkStatus();
+  if (!after || !AreOwnNodes(registrar, nodes)) return absl::OkStatus();
   RETURN_IF_ERROR(kept.SetPosition(std::min(*before, *after)));
   return kept.Put(number, *packed);
 }
@@ -156,8 +167,9 @@ absl::StatusOr<std::vector<documents::DocumentStatus>> StatusesOfList(Registrar&
   using enum documents::DocumentStatus;
   ASSIGN_OR_RETURN(std::optional<Bytes> packed, kept != nullptr ? kept->Get(number) : std::optional<Bytes>());
   if (!packed) {
-    ASSIGN_OR_RETURN(packed, StatusesOfPlaces(registrar.client(), vault, places));
-    if (kept != nullptr && AsksOwnNode(registrar)) RETURN_IF_ERROR(kept->Put(number, *packed));
+    std::set<std::string> nodes;
+    ASSIGN_OR_RETURN(packed, StatusesOfPlaces(registrar.client(), vault, places, nodes));
+    if (kept != nullptr && AreOwnNodes(registrar, nodes)) RETURN_IF_ERROR(kept->Put(number, *packed));
   }
   std::vector statuses(documents::kRecordsPerList, kValid);
   for (const ledger::StatusRun& run : ledger::RunsIn(*packed))

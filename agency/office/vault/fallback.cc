@@ -339,7 +339,7 @@ absl::StatusOr<bool> Fallback::LacksAnyOf(const std::map<uint64_t, Bytes>& batch
   ASSIGN_OR_RETURN(const bool is_restoring, RecoveryNotes(vault_).IsRestoring());
   if (submitting == checked || is_restoring) return false;
   ASSIGN_OR_RETURN(const uint64_t known_now, vault_.network().KnownSequence());
-  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> due, vault_.outbox().DueSuspensions());
+  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> due, vault_.outbox().DueSuspensions(/*most=*/1));
   for (const auto& [attestation, status] : statuses) {
     ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault_.records().ByAttestation(attestation));
     if (!id) continue;

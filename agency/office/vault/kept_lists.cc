@@ -12,7 +12,8 @@ namespace symbolon::office {
 namespace {
 
 constexpr uint64_t kRowOfPosition = uint64_t{1} << 62;  // No list has this number.
-constexpr int kMostPagesOfBatches = 2000;
+constexpr size_t kPagesPerFullReading =
+    2000;  // So many pages of batches cost about as much as reading one list.
 
 using ChangesByList = std::map<uint64_t, ledger::StatusRuns>;
 
@@ -92,10 +93,13 @@ absl::Status KeptLists::Clear() {
 
 absl::Status KeptLists::Apply(const ledger::StatusRuns& changes) {
   ChangesByList placed;
-  int pages = 0;
+  size_t pages = 0;
   uint64_t next = 0;
   for (auto run = changes.begin(); run != changes.end(); run = FirstRunFrom(changes, next)) {
-    if (++pages > kMostPagesOfBatches) return Clear();
+    if (++pages % kPagesPerFullReading == 0) {
+      ASSIGN_OR_RETURN(const std::vector<uint64_t> lists, Numbers());
+      if (pages >= lists.size() * kPagesPerFullReading) return Clear();
+    }
     ASSIGN_OR_RETURN(next, PlaceChanges(vault_, changes, std::max(next, run->first), placed));
   }
   for (const auto& [list, runs] : placed) {

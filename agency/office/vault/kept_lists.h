@@ -31,7 +31,7 @@ class KeptLists {
   absl::Status Put(uint64_t list, ByteView packed);
   absl::StatusOr<std::vector<uint64_t>> Numbers();  // ascending
   absl::Status Clear();
-  // Gives these attestations their statuses, and passes over those of other vaults. Clears all if that would take long.
+  // Gives these attestations their statuses, and passes over those of other vaults. Clears all if reading anew is faster.
   absl::Status Apply(const ledger::StatusRuns& changes);
 
  private:
