@@ -113,11 +113,12 @@ absl::StatusOr<std::vector<ledger::StatusRuns>> StatusChangesBetween(Registrar& 
   ledger::UpdateBuilder rest;
   const auto add = [&](const api::LedgerEntry& entry) -> absl::Status {
     ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(entry.header));
-    if (!AsksOwnNode(registrar)) return absl::AbortedError("the node has changed");
     since = header.index;
     return rest.Add(header, static_cast<ledger::Verdict>(entry.verdict));
   };
-  if (since < last) RETURN_IF_ERROR(registrar.client().ReadEntries(since + 1, last, add));
+  // The registrar's client could take some of the entries from another agency's node, unnoticed.
+  api::Client& reader = node.ok() ? **node : registrar.client();
+  if (since < last) RETURN_IF_ERROR(reader.ReadEntries(since + 1, last, add));
   if (since < last || !AsksOwnNode(registrar)) return absl::UnavailableError("the node has changed");
   return std::vector{std::move(update.runs), rest.Runs()};
 }
