@@ -68,7 +68,7 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
 
 absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
                                    AttestationNumber first_attestation, std::optional<uint64_t> tagged_with) {
-  constexpr char kHasHistory[] =
+  static constexpr char kHasHistory[] =
       "SELECT 1 FROM causes WHERE record >= ?1 UNION ALL SELECT 1 FROM records WHERE id >= ?1 AND replaces + "
       "0 > 0 LIMIT 1";
   const ReadScope reads(database_);
