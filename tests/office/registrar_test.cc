@@ -273,12 +273,15 @@ TEST_F(RegistrarTest, WhatAThiefHasSignedIsFoundAmongTheOfficesOwn) {
   EXPECT_EQ(lost.changes[0].status, ledger::Status::kRevoked);
 }
 
-// Publishing a whole register takes hours. A clerk who must revoke something gets a turn after the next batch.
 // Calls every tenth attestation suspended, and fails when it is asked about `fails_at` or a later one.
-class InterruptedNode : public TestNode {
+class InterruptedNode : public LedgerNode {
  public:
   uint64_t fails_at = 0, asked = 0;
+  bool lags = false;  // It catches up when it is asked for a status.
 
+  absl::StatusOr<uint64_t> NextSequence(const std::string& issuer, uint32_t key_id) override {
+    return lags ? 1 : ledger.state().ExpectedSequence(issuer, key_id);
+  }
   absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
                                                                 api::Freshness, api::AsOf*) override {
     std::vector<api::AttestationStatus> all;
@@ -286,7 +289,8 @@ class InterruptedNode : public TestNode {
       if (number >= fails_at) return absl::PermissionDeniedError("interrupted");
       all.push_back(number % 10 == 0 ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid);
     }
-    asked += all.size();
+    lags = false;
+    if (all.size() > 1) asked += all.size();
     return all;
   }
 };
@@ -300,10 +304,25 @@ TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChang
   registrar_ = *Registrar::Open(profile_, *vault_, std::move(owned), {});
   constexpr char kSingleRegistrations[] = R"(
       WITH RECURSIVE ids (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM ids WHERE id < 10000)
-      INSERT INTO records SELECT id, id, 4 * (id % 7 = 0), NULL, x'00' FROM ids;
+      INSERT INTO records SELECT id, id, 4 * (id % 7 = 0), CASE WHEN id % 140 = 1 AND id > 1 THEN id - 1 END,
+        CASE WHEN id % 70 > 0 THEN x'00' END FROM ids;
+      INSERT INTO owners SELECT id, 0, 1 FROM records WHERE replaces IS NOT NULL;
+      INSERT INTO publication_events SELECT id, 6, 0, NULL FROM records WHERE standing = 4;
       INSERT INTO batches SELECT id, 1, 0, 1 << 60, id, id + 3, x'', x'', x'00' FROM records;
       INSERT INTO settings SELECT 'suspended ' || (id + 3), x'' FROM records WHERE id % 10 = 7 AND standing = 0)";
   ASSERT_TRUE((*vault_->Connect())->Execute(kSingleRegistrations).ok());
+  // The backup knows all these erasures, restrictions and revocations, except for one erased number.
+  RecoveryNotes notes(*vault_);
+  std::set<std::string> lines = {notes.NumbersMark() + " 20000 1 02"};
+  std::vector<ledger::StatusChange> changes = {{4, ledger::Status::kSuspended, std::nullopt}};
+  for (uint64_t id = 14; id <= 10'000; id += 14) {
+    const std::string mark = notes.ErasureMark(AttestationNumber(id + 3));
+    changes.push_back({id + 3, ledger::Status::kRevoked, std::nullopt});
+    lines.insert(fmt::format("{}:{}", ActName(Act::kRevoke), mark));
+    if (id % 70 == 0)
+      lines.insert({mark, "restricted " + mark, fmt::format("{} {} 1 02", notes.NumbersMark(), id)});
+  }
+  ASSERT_TRUE(AddErasures(lines, vault_->erasures_file()).ok());
   const auto compared_until = [&](uint64_t attestation) {
     EXPECT_TRUE(vault_->backups().NoteRestored().ok());
     node.fails_at = attestation;
@@ -314,12 +333,31 @@ TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChang
   EXPECT_EQ(compared_until(9000), 8192u);
   EXPECT_LE(SqliteWork::statements, 81u);
   EXPECT_EQ(compared_until(10'000), 1024u);
-  node.ledger.AppendBatch(0, 1);
+  EXPECT_TRUE(notes.HasEnded(20'000).value());
+  EXPECT_FALSE(notes.HasEnded(70).value());
+  for (int i = 0; i < 10; ++i) node.ledger.AppendBatch(0, 1000);
+  ASSERT_EQ(node.ledger.AppendStatus(0, changes).verdict, ledger::Verdict::kAccepted);
+  node.lags = true;
   EXPECT_EQ(compared_until(9000), 8192u);
   ASSERT_TRUE(AddErasures({"another"}, vault_->erasures_file()).ok());
   EXPECT_EQ(compared_until(9000), 8192u);
+
+  // The search for lost changes fits into the same ten statements for a thousand records.
+  const Lost lost = Executor(*registrar_).FindLost().value();
+  EXPECT_LE(SqliteWork::statements, 81u);
+  ASSERT_EQ(lost.changes.size(), 1u);
+  EXPECT_EQ(lost.changes[0].id, RecordId(1));
+
+  // The keys of other offices count, too.
+  ledger::Agency agency = *node.ledger.state().registry().FindAgency(profile_.agency);
+  agency.nodes.clear();
+  agency.batch_keys = {{1, TestNetwork::BatchKeyOf(0).public_key()},
+                       {ledger::FirstKeyOf(1), TestNetwork::BatchKeyOf(0, 3).public_key()}};
+  ASSERT_EQ(node.ledger.AppendDecision(ledger::ChangeAgency{agency}).verdict, ledger::Verdict::kAccepted);
+  EXPECT_EQ(compared_until(9000), 8192u);
 }
 
+// Publishing a whole register takes hours. A clerk who must revoke something gets a turn after the next batch.
 TEST_F(RegistrarTest, WhoWaitsForTheKeyIsNextWhenOthersAreLetWork) {
   std::promise<void> waits;
   std::atomic<bool> had_turn = false;

@@ -7,6 +7,7 @@
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
+#include "client/documents/status_list.h"
 #include "client/ownership.h"
 #include "client/patience.h"
 #include "client/revocation.h"
@@ -166,17 +167,21 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
   const uint64_t unlinked = LastUnlinkedSuspended(lost.batches, newest, was_suspended);
   ASSIGN_OR_RETURN(const auto undecided, RecoveryNotes(vault_).Undecided());
   for (const auto& [id, change] : undecided) {
+    if (unlinked == 0) break;
     ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
     const OfficeLog::As as_ledger = AsLedger(vault_.log());
-    if (unlinked != 0 && version.standing == Standing::kEnded && !newest.contains(*version.attestation))
+    if (version.standing == Standing::kEnded && !newest.contains(*version.attestation))
       RETURN_IF_ERROR(writer_->SetSuspended(*version.attestation, true));
   }
-  for (auto& [attestation, change] : newest) {
-    ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault_.records().ByAttestation(attestation));
-    if (!id) continue;
-    ASSIGN_OR_RETURN(const Version version, vault_.records().Get(*id));
+  ASSIGN_OR_RETURN(const auto versions, RecoveryNotes(vault_).ChangedBy(newest));
+  std::set<std::pair<const MergedVault*, uint64_t>> due_lists;
+  for (const auto& [attestation, found] : versions) {
+    const auto& [version, suspended] = found;
+    LostChange& change = newest.at(attestation);
     // Also if nobody is asked about it: its list may have been signed between two changes.
-    RETURN_IF_ERROR(vault_.outbox().MarkListDue(*id));
+    const auto [merged, place] = PlaceOfId(vault_.merged(), version.id);
+    if (due_lists.emplace(merged, place / documents::kRecordsPerList).second)
+      RETURN_IF_ERROR(vault_.outbox().MarkListDue(version.id));
     // Who undoes a revocation does not mean to lift a suspension before it.
     if (change.status == ledger::Status::kRevoked &&
         (version.undecided || version.standing == Standing::kValid)) {
@@ -193,9 +198,8 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
     }
     if (version.standing != Standing::kValid || version.erased || version.undecided == change.status)
       continue;
-    ASSIGN_OR_RETURN(const bool suspended, vault_.records().IsSuspended(attestation));
     if (change.status == (suspended ? ledger::Status::kSuspended : ledger::Status::kValid)) continue;
-    change.id = *id;
+    change.id = version.id;
     lost.changes.push_back(change);
   }
   return absl::OkStatus();
@@ -277,13 +281,16 @@ absl::Status Registrar::CatchUp() {
   RecoveryNotes notes(vault_);
   ASSIGN_OR_RETURN(const std::optional<RecordId> after, notes.RestoringAfter());
   if (!after) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool resumes, notes.HasProgress());
+  if (resumes) RETURN_IF_ERROR(StatusesNow({0}).status());  // A node that lags would tell old sequences.
   RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
-  // What an interrupted run has compared still holds, unless our keys have signed since, or more erasures are known.
+  // What an interrupted run has compared still holds, unless the agency has signed since, or more erasures are known.
+  // The ledger lets the key of any office change our attestations.
   Digest basis = Sha256({View(trust_->network()), fmt::to_string(*after)});
   ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
   for (const std::string& line : erasures) basis = Sha256({View(basis), line});
   if (const ledger::Agency* const agency = trust_->registry().FindAgency(profile_.agency)) {
-    for (const ledger::BatchKey& key : KeysOfOffice(*agency, OfficeOf(profile_))) {
+    for (const ledger::BatchKey& key : agency->batch_keys) {
       const auto ask = [&] { return client_->NextSequence(profile_.agency, key.id); };
       ASSIGN_OR_RETURN(const uint64_t next, AskPatiently(options_.retry_for_ms, ask));
       basis = Sha256({View(basis), fmt::to_string(next)});
@@ -315,21 +322,19 @@ absl::Status Registrar::CatchUpWith(
     ASSIGN_OR_RETURN(const auto now, note ? statuses_of(numbers) : std::vector<api::AttestationStatus>());
     ASSIGN_OR_RETURN(const auto all_kept, notes.KeptBetween(some.front().id, last));
     for (size_t i = 0; i < some.size(); ++i) {
-      const bool is_kept = all_kept.contains(some[i].id);
-      const RecoveryNotes::Kept kept = is_kept ? all_kept.at(some[i].id) : RecoveryNotes::Kept();
+      const RecoveryNotes::Kept& kept = all_kept.at(some[i].id);
       const auto own =
           kept.is_suspended ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid;
-      if (!(kept.is_valid && kept.is_restricted) &&
-          erasures.contains(notes.RestrictionMark(some[i].attestation)))
+      if (kept.is_unrestricted && erasures.contains(notes.RestrictionMark(some[i].attestation)))
         RETURN_IF_ERROR(RestrictAgain(vault_, *writer_, some[i].id));
-      if (!is_kept) continue;
+      if (kept.is_erased) continue;
       if (erasures.contains(notes.ErasureMark(some[i].attestation))) {
         erased.push_back(some[i].id);
         caught_up_.changed.insert(some[i].attestation);
       } else if (note && kept.is_valid && now[i] != own && now[i] <= api::AttestationStatus::kSuspended) {
         RETURN_IF_ERROR(note(some[i].id, some[i].attestation, static_cast<ledger::Status>(now[i])));
       }
-      RETURN_IF_ERROR(RepeatLateDecisions(vault_, *writer_, erasures, some[i]));
+      RETURN_IF_ERROR(RepeatLateDecisions(vault_, *writer_, erasures, some[i], kept));
     }
     const OfficeLog::As as_ledger = AsLedger(vault_.log());
     RETURN_IF_ERROR(writer_->Erase(erased));

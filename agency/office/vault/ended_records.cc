@@ -10,7 +10,6 @@
 #include "office/vault/causes.h"
 #include "office/vault/log_export.h"
 #include "office/vault/publications.h"
-#include "office/vault/recovery_notes.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -52,8 +51,9 @@ absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId
 }
 
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
-                                 const DueChange& version) {
+                                 const DueChange& version, const RecoveryNotes::Kept& kept) {
   for (const Act act : {Act::kSuspend, Act::kRevoke}) {
+    if (act == Act::kSuspend ? kept.has_late_suspension : kept.has_late_revocation) continue;
     if (lines.empty() || !lines.contains(LateMark(vault, act, version.attestation))) continue;
     ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault, version.id));
     if (last.id != version.id || last.erased) continue;  // The backup is younger than the decision.

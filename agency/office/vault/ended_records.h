@@ -7,6 +7,7 @@
 
 #include "office/vault/merge.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
 
@@ -15,7 +16,7 @@ namespace symbolon::office {
 absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId>& ids);
 // Repeats what these lines of that file say about a version of a restored vault.
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
-                                 const DueChange& version);
+                                 const DueChange& version, const RecoveryNotes::Kept& kept);
 
 // Queues each MergeConflict::kEnded. Call it within the merge's transaction.
 absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge);

@@ -231,13 +231,16 @@ absl::Status Fallback::RepeatRemovals() {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   RETURN_IF_ERROR(MergeErasures(File("removals"), vault_.erasures_file()));
   ASSIGN_OR_RETURN(const std::set<std::string> lines, RecoveryNotes(vault_).Erasures());
+  ASSIGN_OR_RETURN(const auto removed, settings_.Numbers("removed"));
+  std::map<std::string, uint64_t> known_ms(removed.begin(), removed.end());
   for (const std::string& line : lines) {
     const std::vector<std::string> words = absl::StrSplit(line, ':');
     uint64_t time_ms = 0;
     if (words.size() != 3 || words[0] != "removed" || !absl::SimpleAtoi(words[2], &time_ms)) continue;
-    ASSIGN_OR_RETURN(const auto removed_ms, settings_.Number("removed " + words[1]));
+    if (known_ms[words[1]] >= time_ms) continue;
     ASSIGN_OR_RETURN(const auto added_ms, settings_.Number("added " + words[1]));
-    if (std::max(removed_ms, added_ms) >= time_ms) continue;
+    if (added_ms >= time_ms) continue;
+    known_ms[words[1]] = time_ms;
     for (const char* const word : {"removed ", "barred "})
       RETURN_IF_ERROR(settings_.Set(word + words[1], time_ms));
   }

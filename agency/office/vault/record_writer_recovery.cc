@@ -101,21 +101,26 @@ absl::Status RecordWriter::NoteErasures(const std::vector<RecordId>& ids) {
 }
 
 absl::Status RecordWriter::EndErasedNumbers(const std::set<std::string>& erasures) {
-  const RecoveryNotes notes(vault_);
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  RecoveryNotes notes(vault_);
+  std::set<uint64_t> keys;
+  std::set<std::pair<uint64_t, Bytes>> shapes;
   for (const std::string& line : erasures) {
     const std::vector<std::string> words = absl::StrSplit(line, ' ');
     uint64_t key = 0, type = 0;
     if (words.size() != 4 || words[0] != notes.NumbersMark() || !absl::SimpleAtoi(words[1], &key) ||
         !absl::SimpleAtoi(words[2], &type))
       continue;
-    key = vault_.key().FromFirstHash(key);
+    keys.insert(vault_.key().FromFirstHash(key));
+    const Bytes shape = FromHex(words[3]).value_or("");
+    if (std::ranges::is_sorted(shape, std::less<uint8_t>())) shapes.emplace(type, shape);
+  }
+  ASSIGN_OR_RETURN(keys, notes.WithoutKnownErasures(std::move(keys)));
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  for (const uint64_t key : keys) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> known, vault_.search().WithNumberKey(key));
     if (known.empty()) RETURN_IF_ERROR(EndNumber(key));
-    const Bytes shape = FromHex(words[3]).value_or("");
-    if (std::ranges::is_sorted(shape, std::less<uint8_t>()))
-      RETURN_IF_ERROR(vault_.shapes().NoteShape(type, shape));
   }
+  for (const auto& [type, shape] : shapes) RETURN_IF_ERROR(vault_.shapes().NoteShape(type, shape));
   return transaction.Commit();
 }
 

@@ -10,6 +10,7 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "office/vault/publications.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -71,15 +72,61 @@ absl::StatusOr<RecordId> RecoveryNotes::Progress(const Digest& basis) {
 
 absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetween(RecordId first,
                                                                                    RecordId last) {
-  constexpr char kStates[] =
-      "SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' || (SELECT "
-      "attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), is_restricted "
-      "FROM records LEFT JOIN owners USING (id) WHERE id BETWEEN ? AND ? AND sealed IS NOT NULL";
-  ASSIGN_OR_RETURN(Statement get, database_.UseWith(kStates, first, last));
+  constexpr char kStates[] = R"(
+      SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' ||
+        (SELECT attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), sealed IS NULL,
+        (SELECT count(*) FROM records LEFT JOIN owners USING (id) WHERE sealed IS NOT NULL AND coalesce(is_restricted, 0) = 0
+          AND id = (WITH RECURSIVE later (step) AS (SELECT kept.id UNION ALL SELECT (SELECT max(id + 0) FROM records
+            WHERE replaces = step AND id + 0 > step) FROM later WHERE step IS NOT NULL) SELECT max(step) FROM later)),
+        (SELECT count(*) FROM causes WHERE record IN (id, replaces) AND kind + 0 = ?3 AND is_lifted = 0),
+        (SELECT count(*) FROM publication_events WHERE id = kept.id AND kind + 0 = ?4 AND publication + 0 = 0)
+      FROM records AS kept WHERE id BETWEEN ?1 AND ?2)";
+  ASSIGN_OR_RETURN(Statement get, database_.UseWith(kStates, first, last, uint64_t{Cause::kRestore},
+                                                    uint64_t{RecordEvent::kRevoked}));
   for (std::map<RecordId, Kept> all;;) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return all;
-    all[RecordId(get.Integer(0))] = {get.Integer(1) == 0, get.Integer(2) != 0, get.Integer(3) != 0};
+    const auto has = [&](int column) { return get.Integer(column) != 0; };
+    all[RecordId(get.Integer(0))] = {!has(1), has(2), has(3), has(4), has(1) && has(2) && has(5), has(6)};
+  }
+}
+
+absl::StatusOr<RecoveryNotes::Versions> RecoveryNotes::ChangedBy(
+    const std::map<AttestationNumber, LostChange>& changes) {
+  static const std::vector<std::string> kRows(256, "(CAST(? AS BIGINT))");
+  static const std::string kVersions = "WITH asked (n) AS (VALUES " + absl::StrJoin(kRows, ",") + R"()
+      SELECT n, id, standing, sealed IS NULL, status, (SELECT count(*) FROM settings WHERE name = 'suspended ' || n)
+      FROM (SELECT DISTINCT n FROM asked) AS once JOIN records ON id =
+        (SELECT CASE WHEN n < attestation + count THEN first + n - attestation END FROM batches
+         WHERE attestation <= n ORDER BY attestation DESC LIMIT 1) LEFT JOIN undecided USING (id))";
+  Versions all;
+  for (auto next = changes.begin(); next != changes.end();) {
+    ASSIGN_OR_RETURN(Statement get, database_.Use(kVersions.c_str()));
+    for (size_t i = 0; i < kRows.size(); ++i)
+      get.Bind(i, (next == changes.end() ? changes.begin() : next++)->first);
+    while (true) {
+      ASSIGN_OR_RETURN(const bool more, get.Step());
+      if (!more) break;
+      const auto standing = static_cast<Standing>(get.Integer(2));
+      Version version{RecordId(get.Integer(1)), standing, get.Integer(3) != 0, {}, {}};
+      if (!get.IsNull(4)) version.undecided = static_cast<ledger::Status>(get.Integer(4));
+      all[AttestationNumber(get.Integer(0))] = {version, get.Integer(5) != 0};
+    }
+  }
+  return all;
+}
+
+absl::StatusOr<std::set<uint64_t>> RecoveryNotes::WithoutKnownErasures(std::set<uint64_t> number_keys) {
+  constexpr uint64_t kAtOnce = 65'536;
+  constexpr char kErased[] = "SELECT number FROM records WHERE id >= ? AND id < ? AND sealed IS NULL";
+  ASSIGN_OR_RETURN(auto known,
+                   database_.Integers("SELECT number FROM ended_numbers EXCEPT SELECT number FROM "
+                                      "publication_numbers EXCEPT SELECT number FROM refused"));
+  ASSIGN_OR_RETURN(const RecordId end, vault_.records().NextId());
+  for (RecordId first = kFirstRecord;; first += kAtOnce) {
+    for (const uint64_t key : known) number_keys.erase(key);
+    if (first >= end || number_keys.empty()) return number_keys;
+    ASSIGN_OR_RETURN(known, database_.Integers(kErased, first, first + kAtOnce));
   }
 }
 

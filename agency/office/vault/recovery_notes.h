@@ -35,11 +35,19 @@ class RecoveryNotes {
   // These keep how far it has got. `basis` is a hash of what the vault is compared with: under another, nothing is done yet.
   absl::Status NoteProgress(const Digest& basis, RecordId last);
   absl::StatusOr<RecordId> Progress(const Digest& basis);
+  absl::StatusOr<bool> HasProgress() { return Settings(database_).Has(kRestoreProgress); }
   struct Kept {
-    bool is_valid = false, is_suspended = false, is_restricted = false;
+    bool is_valid = false, is_suspended = false, is_erased = false;
+    bool is_unrestricted = false;  // The record's newest version is neither restricted nor erased.
+    bool has_late_suspension = false, has_late_revocation = false;  // RepeatLateDecisions would add nothing.
   };
-  // Describes the versions from `first` to `last` that are not erased, in one statement.
+  // Describes the versions from `first` to `last`, in one statement.
   absl::StatusOr<std::map<RecordId, Kept>> KeptBetween(RecordId first, RecordId last);
+  using Versions = std::map<AttestationNumber, std::pair<Version, bool>>;
+  // Finds the changed versions, and whether each is suspended. They have only `id`, `standing`, `erased` and `undecided`.
+  absl::StatusOr<Versions> ChangedBy(const std::map<AttestationNumber, LostChange>& changes);
+  // Returns those of the keys that neither belong to an erased version nor have ended for good.
+  absl::StatusOr<std::set<uint64_t>> WithoutKnownErasures(std::set<uint64_t> number_keys);
   // Returns the next thousand ledger entries from `first` on whose batches the vault has.
   absl::StatusOr<std::vector<uint64_t>> KnownEntries(uint64_t first);
 
