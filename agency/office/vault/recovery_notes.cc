@@ -72,8 +72,8 @@ absl::StatusOr<RecordId> RecoveryNotes::Progress(const Digest& basis) {
 
 absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetween(RecordId first,
                                                                                    RecordId last) {
-  constexpr char kStates[] = R"(
-      SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' ||
+  static constexpr char kStates[] =
+      R"(SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' ||
         (SELECT attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), sealed IS NULL,
         (SELECT count(*) FROM records LEFT JOIN owners USING (id) WHERE sealed IS NOT NULL AND coalesce(is_restricted, 0) = 0
           AND id = (WITH RECURSIVE later (step) AS (SELECT kept.id UNION ALL SELECT (SELECT max(id + 0) FROM records
@@ -94,11 +94,12 @@ absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetwe
 absl::StatusOr<RecoveryNotes::Versions> RecoveryNotes::ChangedBy(
     const std::map<AttestationNumber, LostChange>& changes) {
   static const std::vector<std::string> kRows(256, "(CAST(? AS BIGINT))");
-  static const std::string kVersions = "WITH asked (n) AS (VALUES " + absl::StrJoin(kRows, ",") + R"()
-      SELECT n, id, standing, sealed IS NULL, status, (SELECT count(*) FROM settings WHERE name = 'suspended ' || n)
-      FROM (SELECT DISTINCT n FROM asked) AS once JOIN records ON id =
+  static const std::string kVersions = fmt::format(
+      R"(SELECT n, id, standing, sealed IS NULL, status, (SELECT count(*) FROM settings WHERE name = 'suspended ' || n)
+      FROM (SELECT DISTINCT column1 AS n FROM (VALUES {}) AS asked) AS once JOIN records ON id =
         (SELECT CASE WHEN n < attestation + count THEN first + n - attestation END FROM batches
-         WHERE attestation <= n ORDER BY attestation DESC LIMIT 1) LEFT JOIN undecided USING (id))";
+         WHERE attestation <= n ORDER BY attestation DESC LIMIT 1) LEFT JOIN undecided USING (id))",
+      absl::StrJoin(kRows, ","));
   Versions all;
   for (auto next = changes.begin(); next != changes.end();) {
     ASSIGN_OR_RETURN(Statement get, database_.Use(kVersions.c_str()));
@@ -118,7 +119,7 @@ absl::StatusOr<RecoveryNotes::Versions> RecoveryNotes::ChangedBy(
 
 absl::StatusOr<std::set<uint64_t>> RecoveryNotes::WithoutKnownErasures(std::set<uint64_t> number_keys) {
   constexpr uint64_t kAtOnce = 65'536;
-  constexpr char kErased[] = "SELECT number FROM records WHERE id >= ? AND id < ? AND sealed IS NULL";
+  static constexpr char kErased[] = "SELECT number FROM records WHERE id >= ? AND id < ? AND sealed IS NULL";
   ASSIGN_OR_RETURN(auto known,
                    database_.Integers("SELECT number FROM ended_numbers EXCEPT SELECT number FROM "
                                       "publication_numbers EXCEPT SELECT number FROM refused"));
