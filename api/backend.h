@@ -225,6 +225,7 @@ struct SnapshotPart {
   Kind kind = Kind::kSegment;
   uint64_t number =
       0;  // of the segment or the first list, or the ledger's size behind which the update begins
+  ByteView known_lists{};  // as GetSnapshotRequest.known_status_lists
 };
 
 // Attestation numbers in one call of SignStatements.

@@ -133,6 +133,7 @@ class GrpcClient final : public Client, public NodeHistory {
       request.set_segment(part.number);
     } else if (part.kind == SnapshotPart::Kind::kStatusLists) {
       request.set_status_lists_from(part.number);
+      request.set_known_status_lists(Bytes(part.known_lists));
     } else {
       request.set_update_since(part.number);
     }

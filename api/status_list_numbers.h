@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/sha256.h"
 #include "ledger/members/offices.h"
 #include "ledger/members/registry.h"
 
@@ -20,6 +21,12 @@ constexpr uint64_t FirstListOf(uint32_t office) {
 // How many of its numbers it may use. With 255 offices, a node keeps at most 2.5 GiB of lists.
 constexpr uint64_t MaxListsOf(uint32_t office) {
   return office == 0 ? kListNumbersPerOffice : 64;
+}
+
+// Stands for a list that the caller of GetSnapshot has already.
+inline constexpr size_t kListFingerprintBytes = 8;
+inline Bytes ListFingerprint(ByteView token) {
+  return Bytes(View(Sha256(token)).substr(0, kListFingerprintBytes));
 }
 
 // In a node's data folder: what a registrar has handed to it (proto/publishing.proto).

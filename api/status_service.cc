@@ -50,14 +50,15 @@ class StatusService final : public Service {
     if (!slot.ok()) return Answer(context, ToGrpc(slot.status()));
     const auto call = PendingCall::Start();
     call->Keep(*std::move(slot));
-    const absl::Status begun = runtime_->Read(*context, [runtime = runtime_, call, part, reply] {
-      if (*call->abandoned()) return;
-      auto data = runtime->backend->ReadSnapshot(part);
-      call->End([&] {
-        if (data.ok()) reply->set_data(*std::move(data));
-        return ToGrpc(data.status());
-      });
-    });
+    const absl::Status begun = runtime_->Read(
+        *context, [runtime = runtime_, call, part, reply, known = request->known_status_lists()] {
+          if (*call->abandoned()) return;
+          auto data = runtime->backend->ReadSnapshot({part.kind, part.number, known});
+          call->End([&] {
+            if (data.ok()) reply->set_data(*std::move(data));
+            return ToGrpc(data.status());
+          });
+        });
     if (!begun.ok()) call->End([&] { return ToGrpc(begun); });
     return call.get();
   }

@@ -29,15 +29,21 @@ absl::StatusOr<std::set<uint64_t>> ListNumbersFrom(const Context& context, uint6
 
 }  // namespace
 
-absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, size_t enough_bytes) {
+absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, ByteView known,
+                                      size_t enough_bytes) {
   ASSIGN_OR_RETURN(const std::set<uint64_t> numbers, ListNumbersFrom(context, first));
+  std::set<ByteView> fingerprints;
+  for (size_t at = 0; at < known.size(); at += api::kListFingerprintBytes)
+    fingerprints.insert(known.substr(at, api::kListFingerprintBytes));
   Bytes lines;
   for (const uint64_t number : numbers) {
     if (lines.size() >= enough_bytes) break;
-    ASSIGN_OR_RETURN(const Bytes token,
+    ASSIGN_OR_RETURN(const Bytes file,
                      context.options.disk->Read(context.PathInData(api::StatusListFile(number)),
                                                 api::kMaxStatusListBytes));
-    lines += fmt::format("{} {}\n", number, token.substr(0, token.find('\n')));
+    const Bytes token = file.substr(0, file.find('\n')), fingerprint = api::ListFingerprint(token);
+    lines +=
+        fmt::format("{} {}\n", number, fingerprints.contains(fingerprint) ? "=" + ToHex(fingerprint) : token);
   }
   return lines;
 }

@@ -12,7 +12,8 @@
 namespace symbolon::node {
 
 // As GetSnapshotRequest.status_lists_from says (proto/status.proto).
-absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, size_t enough_bytes = 1 << 20);
+absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, ByteView known,
+                                      size_t enough_bytes = 1 << 20);
 
 // InvalidArgument unless the agency's authority has signed it. So whoever has stolen an office cannot replace one.
 absl::Status KeepRevokedSigner(const Context& context, const Bytes& entry);

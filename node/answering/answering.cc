@@ -397,7 +397,8 @@ absl::StatusOr<std::vector<api::AttestationStatus>> Answering::Statuses(const st
 }
 
 absl::StatusOr<Bytes> Answering::ReadSnapshot(api::SnapshotPart part) {
-  if (part.kind == api::SnapshotPart::Kind::kStatusLists) return ReadStatusLists(*context_, part.number);
+  if (part.kind == api::SnapshotPart::Kind::kStatusLists)
+    return ReadStatusLists(*context_, part.number, part.known_lists);
   RETURN_IF_ERROR(MayServe());
   return snapshots_.Part(part);
 }

@@ -69,7 +69,8 @@ http::Response Web::Answer(std::string_view path) const {
 
 http::Response Web::AnswerStatusList(std::string_view text) const {
   if (text == "revoked") {
-    absl::StatusOr<Bytes> lines = ReadStatusLists(*context_, api::kFirstRevokedSigner, SIZE_MAX);
+    absl::StatusOr<Bytes> lines =
+        ReadStatusLists(*context_, api::kFirstRevokedSigner, /*known=*/{}, SIZE_MAX);
     return lines.ok() ? http::Response{.body = *std::move(lines), .for_all_pages = true}
                       : http::Response{.status = 503};
   }

@@ -4,11 +4,14 @@
 #include <absl/strings/str_split.h>
 #include <absl/strings/strip.h>
 
+#include <algorithm>
 #include <future>
 #include <map>
+#include <memory>
 #include <set>
 #include <utility>
 
+#include "api/status_list_numbers.h"
 #include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
@@ -21,26 +24,32 @@
 namespace symbolon::offline {
 namespace {
 
+constexpr size_t kMostLists = 20'000;
+
 using AskedNodes =
     std::multimap<std::string, std::future<absl::StatusOr<std::map<uint64_t, Bytes>>>>;  // by agency
 
 // A registrar may have handed a list to any node of its agency, also to a mirror.
 AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& trust, uint64_t first,
-                          int timeout_ms) {
+                          int timeout_ms, std::vector<Bytes> at_hand = {}) {
+  const auto known = std::make_shared<KnownLists>();
+  at_hand.resize(std::min(at_hand.size(), kMostLists));
+  for (Bytes& token : at_hand) (*known)[api::ListFingerprint(token)].swap(token);
+  const auto ask = [=](const std::string& node) {
+    return ListsAtNode(profile, node, first, timeout_ms, *known);
+  };
   AskedNodes asked;
   for (const ledger::Member& node : trust.membership().in_force.members)
-    asked.emplace(node.agency,
-                  std::async(std::launch::async, ListsAtNode, profile, node.name, first, timeout_ms));
+    asked.emplace(node.agency, std::async(std::launch::async, ask, node.name));
   if (!profile.mirror.empty())
-    asked.emplace(profile.agency,
-                  std::async(std::launch::async, ListsAtNode, profile, profile.node, first, timeout_ms));
+    asked.emplace(profile.agency, std::async(std::launch::async, ask, profile.node));
   return asked;
 }
 
 absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documents::ListCache& cache,
                            int64_t now_s) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
-  AskedNodes asked = AskAllForLists(profile, trust, 0, /*timeout_ms=*/10'000);
+  AskedNodes asked = AskAllForLists(profile, trust, 0, /*timeout_ms=*/10'000, cache.Tokens());
   bool has_answer = false;
   std::map<std::string, absl::Status> outcomes;
   for (auto& [agency, answer] : asked) {
@@ -69,12 +78,20 @@ absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documen
 }  // namespace
 
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
-                                                      uint64_t first, int timeout_ms) {
-  constexpr size_t kMostLists = 20'000, kMostBytes = 64 << 20;
+                                                      uint64_t first, int timeout_ms,
+                                                      const KnownLists& known) {
+  constexpr size_t kMostBytes = 64 << 20;
+  Bytes fingerprints;
+  std::map<std::string, ByteView> by_mention;
+  for (const auto& [fingerprint, token] : known) {
+    fingerprints += fingerprint;
+    by_mention["=" + ToHex(fingerprint)] = token;
+  }
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, timeout_ms));
   std::map<uint64_t, Bytes> tokens;
   for (uint64_t bytes = 0; bytes < kMostBytes;) {
-    const absl::StatusOr<Bytes> lines = client->ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first});
+    const absl::StatusOr<Bytes> lines =
+        client->ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first, fingerprints});
     if (absl::IsInvalidArgument(lines.status()) || absl::IsUnimplemented(lines.status()))
       return absl::UnimplementedError(
           node + " gives its lists only on the web: if it has any, add --status-list URL");
@@ -87,7 +104,8 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profi
       if (!absl::SimpleAtoi(list.first, &number) || number < first || tokens.size() == kMostLists)
         return absl::DataLossError(node + " gives status lists that make no sense");
       first = number + 1;
-      tokens[number] = list.second;
+      const auto mentioned = by_mention.extract(list.second);  // only once, so that memory stays bounded
+      tokens[number] = mentioned ? Bytes(mentioned.mapped()) : list.second;
     }
   }
   return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");

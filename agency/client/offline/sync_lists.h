@@ -26,9 +26,13 @@ struct ListSources {
   std::string web_port = {};  // the URL of a node or mirror, for revoked signers
 };
 
-// All that one node has from this number on, by their numbers. Nothing is verified.
+// Tokens by their api::ListFingerprint.
+using KnownLists = std::map<Bytes, Bytes>;
+
+// All that one node has from this number on, by their numbers. Nothing is verified. The `known` ones are not downloaded.
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
-                                                      uint64_t first = 0, int timeout_ms = 10'000);
+                                                      uint64_t first = 0, int timeout_ms = 10'000,
+                                                      const KnownLists& known = {});
 // The genuine entries by their numbers. It asks all nodes, so that none can hide one, and waits three seconds for those that are
 // away. Nothing: none has answered.
 std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,
