@@ -12,6 +12,7 @@
 #include "api/revoked_signer.h"
 #include "api/status_list_numbers.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 
 namespace symbolon::node {
 namespace {
@@ -32,6 +33,8 @@ absl::StatusOr<std::set<uint64_t>> ListNumbersFrom(const Context& context, uint6
 absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, ByteView known,
                                       size_t enough_bytes) {
   ASSIGN_OR_RETURN(const std::set<uint64_t> numbers, ListNumbersFrom(context, first));
+  constexpr size_t kMostKnown = 20'000;
+  known = known.substr(0, kMostKnown * api::kListFingerprintBytes);
   std::set<ByteView> fingerprints;
   for (size_t at = 0; at < known.size(); at += api::kListFingerprintBytes)
     fingerprints.insert(known.substr(at, api::kListFingerprintBytes));

@@ -15,6 +15,7 @@
 #include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "client/connect.h"
 #include "client/documents/list_cache.h"
 #include "client/files.h"
