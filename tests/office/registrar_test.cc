@@ -23,10 +23,10 @@
 #include "office/vault/kept_lists.h"
 #include "office/vault/office_log.h"
 #include "office/vault/record_writer.h"
+#include "office/vault/recovery_notes.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/records.h"
 #include "tests/office/sqlite_work.h"
-#include "office/vault/recovery_notes.h"
 #include "tests/office/test_permit.h"
 
 namespace symbolon::office {

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
 #include "client/ownership.h"
@@ -19,7 +20,6 @@
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/record_writer.h"
-#include "base/sha256.h"
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
@@ -118,7 +118,7 @@ absl::Status Registrar::ReadLost(uint64_t first_entry, Lost& lost) {
   std::map<AttestationNumber, LostChange> newest;   // by attestation
   std::vector<uint64_t> entries;                    // with our batches and changes
   std::map<AttestationNumber, bool> was_suspended;  // before any revocation
-  std::vector<uint64_t> known = {0};  // the next entries with batches of the vault
+  std::vector<uint64_t> known = {0};                // the next entries with batches of the vault
   lost.latest.clear();
   ASSIGN_OR_RETURN(const uint64_t checked, vault_.network().CheckedEntry());
   first_entry = std::max(first_entry, checked + 1);
