@@ -6,6 +6,7 @@
 
 #include <random>
 
+#include "base/error_reason.h"
 #include "client/audit/audit_report.h"
 #include "files/atomic_file.h"
 #include "tests/client/exported_ledger.h"
@@ -106,6 +107,7 @@ TEST_F(AuditStateTest, ALedgerThatDoesNotExtendTheKeptHeadIsDetected) {
       const absl::StatusOr<Audited> audit = Audit();
       if (size < 4) {
         EXPECT_TRUE(absl::IsFailedPrecondition(audit.status()));
+        EXPECT_EQ(ReasonOf(audit.status()), "behind_last_audit");
       } else {
         EXPECT_THAT(audit->report.finding.value().detail, ::testing::HasSubstr("the head of the last audit"));
       }

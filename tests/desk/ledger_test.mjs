@@ -41,6 +41,14 @@ test('an auditor checks everything, finds who did what, and compares with last m
   writeFileSync(report, JSON.stringify({ ...other, head: head.toString('base64') }));
   await page.setInputFiles('input[type=file]', report);
   await page.getByRole('alert').waitFor();
+
+  // The page is told that its node is behind the kept head.
+  await page.route(/\/api\/(run|job)$/, async (route) => {
+    const objects = [{ error: { code: 'FAILED_PRECONDITION', reason: 'behind_last_audit', message: '' } }];
+    await route.fulfill({ json: { ...(await (await route.fetch()).json()), objects } });
+  });
+  await page.getByRole('button', { name: 'Check again' }).click();
+  await page.getByText('Your node has fewer entries than at the last audit.').waitFor();
 });
 
 /** Whether a chart has drawn anything in the red of unusual days. */

@@ -276,6 +276,8 @@ TEST_F(OfficeLogTest, AnAuditorFiltersByOfficeAndNumberAndLearnsNothingElse) {
   EXPECT_THAT(
       rows, ElementsAre(EndsWith(",office,register_numbers"), EndsWith(",N1,"), EndsWith(",N1,no. 11"), ""));
   EXPECT_FALSE(ExportLog(*vault_, File("signed"), {.filter = {.office = north}}).ok());
+  EXPECT_EQ(ExportLog(*vault_, File("none.csv"), {.filter = {.number = "13"}}).status(), unknown);
+  EXPECT_EQ(Lines({.act = "export_log"}).size(), 1u);
 }
 
 TEST_F(OfficeLogTest, LinesThatAnOlderReleaseHasNotIndexedAreFound) {

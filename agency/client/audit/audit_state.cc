@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
+#include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -70,12 +71,12 @@ absl::StatusOr<ledger::Auditor> AuditState::Begin(const ledger::Trust& trust,
     ASSIGN_OR_RETURN(const ledger::Head kept, ReadKeptHead(head_file_, trust.network()));
     // A node that is catching up looks the same as one that has lost entries, so this is no finding.
     if (end_ < kept.size) {
-      return absl::FailedPreconditionError(
-          fmt::format("this ledger ends at entry {}, so it does not extend the {} entries that were audited "
-                      "before: audit a newer "
-                      "export, or a node that is not behind. If there is none, entries were removed, and "
-                      "--since {} without --state proves it",
-                      end_, kept.size, head_file_));
+      const std::string why = fmt::format(
+          "this ledger ends at entry {}, so it does not extend the {} entries that were audited before: "
+          "audit a newer export, or a node that is not behind. If there is none, entries were removed, "
+          "and --since {} without --state proves it",
+          end_, kept.size, head_file_);
+      return WithReason(absl::FailedPreconditionError(why), "behind_last_audit");
     }
     waypoints.push_back({kept, "the head of the last audit"});
   }

@@ -18,7 +18,7 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
-#include "identity/canonical/number.h"
+#include "identity/canonical/register_number.h"
 #include "office/vault/log_index.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/offices.h"
@@ -302,6 +302,12 @@ absl::Status ReadMatching(Vault& vault, const LogQuery& query, const TakeLine& o
                           : ReadAbout(vault, versions, last, query.before == 0, take);
 }
 
+// A refused filter must not leave an export in the log. No line is before the first, so this reads none.
+absl::Status CheckLogFilter(Vault& vault, LogQuery filter) {
+  filter.before = 1;
+  return ReadMatching(vault, filter, [](const LogLine&) { return false; });
+}
+
 absl::Status WriteMatching(Vault& vault, const LogQuery& filter, files::GrowingFile& out, ExportedLog& done) {
   absl::Status written;
   done.matches = 0;
@@ -438,6 +444,7 @@ absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file, con
   const std::unique_ptr<OfficeLog> former(merged == nullptr ? nullptr
                                                             : new OfficeLog(vault.MergedLog(*merged)));
   OfficeLog& log = former ? *former : vault.log();
+  if (is_filtered) RETURN_IF_ERROR(CheckLogFilter(vault, part.filter));
   if (part.after.lines > 0) RETURN_IF_ERROR(CheckLogContinues(log, part.after));
   ASSIGN_OR_RETURN(files::GrowingFile out, files::GrowingFile::Create(file, 0600));
   RETURN_IF_ERROR(vault.log().Note({Act::kExportLog, {}, is_table ? "csv" : "signed"}));
