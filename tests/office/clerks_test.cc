@@ -15,14 +15,14 @@
 #include "office/vault/approvals.h"
 #include "office/vault/causes.h"
 #include "office/vault/log_export.h"
+#include "office/vault/log_index.h"
+#include "office/vault/offices.h"
 #include "office/vault/record_writer.h"
 #include "office/vault/sqlite.h"
 #include "office/vault/staff.h"
+#include "office/vault/upgrade.h"
 #include "tests/identity/records.h"
 #include "tests/office/sqlite_work.h"
-#include "office/vault/log_index.h"
-#include "office/vault/offices.h"
-#include "office/vault/upgrade.h"
 #include "tests/office/test_permit.h"
 
 namespace symbolon::office {
@@ -270,9 +270,11 @@ TEST_F(OfficeLogTest, AnAuditorFiltersByOfficeAndNumberAndLearnsNothingElse) {
   EXPECT_TRUE(absl::IsNotFound(unknown));
   for (const char* const text : {"12", "Kan", "Kan 11", "Kan:11", "S1:11"})
     EXPECT_EQ(SearchLog(*vault_, {.number = text}).status(), unknown) << text;
-  const std::vector<std::string> rows = absl::StrSplit(Export("north.csv", {.filter = {.office = north}}), "\r\n");
+  const std::vector<std::string> rows =
+      absl::StrSplit(Export("north.csv", {.filter = {.office = north}}), "\r\n");
   using testing::EndsWith;
-  EXPECT_THAT(rows, ElementsAre(EndsWith(",office,register_numbers"), EndsWith(",N1,"), EndsWith(",N1,no. 11"), ""));
+  EXPECT_THAT(
+      rows, ElementsAre(EndsWith(",office,register_numbers"), EndsWith(",N1,"), EndsWith(",N1,no. 11"), ""));
   EXPECT_FALSE(ExportLog(*vault_, File("signed"), {.filter = {.office = north}}).ok());
   EXPECT_EQ(ExportLog(*vault_, File("none.csv"), {.filter = {.number = "13"}}).status(), unknown);
   EXPECT_EQ(Lines({.act = "export_log"}).size(), 1u);

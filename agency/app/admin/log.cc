@@ -11,15 +11,20 @@
 #include "office/vault/activity.h"
 #include "office/vault/log_export.h"
 #include "office/vault/offices.h"
-#include "office/vault/upgrade.h"
 #include "office/vault/staff.h"
+#include "office/vault/upgrade.h"
 
 namespace symbolon::app {
 namespace {
 
 LogExport VerdictOnExport(const std::string& file, const office::ExportedLog& log) {
   if (!log.fault.empty()) return {false, file, ToHex(log.key), log.fault};
-  return {true, file, ToHex(log.key), "", log.matches.value_or(log.head.lines - log.left_out), office::LogHeadText(log.head)};
+  return {true,
+          file,
+          ToHex(log.key),
+          "",
+          log.matches.value_or(log.head.lines - log.left_out),
+          office::LogHeadText(log.head)};
 }
 
 absl::StatusOr<uint64_t> StartOfLogDay(const std::string& text, int days_later) {
@@ -31,8 +36,10 @@ absl::StatusOr<uint64_t> StartOfLogDay(const std::string& text, int days_later) 
 
 // Also brings the index up to date, which the query needs.
 absl::StatusOr<office::LogQuery> PrepareLogQuery(office::Vault& vault, const auto& request) {
-  if (request.id && !request.number.empty()) return absl::InvalidArgumentError("give either an id or a number");
-  office::LogQuery query{.record = request.id, .actor = request.actor, .act = request.act, .number = request.number};
+  if (request.id && !request.number.empty())
+    return absl::InvalidArgumentError("give either an id or a number");
+  office::LogQuery query{
+      .record = request.id, .actor = request.actor, .act = request.act, .number = request.number};
   ASSIGN_OR_RETURN(query.from_ms, request.from.empty() ? query.from_ms : StartOfLogDay(request.from, 0));
   ASSIGN_OR_RETURN(query.until_ms, request.to.empty() ? query.until_ms : StartOfLogDay(request.to, 1));
   if (query.from_ms >= query.until_ms) return absl::InvalidArgumentError("the last day is before the first");

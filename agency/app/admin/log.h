@@ -13,8 +13,8 @@ struct ShowLog {
   uint64_t before = 0;  // only lines with smaller numbers; 0: all
   size_t most = office::LogQuery().most;
   std::string from{}, to{};  // the first and the last day, as YYYY-MM-DD in UTC
-  std::string by_office{};  // the code of the office for which the actor was working
-  std::string number{};  // a register number, or OFFICE:NUMBER
+  std::string by_office{};   // the code of the office for which the actor was working
+  std::string number{};      // a register number, or OFFICE:NUMBER
   SYMBOLON_FIELDS(id, actor, act, before, from, to, by_office, number);
   struct Reply {
     bool ok = false;  // none of the lines is damaged
@@ -59,8 +59,8 @@ struct LogExport {
 struct ExportLog {
   static constexpr Policy kPolicy{"log export", Right::kReadLog, Audit::kChange};
   File out{};
-  std::string merged{};  // the code of an office, for the log of its former vault
-  std::string head{};  // only the lines after this head of an earlier export
+  std::string merged{};                  // the code of an office, for the log of its former vault
+  std::string head{};                    // only the lines after this head of an earlier export
   std::optional<office::RecordId> id{};  // this and the rest filter a table, as in ShowLog
   std::string actor{}, act{}, from{}, to{}, by_office{}, number{};
   SYMBOLON_FIELDS(out, head, id, actor, act, from, to, by_office, number);

@@ -13,7 +13,7 @@ struct LogEntry {
   office::LogLine line;
   std::vector<std::string> numbers{};  // of its records, as far as the caller may see them
   std::string actor_office{};          // the code of the office that its author has now
-  std::string office_then{};  // the code of LogLine::office
+  std::string office_then{};           // the code of LogLine::office
 };
 
 // The fields of the line as an export has them, and the others.

@@ -46,7 +46,8 @@ void PrintUnusualDays(const Console& console, const app::ListUnusualDays::Reply&
 }
 
 void AddLogFilters(CLI::App& command, auto& request) {
-  command.add_option("--id", request.id, "Only about the record with this id in the vault, in all its versions");
+  command.add_option("--id", request.id,
+                     "Only about the record with this id in the vault, in all its versions");
   command.add_option("--number", request.number, "The same by its register number, or OFFICE:NUMBER");
   command.add_option("--actor", request.actor, "Only what this person has done or approved");
   command.add_option("--act", request.act, "Only this act, such as revoke");
@@ -68,8 +69,7 @@ void AddOfficeLog(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->check(CLI::Range(1, 10'000));
 
-  auto& write =
-      AddOperation<app::ExportLog>(*log, context, "export", "Export the log", PrintWrittenLog);
+  auto& write = AddOperation<app::ExportLog>(*log, context, "export", "Export the log", PrintWrittenLog);
   write.command
       ->add_option("--out", write.request.out,
                    "File to write: signed JSON lines; .csv: a table, which cannot be checked")

@@ -39,7 +39,7 @@ struct LogLine {
   Digest hash{};              // This is the hash of the chain up to this line.
   std::string merged_from{};  // A line from the log of a merged vault has that office's code here.
   bool is_damaged = false;    // The line was changed or removed, so only its number is known.
-  OfficeId office{};  // The actor was working for this office.
+  OfficeId office{};          // The actor was working for this office.
 };
 
 struct LogHead {

@@ -206,7 +206,10 @@ absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& reco
     standing = stored.in_register;
   }
   if (standing == InRegister::kValid) return found;
-  return Comparison{Known::kRevokedInRegister, found.newest, {}};
+  Comparison held_back{Known::kRevokedInRegister, found.newest, {}};
+  held_back.is_unpublished =
+      found.known == Known::kNew || (found.known == Known::kUndecided && !found.newest_is_undecided);
+  return held_back;
 }
 
 }  // namespace symbolon::office

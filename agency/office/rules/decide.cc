@@ -165,8 +165,8 @@ RowDecision DecideRevoked(const Comparison& found, const RowPolicy& policy) {
   if (found.known == Known::kUndecided && found.newest_is_undecided)
     return policy.decision ? RowDecision{RowDecision::kEnd, "", found.newest}
                            : RowDecision{RowDecision::kRefuse, kNeedsDecision};
-  return {found.known == Known::kNew || found.known == Known::kUndecided ? RowDecision::kEnd
-                                                                         : RowDecision::kLeaveOut};
+  const bool ends = found.known == Known::kNew || found.known == Known::kUndecided || found.is_unpublished;
+  return {ends ? RowDecision::kEnd : RowDecision::kLeaveOut};
 }
 
 RowDecision DecideByVault(const identity::Record& record, const Comparison& found, const RowPolicy& policy) {

@@ -18,12 +18,12 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
-#include "office/vault/offices.h"
+#include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
 #include "office/vault/log_index.h"
 #include "office/vault/number_shape.h"
+#include "office/vault/offices.h"
 #include "office/vault/vault_storage.h"
-#include "identity/canonical/number.h"
 #include "tables/table/spreadsheet_text.h"
 
 namespace symbolon::office {
@@ -107,7 +107,8 @@ absl::StatusOr<std::string> LogRow(Vault& vault, const LogLine& line, const Merg
   return SpreadsheetLine(
       {std::to_string(line.number), TimeText(line.time_ms), line.actor_kind, line.actor, line.act,
        ids(line.records), std::to_string(RangesIn(line.records).count()), ids(line.successors), line.detail,
-       line.ground, line.reason, IsReasonDestroyed(line) ? "yes" : "", line.approver, office.code, numbers.empty() ? "" : fmt::format("no. {}", fmt::join(numbers, ", "))},
+       line.ground, line.reason, IsReasonDestroyed(line) ? "yes" : "", line.approver, office.code,
+       numbers.empty() ? "" : fmt::format("no. {}", fmt::join(numbers, ", "))},
       ',');
 }
 
@@ -295,9 +296,11 @@ absl::Status ReadMatching(Vault& vault, const LogQuery& query, const TakeLine& o
     return on_match(line) && !is_last;
   };
   ASSIGN_OR_RETURN(const bool has_all, versions.empty() ? false : vault.log().IsIndexed());
-  ASSIGN_OR_RETURN(const uint64_t indexed, has_all ? last : LogIndex(vault.storage().database(), vault.key()).CompleteUpTo());
+  ASSIGN_OR_RETURN(const uint64_t indexed,
+                   has_all ? last : LogIndex(vault.storage().database(), vault.key()).CompleteUpTo());
   if (indexed < last) return ReadBackwards(vault.log(), {1, last}, take);
-  return versions.empty() ? ReadIndexed(vault, query, {1, last}, take) : ReadAbout(vault, versions, last, query.before == 0, take);
+  return versions.empty() ? ReadIndexed(vault, query, {1, last}, take)
+                          : ReadAbout(vault, versions, last, query.before == 0, take);
 }
 
 // A refused filter must not leave an export in the log. No line is before the first, so this reads none.
@@ -322,7 +325,9 @@ absl::Status WriteMatching(Vault& vault, const LogQuery& filter, files::GrowingF
 absl::Status CheckLogContinues(OfficeLog& log, const LogHead& head) {
   ASSIGN_OR_RETURN(const std::vector<LogLine> lines, log.Read(head.lines, head.lines));
   if (!lines[0].is_damaged && lines[0].hash == head.hash) return absl::OkStatus();
-  return absl::FailedPreconditionError("the log does not continue this head: it was rewritten, restored from a backup, or is that of another vault. Export all of it");
+  return absl::FailedPreconditionError(
+      "the log does not continue this head: it was rewritten, restored from a backup, or is that of another "
+      "vault. Export all of it");
 }
 
 std::string FaultOfLines(ExportReader& in, SignedLines& all, const std::optional<LogHead>& earlier,
@@ -375,7 +380,8 @@ absl::StatusOr<LogHead> ParseLogHead(const std::string& text) {
   const size_t colon = text.find(':');
   const absl::StatusOr<Digest> hash = DigestFromHex(text.substr(colon + 1));
   uint64_t lines = 0;
-  if (colon != std::string::npos && hash.ok() && absl::SimpleAtoi(text.substr(0, colon), &lines) && lines < INT64_MAX)
+  if (colon != std::string::npos && hash.ok() && absl::SimpleAtoi(text.substr(0, colon), &lines) &&
+      lines < INT64_MAX)
     return LogHead{lines, *hash};
   return absl::InvalidArgumentError("a head is the number of lines, a colon, and 64 hexadecimal digits");
 }
@@ -420,13 +426,13 @@ absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfRevocatio
   return found;
 }
 
-absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file,
-                                      const LogPart& part) {
+absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file, const LogPart& part) {
   RETURN_IF_ERROR(CheckMayReadAll(vault));
   const bool is_table = absl::EndsWithIgnoreCase(file, ".csv");
   const bool is_filtered = part.filter != LogQuery();
   if (is_filtered && (!is_table || !part.merged_office.empty() || part.after.lines > 0))
-    return absl::InvalidArgumentError("filtered lines are no chain: export them to a .csv file, without --head and --merged");
+    return absl::InvalidArgumentError(
+        "filtered lines are no chain: export them to a .csv file, without --head and --merged");
   if (files::FileExists(file))
     return absl::AlreadyExistsError(file + " exists: name another file, and keep earlier exports");
   const MergedVault* merged = nullptr;
@@ -451,22 +457,26 @@ absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file,
   ASSIGN_OR_RETURN(done.head, former ? (LogHead{merged->log_lines, merged->log_hash}) : log.Head());
   SignedLines all;
   RETURN_IF_ERROR(out.Append(
-      is_table ? "\xef\xbb\xbf" + SpreadsheetLine({"line", "time", "actor_kind", "actor", "act", "records",
-                                                   "count", "successors", "detail", "ground", "reason",
-                                                   "reason_destroyed", "approver", "office", "register_numbers"},
-                                                  ',')
-               : all.Add(header.dump())));
+      is_table
+          ? "\xef\xbb\xbf" + SpreadsheetLine({"line", "time", "actor_kind", "actor", "act", "records",
+                                              "count", "successors", "detail", "ground", "reason",
+                                              "reason_destroyed", "approver", "office", "register_numbers"},
+                                             ',')
+          : all.Add(header.dump())));
   if (is_filtered) RETURN_IF_ERROR(WriteMatching(vault, part.filter, out, done));
   LogHead followed = done.left_out > 0 ? part.after : LogHead{0, ChainStart(done.first_key())};
-  for (uint64_t first = done.left_out + 1; !is_filtered && first <= done.head.lines; first += kLogLinesAtOnce) {
+  for (uint64_t first = done.left_out + 1; !is_filtered && first <= done.head.lines;
+       first += kLogLinesAtOnce) {
     ASSIGN_OR_RETURN(const std::vector<LogLine> lines,
                      log.Read(first, std::min(done.head.lines, first + kLogLinesAtOnce - 1)));
     std::string text;
     for (const LogLine& line : lines) {
       if (done.fault.empty()) done.fault = FollowLogLine(line, followed);
-      ASSIGN_OR_RETURN(const std::string row, is_table ? LogRow(vault, line, merged)
-                       : all.Add(LogLineJson(line).dump(-1, ' ', false, Json::error_handler_t::replace)));
-text += row;
+      ASSIGN_OR_RETURN(const std::string row,
+                       is_table
+                           ? LogRow(vault, line, merged)
+                           : all.Add(LogLineJson(line).dump(-1, ' ', false, Json::error_handler_t::replace)));
+      text += row;
     }
     RETURN_IF_ERROR(out.Append(text));
   }

@@ -37,8 +37,8 @@ struct ExportedLog {
   LogHead head{};
   std::string fault{};                   // This describes the first fault, and is empty for a sound log.
   std::vector<PublicKey> former_keys{};  // These signed before a re-keying. The newest comes first.
-  uint64_t left_out = 0;  // The export begins after so many lines.
-  std::optional<uint64_t> matches{};  // A filtered export has so many lines.
+  uint64_t left_out = 0;                 // The export begins after so many lines.
+  std::optional<uint64_t> matches{};     // A filtered export has so many lines.
 
   const PublicKey& first_key() const { return former_keys.empty() ? key : former_keys.back(); }
 };
@@ -46,8 +46,8 @@ struct ExportedLog {
 // Selects what is exported. A filter goes with neither of the others.
 struct LogPart {
   std::string merged_office{};  // This code selects the log that the office's merged vault had.
-  LogHead after{};  // The export fails unless the log continues this head.
-  LogQuery filter{};  // Only a table can be filtered. It then has the newest line first.
+  LogHead after{};              // The export fails unless the log continues this head.
+  LogQuery filter{};            // Only a table can be filtered. It then has the newest line first.
 };
 
 // Logs the export, and writes signed JSON lines, or a table that cannot be checked if `file` ends in .csv. A damaged log is

@@ -18,6 +18,7 @@
 #include "office/vault/causes.h"
 #include "office/vault/ended_records.h"
 #include "office/vault/log_export.h"
+#include "office/vault/log_index.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/notice_store.h"
 #include "office/vault/number_shape.h"
@@ -33,7 +34,6 @@
 #include "office/vault/staff.h"
 #include "office/vault/tag_limits.h"
 #include "office/vault/vault_format.h"
-#include "office/vault/log_index.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -325,7 +325,8 @@ class Merger {
           !std::ranges::equal(lines, wanted, {}, &LogLine::reason, &LogLine::reason))
         return absl::DataLossError(into_.file() +
                                    " does not keep the log as it was written. Nothing was merged");
-      RETURN_IF_ERROR(LogIndex(into_, target_.key()).AddMerged(lines, merged.number << kMergedShift, merged.offset));
+      RETURN_IF_ERROR(
+          LogIndex(into_, target_.key()).AddMerged(lines, merged.number << kMergedShift, merged.offset));
     }
     return absl::OkStatus();
   }

@@ -16,8 +16,8 @@
 #include "office/vault/recovery_notes.h"
 #include "office/vault/sqlite.h"
 #include "office/vault/staff.h"
-#include "office/vault/vault_format.h"
 #include "office/vault/upgrade.h"
+#include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {

@@ -6,14 +6,14 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/vault/causes.h"
+#include "office/vault/log_index.h"
 #include "office/vault/notice_store.h"
 #include "office/vault/people_index.h"
 #include "office/vault/protected_people.h"
 #include "office/vault/publications.h"
 #include "office/vault/retention.h"
-#include "office/vault/vault.h"
-#include "office/vault/log_index.h"
 #include "office/vault/staff.h"
+#include "office/vault/vault.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {

@@ -8,8 +8,8 @@
 #include "client/files.h"
 #include "office/vault/people_index.h"
 #include "office/vault/staff.h"
-#include "office/vault/vault.h"
 #include "office/vault/upgrade.h"
+#include "office/vault/vault.h"
 #include "office/vault/vault_format.h"
 
 namespace symbolon::office {
