@@ -18,6 +18,7 @@
 #include "office/executor/executor.h"
 #include "office/executor/write_queue.h"
 #include "office/model/by_hand.h"
+#include "office/publish/change_records.h"
 #include "office/publish/known.h"
 #include "office/rules/correct.h"
 #include "office/rules/decide.h"

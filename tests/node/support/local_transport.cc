@@ -191,6 +191,9 @@ class LocalClient final : public api::Client {
     for (size_t i = 0; i < numbers.size(); ++i) on_reply(i, Verify(numbers[i], freshness));
     return absl::OkStatus();
   }
+  absl::StatusOr<Bytes> ReadSnapshot(api::SnapshotPart part) override {
+    return Call<absl::StatusOr<Bytes>>([&](api::Backend& b) { return b.ReadSnapshot(part); });
+  }
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {
     return Call<absl::Status>([&](api::Backend& b) { return b.PutStatusList(caller_, list, token); });
   }
