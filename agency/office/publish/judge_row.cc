@@ -71,7 +71,8 @@ absl::StatusOr<RowDecision> JudgeRow(Vault* vault, RowStatuses* statuses, People
   const bool is_decided = row.status == RowStatus::kValid ? options.decision == ledger::Status::kValid
                                                           : options.decision.has_value();
   if (waits && !is_decided) return RowDecision{RowDecision::kRefuse, kNeedsDecision};
-  ASSIGN_OR_RETURN(const std::optional<Act> act, statuses->ActFor(row, found, decision));
+  ASSIGN_OR_RETURN(const std::optional<Act> act,
+                   statuses->ActFor(row, found, decision, options.changes_statuses));
   if (act && !options.changes_statuses) return RowDecision{RowDecision::kRefuse, kStatusChanged};
   if (act) statuses->Add(*act, row, found, summary);
   if (row.status == RowStatus::kLeaveOut &&

@@ -21,7 +21,7 @@ std::string LinesText(std::span<const uint64_t> lines) {
 }
 
 absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, const Comparison& found,
-                                                       const RowDecision& decision) {
+                                                       const RowDecision& decision, bool may_lift) {
   if (found.newest && found.known == Known::kEnded && decision.attests()) returning_.insert(*found.newest);
   if (!row.status || !found.newest) return std::nullopt;
   ASSIGN_OR_RETURN(const bool is_expired, MatchesExpired(vault_, found));
@@ -37,7 +37,7 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   const RecordId id = *found.newest;
   if (row.status != RowStatus::kValid && by_table_->contains(id)) not_valid_.insert(id);
   const std::optional<Act> act = ActOfRow(*row.status, decision, by_table_->contains(id));
-  if (!act || (act == Act::kRevoke && !is_held_back)) return act;
+  if (!act || (act == Act::kRevoke && !is_held_back) || (act == Act::kReinstate && !may_lift)) return act;
   ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, id));
   if (act == Act::kRevoke) return stored.version.standing == Standing::kValid ? act : std::nullopt;
   stored.causes.erase(Cause{Cause::kTable});

@@ -20,9 +20,9 @@ class RowStatuses {
   explicit RowStatuses(Vault& vault) : vault_(vault) {}
 
   // Returns what the row does to its record, or nothing if its status stays as it is. If other causes keep the record
-  // suspended, CarryOut adds or lifts that of the table without a question.
+  // suspended, CarryOut adds or lifts that of the table without a question. Unless `may_lift`, lifting it is returned as an act.
   absl::StatusOr<std::optional<Act>> ActFor(const ImportedRow& row, const Comparison& found,
-                                            const RowDecision& decision);
+                                            const RowDecision& decision, bool may_lift);
   // Warns of expired records that a revoked or suspended row may mean, but does not change. Returns true if the row must wait,
   // as one must that would lift the suspension of an expired record.
   absl::StatusOr<bool> WarnOfExpired(const ImportedRow& row, const Comparison& found,

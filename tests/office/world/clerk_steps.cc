@@ -138,8 +138,11 @@ void Revoke(World& world, Entry& entry) {
 void Erase(World& world, Entry& entry) {
   const Effect effect =
       Granted(world, entry, DoToTheEnd(world, About(entry), RequestFor<app::EraseRecords>(world, entry)));
-  world.judge.Note(entry, effect,
-                   [](Fate& fate) { fate = {.life = Life::kErased, .is_in_doubt = fate.is_in_doubt}; });
+  world.judge.Note(entry, effect, [](Fate& fate) {
+    fate = {.life = Life::kErased,
+            .is_in_doubt = fate.is_in_doubt,
+            .was_deceased = fate.was_deceased || fate.IsDeceased()};
+  });
 }
 
 void SetStatus(World& world, Entry& entry) {

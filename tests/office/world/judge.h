@@ -29,6 +29,7 @@ struct Fate {
   bool may_lack_tags = false;  // because it was restricted
   bool protects = false;       // the vault has seen it with a sign of flight
   bool is_in_doubt = false;    // a restore has lost decisions about it, so it may be red without a cause
+  bool was_deceased = false;   // when it was erased, which does not undo the death
 
   bool IsLive() const { return life == Life::kLive; }
   bool IsGood() const { return IsLive() && causes.empty(); }

@@ -33,7 +33,7 @@ bool MayWait(World& world, const Entry& entry) {
   if (site.was_restored || world.judge.Possibly(entry, is_erased)) return true;
   return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
     return world.judge.Possibly(*other, [&](const Fate& fate) {
-      if (fate.IsDeceased() && entry.IsDocument()) return true;
+      if ((fate.IsDeceased() || fate.was_deceased) && entry.IsDocument()) return true;
       const bool is_lost =
           other->IsDocument() && fate.IsLive() && fate.causes == std::set<std::string>{"lost"};
       return other->Type() == entry.Type() && !fate.IsGood() && !is_lost;
@@ -72,7 +72,7 @@ void ExpectedRow::Return(Fate& fate) const {
   if (!(wish_.again && (is_unknown || fate.life == Life::kRevoked)) && !(wish_.decides_valid && is_unknown))
     return;
   if (fate.is_in_doubt) fate = {.protects = fate.protects, .is_in_doubt = fate.is_in_doubt};
-  if (fate.life == Life::kErased) fate = {.protects = fate.protects};
+  if (fate.life == Life::kErased) fate = {.protects = fate.protects, .was_deceased = fate.was_deceased};
   Admit(fate);
 }
 
@@ -81,6 +81,7 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
     effect = std::min(effect, Effect::kMaybe);
   world_.judge.Note(entry_, effect, [&](Fate& fate) {
     if (status_ == "revoked" && fate.life == Life::kAbsent) fate.life = Life::kBarred;
+    if (fate.IsLive() && status_ == "suspended" && !is_refused) fate.causes.insert("table");
     if (!fate.IsLive() || !wish_.has_statuses) return;
     if (status_ == "revoked") fate.life = Life::kRevoked;
     if (status_ == "suspended") fate.causes.insert("table");
