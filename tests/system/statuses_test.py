@@ -54,6 +54,7 @@ class Statuses(unittest.TestCase):
         self.assertEqual(self.publish('axaa').json['warnings'][0]['reason'], 'left_out_but_valid')
         self.assertEqual(self.statuses(), 'sv-v')
 
+        self.publish('saaa')
         inbox = self.net.folder / 'inbox'
         inbox.mkdir()
         self.write(['a,', 'r,', 'a,void', 'r,'])
@@ -62,6 +63,7 @@ class Statuses(unittest.TestCase):
             wait_until((inbox / 'refused/later.csv').exists, 'the watched folder')
             office.kill()
         self.assertEqual(self.statuses(), 'sv-v')
+        self.assertIn(number(0), (inbox / 'refused/refused-later.csv').read_text(), 'only a person lifts a cause')
         self.assertIn('Huomautus', (inbox / 'refused/warnings-later.txt').read_text())
         self.assertEqual(len(self.questions()), 1)
         by_hand = self.net.publish(THA, inbox / 'refused/refused-later.csv', self.mapping, '--yes')
