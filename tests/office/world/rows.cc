@@ -87,6 +87,12 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
     if (status_ == "suspended") fate.causes.insert("table");
     if (status_ == "valid" && !is_refused) fate.causes.erase("table");
   });
+  // The row of a revoked record is left out, but its suspension may count once the revocation is undone.
+  if (status_ == "suspended") {
+    world_.judge.Note(entry_, std::min(effect, Effect::kMaybe), [](Fate& fate) {
+      if (fate.life == Life::kRevoked) fate.causes.insert("table");
+    });
+  }
   if (status_ != "revoked") return;
   // The agreement to attest such rows is remembered, and after a restore any of them may have been erased.
   const bool is_sure = wish_.attests_revoked && !world_.sites[entry_.site].was_restored;
