@@ -38,8 +38,8 @@ export interface Operations {
   'clerk requests': { request: Record<string, never>; reply: { requests: Array<RequestView> } };
   'doctor': { request: Record<string, never>; reply: { ok: boolean; topics: Array<string>; faults: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }> } };
   'log check': { request: { file: string; since: string }; reply: LogExport };
-  'log export': { request: { out: string }; reply: LogExport };
-  'log show': { request: { id: number | null; actor: string; act: string; before: number }; reply: { ok: boolean; head: string; more: boolean; lines: Array<unknown> } };
+  'log export': { request: { out: string; head: string; id: number | null; actor: string; act: string; from: string; to: string; by_office: string; number: string }; reply: LogExport };
+  'log show': { request: { id: number | null; actor: string; act: string; before: number; from: string; to: string; by_office: string; number: string }; reply: { ok: boolean; head: string; more: boolean; lines: Array<unknown> } };
   'log unusual': { request: Record<string, never>; reply: { counted: boolean; unusual: Array<{ day: string; actor: string; actor_office: string; act: string; count: number; usual: number; is_first: boolean }>; more: number } };
   'lookup': { request: { words: Array<string>; issuer: Array<string>; type: string; by: Array<string>; purpose: string }; reply: unknown };
   'notices confirm': { request: { notice: number; attestation: Array<number>; by_hand: boolean; yes: boolean }; reply: { notice: number; suspended: Array<number> } };
@@ -60,7 +60,7 @@ export interface Operations {
   'records deduplicate': { request: ChangeRequest & { survivor: number | null }; reply: ChangeReply };
   'records erase': { request: RecordSelector & { yes: boolean }; reply: ChangeReply };
   'records export': { request: RecordSelector & { out: string; as: string; holder_key: string }; reply: { as: string; file: string; text?: string } };
-  'records find': { request: { words: Array<string>; attestation: Array<number>; type: string }; reply: { records: Array<RecordView> } };
+  'records find': { request: RecordSelector & { born: string; parent: string; in_office: string; similar: boolean; after: number }; reply: { records: Array<RecordView>; more: boolean; next?: number } };
   'records finish-offer': { request: { ticket: string; attestation: Array<number> }; reply: { waits?: boolean; issued?: boolean } };
   'records keep': { request: RecordSelector & { years: number; all: boolean; yes: boolean }; reply: { extended: number } };
   'records letterhead': { request: { state: string | null; state_english: string | null; officer: string | null; officer_title: string | null; emblem: string | null; remove: Array<string>; check: boolean; preview: string; language: string }; reply: { saved: boolean; specimen: boolean; state: string; state_english: string; officer: string; officer_title: string; emblem: boolean } };
