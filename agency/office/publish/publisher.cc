@@ -123,7 +123,7 @@ class Publisher {
       row.is_new = found.known == Known::kNew;
       const bool may_end = row.status == RowStatus::kRevoked &&
                            (found.known == Known::kNew || found.known == Known::kUndecided ||
-                            (found.known == Known::kEnded && options_.again));
+                            found.is_unpublished || (found.known == Known::kEnded && options_.again));
       if (reason.empty() && (!row.IsLeftOut() || may_end)) RETURN_IF_ERROR(PlanRow(row.place, found));
       if (reason.empty()) RETURN_IF_ERROR(revoked_rows_.Note(row, found));
       return reason;
