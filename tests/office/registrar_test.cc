@@ -18,10 +18,8 @@
 #include "office/executor/executor.h"
 #include "office/executor/write_queue.h"
 #include "office/model/by_hand.h"
-#include "office/publish/change_records.h"
 #include "office/publish/known.h"
 #include "office/rules/correct.h"
-#include "office/rules/decide.h"
 #include "office/vault/kept_lists.h"
 #include "office/vault/office_log.h"
 #include "office/vault/record_writer.h"
@@ -374,16 +372,6 @@ TEST_F(RegistrarTest, WhoWaitsForTheKeyIsNextWhenOthersAreLetWork) {
   EXPECT_TRUE(registrar_->LetOthersWork().ok());
   EXPECT_TRUE(had_turn);
   clerk.join();
-}
-
-TEST_F(RegistrarTest, ARevokedRowEndsANumberThatOpenCrvsCouldReinstate) {
-  HeldRecord row = Held("1", "Luu", "2023-06-01");
-  ASSERT_EQ(NoteRevocation(*vault_, *row.record.type, row.number), absl::OkStatus());
-  const Comparison found = CompareWithVault(*vault_, row.record, row.number).value();
-  RowPolicy policy;
-  EXPECT_EQ(Decide(row.record, {}, found, policy).action, RowDecision::kLeaveOut);
-  policy.status = RowStatus::kRevoked;
-  EXPECT_EQ(Decide(row.record, {}, found, policy).action, RowDecision::kEnd);
 }
 
 class ScriptedMutation final : public Mutation {

@@ -343,6 +343,19 @@ class Registry(WithRegistry):
         self.must('records', 'erase', 'R2', '--yes')
         self.assertEqual(self.sync('--yes'), {'registered': 2})
 
+    def test_a_reinstatement_does_not_publish_what_a_table_has_revoked(self):
+        self.without_triggers()
+        event = self.crvs.register('R1', BIRTH)
+        self.crvs.custom(event, REVOKE)
+        self.sync('--yes')
+        table, mapping = self.net.folder / 'void.csv', self.net.folder / 'void.toml'
+        table.write_text('Number,Registered on,Surname,Given names,Sex,Date of birth,Tila\n'
+                         'R1,2024-08-20,Rahman,Ayesha,F,2023-08-05,r\n')
+        self.net.must('publish', table, '--propose', mapping, '--answer=unused=status:Tila', '--answer=status:Tila:r=revoked')
+        self.must('publish', table, '--mapping', mapping, '--yes')
+        self.crvs.custom(event, REINSTATE)
+        self.assertEqual((self.sync('--yes'), self.standing('R1')), ({'registered': 1, 'ended_here': 1}, []))
+
     def test_what_arrives_revoked_is_found_only_by_its_number_until_it_is_reinstated(self):
         def found():
             lines = 'registration_number=R1', 'family_name=Rahman', 'given_name=Ayesha Siddika', 'sex=F', 'birth_date=2023-08-05'
