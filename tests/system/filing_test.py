@@ -85,6 +85,14 @@ class Filing(unittest.TestCase):
         report = self.publish(births(2023), '--correct', '--skip-bad', *more, by=by)
         self.assertEqual((report['attested'], report['unchanged'], reasons(report)), (0, 3, refusals))
 
+    def test_an_undone_record_returns_under_its_printed_number(self):
+        rows = births(2023, [0])
+        publication = self.publish(rows)['publication']
+        self.renumber(rows)
+        self.must('records', 'suspend', '501', '--yes')
+        self.must('records', 'undo', publication, '--yes')
+        self.assertEqual((self.publish(rows)['attested'], self.show('501')['status']), (1, 'suspended'))
+
     def test_yearly_numbers_keep_each_history(self):
         self.decide_about_five()
         paper = self.show('505')['attestation_number']

@@ -76,6 +76,10 @@ absl::Status TableNumbering::Review(const ImportedRow& row, Comparison& found) {
     has_published_records_ = true;
     return absl::OkStatus();
   }
+  if (found.returning) {  // It continues a record whose publication was undone.
+    seen_.Add(found.returning->version.id);
+    return absl::OkStatus();
+  }
   if (found.is_erased) return ReviewErased(row, found);
   const uint64_t place = ++(found.is_stranger ? strangers_ : others_);
   const bool is_early =
