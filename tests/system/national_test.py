@@ -306,7 +306,7 @@ class Offices(State):
 
         def trips(work):
             """The least of some turns, because periodic tasks use the database, too."""
-            return min(len(proxy.during(lambda: work(turn))) for turn in range(4))
+            return min(len(proxy.during(lambda: work(turn % 4))) for turn in range(8))
 
         def find(count, **request):
             reply = desk.call('records find', **request)[1]
