@@ -15,6 +15,7 @@
 #include "files/key_file.h"
 #include "identity/record_tree.h"
 #include "ledger/entries/batch.h"
+#include "ledger/members/offices.h"
 #include "office/executor/executor.h"
 #include "office/executor/write_queue.h"
 #include "office/model/by_hand.h"
