@@ -31,9 +31,11 @@ bool MayWait(World& world, const Entry& entry) {
   const auto is_erased = [](const Fate& fate) { return fate.life == Life::kErased; };
   if (entry.kind == Kind::kLatePassport && world.judge.Possibly(entry, &Fate::IsDeceased)) return true;
   if (site.was_restored || world.judge.Possibly(entry, is_erased)) return true;
+  // A protection status is a document, too. If a death's record is gone, nobody knows whether it was granted later.
+  const bool is_document = entry.IsDocument() || entry.kind == Kind::kStatus;
   return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
     return world.judge.Possibly(*other, [&](const Fate& fate) {
-      if ((fate.IsDeceased() || fate.was_deceased) && entry.IsDocument()) return true;
+      if ((fate.IsDeceased() || fate.was_deceased) && is_document) return true;
       const bool is_lost =
           other->IsDocument() && fate.IsLive() && fate.causes == std::set<std::string>{"lost"};
       return other->Type() == entry.Type() && !fate.IsGood() && !is_lost;
