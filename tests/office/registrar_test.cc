@@ -312,6 +312,7 @@ TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChang
       INSERT INTO batches SELECT id, 1, 0, 1 << 60, id, id + 3, x'', x'', x'00' FROM records;
       INSERT INTO settings SELECT 'suspended ' || (id + 3), x'' FROM records WHERE id % 10 = 7 AND standing = 0)";
   ASSERT_TRUE((*vault_->Connect())->Execute(kSingleRegistrations).ok());
+  ASSERT_TRUE(Settings(**vault_->Connect()).Set("checked", uint64_t{0}).ok());
   // The backup knows all these erasures, restrictions and revocations, except for one erased number.
   RecoveryNotes notes(*vault_);
   std::set<std::string> lines = {notes.NumbersMark() + " 20000 1 02"};

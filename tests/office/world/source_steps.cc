@@ -276,8 +276,13 @@ void FollowOpenCrvs(World& world, bool by_trigger) {
   const ExpectedRow row(world, *entry, "valid", {.corrects = true});
   Scene scene = About(*entry, fmt::format("{} revoked={:d}", entry->edition, is_revoked));
   scene.by_connector = true;
-  const auto result = by_trigger ? Trigger(world, scene, settings)
-                                 : world.Do(scene, app::SyncRegister{.settings = settings, .yes = true});
+  const auto follow = [&] {
+    return by_trigger ? Trigger(world, scene, settings)
+                      : world.Do(scene, app::SyncRegister{.settings = settings, .yes = true});
+  };
+  auto result = follow();
+  // A connector takes up an interrupted revocation when it starts again.
+  while (is_revoked && result.effect == Effect::kMaybe) result = follow();
   if (result.effect == Effect::kNo) Must(result.status);
   const bool has_problem = result.reply && !result.reply->problems.empty();
   const bool is_sure = !has_problem && world.IsLive(*entry);
