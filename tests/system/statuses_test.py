@@ -54,7 +54,6 @@ class Statuses(unittest.TestCase):
         self.assertEqual(self.publish('axaa').json['warnings'][0]['reason'], 'left_out_but_valid')
         self.assertEqual(self.statuses(), 'sv-v')
 
-        self.publish('saaa')
         inbox = self.net.folder / 'inbox'
         inbox.mkdir()
         self.write(['a,', 'r,', 'a,void', 'r,'])
@@ -63,12 +62,19 @@ class Statuses(unittest.TestCase):
             wait_until((inbox / 'refused/later.csv').exists, 'the watched folder')
             office.kill()
         self.assertEqual(self.statuses(), 'sv-v')
-        self.assertIn(number(0), (inbox / 'refused/refused-later.csv').read_text(), 'only a person lifts a cause')
         self.assertIn('Huomautus', (inbox / 'refused/warnings-later.txt').read_text())
         self.assertEqual(len(self.questions()), 1)
         by_hand = self.net.publish(THA, inbox / 'refused/refused-later.csv', self.mapping, '--yes')
         self.assertEqual(by_hand.json['statuses']['revoked'], 2)
         self.assertEqual((self.publish('aaaa', '--yes').code, self.statuses()), (0, 'sr-r'))
+
+        # Only a person lifts the table's cause, also beside a clerk's.
+        self.publish('s')
+        self.write('a', inbox / 'lift.csv')
+        with start('office', '--watch', inbox, '--mapping', self.mapping, '--profile', self.profile) as office:
+            wait_until((inbox / 'refused/lift.csv').exists, 'the refusal')
+            office.kill()
+        self.assertIn('A person must confirm', (inbox / 'refused/refused-lift.csv').read_text())
 
     def questions(self):
         items = [one['item'] for one in self.net.records(THA, 'waiting').json['columns']]
