@@ -340,6 +340,8 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) 
 
 absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
   ASSIGN_OR_RETURN(const auto ids, OwnUnprinted(most + kMostClosedAtOnce));
+  // Outside a transaction, SQLite takes a file lock for each statement.
+  ASSIGN_OR_RETURN(const RecordSearch::Reading reading, vault_->search().BeginReading());
   const ReadScope reads(*vault_);
   reads.Prefetch([&] {
     for (const RecordId id : std::span(ids).first(std::min(most, ids.size()))) {
