@@ -216,8 +216,7 @@ void Checker::CheckRestart(uint64_t node) {
 // does not know it yet.
 bool Checker::MayHaveCut(const Seen& s, Index index) const {
   if (!s.write_under_way) return false;
-  return may_fork_ ? index.value() > s.applied
-                   : !invariants_.IsCommitted({index, *s.durable.TermOrNone(index)});
+  return index.value() > (may_fork_ ? s.applied : s.committed_at_end);
 }
 
 void Checker::CheckSameLog(uint64_t node) {
@@ -332,6 +331,10 @@ void Checker::OnEnd(uint64_t node, bool write_under_way) {
   if (!s.forked || !write_under_way) ReadDurable(node);  // else the disk may be ahead of what the log says
   s.parts = nullptr;
   s.write_under_way = write_under_way;
+  s.committed_at_end = 0;
+  for (Index i(1); i <= s.durable.LastIndex() && invariants_.IsCommitted({i, *s.durable.TermOrNone(i)});
+       i = consensus::Next(i))
+    s.committed_at_end = i.value();
   views_[node - 1].raft = nullptr;
   invariants_.OnCrash(NodeId(node));
   PassOn();

@@ -70,6 +70,7 @@ class Checker {
     consensus::HardState hard_state;
     const node::RunningNode* parts = nullptr;  // null: not running
     bool write_under_way = false;              // when it ended
+    uint64_t committed_at_end = 0;  // of `durable`; others may later commit what its last write has cut
     consensus::Role role = consensus::Role::kFollower;
     consensus::Term term;
     consensus::Index configuration_index;  // of the newest configuration in its log
