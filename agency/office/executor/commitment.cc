@@ -32,6 +32,7 @@ std::optional<identity::Salts> SaltsBy(IMB_MGR* manager, const identity::RecordS
                          outer = HashOfPaddedKey(manager, secret, 0x5c);
   identity::Salts salts;
   std::array<identity::SaltInput, kSlotCount> inputs{};
+  // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): the loop sets all that a hash reads.
   std::array<IMB_JOB, kSlotCount> jobs{};
   for (size_t slot = 0; slot < kSlotCount; ++slot) {
     inputs[slot] = identity::SaltInputOf(type, static_cast<uint8_t>(slot));

@@ -293,7 +293,7 @@ absl::Status Registrar::CatchUp() {
     for (const ledger::BatchKey& key : agency->batch_keys) {
       const auto ask = [&] { return client_->NextSequence(profile_.agency, key.id); };
       ASSIGN_OR_RETURN(const uint64_t next, AskPatiently(options_.retry_for_ms, ask));
-      basis = Sha256({View(basis), fmt::to_string(next)});
+      basis = Sha256({View(basis), fmt::format("{} {}", key.id, next)});
     }
   }
   ASSIGN_OR_RETURN(const RecordId done, notes.Progress(basis));
