@@ -41,7 +41,7 @@ struct Ran {
 };
 
 // The peak that wait4 reports would include this process's own.
-absl::StatusOr<Ran> RunSymbolon(std::vector<std::string> arguments, int expected, const std::string& folder) {
+absl::StatusOr<Ran> TimeAtPost(std::vector<std::string> arguments, int expected, const std::string& folder) {
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
   arguments.insert(arguments.begin(), program.string());
   const Clock::time_point start = Clock::now();
@@ -70,9 +70,9 @@ absl::Status MeasureAnswers(offline::StatusWorld& world, const std::string& fold
     RETURN_IF_ERROR(files::WriteFileAtomically(paper, world.Paper(number, NowMs() - kPaperAgeMs)));
     ASSIGN_OR_RETURN(
         const Ran known,
-        RunSymbolon({"verify", paper, "--offline", "--trust", folder + "/post/trust.json"}, i % 2, folder));
+        TimeAtPost({"verify", paper, "--offline", "--trust", folder + "/post/trust.json"}, i % 2, folder));
     ASSIGN_OR_RETURN(const Ran unknown,
-                     RunSymbolon({"verify", paper, "--offline", "--trust", bare}, 4, folder));
+                     TimeAtPost({"verify", paper, "--offline", "--trust", bare}, 4, folder));
     with.push_back(known.ms);
     without.push_back(unknown.ms);
   }
@@ -133,7 +133,7 @@ absl::Status MeasureSnapshot(const Options& options, const std::string& folder, 
           InformationBytes(kChanges / static_cast<double>(attestations), attestations), 4.4, report);
 
   ASSIGN_OR_RETURN(const Ran import,
-                   RunSymbolon({"sync", "--from", folder + "/stick", "--out", folder + "/post"}, 0, folder));
+                   TimeAtPost({"sync", "--from", folder + "/stick", "--out", folder + "/post"}, 0, folder));
   report.Add({.what = "symbolon sync --from: checking a new snapshot",
               .against = "a node building the same status tree",
               .unit = "ms",

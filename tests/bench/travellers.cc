@@ -84,7 +84,7 @@ std::string PassengerList(const std::vector<passports::Passport>& aboard) {
 }
 
 // The last object that the command says.
-absl::StatusOr<Json> RunSymbolon(const std::vector<std::string>& arguments, int expected_exit = kOk) {
+absl::StatusOr<Json> AskAtBorder(const std::vector<std::string>& arguments, int expected_exit = kOk) {
   Json last;
   const int exit = cli::RunProgram(arguments, {.take = [&](const Json& object) { last = object; }});
   if (exit == expected_exit) return last;
@@ -100,10 +100,10 @@ absl::Status IssuePassports(const std::string& folder, const std::string& state)
   RETURN_IF_ERROR(files::WriteFileAtomically(table, PassportTable(state)));
   RETURN_IF_ERROR(files::WriteFileAtomically(mapping, kPassportMapping));
   RETURN_IF_ERROR(
-      RunSymbolon({"member", "lookup-keys", profile, steward, "--budget=all:travel_document:all:border:1000"})
+      AskAtBorder({"member", "lookup-keys", profile, steward, "--budget=all:travel_document:all:border:1000"})
           .status());
-  RETURN_IF_ERROR(RunSymbolon({"publish", table, "--mapping=" + mapping, "--yes", profile}).status());
-  return RunSymbolon({"records", "revoke", PassportNumber(0), "--yes", profile}).status();
+  RETURN_IF_ERROR(AskAtBorder({"publish", table, "--mapping=" + mapping, "--yes", profile}).status());
+  return AskAtBorder({"records", "revoke", PassportNumber(0), "--yes", profile}).status();
 }
 
 absl::StatusOr<double> OneByOne(const std::string& profile, const std::vector<passports::Passport>& aboard) {
@@ -129,13 +129,13 @@ absl::Status MeasureTravellers(const Options& options, const std::string& folder
   const std::string profile = cli::Profile(folder, offices[0], "verifier").string(),
                     list = folder + "/list.edi";
   // The post's node has all of it after this.
-  RETURN_IF_ERROR(RunSymbolon({"status", "1", "--linearizable", "--profile=" + profile}).status());
+  RETURN_IF_ERROR(AskAtBorder({"status", "1", "--linearizable", "--profile=" + profile}).status());
   const std::vector<passports::Passport> aboard = PassportsAboard(options.tiny ? 3 : 100);
   RETURN_IF_ERROR(files::WriteFileAtomically(list, PassengerList(aboard)));
 
   const auto start = std::chrono::steady_clock::now();
   ASSIGN_OR_RETURN(const Json said,
-                   RunSymbolon({"travellers", list, "--yes", "--profile=" + profile}, kNotVerified));
+                   AskAtBorder({"travellers", list, "--yes", "--profile=" + profile}, kNotVerified));
   const double seconds = SecondsSince(start);
   const size_t states = std::size(kStates);
   const Json expected = {{"not_valid", states},

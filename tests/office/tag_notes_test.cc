@@ -21,7 +21,7 @@ class TagNotesTest : public testing::Test {
     EXPECT_NE(mkdtemp(folder_.data()), nullptr);
     vault_ = *Vault::Open(folder_ + "/vault", {folder_ + "/key", {}}, true, SystemUser());
   }
-  ~TagNotesTest() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
 
   RecordWriter& writer() { return vault_->writer(TestPermit::Make()); }
 
