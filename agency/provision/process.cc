@@ -23,15 +23,20 @@ namespace {
 constexpr auto kExitPoll = std::chrono::milliseconds(10);
 constexpr int kKillGraceMs = 10000;
 
-// Whether the process is there and not just a zombie; reaps it when it is our child.
-bool Alive(pid_t pid) {
-  waitpid(pid, nullptr, WNOHANG);
+// Whether the process is there and not just a zombie.
+bool IsRunningProcess(pid_t pid) {
   if (kill(pid, 0) != 0) return false;
   std::ifstream stat(fmt::format("/proc/{}/stat", pid));
   std::string line;
   std::getline(stat, line);
   const size_t name_end = line.rfind(')');
   return name_end != std::string::npos && name_end + 2 < line.size() && line[name_end + 2] != 'Z';
+}
+
+// As IsRunningProcess, but it reaps the process when that is our child.
+bool Alive(pid_t pid) {
+  waitpid(pid, nullptr, WNOHANG);
+  return IsRunningProcess(pid);
 }
 
 bool WaitGone(pid_t pid, int ms) {
@@ -103,6 +108,9 @@ absl::StatusOr<pid_t> SpawnDetached(const std::vector<std::string>& arguments, c
   posix_spawnattr_destroy(&attributes);
   if (error != 0)
     return absl::InternalError(fmt::format("cannot start {}: {}", arguments[0], std::strerror(error)));
+  // posix_spawn returns before the kernel shows the command line, by which NodeProcesses knows a node.
+  while (std::ifstream(fmt::format("/proc/{}/cmdline", pid)).peek() == EOF && IsRunningProcess(pid))
+    std::this_thread::sleep_for(kExitPoll);
   return pid;
 }
 
