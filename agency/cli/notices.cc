@@ -96,11 +96,12 @@ void PrintSideBySide(const Console& console, const app::ShowNotice::Reply& reply
     const char* const status = one.marked ? "; suspended for this death" : one.suspended ? "; suspended" : "";
     console.Line(fmt::format("--attestation {}  {}{}{}{}{}", one.attestation_number, one.title,
                              one.match     ? ""
+                             : one.expired ? "; it has expired, so compare the death with the register"
                              : one.similar ? "; it is only similar"
                                            : "; it does not match",
                              one.by_name_only ? "; matched by name only" : "",
                              one.sex_differs ? "; the sex differs" : "", status));
-    if (reply.attributes) PrintComparedRows(console, *reply.attributes, one);
+    if (reply.attributes && !one.expired) PrintComparedRows(console, *reply.attributes, one);
   }
   if (reply.more) console.Line("the search finds more records: add a name or the date of birth");
   if (reply.records.empty() && reply.record_type == "death")

@@ -322,7 +322,8 @@ TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChang
     changes.push_back({id + 3, ledger::Status::kRevoked, std::nullopt});
     lines.insert(fmt::format("{}:{}", ActName(Act::kRevoke), mark));
     if (id % 70 == 0)
-      lines.insert({mark, "restricted " + mark, fmt::format("{} {} 1 02", notes.NumbersMark(), id)});
+      lines.insert({"restricted " + mark, fmt::format("{} {} 1 02", notes.NumbersMark(), id)});
+    if (id % 140 == 70) lines.insert(mark);  // The others were replaced.
   }
   ASSERT_TRUE(AddErasures(lines, vault_->erasures_file()).ok());
   const auto compared_until = [&](uint64_t attestation) {

@@ -364,6 +364,7 @@ TEST(SuspensionRules, AReinstatementLiftsWhatTheClerkMeans) {
       {{kRestore, kTable}, "", "", "restore, table"},
       {{kRestore, kTable, kLost}, "lost", "", "lost"},
       {{kOpenCrvs, kLost}, "", "", "lost"},
+      {{kOpenCrvs, kLost}, "court_order", "", "several_causes"},
       {{kOpenCrvs, kLost}, "", "opencrvs", "revoked_in_register"},
   };
   for (const Case& one : cases) {

@@ -76,9 +76,12 @@ class Fallback(national_test.State):
         for number, name in ('L-1', 'Lotte'), ('L-9', 'Lost'):
             self.assertIn('needs_decision', self.add(birth(number, name)).out)
 
+        # No running server knows of the erasure yet.
+        revived = self.must('records', 'reissue', 'B-3', '--office=N1', '--yes')['attestation_number']
         self.assertEqual(self.must('clerk', 'list', profile=self.off)['clerks'], [])
+        self.assertEqual(self.run_('status', 'get', revived).json['statuses'][0]['status'], 'revoked')
         self.assertEqual([self.found('B-4', f'--office={code}') for code in ('N1', 'S1')], [['B-4'], []])
-        self.assertEqual(self.server.sql('SELECT id FROM records WHERE sealed IS NULL'), '3')
+        self.assertEqual(self.server.sql('SELECT coalesce(replaces, id) FROM records WHERE sealed IS NULL').split(), ['3', '3'])
         waiting = self.must('records', 'waiting', '--office=N1')
         self.assertEqual([one['number'] for one in waiting['undecided']], ['B-2'])
         [again] = waiting['enter_again']

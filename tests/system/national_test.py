@@ -247,6 +247,7 @@ class Moving(State):
         self.refusal('records', 'migrate', '--yes', '--merge', f'N1={hill}')
         self.server.sql(f'ALTER TABLE {table} DROP CONSTRAINT interrupts')
         self.assertEqual([one['why'] for one in self.run_('records', 'revived').json['records']], ['other_office'])
+        self.assertEqual(self.must('records', 'waiting')['unsent']['changes'], 1)
         self.assertEqual(self.add(birth('S-1', 'Sara'), '--office=S1').code, 0)
         self.assertEqual(self.status('A-1'), 'suspended')
 

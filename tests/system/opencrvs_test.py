@@ -343,18 +343,37 @@ class Registry(WithRegistry):
         self.must('records', 'erase', 'R2', '--yes')
         self.assertEqual(self.sync('--yes'), {'registered': 2})
 
-    def test_a_reinstatement_does_not_publish_what_a_table_has_revoked(self):
-        self.without_triggers()
-        event = self.crvs.register('R1', BIRTH)
-        self.crvs.custom(event, REVOKE)
-        self.sync('--yes')
+    def publish_statuses(self, rows, *more):
         table, mapping = self.net.folder / 'void.csv', self.net.folder / 'void.toml'
-        table.write_text('Number,Registered on,Surname,Given names,Sex,Date of birth,Tila\n'
-                         'R1,2024-08-20,Rahman,Ayesha,F,2023-08-05,r\n')
-        self.net.must('publish', table, '--propose', mapping, '--answer=unused=status:Tila', '--answer=status:Tila:r=revoked')
-        self.must('publish', table, '--mapping', mapping, '--yes')
-        self.crvs.custom(event, REINSTATE)
-        self.assertEqual((self.sync('--yes'), self.standing('R1')), ({'registered': 1, 'ended_here': 1}, []))
+        table.write_text('Number,Registered on,Surname,Given names,Sex,Date of birth,Tila\n' + ''.join(
+            f'{number},2024-08-20,Rahman,Ayesha,F,2023-08-05,{status}\n' for number, status in rows.items()))
+        if not mapping.exists():
+            self.net.must('publish', table, '--propose', mapping, '--answer=unused=status:Tila', '--answer=status:Tila:r=revoked',
+                          '--answer=status:Tila:s=suspended')
+        return self.must('publish', table, '--mapping', mapping, '--yes', *more)
+
+    def test_a_reinstatement_does_not_publish_what_a_table_has_revoked_or_suspended(self):
+        self.without_triggers()
+        events = self.crvs.register('R1', BIRTH), self.crvs.register('R2', BIRTH)
+        for event in events:
+            self.crvs.custom(event, REVOKE)
+        self.sync('--yes')
+        self.publish_statuses({'R1': 'r', 'R2': 's'})
+        for event in events:
+            self.crvs.custom(event, REINSTATE)
+        self.assertEqual(self.sync('--yes'), {'registered': 2, 'ended_here': 2})
+        self.assertEqual((self.standing('R1'), self.status('R2')), ([], 'suspended'))
+
+        # The row of an erased record changes nothing, so it needs no approval, which could never be given.
+        self.crvs.custom(events[1], REVOKE)
+        self.sync('--yes')
+        self.must('records', 'erase', 'R2', '--yes')
+        words = self.net.folder / 'words'
+        words.write_text('the words of a clerk')
+        for name in 'ana', 'ben':
+            self.must('clerk', 'add', name, '--new-passphrase-file', words)
+        self.must('clerk', 'rule', 'suspend')
+        self.publish_statuses({'R2': 's'}, '--clerk=ana', '--clerk-passphrase-file', words)
 
     def test_what_arrives_revoked_is_found_only_by_its_number_until_it_is_reinstated(self):
         def found():

@@ -1,4 +1,5 @@
 """Papers that outlast their records, and requests that outlast the state for which they were made."""
+import json
 import sys
 import unittest
 
@@ -75,18 +76,36 @@ class Outdated(Office):
 
     def test_an_undo_reaches_expired_records(self):
         ana, ben = self.clerks()
-        self.publish(1, '--office=N', rows=3)
-        self.publish(1, corrected=[3], rows=3)
-        papers = self.attestations(3)
+        self.publish(1, '--office=N', rows=4)
+        self.publish(1, corrected=[3, 4])
+        self.must('records', 'reissue', '980000000004', '--yes')
+        papers = self.attestations(4)
         self.rows('vs')
         self.go_to(400)
-        for publication, statuses in (3, 'vvv'), (2, 'vvr'):
+        for publication, statuses in (3, 'vvvv'), (2, 'vvrs'):
             self.must('records', 'undo', publication, '--yes')
             self.assertEqual(self.statuses(papers), statuses)
         self.must('clerk', 'rule', 'revoke')
         self.must('clerk', 'approve', self.ask('records', 'undo', 1, '--yes', *ana), '--yes', *ben)
-        self.assertEqual(self.must('records', 'undo', 1, '--yes', *ana)['revoked'], 2)
-        self.assertEqual(self.statuses(papers), 'rrr')
+        self.assertEqual(self.must('records', 'undo', 1, '--yes', *ana)['revoked'], 3)
+        self.assertEqual(self.statuses(papers), 'rrrr')
+
+    def test_a_death_reaches_the_expired_birth_whose_number_it_states(self):
+        ana, _ = self.clerks()
+        paper = self.add('B-1', 'Ada', '--keep-years=1', *ana).json['attestation_number']
+        self.go_to(400)
+        death = {'registration_number': 'D-1', 'registration_date': '2025-01-03', 'death_date': '2025-01-02', 'sex': 'F',
+                 'family_name': 'Okoro', 'given_name': 'Ada', 'birth_date': '2024-03-02', 'birth_registration_number': 'B-1'}
+        self.must('records', 'add', self.file('death.json', json.dumps(death)), '--type=death', '--keep-years=100', '--yes')
+        notice, = (one['notice'] for one in self.must('notices', 'list', *ana)['notices'] if one['waits'])
+        self.assertEqual([(one['number'], one['expired']) for one in self.must('notices', 'show', notice, *ana)['records']],
+                         [('B-1', True)])
+        confirm = 'notices', 'confirm', notice, '--attestation', paper, '--yes', *ana
+        self.assertEqual(self.run_(*confirm).json['error']['reason'], 'no_match')
+        self.must(*confirm, '--by-hand')
+        self.assertEqual((self.statuses([paper]), self.must('notices', 'list', *ana)['notices']), ('s', []))
+        self.must('notices', 'undo', notice, '--yes', *ana)
+        self.assertEqual(self.statuses([paper]), 'v')
 
     def test_a_returning_row_supersedes_its_expired_record(self):
         self.publish(1, rows=2)

@@ -13,7 +13,7 @@ from postgres import Postgres
 class Office(unittest.TestCase):
     def setUp(self):
         self.clock = self.enterContext(Clock(self.enterContext(tempfile.NamedTemporaryFile()).name))
-        self.net = self.enterContext(Network(ONE_NODE))
+        self.net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"birth", "death"')))
         self.profile = self.net.profile('THA-DOPA', 'registrar')
 
     def run_(self, *arguments):

@@ -126,7 +126,7 @@ absl::Status CheckRetention(office::Vault& vault, const Principal& caller, bool 
   if (!expiring.empty())
     checkup.Later("database", "records_expire",
                   fmt::format("Records will be destroyed from {} on, because their retention ends. Their "
-                              "certificates stay valid, and no death will suspend them.",
+                              "certificates stay valid, and a death finds them only by number.",
                               TimeText(expiring[0].until_ms)),
                   "`symbolon records retention` lists them, and `symbolon records keep` extends them");
   if (!reads_all) return absl::OkStatus();

@@ -12,6 +12,7 @@
 #include "files/atomic_file.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
+#include "office/publish/expired.h"
 #include "office/vault/approvals.h"
 #include "office/vault/offices.h"
 
@@ -125,13 +126,18 @@ absl::Status ExportPresentation(office::Vault& vault, const office::StoredNotice
 // A person who is there sees whose records these are.
 absl::StatusOr<std::vector<RecordId>> SelectDeceased(Context& context,
                                                      const std::vector<AttestationNumber>& attestations) {
+  office::VersionReader& records = context.vault().records();
   std::vector<RecordId> ids;
   for (const AttestationNumber one : std::set(attestations.begin(), attestations.end())) {
-    ASSIGN_OR_RETURN(ids.emplace_back(), RecordSelector{.attestation = {one}}.SelectOne(context));
-    RETURN_IF_ERROR(context.vault().records().CheckMayShow(ids.back()));
+    ASSIGN_OR_RETURN(const std::optional<RecordId> id, records.ByAttestation(one));
+    ASSIGN_OR_RETURN(const office::Version version, id ? records.Get(*id) : office::Version());
+    ASSIGN_OR_RETURN(ids.emplace_back(), IsExpired(version) && records.CheckMayShow(version.id).ok()
+                                             ? version.id
+                                             : RecordSelector{.attestation = {one}}.SelectOne(context));
+    RETURN_IF_ERROR(records.CheckMayShow(ids.back()));
   }
   if (!context.options().confirm) return ids;
-  ASSIGN_OR_RETURN(const auto views, context.View(ids, IfWithheld::kFail));
+  ASSIGN_OR_RETURN(const auto views, context.View(ids, IfWithheld::kSkip));
   for (const RecordView& view : views) context.options().note(view.Title());
   return ids;
 }
@@ -198,7 +204,9 @@ absl::StatusOr<ShowNotice::Reply> ShowNotice::Run(Context& context) const {
   ASSIGN_OR_RETURN(const auto shown, office::NoticeDecisions(vault, NowMs()).Show(number, search));
   std::vector<RecordId> ids;
   if (shown.notice.record) ids.push_back(*shown.notice.record);
-  for (const office::ComparedRecord& one : shown.records) ids.push_back(one.stored.version.id);
+  for (const office::ComparedRecord& one : shown.records) {
+    if (!one.expired) ids.push_back(one.stored.version.id);
+  }
   ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
   // Reading a partner's notice counts as a view, even if no record matches.
   if (views.empty()) RETURN_IF_ERROR(vault.log().NoteReading(office::Act::kView, {}));
@@ -207,6 +215,22 @@ absl::StatusOr<ShowNotice::Reply> ShowNotice::Run(Context& context) const {
   Reply reply{std::move(described), {}, is_followed, shown.finds_more};
   for (const office::ComparedRecord& one : shown.records) {
     const RecordId id = one.stored.version.id;
+    if (one.expired && one.stored.version.attestation) {
+      const std::string type(one.expired->record.type->name);
+      reply.records.push_back({*one.stored.version.attestation,
+                               type,
+                               one.expired->number,
+                               {},
+                               {},
+                               false,
+                               false,
+                               false,
+                               one.stored.suspended,
+                               one.is_marked,
+                               type + " " + one.expired->number,
+                               false,
+                               true});
+    }
     if (!views.contains(id) || !views.at(id).attestation_number) continue;
     const RecordView& view = views.at(id);
     reply.records.push_back({*view.attestation_number, view.record_type, view.number_as_registered,

@@ -68,8 +68,9 @@ struct DeathCandidate {
   bool marked = false;  // it was suspended for this death
   std::string title;
   bool similar = false;  // it does not match, but resembles the death or a record that was confirmed
+  bool expired = false;  // its retention has ended, so it has no attributes, but the death states its number
   SYMBOLON_FIELDS(attestation_number, record_type, number, office, attributes, match, by_name_only,
-                  sex_differs, suspended, marked, similar);
+                  sex_differs, suspended, marked, similar, expired);
 };
 
 // Gives a notice with its candidates.

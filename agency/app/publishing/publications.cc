@@ -1,6 +1,7 @@
 #include "app/publishing/publications.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "app/core/context.h"
 #include "base/status_macros.h"
@@ -55,6 +56,11 @@ absl::StatusOr<UndoPublication::Reply> UndoPublication::Run(Context& context) co
           "warning: held records stay revoked: {}. Their person has another record that is revoked or "
           "suspended, or has died. If one is right, publish its row with --again --decide valid",
           planned.held));
+    if (!planned.in_doubt.empty())
+      context.profile().note(fmt::format(
+          "warning: expired records that may still have the wrong values are suspended: attestations {}. If "
+          "a paper is right, lift that with `symbolon records reinstate --attestation`",
+          fmt::join(planned.in_doubt, ", ")));
     goes_on = !check && reply.ok && found.state != office::Publication::kUndone;
     return context.Confirm(
         yes || !goes_on,

@@ -15,6 +15,7 @@
 #include "office/publish/change_records.h"
 #include "office/publish/revived.h"
 #include "office/vault/approvals.h"
+#include "office/vault/ended_records.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/retention.h"
@@ -81,6 +82,10 @@ absl::Status CountUnsentChanges(office::Vault& vault, Tasks::Unsent& unsent) {
                      id ? vault.records().AccessTo(*id) : office::Access::kChange);
     if (access == office::Access::kChange) ++unsent.changes;
   }
+  // A pair may have a restricted record, so no single office hears of it.
+  if (vault.log().actor().office != office::kWholeAgency) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const uint64_t copies, office::CountCopiesOfEnded(vault));
+  unsent.changes += copies;
   return absl::OkStatus();
 }
 

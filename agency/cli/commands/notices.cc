@@ -76,8 +76,9 @@ void AddIncomingNotices(CLI::App& notices, Context& context) {
       notices, context, "confirm", "Suspend the records of the person who has died", PrintConfirmed);
   auto& undo = AddOperation<app::UndoDeath>(notices, context, "undo", "Reinstate what a death has suspended",
                                             PrintUndone);
-  auto& dismiss = AddOperation<app::DismissNotice>(
-      notices, context, "dismiss", "File a notice without changing a record", PrintClosed("waits no more"));
+  auto& dismiss =
+      AddOperation<app::DismissNotice>(notices, context, "dismiss", "File a notice without changing a record",
+                                       PrintClosed("waits no more for this office"));
   auto& erase = AddOperation<app::EraseNotice>(notices, context, "erase", "Destroy what a partner has sent",
                                                PrintClosed("is erased"));
   AddNoticeNumber(show, confirm, undo, dismiss, erase);

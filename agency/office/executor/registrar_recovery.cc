@@ -41,6 +41,17 @@ absl::Status RestrictAgain(Vault& vault, RecordWriter& writer, RecordId id) {
   return writer.Restrict(id, true);
 }
 
+// This server may have corrected a record before it learnt of its erasure. A version with a mark of its own gets its turn later.
+absl::Status AddSuccessorOfErased(Vault& vault, const std::set<std::string>& erasures, RecordId id,
+                                  std::vector<RecordId>& erased) {
+  ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(id));
+  ASSIGN_OR_RETURN(const Version newest, vault.records().Get(id));
+  const bool has_mark =
+      newest.attestation && erasures.contains(RecoveryNotes(vault).ErasureMark(*newest.attestation));
+  if (!has_mark && std::ranges::count(erased, id) == 0) erased.push_back(id);
+  return absl::OkStatus();
+}
+
 // A record that was attested again after its revocation has no link to its old version. The last entry with such an attestation,
 // if it or a successor was suspended; 0: there is none.
 uint64_t LastUnlinkedSuspended(const std::vector<LostBatch>& batches,
@@ -327,8 +338,11 @@ absl::Status Registrar::CatchUpWith(
           kept.is_suspended ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid;
       if (kept.is_unrestricted && erasures.contains(notes.RestrictionMark(some[i].attestation)))
         RETURN_IF_ERROR(RestrictAgain(vault_, *writer_, some[i].id));
+      const bool erases = kept.is_stored && erasures.contains(notes.ErasureMark(some[i].attestation));
+      if (erases && kept.is_erased)
+        RETURN_IF_ERROR(AddSuccessorOfErased(vault_, erasures, some[i].id, erased));
       if (kept.is_erased) continue;
-      if (erasures.contains(notes.ErasureMark(some[i].attestation))) {
+      if (erases) {
         erased.push_back(some[i].id);
         caught_up_.changed.insert(some[i].attestation);
       } else if (note && kept.is_valid && now[i] != own && now[i] <= api::AttestationStatus::kSuspended) {

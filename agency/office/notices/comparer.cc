@@ -5,7 +5,10 @@
 
 #include "base/status_macros.h"
 #include "identity/presentation.h"
+#include "office/publish/expired.h"
 #include "office/rules/death.h"
+#include "office/vault/filings.h"
+#include "office/vault/number_shape.h"
 
 namespace symbolon::office {
 namespace {
@@ -31,9 +34,8 @@ absl::StatusOr<std::optional<identity::Record>> EventOf(Vault& vault, const Stor
 
 absl::StatusOr<OfficeId> OfficeToAskAbout(Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
-  const absl::StatusOr<HeldRecord> held = vault.records().Record(newest);
-  if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());
-  return held.ok() ? held->office.value_or(kWholeAgency) : kWholeAgency;
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(newest));
+  return version.erased && !IsExpired(version) ? kWholeAgency : Filings(vault).OwnerOf(newest);
 }
 
 // A pending version is left to ReadNewRecords, because its id may still go to another record.
@@ -53,6 +55,36 @@ absl::StatusOr<std::vector<PersonMatch>> DeathComparer::MatchesOf(const identity
     }
     ASSIGN_OR_RETURN(const Version version, vault_.records().Get(one.id));
     if (version.attestation) matches.push_back(std::move(one));
+  }
+  return matches;
+}
+
+absl::StatusOr<std::vector<PersonMatch>> DeathComparer::ExpiredMatchesOf(const StoredNotice& notice,
+                                                                         const identity::Record& death) {
+  std::vector<PersonMatch> matches;
+  for (const auto& [name, number] :
+       {std::pair("birth", death.Get("birth_registration_number")), {"travel_document", notice.passport}}) {
+    if (number.empty()) continue;
+    const identity::RecordType& type = *identity::FindRecordType(name);
+    // Where numbers repeat between offices, the death means one of its own office.
+    ASSIGN_OR_RETURN(const OfficeId office,
+                     notice.record ? OfficeToAskAbout(vault_, *notice.record) : kWholeAgency);
+    // A stated number has no separators, so it may mean several records. Their spellings tell them apart.
+    ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault_.shapes().NumberShapes(type));
+    std::vector<Bytes> spellings = OtherSpellings(number, shapes);
+    spellings.emplace_back(number);
+    for (const Bytes& spelling : spellings) {
+      ASSIGN_OR_RETURN(const auto ids,
+                       vault_.search().WithNumberKey(vault_.search().NumberKey(type, spelling, office)));
+      for (const RecordId id : ids) {
+        ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
+        if (!IsExpired(version)) continue;
+        // It may have been restricted, so it must leave no trace in other offices.
+        HeldRecord held{.number = spelling, .record = identity::Record(type), .is_restricted = true};
+        ASSIGN_OR_RETURN(held.office, Filings(vault_).OwnerOf(id));
+        matches.push_back({id, std::move(held), {}, Likeness::kSimilar});
+      }
+    }
   }
   return matches;
 }
@@ -116,6 +148,8 @@ absl::StatusOr<std::vector<PersonMatch>> DeathComparer::Candidates(const StoredN
   ASSIGN_OR_RETURN(const std::optional<identity::Record> event, EventOf(vault_, notice));
   if (event) {
     ASSIGN_OR_RETURN(all, MatchesOf(*event, notice.passport));
+    ASSIGN_OR_RETURN(std::vector<PersonMatch> expired, ExpiredMatchesOf(notice, *event));
+    std::ranges::move(expired, std::back_inserter(all));
   }
   ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, store_.MarksBy(notice.id));
   for (const DeathMark& mark : marks) {

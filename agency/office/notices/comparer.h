@@ -16,7 +16,7 @@ namespace symbolon::office {
 
 // Returns the notice's record, as far as it is disclosed, or nothing if it was destroyed.
 absl::StatusOr<std::optional<identity::Record>> EventOf(Vault& vault, const StoredNotice& notice);
-// Returns the office that owns the record now, or the whole agency if it was erased.
+// Returns the office that owns the record now, even if it has expired, or the whole agency if it was erased.
 absl::StatusOr<OfficeId> OfficeToAskAbout(Vault& vault, RecordId id);
 
 // Not thread-safe.
@@ -30,6 +30,9 @@ class DeathComparer {
   absl::StatusOr<bool> CompareDue(uint64_t most, uint64_t first = 0);
   // Returns the attested, unrevoked births and documents, of all offices, that may belong to the record's subject.
   absl::StatusOr<std::vector<PersonMatch>> MatchesOf(const identity::Record& record, ByteView passport = {});
+  // Returns the expired records whose numbers a death states. Their names are gone, so each has only its type, number and owner.
+  absl::StatusOr<std::vector<PersonMatch>> ExpiredMatchesOf(const StoredNotice& notice,
+                                                            const identity::Record& death);
 
  private:
   absl::Status FindNoticesFor(const HeldRecord& held, std::set<uint64_t>& notices);

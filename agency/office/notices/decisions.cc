@@ -140,6 +140,14 @@ absl::Status NoticeDecisions::AddMatches(ShownNotice& shown) {
     record->is_by_name_only = HaveOnlyNamesInCommon(deceased, match.person);
     record->sex_differs = SexesDiffer(deceased, match.person);
   }
+  ASSIGN_OR_RETURN(auto expired, DeathComparer(vault_).ExpiredMatchesOf(shown.notice, *shown.event));
+  for (PersonMatch& match : expired) {
+    if (FindCompared(shown, match.id) != nullptr || !vault_.records().CheckMayChange(match.id).ok()) continue;
+    ComparedRecord& record = shown.records.emplace_back();
+    ASSIGN_OR_RETURN(record.stored, ReadStored(vault_, match.id));
+    record.is_marked = record.stored.causes.contains({Cause::kDeath, shown.notice.id});
+    record.expired = std::move(match.held);
+  }
   return absl::OkStatus();
 }
 
@@ -210,8 +218,10 @@ absl::Status NoticeDecisions::Confirm(Registrar& registrar, uint64_t id,
   for (const RecordId version : versions) {
     RETURN_IF_ERROR(vault_.records().CheckMayChange(version));
     ComparedRecord& one = named.emplace_back();
-    if (const ComparedRecord* const seen = FindCompared(shown, version))
+    if (const ComparedRecord* const seen = FindCompared(shown, version)) {
       one = {{}, seen->is_match, seen->is_marked, seen->is_by_name_only, seen->sex_differs};
+      if (seen->expired) one.expired = {seen->expired->number, seen->expired->record};
+    }
     ASSIGN_OR_RETURN(one.stored, ReadStored(vault_, version));
   }
   ASSIGN_OR_RETURN(Decided decided, DecideDeath(id, named, by_hand));

@@ -194,7 +194,8 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
   return found;
 }
 
-absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number) {
+absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number,
+                                            std::optional<RowStatus> status) {
   ASSIGN_OR_RETURN(Comparison found, CompareWithVersions(vault, record, number));
   if (found.known == Known::kUnchanged || found.known == Known::kOtherPerson ||
       found.known == Known::kOtherOffice)
@@ -206,10 +207,10 @@ absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& reco
     standing = stored.in_register;
   }
   if (standing == InRegister::kValid) return found;
-  Comparison held_back{Known::kRevokedInRegister, found.newest, {}};
-  held_back.is_unpublished =
+  const bool is_unpublished =
       found.known == Known::kNew || (found.known == Known::kUndecided && !found.newest_is_undecided);
-  return held_back;
+  if (is_unpublished && (status == RowStatus::kSuspended || status == RowStatus::kRevoked)) return found;
+  return Comparison{Known::kRevokedInRegister, found.newest, {}};
 }
 
 }  // namespace symbolon::office

@@ -8,6 +8,7 @@
 
 #include "office/executor/begin.h"
 #include "office/model/retention.h"
+#include "office/rules/decide.h"
 #include "office/rules/match.h"
 
 namespace symbolon::office {
@@ -34,7 +35,9 @@ absl::StatusOr<Comparison> CompareByNumbers(Vault& vault, identity::Record& reco
 // Match, with all that the vault knows.
 absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& record, ByteView number);
 
-// The same for a row of a table, which does not say whether its register has revoked it.
-absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number);
+// The same for a row of a table, which does not say whether OpenCRVS has revoked it. That does not hold back a new row whose
+// own `status` is suspended or revoked, because this status must still count after OpenCRVS has reinstated the number.
+absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& record, ByteView number,
+                                            std::optional<RowStatus> status = {});
 
 }  // namespace symbolon::office

@@ -117,13 +117,14 @@ class Publisher {
       return meanwhile_.LetOthersWork();
     };
     const auto check = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
-      ASSIGN_OR_RETURN(Comparison found, comparer_.Compare(*row.record, row.key, row.keys, row.stored));
+      ASSIGN_OR_RETURN(Comparison found,
+                       comparer_.Compare(*row.record, row.key, row.keys, row.stored, row.status));
       RETURN_IF_ERROR(numbering.Review(row, found));
       ASSIGN_OR_RETURN(std::string reason, Check(row, found));
       row.is_new = found.known == Known::kNew;
       const bool may_end = row.status == RowStatus::kRevoked &&
                            (found.known == Known::kNew || found.known == Known::kUndecided ||
-                            found.is_unpublished || (found.known == Known::kEnded && options_.again));
+                            (found.known == Known::kEnded && options_.again));
       if (reason.empty() && (!row.IsLeftOut() || may_end)) RETURN_IF_ERROR(PlanRow(row.place, found));
       if (reason.empty()) RETURN_IF_ERROR(revoked_rows_.Note(row, found));
       return reason;
@@ -341,7 +342,8 @@ class Publisher {
   absl::Status Take(uint64_t line, ReadyRecord& ready, const RowPolicy& policy,
                     std::span<const Refusal> warnings) {
     const std::optional<RowStatus> status = policy.status;
-    ASSIGN_OR_RETURN(Comparison found, comparer_.Compare(ready.held->record, ready.held->number, ready.keys));
+    ASSIGN_OR_RETURN(Comparison found,
+                     comparer_.Compare(ready.held->record, ready.held->number, ready.keys, {}, status));
     if (found.is_erased && found.may_be_another && policy.decision && !meanwhile_.HasChanged(*found.newest))
       found = {Known::kUndecided, {}, {}};
     RowDecision decision = Decide(ready.held->record, warnings, found, policy);
@@ -509,8 +511,9 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     return absl::OkStatus();
   };
   const auto compare = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
-    ASSIGN_OR_RETURN(Comparison found,
-                     comparer ? comparer->Compare(*row.record, row.key, row.keys, row.stored) : Comparison());
+    ASSIGN_OR_RETURN(
+        Comparison found,
+        comparer ? comparer->Compare(*row.record, row.key, row.keys, row.stored, row.status) : Comparison());
     if (numbering) RETURN_IF_ERROR(numbering->Review(row, found));
     ASSIGN_OR_RETURN(const RowDecision decision,
                      JudgeRow(vault, statuses ? &*statuses : nullptr, people ? &*people : nullptr, ended,

@@ -94,7 +94,8 @@ absl::Status RowComparer::Expect(const std::vector<Expected>& rows) {
 }
 
 absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteView number,
-                                                const RecordKeys& keys, ByteView stored) {
+                                                const RecordKeys& keys, ByteView stored,
+                                                std::optional<RowStatus> status) {
   const bool reads_ahead = !stored.empty() && keys.number;
   if (const auto id = reads_ahead ? FindInWindows(*keys.number, stored) : std::nullopt) {
     credit_ = std::min(credit_ + 1, kMostCredit);
@@ -118,7 +119,7 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
     may_know = !before_merge.empty() || !ErasedSpellings(vault_, record, number).empty();
   }
   if (!may_know) return Comparison{Known::kNew, {}, {}, false, /*is_stranger=*/true};
-  ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number));
+  ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number, status));
   if (reads_ahead && found.known == Known::kUnchanged && found.newest) {
     credit_ = std::min(credit_ + 1, kMostCredit);
     RETURN_IF_ERROR(ReadAround(*found.newest));

@@ -26,7 +26,7 @@ class RowComparer {
   RecordKeys KeysOf(const identity::Record& record, ByteView number) const;
   // Compares one row. With `stored` (AsStored), an unchanged row gets no `before`, and may be judged by a slightly older vault.
   absl::StatusOr<Comparison> Compare(identity::Record& record, ByteView number, const RecordKeys& keys,
-                                     ByteView stored = {});
+                                     ByteView stored = {}, std::optional<RowStatus> status = {});
   // Expect announces the next rows, so that a database server is asked about all of them at once.
   struct Expected {
     const identity::Record* record = nullptr;

@@ -39,8 +39,11 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   const std::optional<Act> act = ActOfRow(*row.status, decision, by_table_->contains(id));
   if (!act || (act == Act::kRevoke && !is_held_back) || (act == Act::kReinstate && !may_lift)) return act;
   ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, id));
-  if (act == Act::kRevoke) return stored.version.standing == Standing::kValid ? act : std::nullopt;
+  // The row of a revoked or erased record is left out. A request that named the record would lapse at once.
+  if (is_held_back && stored.version.standing != Standing::kValid) return std::nullopt;
+  if (act == Act::kRevoke) return act;
   stored.causes.erase(Cause{Cause::kTable});
+  if (stored.in_register != InRegister::kValid) stored.causes.insert(Cause{Cause::kOpenCrvs});
   if (stored.causes.empty() && !is_held_back) return act;
   beside_others_[*act].ids.push_back(id);
   beside_others_[*act].lines.push_back(row.line);

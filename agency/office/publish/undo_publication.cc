@@ -47,10 +47,13 @@ void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, Und
   if (decision.lacks_values) return add(preview.missing, "missing", std::nullopt);
   if (decision.next) add(preview.restored, "restore", is_valid ? Act::kCorrect : Act::kReinstate);
   if (is_valid || decision.next) {
-    if (decision.table_cause == true) add(preview.suspended, "suspend", Act::kSuspend);
-    if (decision.table_cause == false && stored.causes.size() == 1)
+    if (decision.table_cause == true || decision.suspends_in_doubt)
+      add(preview.suspended, "suspend", Act::kSuspend);
+    if (decision.table_cause == false && stored.causes.size() == 1 && !decision.suspends_in_doubt)
       add(preview.reinstated, "reinstate", Act::kReinstate);
   }
+  if (decision.suspends_in_doubt && preview.in_doubt.size() < kMaxShown)
+    preview.in_doubt.push_back(AttestationText(stored.version));
   if (!is_listed) ++(stored.held ? preview.unchanged : preview.erased);
   if (decision.is_held) add(preview.held, "held", std::nullopt);
 }
@@ -148,6 +151,8 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
     if (decision.table_cause == true)
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kTable}}});
+    if (decision.suspends_in_doubt)
+      plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kUnknown}}});
     if (decision.table_cause == false) PlanLifting(stored, {Cause{Cause::kTable}}, last);
     plan.keep_until_ms = std::min(plan.keep_until_ms, decision.next ? stored.keep_until_ms : kKeptForEver);
     if (decision.next) plan.to_attest.push_back(*std::move(decision.next));

@@ -21,6 +21,8 @@ struct UndoPreview : UndoOutcome {
   };
   std::vector<Example> examples{};  // the first kMaxShown of each act
   uint64_t held = 0;                // So many of `unchanged` would return, but must wait for a clerk.
+  std::vector<std::string>
+      in_doubt{};  // the first kMaxShown attestations with UndoDecision::suspends_in_doubt
   Intent intent{Act::kUndo};
 };
 

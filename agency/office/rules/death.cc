@@ -24,11 +24,15 @@ Intent IntentOfNotice(Act act, uint64_t notice, std::vector<RecordId> ids) {
 }
 
 absl::Status CheckIsOfDeceased(const ComparedRecord& one, bool by_hand) {
-  if (!one.stored.held) return absl::NotFoundError("this record was erased");
-  if (!ProvesIdentity(*one.stored.held->record.type))
+  if (!one.stored.held && !one.expired) return absl::NotFoundError("this record was erased");
+  if (one.stored.held && !ProvesIdentity(*one.stored.held->record.type))
     return absl::InvalidArgumentError("a death suspends births and documents, but no deaths or marriages");
   // A revoked record is refused later, with the better reason.
   if (by_hand || one.is_marked || one.stored.version.standing != Standing::kValid) return absl::OkStatus();
+  if (one.expired)
+    return NotNow("no_match",
+                  "nothing was suspended: this record has expired, so only its number can be compared. If "
+                  "the register shows that it is the right one, add --by-hand");
   if (!one.is_match)
     return NotNow("no_match",
                   "nothing was suspended: a record does not match this death. It may be a twin's or a "
@@ -64,6 +68,11 @@ absl::StatusOr<Decided> DecideDeath(uint64_t notice, const std::vector<ComparedR
     decided.plan.statuses.to_suspend.push_back({ids.back(), {Cause{Cause::kDeath, notice}}});
   }
   decided.intent = IntentOfNotice(Act::kSuspend, notice, std::move(ids));
+  for (const ComparedRecord& one : records) {
+    if (one.expired)
+      decided.intent.shown.push_back(fmt::format("the expired record {} with attestation {}",
+                                                 one.expired->number, AttestationText(one.stored.version)));
+  }
   return decided;
 }
 

@@ -17,6 +17,8 @@ struct ComparedRecord {
   bool is_by_name_only = false;  // it matches, but by nothing except the names
   bool sex_differs = false;      // it matches, but has another sex
   bool is_similar = false;       // it does not match, but resembles the death or a record that was confirmed
+  std::optional<HeldRecord>
+      expired{};  // what is left of it if it has expired, and the death states its number
 };
 
 // Refuses a notice that is no death. Fails with `death_not_valid` unless the death is valid here and on the ledger, and its

@@ -165,7 +165,7 @@ RowDecision DecideRevoked(const Comparison& found, const RowPolicy& policy) {
   if (found.known == Known::kUndecided && found.newest_is_undecided)
     return policy.decision ? RowDecision{RowDecision::kEnd, "", found.newest}
                            : RowDecision{RowDecision::kRefuse, kNeedsDecision};
-  const bool ends = found.known == Known::kNew || found.known == Known::kUndecided || found.is_unpublished;
+  const bool ends = found.known == Known::kNew || found.known == Known::kUndecided;
   return {ends ? RowDecision::kEnd : RowDecision::kLeaveOut};
 }
 

@@ -35,7 +35,6 @@ struct Comparison {
   bool may_be_another =
       false;  // no clerk has said that this row, with an erased number or other names, is that person's
   std::optional<RecordId> with_shorter_number{};  // a similar record, whose number lacks parts of the row's
-  bool is_unpublished = false;  // kRevokedInRegister: nothing else would keep it from being published
 };
 
 // The newest version of a record that has or had a number with the same letters and digits.

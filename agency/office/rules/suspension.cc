@@ -31,7 +31,9 @@ absl::StatusOr<CauseKinds> KindsMeantBy(Cause::Kind ground, const CauseKinds& pr
   if (ground == Cause::kError && present.contains(ground)) return CauseKinds{ground, Cause::kNoGround};
   if (ground != Cause::kNoGround && (present.contains(ground) || HasCause(one.lifted, ground)))
     return CauseKinds{ground};
-  if (present.size() > 1) {
+  const bool is_beside_register =
+      ground > Cause::kError && !present.empty() && one.in_register != InRegister::kValid;
+  if (present.size() > 1 || is_beside_register) {
     return WithReason(
         absl::FailedPreconditionError(fmt::format(
             "nothing was changed: attestation {} is suspended for several causes: {}. Which one has ended? "

@@ -149,10 +149,12 @@ UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, Recor
   UndoDecision decision{.revokes = is_valid && ending && !ending_with};
   if (!stored.held) {
     // The former values have expired with the record, but the paper with the wrong ones must not stay valid.
-    decision.revokes |= std::ranges::any_of(history, [&](const RecordEvent& event) {
-      return event.publication == publication && event.kind == RecordEvent::kCorrected &&
-             event.version == stored.version.id;
-    });
+    for (const RecordEvent& event : history) {
+      if (event.publication != publication || event.kind != RecordEvent::kCorrected) continue;
+      decision.revokes |= event.version == stored.version.id;
+      decision.suspends_in_doubt = !HasCause(stored.causes, Cause::kUnknown);
+    }
+    decision.suspends_in_doubt &= !decision.revokes;
   } else if (returns || (is_valid && !decision.revokes)) {
     decision = DecideRestoring(stored, history, earlier);
   }

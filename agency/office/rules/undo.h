@@ -23,6 +23,8 @@ struct UndoDecision {
   std::optional<bool> table_cause{};  // whether a table suspends the record afterwards, if that changes
   bool lacks_values = false;          // it needs a row of an earlier table, and stays as it is without one
   bool is_held = false;               // it stays revoked because of another record of its person
+  // It has expired, so nobody can tell whether its last version still has the wrong values. It gets the cause `unknown`.
+  bool suspends_in_doubt = false;
 };
 // Decides what undoing `publication` still has to do to the record whose newest version is `stored`. `earlier` is its row in
 // an earlier table, or null. A value is taken from there only if it is the very one that was replaced.

@@ -73,6 +73,12 @@ absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge) {
   return absl::OkStatus();
 }
 
+absl::StatusOr<uint64_t> CountCopiesOfEnded(Vault& vault) {
+  if (vault.merged().empty()) return 0;
+  ASSIGN_OR_RETURN(const auto pairs, Settings(vault.storage().database()).Numbers(kEndedPair));
+  return pairs.size();
+}
+
 // Verifiers believe an office's newest attestation, so a new version of the valid copy would overrule the ended one.
 absl::StatusOr<bool> SuspendCopiesOfEnded(
     Vault& vault, RecordWriter& writer,

@@ -20,6 +20,8 @@ absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::
 
 // Queues each MergeConflict::kEnded. Call it within the merge's transaction.
 absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge);
+// Returns how many pairs an interrupted merge has left there.
+absl::StatusOr<uint64_t> CountCopiesOfEnded(Vault& vault);
 // Empties that queue: suspends the valid record of each pair, unless the other one has merely given way to it. Returns whether
 // it has suspended any.
 absl::StatusOr<bool> SuspendCopiesOfEnded(

@@ -75,7 +75,7 @@ absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetwe
   static constexpr char kStates[] =
       R"(SELECT id, standing, (SELECT count(*) FROM settings WHERE name = 'suspended ' ||
         (SELECT attestation + id - first FROM batches WHERE first <= id ORDER BY first DESC LIMIT 1)), sealed IS NULL,
-        (SELECT count(*) FROM records LEFT JOIN owners USING (id) WHERE sealed IS NOT NULL AND coalesce(is_restricted, 0) = 0
+        (SELECT coalesce(is_restricted, 0) FROM records LEFT JOIN owners USING (id) WHERE sealed IS NOT NULL
           AND id = (WITH RECURSIVE later (step) AS (SELECT kept.id UNION ALL SELECT (SELECT max(id + 0) FROM records
             WHERE replaces = step AND id + 0 > step) FROM later WHERE step IS NOT NULL) SELECT max(step) FROM later)),
         (SELECT count(*) FROM causes WHERE record IN (id, replaces) AND kind + 0 = ?3 AND is_lifted = 0),
@@ -87,7 +87,9 @@ absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetwe
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return all;
     const auto has = [&](int column) { return get.Integer(column) != 0; };
-    all[RecordId(get.Integer(0))] = {!has(1), has(2), has(3), has(4), has(1) && has(2) && has(5), has(6)};
+    const bool is_stored = !get.IsNull(4);
+    all[RecordId(get.Integer(0))] = {
+        !has(1), has(2), has(3), is_stored, is_stored && !has(4), has(1) && has(2) && has(5), has(6)};
   }
 }
 

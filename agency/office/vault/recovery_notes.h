@@ -38,7 +38,8 @@ class RecoveryNotes {
   absl::StatusOr<bool> HasProgress() { return Settings(database_).Has(kRestoreProgress); }
   struct Kept {
     bool is_valid = false, is_suspended = false, is_erased = false;
-    bool is_unrestricted = false;  // The record's newest version is neither restricted nor erased.
+    bool is_stored = false;        // The record's newest version is not erased.
+    bool is_unrestricted = false;  // Nor is it restricted.
     bool has_late_suspension = false, has_late_revocation = false;  // RepeatLateDecisions would add nothing.
   };
   // Describes the versions from `first` to `last`, in one statement.

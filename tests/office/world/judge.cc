@@ -59,6 +59,12 @@ void UndoLife(const Fate& before, const Fate& after, Fate& fate) {
   fate.life = before.life;
 }
 
+// A revoked record has values, too. They show again if its revocation is undone.
+void UndoValues(const Fate& before, const Fate& after, Fate& fate) {
+  const bool had_values = before.IsLive() || before.life == Life::kRevoked;
+  if (had_values && fate.edition == after.edition) fate.edition = before.edition;
+}
+
 }  // namespace
 
 bool Fate::IsDeceased() const {
@@ -91,11 +97,7 @@ void Judge::Undo(const Entry& entry, Effect effect, const Judge& before, const J
   for (const Fate& then : before.FatesOf(entry)) {
     for (const Fate& next : after.FatesOf(entry)) {
       Note(entry, effect, [&](Fate& fate) { UndoLife(then, next, fate); });
-      Note(entry, effect, [&](Fate& fate) {
-        // A revoked record has values, too. They show again if its revocation is undone.
-        const bool had_values = then.IsLive() || then.life == Life::kRevoked;
-        if (had_values && fate.edition == next.edition) fate.edition = then.edition;
-      });
+      Note(entry, effect, [&](Fate& fate) { UndoValues(then, next, fate); });
       if (then.causes.contains("table") == next.causes.contains("table")) continue;
       Note(entry, effect, [&](Fate& fate) {
         fate.causes.erase("table");
@@ -103,6 +105,14 @@ void Judge::Undo(const Entry& entry, Effect effect, const Judge& before, const J
       });
     }
   }
+}
+
+// A table in between may have said the same again, so only the values are sure to be taken back.
+void Judge::UndoInLaterState(const Entry& entry, const Judge& before, const Judge& after) {
+  Undo(entry, Effect::kMaybe, before, after);
+  Note(entry, Effect::kYes, [&](Fate& fate) {
+    UndoValues(*before.FatesOf(entry).rbegin(), *after.FatesOf(entry).rbegin(), fate);
+  });
 }
 
 void Judge::See(const Entry& entry, const Sighting& sighting) {

@@ -63,6 +63,8 @@ class Judge {
   bool Possibly(const Entry& entry, const Question& holds) const;
   // Takes back what a publication has changed between `before` and `after`. All other decisions stay.
   void Undo(const Entry& entry, Effect effect, const Judge& before, const Judge& after);
+  // The same in the state before or after a later publication, so that undoing that one as well does not bring this one back.
+  void UndoInLaterState(const Entry& entry, const Judge& before, const Judge& after);
   const std::set<Fate>& FatesOf(const Entry& entry) const { return fates_[entry.id]; }
   void See(const Entry& entry, const Sighting& sighting);
   // The entry's vault is put back to the time of `backup`. What is red must stay red.

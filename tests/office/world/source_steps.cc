@@ -1,5 +1,7 @@
 // The ways in which records arrive: tables, forms, the service, a watched folder, OpenCRVS, and files of format 0.
 
+#include <span>
+
 #include "app/connectors/operations.h"
 #include "app/operations/records.h"
 #include "app/publishing/publications.h"
@@ -142,7 +144,8 @@ void UndoExport(World& world) {
   const auto drawn =
       world.publications.end() - 1 - (world.OneIn(2) ? 0 : world.Below(world.publications.size()));
   World::Publication undone = std::move(*drawn);
-  world.publications.erase(drawn);
+  const auto next = world.publications.erase(drawn);
+  const std::span later(next, world.publications.end());
   const Site& site = world.sites[undone.site];
   Scene scene{.site = undone.site,
               .detail = std::to_string(undone.number),
@@ -168,6 +171,10 @@ void UndoExport(World& world) {
     // A later row may have said the same again.
     const bool is_last = world.entries[row.id].times_given++ == row.times_given;
     world.judge.Undo(row, is_last ? Effect::kYes : Effect::kMaybe, undone.before, undone.after);
+    for (World::Publication& one : later) {
+      for (Judge* const state : {&one.before, &one.after})
+        state->UndoInLaterState(row, undone.before, undone.after);
+    }
   }
   NoteHeld(world, scene.entries, *result.reply);
 }

@@ -2,7 +2,7 @@
 export type ChangeReply = { attestation_number?: number; replaces?: number; status?: string; warnings?: Array<RecordProblem>; erased?: boolean; attestation_numbers?: Array<number>; lists_due?: boolean; causes?: Array<string> };
 export type ChangeRequest = RecordSelector & { yes: boolean };
 export type CheckRequest = { purpose: string; or_offline: boolean };
-export type DeathCandidate = { attestation_number: number; record_type: string; number: string; office: OfficeName | null; attributes: Record<string, string>; match: boolean; by_name_only: boolean; sex_differs: boolean; suspended: boolean; marked: boolean; similar: boolean };
+export type DeathCandidate = { attestation_number: number; record_type: string; number: string; office: OfficeName | null; attributes: Record<string, string>; match: boolean; by_name_only: boolean; sex_differs: boolean; suspended: boolean; marked: boolean; similar: boolean; expired: boolean };
 export type Delivery = { file: string; partner: string; outcome: string; why: string };
 export type DispatchRequest = { id: Array<number>; to: string };
 export type HeldRows = { item: string; time: string; not_valid: number };

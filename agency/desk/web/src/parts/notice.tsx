@@ -35,6 +35,7 @@ interface Compared {
   attributes: Values;
   match: boolean;
   similar: boolean;
+  expired: boolean;
   by_name_only: boolean;
   sex_differs: boolean;
   suspended: boolean;
@@ -49,7 +50,7 @@ export const nameIn = (attributes: Values | null) => (attributes ? whose(attribu
 const withoutAccents = (text: string) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toUpperCase();
 
 /** Why only the clerk's own judgement can link this record to the death. */
-const doubtsOf = (one: Compared) => ([!one.match && (one.similar ? 'similar' : 'no_match'), one.by_name_only && 'by_name_only', one.sex_differs && 'sex_differs'].filter(Boolean) as string[]).map((doubt) => t(`notices.${doubt}` as Key)).join(' ');
+const doubtsOf = (one: Compared) => ([!one.match && (one.expired ? 'expired' : one.similar ? 'similar' : 'no_match'), one.by_name_only && 'by_name_only', one.sex_differs && 'sex_differs'].filter(Boolean) as string[]).map((doubt) => t(`notices.${doubt}` as Key)).join(' ');
 
 function SideBySide({ death, record }: { death: Values; record: Compared }) {
   const { record_type: type, attributes } = record;
@@ -120,7 +121,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
         <ul>
           {(asked === 'confirm' ? chosen : records.filter((one) => one.marked)).map((one) => (
             <li key={one.attestation_number}>
-              <bdi>{whose(one.attributes)}</bdi> · {word('type', one.record_type)} · <bdi class="breakable">{one.number}</bdi>{' '}
+              <bdi>{nameIn(one.expired ? null : one.attributes)}</bdi> · {word('type', one.record_type)} · <bdi class="breakable">{one.number}</bdi>{' '}
               {asked === 'confirm' && doubtsOf(one) && <strong class="mistake">{doubtsOf(one)}</strong>}
             </li>
           ))}
@@ -172,8 +173,8 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
                 </strong>
                 {one.suspended && ` · ${t(one.marked ? 'notices.marked' : 'records.status_suspended')}`}
               </label>
-              {(one.match || one.similar) && !one.marked && doubtsOf(one) && <p class="mistake">{doubtsOf(one)}</p>}
-              {attributes && <SideBySide death={attributes} record={one} />}
+              {(one.match || one.similar || one.expired) && !one.marked && doubtsOf(one) && <p class="mistake">{doubtsOf(one)}</p>}
+              {attributes && !one.expired && <SideBySide death={attributes} record={one} />}
             </div>
           ))}
           {shown.more && <p class="notice">{t('notices.narrow')}</p>}
