@@ -93,6 +93,15 @@ class Filing(unittest.TestCase):
         self.must('records', 'undo', publication, '--yes')
         self.assertEqual((self.publish(rows)['attested'], self.show('501')['status']), (1, 'suspended'))
 
+    def test_an_undone_record_returns_singly_after_a_renumbering(self):
+        rows = births(2023, [0])
+        self.must('records', 'undo', self.publish(rows)['publication'], '--yes')
+        self.renumber(rows)
+        birth = {'registration_number': '2023 501', 'registration_date': rows[0]['Day'], 'birth_date': rows[0]['Day'],
+                 'family_name': rows[0]['Name'], 'given_name': 'Mira', 'sex': 'F'}
+        added = self.must('records', 'add', self.file('birth.json', json.dumps(birth)), '--type=birth', '--keep-years=100', '--yes')
+        self.assertEqual(self.show('--attestation', added['attestation_number'])['status'], 'valid')
+
     def test_yearly_numbers_keep_each_history(self):
         self.decide_about_five()
         paper = self.show('505')['attestation_number']

@@ -417,6 +417,17 @@ class Registry(WithRegistry):
     def test_a_record_with_a_local_number_that_was_handed_over_still_follows(self):
         self.follow_a_hand_over('--local-numbers=birth')
 
+    def test_a_revoked_row_is_attested_although_opencrvs_revoked_it_before_a_hand_over(self):
+        self.without_triggers()
+        self.crvs.custom(self.crvs.register('R1', BIRTH), REVOKE)
+        self.sync('--yes')
+        offices = self.net.folder / 'offices.csv'
+        offices.write_text('code,name\nN,North\n')
+        self.must('clerk', 'offices', offices, '--local-numbers=birth')
+        self.must('records', 'hand-over', '--from=*', '--to=N', '--yes')
+        self.publish_statuses({'R1': 'r', 'R2': 's'}, '--office=N', '--attest-revoked')
+        self.assertEqual(self.status('N:R1'), 'revoked')
+
     def test_a_correction_keeps_the_causes(self):
         event = self.crvs.register('D1', BIRTH)
         self.settle()

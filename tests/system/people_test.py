@@ -177,6 +177,15 @@ class People(unittest.TestCase):
         late = record(CARD, 'Wenceslao, Pilar', issue_date='2024-09-01')
         self.assertEqual(self.held_rows(CARD, [*strangers(CARD), late], '--check'), [('needs_decision', 1)])
 
+    def test_an_undone_document_of_the_dead_waits_like_a_new_one(self):
+        late = record(CARD, 'Xavier, Luz', issue_date='2024-09-01')
+        wrong = self.publish(CARD, [late])['publication']
+        card = self.must('records', 'show', late['document_number'])['attestation_number']
+        self.add('death', 'Xavier, Luz')
+        self.must('notices', 'confirm', self.notices()['Xavier'], '--attestation', card, '--yes')
+        self.must('records', 'undo', wrong, '--yes')
+        self.assertEqual(self.held_rows(CARD, [late], '--check'), [('needs_decision', 1)])
+
     def test_undoing_a_table_brings_no_held_record_back(self):
         rows = [record('birth', name) for name in ('Yulo, Carmen', 'Zamora, Belen', 'Zamora, Belen')]
         self.publish('birth', rows)

@@ -108,6 +108,18 @@ class Undo(unittest.TestCase):
         self.undo(wrong)
         self.assertEqual((self.publish('v')['attested'], self.statuses(1)), (1, 's'))
 
+    def test_another_tables_suspension_outlasts_the_undoing_of_an_addition(self):
+        wrong = self.publish('vv')
+        self.publish('ss')
+        self.undo(wrong)
+        birth = self.net.folder / 'birth.json'
+        birth.write_text(json.dumps({
+            'registration_number': self.number(0), 'registration_date': f'{self.year}-06-20', 'family_name': 'Okafor',
+            'given_name': NAMES[0], 'sex': 'F', 'birth_date': f'{self.year}-06-14'}))
+        self.records('add', birth, '--type=birth', '--keep-years=100', '--yes')
+        self.publish('-v')
+        self.assertEqual(self.statuses(2), 'sv')
+
     def test_again_keeps_the_revoked_record_of_a_stranger_with_that_number(self):
         self.publish('v', family='Balogun', names=['Sade'])
         self.change('revoke', 0)

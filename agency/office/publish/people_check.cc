@@ -75,7 +75,9 @@ absl::StatusOr<PeopleFindings> PeopleCheck::Of(const identity::Record& record, c
       return earlier != before.end() && earlier->bearing == now.bearing;
     });
   }
-  if (known.returning && HasCause(known.returning->causes, Cause::kDeath))  // It returns suspended.
+  // It returns suspended. But if its addition was undone, it is a new document, and waits like one.
+  if (known.returning && known.returning->ending != Ending::kUndone &&
+      HasCause(known.returning->causes, Cause::kDeath))
     std::erase_if(all, [](const Related& one) { return one.bearing == Bearing::kAfterDeath; });
   PeopleFindings found;
   found.loses_dissolution = undone_ == 0 && RemovesDissolution(record, known);

@@ -14,6 +14,14 @@
 #include "office/vault/recovery_notes.h"
 
 namespace symbolon::office {
+namespace {
+
+// A record whose addition was undone counts as new, but may still be suspended by another table.
+RecordId RecordOfRow(const Comparison& found) {
+  return found.newest.value_or(found.returning ? found.returning->version.id : kNoRecord);
+}
+
+}  // namespace
 
 std::string LinesText(std::span<const uint64_t> lines) {
   const size_t shown = std::min<size_t>(lines.size(), 20);
@@ -23,18 +31,18 @@ std::string LinesText(std::span<const uint64_t> lines) {
 absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, const Comparison& found,
                                                        const RowDecision& decision, bool may_lift) {
   if (found.newest && found.known == Known::kEnded && decision.attests()) returning_.insert(*found.newest);
-  if (!row.status || !found.newest) return std::nullopt;
+  const RecordId id = RecordOfRow(found);
+  if (!row.status || id == kNoRecord) return std::nullopt;
   ASSIGN_OR_RETURN(const bool is_expired, MatchesExpired(vault_, found));
   const bool is_published = found.known == Known::kUnchanged || found.known == Known::kChanged || is_expired;
-  const bool returns_valid =
-      decision.action == RowDecision::kAttest && found.known == Known::kEnded && found.returning;
+  const bool returns_valid = decision.action == RowDecision::kAttest && found.returning;
   const bool is_held_back = found.known == Known::kRevokedInRegister && row.status != RowStatus::kValid;
   if (!is_published && !returns_valid && !is_held_back) return std::nullopt;
   if (!by_table_) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SuspendedBy(vault_, {Cause::kTable}));
     by_table_.emplace(ids.begin(), ids.end());
   }
-  const RecordId id = *found.newest;
+  if (returns_valid && by_table_->contains(id)) returning_.insert(id);
   if (row.status != RowStatus::kValid && by_table_->contains(id)) not_valid_.insert(id);
   const std::optional<Act> act = ActOfRow(*row.status, decision, by_table_->contains(id));
   if (!act || (act == Act::kRevoke && !is_held_back) || (act == Act::kReinstate && !may_lift)) return act;
@@ -75,7 +83,7 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
 }
 
 void RowStatuses::Add(Act act, const ImportedRow& row, const Comparison& found, PublishSummary& summary) {
-  changes_[act].ids.push_back(found.newest.value_or(kNoRecord));
+  changes_[act].ids.push_back(RecordOfRow(found));
   changes_[act].lines.push_back(row.line);
   ++summary.status_counts[act];
   if (summary.status_changes.size() == kMaxShown) return;

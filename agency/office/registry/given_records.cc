@@ -161,7 +161,13 @@ absl::StatusOr<bool> CompareGiven(Vault& vault, const GivenRecord& given, Import
 }
 
 absl::Status NoteAttested(Vault& vault, const HeldRecord& held, RecordOutcome& outcome) {
-  ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault.search().Newest(*held.record.type, held.number));
+  // A record that returns may be filed under another number than it has.
+  std::optional<RecordId> id;
+  if (held.replaces) {
+    ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(*held.replaces));
+  } else {
+    ASSIGN_OR_RETURN(id, vault.search().Newest(*held.record.type, held.number));
+  }
   ASSIGN_OR_RETURN(const Version version, vault.records().Get(id.value_or(kNoRecord)));
   outcome.attestation = version.attestation;
   outcome.is_new = true;
@@ -344,6 +350,7 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
                               .to_compare = std::move(people.to_compare)});
     if (ContinueRecord(found, plan.to_attest.back()))
       new_.back().second.number = plan.to_attest.back().number;
+    new_.back().second.replaces = plan.to_attest.back().replaces;
   }
   Intent whole = intent.Finish(Digest{}, 0, keep_years_);
   if (const auto decided = std::ranges::count(records_, true, &GivenRecord::is_decided_valid))

@@ -162,7 +162,8 @@ UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, Recor
   // A table that calls a revoked record suspended has had no effect so far.
   if (cause != cause_with || (returns && history.back().kind == RecordEvent::kStillSuspended))
     decision.table_cause = cause;
-  if (ending == Ending::kUndone) decision.table_cause = false;
+  // Another table's suspension stays.
+  if (ending == Ending::kUndone && cause != true) decision.table_cause = false;
   if (decision.table_cause == HasCause(stored.causes, Cause::kTable)) decision.table_cause.reset();
   return decision;
 }

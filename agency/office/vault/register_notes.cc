@@ -5,12 +5,15 @@
 #include "base/status_macros.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/vault.h"
+#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 
 absl::StatusOr<InRegister> RegisterNotes::StandingInRegister(const identity::RecordType& type,
                                                              ByteView number,
                                                              std::optional<OfficeId> office) {
+  // RecoveryNotes::LimitEndedTo asks only for erasures, and a revocation in the register is none.
+  if (vault_.storage().ended_numbers_filter() != nullptr) return InRegister::kValid;
   ASSIGN_OR_RETURN(const uint64_t hash, RevokedHash(type, number, office));
   ASSIGN_OR_RETURN(const std::optional<uint64_t> standing,
                    Settings(database_).Number(fmt::format("revoked {}", hash)));

@@ -206,7 +206,11 @@ void FoundSuccessor(World& world) {
   for (int site = 0; site < std::ssize(world.sites); ++site) {
     // Restricted records move, too, so no clerk can do this.
     const bool has_clerks = std::exchange(world.sites[site].settings.needs_approvals, false);
-    world.Do(world.WholeVault(site, /*must_finish=*/true), app::ReattestVault{exported, agreement, true});
+    // If the power fails after the move has ended, its repetition finds nothing to do. The border sees whether all has moved.
+    Scene scene = world.WholeVault(site, /*must_finish=*/true);
+    scene.may_be_refused = true;
+    const absl::Status moved = world.Do(scene, app::ReattestVault{exported, agreement, true}).status;
+    if (!absl::IsFailedPrecondition(moved)) Must(moved);
     world.sites[site].settings.needs_approvals = has_clerks;
     world.Do(world.WholeVault(site, /*must_finish=*/true), app::TagRecords());
     world.sites[site].tags_are_due = false;
