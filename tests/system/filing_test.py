@@ -95,9 +95,10 @@ class Filing(unittest.TestCase):
 
     def test_an_undone_record_returns_singly_after_a_renumbering(self):
         rows = births(2023, [0])
-        self.must('records', 'undo', self.publish(rows)['publication'], '--yes')
+        publication = self.publish(rows)['publication']
         self.renumber(rows)
-        birth = {'registration_number': '2023 501', 'registration_date': rows[0]['Day'], 'birth_date': rows[0]['Day'],
+        self.must('records', 'undo', publication, '--yes')
+        birth = {'registration_number': '501', 'registration_date': rows[0]['Day'], 'birth_date': rows[0]['Day'],
                  'family_name': rows[0]['Name'], 'given_name': 'Mira', 'sex': 'F'}
         added = self.must('records', 'add', self.file('birth.json', json.dumps(birth)), '--type=birth', '--keep-years=100', '--yes')
         self.assertEqual(self.show('--attestation', added['attestation_number'])['status'], 'valid')
