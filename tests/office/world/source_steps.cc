@@ -134,6 +134,8 @@ void NoteHeld(World& world, const Entries& entries, const app::UndoPublication::
       if (act != "held" || !number.ends_with(entry->Row(false).at(entry->Key()))) continue;
       Demand(MayWait(world, *entry), "a record is held without a reason; " + entry->Title());
       world.judge.Note(*entry, Effect::kYes, [](Fate& fate) { fate.life = Life::kRevoked; });
+      // From now on it is a clerk's case, so `--again` need not bring it back together with a table's revocations.
+      world.judge.Note(*entry, Effect::kMaybe, [](Fate& fate) { fate.is_ended_by_clerk = true; });
     }
   }
 }
