@@ -108,6 +108,13 @@ class Undo(unittest.TestCase):
         self.undo(wrong)
         self.assertEqual((self.publish('v')['attested'], self.statuses(1)), (1, 's'))
 
+    def test_an_undone_record_keeps_its_suspension_when_a_table_ends_its_number(self):
+        wrong = self.publish('v')
+        self.change('suspend', 0, '--ground', 'court_order')
+        self.undo(wrong)
+        self.publish('r')
+        self.assertEqual((self.publish('v', '--again')['attested'], self.statuses(1)), (1, 's'))
+
     def test_another_tables_suspension_outlasts_the_undoing_of_an_addition(self):
         wrong = self.publish('vv')
         self.publish('ss')

@@ -116,24 +116,31 @@ bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
 
 Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates) {
   Fit fit = Fit::kNone;
-  StoredVersion* best = nullptr;
+  StoredVersion *best = nullptr, *undone = nullptr;
   for (Candidate& candidate : candidates) {
     const std::optional<HeldRecord>& held = candidate.stored.held;
     std::optional<identity::Record> kept;
     if (held && held->by_hand) KeepByHand(*held, kept.emplace(record));
     const Fit own = FitOf(candidate, kept ? *kept : record, number);
+    if (own == Fit::kUndone && undone == nullptr) undone = &candidate.stored;
     if (own <= fit) continue;
     fit = own;
     best = &candidate.stored;
   }
   if (best == nullptr) return {};
-  if (fit == Fit::kDoubtful) return {Known::kUndecided, {}, {}};
+  // If a clerk publishes the row all the same, what was decided about its undone record must still count.
+  std::shared_ptr<const StoredVersion> overruled;
+  if (undone != nullptr && undone != best && (fit == Fit::kDoubtful || best->version.id == kNoRecord))
+    overruled = std::make_shared<const StoredVersion>(std::move(*undone));
+  if (fit == Fit::kDoubtful)
+    return {.known = Known::kUndecided, .newest = {}, .before = {}, .returning = overruled};
   Comparison found{fit == Fit::kNumberTaken ? Known::kOtherPerson : Known::kEnded, {}, {}};
   if (best->version.id != kNoRecord) found.newest = best->version.id;
   found.newest_is_undecided = fit == Fit::kUndecided;
   if (fit == Fit::kUndecided && best->version.undecided != ledger::Status::kRevoked)
     found.known = Known::kUndecided;
   found.ending = best->ending;
+  found.returning = overruled;
   if (fit == Fit::kUndone) found = {};
   // Continuing a record destroys its revoked version, which under other names may be a stranger's.
   found.may_be_another = fit == Fit::kOtherNamesWithDecisions;
