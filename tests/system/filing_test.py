@@ -100,7 +100,8 @@ class Filing(unittest.TestCase):
         self.must('records', 'undo', publication, '--yes')
         birth = {'registration_number': '501', 'registration_date': rows[0]['Day'], 'birth_date': rows[0]['Day'],
                  'family_name': rows[0]['Name'], 'given_name': 'Mira', 'sex': 'F'}
-        added = self.must('records', 'add', self.file('birth.json', json.dumps(birth)), '--type=birth', '--keep-years=100', '--yes')
+        file = self.file('birth.json', json.dumps(birth))
+        added = self.must('records', 'add', file, '--type=birth', '--keep-years=100', '--yes')
         self.assertEqual(self.show('--attestation', added['attestation_number'])['status'], 'valid')
 
     def test_yearly_numbers_keep_each_history(self):
