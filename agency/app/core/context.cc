@@ -5,8 +5,6 @@
 #include "client/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
-#include "office/notices/courier.h"
-#include "office/notices/outbox.h"
 #include "office/vault/offices.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/staff.h"
@@ -23,16 +21,6 @@ absl::StatusOr<office::Actor> CurrentActor(office::Vault& vault, const Principal
     if (needs_login) return office::LogInNeeded("this office has clerks: log in");
   }
   return office::Offices(vault).ActFor(caller.actor(), caller.office_code());
-}
-
-// A new record may show that somebody has fled whose notice lies in an outbox already.
-absl::Status RecallProtectedNotices(const ClientProfile& profile, office::Vault& vault) {
-  ASSIGN_OR_RETURN(const auto released,
-                   office::NoticeStore(vault).Dispatches(office::Dispatch::kOnItsWay, std::nullopt, 1));
-  if (released.empty()) return absl::OkStatus();
-  const office::OfficeLog::As whole_vault(vault.log(), {{office::Actor::Kind::kConnector, "notices"}});
-  RETURN_IF_ERROR(office::Outbox(vault, NowMs()).OnTheirWay().status());
-  return office::RemoveStoppedNotices(profile, vault);
 }
 
 }  // namespace
@@ -171,15 +159,6 @@ absl::Status Context::RememberChange() {
 absl::Status Context::Finish(absl::Status result) {
   if (policy_.audit == Audit::kSearch && vault_ && logged_.empty())
     RETURN_IF_ERROR(vault().log().NoteReading(office::Act::kSearch, {}));
-  // A server does this in its periodic exchange.
-  const bool adds_records = policy_.right == Right::kPublish || policy_.right == Right::kCorrect ||
-                            policy_.right == Right::kFollowRegister;
-  if (adds_records && policy_.audit == Audit::kChange && vault_ && !connections_.options().is_server) {
-    const absl::Status recalled = RecallProtectedNotices(profile(), vault());
-    if (!recalled.ok())
-      options_.warn("warning: run `symbolon notices exchange` before the outbox is carried away: " +
-                    std::string(recalled.message()));
-  }
   if (result.ok()) RememberChange().IgnoreError();  // The change is made, so the call has succeeded.
   CloseVault();
   // A connection that has failed may wait long before it tries again.
