@@ -167,6 +167,14 @@ class Deaths(Offices):
             self.must(THA, 'notices', 'withhold', 'D40', '--to', VNM)
             self.assertEqual(len(list(folder.rglob('*.notice'))), before - 1)
 
+    def test_a_later_sign_of_flight_takes_the_file_back(self):
+        who = person('Kemal', 'Derya', '1928-10-03')
+        self.assertIsNone(self.stopped('D41', who))
+        self.must(THA, 'notices', 'exchange')
+        before = len(list(self.folder(THA).rglob('*.notice')))
+        self.add(THA, 'protection_status', 'R41', **who)
+        self.assertEqual(len(list(self.folder(THA).rglob('*.notice'))), before - 1)
+
     def test_ordinary_spellings_match_in_both_directions(self):
         pairs = [('Huanca/Ines', 'Huanca Choque/Ines'), ('Marchal/Aude', 'Marchal/Aude Claire Lucie'),
                  ('Villers/Maud', 'de Villers/Maud'), ('Dizon/Luz', 'Dizon-Santos/Luz'), ('Gungor/Ozge', 'Güngör/Özge'),

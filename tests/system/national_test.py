@@ -12,6 +12,7 @@ import threading
 import time
 import unittest
 
+from lookup_test import PASSPORT_MAPPING, zone
 from network import LONG, ONE_NODE, ROOT, Network, long_test, start, symbolon, wait_until, write_births
 from postgres import CountingProxy, Postgres
 from readiness_test import Desk
@@ -37,7 +38,7 @@ class State(unittest.TestCase):
     maxDiff = None
 
     def setUp(self):
-        self.net = self.enterContext(Network(ONE_NODE))
+        self.net = self.enterContext(Network(ONE_NODE.replace('["birth"]', '["birth", "travel_document"]')))
         self.profile = self.net.profile(AGENCY, 'registrar')
         self.server = Postgres(self)
         self.url = self.server.database()
@@ -235,6 +236,18 @@ class Moving(State):
         self.migrate('--merge', f'N1={hill}')
         self.must('records', 'reinstate', 'H-1', '--ground=lost', '--yes')
         self.assertEqual(self.status('H-1'), 'suspended')
+
+    def test_a_passport_that_returns_after_a_merge_gets_a_warning(self):
+        hill, lines = self.add_office(), zone('AA1', state='THA').replace('\n', ' ')
+        table = [self.file('zones.csv', f'zone,expiry\n{lines},{lines[66:72]}\n'), '--yes',
+                 '--mapping', self.file('zones.toml', PASSPORT_MAPPING)]
+        self.must('publish', *table, profile=hill)
+        self.must('records', 'revoke', 'AA1', '--yes', profile=hill)
+        self.add(birth('B-1'))
+        self.share()
+        self.migrate('--merge', f'N1={hill}')
+        self.assertIn('two offices disagree', self.run_('publish', *table, '--office=N1', '--again').err)
+        self.assertEqual(self.status('AA1'), 'valid')
 
     def test_the_next_change_finishes_the_suspensions_of_an_interrupted_merge(self):
         hill = self.add_office()

@@ -5,6 +5,7 @@
 #include "client/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
+#include "office/notices/courier.h"
 #include "office/vault/offices.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/staff.h"
@@ -159,6 +160,15 @@ absl::Status Context::RememberChange() {
 absl::Status Context::Finish(absl::Status result) {
   if (policy_.audit == Audit::kSearch && vault_ && logged_.empty())
     RETURN_IF_ERROR(vault().log().NoteReading(office::Act::kSearch, {}));
+  // A new record may show that somebody has fled whose notice lies in an outbox. A server leaves that to its periodic exchange.
+  const bool adds_records = policy_.right == Right::kPublish || policy_.right == Right::kCorrect ||
+                            policy_.right == Right::kFollowRegister;
+  if (adds_records && policy_.audit == Audit::kChange && vault_ && !connections_.options().is_server) {
+    const absl::Status recalled = office::RecallProtectedNotices(profile(), vault());
+    if (!recalled.ok())
+      options_.warn("warning: run `symbolon notices exchange` before the outbox is carried away: " +
+                    std::string(recalled.message()));
+  }
   if (result.ok()) RememberChange().IgnoreError();  // The change is made, so the call has succeeded.
   CloseVault();
   // A connection that has failed may wait long before it tries again.

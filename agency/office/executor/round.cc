@@ -11,6 +11,7 @@
 #include "client/audit/last_export.h"
 #include "client/governance/renew_key.h"
 #include "client/status_change.h"
+#include "office/rules/hold.h"
 #include "office/vault/ended_records.h"
 #include "office/vault/fallback.h"
 #include "office/vault/filings.h"
@@ -72,6 +73,23 @@ absl::Status CheckJurisdiction(Vault& vault, const Intent& intent, const Plan& p
   return absl::OkStatus();
 }
 
+// Verifiers take only an office's own newer attestation as the end of its revocation, and a merged office signs no more.
+absl::Status WarnOfLastingDispute(Registrar& registrar, Vault& vault, const HeldRecord& next) {
+  const auto has_attested = [&](const MergedVault& one) {
+    return !one.is_of_predecessor && one.Has(*next.replaces);
+  };
+  if (!next.replaces || !IsDocument(*next.record.type) || std::ranges::none_of(vault.merged(), has_attested))
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Version old, vault.records().Get(*next.replaces));
+  if (old.standing == Standing::kEnded && old.attestation)
+    registrar.profile().note(fmt::format(
+        "warning: the revoked attestation {} comes from an office that was merged since. The document's new "
+        "code is valid, but a look-up by its MRZ says that two offices disagree. Only a new document ends "
+        "that",
+        *old.attestation));
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 void Executor::Round::Add(const Intent& intent, Plan plan, absl::Status permitted) {
@@ -118,6 +136,7 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
   std::vector<RecordId> replaced;
   for (ReadyRecord& one : ready) {
     if (one.held->replaces) replaced.push_back(*one.held->replaces);
+    RETURN_IF_ERROR(WarnOfLastingDispute(registrar_, vault_, *one.held));
     one.held->author = entry.author;
     if (!one.held->office) one.held->office = entry.author->actor.office;
     Batch& batch = batches_[{one.held->record.type->type, keep_until_ms / kKeptAlikeMs, initial_status}];

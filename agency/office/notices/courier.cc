@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <set>
 
 #include "base/error_reason.h"
@@ -21,6 +22,7 @@
 #include "http/client.h"
 #include "office/executor/publish_lists.h"
 #include "office/notices/inbox.h"
+#include "office/notices/protection.h"
 #include "office/vault/office_log.h"
 
 namespace symbolon::office {
@@ -68,13 +70,26 @@ absl::Status WriteInto(const Path& folder, const std::string& name, const std::s
 }
 
 // What was answered, replaced or held back meanwhile must not leave any more.
-absl::Status RemoveNoticesExcept(const Path& folder, const std::set<std::string>& wanted) {
+absl::Status RemoveNotices(const Path& folder,
+                           const std::function<bool(const std::string& name)>& is_stopped) {
   for (const Path& file : FilesIn(folder)) {
     std::error_code error;
-    if (file.extension() == kNoticeEnding &&
-        !wanted.contains(file.stem().string().substr(0, kNoticeNameDigits)))
+    if (file.extension() == kNoticeEnding && is_stopped(file.stem().string().substr(0, kNoticeNameDigits)))
       std::filesystem::remove(file, error);
     if (error) return files::ErrnoStatus(error.value(), "removing the stopped notice", file);
+  }
+  return absl::OkStatus();
+}
+
+absl::Status RemoveFromOutboxes(const ClientProfile& profile, Vault& vault,
+                                const std::function<bool(const std::string& name)>& is_stopped) {
+  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(vault));
+  ASSIGN_OR_RETURN(const std::string last, LastNoticesFolder(vault));
+  for (const Partner& partner : partners) {
+    for (const std::string& folder : {NoticesFolder(profile), last}) {
+      if (!folder.empty())
+        RETURN_IF_ERROR(RemoveNotices(Path(folder) / "outbox" / partner.name(), is_stopped));
+    }
   }
   return absl::OkStatus();
 }
@@ -340,8 +355,9 @@ absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged
       if (sent.ok()) ++done.sent;
       if (!sent.ok() && std::ranges::count(done.problems, problem) == 0) done.problems.push_back(problem);
     }
-    if (const absl::Status removed = RemoveNoticesExcept(out, wanted); !removed.ok())
-      done.problems.emplace_back(removed.message());
+    const absl::Status removed =
+        RemoveNotices(out, [&](const std::string& name) { return !wanted.contains(name); });
+    if (!removed.ok()) done.problems.emplace_back(removed.message());
   }
   return absl::OkStatus();
 }
@@ -365,15 +381,26 @@ absl::Status RemoveStoppedNotices(const ClientProfile& profile, Vault& vault) {
                    NoticeStore(vault).Dispatches(Dispatch::kOnItsWay, std::nullopt, INT64_MAX));
   std::set<std::string> wanted;
   for (const Dispatch& one : released) wanted.insert(FileNameOf(one.thread, one.sequence));
-  ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(vault));
-  ASSIGN_OR_RETURN(const std::string last, LastNoticesFolder(vault));
-  for (const Partner& partner : partners) {
-    for (const std::string& folder : {NoticesFolder(profile), last}) {
-      if (!folder.empty())
-        RETURN_IF_ERROR(RemoveNoticesExcept(Path(folder) / "outbox" / partner.name(), wanted));
-    }
+  return RemoveFromOutboxes(profile, vault, [&](const std::string& name) { return !wanted.contains(name); });
+}
+
+absl::Status RecallProtectedNotices(const ClientProfile& profile, Vault& vault) {
+  ASSIGN_OR_RETURN(const auto released,
+                   NoticeStore(vault).Dispatches(Dispatch::kOnItsWay, std::nullopt, INT64_MAX));
+  const OfficeLog::As whole_vault(vault.log(), {{Actor::Kind::kConnector, "notices"}});
+  std::set<std::string> stopped;
+  for (const Dispatch& one : released) {
+    if (one.kind == kNoticeWithdrawn) continue;
+    // A correction destroys the values in the file, so the newest version stands for them.
+    ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(one.record));
+    const absl::StatusOr<HeldRecord> held = vault.records().Record(newest);
+    if (absl::IsNotFound(held.status())) continue;
+    RETURN_IF_ERROR(held.status());
+    ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault, held->record, one.passport));
+    if (is_protected) stopped.insert(FileNameOf(one.thread, one.sequence));
   }
-  return absl::OkStatus();
+  if (stopped.empty()) return absl::OkStatus();
+  return RemoveFromOutboxes(profile, vault, [&](const std::string& name) { return stopped.contains(name); });
 }
 
 std::string NoticesFolder(const ClientProfile& profile) {

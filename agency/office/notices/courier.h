@@ -61,6 +61,9 @@ class Courier {
 // Removes the files of notices that may no longer leave: from the usual folder, and from the one that was used last.
 absl::Status RemoveStoppedNotices(const ClientProfile& profile, Vault& vault);
 
+// Removes only the files of released notices that now name a protected person. The next exchange returns those to a clerk.
+absl::Status RecallProtectedNotices(const ClientProfile& profile, Vault& vault);
+
 // Returns the path of the folder "notices" beside the profile.
 std::string NoticesFolder(const ClientProfile& profile);
 

@@ -40,6 +40,7 @@ Verdict Border::Verify(const std::string& text) {
   request.linearizable = text.starts_with("ey");  // a status list is otherwise kept for some minutes
   request.prefers_speed = true;
   const identity::PresentationResult result = Must(post_.Ask(request)).paper.result;
+  last_reason_ = result.reason;
   if (result.answer() == identity::Answer::kVerified) return Verdict::kGreen;
   Demand(result.answer() != identity::Answer::kUnreadable, "a paper is unreadable; " + result.part);
   if (result.answer() != identity::Answer::kNotVerified) return Verdict::kAmber;
@@ -85,6 +86,8 @@ Sighting Border::Inspect(const Entry& entry, const Site& issuer) {
     seen.code = paper.verdict;
   }
   if (entry.kind != Kind::kStatus) seen.lookup = LookUp(entry, issuer.state, seen.values);
+  seen.is_disputed =
+      entry.is_merged && entry.IsDocument() && last_reason_ == ledger::Verdict::kOfficesDisagree;
   // A birth that arrived revoked has the number of that time.
   if (!seen.code && seen.lookup == Verdict::kAmber && issuer.was_renumbered)
     seen.lookup = LookUp(entry, issuer.state, entry.Row(!issuer.settings.numbers_have_year));

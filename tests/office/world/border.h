@@ -35,6 +35,7 @@ class Border {
   Verdict LookUp(const Entry& entry, State state, const Values& values);
 
   Site post_;
+  ledger::Verdict last_reason_{};             // of the last call of Verify
   std::map<int, std::vector<Paper>> papers_;  // by entry, the oldest first
 };
 

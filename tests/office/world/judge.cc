@@ -39,6 +39,8 @@ std::string ObjectionToLookup(const Fate& fate, const Sighting& seen) {
   if (!seen.lookup) return "";
   if (seen.lookup != Verdict::kAmber)
     return fate.IsGood() && seen.lookup != Verdict::kGreen ? "false red look-up" : "";
+  // No verifier can know that an office has the right to overrule the revocation of another.
+  if (seen.is_disputed && fate.was_revoked) return "";
   if (seen.tags_are_due || fate.may_lack_tags || (!fate.IsLive() && fate.life != Life::kRevoked)) return "";
   return fate.IsGood() ? "a look-up misses a good paper" : "a look-up is not red: it " + WhyRed(fate);
 }
@@ -77,7 +79,9 @@ void Judge::Note(const Entry& entry, Effect effect, const Decision& decision) {
   std::set<Fate> next;
   for (Fate fate : fates_[entry.id]) {
     if (effect == Effect::kMaybe) next.insert(fate);
+    const bool was_revoked = fate.was_revoked || fate.life == Life::kRevoked || fate.life == Life::kErased;
     decision(fate);
+    fate.was_revoked = was_revoked;
     next.insert(std::move(fate));
   }
   fates_[entry.id] = std::move(next);

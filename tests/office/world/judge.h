@@ -29,6 +29,7 @@ struct Fate {
   bool may_lack_tags = false;  // because it was restricted
   bool protects = false;       // the vault has seen it with a sign of flight
   bool is_in_doubt = false;    // a restore has lost decisions about it, so it may be red without a cause
+  bool was_revoked = false;    // at any time
   bool was_deceased = false;   // when it was erased, which does not undo the death
 
   bool IsLive() const { return life == Life::kLive; }
@@ -45,6 +46,7 @@ struct Sighting {
   Values values{};                  // in that code
   std::optional<Verdict> lookup{};  // by its zone, or by the lines of its certificate
   bool tags_are_due = false;
+  bool is_disputed = false;  // The look-up says that two offices disagree, and two have attested the entry.
 };
 
 // Whether a decision has taken effect. After a power cut, nobody knows.

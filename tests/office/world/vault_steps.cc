@@ -229,6 +229,25 @@ void MoveToServer(World& world) {
   world.backups.erase(world.main_state);
 }
 
+// What would have waited as a new row is attested already, so a merge suspends it until a clerk has compared the two records.
+void NoteCopiesOfEnded(World& world) {
+  const auto has_ended = [](const Fate& fate) {
+    return !fate.causes.empty() || fate.is_in_doubt || (fate.life != Life::kAbsent && !fate.IsLive());
+  };
+  const Entries copies = world.Where([&](const Entry& copy) {
+    return std::ranges::any_of(world.entries, [&](const Entry& other) {
+      return std::set{copy.site, other.site} == std::set<int>{world.main_state, kOutpost} &&
+             other.person == copy.person && other.Type() == "birth" && copy.Type() == "birth" &&
+             world.judge.Possibly(other, has_ended);
+    });
+  });
+  for (const Entry* const copy : copies) {
+    world.judge.Note(*copy, Effect::kMaybe, [](Fate& fate) {
+      if (fate.IsLive()) fate.causes.insert("duplicate");
+    });
+  }
+}
+
 void MergeOutpost(World& world) {
   Site& site = world.sites[world.main_state];
   if (world.database.empty()) return;
@@ -243,6 +262,7 @@ void MergeOutpost(World& world) {
     for (const app::RefusedInput& one : tasks.refused)
       Must(world.sites[kOutpost].Ask(app::ListTasks{{.dismiss = {one.item}}}));
     world.sites.pop_back();
+    NoteCopiesOfEnded(world);
     for (auto& publication : world.publications) {
       if (publication.site != kOutpost) continue;
       publication.site = world.main_state;
@@ -251,6 +271,7 @@ void MergeOutpost(World& world) {
     for (Entry* const entry : world.Where([](const Entry& one) { return one.site == kOutpost; })) {
       entry->site = world.main_state;
       entry->office = code;
+      entry->is_merged = true;
     }
     world.backups.erase(world.main_state);
   }
