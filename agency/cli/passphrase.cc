@@ -15,7 +15,6 @@ namespace symbolon::cli {
 namespace {
 
 constexpr int kMaxPassphrase = 1024;
-constexpr size_t kMinPassphrase = 12;
 
 absl::StatusOr<std::string> Read(const Console& console, const std::string& of, const std::string& file,
                                  const std::string& option, bool is_new) {
@@ -44,9 +43,8 @@ absl::StatusOr<std::string> AskPassphrase(const Console& console, const std::str
 absl::StatusOr<std::string> NewPassphrase(const Console& console, const std::string& of,
                                           const std::string& file, const std::string& option) {
   ASSIGN_OR_RETURN(std::string passphrase, Read(console, of, file, option, true));
-  if (passphrase.size() >= kMinPassphrase) return passphrase;
-  return absl::InvalidArgumentError(fmt::format(
-      "the passphrase needs at least {} characters: a shorter one can be guessed", kMinPassphrase));
+  RETURN_IF_ERROR(app::CheckNewPassphrase(passphrase));
+  return passphrase;
 }
 
 }  // namespace symbolon::cli

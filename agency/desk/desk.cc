@@ -23,6 +23,7 @@
 #include "files/atomic_file.h"
 #include "http/server.h"
 #include "identity/canonical/iso3166.h"
+#include "identity/catalogue/catalogue.h"
 #include "office/certificate/in_words.h"
 #include "office/certificate/provinces.h"
 #include "office/certificate/subdivision.h"
@@ -113,15 +114,30 @@ Json LinkJson(const offline::LinkState& link, uint64_t max_age_seconds) {
           {"problem_reason", ReasonOf(link.problem)}};
 }
 
-// Their names by their ids, from the newest of the profile's files. No node is asked.
-absl::StatusOr<Json> Agencies(const ClientProfile& profile, const std::string& trust_file) {
+// From the newest of the profile's files. No node is asked.
+absl::StatusOr<ledger::Trust> NewestKnownTrust(const ClientProfile& profile, const std::string& trust_file) {
   absl::StatusOr<ledger::Trust> trust = LoadTrust(profile);
   absl::StatusOr<ledger::Trust> synced = ReadTrustFile(trust_file);
-  if (synced.ok() && (!trust.ok() || synced->followed().size() > trust->followed().size()))
-    trust = std::move(synced);
-  RETURN_IF_ERROR(trust.status());
+  if (synced.ok() && (!trust.ok() || synced->followed().size() > trust->followed().size())) return synced;
+  return trust;
+}
+
+// Their names by their ids.
+absl::StatusOr<Json> Agencies(const ClientProfile& profile, const std::string& trust_file) {
+  ASSIGN_OR_RETURN(const ledger::Trust trust, NewestKnownTrust(profile, trust_file));
   Json names = Json::object();
-  for (const ledger::Agency& agency : trust->registry().agencies) names[agency.id] = agency.display_name;
+  for (const ledger::Agency& agency : trust.registry().agencies) names[agency.id] = agency.display_name;
+  return names;
+}
+
+// This asks no node, so a form opens during an outage.
+absl::StatusOr<Json> IssuedTypes(const ClientProfile& profile, const std::string& trust_file) {
+  ASSIGN_OR_RETURN(const ledger::Trust trust, NewestKnownTrust(profile, trust_file));
+  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
+  Json names = Json::array();
+  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    if (agency != nullptr && agency->MayIssue(type->type)) names.push_back(type->name);
+  }
   return names;
 }
 
@@ -314,6 +330,7 @@ class LocalDesk final : public Desk {
   http::Response Answer(const http::Post& post) {
     if (post.path == "/api/about") return Say(About(TokenOf(post)));
     if (post.path == "/api/agencies") return Say(Agencies(profile_, trust_file_));
+    if (post.path == "/api/types") return Say(IssuedTypes(profile_, trust_file_));
     if (post.path == "/api/login") return Say(LogIn(post.body));
     if (post.path == "/api/language") return Remember(ParseJson(post.body).value("language", ""));
     if (post.path == "/api/logout") {
@@ -369,9 +386,8 @@ class LocalDesk final : public Desk {
                   {"login_needed", !user.ok()}};
     if (!user.ok() || user->actor().stamp.empty()) return about;
     about["user"] = {{"name", user->actor().name}, {"role", KindName(user->actor().kind)}};
-    if (!is_confirmed) return about;
-    ASSIGN_OR_RETURN(about["draft_key"], sessions_.DraftKeyOf(user->actor()));
-    if (user->actor().office == office::kWholeAgency) return about;
+    if (user->actor().is_supervisor) about["user"]["supervisor"] = true;
+    if (!is_confirmed || user->actor().office == office::kWholeAgency) return about;
     about["user"]["office"] = {{"code", own.code}, {"name", own.name}};
     return about;
   }

@@ -168,7 +168,7 @@ WALK(WithdrawNotice, kDecideDeaths, Reach::kOwner, kUsesUp) {
     step.Expect({{"id", step.record().id}, {"withdrawal", "not_needed"}});
 }
 
-WALK(ResumeNotices, kAdminister, Reach::kWholeVault) {
+WALK(ResumeNotices, kSupervise, Reach::kWholeVault) {
   if (step.Call({step.yes()})) step.Expect({{"was_stopped", false}});
 }
 

@@ -136,7 +136,7 @@ class SharedVault : public Scratch {
     Do(SetOffices{Write("offices.csv", "code,name,parent\nN,North,\nS,South,\n")});
     Do(ImportClerks{Write("clerks.csv",
                           "name,office,role\nclerk-N,N,clerk\nasker,N,clerk\nclerk-S,S,clerk\nchief,*,"
-                          "clerk\nauditor,,auditor\n"),
+                          "clerk\nauditor,,auditor\nhead-N,N,supervisor\nhead-S,S,supervisor\n"),
                     PathOf("passphrases.csv")});
     for (const std::string code : {kNorth, kSouth}) Do(AddToken{"token-" + code, TokenRightNames()}, code);
   }

@@ -23,7 +23,7 @@ namespace symbolon::app::walk {
 
 // Says who may call an operation. At a terminal, everybody but an auditor may call all.
 struct Holders {
-  enum Desk : uint8_t { kStaff, kLoggedIn, kWholeState, kAuditor, kNobody };
+  enum Desk : uint8_t { kStaff, kLoggedIn, kWholeState, kSupervisor, kAuditor, kPerson, kNobody };
   Right of_connector;
   Desk desk;
   std::string_view of_token{};  // empty: no token can have it; "*": every token has it
@@ -53,6 +53,8 @@ inline constexpr Holders kManageOffice{Right::kManageOffice, Holders::kStaff};
 inline constexpr Holders kManageLookUps{Right::kManageLookUps, Holders::kWholeState};
 inline constexpr Holders kFollowRegister{Right::kFollowRegister, Holders::kNobody};
 inline constexpr Holders kReadLog{Right::kReadLog, Holders::kAuditor};
+inline constexpr Holders kOwnLogIn{Right::kOwnLogIn, Holders::kPerson};
+inline constexpr Holders kSupervise{Right::kSupervise, Holders::kSupervisor};
 inline constexpr Holders kAdminister{Right::kAdminister, Holders::kNobody};
 
 // Says for which of those callers the request succeeds (docs/operating/national.md).

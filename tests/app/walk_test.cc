@@ -40,8 +40,10 @@ void AddSoftware(SharedVault& vault, const Holders& holders, const std::string& 
 // Those who are mostly refused come first, so that a later success shows that they have left the record as it was.
 std::vector<Caller> CallersFor(SharedVault& vault, const Rule& rule) {
   const Holders::Desk desk = rule.holders.desk;
-  const std::string to_auditor = Unless(desk == Holders::kAuditor, "auditor_only_reads");
-  const std::string to_clerk = Unless(desk != Holders::kAuditor && desk != Holders::kNobody);
+  const std::string to_auditor =
+      Unless(desk == Holders::kAuditor || desk == Holders::kPerson, "auditor_only_reads");
+  const std::string to_clerk =
+      Unless(desk != Holders::kSupervisor && desk != Holders::kAuditor && desk != Holders::kNobody);
   const std::string to_stranger = desk == Holders::kStaff || desk == Holders::kWholeState
                                       ? Unless(rule.reach == Reach::kNoVault, "login_needed")
                                       : "no_right";
@@ -57,6 +59,8 @@ std::vector<Caller> CallersFor(SharedVault& vault, const Rule& rule) {
     all.push_back({"clerk at a terminal", code, Principal::Person(clerk, Channel::kTerminal)});
     all.push_back({"system user", code, Principal::SystemUser(Channel::kTerminal).ForOffice(code)});
     AddSoftware(vault, rule.holders, code, all);
+    if (desk == Holders::kSupervisor)
+      all.push_back({"supervisor", code, Principal::Person(vault.Member("head-" + code), Channel::kDesk)});
   }
   all.push_back({"clerk at a desk", "", Principal::Person(vault.Member("chief"), Channel::kDesk), to_clerk});
   all.push_back({"system user", "", Principal::SystemUser(Channel::kTerminal)});

@@ -43,19 +43,22 @@ function killIn(folder, signal = 'SIGKILL') {
 }
 
 /** Writes the training network's plan with only these agencies, and returns its file. */
-function planOf(agencies, folder) {
+function planOf(agencies, folder, edit) {
   symbolon('network', 'init', '--out', folder);
   const plan = join(folder, 'network.toml');
   const [head, ...members] = readFileSync(plan, 'utf8').split(/^(?=\[\[agency]])/m);
-  writeFileSync(plan, head + members.filter((text) => agencies.some((id) => text.includes(`"${id}"`))).join(''));
+  writeFileSync(plan, edit(head + members.filter((text) => agencies.some((id) => text.includes(`"${id}"`))).join('')));
   return plan;
 }
 
 /** These agencies of the training network, or all five. Runs until the tests of the file are over. */
-export function startNetwork(...agencies) {
+export const startNetwork = (...agencies) => startEditedNetwork(agencies, (plan) => plan);
+
+/** The same, after `edit` has changed the text of the plan. */
+export function startEditedNetwork(agencies, edit) {
   const folder = mkdtempSync(join(tmpdir(), 'symbolon-desk-'));
   const net = join(folder, 'net');
-  symbolon('network', 'init', '--out', net, ...(agencies.length > 0 ? ['--config', planOf(agencies, join(folder, 'plan'))] : []));
+  symbolon('network', 'init', '--out', net, ...(agencies.length > 0 ? ['--config', planOf(agencies, join(folder, 'plan'), edit)] : []));
   after(() => killIn(net));
   // Desks write into the folder until later hooks have ended them.
   process.once('exit', () => rmSync(folder, { recursive: true, maxRetries: 10 }));

@@ -169,6 +169,18 @@ test('the pages of an auditor', async () => {
   await save('journal', 'main table');
 });
 
+test('the page of a supervisor', async () => {
+  office(THA, 'clerk', 'offices', join(samples, 'national/offices.csv'));
+  office(THA, 'clerk', 'import', join(samples, 'national/clerks.csv'), '--out', file('passphrases.csv'));
+  office(THA, 'clerk', 'add', 'sam', '--role', 'supervisor', '--new-passphrase-file', written('passphrase', 'only for training'));
+  const { page, go, press, save } = await visit(THA, 'registrar');
+  await page.getByLabel('Your name').fill('sam');
+  await page.getByLabel('Your passphrase').fill('only for training');
+  await press('login.title');
+  await go('supervision');
+  await save('supervision', '.task');
+});
+
 test('the page of an operator, after a node has failed', async () => {
   network.kill(PHL);
   const { go, save } = await visit(THA, 'operator');

@@ -356,7 +356,7 @@ class ClerksTest : public OfficeLogTest {
  protected:
   ClerksTest() {
     for (const char* name : {"ana", "ben"})
-      EXPECT_TRUE(Staff(*vault_).Add(name, Actor::Kind::kClerk, name).ok());
+      EXPECT_TRUE(Staff(*vault_).Add({Actor::Kind::kClerk, name}, name).ok());
     Publish(Birth(11), Birth(12), Birth(13), Birth(14));
     EXPECT_TRUE(Now().SetRule(Act::kRevoke, 1).ok());
   }
@@ -425,9 +425,9 @@ TEST_F(ClerksTest, ARequestEndsWithItsApproverItsRecordOrItsTime) {
 }
 
 TEST_F(ClerksTest, AnAuditorChangesNothing) {
-  EXPECT_TRUE(absl::IsAlreadyExists(Staff(*vault_).Add("ANA", Actor::Kind::kAuditor, "x")));
-  EXPECT_TRUE(absl::IsInvalidArgument(Staff(*vault_).Add("eva\n", Actor::Kind::kAuditor, "x")));
-  ASSERT_TRUE(Staff(*vault_).Add("eva", Actor::Kind::kAuditor, "x").ok());
+  EXPECT_TRUE(absl::IsAlreadyExists(Staff(*vault_).Add({Actor::Kind::kAuditor, "ANA"}, "x")));
+  EXPECT_TRUE(absl::IsInvalidArgument(Staff(*vault_).Add({Actor::Kind::kAuditor, "eva\n"}, "x")));
+  ASSERT_TRUE(Staff(*vault_).Add({Actor::Kind::kAuditor, "eva"}, "x").ok());
   As("eva");
   for (const absl::Status& refused :
        {vault_->writer(TestPermit::Make()).SetStanding({RecordId(1)}, Standing::kToRevoke),

@@ -6,8 +6,8 @@
 #include <filesystem>
 
 #include "base/error_reason.h"
-#include "office/national/sessions.h"
 #include "office/registry/event_queue.h"
+#include "office/vault/drafts.h"
 #include "office/vault/filings.h"
 #include "office/vault/notice_keys.h"
 #include "office/vault/notice_store.h"
@@ -121,11 +121,10 @@ TEST_F(RekeyingTest, AConnectionWritesAgainOnlyWithTheNewKey) {
 }
 
 TEST_F(RekeyingTest, AClerksDraftsStillOpen) {
-  Sessions sessions(File(), nullptr, [&] { return std::make_shared<VaultKey>(vault_->key().Clone()); });
-  const Actor clerk{Actor::Kind::kClerk, "ilse"};
-  const std::string before = *sessions.DraftKeyOf(clerk);
+  const Actor clerk{Actor::Kind::kClerk, "ilse", "stamp"};
+  ASSERT_TRUE(Drafts(*vault_, clerk).Put({"new", "typed", 1}).ok());
   RekeyWithInterruptions();
-  EXPECT_EQ(*sessions.DraftKeyOf(clerk), before);
+  EXPECT_EQ(Drafts(*vault_, clerk).List(1)->at(0).text, "typed");
 }
 
 TEST_F(RekeyingTest, RefusesAColumnThatIsNotClassified) {

@@ -559,6 +559,17 @@ class BulkLoad(State):
         self.net.publish(AGENCY, *write_births(self.net.folder, 60_000))
         self.assertEqual(self.must('records', 'find', 'Family')['records'][0]['id'], 60_000)
 
+    @long_test
+    def test_each_of_25000_namesakes_can_be_reached(self):
+        self.migrate()
+        self.net.publish(AGENCY, *write_births(self.net.folder, 25_000))
+        reached, after = [], []
+        while after is not None:
+            page = self.must('records', 'find', 'Family', *after)
+            reached += [one['id'] for one in page['records']]
+            after = ['--after', page['next']] if page['more'] else None
+        self.assertEqual(reached, list(range(25_000, 0, -1)))
+
     def test_a_revocation_does_not_wait_for_its_end_on_sqlite(self):
         def count_rows():
             file, = self.profile.parent.glob('*.vault')

@@ -95,6 +95,18 @@ class Recovery(unittest.TestCase):
         self.assertEqual(self.records('revived')['records'], [])
         self.assertEqual({one['change'] for one in self.restore(backup)['undecided']}, {'replaced, then revoked'})
 
+    def test_a_table_suspends_a_record_that_waits_for_a_decision(self):
+        self.records('backup', '--out', self.net.folder / 'backup', *self.passphrase)
+        self.change('revoke 1')
+        self.restore(self.net.folder / 'backup')
+        table, mapping = write_births(self.net.folder, 1)
+        header, row = table.read_text().splitlines()
+        table.write_text(f'{header},state\n{row},held\n')
+        mapping.write_text(mapping.read_text() + '\n[status.state]\nheld = "suspended"\n')
+        self.net.must('publish', table, '--mapping', mapping, '--correct', '--yes', '--profile', self.profile)
+        self.change('reissue 1')
+        self.assertEqual(self.statuses(1), ['suspended'])
+
     def test_an_ended_duplicate_is_not_called_lost(self):
         self.change('correct 2 --set family_name=Banda --set given_name=Joy')
         entered = self.net.folder / 'entered.json'

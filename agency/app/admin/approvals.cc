@@ -3,10 +3,17 @@
 #include <algorithm>
 
 #include "app/core/context.h"
+#include "app/core/kept_call.h"
+#include "app/table.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/national/supervision.h"
 #include "office/publish/publisher.h"
+#include "office/publish/table_intent.h"
 #include "office/vault/approvals.h"
+#include "office/vault/offices.h"
+#include "office/vault/staff.h"
 
 namespace symbolon::app {
 namespace {
@@ -27,6 +34,15 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
       request.number,     TimeText(request.time_ms), request.asker.name,    std::string(ActName(intent.act)),
       request.why.ground, request.why.reason,        intent.records.Text(), intent.shown,
       intent.is_whole,    request.approver.name,     intent.CountsText()};
+  view.carries_out |= office::IsStaffChange(intent.act);
+  for (office::GivenRecord& one : office::NewRecordsIn(intent))
+    view.new_records.push_back({std::move(one.type), std::move(one.attributes)});
+  if (!view.new_records.empty())
+    std::erase_if(view.shown, [](const std::string& line) { return line.starts_with(office::kValuesLine); });
+  if (!view.carries_out && request.asker.stamp == context.caller().actor().stamp) {
+    ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(context.vault(), request.asker, request.number));
+    view.may_finish = !call.operation.empty();
+  }
   ASSIGN_OR_RETURN(const auto records, context.View(ListedRecords(intent), IfWithheld::kNumberOnly));
   for (const RecordView& one : records)
     view.records.push_back({one.id, one.record_type, one.number, one.attributes, one.Title()});
@@ -66,6 +82,15 @@ absl::StatusOr<ApproveRequest::Reply> ApproveRequest::Run(Context& context) cons
     ASSIGN_OR_RETURN(const RequestView view, ViewRequest(context, asked));
     show(view);
   }
+  if (office::IsStaffChange(asked.intent.act)) {
+    RETURN_IF_ERROR(context.Confirm(yes, "This log-in will be changed. Has that person asked for it?"));
+    ASSIGN_OR_RETURN(const std::string part, office::ApproveStaffChange(context.vault(), number));
+    return Reply{{asked.intent.act},
+                 number,
+                 true,
+                 asked.asker.name,
+                 part.empty() ? std::nullopt : std::optional(part)};
+  }
   ChangeReply change;
   if (asked.intent.is_whole) {
     ASSIGN_OR_RETURN(change, ApproveAndChange(context, number, asked.intent.act, ListedRecords(asked.intent),
@@ -77,10 +102,59 @@ absl::StatusOr<ApproveRequest::Reply> ApproveRequest::Run(Context& context) cons
   return Reply{change, number, asked.intent.is_whole, asked.asker.name};
 }
 
+absl::StatusOr<FinishRequest::Reply> FinishRequest::Run(Context& context) const {
+  ASSIGN_OR_RETURN(const uint64_t number, RequiredRequest(request));
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const auto asked, office::Approvals(context.vault(), NowMs()).Find(number));
+  const auto refuse = [](const char* reason, const std::string& text) {
+    return WithReason(absl::FailedPreconditionError(text), reason);
+  };
+  if (asked.asker.stamp != context.caller().actor().stamp)
+    return refuse("not_own_request",
+                  "only the clerk who has asked finishes a request: log in with --clerk NAME");
+  if (asked.approver.name.empty()) return refuse("not_approved", "nobody has approved this request yet");
+  ASSIGN_OR_RETURN(KeptCall call, KeptCall::Load(context.vault(), asked.asker, number));
+  const JsonOperation* const operation = FindJsonOperation(call.operation);
+  if (operation == nullptr)
+    return refuse("must_repeat", "this request is not about one record: run its command again");
+  if (call.request.contains("yes")) call.request["yes"] = true;
+  ASSIGN_OR_RETURN(
+      const DecodedCall repeat,
+      operation->decode(call.request, [&](const Json&) -> absl::StatusOr<std::string> { return out; }));
+  ASSIGN_OR_RETURN(const office::OfficeEntry asked_for,
+                   office::Offices(context.vault()).Get(asked.asker.office));
+  context.CloseVault();
+  Reply reply{.operation = call.operation, .result = {}};
+  CallOptions options = context.options();
+  options.why = {call.ground, call.reason};
+  options.confirm = nullptr;  // The author has confirmed it when asking.
+  options.emit = [&](const Json& result) { reply.result = result; };
+  ASSIGN_OR_RETURN(reply.code,
+                   repeat(context.application(), context.caller().ForOffice(asked_for.code), options));
+  reply.ok = reply.code == kOk;
+  return reply;
+}
+
 absl::StatusOr<RejectRequest::Reply> RejectRequest::Run(Context& context) const {
   ASSIGN_OR_RETURN(const uint64_t number, RequiredRequest(request));
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
-  RETURN_IF_ERROR(office::Approvals(context.vault(), NowMs()).Reject(number));
+  office::Vault& vault = context.vault();
+  office::Approvals approvals(vault, NowMs());
+  ASSIGN_OR_RETURN(office::Transaction transaction, vault.Begin());
+  const absl::StatusOr<office::ApprovalRequest> asked = approvals.Find(number);
+  RETURN_IF_ERROR(approvals.Reject(number));
+  RETURN_IF_ERROR(asked.status());
+  // A request to change the staff is filed in the office concerned, and not in its author's own.
+  ASSIGN_OR_RETURN(const office::StaffMember author, office::Staff(vault).Get(asked->asker.name));
+  if (author.actor.stamp != vault.log().actor().stamp) {
+    office::ApprovalRequest returned = *asked;
+    if (office::IsStaffChange(asked->intent.act)) returned.asker = author.actor;
+    ASSIGN_OR_RETURN(KeptCall call, KeptCall::Load(vault, returned.asker, number));
+    call.returned_by = vault.log().actor().name;
+    call.returned_because = context.options().why.reason;
+    RETURN_IF_ERROR(call.Store(vault, returned));
+  }
+  RETURN_IF_ERROR(transaction.Commit());
   return Reply{number};
 }
 

@@ -23,14 +23,21 @@ struct RequestView {
   std::string time, clerk, act, ground, reason;
   std::string ids;                 // of all its records, as ranges
   std::vector<std::string> shown;  // new values and new rows
-  bool carries_out = false;        // false: after the approval, the clerk repeats the command
+  bool carries_out = false;        // false: after the approval, the clerk finishes or repeats the command
   std::string approver;            // empty while it waits
   std::string counts_text;
   nlohmann::ordered_map<std::string, uint64_t> counts{};  // of records, by act
   std::vector<Record> records{};
   uint64_t more_records = 0;  // that it covers, but does not show
+  struct NewRecord {
+    std::string record_type;
+    office::GivenAttributes attributes;  // all that will be stored, except what follows from these
+    SYMBOLON_FIELDS(record_type, attributes);
+  };
+  std::vector<NewRecord> new_records{};  // in the order of the lines of `shown` that begin with "+"
+  bool may_finish = false;  // It is the caller's own, and FinishRequest can carry it out once it is approved.
   SYMBOLON_FIELDS(request, time, clerk, act, counts, ground, reason, ids, more_records, records, shown,
-                  carries_out, approver);
+                  carries_out, approver, new_records, may_finish);
 };
 
 // Gives the requests, the oldest first.
@@ -56,12 +63,31 @@ struct ApproveRequest {
     uint64_t request = 0;
     bool carried_out = false;
     std::string clerk{};
-    SYMBOLON_MORE_FIELDS(ChangeReply, request, carried_out);
+    Omittable<std::string> second_part{};  // of a clerk's new passphrase; it is not shown again
+    SYMBOLON_MORE_FIELDS(ChangeReply, request, carried_out, second_part);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Rejects a request, or takes the caller's own back.
+// Carries out the caller's own approved request about one record, exactly as it was asked. Fails with `not_approved`, or with
+// `must_repeat` for a request such as that of a table.
+struct FinishRequest {
+  static constexpr Policy kPolicy{"clerk finish", Right::kManageOffice, Audit::kNone};
+  std::optional<uint64_t> request{};
+  File out{};  // for a certificate or an export
+  SYMBOLON_FIELDS(request, out);
+  struct Reply {
+    bool ok = false;
+    std::string operation;
+    Json result;  // the reply of that operation, whose rights and audit rule apply
+    ExitCode code = kOk;
+    SYMBOLON_FIELDS(ok, operation, result);
+    ExitCode exit_code() const { return code; }
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+// Returns a request to its author, with the caller's reason, or takes the caller's own back.
 struct RejectRequest {
   static constexpr Policy kPolicy{"clerk reject", Right::kApprove, Audit::kChange};
   std::optional<uint64_t> request{};

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "app/core/context.h"
+#include "app/tasks/tasks.h"
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
@@ -113,14 +114,6 @@ absl::StatusOr<bool> BeginDatabaseRecovery(Context& context, const FinishRestore
   }
   RETURN_IF_ERROR(office::Fallback(vault).BeginRecovery());
   return true;
-}
-
-absl::Status RevokeWhatIsLost(Context& context, bool yes) {
-  const auto ask = [&](const office::Lost&, const std::string& question) {
-    if (yes) context.options().warn(question);
-    return context.Confirm(yes, question);
-  };
-  return office::BeginPublishing(context.registrar(), context.vault(), ask).status();
 }
 
 }  // namespace

@@ -26,23 +26,22 @@ OfficeSettings SettingsOfOffices(const office::OfficePolicy& policy) {
 }  // namespace
 
 absl::StatusOr<AddClerk::Reply> AddClerk::Run(Context& context) const {
-  if (role != "clerk" && role != "auditor") return absl::InvalidArgumentError("a role is clerk or auditor");
+  std::optional<office::Actor> person = office::PersonWithRole(role, name, office::kWholeAgency);
+  if (!person) return absl::InvalidArgumentError("a role is clerk, supervisor or auditor");
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
   ASSIGN_OR_RETURN(std::string passphrase, new_passphrase());
   const WipeOnExit wipe(passphrase);
-  const auto kind = role == "auditor" ? office::Actor::Kind::kAuditor : office::Actor::Kind::kClerk;
-  RETURN_IF_ERROR(office::Staff(context.vault()).Add(name, kind, passphrase, context.vault().log().office()));
+  person->office = context.vault().log().office();
+  RETURN_IF_ERROR(office::Staff(context.vault()).Add(*person, passphrase));
   return Reply{name, role};
 }
 
 absl::StatusOr<ImportClerks::Reply> ImportClerks::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
   ASSIGN_OR_RETURN(const auto done, office::ImportStaff(context.vault(), file, said, out));
-  return Reply{done.added,
-               done.added == 0 ? std::nullopt : std::optional(out),
-               done.left_out,
-               done.leavers,
-               {done.account}};
+  return Reply{done.added,     done.added == 0 ? std::nullopt : std::optional(out),
+               done.left_out,  done.leavers,
+               {done.account}, done.moved};
 }
 
 absl::StatusOr<AddToken::Reply> AddToken::Run(Context& context) const {
@@ -68,6 +67,14 @@ absl::StatusOr<RemoveClerk::Reply> RemoveClerk::Run(Context& context) const {
   return Reply{{name}, !rules.empty() && clerks < 2, left.empty() && !needs_login};
 }
 
+absl::StatusOr<StaffName> MoveClerk::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
+  ASSIGN_OR_RETURN(const auto target,
+                   to == "*" ? office::OfficeEntry() : office::Offices(context.vault()).Find(to));
+  RETURN_IF_ERROR(office::Staff(context.vault()).Move(name, target.id));
+  return Reply{name};
+}
+
 absl::StatusOr<StaffName> ReadmitClerk::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
   RETURN_IF_ERROR(office::Staff(context.vault()).Readmit(name));
@@ -80,6 +87,22 @@ absl::StatusOr<StaffName> SetClerkPassphrase::Run(Context& context) const {
   const WipeOnExit wipe(passphrase);
   RETURN_IF_ERROR(office::Staff(context.vault()).SetPassphrase(name, passphrase));
   return Reply{name};
+}
+
+absl::StatusOr<StaffName> ChangeOwnPassphrase::Run(Context& context) const {
+  const office::Actor& caller = context.caller().actor();
+  if (caller.stamp.empty())
+    return office::LogInNeeded("say whose passphrase it is: log in with --clerk NAME");
+  RETURN_IF_ERROR(CheckNewPassphrase(next));
+  RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
+  office::Staff staff(context.vault());
+  ASSIGN_OR_RETURN(const office::StaffMember own, staff.Get(caller.name));
+  RETURN_IF_ERROR(office::CheckHasPassphrase(own));
+  // A command has just logged in. At a desk, somebody else may have found the session open.
+  if (context.caller().channel() != Channel::kTerminal)
+    RETURN_IF_ERROR(staff.LogIn(caller.name, present, NowMs()).status());
+  RETURN_IF_ERROR(staff.SetPassphrase(caller.name, next));
+  return Reply{caller.name};
 }
 
 absl::StatusOr<ListStaff::Reply> ListStaff::Run(Context& context) const {
@@ -98,6 +121,7 @@ absl::StatusOr<ListStaff::Reply> ListStaff::Run(Context& context) const {
     if (!member.rights.empty()) listed.may.emplace(member.rights.begin(), member.rights.end());
     if (actor.is_exempt) listed.exempt = true;
     if (!member.subject.empty()) listed.by_provider = true;
+    if (actor.is_supervisor) listed.supervisor = true;
     if (member.is_removed) listed.removed = true;
     reply.clerks.push_back(std::move(listed));
   }

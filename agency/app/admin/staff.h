@@ -23,7 +23,7 @@ struct ApprovalRule {
 struct AddClerk {
   static constexpr Policy kPolicy{"clerk add", Right::kAdminister, Audit::kChange};
   std::string name{};
-  std::string role = "clerk";  // or "auditor"
+  std::string role = "clerk";  // or "supervisor" or "auditor"
   AskPassphrase new_passphrase{};
   struct Reply {
     std::string name, role;
@@ -32,7 +32,7 @@ struct AddClerk {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Adds the new people of a table, and writes their random passphrases to `out`.
+// Adds the new people of a table, and writes their random passphrases to `out`. It moves those with another office.
 struct ImportClerks {
   static constexpr Policy kPolicy{"clerk import", Right::kAdminister, Audit::kChange};
   std::string file{}, out{};
@@ -43,7 +43,8 @@ struct ImportClerks {
     uint64_t left_out = 0;
     std::vector<std::string> leavers{};  // as in office::ImportedStaff
     TableAccountView table{};
-    SYMBOLON_FIELDS(added, file, left_out, leavers, table);
+    std::vector<std::string> moved{};
+    SYMBOLON_FIELDS(added, file, left_out, leavers, table, moved);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -71,6 +72,15 @@ struct RemoveClerk {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// Gives a clerk another office, which ends their sessions, requests, approvals and drafts.
+struct MoveClerk {
+  static constexpr Policy kPolicy{"clerk move", Right::kAdminister, Audit::kChange};
+  std::string name{};
+  std::string to{};  // the code of an office, or "*" for all
+  using Reply = StaffName;
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
 // Lets a removed person log in by the OpenID provider again.
 struct ReadmitClerk {
   static constexpr Policy kPolicy{"clerk readmit", Right::kAdminister, Audit::kChange};
@@ -88,6 +98,15 @@ struct SetClerkPassphrase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// Does the same for the caller, who must give the present passphrase at a desk. A wrong one counts as a failed log-in.
+struct ChangeOwnPassphrase {
+  static constexpr Policy kPolicy{"clerk own-passphrase", Right::kOwnLogIn, Audit::kChange};
+  std::string present{}, next{};
+  SYMBOLON_FIELDS(present, next);
+  using Reply = StaffName;
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
 // Gives the people, tokens and rules. A caller who has named an office gets only that office's people and tokens.
 struct ListStaff {
   static constexpr Policy kPolicy{"clerk list", Right::kReadLog, Audit::kNone};
@@ -95,8 +114,8 @@ struct ListStaff {
     std::string name, role;
     Omittable<std::string> office{};
     Omittable<std::vector<std::string>> may{};
-    Omittable<bool> exempt{}, by_provider{}, removed{};  // true, or left out
-    SYMBOLON_FIELDS(name, role, office, may, exempt, by_provider, removed);
+    Omittable<bool> exempt{}, by_provider{}, removed{}, supervisor{};  // true, or left out
+    SYMBOLON_FIELDS(name, role, office, may, exempt, by_provider, removed, supervisor);
   };
   struct Reply {
     std::vector<Member> clerks;
@@ -125,6 +144,7 @@ struct OfficeSettings {
 
 struct ListOffices {
   static constexpr Policy kPolicy{"clerk offices", Right::kReadLog, Audit::kNone};
+  SYMBOLON_FIELDS();
   struct Entry : OfficeName {
     std::optional<std::string> parent;
     SYMBOLON_MORE_FIELDS(OfficeName, parent);

@@ -30,6 +30,15 @@ AskPassphrase PassphraseInFile(const std::string& file) {
   };
 }
 
+absl::Status CheckNewPassphrase(std::string_view passphrase) {
+  constexpr size_t kMinPassphrase = 12;
+  if (passphrase.size() >= kMinPassphrase) return absl::OkStatus();
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format(
+          "the passphrase needs at least {} characters: a shorter one can be guessed", kMinPassphrase)),
+      "short_passphrase");
+}
+
 Application::Application(ApplicationOptions options) {
   if (options.post.trust_file.empty()) options.post.trust_file = offline::PostOf(options.profile_file).bundle;
   connections_ = std::make_unique<Connections>(std::move(options));
@@ -99,7 +108,7 @@ absl::Status Application::Dispatch(const Principal& caller, const Policy& policy
   RETURN_IF_ERROR(Authorize(caller, policy.right));
   RETURN_IF_ERROR(options.why.Check());
   try {
-    Context context(*connections_, caller, policy, options);
+    Context context(*this, caller, policy, options);
     return context.Finish(run(context));
   } catch (...) {
     // The exception's text may quote a record, and errors reach logs.

@@ -45,6 +45,9 @@ using AskPassphrase = std::function<absl::StatusOr<std::string>()>;
 // Reads the first line of a file. An error has the reason `passphrase_needed`.
 AskPassphrase PassphraseInFile(const std::string& file);
 
+// Refuses a passphrase that is too short, with the reason `short_passphrase`.
+absl::Status CheckNewPassphrase(std::string_view passphrase);
+
 // What a front adds to any request: the caller's reason, and the ways to reach the caller while the operation runs.
 struct CallOptions {
   office::Why why{};

@@ -1,11 +1,13 @@
 #include "app/core/context.h"
 
+#include "app/core/kept_call.h"
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "office/notices/courier.h"
+#include "office/vault/approvals.h"
 #include "office/vault/offices.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/staff.h"
@@ -157,7 +159,25 @@ absl::Status Context::RememberChange() {
   return office::Fallback(vault()).Remember();
 }
 
+absl::Status Context::KeepCall(uint64_t request) {
+  RETURN_IF_ERROR(OpenVault());
+  ASSIGN_OR_RETURN(const office::ApprovalRequest asked, office::Approvals(vault(), NowMs()).Find(request));
+  // Words may find another record tomorrow.
+  if (kept_request_.contains("words") && asked.intent.records.count() == 1) {
+    ASSIGN_OR_RETURN(const office::Version version, vault().records().Get(asked.intent.records.First(1)[0]));
+    kept_request_.update({{"words", ""}, {"published", ""}, {"attestation", AttestationText(version)}});
+  }
+  KeptCall call{std::string(policy_.name), Json::object(), options_.why.ground, options_.why.reason};
+  for (const auto& [name, value] : kept_request_.items()) {
+    if (value != "") call.request[name] = value;
+  }
+  return call.Store(vault(), asked);
+}
+
 absl::Status Context::Finish(absl::Status result) {
+  // If this fails, the author can still repeat the call.
+  if (const auto request = office::RequestAwaitedBy(result); request && !kept_request_.is_null())
+    KeepCall(*request).IgnoreError();
   if (policy_.audit == Audit::kSearch && vault_ && logged_.empty())
     RETURN_IF_ERROR(vault().log().NoteReading(office::Act::kSearch, {}));
   // A new record may show that somebody has fled whose notice lies in an outbox. A server leaves that to its periodic exchange.

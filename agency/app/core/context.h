@@ -78,6 +78,14 @@ class Context {
   // The caller and its reason, for the write queue and the reporter. These check a token themselves, so this opens no vault for one.
   absl::StatusOr<office::Author> Author();
 
+  // An act on one record calls this first. If the act then has to wait for an approval, `request` is kept (kept_call.h).
+  template <typename Operation>
+  void KeepIfAsked(const Operation& request) {
+    if (caller_.actor().kind == office::Actor::Kind::kClerk) kept_request_ = Encode(request);
+  }
+  // For an operation that calls another in the caller's name. Close the vault first.
+  Application& application() { return application_; }
+
   // OK if the request has said `yes`, or a person agrees now. Otherwise a FailedPrecondition that quotes the question.
   absl::Status Confirm(bool yes, const std::string& question) const;
 
@@ -90,12 +98,18 @@ class Context {
     office::OfficeLog::As acting;
   };
 
-  Context(Connections& connections, const Principal& caller, const Policy& policy, const CallOptions& options)
-      : connections_(connections), caller_(caller), policy_(policy), options_(options) {}
+  Context(Application& application, const Principal& caller, const Policy& policy, const CallOptions& options)
+      : application_(application),
+        connections_(application.connections()),
+        caller_(caller),
+        policy_(policy),
+        options_(options) {}
   // Completes the audit rule, and returns the status of the call.
   absl::Status Finish(absl::Status result);
   absl::Status RememberChange();
+  absl::Status KeepCall(uint64_t request);
 
+  Application& application_;
   Connections& connections_;
   const Principal& caller_;
   const Policy& policy_;
@@ -104,6 +118,7 @@ class Context {
   std::optional<BoundVault> vault_;
   std::optional<std::unique_ptr<office::Registrar>> registrar_;
   std::set<RecordId> logged_;
+  Json kept_request_;
   bool is_current_ = false;  // the vault was found current during this call
 };
 

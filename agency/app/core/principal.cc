@@ -14,7 +14,7 @@ namespace {
 
 struct RightRule {
   // kStaff is a clerk, or anybody at a desk without log-ins. kStateStaff is the same, without an office.
-  enum AtDesk : uint8_t { kStaff, kStateStaff, kClerk, kAuditor, kNobody };
+  enum AtDesk : uint8_t { kStaff, kStateStaff, kClerk, kSupervisor, kAuditor, kPerson, kNobody };
   // Tokens without a name hold the basic rights. That set must not grow, or an upgrade would give them more.
   enum ForToken : uint8_t { kAlways, kBasic, kIfGranted, kNever };
 
@@ -53,6 +53,8 @@ const std::vector<RightRule>& RightRules() {
       {Right::kManageLookUps, "manage_lookups", kNever, kStateStaff},
       {Right::kFollowRegister, "follow_register", kNever, kNobody},
       {Right::kReadLog, "read_log", kNever, kAuditor},
+      {Right::kOwnLogIn, "own_login", kNever, kPerson},
+      {Right::kSupervise, "supervise", kNever, kSupervisor},
       {Right::kAuditLedger, "audit_ledger", kNever, kStaff, {"auditor"}},
       {Right::kGovern, "govern", kNever, kStaff, {"operator"}},
       {Right::kAdminister, "administer", kNever, kNobody},
@@ -77,12 +79,16 @@ absl::Status CheckAtDesk(const office::Actor& actor, const RightRule& rule, std:
   if (!rule.profile_roles.empty() && std::ranges::count(rule.profile_roles, profile_role) == 0)
     return Denied(fmt::format("this needs the profile of a {}, and yours is that of a {}",
                               fmt::join(rule.profile_roles, " or "), profile_role));
+  if (rule.desk == RightRule::kPerson)
+    return actor.stamp.empty() ? Denied("this needs a log-in") : absl::OkStatus();
   if (actor.kind == Kind::kAuditor && rule.desk != RightRule::kAuditor)
     return Denied("an auditor reads and exports the log, and does nothing else", "auditor_only_reads");
   if (rule.desk == RightRule::kAuditor && actor.kind != Kind::kAuditor)
     return Denied("this needs the log-in of the office's auditor");
   if (rule.desk == RightRule::kClerk && actor.kind != Kind::kClerk)
     return Denied("this needs the log-in of the office's clerk");
+  if (rule.desk == RightRule::kSupervisor && !actor.is_supervisor)
+    return Denied("this needs the log-in of a supervisor");
   if (const absl::Status wide = office::CheckIsStateWide(actor);
       rule.desk == RightRule::kStateStaff && !wide.ok())
     return Denied(std::string(wide.message()), office::kReasonOtherOffice);
@@ -141,7 +147,8 @@ absl::Status Principal::CheckRight(Right right, std::string_view profile_role) c
   if (channel_ == Channel::kDesk) return CheckAtDesk(actor_, *rule, profile_role);
   // Whoever is at the terminal has the vault's key, so only an auditor's log-in narrows the rights.
   if (channel_ == Channel::kTerminal)
-    return right == Right::kReadLog ? absl::OkStatus() : office::CheckMayChange(actor_);
+    return right == Right::kReadLog || right == Right::kOwnLogIn ? absl::OkStatus()
+                                                                 : office::CheckMayChange(actor_);
   return granted_.contains(right) ? absl::OkStatus()
                                   : Denied(fmt::format("this token lacks the right `{}`", rule->name));
 }

@@ -40,6 +40,8 @@ enum class Right : uint8_t {
   kManageLookUps,   // tags and look-up keys, which concern all offices
   kFollowRegister,  // publish, correct and end records as OpenCRVS says
   kReadLog,
+  kOwnLogIn,   // change one's own passphrase
+  kSupervise,  // the clerks and backlogs of the jurisdiction, and the last steps of a recovery
   kAuditLedger,
   kGovern,      // sign and submit the stewards' proposals
   kAdminister,  // staff, offices, partners, backups and migrations

@@ -122,8 +122,9 @@ struct WithdrawNotice : DispatchRequest {
 
 // Lets notices leave again, on the caller's statement that the protection statuses which a restore had lost are back.
 struct ResumeNotices {
-  static constexpr Policy kPolicy{"notices resume", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"notices resume", Right::kSupervise, Audit::kChange};
   bool yes = false;
+  SYMBOLON_FIELDS(yes);
   struct Reply {
     bool was_stopped = false;
     SYMBOLON_FIELDS(was_stopped);

@@ -192,6 +192,7 @@ absl::StatusOr<RestrictRecord::Reply> RestrictSelected(Context& context, const R
 absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kCorrect, attributes);
   if (set.empty()) return absl::InvalidArgumentError("--set is required");
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this,
                         {.act = Act::kCorrect,
                          .settings = set,
@@ -225,6 +226,7 @@ absl::StatusOr<ChangeReply> EraseRecords::Run(Context& context) const {
 absl::StatusOr<ChangeReply> RevokeDuplicates::Run(Context& context) const {
   if (!survivor)
     return absl::InvalidArgumentError("survivor is missing: give the attestation that stays valid");
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this, {Act::kRevoke}, survivor);
 }
 
@@ -234,6 +236,7 @@ absl::StatusOr<RestrictRecord::Reply> RestrictRecord::Run(Context& context) cons
 
 absl::StatusOr<RestrictRecord::Reply> UnrestrictRecord::Run(Context& context) const {
   RETURN_IF_ERROR(context.Confirm(yes || !context.options().confirm, "All offices will see this record."));
+  context.KeepIfAsked(*this);
   return RestrictSelected(context, *this, false);
 }
 

@@ -61,18 +61,31 @@ absl::Status RenewStatusListOf(Context& context, RecordId id) {
   return office::Executor(context.registrar()).FinishPending().status();
 }
 
+// Thai offices count years from 543 BC. No year is valid in both calendars, so nothing is guessed.
+std::string InGregorianYears(const std::string& date) {
+  const auto buddhist = identity::CanonicalDate(date, {}, identity::Calendar::kBuddhist);
+  return buddhist.ok() && !identity::CanonicalDate(date).ok() ? *buddhist : date;
+}
+
 absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddRecord& request) {
   constexpr size_t kMaxGivenBytes = 1 << 20;
-  if (request.file.empty()) return absl::InvalidArgumentError("FILE is required");
+  if (request.file.empty() == request.attributes.empty())
+    return absl::InvalidArgumentError("FILE is required");
   if (request.type.empty()) return absl::InvalidArgumentError("--type is required");
-  ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(request.file, kMaxGivenBytes));
+  ASSIGN_OR_RETURN(const Bytes text, request.file.empty()
+                                         ? request.attributes
+                                         : files::ReadWholeFile(request.file, kMaxGivenBytes));
   const Json attributes = ParseJson(text);
   if (!attributes.is_object() ||
       !std::all_of(attributes.begin(), attributes.end(), [](const Json& one) { return one.is_string(); }))
     return absl::InvalidArgumentError(request.file +
                                       R"(: write a JSON object of texts, such as {"sex": "F"})");
-  return office::GivenRecord{request.type, attributes.get<office::GivenAttributes>(),
-                             request.decide == "valid", request.restricted};
+  office::GivenRecord given{request.type, attributes.get<office::GivenAttributes>(),
+                            request.decide == "valid", request.restricted};
+  for (auto& [name, value] : given.attributes) {
+    if (name.ends_with("_date")) value = InGregorianYears(value);
+  }
+  return given;
 }
 
 // A server leaves a long backlog to its periodic task, because waiting searches would take up all its jobs.
@@ -101,7 +114,7 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
                             request.similar,
                             request.after};
   if (!request.born.empty()) {
-    const auto date = identity::CanonicalDate(request.born);
+    const auto date = identity::CanonicalDate(InGregorianYears(request.born));
     if (!date.ok() || date->starts_with('X'))
       return WithReason(absl::InvalidArgumentError("write the date of birth as YYYY-MM-DD, YYYY-MM or YYYY"),
                         "bad_date");
@@ -120,12 +133,22 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
   return query;
 }
 
+absl::StatusOr<RecordId> SelectNewest(Context& context, AttestationNumber attestation) {
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const office::Version version, office::VersionOf(context.vault(), attestation));
+  ASSIGN_OR_RETURN(const RecordId newest, context.vault().records().NewestVersionOf(version.id));
+  return RecordSelector{.id = {newest}}.SelectOne(context);
+}
+
 AddRecord::Reply ReplyToAdd(const office::CheckedRecord& checked, uint64_t keep_years,
                             uint64_t agency_years) {
   office::RecordOutcome outcome = checked.outcome;
   if (keep_years < agency_years)
     outcome.warnings.push_back(
         {"", "short_retention", fmt::format("The agency keeps such records for {} years.", agency_years)});
+  if (checked.record && checked.record->type->name == "birth" && checked.record->Get("birth_date").empty())
+    outcome.warnings.push_back(
+        {"birth_date", "no_birth_date", "This birth has no date, so look-ups and deaths may not find it."});
   const auto attributes = checked.record ? std::optional(AttributesOf(*checked.record)) : std::nullopt;
   return {outcome.refusals.empty(),
           outcome.attestation,
@@ -164,9 +187,13 @@ absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
 }
 
 absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
-  ASSIGN_OR_RETURN(const RecordId selected, SelectOne(context));
+  ASSIGN_OR_RETURN(const RecordId selected, newest&& attestation.size() == 1
+                                                ? SelectNewest(context, attestation[0])
+                                                : SelectOne(context));
   ASSIGN_OR_RETURN(RecordView view, context.View(selected));
   Reply reply{std::move(view)};
+  ASSIGN_OR_RETURN(const office::OfficePolicy policy, office::Offices(context.vault()).Policy());
+  reply.may_print = reply.may_change || policy.prints_anywhere;
   ASSIGN_OR_RETURN(const office::Suspension suspension, office::SuspensionOf(context.vault(), selected));
   if (!suspension.causes.empty()) reply.causes = CauseNames(suspension.causes);
   reply.deceased = HasCause(suspension.causes, office::Cause::kDeath);
@@ -192,6 +219,7 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
 }
 
 absl::StatusOr<ExportRecord::Reply> ExportRecord::Run(Context& context) const {
+  if (!returns_text) context.KeepIfAsked(*this);
   const bool is_document = as == "sd-jwt" || as == "vds-nc";
   if (!is_document && as != "credential")
     return absl::InvalidArgumentError("a record is exported as credential, sd-jwt or vds-nc");
@@ -253,6 +281,8 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true}));
   if (keep_years && record_type)
     RETURN_IF_ERROR(office::Retention(context.vault()).RememberYears(*record_type, years));
+  context.KeepIfAsked(
+      AddRecord{"", type, years, false, restricted, decide, true, Json(given.attributes).dump()});
   const std::vector records = {given};
   office::PublishMutation mutation(records, years);
   RETURN_IF_ERROR(context.Submit(mutation));

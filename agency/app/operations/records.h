@@ -53,7 +53,8 @@ struct FindRecords : RecordSelector {
 struct ShowRecord : RecordSelector {
   static constexpr Policy kPolicy{"records show", Right::kRead, Audit::kView};
   bool history = false;  // also what the log says of it
-  SYMBOLON_MORE_FIELDS(RecordSelector, history);
+  bool newest = false;   // An attestation stands for the version that has taken its place.
+  SYMBOLON_MORE_FIELDS(RecordSelector, history, newest);
   struct OpenRequest {
     uint64_t request = 0;
     std::string clerk;
@@ -66,7 +67,8 @@ struct ShowRecord : RecordSelector {
     bool deceased = false;
     std::vector<OpenRequest> requests{};
     Omittable<std::vector<LogEntry>> history{};
-    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history);
+    bool may_print = false;  // and export
+    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print);
   };
   // If no node tells the status, this gets the rest of the reply before the call fails.
   std::function<void(const Reply&)> without_status{};
@@ -81,7 +83,7 @@ struct ExportRecord : RecordSelector {
   std::string as = "credential";  // or "sd-jwt" or "vds-nc"
   std::string holder_key{};
   bool with_iss = false;
-  SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key);
+  SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, with_iss);
   struct Reply {
     std::string as;
     std::string file;
@@ -101,7 +103,8 @@ struct AddRecord {
   bool restricted = false;
   std::string decide{};  // "valid" if a clerk wants it although it needs a decision
   bool yes = false;
-  SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes);
+  std::string attributes{};  // the text of `file`, in its place
+  SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes);
   struct Reply {
     bool ok = false;
     std::optional<AttestationNumber> attestation_number;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/core/context.h"
+#include "app/core/kept_call.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/executor/executor.h"
@@ -161,6 +162,10 @@ absl::Status ListApprovalTasks(office::Vault& vault, Tasks& tasks) {
   for (const office::LapsedRequest& one : lapsed) {
     const std::string item = fmt::format("request-{}", one.number);
     tasks.lapsed.push_back({item, one.number, TimeText(one.time_ms), one.asker, one.why, one.counts});
+    if (one.why != "rejected") continue;
+    ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(vault, vault.log().actor(), one.number));
+    if (!call.returned_by.empty()) tasks.lapsed.back().returned_by = call.returned_by;
+    if (!call.returned_because.empty()) tasks.lapsed.back().reason = call.returned_because;
   }
   return absl::OkStatus();
 }
@@ -180,6 +185,10 @@ absl::Status DismissLostBatch(Context& context, const std::string& item, bool ye
 }
 
 absl::StatusOr<office::Waiting> OpenTasksAfter(Context& context, const TaskChanges& changes) {
+  if (changes.revoke_lost) {
+    RETURN_IF_ERROR(context.caller().CheckRight(Right::kSupervise));
+    RETURN_IF_ERROR(RevokeWhatIsLost(context, changes.yes));
+  }
   RETURN_IF_ERROR(changes.send ? context.OpenRegistrar() : context.OpenVault());
   if (changes.send) RETURN_IF_ERROR(office::Executor(context.registrar()).FinishPending().status());
   ASSIGN_OR_RETURN(office::Waiting waiting, office::Waiting::Open(context.vault(), NowMs()));
@@ -219,6 +228,15 @@ absl::StatusOr<Tasks> CollectTasks(Context& context, const TaskChanges& changes,
 }
 
 }  // namespace
+
+absl::Status RevokeWhatIsLost(Context& context, bool yes) {
+  const auto ask = [&](const office::Lost&, const std::string& question) {
+    if (yes) context.options().warn(question);
+    return context.Confirm(yes, question);
+  };
+  RETURN_IF_ERROR(context.OpenRegistrar());
+  return office::BeginPublishing(context.registrar(), context.vault(), ask).status();
+}
 
 absl::Status ListRecoveryTasks(Context& context, RecoveryTasks& tasks, bool with_records) {
   office::Vault& vault = context.vault();

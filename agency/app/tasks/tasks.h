@@ -47,6 +47,8 @@ struct RecoveryTasks {
 };
 // Fills in what the caller may decide, for an operation that has opened the vault.
 absl::Status ListRecoveryTasks(Context& context, RecoveryTasks& tasks, bool with_records = true);
+// Revokes the attestations that the vault lacks. It asks first, unless `yes`.
+absl::Status RevokeWhatIsLost(Context& context, bool yes);
 
 // Lists the valid records that an earlier release may have brought back after they had ended. It reads all records.
 struct ListRevived {
@@ -101,12 +103,13 @@ struct Tasks : RecoveryTasks {
     std::string clerk, approver;
     SYMBOLON_FIELDS(request, clerk, approver);
   };
-  // A request that has ended without an approval or a rejection.
+  // A request that has ended without an approval. Only its author learns who has returned it, and why.
   struct Lapsed {
     std::string item;
     uint64_t request = 0;
     std::string time, clerk, why, counts;
-    SYMBOLON_FIELDS(item, request, time, clerk, why);
+    Omittable<std::string> returned_by{}, reason{};
+    SYMBOLON_FIELDS(item, request, time, clerk, why, returned_by, reason);
   };
 
   // Records that will be destroyed within 90 days.
@@ -156,8 +159,9 @@ struct SummarizeTasks {
 struct TaskChanges {
   bool send = false;  // send again what the ledger has not confirmed
   std::vector<std::string> dismiss{};
-  bool yes = false;  // do not ask before a lost batch is dismissed
-  SYMBOLON_FIELDS(send, dismiss);
+  bool yes = false;          // do not ask before a lost batch is dismissed or revoked
+  bool revoke_lost = false;  // revoke the attestations that the vault lacks; at a desk, only a supervisor may
+  SYMBOLON_FIELDS(send, dismiss, yes, revoke_lost);
 };
 
 // Gives the tasks with their records.

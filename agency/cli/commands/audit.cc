@@ -77,11 +77,11 @@ std::string TextFileOf(const std::string& report) {
   return std::filesystem::path(report).replace_extension(".txt").string();
 }
 
-absl::Status WriteReport(const Audited& audit, const std::string& file) {
+absl::Status WriteReport(const Audited& audit, const Json& months, const std::string& file) {
   // An issuer in it may be no UTF-8.
   const std::string json = AuditJson(audit).dump(1, ' ', false, Json::error_handler_t::replace);
   RETURN_IF_ERROR(files::WriteFileAtomically(file, json + "\n"));
-  return files::WriteFileAtomically(TextFileOf(file), AuditText(audit));
+  return files::WriteFileAtomically(TextFileOf(file), AuditText(audit, months));
 }
 
 absl::StatusOr<ExitCode> ListEarlierEntries(const Console& console, const AuditOptions& o) {
@@ -123,7 +123,7 @@ absl::StatusOr<ExitCode> Audit(const Console& console, const AuditOptions& o) {
   json.update(chronicle.ToJson());
   console.Object(json);
   if (!o.report.empty()) {
-    RETURN_IF_ERROR(WriteReport(audit, o.report));
+    RETURN_IF_ERROR(WriteReport(audit, json["months"], o.report));
     console.Line(fmt::format("  report: {} to print, {} for programs", TextFileOf(o.report), o.report));
   }
   std::error_code none;  // that there is no such file

@@ -40,6 +40,7 @@ void PrintStaff(const Console& console, const app::ListStaff::Reply& staff) {
   if (!staff.needs_login) console.Line("no clerks: the desk asks for no log-in");
   for (const app::ListStaff::Member& one : staff.clerks) {
     std::string text = fmt::format("  {:<8} {}", one.role, one.name);
+    if (one.supervisor) text += "; supervisor";
     if (one.office) text += "; office " + *one.office;
     if (one.may) text += fmt::format("; may {}", fmt::join(*one.may, ", "));
     if (one.exempt) text += "; needs no approvals";
@@ -64,6 +65,10 @@ std::vector<std::string> RequestLines(const app::RequestView& request) {
   if (!request.ground.empty()) lines.push_back("  ground: " + request.ground);
   if (!request.reason.empty()) lines.push_back("  reason: " + request.reason);
   for (const std::string& shown : request.shown) lines.push_back("  " + shown);
+  for (const auto& [type, attributes] : request.new_records) {
+    lines.push_back("  the new " + type + " has:");
+    for (const auto& [name, value] : attributes) lines.push_back(fmt::format("    {}: {}", name, value));
+  }
   if (!request.ids.empty()) lines.push_back("  ids: " + request.ids);
   return lines;
 }
@@ -89,8 +94,21 @@ void ShowToApprover(const Console& console, const app::RequestView& request) {
 }
 
 void PrintApproved(const Console& console, const app::ApproveRequest::Reply& reply) {
+  if (reply.second_part)
+    return console.Good(
+        "approved. Tell only that clerk the second part of the passphrase, which is not shown again: " +
+        *reply.second_part);
+  if (reply.act == office::Act::kMoveClerk) return console.Good("approved: the clerk is moved");
   if (reply.carried_out) return PrintChange(console, reply);
-  console.Good(fmt::format("approved: {} can now run the same command again", reply.clerk));
+  console.Good(fmt::format(
+      "approved: {} can now run the same command again. For one record, `symbolon clerk finish {}` is enough",
+      reply.clerk, reply.request));
+}
+
+void PrintFinished(const Console& console, const app::FinishRequest::Reply& reply) {
+  if (reply.ok) return console.Good("done: " + reply.operation);
+  for (const Json& refusal : reply.result.value("refusals", Json::array()))
+    console.Bad(TextField(refusal, "sentence"));
 }
 
 void PrintRejected(const Console& console, const app::RejectRequest::Reply& reply) {
@@ -124,8 +142,12 @@ void AddApprovals(CLI::App& clerk, Context& context) {
     request.show = std::bind_front(ShowToApprover, std::cref(console));
     request.preview = ChangePreview(console);
   };
-  auto& reject = AddOperation<app::RejectRequest>(clerk, context, "reject",
-                                                  "Reject a request, or take your own back", PrintRejected);
+  auto& finish = AddOperation<app::FinishRequest>(
+      clerk, context, "finish", "Carry out your approved request about one record", PrintFinished);
+  finish.command->add_option("--out", finish.request.out, "File for a certificate or an export");
+  finish.command->add_option("REQUEST", finish.request.request, "Its number")->required();
+  auto& reject = AddOperation<app::RejectRequest>(
+      clerk, context, "reject", "Return a request with a --reason, or take your own back", PrintRejected);
   AddReasonOptions(*reject.command, reject.office);
   reject.command->add_option("REQUEST", reject.request.request, "Its number")->required();
 }
@@ -137,11 +159,13 @@ void AddClerk(CLI::App& app, Context& context) {
   CLI::App& clerk =
       *app.add_subcommand("clerk", "Manage an office's log-ins and approvals (docs/guides/clerks.md)");
   clerk.require_subcommand(1);
-  auto& add = AddOperation<app::AddClerk>(clerk, context, "add", "Give a clerk or an auditor a log-in",
-                                          PrintAddedClerk);
-  add.command->add_option("--role", add.request.role, "An auditor only reads and exports the log")
+  auto& add = AddOperation<app::AddClerk>(
+      clerk, context, "add", "Give a clerk, a supervisor or an auditor a log-in", PrintAddedClerk);
+  add.command
+      ->add_option("--role", add.request.role,
+                   "A supervisor also manages clerks. An auditor only reads and exports the log")
       ->capture_default_str()
-      ->check(CLI::IsMember({"clerk", "auditor"}));
+      ->check(CLI::IsMember({"clerk", "supervisor", "auditor"}));
   add.command->add_option("NAME", add.request.name, kName)->required();
   AddNewPassphrase(add, kWhose, [&add] { return "new " + add.request.role; });
   AddOperation<app::ListStaff>(clerk, context, "list", "List clerks, auditors, named tokens and rules",
@@ -155,6 +179,7 @@ void AddClerk(CLI::App& app, Context& context) {
   renew.command->add_option("NAME", renew.request.name, kName)->required();
   AddNewPassphrase(renew, kWhose, [] { return "clerk"; });
   AddApprovals(clerk, context);
+  AddSupervision(clerk, context);
 }
 
 }  // namespace symbolon::cli

@@ -62,6 +62,7 @@ absl::StatusOr<ExitCode> ReissueAll(const Console& console, const OfficeOptions&
 void AddLocalNumbers(CLI::App& command, std::optional<uint64_t>& types);
 
 void AddNetwork(CLI::App& app, Context& context);
+void AddSupervision(CLI::App& clerk, Context& context);    // of `clerk`
 void AddRenew(CLI::App& network, Context& context);        // of `network`
 void AddReplaceNode(CLI::App& network, Context& context);  // of `network`
 void AddFounding(CLI::App& network, Context& context);     // of `network`

@@ -51,6 +51,8 @@ constexpr std::string_view kHelpExamples[] = {
     "notices erase-protection R-2041",
     "notices renew-key --out new.card",
     "clerk add ana",
+    "clerk manage add ben --to 1001 --clerk chief",
+    "clerk finish 12 --clerk ana",
     "clerk rule revoke --above 10",
     "verify kan.presentation --profile verifier/client.toml",
     "verify kan.presentation --offline --trust trust.json",

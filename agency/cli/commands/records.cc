@@ -244,6 +244,8 @@ void AddRecords(CLI::App& app, Context& context) {
   auto& show = AddForRecord<app::ShowRecord>(*records, context, "show", "Show one record and its status",
                                              PrintShownRecord);
   show.command->add_flag("--history", show.request.history, "Also what the office's log says of it");
+  show.command->add_flag("--newest", show.request.newest,
+                         "Follow --attestation to the version that has replaced it");
   show.request.without_status = [&context](const auto& shown) {
     PrintShownRecord(Console(context.json), shown);
   };

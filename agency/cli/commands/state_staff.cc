@@ -50,6 +50,8 @@ void PrintImportedClerks(const Console& console, const app::ImportClerks::Reply&
         fmt::format("missing from the table or left out, but still able to log in: {}. `symbolon clerk "
                     "remove NAME` ends a log-in",
                     fmt::join(reply.leavers, ", ")));
+  if (!reply.moved.empty())
+    console.Good(fmt::format("moved to another office: {}", fmt::join(reply.moved, ", ")));
   if (!reply.file) return console.Good("nobody is new");
   console.Good(fmt::format("added: {}. Their passphrases are in {}: hand them out, and delete it",
                            reply.added, *reply.file));

@@ -1,10 +1,11 @@
-// `symbolon records waiting`, `mend` and `revived`: what an office has still to do, and correcting refused rows.
+// `symbolon records waiting`, `mend`, `drafts` and `revived`: what an office has still to do, and correcting refused rows.
 
 #include <absl/strings/numbers.h>
 #include <fmt/format.h>
 
 #include <filesystem>
 
+#include "app/tasks/drafts.h"
 #include "app/tasks/tasks.h"
 #include "cli/commands/command.h"
 #include "cli/replies.h"
@@ -26,8 +27,9 @@ std::string NumberWithOffice(const app::RecordView& record) {
 
 void PrintTaskFailures(const Console& console, const app::Tasks& tasks) {
   for (const app::Tasks::Lapsed& one : tasks.lapsed)
-    console.Line(fmt::format("{}  {}  {}, by {}, has ended without an approval: {}", one.item, one.time,
-                             one.counts, one.clerk, one.why));
+    console.Line(fmt::format("{}  {}  {}, by {}, has ended without an approval: {}{}{}", one.item, one.time,
+                             one.counts, one.clerk, one.why, one.returned_by ? " by " + *one.returned_by : "",
+                             one.reason ? ": " + *one.reason : ""));
   for (const auto& [item, time, table, column] : tasks.columns)
     console.Doubtful(
         fmt::format("{}  {}  {}: do the new texts in \"{}\" say whether a record is valid? If so, publish "
@@ -74,9 +76,28 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
     to.Good("what was refused is in " + reply.file);
   };
   if (o.refused != 0) return CallAndPrint<app::ExportRefused>(console, o.office, o, print_file);
-  app::ListTasks request{{o.send, o.dismiss, o.yes}};
+  app::ListTasks request{static_cast<const app::TaskChanges&>(o)};
   request.checks_merged_keys = true;
   return CallAndPrint(console, o.office, request, PrintTasks);
+}
+
+void PrintDrafts(const Console& console, const app::ListDrafts::Reply& reply) {
+  if (reply.drafts.empty()) console.Line("you have no drafts");
+  for (const app::ListDrafts::Draft& one : reply.drafts)
+    console.Line(fmt::format("{}  {}  {}", one.form, one.time, one.text));
+}
+
+void AddDrafts(CLI::App& records, Context& context) {
+  AddOperation<app::ListDrafts>(records, context, "drafts", "List your unfinished forms", PrintDrafts);
+  const auto print = [](const Console& console, const app::Done&) { console.Good("done"); };
+  auto& save = AddOperation<app::SaveDraft>(records, context, "save-draft",
+                                            "Keep an unfinished form for seven days, or discard it", print);
+  save.command->add_option("FORM", save.request.form, "Any name for it")->required();
+  save.command->add_option("--text", save.request.text, "What to keep; without this, the draft is discarded");
+  save.command->add_option_function<uint64_t>(
+      "--attestation",
+      [&save](uint64_t number) { save.request.attestation = app::AttestationNumber(number); },
+      "The record that it is about, whose erasure removes it");
 }
 
 struct MendOptions {
@@ -141,7 +162,9 @@ void AddWaiting(CLI::App& records, Context& context) {
   CLI::App* command = records.add_subcommand(
       "waiting", "List refused rows, possible duplicates, unprinted certificates and the last backup");
   command->add_option("--dismiss", o->dismiss, "Take an item off the list, such as refused-3");
-  command->add_flag("--yes", o->yes, "Do not ask before a lost batch is dismissed");
+  command->add_flag("--yes", o->yes, "Do not ask before a lost batch is dismissed or revoked");
+  command->add_flag("--revoke-lost", o->revoke_lost,
+                    "After a restore, revoke the attestations that the vault lacks");
   command->add_flag("--send", o->send, "First send again what the ledger has not confirmed");
   auto* out = command->add_option("--out", o->out, "File for the refused rows (CSV) or record (JSON)");
   auto* refused = command->add_option("--refused", o->refused, "Write what was refused, such as 3");
@@ -151,6 +174,7 @@ void AddWaiting(CLI::App& records, Context& context) {
   AddOfficeOptions(*command, o->office);
   OnRun(command, context, [=](const Console& console) { return RunWaiting(console, *o); });
   AddMend(records, context);
+  AddDrafts(records, context);
   AddOperation<app::ListRevived>(records, context, "revived",
                                  "List records that earlier releases may have made valid again",
                                  PrintRevived);

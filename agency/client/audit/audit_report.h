@@ -22,7 +22,8 @@ std::string DescribeMissing(const Audited& audit);
 std::string DescribeReplayed(const Audited& audit);
 
 // Plain text in lines of at most 78 characters, for a printer.
-std::string AuditText(const Audited& audit);
+// `months` is as in Chronicle::ToJson, and gives a chart of each agency's activity.
+std::string AuditText(const Audited& audit, const Json& months = Json::array());
 
 // "340 attestations, of them 2 revoked or replaced and 0 suspended"
 std::string DescribeIssued(const ledger::AuditReport& report, const std::string& agency);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "base/sha256.h"
 #include "base/text_encoding.h"
@@ -200,6 +201,28 @@ void TellFindings(const Audited& audit, Page& page) {
     page.Item(fmt::format("Not read, because it belongs to no export: {}", name));
 }
 
+void TellActivity(const Json& months, Page& page) {
+  constexpr size_t kMostMonths = 24, kLongestBar = 40;
+  std::map<std::string, std::vector<const Json*>> by_agency;
+  for (const Json& row : months) by_agency[row.at("agency")].push_back(&row);
+  if (by_agency.empty()) return;
+  page.Section("What each agency has done");
+  page.Paragraph(
+      fmt::format("These are each agency's last {} months with any activity. Its bars have their own scale.",
+                  kMostMonths));
+  for (auto& [agency, rows] : by_agency) {
+    rows.erase(rows.begin(), rows.end() - static_cast<ptrdiff_t>(std::min(rows.size(), kMostMonths)));
+    uint64_t most = 1;
+    for (const Json* const row : rows) most = std::max(most, row->at("attested").get<uint64_t>());
+    page.Raw(fmt::format("\n{:<16}{:>10}{:>10}\n", Visible(agency), "revoked", "attested"));
+    for (const Json* const row : rows) {
+      const uint64_t attested = row->at("attested"), revoked = row->at("revoked");
+      page.Raw(fmt::format("{:<16}{:>10}{:>10}  {}\n", row->at("month").get<std::string>(), revoked, attested,
+                           std::string((attested * kLongestBar + most - 1) / most, '#')));
+    }
+  }
+}
+
 void TellLimits(const Audited& audit, Page& page) {
   page.Section("What this does not prove");
   page.Item(
@@ -253,7 +276,7 @@ void TellHowToRepeat(const Audited& audit, Page& page) {
 
 }  // namespace
 
-std::string AuditText(const Audited& audit) {
+std::string AuditText(const Audited& audit, const Json& months) {
   Page page;
   page.Raw("AUDIT OF A SYMBOLON LEDGER\n\n");
   TellResult(audit, page);
@@ -261,6 +284,7 @@ std::string AuditText(const Audited& audit) {
   TellWhat(audit, page);
   TellHow(audit, page);
   TellFindings(audit, page);
+  TellActivity(months, page);
   TellLimits(audit, page);
   TellHowToRepeat(audit, page);
   page.Raw(fmt::format("\nMade with symbolon {}.\n\n\n", SYMBOLON_VERSION));

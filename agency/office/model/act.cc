@@ -20,8 +20,8 @@ constexpr auto kActNames = std::to_array<std::string_view>(
      "request", "approve",  "reject",      "set_letterhead", "lapse",          "hold",
      "release", "search",   "view",        "restrict",       "unrestrict",     "set_offices",
      "migrate", "merge",    "set_partner", "receive",        "settle",         "withhold",
-     "look_up", "renumber", "hand_over",   "undo",           "set_retention"});
-static_assert(kActNames.size() == static_cast<size_t>(Act::kSetRetention) + 1);
+     "look_up", "renumber", "hand_over",   "undo",           "set_retention",  "move_clerk"});
+static_assert(kActNames.size() == static_cast<size_t>(Act::kMoveClerk) + 1);
 
 }  // namespace
 
@@ -43,6 +43,14 @@ std::string_view KindName(Actor::Kind kind) {
   constexpr std::array<std::string_view, 6> kNames = {"system_user", "connector", "clerk",
                                                       "auditor",     "service",   "nobody"};
   return kNames[static_cast<size_t>(kind)];
+}
+
+std::optional<Actor> PersonWithRole(std::string_view role, std::string name, OfficeId office) {
+  if (role != "clerk" && role != "supervisor" && role != "auditor") return std::nullopt;
+  return Actor{.kind = role == "auditor" ? Actor::Kind::kAuditor : Actor::Kind::kClerk,
+               .name = std::move(name),
+               .office = office,
+               .is_supervisor = role == "supervisor"};
 }
 
 absl::Status Why::Check() const {

@@ -65,6 +65,7 @@ enum class Act : uint8_t {
   kHandOver,
   kUndo,  // A publication is undone.
   kSetRetention,
+  kMoveClerk,
 };
 
 std::span<const std::string_view> ActNames();
@@ -86,16 +87,19 @@ struct Actor {
   };
   Kind kind = Kind::kNobody;
   std::string name{};
-  std::string stamp{};       // It changes with the passphrase, token or office, which ends log-ins.
-  OfficeId office{};         // This is the actor's jurisdiction, and it owns the actor's new records.
-  bool is_exempt = false;    // The service needs no approvals.
-  bool is_visiting = false;  // The actor works for `office`, but belongs to an office above it.
+  std::string stamp{};         // It changes with the passphrase, token or office, which ends log-ins.
+  OfficeId office{};           // This is the actor's jurisdiction, and it owns the actor's new records.
+  bool is_exempt = false;      // The service needs no approvals.
+  bool is_visiting = false;    // The actor works for `office`, but belongs to an office above it.
+  bool is_supervisor = false;  // The clerk also manages the staff of the jurisdiction.
 
   bool operator==(const Actor&) const = default;
 };
 
 // Returns "system_user", "connector", "clerk", "auditor" or "service".
 std::string_view KindName(Actor::Kind kind);
+// Returns a person with the role "clerk", "supervisor" or "auditor", and nothing for another role.
+std::optional<Actor> PersonWithRole(std::string_view role, std::string name, OfficeId office);
 
 inline constexpr size_t kMaxReasonBytes = 2000;
 inline constexpr char kGroundDeath[] = "death";

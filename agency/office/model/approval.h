@@ -14,6 +14,9 @@ namespace symbolon::office {
 // Maps each act to the number of records that need no approval.
 using ApprovalRules = std::map<Act, uint64_t>;
 
+// A line of Intent::shown that begins with this has all values of a new record (office/publish/table_intent.h).
+inline constexpr std::string_view kValuesLine = "values: ";
+
 // Describes what somebody is about to do. An approval covers exactly this, for the same clerk and reason.
 struct Intent {
   Act act = Act::kPublish;
@@ -44,13 +47,13 @@ struct ApprovalRequest {
   Actor approver{};  // The name is empty while the request waits.
 };
 
-// Describes a request that has ended without an approval or a rejection.
+// Describes a request that has ended without an approval, unless its author has taken it back.
 struct LapsedRequest {
   uint64_t number = 0;
   uint64_t time_ms = 0;
   std::string asker;
   std::string counts;  // This is Intent::CountsText.
-  // The cause is too_old, causes_changed, record_ended, record_restricted, record_handed_over, asker_gone, vault_restored or not_needed.
+  // The cause is rejected, too_old, causes_changed, record_ended, record_restricted, record_handed_over, asker_gone, vault_restored or not_needed.
   std::string why;
 };
 

@@ -81,10 +81,10 @@ absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
   ImportedStaff done{.account = table.account};
   ASSIGN_OR_RETURN(done.leavers, FindLeavers(vault, table, ids));
   done.left_out = std::erase_if(table.rows, std::mem_fn(&ListRow::has_left));
-  std::map<std::string, Actor> known;
-  for (const StaffMember& one : members) known[absl::AsciiStrToLower(one.actor.name)] = one.actor;
+  std::map<std::string, StaffMember> known;
+  for (const StaffMember& one : members) known[absl::AsciiStrToLower(one.actor.name)] = one;
   std::set<std::string> listed;
-  std::vector<Actor> people;
+  std::vector<Actor> people, moving;
   std::vector<std::string> codes;
   for (const ListRow& row : table.rows) {
     const auto wrong = [&](const std::string& why) {
@@ -92,8 +92,10 @@ absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
           fmt::format("{}, line {}: {}. Nobody was added", file, row.line, why));
     };
     const std::string &name = row.cells[0], &code = row.cells[1], role = absl::AsciiStrToLower(row.cells[2]);
-    if (!role.empty() && role != "clerk" && role != "auditor") return wrong("the role is clerk or auditor");
-    const Actor::Kind kind = role == "auditor" ? Actor::Kind::kAuditor : Actor::Kind::kClerk;
+    const std::optional<Actor> with_role = PersonWithRole(role.empty() ? "clerk" : role, name, kWholeAgency);
+    if (!with_role) return wrong("the role is clerk, supervisor or auditor");
+    Actor person = *with_role;
+    const Actor::Kind kind = person.kind;
     if (const auto spoilt = WhySpoilt(code, CellKind::kText, CellContent::kNumber);
         spoilt && !ids.contains(code))
       return wrong(
@@ -106,24 +108,35 @@ absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
     if (!listed.insert(absl::AsciiStrToLower(name)).second) return wrong("an earlier row has this name");
     if (kind == Actor::Kind::kAuditor && !code.empty() && code != "*")
       return wrong("an auditor belongs to no office");
-    const Actor person{kind, name, "", code.empty() ? kWholeAgency : ids[code]};
+    if (!code.empty()) person.office = ids[code];
     if (const auto same = known.find(absl::AsciiStrToLower(name)); same != known.end()) {
-      if (same->second.kind == kind && same->second.office == person.office) continue;
-      return wrong(
-          "the vault has this name with another role or office: remove it first (symbolon clerk remove)");
+      const Actor& before = same->second.actor;
+      // A table without roles does not say that a supervisor is none.
+      if (before.kind != kind || (before.is_supervisor != person.is_supervisor && !role.empty()))
+        return wrong("the vault has this name with another role: remove it first (symbolon clerk remove)");
+      if (before.office == person.office) continue;
+      if (!same->second.subject.empty())
+        return wrong("this person's office is the one that the provider names");
+      moving.push_back(person);
+      continue;
     }
     people.push_back(person);
     codes.push_back(code);
   }
   done.added = people.size();
-  if (people.empty()) return done;
+  ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
+  for (const Actor& person : moving) {
+    RETURN_IF_ERROR(Annotate(Staff(vault).Move(person.name, person.office), Visible(person.name)));
+    done.moved.push_back(person.name);
+  }
   const auto keep = [&](const std::vector<std::string>& passphrases) {
     std::string text = "\xef\xbb\xbf" + SpreadsheetLine({"name", "office", "passphrase"}, ',');
     for (size_t i = 0; i < people.size(); ++i)
       text += SpreadsheetLine({people[i].name, codes[i], passphrases[i]}, ',');
     return files::WriteFileAtomically(out, text, 0600);
   };
-  RETURN_IF_ERROR(Staff(vault).AddMany(people, keep));
+  if (!people.empty()) RETURN_IF_ERROR(Staff(vault).AddMany(people, keep));
+  RETURN_IF_ERROR(transaction.Commit());
   return done;
 }
 

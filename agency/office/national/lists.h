@@ -22,10 +22,11 @@ struct ImportedStaff {
   // Those who can still log in, but have left by their status, or are missing among the table's people of their office and role.
   std::vector<std::string> leavers{};
   TableAccount account{};
+  std::vector<std::string> moved{};
 };
 
 // Reads the columns name, office (a code, or * for all) and optionally role. Each person whom the vault lacks is added with a
-// random passphrase, which is written into the new table `out`. Nobody is removed.
+// random passphrase, which is written into the new table `out`. A clerk with another office is moved. Nobody is removed.
 absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
                                           const std::vector<std::string>& said, const std::string& out);
 

@@ -104,9 +104,10 @@ absl::Status ProviderIsAway(const std::string& why) {
 absl::StatusOr<std::unique_ptr<OpenIdProvider>> OpenIdProvider::Load(const std::string& file, Log log) {
   ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(file, kMaxProfileBytes));
   ASSIGN_OR_RETURN(const TomlTable top, TomlTable::Parse(text, file));
-  RETURN_IF_ERROR(top.OnlyThese({"issuer", "client_id", "client_secret_file", "scope", "name_claim",
-                                 "role_claim", "office_claim", "clerk_role", "auditor_role",
-                                 "post_logout_redirect_uri", "require_auth_time", "grace_minutes"}));
+  RETURN_IF_ERROR(
+      top.OnlyThese({"issuer", "client_id", "client_secret_file", "scope", "name_claim", "role_claim",
+                     "office_claim", "clerk_role", "auditor_role", "supervisor_role",
+                     "post_logout_redirect_uri", "require_auth_time", "grace_minutes"}));
   std::unique_ptr<OpenIdProvider> made(new OpenIdProvider());
   ASSIGN_OR_RETURN(made->issuer_, top.String("issuer"));
   if (!http::IsProtected(made->issuer_) || made->issuer_.ends_with("//"))
@@ -118,6 +119,8 @@ absl::StatusOr<std::unique_ptr<OpenIdProvider>> OpenIdProvider::Load(const std::
   ASSIGN_OR_RETURN(made->office_claim_, top.StringOr("office_claim", "office"));
   ASSIGN_OR_RETURN(made->clerk_role_, top.StringOr("clerk_role", "clerk"));
   ASSIGN_OR_RETURN(made->auditor_role_, top.StringOr("auditor_role", "auditor"));
+  // It has no default, or an upgrade could give rights to whoever has a role of that name.
+  ASSIGN_OR_RETURN(made->supervisor_role_, top.StringOr("supervisor_role", ""));
   ASSIGN_OR_RETURN(made->after_logout_, top.StringOr("post_logout_redirect_uri", ""));
   ASSIGN_OR_RETURN(made->requires_auth_time_, top.BooleanOr("require_auth_time", true));
   ASSIGN_OR_RETURN(const int64_t grace_minutes, top.IntegerOr("grace_minutes", 0, kMostGraceMinutes, 0));
@@ -243,7 +246,8 @@ absl::StatusOr<OpenIdPerson> OpenIdProvider::PersonOf(const documents::Json& inf
   const auto names = ValuesOfClaim(ValuesOfClaim(info, name_claim_).empty() ? id : info, name_claim_),
              roles = ValuesOfClaim(tokens.id_has_role ? id : info, role_claim_),
              offices = ValuesOfClaim(tokens.id_has_office ? id : info, office_claim_);
-  const bool is_clerk = std::ranges::count(roles, clerk_role_) > 0,
+  const bool is_supervisor = !supervisor_role_.empty() && std::ranges::count(roles, supervisor_role_) > 0;
+  const bool is_clerk = is_supervisor || std::ranges::count(roles, clerk_role_) > 0,
              is_auditor = std::ranges::count(roles, auditor_role_) > 0;
   if (names.size() != 1)
     return NotAdmitted(fmt::format("neither the user info nor the ID token has the claim {}", name_claim_));
@@ -252,8 +256,11 @@ absl::StatusOr<OpenIdPerson> OpenIdProvider::PersonOf(const documents::Json& inf
         fmt::format("the claim {} must have either {} or {}", role_claim_, clerk_role_, auditor_role_));
   if (is_clerk && offices.size() > 1)
     return NotAdmitted(fmt::format("the claim {} names several offices", office_claim_));
-  return OpenIdPerson{names[0], is_clerk ? Actor::Kind::kClerk : Actor::Kind::kAuditor,
-                      offices.empty() ? "" : offices[0]};
+  return OpenIdPerson{names[0],
+                      is_clerk ? Actor::Kind::kClerk : Actor::Kind::kAuditor,
+                      offices.empty() ? "" : offices[0],
+                      {},
+                      is_supervisor};
 }
 
 absl::StatusOr<OpenIdPerson> OpenIdProvider::Redeem(const OpenIdAnswer& answer, uint64_t begun_ms,

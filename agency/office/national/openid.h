@@ -43,6 +43,7 @@ struct OpenIdPerson {
   std::string office{};  // This is an office's code, or "*" for all offices.
   std::optional<int64_t>
       auth_time{};  // This is when the person gave their credentials, by the provider's clock.
+  bool is_supervisor = false;
 };
 
 // These make the errors `not_admitted` and `provider_unavailable`. `why` must name no person, because it is logged.
@@ -92,7 +93,7 @@ class OpenIdProvider {
 
   std::string issuer_, client_id_, client_secret_, scope_, after_logout_;
   bool requires_auth_time_ = true;
-  std::string name_claim_, role_claim_, office_claim_, clerk_role_, auditor_role_;
+  std::string name_claim_, role_claim_, office_claim_, clerk_role_, auditor_role_, supervisor_role_;
   uint64_t grace_ms_ = 0;
   Log log_;
   std::mutex mutex_;

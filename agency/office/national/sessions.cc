@@ -24,6 +24,7 @@ namespace {
 
 constexpr int kMostLoggingIn = 8;
 constexpr size_t kRandomDigits = 48;
+constexpr uint8_t kSupervisorBit = 0x80;  // of a session's role
 // A page asks many times a minute, and each note is a commit.
 constexpr uint64_t kUseIsNotedAfterMs = 10'000;
 constexpr uint64_t kLogInWithinMs = uint64_t{30} * 60 * 1000;
@@ -58,7 +59,7 @@ absl::Status SpendAuthentication(Vault& vault, const std::string& subject, int64
 }
 
 absl::StatusOr<Actor> ActorOf(Vault& vault, const OpenIdPerson& person) {
-  Actor actor{person.role, person.name};
+  Actor actor{.kind = person.role, .name = person.name, .is_supervisor = person.is_supervisor};
   if (person.role == Actor::Kind::kAuditor || person.office == "*") return actor;
   Offices offices(vault);
   const absl::StatusOr<OfficeEntry> office = offices.Find(person.office);
@@ -88,11 +89,14 @@ absl::StatusOr<Sessions::Session> Sessions::Read(Vault& vault, std::string_view 
   Reader in(plain, "session");
   const auto text = [&] { return std::string(in.Vec32("text", 0, plain.size())); };
   const bool is_own = in.Fixed32("token") == Sha256(token);
-  Session session{{static_cast<Actor::Kind>(in.U8("role")), text(), text(), OfficeId(in.U64("office"))},
-                  in.U64("begun"),
-                  in.U64("used"),
-                  in.U64("vouched"),
-                  {text(), text(), text()}};
+  const uint8_t role = in.U8("role");
+  Session session{
+      {static_cast<Actor::Kind>(role & ~kSupervisorBit), text(), text(), OfficeId(in.U64("office"))},
+      in.U64("begun"),
+      in.U64("used"),
+      in.U64("vouched"),
+      {text(), text(), text()}};
+  session.actor.is_supervisor = (role & kSupervisorBit) != 0;
   if (in.remaining() > 0) {  // A session of 0.3.0 ends before these.
     session.tokens.id = text();
     session.tokens.id_has_role = in.U8("role in ID token") != 0;
@@ -109,7 +113,7 @@ absl::Status Sessions::Write(Vault& vault, std::string_view token, const Session
   const Actor& actor = session.actor;
   Writer out;
   out.Fixed(Sha256(token))
-      .U8(static_cast<uint8_t>(actor.kind))
+      .U8(static_cast<uint8_t>(actor.kind) | (actor.is_supervisor ? kSupervisorBit : 0))
       .Vec32(actor.name)
       .Vec32(actor.stamp)
       .U64(actor.office.value());
@@ -223,7 +227,8 @@ absl::Status Sessions::AskProvider(Vault& vault, std::string_view token, uint64_
   absl::StatusOr<OpenIdPerson> person = LogInNeeded("this desk has no OpenID provider");
   if (provider_ != nullptr) person = provider_->Confirm(now_ms, due->tokens);
   const absl::StatusOr<Actor> actor = person.ok() ? ActorOf(vault, *person) : person.status();
-  const bool has_ended = actor.ok() ? actor->kind != due->actor.kind || actor->office != due->actor.office
+  const bool has_ended = actor.ok() ? actor->kind != due->actor.kind || actor->office != due->actor.office ||
+                                          actor->is_supervisor != due->actor.is_supervisor
                                     : absl::IsUnauthenticated(actor.status());
   const bool is_away = provider_ != nullptr && absl::IsUnavailable(person.status());
   if (is_away && due->grace_ends_ms == 0) due->grace_ends_ms = now_ms + provider_->grace_ms();
@@ -264,14 +269,6 @@ absl::StatusOr<std::optional<Actor>> Sessions::UserOf(std::string_view token, ui
   if (is_at_work && now_ms >= session.used_ms + kUseIsNotedAfterMs)
     RETURN_IF_ERROR(Change(*vault, token, now_ms, [&](Session& kept) { kept.used_ms = now_ms; }));
   return session.actor;
-}
-
-absl::StatusOr<std::string> Sessions::DraftKeyOf(const Actor& user) {
-  ASSIGN_OR_RETURN(const auto key, Key());
-  const std::string whose = fmt::format("{} {} {}", ToHex(user.stamp), user.office.value(), user.name);
-  // Drafts wait in browsers, where re-keying cannot reach them.
-  return fmt::format("{:016x}{:016x}", key->first().NumberHash("draft key 1 " + whose),
-                     key->first().NumberHash("draft key 2 " + whose));
 }
 
 }  // namespace symbolon::office

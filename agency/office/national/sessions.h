@@ -58,8 +58,6 @@ class Sessions {
   // It takes one round trip if `expected` is that person. `its_office` may be null.
   absl::StatusOr<std::optional<Actor>> UserOf(std::string_view token, uint64_t now_ms, bool is_at_work,
                                               const Actor& expected = {}, OfficeEntry* its_office = nullptr);
-  // Returns an AES-128 key in hexadecimal, with which a page encrypts this person's unsaved work until they log in again.
-  absl::StatusOr<std::string> DraftKeyOf(const Actor& user);
 
  private:
   struct Session {

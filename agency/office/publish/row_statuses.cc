@@ -37,7 +37,10 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   const bool is_published = found.known == Known::kUnchanged || found.known == Known::kChanged || is_expired;
   const bool returns_valid = decision.action == RowDecision::kAttest && found.returning;
   const bool is_held_back = found.known == Known::kRevokedInRegister && row.status != RowStatus::kValid;
-  if (!is_published && !returns_valid && !is_held_back) return std::nullopt;
+  // After a restore, a clerk may yet take the revocation back. The record must then return suspended.
+  const bool may_return = found.newest_is_undecided && decision.action == RowDecision::kLeaveOut &&
+                          row.status == RowStatus::kSuspended;
+  if (!is_published && !returns_valid && !is_held_back && !may_return) return std::nullopt;
   if (!by_table_) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SuspendedBy(vault_, {Cause::kTable}));
     by_table_.emplace(ids.begin(), ids.end());
@@ -52,7 +55,7 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   if (act == Act::kRevoke) return act;
   stored.causes.erase(Cause{Cause::kTable});
   if (stored.in_register != InRegister::kValid) stored.causes.insert(Cause{Cause::kOpenCrvs});
-  if (stored.causes.empty() && !is_held_back) return act;
+  if (stored.causes.empty() && !is_held_back && !may_return) return act;
   beside_others_[*act].ids.push_back(id);
   beside_others_[*act].lines.push_back(row.line);
   if (act == Act::kReinstate) remaining_.merge(stored.causes);

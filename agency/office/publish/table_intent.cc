@@ -5,6 +5,8 @@
 #include "base/encoding.h"
 #include "base/secret.h"
 #include "base/sha256.h"
+#include "base/text_encoding.h"
+#include "client/json.h"
 #include "office/publish/publisher.h"
 
 namespace symbolon::office {
@@ -19,9 +21,20 @@ void TableIntent::Cover(const identity::Record& record) {
   values_ = Sha256(plain);
 }
 
-void TableIntent::AddNew(const identity::Record& record) {
+// The values are one more line, because the encoding of a request must stay readable for released programs.
+void TableIntent::AddNew(const identity::Record& record, ByteView number) {
   Cover(record);
-  if (++fresh_ <= kMaxShown) shown_.push_back("+ " + WhoseIs(record));
+  if (++fresh_ > kMaxShown) return;
+  Json values = {{"record_type", record.type->name}};
+  for (const identity::Slot& slot : record.type->slots) {
+    const std::optional<Bytes>& value = record.values[slot.number];
+    if (!value || slot.presence == identity::Presence::kDerived) continue;
+    values[std::string(slot.name)] = slot.number == record.type->key_slot       ? Bytes(number)
+                                     : slot.type == identity::ValueType::kBytes ? ToHex(*value)
+                                                                                : *value;
+  }
+  shown_.push_back("+ " + WhoseIs(record));
+  shown_.push_back(std::string(kValuesLine) + values.dump(-1, ' ', false, Json::error_handler_t::replace));
 }
 
 void TableIntent::AddCorrection(RecordId id, const identity::Record& before, const identity::Record& after) {
@@ -49,6 +62,17 @@ Intent TableIntent::Finish(const Digest& file, uint64_t exported, uint64_t keep_
           Writer().Fixed(file).Fixed(values_).Take(),
           /*is_whole=*/false,
           is_restricted_};
+}
+
+std::vector<GivenRecord> NewRecordsIn(const Intent& intent) {
+  std::vector<GivenRecord> all;
+  for (const std::string_view line : intent.shown) {
+    if (intent.act != Act::kPublish || !line.starts_with(kValuesLine)) continue;
+    auto values = ParseJson(line.substr(kValuesLine.size())).get<GivenAttributes>();
+    std::string type = std::move(values.extract("record_type").mapped());
+    all.push_back({std::move(type), std::move(values)});
+  }
+  return all;
 }
 
 }  // namespace symbolon::office

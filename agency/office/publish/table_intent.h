@@ -7,6 +7,7 @@
 
 #include "base/bytes.h"
 #include "identity/record.h"
+#include "office/model/given_record.h"
 #include "office/vault/approvals.h"
 
 namespace symbolon::office {
@@ -14,7 +15,8 @@ namespace symbolon::office {
 // The intent is bound to the values of all rows, however the mapping has made them, and shows the first rows.
 class TableIntent {
  public:
-  void AddNew(const identity::Record& record);
+  // `number` is the register number as it was written.
+  void AddNew(const identity::Record& record, ByteView number);
   void AddCorrection(RecordId id, const identity::Record& before, const identity::Record& after);
   // Returns the intent. `file` is the table's digest, and `exported` the number of credentials to be written.
   Intent Finish(const Digest& file, uint64_t exported, uint64_t keep_years) const;
@@ -28,5 +30,8 @@ class TableIntent {
   std::vector<std::string> shown_;
   Digest values_{};
 };
+
+// Returns the new records that an intent shows, with all values that will be stored and do not follow from others.
+std::vector<GivenRecord> NewRecordsIn(const Intent& intent);
 
 }  // namespace symbolon::office

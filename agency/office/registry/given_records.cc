@@ -340,7 +340,7 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
           {"", "duplicate_key", "An earlier record of this request has the same number."});
       continue;
     }
-    intent.AddNew(record);
+    intent.AddNew(record, row.written.empty() ? row.key : row.written);
     new_.emplace_back(i, HeldRecord{row.key, record});
     if (people.duplicate) new_.back().second.to_compare = {*people.duplicate};
     plan.to_attest.push_back({.number = std::move(row.key),

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "office/vault/office_log.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::office {
 
@@ -18,5 +18,9 @@ absl::Status CountActivity(Database& database, const VaultKey& key, const LogLin
 // average on those of the 28 earlier days that had this act.
 absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, const VaultKey& key,
                                                         uint64_t now_ms);
+
+// Counts the new records of the actor's office on each of `days` days, from a day since 1970 in UTC on. It leaves out those that
+// the actor may not see.
+absl::StatusOr<std::vector<uint64_t>> CountRegistrations(Vault& vault, uint64_t first_day, uint64_t days);
 
 }  // namespace symbolon::office

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "base/encoding.h"
 #include "base/error_reason.h"
@@ -54,9 +55,11 @@ Bytes EncodeAsked(const Actor& asker, const Why& why, const Intent& intent) {
   return out.Take();
 }
 
-// A request of release 0.3.0 names no retention period, and keeps the meaning that it had there.
-Intent WithoutPeriod(Intent intent) {
-  std::erase_if(intent.shown, [](const std::string& line) { return line.starts_with("keep_years="); });
+// A request of release 0.3.0 shows neither a retention period nor all values, and keeps the meaning that it had there.
+Intent AsReleased(Intent intent) {
+  std::erase_if(intent.shown, [](const std::string& line) {
+    return line.starts_with("keep_years=") || line.starts_with(kValuesLine);
+  });
   return intent;
 }
 
@@ -206,6 +209,7 @@ absl::Status Approvals::Store(const ApprovalRequest& request) {
 }
 
 absl::Status Approvals::Delete(uint64_t number) {
+  RETURN_IF_ERROR(database_.Run("DELETE FROM drafts WHERE line = ?", number));
   return database_.Run("DELETE FROM requests WHERE line = ?", number);
 }
 
@@ -260,8 +264,15 @@ absl::Status Approvals::Count(const Intent& intent) {
   return absl::OkStatus();
 }
 
-absl::StatusOr<uint64_t> Approvals::Ask(const Intent& intent) {
+absl::StatusOr<uint64_t> Approvals::Ask(const Intent& intent, const std::vector<ApprovalRequest>& waiting,
+                                        const std::string& why) {
   OfficeLog& log = vault_.log();
+  const auto is_own = [&](const ApprovalRequest& one) { return one.asker.stamp == log.actor().stamp; };
+  if (static_cast<size_t>(std::ranges::count_if(waiting, is_own)) >= kMostRequestsOfAClerk) {
+    return absl::FailedPreconditionError(
+        fmt::format("not done: {}, and {} of your requests wait already (symbolon clerk requests)", why,
+                    kMostRequestsOfAClerk));
+  }
   ASSIGN_OR_RETURN(const uint64_t number, log.Append({Act::kRequest, intent.records, intent.CountsText()}));
   RETURN_IF_ERROR(Store({number, now_ms_, log.actor(), log.why(), intent}));
   RETURN_IF_ERROR(log.Tie(number, intent.records));
@@ -315,7 +326,7 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, Load());
   const Bytes asked = EncodeAsked(log.actor(), log.why(), intent);
   ASSIGN_OR_RETURN(const auto upgraded_at, Settings(database_).Number(kFirstUpgrade));
-  const Bytes asked_before = EncodeAsked(log.actor(), log.why(), WithoutPeriod(intent));
+  const Bytes asked_before = EncodeAsked(log.actor(), log.why(), AsReleased(intent));
   const auto same = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
     return EncodeAsked(one.asker, one.why, one.intent) == (one.number <= upgraded_at ? asked_before : asked);
   });
@@ -333,13 +344,7 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   const std::string& broken = allowed.broken_rule;
   uint64_t number = same == all.end() ? 0 : same->number;
   if (number == 0) {
-    const auto is_own = [&](const ApprovalRequest& one) { return one.asker.stamp == log.actor().stamp; };
-    if (static_cast<size_t>(std::ranges::count_if(all, is_own)) >= kMostRequestsOfAClerk) {
-      return absl::FailedPreconditionError(
-          fmt::format("not done: {}, and {} of your requests wait already (symbolon clerk requests)", broken,
-                      kMostRequestsOfAClerk));
-    }
-    ASSIGN_OR_RETURN(number, Ask(intent));
+    ASSIGN_OR_RETURN(number, Ask(intent, all, broken));
   }
   RETURN_IF_ERROR(transaction.Commit());
   return WithReason(
@@ -347,6 +352,23 @@ absl::Status Approvals::Permit(const Intent& wanted) {
           fmt::format("not done yet: {0}. Request {1} waits for `symbolon clerk approve {1}`{2}", broken,
                       number, intent.is_whole ? ", which carries it out" : ". Then run this command again")),
       "approval_needed");
+}
+
+absl::StatusOr<uint64_t> Approvals::Demand(const Intent& intent) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, Load());
+  ASSIGN_OR_RETURN(const uint64_t number, Ask(intent, all, "a second clerk must approve this"));
+  RETURN_IF_ERROR(transaction.Commit());
+  return number;
+}
+
+// The message is all that survives the ways by which a status is passed on.
+std::optional<uint64_t> RequestAwaitedBy(const absl::Status& status) {
+  constexpr std::string_view kBefore = "`symbolon clerk approve ";
+  const std::string message(status.message());
+  const size_t at = message.find(kBefore);
+  if (ReasonOf(status) != "approval_needed" || at == std::string::npos) return std::nullopt;
+  return std::strtoull(message.c_str() + at + kBefore.size(), nullptr, 10);
 }
 
 absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
@@ -380,7 +402,7 @@ absl::StatusOr<std::vector<LapsedRequest>> Approvals::Lapsed() {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more || all.size() == kMostListed) return all;
     ASSIGN_OR_RETURN(const std::vector<LogLine> asked, vault_.log().Read(get.Integer(0), get.Integer(0)));
-    if (actor.office != kWholeAgency && asked[0].actor != actor.name) continue;
+    if (!HasWholeVault(actor) && asked[0].actor != actor.name) continue;
     all.push_back(
         {get.Integer(0), get.Integer(1), asked[0].actor, asked[0].detail, std::string(get.Blob(2))});
   }
@@ -410,7 +432,13 @@ absl::Status Approvals::Reject(uint64_t number) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   RETURN_IF_ERROR(CheckIsNamed("only a clerk rejects: log in with --clerk NAME"));
   ASSIGN_OR_RETURN(const ApprovalRequest request, Load(number));
-  RETURN_IF_ERROR(Delete(number));
+  if (request.asker.stamp == vault_.log().actor().stamp) {
+    RETURN_IF_ERROR(Delete(number));
+  } else {
+    RETURN_IF_ERROR(database_.Run("DELETE FROM requests WHERE line = ?", number));
+    RETURN_IF_ERROR(
+        database_.Run("INSERT INTO lapsed VALUES (?, ?, ?)", number, now_ms_, ByteView("rejected")));
+  }
   RETURN_IF_ERROR(
       vault_.log().Add({Act::kReject, request.intent.records, fmt::format("request {}", number)}));
   return transaction.Commit();

@@ -31,15 +31,19 @@ class Approvals {
   // an actor who cannot ask. Connectors need no approval. Nobody may change records outside the jurisdiction.
   absl::Status Permit(const Intent& wanted);
 
+  // Stores a request whatever the rules say, and returns its number. Whoever approves it must carry it out, and delete it.
+  absl::StatusOr<uint64_t> Demand(const Intent& intent);
+  absl::Status Delete(uint64_t number);
+
   // Lists the requests, the oldest first. This and the following functions see only the actor's jurisdiction.
   absl::StatusOr<std::vector<ApprovalRequest>> Requests();
-  // Lists at most 100 lapsed requests, the newest first. A clerk of an office gets only their own.
+  // Lists at most 100 lapsed requests, the newest first. Only an actor with the whole vault gets those of others.
   absl::StatusOr<std::vector<LapsedRequest>> Lapsed();
   // Fails with NotFound if the request no longer waits.
   absl::StatusOr<ApprovalRequest> Find(uint64_t number);
   // Any clerk or named token may approve, except the one who has asked (`own_request`).
   absl::Status Approve(uint64_t number);
-  // Any clerk or named token may reject.
+  // Any clerk or named token may reject. The author of another's request finds it among the lapsed ones, and keeps its draft.
   absl::Status Reject(uint64_t number);
 
  private:
@@ -47,19 +51,22 @@ class Approvals {
   absl::StatusOr<std::vector<ApprovalRequest>> Load();
   absl::StatusOr<ApprovalRequest> Load(uint64_t number);
   absl::Status Store(const ApprovalRequest& request);
-  absl::Status Delete(uint64_t number);
   absl::StatusOr<bool> CheckRecords(const Intent& intent);
   std::string TallyName(Act act) const;
   absl::StatusOr<bool> IsUnregulated(const Intent& intent);
   absl::StatusOr<ApprovalState> ReadState();
   absl::Status Count(const Intent& intent);
-  absl::StatusOr<uint64_t> Ask(const Intent& intent);
+  absl::StatusOr<uint64_t> Ask(const Intent& intent, const std::vector<ApprovalRequest>& waiting,
+                               const std::string& why);
   absl::Status CheckIsNamed(const std::string& otherwise);
 
   Vault& vault_;
   Database& database_;
   uint64_t now_ms_;
 };
+
+// Returns the number of the request for which a failure with `approval_needed` waits, or nothing for another status.
+std::optional<uint64_t> RequestAwaitedBy(const absl::Status& status);
 
 // Call it in the transaction that changes a record's causes. All offices' requests to reinstate this version lapse, and so do
 // those to suspend it for an `added` cause. Other suspensions and revocations are still needed.

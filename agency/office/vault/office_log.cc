@@ -126,10 +126,12 @@ absl::Status OfficeLog::KeepReason(const LogLine& line, const IdRanges& records)
 }
 
 absl::StatusOr<uint64_t> OfficeLog::Append(const AuditEvent& event) {
-  if (event.act != Act::kExportLog && event.act != Act::kLogIn && event.act != Act::kLapse)
+  const bool is_own_passphrase = event.act == Act::kSetPassphrase && event.detail == actor().name;
+  if (event.act != Act::kExportLog && event.act != Act::kLogIn && event.act != Act::kLapse &&
+      !is_own_passphrase)
     RETURN_IF_ERROR(CheckMayChange());
   const bool is_explained = event.is_explained && (MayNeedApproval(event.act) || event.act == Act::kSubmit ||
-                                                   event.act >= Act::kRequest);
+                                                   event.act >= Act::kAddClerk);
   const bool is_known = database_.is_writing() && std::exchange(appended_in_, {}) == database_.write_id();
   ASSIGN_OR_RETURN(LogHead head, is_known ? appended_head_ : Head());
   const uint64_t first = head.lines + 1;
@@ -196,6 +198,7 @@ absl::Status OfficeLog::EndOldRequests(uint64_t now_ms) {
 
 absl::Status OfficeLog::EndRequest(uint64_t number, std::string_view why) {
   RETURN_IF_ERROR(database_.Run("DELETE FROM requests WHERE line = ?", number));
+  RETURN_IF_ERROR(database_.Run("DELETE FROM drafts WHERE line = ?", number));
   RETURN_IF_ERROR(
       database_.Run("INSERT INTO lapsed VALUES (?, ?, ?) ON CONFLICT DO NOTHING", number, NowMs(), why));
   return Append({Act::kLapse, {}, fmt::format("request {}: {}", number, why), {}, /*is_explained=*/false})
@@ -219,7 +222,7 @@ absl::Status OfficeLog::EndRequestsAbout(const IdRanges& records, std::string_vi
 absl::Status OfficeLog::DestroyTexts(const IdRanges& records) {
   RETURN_IF_ERROR(EndRequestsAbout(records, "record_ended"));
   for (const auto& [first, last] : records.ranges()) {
-    for (const char* const start : {"DELETE FROM reasons", "DELETE FROM ties"})
+    for (const char* const start : {"DELETE FROM reasons", "DELETE FROM drafts", "DELETE FROM ties"})
       RETURN_IF_ERROR(database_.Run(WithTiedLines(start), first, last));
   }
   return absl::OkStatus();

@@ -74,7 +74,7 @@ class OfficeLog {
 
   // Notes that the reason or request in this line is about these records. This group of functions needs a transaction.
   absl::Status Tie(uint64_t line, const IdRanges& records);
-  // Destroys the reasons and requests that are about any of these records.
+  // Destroys the reasons, the requests and their drafts that are about any of these records.
   absl::Status DestroyTexts(const IdRanges& records);
   // These destroy requests, and log the code `why` for each (LapsedRequest::why).
   absl::Status EndRequestsAbout(const IdRanges& records, std::string_view why);

@@ -1,8 +1,11 @@
 #include "office/vault/record_writer.h"
 
 #include <absl/container/flat_hash_map.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/secret.h"
@@ -119,13 +122,15 @@ absl::Status RecordWriter::Restrict(RecordId id, bool is_restricted) {
   if (!is_restricted && IsRestricted(held))
     return absl::FailedPreconditionError("a protection status is always restricted");
   RETURN_IF_ERROR(vault_.storage().BeginSharing());
-  RETURN_IF_ERROR(
-      database_.Run("INSERT INTO owners VALUES (?, ?, ?) ON CONFLICT (id) DO "
-                    "UPDATE SET is_restricted = excluded.is_restricted",
-                    id, held.office, uint64_t{is_restricted}));
-  // Others may see them, or the asker no longer can.
   ASSIGN_OR_RETURN(const std::vector<RecordId> versions, records_.AllVersions(id));
+  // Registrations are counted by their first versions.
+  for (const RecordId version : versions)
+    RETURN_IF_ERROR(
+        database_.Run("INSERT INTO owners VALUES (?, ?, ?) ON CONFLICT (id) DO "
+                      "UPDATE SET is_restricted = excluded.is_restricted",
+                      version, held.office, uint64_t{is_restricted}));
   if (is_restricted) {
+    // Others may see them, or the asker no longer can.
     RETURN_IF_ERROR(log_.EndRequestsAbout(IdRanges::Of(versions), "record_restricted"));
     RETURN_IF_ERROR(NoteRestriction(id));
   } else {
@@ -244,6 +249,7 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
   struct Part {
     const Author* author;
     std::vector<RecordId> ids{}, corrected{}, reissued{};
+    std::set<std::string_view> fields{};  // that the corrections change
   };
   std::vector<Part> parts;
   for (size_t i = 0; i < batch.records.size(); ++i) {
@@ -255,12 +261,19 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
     const absl::StatusOr<HeldRecord> before = records_.Record(*held.replaces);
     (before.ok() && before->record.values == held.record.values ? part.reissued : part.corrected)
         .push_back(*held.replaces);
+    for (const identity::Slot& slot : held.record.type->slots) {
+      if (before.ok() && slot.presence != identity::Presence::kDerived &&
+          before->record.values[slot.number] != held.record.values[slot.number])
+        part.fields.insert(slot.name);
+    }
   }
-  for (const auto& [author, all, corrected, reissued] : parts) {
+  for (const auto& [author, all, corrected, reissued, fields] : parts) {
     const OfficeLog::As as(log_, author == nullptr ? log_.author() : *author);
     const IdRanges ids = IdRanges::Of(all);
     if (corrected.size() + reissued.size() < all.size()) RETURN_IF_ERROR(log_.Add({Act::kPublish, ids}));
-    if (!corrected.empty()) RETURN_IF_ERROR(log_.Add({Act::kCorrect, IdRanges::Of(corrected), "", ids}));
+    if (!corrected.empty())
+      RETURN_IF_ERROR(
+          log_.Add({Act::kCorrect, IdRanges::Of(corrected), fmt::to_string(fmt::join(fields, ", ")), ids}));
     if (!reissued.empty()) RETURN_IF_ERROR(log_.Add({Act::kReissue, IdRanges::Of(reissued), "", ids}));
   }
   return absl::OkStatus();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/vault/drafts.h"
 #include "office/vault/notice_store.h"
 #include "office/vault/protected_people.h"
 #include "office/vault/publications.h"
@@ -168,6 +169,7 @@ absl::Status RecordWriter::DestroyWithReasons(const std::vector<RecordId>& ids) 
     ASSIGN_OR_RETURN(const std::vector<RecordId> versions, records_.AllVersions(id));
     all.insert(all.end(), versions.begin(), versions.end());
   }
+  RETURN_IF_ERROR(DestroyDraftsOf(database_, IdRanges::Of(all)));
   RETURN_IF_ERROR(Refiler(vault_, *this).Forget(all));
   RETURN_IF_ERROR(DestroyNoticeContents(all));
   RETURN_IF_ERROR(Publications(vault_).DestroyFormerValues(IdRanges::Of(all)));

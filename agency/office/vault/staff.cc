@@ -19,6 +19,7 @@
 #include "base/text_encoding.h"
 #include "client/profile.h"
 #include "client/visible.h"
+#include "office/vault/drafts.h"
 #include "office/vault/fallback.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
@@ -29,6 +30,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr size_t kMostInSetting = 500;
+constexpr char kSupervises[] = "supervise";  // A row has this in the place of a token's rights.
 
 // The hash is sealed like the records, so it need not cost as much as the key of a backup. Nobody guesses a random one.
 absl::StatusOr<std::string> HashOfPassphrase(std::string_view passphrase, bool is_random = false) {
@@ -51,14 +53,6 @@ absl::Status CheckClerkName(const std::string& name) {
   return absl::InvalidArgumentError(
       fmt::format("a name has 1 to {} bytes of UTF-8, without invisible characters or spaces at its ends",
                   kMaxClerkNameBytes));
-}
-
-// 100 bits, in letters that nobody confuses.
-std::string RandomPassphrase() {
-  constexpr std::string_view kLetters = "abcdefghjkmnpqrstuvwxyz23456789";
-  std::string text;
-  for (int i = 1; i < 25; ++i) text += i % 5 == 0 ? '-' : kLetters[randombytes_uniform(kLetters.size())];
-  return text;
 }
 
 void WriteMember(const StaffMember& one, Writer& out) {
@@ -90,6 +84,7 @@ std::optional<StaffMember> MemberInRow(const VaultKey& key, const Statement& row
   one.is_removed = in.U8("is removed") != 0;
   one.subject = in.Vec16("subject");
   one.rights = absl::StrSplit(std::string(in.Vec8("rights")), ' ', absl::SkipEmpty());
+  one.actor.is_supervisor = one.actor.kind == Actor::Kind::kClerk && one.rights.erase(kSupervises) > 0;
   return in.ExpectEnd().ok() ? std::optional(std::move(one)) : std::nullopt;
 }
 
@@ -98,6 +93,20 @@ uint64_t SessionRow(const Vault& vault, std::string_view token) {
 }
 
 }  // namespace
+
+std::string RandomPassphrase() {
+  constexpr std::string_view kLetters = "abcdefghjkmnpqrstuvwxyz23456789";
+  std::string text;
+  for (int i = 1; i < 25; ++i) text += i % 5 == 0 ? '-' : kLetters[randombytes_uniform(kLetters.size())];
+  return text;
+}
+
+absl::Status CheckHasPassphrase(const StaffMember& member) {
+  if (member.actor.kind != Actor::Kind::kService && member.subject.empty()) return absl::OkStatus();
+  return WithReason(absl::FailedPreconditionError(
+                        "this name has no passphrase: it logs in with a token, or by the provider"),
+                    "no_passphrase");
+}
 
 absl::StatusOr<bool> HasClerks(const std::string& place) {
   // An empty file is being made, and opening it could get in the way.
@@ -194,7 +203,7 @@ absl::Status Staff::Store(const StaffMember& member) {
       .U8(member.actor.is_exempt ? 1 : 0)
       .U8(member.is_removed ? 1 : 0)
       .Vec16(member.subject)
-      .Vec8(absl::StrJoin(member.rights, " "));
+      .Vec8(member.actor.is_supervisor ? kSupervises : absl::StrJoin(member.rights, " "));
   const uint64_t row = RowOf(member.actor.name);
   if (!stays) return database_.Run("DELETE FROM staff WHERE name = ?", row);
   const Bytes sealed = vault_.key().Seal(VaultKey::Sealed::kStaff, row, out.bytes());
@@ -214,15 +223,24 @@ absl::Status Staff::CheckRoom(bool for_service, size_t more) {
       fmt::format("a vault has at most {} clerks and auditors, and {} tokens", kMostClerks, kMostTokens));
 }
 
+absl::Status Staff::CheckNewName(const std::string& name) {
+  RETURN_IF_ERROR(CheckClerkName(name));
+  ASSIGN_OR_RETURN(const std::optional<StaffMember> same, Find(name));
+  return same ? WithReason(absl::AlreadyExistsError("somebody has this name already"), "name_taken")
+              : absl::OkStatus();
+}
+
 absl::Status Staff::Insert(StaffMember member) {
   Actor& actor = member.actor;
-  RETURN_IF_ERROR(CheckClerkName(actor.name));
   if (actor.kind == Actor::Kind::kAuditor && actor.office != kWholeAgency)
     return absl::InvalidArgumentError("an auditor reads the log of all offices, and belongs to none");
   ASSIGN_OR_RETURN(const bool may_add, Offices(vault_).IsWithin(actor.office, vault_.log().office()));
   if (!may_add) return CheckIsStateWide(vault_.log().actor());
-  ASSIGN_OR_RETURN(const std::optional<StaffMember> same, Find(actor.name));
-  if (same) return absl::AlreadyExistsError("somebody has this name already");
+  RETURN_IF_ERROR(CheckNewName(actor.name));
+  if (actor.is_supervisor) {
+    RETURN_IF_ERROR(RequireLogIn());
+    RETURN_IF_ERROR(RefuseOlderPrograms(database_));  // They cannot read a supervisor's requests.
+  }
   actor.stamp = NewStamp();
   if (member.subject.empty()) RETURN_IF_ERROR(Fallback(vault_).NoteAdded(actor.name));
   RETURN_IF_ERROR(Fallback(vault_).NoteAdded(Fallback::PassphraseOf(actor.name)));
@@ -233,27 +251,32 @@ absl::Status Staff::Insert(StaffMember member) {
   ASSIGN_OR_RETURN(const OfficeEntry office, Offices(vault_).Get(actor.office));
   // Such a token counts as a second person, so the auditor must notice it like a new clerk.
   const char* const may_approve = member.rights.contains("approve") ? ", may approve" : "";
-  return vault_.log().Add({Act::kAddClerk,
-                           {},
-                           fmt::format("{}{}{} ({}){}", actor.name, office.id == kWholeAgency ? "" : ", ",
-                                       office.code, KindName(actor.kind), may_approve)});
+  return vault_.log().Add(
+      {Act::kAddClerk,
+       {},
+       fmt::format("{}{}{} ({}){}", actor.name, office.id == kWholeAgency ? "" : ", ", office.code,
+                   actor.is_supervisor ? "supervisor" : KindName(actor.kind), may_approve)});
+}
+
+absl::StatusOr<StaffMember> Staff::Get(const std::string& name) {
+  ASSIGN_OR_RETURN(std::optional<StaffMember> found, Find(name));
+  if (!found) return absl::NotFoundError("no clerk has this name: see `symbolon clerk list`");
+  return *std::move(found);
 }
 
 absl::Status Staff::Change(const std::string& name, const std::function<absl::Status(StaffMember&)>& change) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
-  ASSIGN_OR_RETURN(std::optional<StaffMember> found, Find(name));
-  if (!found) return absl::NotFoundError("no clerk has this name: see `symbolon clerk list`");
-  RETURN_IF_ERROR(change(*found));
-  RETURN_IF_ERROR(Store(*found));
+  ASSIGN_OR_RETURN(StaffMember found, Get(name));
+  RETURN_IF_ERROR(change(found));
+  RETURN_IF_ERROR(Store(found));
   return transaction.Commit();
 }
 
-absl::Status Staff::Add(const std::string& name, Actor::Kind role, std::string_view passphrase,
-                        OfficeId office) {
+absl::Status Staff::Add(const Actor& person, std::string_view passphrase) {
   ASSIGN_OR_RETURN(std::string hash, HashOfPassphrase(passphrase));
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(CheckRoom(/*for_service=*/false, 1));
-  RETURN_IF_ERROR(Insert({{role, name, "", office}, std::move(hash)}));
+  RETURN_IF_ERROR(Insert({person, std::move(hash)}));
   return transaction.Commit();
 }
 
@@ -284,9 +307,33 @@ absl::StatusOr<std::string> Staff::AddService(Actor service, std::set<std::strin
 absl::Status Staff::Remove(const std::string& name) {
   return Change(name, [&](StaffMember& one) -> absl::Status {
     RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(one.actor.name));
+    RETURN_IF_ERROR(Drafts(vault_, one.actor).RemoveAll());
     one.hash.clear();
     one.is_removed = true;
     return vault_.log().Add({Act::kRemoveClerk, {}, one.actor.name});
+  });
+}
+
+absl::Status Staff::Move(const std::string& name, OfficeId to) {
+  return Change(name, [&](StaffMember& one) -> absl::Status {
+    RETURN_IF_ERROR(CheckHasPassphrase(one));
+    if (one.actor.kind == Actor::Kind::kAuditor)
+      return absl::InvalidArgumentError("an auditor reads the log of all offices, and belongs to none");
+    std::vector<std::string> codes;
+    for (const OfficeId id : {one.actor.office, to}) {
+      ASSIGN_OR_RETURN(const bool is_within, Offices(vault_).IsWithin(id, vault_.log().office()));
+      if (!is_within) return CheckIsStateWide(vault_.log().actor());
+      ASSIGN_OR_RETURN(const OfficeEntry office, Offices(vault_).Get(id));
+      codes.push_back(id == kWholeAgency ? "*" : office.code);
+    }
+    if (one.actor.office == to) return absl::OkStatus();
+    // A restored database would let the clerk into the former office again.
+    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseOf(one.actor.name)));
+    RETURN_IF_ERROR(Drafts(vault_, one.actor).RemoveAll());
+    one.actor.office = to;
+    one.actor.stamp = NewStamp();
+    return vault_.log().Add(
+        {Act::kMoveClerk, {}, fmt::format("{}: {} → {}", one.actor.name, codes[0], codes[1])});
   });
 }
 
@@ -301,9 +348,7 @@ absl::Status Staff::Readmit(const std::string& name) {
 absl::Status Staff::SetPassphrase(const std::string& name, std::string_view passphrase) {
   ASSIGN_OR_RETURN(const std::string hash, HashOfPassphrase(passphrase));
   return Change(name, [&](StaffMember& one) -> absl::Status {
-    if (one.actor.kind == Actor::Kind::kService || !one.subject.empty())
-      return absl::FailedPreconditionError(
-          "this name has no passphrase: it logs in with a token, or by the provider");
+    RETURN_IF_ERROR(CheckHasPassphrase(one));
     RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseOf(one.actor.name)));
     one = {one.actor, hash};
     one.actor.stamp = NewStamp();
@@ -343,7 +388,8 @@ absl::StatusOr<Actor> Staff::Admit(Actor person, const std::string& subject) {
                                        : "somebody else has this name in the vault (symbolon clerk remove)"),
         "not_admitted");
   }
-  if (!known || known->actor.kind != person.kind || known->actor.office != person.office) {
+  if (!known || known->actor.kind != person.kind || known->actor.office != person.office ||
+      known->actor.is_supervisor != person.is_supervisor) {
     RETURN_IF_ERROR(known ? Store({known->actor}) : CheckRoom(/*for_service=*/false, 1));
     RETURN_IF_ERROR(Insert({person, "", subject}));
     RETURN_IF_ERROR(Settings(database_).Set(setting, RowOf(person.name)));

@@ -29,6 +29,11 @@ struct StaffMember {
   uint64_t tried_ms = 0;
 };
 
+// Returns almost 100 bits, in groups of letters that nobody confuses.
+std::string RandomPassphrase();
+// Refuses a token, and a person whose passphrase and office are a provider's affair (`no_passphrase`).
+absl::Status CheckHasPassphrase(const StaffMember& member);
+
 // Tells, without the key, whether the vault's desk asks for a log-in. Returns false if there is no such vault.
 absl::StatusOr<bool> HasClerks(const std::string& place);
 // Whether the vault is a shared one, which logs searches, views and look-ups. Needs no key either.
@@ -39,15 +44,19 @@ class Staff {
  public:
   explicit Staff(Vault& vault);
 
-  // `role` is kClerk or kAuditor. From then on, releases that keep no log refuse the vault.
-  absl::Status Add(const std::string& name, Actor::Kind role, std::string_view passphrase,
-                   OfficeId office = kWholeAgency);
+  // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. A supervisor makes it a shared vault,
+  // which releases before 0.4.0 refuse.
+  absl::Status Add(const Actor& person, std::string_view passphrase);
+  // Refuses a name that is malformed, or taken (`name_taken`).
+  absl::Status CheckNewName(const std::string& name);
   // Adds all people or none, with random passphrases. `keep` receives those before the commit.
   absl::Status AddMany(const std::vector<Actor>& people,
                        const std::function<absl::Status(const std::vector<std::string>&)>& keep);
   // Returns the token, of which only a hash is kept.
   absl::StatusOr<std::string> AddService(Actor service, std::set<std::string> rights);
-  // These two end the person's sessions, requests and approvals.
+  // These three end the person's sessions, requests and approvals. Drafts outlast only a new passphrase. A move stays within
+  // the actor's jurisdiction.
+  absl::Status Move(const std::string& name, OfficeId to);
   absl::Status Remove(const std::string& name);
   absl::Status SetPassphrase(const std::string& name, std::string_view passphrase);
   // Undoes Remove for a person who logs in through a provider, and frees the name.
@@ -56,6 +65,9 @@ class Staff {
   absl::Status RequireLogIn();
 
   absl::StatusOr<std::vector<StaffMember>> Members(bool only_services = false);
+  absl::StatusOr<std::optional<StaffMember>> Find(const std::string& name);
+  // Fails with NotFound if nobody has the name.
+  absl::StatusOr<StaffMember> Get(const std::string& name);
   // Lists the members who are not removed.
   absl::StatusOr<std::vector<Actor>> List();
   absl::StatusOr<bool> NeedsLogIn() { return Settings(database_).Has("staff"); }
@@ -86,7 +98,6 @@ class Staff {
   absl::StatusOr<std::vector<StaffMember>> ReadSetting();
   uint64_t RowOf(const std::string& name) const;
   absl::StatusOr<std::optional<StaffMember>> ReadRow(std::optional<uint64_t> row);
-  absl::StatusOr<std::optional<StaffMember>> Find(const std::string& name);
   // This needs a transaction. A member with neither a hash nor a subject is deleted.
   absl::Status Store(const StaffMember& member);
   absl::Status CheckRoom(bool for_service, size_t more);

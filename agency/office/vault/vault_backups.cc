@@ -86,7 +86,7 @@ absl::Status VaultBackups::NoteRestored() {
   // A suspension may have got another cause since the backup.
   RETURN_IF_ERROR(DoubtCauses(database_));
   RETURN_IF_ERROR(Retention(vault_).PauseExpiry(NowMs()));
-  RETURN_IF_ERROR(database_.Execute("DELETE FROM sessions"));
+  RETURN_IF_ERROR(database_.Execute("DELETE FROM sessions; DELETE FROM drafts"));
   RETURN_IF_ERROR(NoticeStore(vault_).NoteRestored());
   RETURN_IF_ERROR(vault_.log().Add({Act::kRestore}));
   ASSIGN_OR_RETURN(Statement all, database_.Use("SELECT line FROM requests"));

@@ -98,6 +98,8 @@ const std::vector<KeyedTable>& KeyedTables() {
       {"refusals", {{"id"}, {"time"}, {"sealed", kSealed, As::kRefusal}}},
       {"refused", {{"mark", kNumberHash}, {"refusal"}, {"place"}, {"number", kNumberHash},
           {"sealed", kSealed, As::kRefusedRow}}},
+      {"drafts", {{"mark", kNumberHash}, {"author", kNumberHash}, {"number", kNumberHash}, {"record"}, {"line"}, {"until"},
+          {"sealed", kSealed, As::kDraft}}},
       {"events", {{"event", kNumberHash}, {"sealed", kSealedRecord}, {"since"}, {"told"}, {"due"},
           {"problem", kPlainBytes}}},
       {"notices", {{"id"}, {"record"}, {"mark"}, {"due"}, {"keep_until"}, {"head", kSealed, As::kNotice},

@@ -5,6 +5,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "office/vault/causes.h"
+#include "office/vault/drafts.h"
 #include "office/vault/filings.h"
 #include "office/vault/kept_lists.h"
 #include "office/vault/notice_matches.h"
@@ -162,6 +163,7 @@ constexpr std::array kAddedSchemas = {
     kOwnTasksSchema,
     kProtectionSchema,
     kCauseSchema,
+    kDraftSchema,
     // clang-format on
 };
 

@@ -42,8 +42,11 @@ inline constexpr char kForgetDecidedNotices[] =
 // notice says how long it stays once it is decided. The parameter is the time.
 inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 2592000000)",
-    "DELETE FROM lapsed WHERE time <= ? - 2592000000", "DELETE FROM twins WHERE time <= ? - 7776000000",
-    "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90", kForgetDecidedNotices};
+    "DELETE FROM lapsed WHERE time <= ? - 2592000000",
+    "DELETE FROM twins WHERE time <= ? - 7776000000",
+    "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90",
+    kForgetDecidedNotices,
+    "DELETE FROM drafts WHERE until <= ?"};
 // The earliest time at which one of those statements finds work, a request lapses, or a record may expire.
 inline constexpr char kNextExpiry[] =
     "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals "
@@ -54,6 +57,7 @@ inline constexpr char kNextExpiry[] =
     "UNION ALL SELECT min(keep_until) FROM notices WHERE content IS NOT NULL AND id NOT IN (SELECT notice "
     "FROM notice_tasks) "
     "UNION ALL SELECT min(until) FROM requests "
+    "UNION ALL SELECT min(until) FROM drafts "
     "UNION ALL SELECT min(keep_until) FROM batches "
     "UNION ALL SELECT min(until) FROM retention) AS times";
 

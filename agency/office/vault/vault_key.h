@@ -84,6 +84,7 @@ class VaultKey {
     kNoticeKeys = 65,
     kMappings = 66,
     kKeptList = 73,
+    kDraft = 74,
     kProtected = 40
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;

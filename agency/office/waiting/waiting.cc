@@ -16,6 +16,7 @@
 #include "office/publish/survey.h"
 #include "office/publish/table_numbering.h"
 #include "office/rules/people.h"
+#include "office/vault/drafts.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/office_log.h"
 #include "office/vault/read_scope.h"
@@ -95,14 +96,14 @@ absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std
 }
 
 // `print_tasks` is filled here and in bounded steps, so that publishing pays nothing for it. What it lacks yet is searched.
-absl::StatusOr<std::vector<RecordId>> Waiting::OwnUnprinted(uint64_t most) {
+absl::StatusOr<std::string> Waiting::OwnUnprinted(RecordId& below) {
   constexpr char kPosition[] = "print tasks below";
   constexpr uint64_t kFew = 100, kInOneStep = 20'000, kMostSteps = 16;
   if (HasWholeVault(vault_->log().actor()))
-    return database_->Integers<RecordId>("SELECT id FROM unprinted ORDER BY id DESC LIMIT ?", most);
+    return "SELECT id FROM unprinted WHERE id >= ?1 + ?2 ORDER BY id DESC LIMIT ?3";
   ASSIGN_OR_RETURN(const RecordId settled, vault_->records().FirstUnsettled());
   ASSIGN_OR_RETURN(const auto stored, Settings(*database_).Number(kPosition));
-  RecordId below(stored.value_or(0));
+  below = RecordId(stored.value_or(0));
   for (uint64_t step = 0; step < kMostSteps && below + kFew < settled; ++step) {
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
     ASSIGN_OR_RETURN(const auto meanwhile, Settings(*database_).Number(kPosition));
@@ -115,16 +116,14 @@ absl::StatusOr<std::vector<RecordId>> Waiting::OwnUnprinted(uint64_t most) {
     RETURN_IF_ERROR(Settings(*database_).Set(kPosition, below.value()));
     RETURN_IF_ERROR(transaction.Commit());
   }
-  const OfficeId office = vault_->log().office();
-  return database_->Integers<RecordId>(
-      LastingSql(fmt::format(
-          "SELECT id FROM (SELECT id FROM {} = ?1 AND id >= ?2 ORDER BY id DESC LIMIT ?3) AS newer UNION "
-          "SELECT id FROM (SELECT id FROM print_tasks WHERE office BETWEEN ?1 AND ?1 ORDER BY office DESC, "
-          "id DESC LIMIT ?3) AS older "
-          "ORDER BY id DESC LIMIT ?3",
-          office == kWholeAgency ? "unprinted LEFT JOIN owners USING (id) WHERE coalesce(office, 0)"
-                                 : "owners JOIN unprinted USING (id) WHERE office")),
-      office, below, most);
+  return fmt::format(
+      "SELECT id FROM (SELECT id FROM {} = ?1 AND id >= ?2 ORDER BY id DESC LIMIT ?3) AS newer UNION "
+      "SELECT id FROM (SELECT id FROM print_tasks WHERE office BETWEEN ?1 AND ?1 ORDER BY office DESC, "
+      "id DESC LIMIT ?3) AS older "
+      "ORDER BY id DESC LIMIT ?3",
+      vault_->log().office() == kWholeAgency
+          ? "unprinted LEFT JOIN owners USING (id) WHERE coalesce(office, 0)"
+          : "owners JOIN unprinted USING (id) WHERE office");
 }
 
 absl::Status Waiting::Keep(const Unpublished& head, const identity::RecordType* type,
@@ -339,26 +338,35 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) 
 }
 
 absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
-  ASSIGN_OR_RETURN(const auto ids, OwnUnprinted(most + kMostClosedAtOnce));
-  // Outside a transaction, SQLite takes a file lock for each statement.
-  ASSIGN_OR_RETURN(const RecordSearch::Reading reading, vault_->search().BeginReading());
-  const ReadScope reads(*vault_);
-  reads.Prefetch([&] {
-    for (const RecordId id : std::span(ids).first(std::min(most, ids.size()))) {
-      if (const auto one = vault_->records().Get(id); one.ok())
-        vault_->records().IsSuspended(one->attestation).IgnoreError();
-    }
-  });
+  RecordId below{};
+  ASSIGN_OR_RETURN(const std::string ids, OwnUnprinted(below));
+  const char* const sql =
+      LastingSql(fmt::format("SELECT own.id, time, attestation + own.id - first, standing + (SELECT count(*) "
+                             "FROM settings WHERE name = "
+                             "'suspended ' || (attestation + own.id - first)) FROM ({}) AS own CROSS JOIN "
+                             "records CROSS JOIN batches WHERE "
+                             "records.id = own.id AND first = (SELECT max(first) FROM batches WHERE first <= "
+                             "own.id) ORDER BY 1 DESC",
+                             ids));
   std::vector<Version> all;
-  for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
-    ASSIGN_OR_RETURN(const Version version, vault_->records().Get(ids[i]));
-    if (!version.attestation || version.standing != Standing::kValid) continue;
-    ASSIGN_OR_RETURN(const bool is_suspended, vault_->records().IsSuspended(version.attestation));
-    // A clerk who acts for a lower office does not see its restricted records.
-    ASSIGN_OR_RETURN(const Access access, vault_->log().actor().is_visiting
-                                              ? vault_->records().AccessTo(version.id)
-                                              : Access::kChange);
-    if (!is_suspended && access != Access::kHidden) all.push_back(version);
+  // Nearly always, the newest ones are all valid.
+  for (const uint64_t limit : {most, most + kMostClosedAtOnce}) {
+    all.clear();
+    ASSIGN_OR_RETURN(Statement get, database_->UseWith(sql, vault_->log().office(), below, limit));
+    for (uint64_t rows = 0; all.size() < most; ++rows) {
+      ASSIGN_OR_RETURN(const bool more, get.Step());
+      if (!more && rows < limit) return all;
+      if (!more) break;
+      if (get.IsNull(2) || get.Integer(3) != 0) continue;
+      const Version version{RecordId(get.Integer(0)),          Standing::kValid, false, {},
+                            AttestationNumber(get.Integer(2)), get.Integer(1)};
+      // A clerk who acts for a lower office does not see its restricted records.
+      ASSIGN_OR_RETURN(const Access access, vault_->log().actor().is_visiting
+                                                ? vault_->records().AccessTo(version.id)
+                                                : Access::kChange);
+      if (access != Access::kHidden) all.push_back(version);
+    }
+    if (all.size() == most) break;
   }
   return all;
 }
@@ -382,6 +390,12 @@ absl::Status Waiting::Dismiss(const std::string& item) {
   uint64_t id = 0;
   if (way == ways.end() || !absl::SimpleAtoi(item.substr(dash + 1), &id))
     return absl::InvalidArgumentError("name what is dismissed as the list does, such as refused-3");
+  if (way->first == "request") {
+    Drafts drafts(*vault_, vault_->log().actor());
+    ASSIGN_OR_RETURN(const bool has_lapsed, database_->HasRow("SELECT 1 FROM lapsed WHERE line = ?", id));
+    ASSIGN_OR_RETURN(const Draft returned, drafts.OfRequest(id));
+    if (has_lapsed) RETURN_IF_ERROR(drafts.Remove(returned.form));
+  }
   if (way->first == "print" && !HasWholeVault(vault_->log().actor())) {
     return database_->Run(
         vault_->log().office() == kWholeAgency

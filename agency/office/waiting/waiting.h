@@ -68,7 +68,7 @@ class Waiting {
   // Returns one refusal with its content, or NotFound (`waits_no_more`).
   absl::StatusOr<Unpublished> RefusedInFull(uint64_t id);
   absl::StatusOr<std::vector<PossibleDuplicate>> Duplicates(size_t most);
-  // Lists the valid versions that were never printed or exported.
+  // Lists the valid versions that were never printed or exported. Each has only its id, attestation and time.
   absl::StatusOr<std::vector<Version>> ToPrint(size_t most);
   absl::StatusOr<std::optional<uint64_t>> LastBackUpMs();
 
@@ -82,7 +82,8 @@ class Waiting {
   enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
   // The newest items of the actor's office, or `only` if that is one of them.
   absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {});
-  absl::StatusOr<std::vector<RecordId>> OwnUnprinted(uint64_t most);
+  // Returns a query for the ids of the office ?1, the newest ?3 of them. `print_tasks` is complete for those below ?2.
+  absl::StatusOr<std::string> OwnUnprinted(RecordId& below);
   uint64_t MarkOf(const std::string& text) const;
   absl::StatusOr<Unpublished> Head(uint64_t id);
   absl::StatusOr<PossibleDuplicate> Pair(uint64_t id);

@@ -112,7 +112,7 @@ class History {
     has_thief_ = OneIn(3);
     if (!OneIn(3)) return;
     for (const char* const name : {"ana", "ben"})
-      Must(Staff(*vault_).Add(name, Actor::Kind::kClerk, kPassphrase));
+      Must(Staff(*vault_).Add({Actor::Kind::kClerk, name}, kPassphrase));
     clerks_ = Must(Staff(*vault_).List());
     for (const Act act : {Act::kRevoke, Act::kReinstate}) Must(Approvals(*vault_, NowMs()).SetRule(act, 0));
   }

@@ -16,12 +16,13 @@ bool ChangesRecords(const app::Policy& policy) {
   using app::Right;
   const std::set<Right> only_hand_out = {Right::kPrint, Right::kExport, Right::kOffer};
   const std::set<std::string_view> change_no_record = {
-      "clerk add",         "clerk import",        "clerk token",
-      "clerk remove",      "clerk readmit",       "clerk passphrase",
-      "clerk rule",        "clerk reject",        "records letterhead",
-      "records refused",   "records backup",      "records passphrase",
-      "periodic backup",   "notices add-partner", "notices remove-partner",
-      "notices renew-key", "records mappings",    app::ExportLog::kPolicy.name};
+      "clerk add",         "clerk import",         "clerk token",
+      "clerk remove",      "clerk readmit",        "clerk passphrase",
+      "clerk rule",        "clerk reject",         "records letterhead",
+      "records refused",   "records backup",       "records passphrase",
+      "periodic backup",   "notices add-partner",  "notices remove-partner",
+      "notices renew-key", "records mappings",     "clerk manage",
+      "clerk move",        "clerk own-passphrase", app::ExportLog::kPolicy.name};
   return (policy.audit == app::Audit::kChange || policy.right == Right::kManageLookUps) &&
          !only_hand_out.contains(policy.right) && !change_no_record.contains(policy.name);
 }

@@ -16,14 +16,16 @@ import { Network } from './pages/network';
 import { New } from './pages/new';
 import { Notices } from './pages/notices';
 import { Paper } from './pages/paper';
+import { OwnPassphrase } from './pages/passphrase';
 import { Permissions } from './pages/permissions';
 import { Show } from './pages/show';
 import { Records } from './pages/records';
 import { Register } from './pages/register';
 import { Start } from './pages/start';
+import { Supervision } from './pages/supervision';
 import { Wallet } from './pages/wallet';
 import { agencyName, knowAgencies } from './parts/agencies';
-import { openDrafts } from './parts/drafts';
+import { sendDrafts } from './parts/drafts';
 import { ErrorBoundary } from './parts/error_boundary';
 import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
@@ -34,11 +36,12 @@ import { Warnings } from './parts/warnings';
 import { t } from './words';
 
 // Those of profiles, and of log-ins. A clerk has the profile's role, too.
-type Role = About['role'] | 'clerk' | 'office_auditor';
+type Role = About['role'] | 'clerk' | 'supervisor' | 'office_auditor';
 
 function rolesOf({ role, login_needed, user }: About): Role[] {
   if (login_needed) return [];
-  return !user ? [role] : user.role === 'clerk' ? [role, 'clerk'] : ['office_auditor'];
+  if (user?.role === 'auditor') return ['office_auditor'];
+  return !user ? [role] : user.supervisor ? [role, 'clerk', 'supervisor'] : [role, 'clerk'];
 }
 
 const LOOK_AT_SESSION_MS = 20_000;
@@ -60,6 +63,7 @@ const PAGES: Page[] = [
   { name: 'records', roles: ['registrar'], Content: Records },
   { name: 'notices', roles: ['registrar'], Content: Notices },
   { name: 'approvals', roles: ['clerk'], Content: Approvals },
+  { name: 'supervision', roles: ['supervisor'], Content: Supervision },
   { name: 'permissions', roles: ['registrar'], Content: Permissions },
   { name: 'log', roles: ['office_auditor'], Content: Log },
   { name: 'check', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Check },
@@ -69,15 +73,16 @@ const PAGES: Page[] = [
   { name: 'list', roles: ['verifier', 'registrar', 'auditor'], Content: List },
   { name: 'show', roles: ['registrar', 'verifier', 'auditor', 'operator'], Content: Show },
   { name: 'letterhead', roles: ['registrar'], Content: Letterhead },
+  { name: 'passphrase', roles: ['clerk', 'office_auditor'], Content: OwnPassphrase },
   { name: 'health', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Health },
 ];
 
-const pageInAddress = () => location.hash.slice(1);
+// A page may have more in its address, such as "records/158".
+const pageInAddress = () => location.hash.slice(1).split('/')[0];
 
-async function enter(): Promise<About> {
-  const me = await about();
-  if (me.draft_key) await openDrafts(me.draft_key);
-  return me;
+async function leaveDesk(): Promise<void> {
+  await sendDrafts();
+  if (mayDiscard('login.discards')) await logOut();
 }
 
 function Desk() {
@@ -88,7 +93,7 @@ function Desk() {
 
   useEffect(() => {
     const named = agencies().then(knowAgencies, () => {}); // ids will do
-    Promise.all([comeFromProvider().catch(setError).then(enter), named]).then(([now]) => setMe(now), setError);
+    Promise.all([comeFromProvider().catch(setError).then(about), named]).then(([now]) => setMe(now), setError);
     const follow = () => setShown(pageInAddress());
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
@@ -123,12 +128,12 @@ function Desk() {
               {me.user.office && ' · '}
               <bdi>{me.user.office?.name}</bdi>
             </span>
-            <button type="button" onClick={logOut}>
+            <button type="button" onClick={leaveDesk}>
               {t('login.out')}
             </button>
           </span>
         )}
-        <LanguageChoice may={mayDiscard} before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
+        <LanguageChoice may={() => mayDiscard('language.discards')} before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
         {page && <MenuButton open={menuIsOpen} onToggle={() => setMenuIsOpen(!menuIsOpen)} />}
       </header>
       <div class="frame">
@@ -137,7 +142,7 @@ function Desk() {
           {me?.training && <p class="training">{t('training')}</p>}
           {me && <CertificateBanner about={me} />}
           {error && <Trouble error={error} withDetail={error.reason === 'not_admitted'} />}
-          {me?.login_needed && <Login hasProvider={me.has_provider} onDone={() => enter().then((now) => (setError(undefined), setMe(now)))} />}
+          {me?.login_needed && <Login hasProvider={me.has_provider} onDone={() => about().then((now) => (setError(undefined), setMe(now)))} />}
           {me && page && ['check', 'list', 'lookup', 'paper', 'wallet'].includes(page.name) && <LinkBanner first={me.link} />}
           <Warnings />
           {me && page && (

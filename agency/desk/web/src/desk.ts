@@ -1,7 +1,6 @@
 // What the pages ask of `symbolon desk` on this machine (desk/desk.h).
 import { giveUpUnsaved } from './parts/unsaved';
 import { BadFile } from './parts/bad_file';
-import { DRAFTS, sealDrafts } from './parts/drafts';
 import type { WordedSection } from './parts/host';
 import { FIRST_ADDRESS } from './words';
 
@@ -39,9 +38,8 @@ export interface About {
   link: Link;
   login_needed: boolean;
   /** Who is logged in, in an office that has clerks. */
-  user?: { name: string; role: 'clerk' | 'auditor'; office?: OfficeName };
+  user?: { name: string; role: 'clerk' | 'auditor'; supervisor?: boolean; office?: OfficeName };
   has_provider: boolean;
-  draft_key?: string;
 }
 
 /** One of the offices that share a vault. */
@@ -78,6 +76,7 @@ export const isAway = (error: Error) => ['UNAVAILABLE', 'DEADLINE_EXCEEDED'].inc
 const KEY = 'key';
 const SESSION = 'session'; // ends with the tab
 const VERIFIER = 'verifier'; // while the browser is at the OpenID provider
+const ENDED = 'ended'; // from the end of a session until the next page has said so
 const KEY_IF_SHARED = '0'.repeat(32);
 const toHex = (bytes: Uint8Array) => Array.from(bytes, (b) => b.toString(16).padStart(2, '0')).join('');
 const randomName = (bytes: number) => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
@@ -122,13 +121,15 @@ async function post(path: string, body: BodyInit): Promise<Response> {
 
 let isLeaving = false;
 
-/** Nothing that one clerk has seen stays in the page for the next. `last` may return an address to go to. */
-async function leave(last: () => Promise<string | void>): Promise<void> {
+/** Nothing that one clerk has seen stays in the page for the next. `last` may return an address to go to. Without it, the session has ended by itself. */
+async function leave(last?: () => Promise<string | void>): Promise<void> {
   if (isLeaving) return;
   isLeaving = true;
   document.body.style.display = 'none';
-  const address = await last().catch(() => {});
-  for (const name of Object.keys(sessionStorage)) if (name !== DRAFTS) sessionStorage.removeItem(name);
+  const address = await last?.().catch(() => {});
+  sessionStorage.clear();
+  if (!last) sessionStorage.setItem(ENDED, 'yes');
+  history.replaceState(null, '', last ? '/' : '/' + location.hash.split('/')[0]);
   giveUpUnsaved();
   addEventListener('pageshow', () => location.reload()); // The Back button may bring this page back from the browser's memory.
   if (address) location.assign(address);
@@ -136,7 +137,10 @@ async function leave(last: () => Promise<string | void>): Promise<void> {
 }
 
 /** The session has ended by itself. */
-export const beginAnew = () => void leave(sealDrafts);
+export const beginAnew = () => void leave();
+/** Whether that is why this page was loaded. */
+export const hasSessionEnded = sessionStorage.getItem(ENDED) !== null;
+sessionStorage.removeItem(ENDED);
 
 export async function ask<T>(path: string, body: Json = {}): Promise<T> {
   return (await post(path, JSON.stringify(body))).json();
@@ -145,6 +149,8 @@ export async function ask<T>(path: string, body: Json = {}): Promise<T> {
 export const about = () => ask<About>('about');
 /** Their names by their ids. */
 export const agencies = () => ask<Record<string, string>>('agencies');
+/** The types of records that this agency may issue. */
+export const issuedTypes = () => ask<string[]>('types');
 export async function logIn(name: string, passphrase: string): Promise<void> {
   sessionStorage.setItem(SESSION, (await ask<{ token: string }>('login', { name, passphrase })).token);
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, finish, type Json, type Job, jobs, newFile, read, run, saveAs, send } from '../desk';
+import { AuditReport, verdictOf } from '../parts/audit_report';
 import { CheckedSoFar } from '../parts/checked_so_far';
 import { LedgerCharts, UnusualInLedger } from '../parts/ledger_charts';
 import { Entries } from '../parts/ledger_entries';
@@ -14,7 +15,7 @@ function Verdict({ audit, since }: { audit: Json; since: boolean }) {
   return (
     <section class={`result ${!audit.ok ? 'not_verified' : audit.missing ? 'attention' : 'verified'}`}>
       <div class="verdict">
-        <h1>{audit.missing ? t('ledger.sound_up_to', { entry: number(audit.entries) }) : t(audit.ok ? 'ledger.sound' : 'ledger.unsound')}</h1>
+        <h1>{verdictOf(audit)}</h1>
         {audit.missing && <p>{t('ledger.missing', { count: number(audit.missing.entries) })}</p>}
         {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
         {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries), time: time(audit.last_full_replay) })}</p>}
@@ -77,12 +78,13 @@ function History() {
   );
 }
 
-export function Ledger(_: { about: About }) {
+export function Ledger({ about: { agency } }: { about: About }) {
   const [audit, setAudit] = useState<Json>();
   const [since, setSince] = useState(false);
   const [job, setJob] = useState<Job>();
   const [error, setError] = useState<Error>();
   const [report, setReport] = useState('');
+  const [isForPrint, setForPrint] = useState(false);
 
   const show = async (work: () => Promise<Job & { objects: Json[] }>) => {
     setError(undefined);
@@ -111,6 +113,7 @@ export function Ledger(_: { about: About }) {
   };
   useEffect(() => void show(goOn), []);
 
+  if (audit && isForPrint) return <AuditReport audit={audit} since={since} agency={agency} onBack={() => setForPrint(false)} />;
   return (
     <>
       {!audit && !error && (
@@ -135,6 +138,9 @@ export function Ledger(_: { about: About }) {
           <div class="choices actions">
             <button type="button" onClick={async () => saveAs(await read(report, 'application/json'), `symbolon-audit-${audit.head_time.slice(0, 10)}.json`)}>
               {t('ledger.save')}
+            </button>
+            <button type="button" onClick={() => setForPrint(true)}>
+              {t('report.open')}
             </button>
             <label class="button">
               {t('ledger.compare')}

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Command, DeskError, newFile, read, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
+import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
 import { CertificateLanguage, usualLanguage } from '../parts/print';
 import { Trouble } from '../parts/trouble';
 import { Passphrase, runWithVault } from '../parts/vault';
@@ -117,9 +118,20 @@ export function Letterhead() {
   const [draft, setDraft] = useState<Draft>({});
   const [hasSaved, setHasSaved] = useState(false);
   const { busy, error, attempt } = useAttempt();
-  useEffect(() => void attempt(async () => setSaved(await letterhead({}))), []);
+  const begin = async () => {
+    const now = await letterhead({});
+    const kept = (await loadDrafts()).find(({ form }) => form === 'letterhead');
+    if (kept) setDraft(contentOf<Draft>(kept));
+    setSaved(now);
+  };
+  useEffect(() => void attempt(begin), []);
 
-  const change = (part: keyof Draft) => (value: string) => setDraft((before) => ({ ...before, [part]: value }));
+  const change = (part: keyof Draft) => (value: string) =>
+    setDraft((before) => {
+      const now = { ...before, [part]: value };
+      saveDraft('letterhead', { ...now, emblem: undefined }); // The desk forgets the emblem's file.
+      return now;
+    });
   const field = (part: Text) => <TextField part={part} value={draft[part] ?? saved?.[part] ?? ''} onType={change(part)} />;
   const save = (event: Event) => {
     event.preventDefault();
@@ -127,6 +139,7 @@ export function Letterhead() {
     if (wrong) return document.getElementById(wrong)?.focus();
     void attempt(async () => {
       setSaved(await letterhead(draft));
+      await discardDraft('letterhead');
       setDraft((now) => (now === draft ? {} : now)); // the person may have typed on
       setHasSaved(true);
     });

@@ -109,10 +109,14 @@ function Results({ lines, onNext }: { lines: Line[]; onNext: () => void }) {
   );
 }
 
+// What the page shows when somebody comes back from another page. A passenger list's queries would be spent again otherwise.
+let last: { lines?: Line[]; travellerFiles?: File[] } = {};
+
 export function List({ about }: { about: About }) {
   const [progress, setProgress] = useState<Progress>();
-  const [lines, setLines] = useState<Line[]>();
-  const [travellerFiles, setTravellerFiles] = useState<File[]>();
+  const [{ lines, travellerFiles }, setShown] = useState(last);
+  const setLines = (checked?: Line[]) => setShown((last = { lines: checked }));
+  const setTravellerFiles = (files?: File[]) => setShown((last = { travellerFiles: files }));
   const [error, setError] = useState<Error>();
 
   // The work is done in this page, and would be lost with it.

@@ -1,10 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type About, newFile, read, run, saveAs, send } from '../desk';
+import { call } from '../call';
+import { type About, DeskError, newFile, type OfficeName, read, run, saveAs, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Entry, type Line } from '../parts/log_entry';
+import { officeChoices } from '../parts/record_search';
 import { InEnglish, Trouble } from '../parts/trouble';
 import { UnusualClerks } from '../parts/unusual_clerks';
-import { t, word } from '../words';
+import { type Key, t, word } from '../words';
 
 interface Shown {
   query: Record<string, string>;
@@ -12,35 +14,43 @@ interface Shown {
   more: boolean;
 }
 
-const ACTS = ['publish', 'correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'print', 'export', 'search', 'view', 'look_up', 'restrict', 'unrestrict', 'request', 'approve', 'reject', 'log_in'];
+const ACTS = ['publish', 'correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'print', 'export', 'search', 'view', 'look_up', 'restrict', 'unrestrict', 'request', 'approve', 'reject', 'log_in', 'add_clerk', 'move_clerk', 'remove_clerk', 'set_passphrase'];
 
-function Filter({ busy, onSearch }: { busy: boolean; onSearch: (query: Record<string, string>) => void }) {
-  const submit = (form: HTMLFormElement) => {
-    const typed = new FormData(form);
-    const pairs = ['actor', 'act', 'id'].map((name) => [name, String(typed.get(name)).trim()]);
-    onSearch(Object.fromEntries(pairs.filter(([, value]) => value)));
-  };
+/** `query` is what the shown lines were filtered by. */
+function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolean; onSearch: (query: Shown['query']) => void }) {
+  const [typed, setTyped] = useState(query);
+  const [offices, setOffices] = useState<OfficeName[]>([]);
+  useEffect(() => setTyped(query), [JSON.stringify(query)]);
+  useEffect(() => void call('clerk offices', {}).then((reply) => setOffices(reply.offices), () => {}), []); // the log says what is wrong
+  const bind = (name: string) => ({ value: typed[name] ?? '', onInput: (e: Event) => setTyped((now) => ({ ...now, [name]: (e.target as HTMLInputElement).value })) });
+  const choose = (label: Key, name: string, choices: [string, string][]) => (
+    <label>
+      {t(label)}
+      <select {...bind(name)}>
+        {choices.map(([code, text]) => (
+          <option key={code} value={code}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+  const enter = (label: Key, name: string, type = 'text') => (
+    <label>
+      {t(label)}
+      <input {...bind(name)} type={type} dir={type === 'text' ? 'auto' : undefined} autocomplete="off" />
+    </label>
+  );
+  const submit = () => onSearch(Object.fromEntries(Object.entries(typed).map(([name, value]) => [name, value.trim()]).filter(([, value]) => value)));
   return (
-    <form class="filter" onSubmit={(event) => (event.preventDefault(), submit(event.currentTarget))}>
-      <label>
-        {t('log.who')}
-        <input name="actor" dir="auto" autocomplete="off" />
-      </label>
-      <label>
-        {t('log.what')}
-        <select name="act">
-          <option value="">—</option>
-          {ACTS.map((act) => (
-            <option key={act} value={act}>
-              {word('act', act)}
-            </option>
-          ))}
-        </select>
-      </label>
-      <label>
-        {t('log.id')}
-        <input name="id" type="number" min={1} />
-      </label>
+    <form class="filter" onSubmit={(event) => (event.preventDefault(), submit())}>
+      {enter('log.from', 'from', 'date')}
+      {enter('log.to', 'to', 'date')}
+      {enter('log.number', 'number')}
+      {enter('log.who', 'actor')}
+      {choose('log.what', 'act', [['', '—'], ...ACTS.map((act): [string, string] => [act, word('act', act)])])}
+      {offices.length > 0 && choose('records.office', 'by_office', officeChoices(offices, '—'))}
+      {enter('log.id', 'id', 'number')}
       <button disabled={busy}>{t('records.find')}</button>
     </form>
   );
@@ -60,20 +70,23 @@ export function Log({ about }: { about: About }) {
   const { busy, error, attempt } = useAttempt();
   const load = async (query: Record<string, string>, newer: Line[] = []) => {
     const before = newer.length > 0 && { before: String(newer[newer.length - 1].line) };
-    const [{ lines, more }] = (await run({ command: 'log show', options: { ...query, ...before } })).objects;
+    const { objects } = await run({ command: 'log show', options: { ...query, ...before } }).catch((e: DeskError) => {
+      throw e.code === 'NOT_FOUND' && query.number ? new DeskError(t('log.no_number')) : e;
+    });
+    const [{ lines, more }] = objects;
     setShown({ query, lines: [...newer, ...lines.reverse()], more });
   };
   useEffect(() => void attempt(() => load({})), []);
-  const write = async (ending: string) => {
+  const write = async (ending: string, filter = {}) => {
     setVerdict(undefined);
     const out = newFile(ending);
-    return { out, found: (await run({ command: 'log export', options: { out } })).objects[0] as Verdict };
+    return { out, found: (await run({ command: 'log export', options: { out, ...filter } })).objects[0] as Verdict };
   };
-  const save = (ending: string) =>
+  const save = (ending: string, filter?: Shown['query']) =>
     attempt(async () => {
-      const { out, found } = await write(ending);
+      const { out, found } = await write(ending, filter);
       saveAs(await read(out), `${about.agency}-log-${new Date().toISOString().slice(0, 10)}.${ending}`);
-      setVerdict(found);
+      if (!filter || !found.ok) setVerdict(found); // Filtered lines have no fingerprint.
       await load(shown?.query ?? {});
     });
   const compare = (input: HTMLInputElement) =>
@@ -115,9 +128,14 @@ export function Log({ about }: { about: About }) {
         )}
       </section>
       <UnusualClerks onOpen={(query) => attempt(() => load(query))} />
-      {error && <Trouble error={error} />}
       <section>
-        <Filter busy={busy} onSearch={(query) => attempt(() => load(query))} />
+        <Filter query={shown?.query ?? {}} busy={busy} onSearch={(query) => attempt(() => load(query))} />
+        {error && <Trouble error={error} />}
+        {shown && Object.keys(shown.query).length > 0 && shown.lines.length > 0 && (
+          <button type="button" class="quiet" disabled={busy} onClick={() => save('csv', shown.query)}>
+            {t('log.save_filtered')}
+          </button>
+        )}
         {shown?.lines.length === 0 && <p>{t('log.none')}</p>}
         <ul class="log">
           {shown?.lines.map((line) => (

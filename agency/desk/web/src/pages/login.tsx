@@ -1,4 +1,4 @@
-import { goToProvider, logIn } from '../desk';
+import { goToProvider, hasSessionEnded, logIn } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
@@ -24,6 +24,7 @@ export function Login({ hasProvider, onDone }: { hasProvider: boolean; onDone: (
   return (
     <section class="login" aria-busy={busy}>
       <h1>{t('login.title')}</h1>
+      {hasSessionEnded && <p class="notice">{t('login.ended')}</p>}
       <p>{t('login.why')}</p>
       {error && <Trouble error={error} />}
       {hasProvider ? (

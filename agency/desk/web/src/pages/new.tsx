@@ -1,6 +1,6 @@
 // One new record: a form, a confirmation, and the certificate.
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { type About, DeskError, isAway, type Json, newFile, read, run, send } from '../desk';
+import { type About, DeskError, isAway, issuedTypes, type Json, newFile, read, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
 import { Busy } from '../parts/busy';
@@ -12,8 +12,8 @@ import { Print } from '../parts/print';
 import { attributesOf, type Draft, fieldsOf, RecordFields } from '../parts/record_fields';
 import { whyNoPeriod } from '../parts/retention';
 import { Trouble } from '../parts/trouble';
-import { keepDraft } from '../parts/drafts';
-import { watchUnsaved } from '../parts/unsaved';
+import { contentOf, discardDraft, kindOf, loadDrafts, saveDraft } from '../parts/drafts';
+import { subjectOfNew } from '../parts/unfinished';
 import { callWithVault, Passphrase, runWithVault } from '../parts/vault';
 import { number, t, word } from '../words';
 
@@ -40,11 +40,16 @@ interface Choices {
 
 // What an office's next record will have, too.
 const STAYS = /^(registration_office|issuing_\w+|granting_\w+)$/;
-// What the form has when somebody comes back from another page.
-let last: { type: string; draft: Draft; chosen?: Choices } = { type: '', draft: {} };
+interface Form {
+  type: string;
+  draft: Draft;
+  chosen?: Choices;
+}
+// What the form has when somebody comes back from another page, and the name of its draft.
+let last: Form = { type: '', draft: {} };
+const newName = () => `new ${newFile('').slice(0, -1)}`;
+let draftName = newName();
 const isBegun = () => Object.entries(last.draft).some(([name, value]) => value && name !== 'registration_date' && !STAYS.test(name));
-watchUnsaved(isBegun);
-keepDraft('new', () => (isBegun() ? last : undefined), (form) => (last = form));
 
 function today(): string {
   const now = new Date();
@@ -172,7 +177,12 @@ export function New({ about }: { about: About }) {
   const [added, setAdded] = useState<Added>();
   const { busy, error, setError, attempt } = useAttempt();
   const settles = useRef<string>(); // the item of the start page that the form was filled from
-  const fill = (form: typeof last) => setForm((last = form));
+  const fill = (form: Form) => setForm((last = form));
+  const change = (part: Partial<Form>) => {
+    fill({ ...last, ...part });
+    if (isBegun()) saveDraft(draftName, last, subjectOfNew(last.type, last.draft));
+    else void discardDraft(draftName);
+  };
 
   const refuses = (of: string, { refusals }: Added) => (setMistakes(mistakesOf(of, refusals)), refusals.length > 0);
   const check = async () => {
@@ -182,18 +192,21 @@ export function New({ about }: { about: About }) {
   };
   const begin = async () => {
     const requested = takePageRequest('new');
-    const { agencies } = (await run({ command: 'member list' })).objects[0];
-    const issues: string[] = agencies.find(({ id }: Json) => id === about.agency)?.issues ?? [];
-    if (requested) {
+    const issues = await issuedTypes();
+    if (requested && 'refused' in requested) {
       const out = newFile('json');
       const [{ restricted, keep_years: years }] = (await callWithVault('records refused', { refused: requested.refused, out })).refused;
+      draftName = newName();
       fill({ type: requested.type, draft: JSON.parse(await (await read(out)).text()), chosen: { restricted, years: years ? String(years) : undefined } });
       settles.current = `refused-${requested.refused}`;
-    } else if (!last.type) {
-      fill({ type: issues[0] ?? '', draft: { registration_date: today() } });
+    } else if (requested || !last.type) {
+      const kept = (await loadDrafts(callWithVault)).find((one) => (requested ? one.form === requested.form : kindOf(one) === 'new'));
+      draftName = kept?.form ?? newName();
+      settles.current = undefined;
+      fill({ type: issues[0] ?? '', draft: { registration_date: today() }, ...(kept && contentOf<Form>(kept)) });
     }
     setTypes(issues);
-    if (requested) await check();
+    if (settles.current) await check();
   };
   useEffect(() => void attempt(begin), []);
 
@@ -212,6 +225,8 @@ export function New({ about }: { about: About }) {
     });
   const next = () => {
     settles.current = undefined;
+    void discardDraft(draftName);
+    draftName = newName();
     setChecked(undefined);
     fill({ type, draft: { ...Object.fromEntries(Object.entries(draft).filter(([name]) => STAYS.test(name))), registration_date: today() } });
   };
@@ -240,7 +255,7 @@ export function New({ about }: { about: About }) {
             busy={busy}
             mayRestrict={!!about.user?.office}
             chosen={chosen}
-            onChoose={(now) => fill({ ...last, chosen: now })}
+            onChoose={(now) => change({ chosen: now })}
             onYes={publish}
             onBack={() => setChecked(undefined)}
           />
@@ -256,10 +271,17 @@ export function New({ about }: { about: About }) {
                   label={t('register.type')}
                   value={type}
                   choices={types.map((one) => [one, word('type', one)])}
-                  onValue={(one) => (setMistakes([]), fill({ type: one, draft, chosen: { restricted: !!chosen?.restricted } }))}
+                  onValue={(one) => (setMistakes([]), change({ type: one, chosen: { restricted: !!chosen?.restricted } }))}
                 />
-                <RecordFields type={type} draft={draft} mistakes={mistakes} onType={(change) => fill({ ...last, draft: { ...last.draft, ...change } })} />
-                <button disabled={busy}>{t('records.go_on')}</button>
+                <RecordFields type={type} draft={draft} mistakes={mistakes} onType={(typed) => change({ draft: { ...last.draft, ...typed } })} />
+                <div class="choices ends">
+                  <button disabled={busy}>{t('records.go_on')}</button>
+                  {isBegun() && (
+                    <button type="button" class="quiet" onClick={() => confirm(t('drafts.discard_asks')) && (setMistakes([]), next())}>
+                      {t('drafts.discard')}
+                    </button>
+                  )}
+                </div>
               </>
             )}
           </form>

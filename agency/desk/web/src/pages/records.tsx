@@ -1,16 +1,18 @@
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { type About, DeskError, type Json, newFile, read, saveAs } from '../desk';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { type About, DeskError, isAway, type Json, newFile, read, saveAs } from '../desk';
 import type { Operations, RecordView } from '../operations';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
-import { labelOf, numberOf, shown, typedIn, whose } from '../parts/catalogue';
-import { CorrectForm, endCorrection } from '../parts/correct_form';
+import { labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
+import { CorrectForm } from '../parts/correct_form';
 import { Differences } from '../parts/differences';
-import { sendTo, takePageRequest } from '../parts/page_request';
+import { contentOf, discardDraft, type Draft, kindOf, loadDrafts, saveDraft } from '../parts/drafts';
+import { sendTo } from '../parts/page_request';
 import { ChoiceEntry, Tick, whyOfField } from '../parts/form';
 import { Print } from '../parts/print';
 import { Heading } from '../parts/heading';
 import { History } from '../parts/history';
+import { findPage, NO_QUERY, type PageStart, type Query, ResultList, type Results, SearchForm } from '../parts/record_search';
 import { Retention } from '../parts/retention';
 import { Trouble } from '../parts/trouble';
 import { callWithVault, Passphrase, runWithVault } from '../parts/vault';
@@ -22,7 +24,8 @@ import { day, type Key, plainDigits, t, word } from '../words';
 type Found = RecordView & Partial<Operations['records show']['reply']>;
 type Options = Record<string, string | boolean>;
 
-type Change = 'correct' | 'reissue' | 'suspend' | 'reinstate' | 'revoke' | 'erase' | 'restrict' | 'unrestrict';
+const CHANGES = ['correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'restrict', 'unrestrict'] as const;
+type Change = (typeof CHANGES)[number];
 const FINAL: Change[] = ['revoke', 'erase'];
 const REPLACING: Change[] = ['correct', 'reissue'];
 
@@ -40,25 +43,6 @@ function warningsIn({ warnings = [], restricted, found_by: ways, causes, attesta
   return warnings.map(({ attribute, reason }: Json) => (attribute && `${labelOf(attribute)}: `) + whyOfField(reason));
 }
 
-function Search({ onSearch, busy }: { onSearch: (words: string) => void; busy: boolean }) {
-  const field = useRef<HTMLInputElement>(null);
-  return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        const words = field.current!.value.trim();
-        if (words) onSearch(words);
-      }}
-    >
-      <label for="search">{t('records.search')}</label>
-      <div class="row">
-        <input id="search" type="search" ref={field} autocomplete="off" dir="auto" />
-        <button disabled={busy}>{t('records.find')}</button>
-      </div>
-    </form>
-  );
-}
-
 /** All certificates of a day, in one file. */
 function PrintDay() {
   const [published, setPublished] = useState(new Date().toISOString().slice(0, 10));
@@ -70,34 +54,6 @@ function PrintDay() {
         <input id="day" type="date" value={published} onChange={(e) => setPublished(e.currentTarget.value)} />
       </p>
       <Print label={t('records.print_day')} published={published} name={published} />
-    </section>
-  );
-}
-
-function List({ found, onOpen }: { found: Found[]; onOpen: (record: Found) => void }) {
-  return (
-    <section>
-      <h2>{t('records.which')}</h2>
-      <ul class="list">
-        {found.map((record) => (
-          <li key={`${record.record_type} ${record.number} ${record.attestation_number}`}>
-            <button type="button" class="quiet" onClick={() => onOpen(record)}>
-              <strong dir="auto">{whose(record.attributes)}</strong>
-              <span>
-                {[
-                  word('type', record.record_type),
-                  `\u2066${record.number_as_registered}\u2069`, // its parts keep their order in Arabic
-                  record.attributes.birth_date && t('records.born', { day: shown(record.record_type, 'birth_date', record.attributes.birth_date) }),
-                  record.office && `\u2068${record.office.name}\u2069`,
-                ]
-                  .filter(Boolean)
-                  .join(' · ')}
-              </span>
-              <span>{t(`standing.${record.standing.replace(/ /g, '_')}` as Key, { day: day(record.published.slice(0, 10)) })}</span>
-            </button>
-          </li>
-        ))}
-      </ul>
     </section>
   );
 }
@@ -119,14 +75,15 @@ interface ConfirmProps {
   corrected: Record<string, string>;
   busy: boolean;
   asksWhy: boolean;
+  why: Why;
+  onWhy: (why: Why) => void;
   /** The correction needs a decision, because the record would repeat one that has ended. */
   isHeld: boolean;
   onYes: (options: Options) => void;
   onBack: () => void;
 }
 /** Whose record it is, and what will happen. */
-function Confirm({ record, change, corrected, busy, asksWhy, isHeld, onYes, onBack }: ConfirmProps) {
-  const [why, setWhy] = useState<Why>({});
+function Confirm({ record, change, corrected, busy, asksWhy, why, onWhy, isHeld, onYes, onBack }: ConfirmProps) {
   const [survivor, setSurvivor] = useState('');
   const { record_type: type, attributes, causes = [] } = record;
   const [cause, setCause] = useState(change === 'reinstate' && causes.length === 1 ? causes[0] : '');
@@ -156,7 +113,7 @@ function Confirm({ record, change, corrected, busy, asksWhy, isHeld, onYes, onBa
           <p class="hint">{t('records.survivor_hint')}</p>
         </div>
       )}
-      {(asksWhy || change === 'suspend') && <AskWhy why={why} onChange={setWhy} />}
+      {(asksWhy || change === 'suspend') && <AskWhy why={why} onChange={onWhy} />}
       <div class="choices">
         <button type="button" class={FINAL.includes(change) ? 'danger' : undefined} disabled={busy || (choosesCause && !cause)} onClick={confirm}>
           {t(choosesCause ? 'cause.lift' : (`records.${change}_yes` as Key))}
@@ -190,7 +147,9 @@ function Details({ about, record, onAsk, onSave, onOffer, onExtended, done }: De
   const valid = record.standing === 'published' && record.status !== 'revoked';
   const staysSuspended = done && REPLACING.includes(done) && record.status === 'suspended';
   const isPartlyLifted = done === 'reinstate' && record.status === 'suspended';
-  const isForHolder = record.record_type !== 'death';
+  const mayPrint = record.may_print ?? record.may_change;
+  const isDeath = record.record_type === 'death';
+  const isForHolder = !isDeath && mayPrint;
   return (
     <>
       <section>
@@ -214,7 +173,7 @@ function Details({ about, record, onAsk, onSave, onOffer, onExtended, done }: De
         {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
         {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}
         {record.deceased && <p class="notice">{t('records.deceased')}</p>}
-        {valid && (record.status !== 'suspended' || record.deceased) && (
+        {valid && mayPrint && (record.status !== 'suspended' || record.deceased) && (
           <Print label={t('records.print')} attestations={[String(record.attestation_number)]} name={nameOf(record)} />
         )}
         {record.requests?.map(({ request, clerk, act }) => (
@@ -229,7 +188,7 @@ function Details({ about, record, onAsk, onSave, onOffer, onExtended, done }: De
             {ask('reissue')}
             {record.status === 'suspended' && ask('reinstate')}
             {ask('suspend')}
-            {!isForHolder && (
+            {isDeath && (
               <button type="button" class="quiet" onClick={() => sendTo('notices', { death: record.id })}>
                 {t('notices.records')}
               </button>
@@ -268,11 +227,31 @@ function Details({ about, record, onAsk, onSave, onOffer, onExtended, done }: De
   );
 }
 
+/** What the address says: "#records/158/correct". */
+interface Place {
+  attestation?: number;
+  change?: Change;
+}
+function placeInAddress(): Place {
+  const [, attestation, change] = location.hash.split('/');
+  return /^\d{1,15}$/.test(attestation) ? { attestation: Number(attestation), change: CHANGES.find((known) => known === change) } : {};
+}
+
+/** What is typed for one change of a record. */
+interface Typed {
+  values?: Record<string, string>;
+  why?: Why;
+}
+
+// The last search. It has no records after a change, and is then repeated.
+let searched: Pick<Results, 'query' | 'starts'> & Partial<Results> = { query: NO_QUERY, starts: [] };
+
 export function Records({ about }: { about: About }) {
-  const [found, setFound] = useState<Found[]>();
+  const [results, setResults] = useState(searched);
+  const [{ attestation, change }, setPlace] = useState(placeInAddress);
   const [record, setRecord] = useState<Found>();
-  const [change, setChange] = useState<Change>();
-  useEffect(() => (change ? endCorrection : undefined), [change]);
+  const [outdated, setOutdated] = useState<{ before?: Found }>(); // Somebody has replaced the version that the clerk had.
+  const [drafts, setDrafts] = useState<Draft[]>([]); // of this record
   const [corrected, setCorrected] = useState<Record<string, string>>();
   const [done, setDone] = useState<Change>();
   const [warnings, setWarnings] = useState<string[]>([]); // of the last change
@@ -280,58 +259,100 @@ export function Records({ about }: { about: About }) {
   const [isInWallet, setIsInWallet] = useState(false);
   const { busy, error, setError, attempt } = useAttempt();
 
-  const show = async (chosen: Found, after?: Change) => {
-    setChange(undefined);
-    setCorrected(undefined);
-    setDone(after);
+  // Only opening a record is a step in the browser's history, so Back leads to the results.
+  const go = (place: Place, how: 'pushState' | 'replaceState' = 'replaceState') => {
+    history[how](null, '', ['#records', place.attestation, place.change].filter((part) => part !== undefined).join('/'));
+    setPlace(place);
+  };
+  const reset = () => {
+    for (const clear of [setCorrected, setDone, setOffer, setOutdated, setRecord]) clear(undefined);
     setWarnings([]);
     setIsInWallet(false);
-    setRecord(readable(chosen));
-    // The network knows whether it is valid now.
-    if (chosen.attestation_number !== null) await load(chosen.attestation_number);
   };
-  const load = async (attestation: number) => setRecord(readable(await callWithVault('records show', { attestation: [attestation] })));
+  /** Shows the newest version. Without the network, only its status is unknown. */
+  const load = async (place: Place, before?: Found) => {
+    const asked = { attestation: [place.attestation!] };
+    const show = async (found: Found) => {
+      const now = found.attestation_number ?? place.attestation;
+      setDrafts((await loadDrafts()).filter((draft) => draft.attestation === now && draft.request === null));
+      setRecord(readable(found));
+      if (now !== place.attestation) setOutdated({ before });
+      if (location.hash.startsWith('#records/')) go({ ...place, attestation: now });
+    };
+    await callWithVault('records show', { ...asked, newest: true }).then(show, async (e: DeskError) => {
+      if (isAway(e)) await show((await callWithVault('records find', asked)).records[0]);
+      throw e.code === 'NOT_FOUND' ? new DeskError(t('records.gone')) : e;
+    });
+  };
+  const open = async (chosen: Found) => {
+    reset();
+    if (chosen.attestation_number === null) return setRecord(readable(chosen)); // It has no address yet.
+    go({ attestation: chosen.attestation_number }, 'pushState');
+    await load({ attestation: chosen.attestation_number });
+  };
+  const turnTo = async (query: Query, starts?: PageStart[]) => setResults((searched = await findPage(query, starts)));
   useEffect(() => {
-    const requested = takePageRequest('records');
-    if (requested) void attempt(() => load(requested.attestation));
+    const follow = () =>
+      location.hash.startsWith('#records') &&
+      attempt(async () => {
+        const place = placeInAddress();
+        reset();
+        setPlace(place);
+        if (place.attestation !== undefined) await load(place);
+        else if (searched.starts.length > 0 && !searched.records) await turnTo(searched.query, searched.starts).catch(() => {}); // The change may have left none.
+      });
+    void follow();
+    addEventListener('hashchange', follow);
+    return () => removeEventListener('hashchange', follow);
   }, []);
-  const search = (words: string) =>
+  const search = (query: Query) =>
     attempt(async () => {
-      setFound(undefined);
-      setRecord(undefined);
-      setChange(undefined);
-      const { records } = last(
-        await runWithVault({ command: 'records find', words: [words] }).catch((e: DeskError) => {
-          throw e.code === 'NOT_FOUND' ? new DeskError(t('records.none')) : e;
-        }),
-      );
+      reset();
+      if (attestation !== undefined) go({}, 'pushState');
+      setResults((searched = { query, starts: [] }));
+      await turnTo(query);
+      const [first, ...others] = searched.records!;
       // A name may be somebody else's, too.
       // A bare number means the clerk's own office, which may not have it.
-      if (records.length === 1 && /\d/.test(words) && (records[0].may_change || words.includes(':'))) await show(records[0]);
-      else setFound(records);
+      if (first && others.length === 0 && /\d/.test(query.words) && (first.may_change || query.words.includes(':'))) await open(first);
     });
+
+  const draft = drafts.find((kept) => kindOf(kept) === change);
+  const typed: Typed = draft ? contentOf<Typed>(draft) : {};
+  const type = (part: Typed) => {
+    const [form, now] = [draft?.form ?? `${change} ${attestation}`, { ...typed, ...part }];
+    setDrafts([...drafts.filter((other) => other !== draft), { form, text: JSON.stringify(now), time: '', attestation: attestation!, request: null }]);
+    saveDraft(form, now, { attestation });
+  };
+  const discard = async (kept?: Draft) => {
+    setDrafts(drafts.filter((other) => other !== kept));
+    if (kept) await discardDraft(kept.form);
+  };
+  const back = () => (go({ attestation }), setCorrected(undefined), setError(undefined));
+  const refused = async (e: DeskError) => {
+    if (e.reason === 'approval_needed') await discard(draft).then(back); // The request has all that was typed.
+    if (e.reason === 'replaced') {
+      setCorrected(undefined);
+      return load({ attestation, change: change === 'correct' ? change : undefined }, record);
+    }
+    const attribute = change === 'correct' && e.code === 'INVALID_ARGUMENT' && e.reason && /^(\w+): /.exec(e.message)?.[1];
+    throw attribute ? new DeskError(`${labelOf(attribute)}: ${whyOfField(e.reason)}`) : e;
+  };
   const doIt = (options: Options) =>
     attempt(async () => {
       if (/\D/.test(String(options.survivor ?? ''))) throw new DeskError(t('trouble.bad_survivor'));
       const set = Object.entries(corrected ?? {}).map(([name, value]) => `${name}=${value}`);
-      const answer = last(
-        await runWithVault({ command: `records ${change}`, options: { ...one(record!), ...(!change!.endsWith('restrict') && { yes: true }), ...(change === 'correct' && { set }), ...options } }).catch(
-          (e: DeskError) => {
-            if (e.reason === 'approval_needed') back(); // the request is made
-            const attribute = change === 'correct' && e.code === 'INVALID_ARGUMENT' && e.reason && /^(\w+): /.exec(e.message)?.[1];
-            throw attribute ? new DeskError(`${labelOf(attribute)}: ${whyOfField(e.reason)}`) : e;
-          },
-        ),
-      );
-      setFound(undefined);
-      if (change === 'erase') {
-        setRecord(undefined);
-        setChange(undefined);
-        setDone(change);
-      } else {
-        await show({ ...record!, attestation_number: answer.attestation_number }, change);
-        setWarnings(warningsIn(answer));
-      }
+      const all = { ...one(record!), ...(!change!.endsWith('restrict') && { yes: true }), ...(change === 'correct' && { set }), ...options };
+      const answer = await runWithVault({ command: `records ${change}`, options: all }).then(last, refused);
+      if (!answer) return;
+      setResults((searched = { query: searched.query, starts: searched.starts }));
+      await discard(draft);
+      reset();
+      setDone(change);
+      setWarnings(warningsIn(answer));
+      const next = change === 'erase' ? {} : { attestation: answer.attestation_number };
+      go(next);
+      if (change !== 'erase') await load(next);
     });
   const save = (as: string) =>
     attempt(async () => {
@@ -342,19 +363,46 @@ export function Records({ about }: { about: About }) {
   const offerStep = async (options: Record<string, string>) => last(await runWithVault({ command: 'records offer', options }));
   const makeOffer = () => attempt(async () => (setIsInWallet(false), setOffer(await offerStep(one(record!)))));
   const isHeld = change === 'correct' && (error as DeskError | undefined)?.reason === 'needs_decision';
-  const back = () => (setChange(undefined), setCorrected(undefined), setError(undefined));
 
   return (
     <div aria-busy={busy}>
       <Passphrase />
-      {!change && !offer && (
+      {!(record && change) && !offer && (
         <section>
           {!record && <h1>{t('records.title')}</h1>}
-          <Search onSearch={search} busy={busy} />
+          <SearchForm last={results.query} isShort={!!record || attestation !== undefined} busy={busy} onSearch={search} />
+          {record && results.starts.length > 0 && (
+            <p class="ends">
+              <a href="#records" onClick={() => attestation === undefined && reset()}>
+                {t('search.back')}
+              </a>
+            </p>
+          )}
         </section>
       )}
       <p role="status">{busy ? t('records.busy') : !record && done === 'erase' && t('records.erase_done')}</p>
       {error && <Trouble error={isHeld ? new Error(t('why.needs_decision')) : error} />}
+      {record && outdated && (
+        <div class="notice" role="alert">
+          <p>{t('records.changed_meanwhile')}</p>
+          {outdated.before && <Differences type={record.record_type} before={outdated.before.attributes} after={record.attributes} />}
+        </div>
+      )}
+      {record &&
+        !change &&
+        drafts.map((kept) => (
+          <div key={kept.form} class="notice">
+            <p>{t('drafts.of_record', { act: word('act', kindOf(kept)) })}</p>
+            <div class="choices">
+              <a class="button" href={`#records/${attestation}/${kindOf(kept)}`}>
+                {t('drafts.continue')}
+              </a>
+              <button type="button" class="quiet" onClick={() => discard(kept)}>
+                {t('drafts.discard')}
+              </button>
+            </div>
+          </div>
+        ))}
       {record && isInWallet && !change && (
         <p class="notice" role="status">
           {t('wallet.sent')}
@@ -386,17 +434,14 @@ export function Records({ about }: { about: About }) {
         </WalletCode>
       ) : record && change === 'correct' && !corrected ? (
         <section>
-          <CorrectForm attestation={record.attestation_number!} type={record.record_type} attributes={record.attributes} follows={record.follows} onChange={setCorrected} onBack={back} />
+          <CorrectForm key={record.id} type={record.record_type} attributes={record.attributes} follows={record.follows} typed={typed.values ?? {}} onType={(values) => type({ values })} onChange={setCorrected} onBack={back} />
         </section>
       ) : record && change ? (
-        <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} asksWhy={!!about.user} isHeld={isHeld} onYes={doIt} onBack={back} />
+        <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} asksWhy={!!about.user} why={typed.why ?? {}} onWhy={(why) => type({ why })} isHeld={isHeld} onYes={doIt} onBack={corrected ? () => (setCorrected(undefined), setError(undefined)) : back} />
       ) : record ? (
-        <Details about={about} record={record} onAsk={setChange} onSave={save} onOffer={makeOffer} onExtended={() => load(record.attestation_number!)} done={done} />
+        <Details about={about} record={record} onAsk={(asked) => (setOutdated(undefined), go({ attestation, change: asked }))} onSave={save} onOffer={makeOffer} onExtended={() => load({ attestation })} done={done} />
       ) : (
-        <>
-          {found && <List found={found} onOpen={(chosen) => attempt(() => show(chosen))} />}
-          {!found && <PrintDay />}
-        </>
+        attestation === undefined && (results.records ? <ResultList results={results as Results} onOpen={(chosen) => attempt(() => open(chosen))} onPage={(starts) => attempt(() => turnTo(results.query, starts))} /> : <PrintDay />)
       )}
     </div>
   );

@@ -13,8 +13,7 @@ import { Questions } from '../parts/questions';
 import { Heading } from '../parts/heading';
 import { keptRows, look, NOTHING_SAID, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
-import { keepDraft } from '../parts/drafts';
-import { watchUnsaved } from '../parts/unsaved';
+import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
 import { callWithVault, Passphrase, runWithVault } from '../parts/vault';
 import { counted, number, t, whyOf } from '../words';
 
@@ -26,8 +25,13 @@ interface Shown {
 let last: Shown = {};
 let lastSaid = NOTHING_SAID;
 let lastUndoing: Publication | undefined;
-watchUnsaved(() => !!last.table && (lastSaid !== NOTHING_SAID || Object.keys(last.table.edits).length > 0));
-keepDraft('register', () => last.table && { last, lastSaid, lastUndoing }, (draft) => ({ last, lastSaid, lastUndoing } = draft));
+const TABLE_DRAFT = 'table';
+/** What the person has typed about a table. The file itself stays at the desk, for twelve hours. */
+interface TableDraft {
+  source: Source;
+  said: Said;
+  edits: Edits;
+}
 // The publication that a person has looked at and left. A page that is loaded anew does not show it again.
 const LEFT = 'left';
 
@@ -231,6 +235,7 @@ export function Register(_: { about: About }) {
   const [error, setError] = useState<Error>();
   const [undoing, setUndoing] = useState(lastUndoing); // then `table` is the earlier one
   const [isUndone, setUndone] = useState(false);
+  const [unfinished, setUnfinished] = useState<Partial<TableDraft>>();
   const latest = useRef(0);
   const said = useRef(lastSaid); // also what is still being looked at
   const edits = useRef<Edits>(last.table?.edits ?? {});
@@ -255,6 +260,7 @@ export function Register(_: { about: About }) {
   const show = ({ job: number, objects, about }: { job: number; objects: Json[]; about: Json }) => {
     const published = objects[objects.length - 1];
     if (!published.ok) throw new DeskError(t('register.meanwhile'));
+    void discardDraft(TABLE_DRAFT);
     keep({ result: { ...published, name: about.name, mended: about.mended, job: number } });
   };
 
@@ -266,7 +272,9 @@ export function Register(_: { about: About }) {
       void begin(() => keptRows(requested.refused, requested.name)).then(() => setReady(true));
       return;
     }
-    void jobs().then((all) => {
+    void Promise.all([jobs(), loadDrafts()]).then(([all, drafts]) => {
+      const kept = drafts.find(({ form }) => form === TABLE_DRAFT);
+      if (kept && !last.table) setUnfinished(contentOf<TableDraft>(kept));
       const mine = all.filter((one) => one.about?.page === 'register').pop();
       const isNews = mine && (!mine.done || (!last.table && !last.result && sessionStorage.getItem(LEFT) !== String(mine.job)));
       if (isNews) {
@@ -290,17 +298,20 @@ export function Register(_: { about: About }) {
   };
   const undo = (one?: Publication) => (leave(), setUndone(false), setUndoing((lastUndoing = one)));
   const earlier = table?.checked && table.proposal && countOpen(table.proposal, table.wrong) === 0 ? table : undefined;
-  const begin = (sourceOf: () => Promise<Source>) =>
+  const begin = (sourceOf: () => Promise<Source>, typed: Partial<TableDraft> = {}) =>
     attempt(async () => {
       leave();
-      said.current = NOTHING_SAID;
-      edits.current = {};
+      said.current = typed.said ?? NOTHING_SAID;
+      edits.current = typed.edits ?? {};
       keep({ table: await look(await sourceOf(), said.current, edits.current) });
     });
   const open = (file: File | undefined) => file && begin(async () => ({ name: file.name, file: await send(file, 'csv') }));
   const lookAgain = () =>
     void attempt(async () => {
       const mine = latest.current;
+      const { name, file, kept } = table!;
+      if (!undoing) saveDraft(TABLE_DRAFT, { source: { name, file, kept }, said: said.current, edits: edits.current } satisfies TableDraft);
+      setUnfinished(undefined);
       const next = await look(table!, said.current, edits.current);
       if (mine === latest.current) keep({ table: next });
     });
@@ -349,6 +360,19 @@ export function Register(_: { about: About }) {
         <Review table={table} busy={busy} onSay={say} onEdit={edit} onPublish={publish} onFile={open} />
       ) : (
         ready && <Choose onFile={open} />
+      )}
+      {unfinished?.source && !job && !table && !result && !undoing && (
+        <section>
+          <p class="breakable">{t('drafts.of_table', { name: `\u2068${unfinished.source.name}\u2069` })}</p>
+          <div class="choices">
+            <button type="button" onClick={() => begin(async () => unfinished.source!, unfinished)}>
+              {t('drafts.continue')}
+            </button>
+            <button type="button" class="quiet" onClick={() => (setUnfinished(undefined), discardDraft(TABLE_DRAFT))}>
+              {t('drafts.discard')}
+            </button>
+          </div>
+        </section>
       )}
       {ready && !job && !table && !undoing && (
         <section>

@@ -7,12 +7,15 @@ import { AlarmList } from '../parts/alarms';
 import { useAttempt } from '../parts/attempt';
 import { Busy } from '../parts/busy';
 import { shown, whose } from '../parts/catalogue';
-import { sendTo } from '../parts/page_request';
+import { contentOf, discardDraft, type Draft, loadDrafts } from '../parts/drafts';
+import { type Finished, finishRequest, SayFinished } from '../parts/finish';
+import { openRecord, sendTo } from '../parts/page_request';
 import { whyOfField } from '../parts/form';
 import { Print } from '../parts/print';
 import { ExpiringRecords } from '../parts/retention';
 import { Trouble } from '../parts/trouble';
 import { Undecided } from '../parts/undecided';
+import { DraftItem, type KeptCall } from '../parts/unfinished';
 import { callIfUnlocked, callWithVault, Passphrase } from '../parts/vault';
 import { counted, type Key, locale, number, t, time, whyOf, word } from '../words';
 
@@ -103,7 +106,7 @@ function DuplicateItem({ one: { item, records }, onDismiss }: { one: Tasks['dupl
       </p>
       <div class="choices">
         {records.map(({ number: own, office, attestation_number: attestation }) => (
-          <button type="button" key={`${own} ${attestation}`} disabled={attestation === null} onClick={() => sendTo('records', { attestation: attestation! })}>
+          <button type="button" key={`${own} ${attestation}`} disabled={attestation === null} onClick={() => openRecord(attestation!)}>
             {t('start.open_record', { number: `\u2066${office ? office.code + ':' : ''}${own}\u2069` })}
           </button>
         ))}
@@ -158,7 +161,15 @@ function Unsent({ unsent, busy, toggle, onSend }: { unsent: NonNullable<Tasks['u
   );
 }
 
-function Requests({ requests, me }: { requests: Tasks['requests']; me: string }) {
+interface RequestsProps {
+  requests: Tasks['requests'];
+  me: string;
+  drafts: Draft[];
+  busy: boolean;
+  onFinish: (request: number, isPrint: boolean) => void;
+}
+function Requests({ requests, me, drafts, busy, onFinish }: RequestsProps) {
+  const approved = drafts.filter((draft) => requests.some(({ request, approver }) => request === draft.request && approver));
   const counts = {
     for_you: requests.filter(({ clerk, approver }) => clerk !== me && !approver).length,
     yours: requests.filter(({ clerk, approver }) => clerk === me && !approver).length,
@@ -172,6 +183,13 @@ function Requests({ requests, me }: { requests: Tasks['requests']; me: string })
           <a href="#approvals">{t(`start.requests_${kind}`, { count: number(counts[kind]) })}</a>
         </p>
       ))}
+      <div class="choices">
+        {approved.map((draft) => (
+          <button type="button" key={draft.form} disabled={busy} onClick={() => onFinish(draft.request!, contentOf<KeptCall>(draft).operation === 'records certificate')}>
+            {t('approvals.finish')}: {t('approvals.request', { number: draft.request! })}
+          </button>
+        ))}
+      </div>
     </Task>
   );
 }
@@ -213,12 +231,16 @@ function Backup({ made }: { made: string | null }) {
 
 export function Start({ about }: { about: About }) {
   const [waiting, setWaiting] = useState<Tasks>();
+  const [drafts, setDrafts] = useState<Draft[]>([]);
+  const [finished, setFinished] = useState<Finished>();
   const { busy, error, attempt } = useAttempt();
   // A shared vault logs each view of a record, so records are loaded only after the clerk has asked for them.
   const [showsRecords, setShowsRecords] = useState(false);
   const load = (asked: Promise<Tasks>, withRecords = false) =>
     attempt(async () => {
-      setWaiting(await asked);
+      const tasks = await asked;
+      setDrafts(await loadDrafts());
+      setWaiting(tasks);
       setShowsRecords(withRecords);
     });
   const list = (changes: Partial<TaskChanges> = {}, withRecords = showsRecords) =>
@@ -226,6 +248,8 @@ export function Start({ about }: { about: About }) {
   // Who only checks papers today is not asked for the passphrase.
   useEffect(() => void load(callIfUnlocked('tasks summary', {})), []);
   const dismiss = (item: string) => list({ dismiss: [item] });
+  const finish = (request: number, isPrint: boolean) => load(finishRequest(request, isPrint).then(setFinished).then(() => callWithVault('tasks summary', {})));
+  const forms = drafts.filter(({ request }) => request === null);
   const recordsToggle = (
     <button type="button" class="quiet" aria-expanded={showsRecords} onClick={() => busy || list({}, !showsRecords)}>
       {t(showsRecords ? 'start.hide_records' : 'start.show_records')}
@@ -254,7 +278,18 @@ export function Start({ about }: { about: About }) {
       {error && !isLocked && <Trouble error={error} />}
       {waiting && (
         <>
-          <AlarmList of={waiting} me={about.user?.name} onDismiss={dismiss} />
+          {finished && <SayFinished finished={finished} />}
+          <AlarmList of={waiting} me={about.user?.name} drafts={drafts} onDismiss={dismiss} />
+          {forms.length > 0 && (
+            <Task title={t('drafts.title')} tag={amount(forms.length)}>
+              <p class="hint">{t('drafts.kept')}</p>
+              <ul>
+                {forms.map((draft) => (
+                  <DraftItem key={draft.form} draft={draft} discard={<Dismiss label={t('drafts.discard')} onYes={() => discardDraft(draft.form).then(() => loadDrafts()).then(setDrafts)} />} />
+                ))}
+              </ul>
+            </Task>
+          )}
           {waiting.undecided_count > 0 && <Undecided records={waiting.undecided} toggle={recordsToggle} onDecided={() => list()} />}
           {waiting.columns.length > 0 && <ColumnQuestions columns={waiting.columns} onDismiss={dismiss} />}
           {waiting.unsent && <Unsent unsent={waiting.unsent} busy={busy} toggle={recordsToggle} onSend={() => list({ send: true })} />}
@@ -286,7 +321,7 @@ export function Start({ about }: { about: About }) {
               ))}
             </ul>
           </Task>
-          {about.user && <Requests requests={waiting.requests} me={about.user.name} />}
+          {about.user && <Requests requests={waiting.requests} me={about.user.name} drafts={drafts} busy={busy} onFinish={finish} />}
           <ToPrint due={waiting.to_print} onDismiss={dismiss} />
           {waiting.has_vault && !waiting.on_server && <Backup made={waiting.last_backup} />}
         </>

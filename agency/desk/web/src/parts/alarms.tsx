@@ -1,6 +1,8 @@
 // What has gone wrong in an office while nobody was looking. It stays on the start page until it is dealt with.
 import type { Tasks } from '../operations';
 import { t, time } from '../words';
+import type { Draft } from './drafts';
+import { EndedRequest } from './unfinished';
 
 function Alarm({ says, verbatim }: { says: string; verbatim: string }) {
   return (
@@ -16,10 +18,11 @@ function Alarm({ says, verbatim }: { says: string; verbatim: string }) {
 interface Props {
   of: Tasks;
   me?: string;
-  onDismiss: (item: string) => void;
+  drafts: Draft[];
+  onDismiss: (item: string) => Promise<void>;
 }
 
-export function AlarmList({ of, me, onDismiss }: Props) {
+export function AlarmList({ of, me, drafts, onDismiss }: Props) {
   return (
     <>
       {(of.restoring || of.held.length > 0) && <Alarm says={t('start.undecided')} verbatim="symbolon records waiting" />}
@@ -36,12 +39,7 @@ export function AlarmList({ of, me, onDismiss }: Props) {
       {of.lapsed
         .filter(({ clerk }) => clerk === me)
         .map((one) => (
-          <div key={one.item} class="trouble" role="status">
-            <p>{t('start.lapsed', { request: String(one.request), time: time(one.time) })}</p>
-            <button type="button" class="quiet" onClick={() => onDismiss(one.item)}>
-              {t('start.understood')}
-            </button>
-          </div>
+          <EndedRequest key={one.item} one={one} kept={drafts.find(({ request }) => request === one.request)} onDismiss={onDismiss} />
         ))}
     </>
   );

@@ -4,9 +4,6 @@ import { inWords } from '../desk';
 import { day, language, readableName, t } from '../words';
 import { labelOf, labelOfValue, type Slot, slotsOf } from './catalogue';
 import { type Choice, countriesFor } from './choices';
-import { keepDraft } from './drafts';
-import { sendTo } from './page_request';
-import { watchUnsaved } from './unsaved';
 
 interface FieldProps {
   type: string;
@@ -65,34 +62,24 @@ function Value({ type, slot, value }: FieldProps) {
   );
 }
 
-interface Correction {
-  attestation: number;
-  values: Record<string, string>;
-}
-let begun: Correction | undefined;
-let restored: Correction | undefined; // It fills the form when the clerk next corrects that record.
-keepDraft('correction', () => begun ?? restored, (draft) => sendTo('records', (restored = draft)));
-/** The correction was made, or given up. */
-export const endCorrection = () => void (begun = undefined);
-
 interface Props {
-  attestation: number;
   type: string;
   attributes: Record<string, string>;
   /** What the program finds out from the others. */
   follows: string[];
+  /** The values that differ from the record's, as far as they are typed. */
+  typed: Record<string, string>;
+  onType: (typed: Record<string, string>) => void;
   onChange: (changed: Record<string, string>) => void;
   onBack: () => void;
 }
 
 /** A record to be corrected. Attributes that it does not have come last. */
-export function CorrectForm({ attestation, type, attributes, follows, onChange, onBack }: Props) {
+export function CorrectForm({ type, attributes, follows, typed, onType, onChange, onBack }: Props) {
   const [same, setSame] = useState(false);
   const [stale, setStale] = useState<string[]>([]); // Latin names whose originals were changed
-  useEffect(() => watchUnsaved(() => true), []);
-  const [earlier] = useState(restored?.attestation === attestation ? restored : undefined);
-  useEffect(() => void (earlier && ([begun, restored] = [earlier, undefined])), []);
-  const note = ({ name, value }: HTMLInputElement) => (begun = { attestation, values: { ...begun?.values, [name]: value } });
+  const [earlier] = useState(typed); // The fields keep what is typed from now on.
+  const startsOpen = Object.keys(earlier).some((name) => !attributes[name]) || undefined;
   // Nobody types these.
   const slots = slotsOf(type).filter((slot) => slot.type !== 'bytes' && slot.type !== 'mrz' && !follows.includes(slot.name));
   const before = ({ name, type: of }: Slot) => (of === 'latin_name' ? readableName(attributes[name] ?? '') : (attributes[name] ?? ''));
@@ -100,18 +87,18 @@ export function CorrectForm({ attestation, type, attributes, follows, onChange, 
     <div key={slot.name}>
       <div class="field">
         <label for={slot.name}>{labelOf(slot.name)}</label>
-        <Value type={type} slot={slot} value={earlier?.values[slot.name] ?? before(slot)} />
+        <Value type={type} slot={slot} value={earlier[slot.name] ?? before(slot)} />
       </div>
       {stale.includes(slot.name) && <p class="notice" role="alert">{t('why.latin_name_unchanged')}</p>}
     </div>
   );
+  const changedIn = (form: HTMLFormElement): Record<string, string> => {
+    const fields = new FormData(form);
+    const valueOf = ({ name }: Slot) => String(fields.get(name) ?? '').trim();
+    return Object.fromEntries(slots.filter((slot) => valueOf(slot) !== before(slot)).map((slot) => [slot.name, valueOf(slot)]));
+  };
   const submit = (form: HTMLFormElement) => {
-    const typed = new FormData(form);
-    const changed: Record<string, string> = {};
-    for (const slot of slots) {
-      const value = String(typed.get(slot.name) ?? '').trim();
-      if (value !== before(slot)) changed[slot.name] = value;
-    }
+    const changed = changedIn(form);
     setSame(Object.keys(changed).length === 0);
     const unchanged = slots.map(({ name }) => name).filter((name) => attributes[name] && !(name in changed) && name.replace(/_latin$/, '') in changed);
     setStale(unchanged);
@@ -120,12 +107,12 @@ export function CorrectForm({ attestation, type, attributes, follows, onChange, 
     else if (Object.keys(changed).length > 0) onChange(changed);
   };
   return (
-    <form onInput={(event) => note(event.target as HTMLInputElement)} onSubmit={(event) => (event.preventDefault(), submit(event.currentTarget))}>
+    <form onInput={(event) => onType(changedIn(event.currentTarget))} onSubmit={(event) => (event.preventDefault(), submit(event.currentTarget))}>
       <Heading>
         {t('records.correct_title')}
       </Heading>
       {slots.filter(({ name }) => attributes[name]).map(show)}
-      <details>
+      <details open={startsOpen}>
         <summary>{t('records.more_attributes')}</summary>
         {slots.filter(({ name }) => !attributes[name]).map(show)}
       </details>

@@ -60,8 +60,8 @@ export interface UnusualDay {
 }
 
 /** Newest first, with the rule. `more`: what else makes a day unusual here. */
-export function UnusualDays({ days, period, more = '' }: { days: UnusualDay[]; period: string[]; more?: string }) {
-  const [showsAll, setShowsAll] = useState(false);
+export function UnusualDays({ days, period, more = '', startsWithAll = false }: { days: UnusualDay[]; period: string[]; more?: string; startsWithAll?: boolean }) {
+  const [showsAll, setShowsAll] = useState(startsWithAll);
   const sorted = [...days].sort((a, b) => b.date.localeCompare(a.date));
   return (
     <section class={days.length > 0 ? 'unusual some' : 'unusual'}>

@@ -1,33 +1,67 @@
-// What a clerk has typed outlasts a session that ends by itself. It waits in the tab, encrypted with a key that the desk gives
-// only to that clerk.
-export const DRAFTS = 'drafts';
+// What a clerk types goes to the vault as their draft (app/tasks/drafts.h), and never into the browser's storage.
+import { call } from '../call';
+import type { DeskError } from '../desk';
+import type { Operations } from '../operations';
+import { watchUnsaved } from './unsaved';
+import { callIfUnlocked } from './vault';
 
-const keepers = new Map<string, { save: () => unknown; restore: (draft: never) => void }>();
-let key: CryptoKey | undefined;
+export type Draft = Operations['records drafts']['reply']['drafts'][number];
+type Saving = Partial<Operations['records save-draft']['request']>;
+/** The record whose erasure removes the draft. */
+type Subject = Pick<Saving, 'attestation' | 'type' | 'number'>;
 
-const toText = (bytes: Uint8Array) => Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-const toBytes = (text: string) => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
-const IV_BYTES = 12;
+const SAVE_EVERY_MS = 1000;
+const RETRY_MS = 5000;
 
-/** `save` returns what JSON can hold, or undefined if there is no work. `restore` gets it before any page is shown. */
-export const keepDraft = <T>(name: string, save: () => T | undefined, restore: (draft: T) => void) => void keepers.set(name, { save, restore });
+const unsent = new Map<string, Saving>(); // by form
+let sending = Promise.resolve();
+let timer: ReturnType<typeof setTimeout> | undefined;
+watchUnsaved(() => unsent.size > 0);
 
-export async function sealDrafts(): Promise<void> {
-  const drafts = [...keepers].map(([name, { save }]) => [name, save()]).filter(([, draft]) => draft);
-  if (!key || drafts.length === 0) return;
-  const iv = crypto.getRandomValues(new Uint8Array(IV_BYTES));
-  const sealed = await crypto.subtle.encrypt({ name: 'AES-GCM', iv }, key, new TextEncoder().encode(JSON.stringify({ page: location.hash, drafts })));
-  sessionStorage.setItem(DRAFTS, toText(iv) + toText(new Uint8Array(sealed)));
+async function sendAll(): Promise<void> {
+  for (const [form, saving] of [...unsent]) {
+    // Nothing needs to be kept for a record that was erased, or discarded from a vault that does not exist.
+    const isMoot = ({ code }: DeskError) => code === 'NOT_FOUND' && (!saving.text || saving.attestation !== undefined);
+    const isDone = await callIfUnlocked('records save-draft', saving).then(() => true, isMoot);
+    if (isDone && unsent.get(form) === saving) unsent.delete(form);
+    if (!isDone) timer ??= setTimeout(sendDrafts, RETRY_MS);
+  }
 }
 
-/** Restores the work of the clerk who has this key, and discards that of anybody else. */
-export async function openDrafts(keyInHex: string): Promise<void> {
-  key = await crypto.subtle.importKey('raw', Uint8Array.from(keyInHex.match(/../g)!, (pair) => parseInt(pair, 16)), 'AES-GCM', false, ['encrypt', 'decrypt']);
-  const kept = toBytes(sessionStorage.getItem(DRAFTS) ?? '');
-  sessionStorage.removeItem(DRAFTS);
-  const plain = kept.length > 0 && (await crypto.subtle.decrypt({ name: 'AES-GCM', iv: kept.slice(0, IV_BYTES) }, key, kept.slice(IV_BYTES)).catch(() => {}));
-  if (!plain) return;
-  const { page, drafts } = JSON.parse(new TextDecoder().decode(plain));
-  location.hash = page;
-  for (const [name, draft] of drafts) keepers.get(name)?.restore(draft as never);
+/** Resolves when all that was typed so far is in the vault, or has failed to get there. */
+export function sendDrafts(): Promise<void> {
+  clearTimeout(timer);
+  timer = undefined;
+  return (sending = sending.then(sendAll));
+}
+// Leaving a field or the tab comes before most ways of losing the page.
+for (const name of ['focusout', 'visibilitychange']) document.addEventListener(name, () => void sendDrafts());
+
+/** Keeps `value` as JSON, within a second. */
+export function saveDraft(form: string, value: unknown, subject: Subject = {}): void {
+  unsent.set(form, { form, text: JSON.stringify(value), ...subject });
+  timer ??= setTimeout(sendDrafts, SAVE_EVERY_MS);
+}
+
+export function discardDraft(form: string): Promise<void> {
+  unsent.set(form, { form });
+  return sendDrafts();
+}
+
+/** The newest first. Work goes on without drafts, so there are none if the vault is locked or away. */
+export async function loadDrafts(ask: typeof call = callIfUnlocked): Promise<Draft[]> {
+  await sendDrafts();
+  return ask('records drafts', {}).then(({ drafts }) => drafts, () => []);
+}
+
+/** A form's name begins with its kind: "new", "table", "letterhead", "request", or a change such as "correct". */
+export const kindOf = ({ form }: Draft) => form.split(' ')[0];
+
+/** The command line can store any text, which then fills nothing in. */
+export function contentOf<T>({ text }: Draft): Partial<T> {
+  try {
+    return { ...JSON.parse(text) };
+  } catch {
+    return {};
+  }
 }

@@ -2,10 +2,10 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 /** Details that are made only when somebody opens them. */
-export function Folded({ summary, content }: { summary: ComponentChildren; content: () => ComponentChildren }) {
-  const [isOpen, setOpen] = useState(false);
+export function Folded({ summary, content, startsOpen = false }: { summary: ComponentChildren; content: () => ComponentChildren; startsOpen?: boolean }) {
+  const [isOpen, setOpen] = useState(startsOpen);
   return (
-    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{summary}</summary>
       {isOpen && content()}
     </details>

@@ -45,7 +45,7 @@ function isUnusualFor({ days, months }: Chronicle, agency: string, counts: ByDay
   return isUnusual(counts, date) && [...days, ...months].some((row) => row.agency === agency && row.attested > 0 && isEarlier(row));
 }
 
-export function UnusualInLedger({ audit }: { audit: Chronicle }) {
+export function UnusualInLedger({ audit, showsAll }: { audit: Chronicle; showsAll?: boolean }) {
   const period = lastDays(audit, MOST_DAYS);
   const days = agenciesIn(audit.days).flatMap((agency) =>
     KINDS.flatMap((kind) => {
@@ -54,7 +54,7 @@ export function UnusualInLedger({ audit }: { audit: Chronicle }) {
       return period.filter((date) => isUnusualFor(audit, agency, counts, date)).map((date) => ({ date, what: what(date) }));
     }),
   );
-  return <UnusualDays days={days} period={period} more={t('unusual.first_day')} />;
+  return <UnusualDays days={days} period={period} more={t('unusual.first_day')} startsWithAll={showsAll} />;
 }
 
 function OfAgency({ audit, agency, rows, dates, marks }: { audit: Chronicle; agency: string; rows: Counts[]; dates: string[]; marks: boolean }) {
@@ -78,6 +78,18 @@ function OfAgency({ audit, agency, rows, dates, marks }: { audit: Chronicle; age
       </div>
       <Figures dates={dates} columns={columns} />
     </div>
+  );
+}
+
+export function MonthsOfAgencies({ audit }: { audit: Chronicle }) {
+  if (audit.months.length === 0) return null;
+  return (
+    <section>
+      <h2>{t('ledger.over_time')}</h2>
+      {agenciesIn(audit.months).map((agency) => (
+        <OfAgency audit={audit} key={agency} agency={agency} rows={audit.months} dates={allMonths(audit)} marks={false} />
+      ))}
+    </section>
   );
 }
 

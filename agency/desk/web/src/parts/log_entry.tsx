@@ -1,5 +1,6 @@
 // One line of the office's log.
 import { hasWords, number, t, time, word } from '../words';
+import { labelOf } from './catalogue';
 import { causeNames, SayWhy } from './why';
 
 /** As `log show` gives it. A damaged one has only its number. */
@@ -10,6 +11,7 @@ export interface Line {
   actor_kind: string;
   actor: string;
   actor_office?: string; // today's
+  office?: string; // for which the actor was working
   act: string;
   records: string;
   successors: string;
@@ -23,7 +25,7 @@ export interface Line {
   merged_from?: string; // the line is in the log of that office's former vault
 }
 
-const ABOUT_A_PERSON = ['remove_clerk', 'set_passphrase', 'lock_out']; // their detail is a name
+const ABOUT_A_PERSON = ['remove_clerk', 'move_clerk', 'set_passphrase', 'lock_out']; // their detail is a name
 const MOST_RANGES = 20;
 
 /** "lost; remains: court_order, death" */
@@ -39,6 +41,7 @@ function detailOf({ act, detail }: Line): string {
   if (act === 'approve' || act === 'reject') return t('approvals.request', { number: detail.split(' ')[1] });
   if (act === 'request' || act === 'submit') return detail.replace(/(\w+) (\d+)/g, (_, one, count) => `${word('act', one)}: ${number(Number(count))}`);
   if (act === 'set_rule' && first === 'attest') return t('log.attests_revoked');
+  if (act === 'correct') return detail && detail.split(', ').map(labelOf).join(' · ');
   if (act === 'undo') return detail.replace('publication', t('act.publish'));
   if (act === 'hand_over') return detail.replace(/^from (.*?)( \(closed\))? to (.*)/, (_, from, closed, to) => t(closed ? 'log.closed' : 'log.handed_over', { from, to }));
   if (act === 'set_rule') return t(above ? 'log.rule' : 'log.no_rule', { act: word('act', first), count: number(Number(above)) });
@@ -64,11 +67,12 @@ function Ids({ label, text }: { label: string; text: string }) {
 
 export function Entry({ line }: { line: Line }) {
   if (line.damaged) return <li class="trouble">{t('log.damaged', { line: line.line })}</li>;
+  const office = line.office ?? line.actor_office;
   return (
     <li>
       <div>
         <p>
-          <bdi>{line.actor}</bdi> <span class="hint">({word('actor', line.actor_kind)}{line.actor_office && <> · <bdi>{line.actor_office}</bdi></>})</span>
+          <bdi>{line.actor}</bdi> <span class="hint">({word('actor', line.actor_kind)}{office && <> · <bdi>{office}</bdi></>})</span>
         </p>
         <p class="hint">
           {line.merged_from && `\u2066${line.merged_from}\u2069 · `}

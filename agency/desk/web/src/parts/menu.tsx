@@ -3,7 +3,7 @@ import { type Key, t } from '../words';
 
 const GROUPS = ['work', 'checks', 'settings'] as const;
 const CHECKS = ['check', 'wallet', 'paper', 'lookup', 'list', 'show'];
-const SETTINGS = ['letterhead', 'permissions', 'health'];
+const SETTINGS = ['letterhead', 'permissions', 'passphrase', 'health'];
 const groupOf = (name: string) => (CHECKS.includes(name) ? 'checks' : SETTINGS.includes(name) ? 'settings' : 'work');
 
 export const titleOf = (name: string) => t(`menu.${name}` as Key);

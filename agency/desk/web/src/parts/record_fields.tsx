@@ -19,9 +19,11 @@ const OTHER_SCRIPT = /(?!\p{sc=Latin})\p{L}/u;
 /** Those that a person can type. A chip's hashes come only from a table. */
 export const fieldsOf = (type: string) => slotsOf(type).filter((slot) => slot.type !== 'bytes' && slot.name !== 'hash_algorithm');
 
-/** As the program takes them: without what is empty, and with XX for the unknown parts of a date. */
+/** The value of a DateEntry as the program takes it, with XX for the unknown parts. */
+export const asDate = (text: string) => text.split('-').map((part, i) => (i === 0 ? part : part ? part.padStart(2, '0') : 'XX')).join('-');
+
+/** As the program takes them: without what is empty. */
 export function attributesOf(type: string, draft: Draft): Draft {
-  const asDate = (text: string) => text.split('-').map((part, i) => (i === 0 ? part : part ? part.padStart(2, '0') : 'XX')).join('-');
   const filled = fieldsOf(type).filter(({ name }) => draft[name]?.trim());
   return Object.fromEntries(filled.map(({ name, type: of }) => [name, of.endsWith('date') ? asDate(draft[name]) : draft[name].trim()]));
 }

@@ -205,11 +205,13 @@ function usePurposes(agency: string): string[] {
   return [...new Set([USUAL_PURPOSE, ...purposes])];
 }
 
+const reports = new WeakMap<File[], ListReport>(); // for somebody who comes back from another page
+
 export function Travellers({ files, agency, onNext }: { files: File[]; agency: string; onNext: () => void }) {
   const [wish, setWish] = useState<ListWish>({ files, answers: {} });
   const [read, setRead] = useState<{ wish: ListWish; listed: Listed }>();
   const [done, setDone] = useState<number>();
-  const [report, setReport] = useState<ListReport>();
+  const [report, setReport] = useState(reports.get(files));
   const [error, setError] = useState<DeskError>();
   const purposes = usePurposes(agency);
 
@@ -229,7 +231,7 @@ export function Travellers({ files, agency, onNext }: { files: File[]; agency: s
   const check = async () => {
     setError(undefined);
     setDone(0);
-    await checkList(wish, (job) => setDone(job.progress)).then(setReport, setError);
+    await checkList(wish, (job) => setDone(job.progress)).then((made) => (reports.set(files, made), setReport(made)), setError);
     setDone(undefined);
   };
 

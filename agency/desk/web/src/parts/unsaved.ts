@@ -1,5 +1,5 @@
 // Work that only the page has, and that is lost when the page is loaded anew.
-import { t } from '../words';
+import { type Key, t } from '../words';
 
 const tests = new Set<() => boolean>();
 
@@ -13,7 +13,7 @@ const hasUnsaved = () => [...tests].some((has) => has());
 let isGivenUp = false;
 
 /** Asks the person, if there is any. The browser then does not ask again. */
-export const mayDiscard = () => (isGivenUp = !hasUnsaved() || confirm(t('language.discards')));
+export const mayDiscard = (question: Key) => (isGivenUp = !hasUnsaved() || confirm(t(question)));
 
 /** The page is about to be loaded anew, whatever is lost. */
 export const giveUpUnsaved = () => void (isGivenUp = true);

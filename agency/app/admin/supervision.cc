@@ -1,0 +1,126 @@
+#include "app/admin/supervision.h"
+
+#include <absl/strings/ascii.h>
+
+#include <algorithm>
+#include <map>
+
+#include "app/core/context.h"
+#include "app/tasks/tasks.h"
+#include "base/error_reason.h"
+#include "client/files.h"
+#include "office/national/supervision.h"
+#include "office/vault/activity.h"
+#include "office/vault/notice_store.h"
+#include "office/vault/offices.h"
+#include "office/vault/staff.h"
+
+namespace symbolon::app {
+namespace {
+
+constexpr uint64_t kOverviewDays = 30, kOverviewDayMs = 86'400'000;
+
+// The top office comes first.
+absl::StatusOr<std::vector<office::OfficeEntry>> OfficesWithin(office::Vault& vault, office::OfficeId top) {
+  ASSIGN_OR_RETURN(std::vector<office::OfficeEntry> all, office::Offices(vault).List());
+  std::map<office::OfficeId, office::OfficeId> parents;
+  for (const office::OfficeEntry& one : all) parents[one.id] = one.parent;
+  std::erase_if(all, [&](const office::OfficeEntry& one) {
+    office::OfficeId above = one.parent;
+    for (size_t level = 0; above != top && level < office::kMostOfficeLevels; ++level) above = parents[above];
+    return above != top;
+  });
+  ASSIGN_OR_RETURN(const office::OfficeEntry own, office::Offices(vault).Get(top));
+  all.insert(all.begin(), own);
+  return all;
+}
+
+// The supervisor visits the office, so that the rules of its start page hide the restricted records.
+absl::Status CountWorkOf(Context& context, uint64_t first_day, ShowOverview::Office& shown) {
+  office::Vault& vault = context.vault();
+  ASSIGN_OR_RETURN(office::Actor visitor, office::Offices(vault).ActFor(vault.log().actor(), shown.code));
+  const office::OfficeLog::As as(vault.log(), {std::move(visitor)});
+  ASSIGN_OR_RETURN(const Tasks tasks, SummarizeTasks().Run(context));
+  const Tasks::Unsent unsent = tasks.unsent.value_or(Tasks::Unsent());
+  const Tasks::Unprinted unprinted = tasks.to_print.value_or(Tasks::Unprinted());
+  shown.backlog = {
+      tasks.refused.size(),
+      tasks.duplicate_count,
+      tasks.notices.to_decide + tasks.notices.to_release,
+      tasks.requests.size(),
+      unsent.count + unsent.changes,
+      unprinted.count,
+      tasks.undecided_count,
+      tasks.more_refused || tasks.more_duplicates || tasks.notices.more || unsent.more || unprinted.more};
+  ASSIGN_OR_RETURN(shown.registrations, office::CountRegistrations(vault, first_day, kOverviewDays));
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::StatusOr<ListOfficeNames::Reply> ListOfficeNames::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenVault());
+  office::Vault& vault = context.vault();
+  ASSIGN_OR_RETURN(const auto all, OfficesWithin(vault, own ? vault.log().office() : office::kWholeAgency));
+  Reply reply;
+  for (const office::OfficeEntry& one : all) {
+    if (one.id != office::kWholeAgency) reply.offices.push_back({one.code, one.name});
+  }
+  return reply;
+}
+
+absl::StatusOr<ShowOverview::Reply> ShowOverview::Run(Context& context) const {
+  constexpr size_t kOfficesInPage = 10;
+  RETURN_IF_ERROR(context.OpenVault());
+  office::Vault& vault = context.vault();
+  ASSIGN_OR_RETURN(const auto offices, OfficesWithin(vault, vault.log().office()));
+  ASSIGN_OR_RETURN(const auto members, office::Staff(vault).Members());
+  std::map<office::OfficeId, std::vector<Clerk>> clerks;
+  for (const office::StaffMember& one : members) {
+    if (one.actor.kind == office::Actor::Kind::kClerk && !one.is_removed)
+      clerks[one.actor.office].push_back({one.actor.name, one.actor.is_supervisor, !one.subject.empty()});
+  }
+  Reply reply;
+  const uint64_t first_day = NowMs() / kOverviewDayMs + 1 - kOverviewDays;
+  for (uint64_t day = first_day; day < first_day + kOverviewDays; ++day)
+    reply.days.push_back(TimeText(day * kOverviewDayMs).substr(0, 10));
+  const auto fits = [sought = absl::AsciiStrToLower(search)](const std::string& text) {
+    return absl::AsciiStrToLower(text).find(sought) != std::string::npos;
+  };
+  for (const office::OfficeEntry& one : offices) {
+    if (!fits(one.code) && !fits(one.name) && std::ranges::none_of(clerks[one.id], fits, &Clerk::name))
+      continue;
+    if (reply.total++ < skip || reply.offices.size() == kOfficesInPage) continue;
+    reply.offices.push_back({{one.code, one.name}, {}, {}, std::move(clerks[one.id])});
+    RETURN_IF_ERROR(CountWorkOf(context, first_day, reply.offices.back()));
+  }
+  reply.lost_attestations = ReasonOf(CheckVaultIsCurrent(context)) == "vault_behind";
+  // That protection statuses were lost is itself a fact about restricted records.
+  if (vault.log().office() != office::kWholeAgency) return reply;
+  ASSIGN_OR_RETURN(reply.notices_stopped, office::NoticeStore(vault).HasLostStatuses());
+  return reply;
+}
+
+absl::StatusOr<ManageClerk::Reply> ManageClerk::Run(Context& context) const {
+  using office::Act;
+  const std::map<std::string, Act> acts = {{"add", Act::kAddClerk},
+                                           {"move", Act::kMoveClerk},
+                                           {"reset", Act::kSetPassphrase},
+                                           {"remove", Act::kRemoveClerk}};
+  const auto act = acts.find(change);
+  if (act == acts.end()) return absl::InvalidArgumentError("the change is add, move, reset or remove");
+  if (!to.empty() && change != "add" && change != "move")
+    return absl::InvalidArgumentError("--to goes with add and move");
+  RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
+  Reply reply{name};
+  if (act->second == Act::kRemoveClerk) {
+    RETURN_IF_ERROR(office::RemoveSupervised(context.vault(), name));
+    return reply;
+  }
+  ASSIGN_OR_RETURN(const auto asked, office::AskForStaffChange(context.vault(), act->second, name, to));
+  reply.request = asked.request;
+  if (!asked.first_part.empty()) reply.first_part = asked.first_part;
+  return reply;
+}
+
+}  // namespace symbolon::app

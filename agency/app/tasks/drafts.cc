@@ -1,0 +1,59 @@
+#include "app/tasks/drafts.h"
+
+#include "app/core/context.h"
+#include "client/files.h"
+#include "identity/canonical/register_number.h"
+#include "identity/catalogue/catalogue.h"
+#include "office/registry/given_records.h"
+#include "office/vault/drafts.h"
+
+namespace symbolon::app {
+
+absl::StatusOr<Done> SaveDraft::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenVault());
+  office::Vault& vault = context.vault();
+  office::Drafts drafts(vault, vault.log().actor());
+  if (text.empty()) {
+    RETURN_IF_ERROR(drafts.Remove(form));
+    return Done();
+  }
+  // Within one transaction, no erasure can come between the check and the draft.
+  ASSIGN_OR_RETURN(office::Transaction transaction, vault.Begin());
+  office::Draft draft{form, text, NowMs()};
+  if (attestation) {
+    ASSIGN_OR_RETURN(const office::Version version, office::VersionOf(vault, *attestation));
+    ASSIGN_OR_RETURN(draft.record, vault.records().NewestVersionOf(version.id));
+    RETURN_IF_ERROR(vault.records().CheckMayChange(*draft.record));
+    RETURN_IF_ERROR(vault.records().Record(*draft.record).status());
+  }
+  const identity::RecordType* const record_type = identity::FindRecordType(type);
+  if (const auto parts = identity::RegisterNumberInParts(number); record_type != nullptr && parts.ok())
+    draft.number = vault.search().NumberKey(*record_type, *parts);
+  RETURN_IF_ERROR(drafts.Put(draft));
+  RETURN_IF_ERROR(transaction.Commit());
+  return Done();
+}
+
+absl::StatusOr<ListDrafts::Reply> ListDrafts::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenProfile());
+  Reply reply;
+  if (!HasVault(context.profile())) return reply;
+  RETURN_IF_ERROR(context.OpenVault());
+  office::Vault& vault = context.vault();
+  ASSIGN_OR_RETURN(const auto all, office::Drafts(vault, vault.log().actor()).List(NowMs()));
+  for (const office::Draft& one : all) {
+    Draft shown{one.form, TimeText(one.time_ms), one.text, {}, one.request};
+    if (one.record) {
+      ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*one.record));
+      ASSIGN_OR_RETURN(const office::Access access, vault.records().AccessTo(newest));
+      ASSIGN_OR_RETURN(const office::Version version, vault.records().Get(newest));
+      // Older releases erase a record without its drafts.
+      if (access == office::Access::kHidden || version.erased) continue;
+      shown.attestation = version.attestation;
+    }
+    reply.drafts.push_back(std::move(shown));
+  }
+  return reply;
+}
+
+}  // namespace symbolon::app

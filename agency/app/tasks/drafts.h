@@ -1,0 +1,42 @@
+#pragma once
+// Operations on the caller's unfinished forms, which the vault keeps for seven days (office/vault/drafts.h).
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/core/record_view.h"
+
+namespace symbolon::app {
+
+// Keeps what the caller has typed into a form, or discards it. It makes no vault, and fails with NotFound without one.
+struct SaveDraft {
+  static constexpr Policy kPolicy{"records save-draft", Right::kManageOffice, Audit::kNone};
+  std::string form{};
+  std::string text{};  // empty: the draft is discarded
+  // An erasure of the record removes the draft. Name it by its attestation, or a new record by its type and number.
+  std::optional<AttestationNumber> attestation{};
+  std::string type{}, number{};
+  SYMBOLON_FIELDS(form, text, attestation, type, number);
+  using Reply = Done;
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+// Gives the caller's drafts, the newest first. It leaves out those about a record that is now hidden from the caller.
+struct ListDrafts {
+  static constexpr Policy kPolicy{"records drafts", Right::kManageOffice, Audit::kNone};
+  SYMBOLON_FIELDS();
+  struct Draft {
+    std::string form, time, text;
+    std::optional<AttestationNumber> attestation{};  // of its record's newest version
+    std::optional<uint64_t> request{};               // The text is then a KeptCall in JSON.
+    SYMBOLON_FIELDS(form, time, text, attestation, request);
+  };
+  struct Reply {
+    std::vector<Draft> drafts;
+    SYMBOLON_FIELDS(drafts);
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+}  // namespace symbolon::app

@@ -1,0 +1,67 @@
+#pragma once
+// Keeps what a person has typed and not yet finished. A draft is sealed, only its author gets it back, and nothing is logged.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "office/model/approval.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// `number` is as in `records`, and `line` is the number of a request for approval.
+inline constexpr char kDraftSchema[] = R"(
+CREATE TABLE IF NOT EXISTS drafts (mark INTEGER PRIMARY KEY, author INTEGER NOT NULL, number INTEGER, record INTEGER,
+                                   line INTEGER, until INTEGER NOT NULL, sealed BLOB NOT NULL);
+CREATE INDEX IF NOT EXISTS draft_authors ON drafts (author);
+CREATE INDEX IF NOT EXISTS draft_numbers ON drafts (number);
+CREATE INDEX IF NOT EXISTS draft_records ON drafts (record);
+CREATE INDEX IF NOT EXISTS draft_lines ON drafts (line);
+CREATE INDEX IF NOT EXISTS draft_ends ON drafts (until);
+)";
+
+inline constexpr uint64_t kDraftLastsMs = kRequestLastsMs;  // after its last change
+inline constexpr size_t kMostDrafts = 50;                   // of one author, besides those of requests
+inline constexpr size_t kMaxDraftBytes = 256 << 10, kMaxFormNameBytes = 100;
+
+// An erasure removes the drafts that name the record by any of the last three members.
+struct Draft {
+  std::string form{};  // Its author has one draft under each name.
+  std::string text{};  // personal data
+  uint64_t time_ms = 0;
+  std::optional<uint64_t> number{};  // the NumberKey of a record that is still to be published
+  std::optional<RecordId> record{};
+  std::optional<uint64_t> request{};
+};
+
+// A light handle on the drafts of one person in one office. They outlast that person's log-ins and passphrases.
+class Drafts {
+ public:
+  Drafts(Vault& vault, const Actor& author);
+
+  // Adds the draft, or replaces that of its form. Past a limit, it fails with `draft_too_large` or `too_many_drafts`.
+  absl::Status Put(const Draft& draft);
+  absl::Status Remove(const std::string& form);
+  absl::Status RemoveAll();
+  // Returns the drafts that have not expired, the newest first.
+  absl::StatusOr<std::vector<Draft>> List(uint64_t now_ms);
+  // Returns what is kept for this request for approval. Its text is empty if there is nothing yet.
+  absl::StatusOr<Draft> OfRequest(uint64_t request);
+
+ private:
+  uint64_t MarkOf(const std::string& form) const { return vault_.key().NumberHash(whose_ + "\n" + form); }
+  absl::StatusOr<std::vector<Draft>> Read(Statement rows);
+
+  Vault& vault_;
+  Database& database_;
+  const std::string whose_;
+};
+
+// Removes everybody's drafts about these versions. Call it in the transaction that erases them.
+absl::Status DestroyDraftsOf(Database& database, const IdRanges& versions);
+
+}  // namespace symbolon::office

@@ -1,0 +1,292 @@
+// The day of a clerk, a supervisor and an auditor at a shared desk on PostgreSQL. After the set-up, nobody has a terminal.
+// With SYMBOLON_PICTURES=DIR it saves a screenshot of each view as DIR/day-VIEW-LANGUAGE[-phone].png.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { checkAccess, open, samples, startDesk, startEditedNetwork, symbolon } from './desk.mjs';
+import { faultsOf, WIDTHS } from './layout.mjs';
+import { wordsIn } from './words.mjs';
+
+const MARKUP = '<img src=x onerror=alert(1)>';
+const FORMULA = '=cmd|x';
+const pictures = process.env.SYMBOLON_PICTURES;
+const postgres = (...args) => execFileSync(join(samples, '../scripts/postgres'), args, { encoding: 'utf8' }).trim();
+const server = postgres('start', 'fsync=off');
+process.on('exit', () => postgres('stop', server));
+
+/** A province with one district, and a second province. The district has 70 people with one name, and one hidden record. */
+async function setUp(language) {
+  const network = startEditedNetwork(['THA-DOPA'], (plan) => plan.replace('Department of Provincial Administration', `Registry ${MARKUP}`));
+  const profile = network.profile('THA-DOPA', 'registrar');
+  const office = (...args) => JSON.parse(symbolon('--json', ...args, '--profile', profile));
+  const file = (name, ...lines) => (writeFileSync(join(network.folder, name), lines.join('\n')), join(network.folder, name));
+  office('records', 'migrate', '--to', postgres('database', server, language), '--yes');
+  office('clerk', 'offices', file('offices.csv', 'code,name,parent', 'B,Bangkok,', 'D,Dusit,B', `C,Chiang Mai ${MARKUP},`));
+  const staff = ['ana,D,clerk', 'ben,D,clerk', `${FORMULA},C,clerk`, 'sam,B,supervisor', 'chief,*,supervisor', 'eva,,auditor'];
+  const handout = join(network.folder, 'passphrases.csv');
+  office('clerk', 'import', file('clerks.csv', 'name,office,role', ...staff), '--out', handout);
+  const rows = [...readFileSync(handout, 'utf8').matchAll(/^"'?(.*?)",.*,(.*)/gm)];
+  const passphrases = new Map(rows.map((row) => row.slice(1)));
+  const births = Array.from({ length: 70 }, (_, i) => `S-${i},2024-05-20,Saetang,Somchai,M,${1950 + i}-03-04,${i === 7 ? 'Wongsa' : ''}`);
+  const columns = ['registration_number', 'registration_date', 'family_name', 'given_name', 'sex', 'birth_date', 'mother_family_name'];
+  const mapping = file('births.toml', 'version = 1', 'record_type = "birth"', 'keep_years = 100', '[fields]', ...columns.map((name) => `${name} = { column = "${name}" }`));
+  office('publish', file('births.csv', columns.join(), ...births), '--mapping', mapping, '--office=D', '--yes');
+  office('records', 'restrict', 'S-69', '--office=D');
+  office('clerk', 'rule', 'publish');
+  const start = async (of, ...more) => (await startDesk(of, {}, ...more)).address;
+  const desk = (await start(profile, '--shared', '--listen', '127.0.0.1:0')).split('#')[0];
+  return { network, office, passphrases, desk, startAuditorsDesk: () => start(network.profile('THA-DOPA', 'auditor')) };
+}
+
+/** Somebody at a desk. Buttons, links and fields go by their keys in the language files. */
+async function visit(address, language) {
+  const page = await open(address, { locale: language });
+  const words = wordsIn(language);
+  const text = () => page.locator('main').innerText();
+  const beginning = (key) => words[key].split(/{\w+}/).sort((a, b) => b.length - a.length)[0].trim();
+  return {
+    page,
+    words,
+    text,
+    // The keyboard is enough for all of it.
+    press: (key, more = '') => page.getByRole('button', { name: words[key] + more, exact: !more }).first().press('Enter'),
+    go: (name) => page.locator(`nav a[href="#${name}"]`).press('Enter'),
+    field: (key) => page.getByLabel(words[key]).first(),
+    says: async (key) => assert((await text()).includes(beginning(key)), `${key} is missing in:\n${await text()}`),
+    async look(view) {
+      await checkAccess(page);
+      for (const width of [...WIDTHS].reverse()) {
+        assert.deepEqual(await faultsOf(page, width), [], view);
+        if (pictures) await page.screenshot({ path: join(pictures, `day-${view}-${language}${width < 1280 ? '-phone' : ''}.png`), fullPage: true });
+      }
+    },
+  };
+}
+
+for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['en']) {
+  const { network, office, passphrases, desk, startAuditorsDesk } = await setUp(language);
+  const day = (title, work) => test(`${title}, in ${language}`, work);
+  const logIn = async (name, at) => {
+    const visitor = at ?? (await visit(desk, language));
+    await visitor.field('login.name').fill(name);
+    await visitor.field('login.passphrase').fill(passphrases.get(name));
+    await visitor.press('login.title');
+    await visitor.page.locator('.user').waitFor();
+    return visitor;
+  };
+  const find = async ({ page, go, press }, words) => {
+    await go('records');
+    await page.getByRole('searchbox').fill(words);
+    await press('records.find');
+  };
+  const results = ({ page }) => page.locator('.list button');
+
+  day('a clerk finds namesakes, loses no typed work, and finishes what a colleague has reviewed', async () => {
+    const ana = await logIn('ana');
+    const { page, go, press, says, text, look, field } = ana;
+    await go('records');
+    await page.keyboard.type('Somchai Saetang');
+    await page.keyboard.press('Enter');
+    await says('search.has_more');
+    assert.equal(await results(ana).count(), 50);
+    await press('search.next');
+    assert.equal(await results(ana).count(), 20);
+    await look('results');
+    await results(ana).last().press('Enter');
+    await says('records.correct');
+    assert.match(page.url(), /#records\/\d+$/);
+    await page.goBack();
+    assert.equal(await results(ana).count(), 20);
+    await page.getByRole('searchbox').fill('Somchay Saetang');
+    await page.locator('.date .year').fill('1957');
+    await press('records.find');
+    assert.match(await results(ana).innerText(), /S-7[^]*Wongsa/);
+
+    // She begins a correction, and a colleague is faster.
+    await results(ana).press('Enter');
+    await press('records.correct');
+    await page.fill('#mother_family_name', 'Wongsawat');
+    const ben = await logIn('ben');
+    await find(ben, 'S-7');
+    await ben.press('records.correct');
+    await ben.page.locator('#sex').selectOption('F');
+    await ben.press('records.go_on');
+    await ben.press('records.correct_yes');
+    await press('records.go_on');
+    await press('records.correct_yes');
+    await says('records.changed_meanwhile');
+    assert.equal(await page.locator('#mother_family_name').inputValue(), 'Wongsawat');
+    await look('changed-meanwhile');
+
+    // The form outlasts an outage of the nodes, a reload and the end of her log-in.
+    await go('new');
+    await page.fill('#family_name', 'Jaidee');
+    await page.fill('#mother_family_name', 'Rattana');
+    await page.locator('#sex').selectOption('F');
+    await page.fill('#registration_number', 'N-1');
+    network.kill('THA-DOPA');
+    await page.locator('.date .year').first().fill('2567');
+    await page.locator('h1').click();
+    await page.locator('h1').count();
+    await page.reload();
+    assert.equal(await page.locator('#family_name').inputValue(), 'Jaidee');
+    symbolon('network', 'up', network.net);
+    await press('login.out');
+    await field('login.name').waitFor();
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state, location.href])), /Jaidee|Saetang|Wongsa/);
+    await logIn('ana', ana);
+    await go('start');
+    await says('drafts.title');
+    await look('drafts');
+    await press('drafts.continue');
+    await press('records.go_on');
+    await page.fill('#years', '2');
+    await press('new.yes');
+    await says('new.asked');
+
+    await ben.go('approvals');
+    assert.match(await ben.text(), /Rattana/);
+    await ben.field('approvals.reason').fill(`Too short ${MARKUP}`);
+    await ben.look('review');
+    await ben.press('approvals.reject');
+    await go('start');
+    assert((await text()).includes(`Too short ${MARKUP}`));
+    await look('returned');
+    await press('start.edit_again');
+    await press('records.go_on');
+    await page.fill('#years', '100');
+    await press('new.yes');
+    await ben.press('approvals.refresh');
+    await ben.press('approvals.approve');
+    await go('start');
+    await press('approvals.finish', ':');
+    await says('new.done');
+    assert.equal(office('records', 'show', 'N-1').attributes.birth_date, '2024-XX-XX');
+
+    const other = await logIn(FORMULA);
+    await find(other, 'Saetang');
+    await other.press('search.next');
+    assert.equal(await results(other).count(), 19, 'the hidden record is not counted');
+    await find(other, 'D:S-7');
+    await other.says('trouble.other_office');
+  });
+
+  day('a supervisor adds, moves, resets and removes a clerk, and a second person holds half of each passphrase', async () => {
+    const sam = await logIn('sam');
+    const { page, go, press, says, text, look, field, words } = sam;
+    await go('supervision');
+    assert.doesNotMatch(await text(), /Chiang Mai/);
+    const dusit = page.getByRole('region', { name: 'Dusit' });
+    const registered = await dusit.locator('h3').nth(1).innerText();
+    assert.match(registered, /: (70|٧٠)$/, 'of 71, one is hidden');
+    await look('supervision');
+
+    const ben = await logIn('ben');
+    const part = ({ page: shown }) => shown.locator('.part').innerText();
+    const approve = async (by) => {
+      await by.go('approvals');
+      await by.press('approvals.refresh');
+      await by.press('approvals.carry_out');
+    };
+    const handOut = async () => {
+      await press('staff.ask');
+      await approve(ben);
+      passphrases.set('nok', (await part(sam)) + (await part(ben)));
+    };
+    await dusit.getByRole('button', { name: words['staff.add'] }).press('Enter');
+    await field('staff.name').fill('nok');
+    await handOut();
+    await look('first-part');
+    await ben.look('second-part');
+    await press('records.back');
+
+    const nok = await logIn('nok');
+    await nok.go('passphrase');
+    await nok.page.fill('#present', passphrases.get('nok'));
+    passphrases.set('nok', 'words of her own choice');
+    for (const id of ['#next', '#again']) await nok.page.fill(id, passphrases.get('nok'));
+    await nok.press('passphrase.change');
+    await nok.says('passphrase.done');
+    await nok.look('passphrase');
+
+    await press('staff.reset', ': nok');
+    await handOut();
+    await press('records.back');
+    await logIn('nok');
+
+    await press('staff.move', ': nok');
+    await page.locator('#clerk-office').selectOption('B');
+    await look('move');
+    await press('staff.ask');
+    await approve(await logIn('chief'));
+    assert.match(await (await logIn('nok')).page.locator('header').innerText(), /Bangkok/);
+    await press('records.back');
+    await press('staff.remove', ': nok');
+    await press('staff.remove_yes');
+    await says('staff.removed');
+    await press('records.back');
+    assert.doesNotMatch(await text(), /nok/);
+  });
+
+  day('an auditor asks who has looked at a citizen, and prints the report', async () => {
+    const { page, go, press, field, look, says } = await logIn('eva');
+    await go('log');
+    const today = new Date().toISOString().slice(0, 10);
+    await field('log.number').fill('S-7');
+    await field('log.to').fill(today);
+    await page.locator('.filter select').first().selectOption('view');
+    await page.locator('.filter select').last().selectOption('C');
+    await press('records.find');
+    assert.equal(await page.locator('.log > li').count(), 1);
+    await look('log');
+    const [download] = await Promise.all([page.waitForEvent('download'), press('log.save_filtered')]);
+    const [heading, ...lines] = readFileSync(await download.path(), 'utf8').trim().split('\n');
+    assert.match(heading, /office.*numbers/);
+    assert.equal(lines.length, 1);
+    assert(lines[0].includes(`'${FORMULA}`) && lines[0].includes('S-7'), lines[0]);
+    await field('log.to').fill('2020-05-31');
+    await press('records.find');
+    await says('log.none');
+
+    const ledger = await visit(await startAuditorsDesk(), language);
+    await ledger.go('ledger');
+    await ledger.page.locator('.result.verified').waitFor();
+    await ledger.press('report.open');
+    for (const key of ['report.checked', 'report.last', 'report.findings', 'report.repeat']) await ledger.says(key);
+    assert((await ledger.text()).includes(`Registry ${MARKUP}`));
+    assert((await ledger.page.locator('.report .chart').count()) > 0);
+    await ledger.look('report');
+    if (pictures) await ledger.page.pdf({ path: join(pictures, `day-report-${language}.pdf`) });
+  });
+
+  day('after a restore, the supervisor of the state decides about lost records', async () => {
+    // The administrator brings back a copy of the database that lacks one birth.
+    const sql = (statement) => postgres('sql', server, 'postgres', statement);
+    const copy = (from, to) => {
+      sql(`DROP DATABASE IF EXISTS ${to} WITH (FORCE)`);
+      sql(`SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = '${from}'`);
+      sql(`CREATE DATABASE ${to} TEMPLATE ${from}`);
+    };
+    office('clerk', 'rule', 'publish', '--off');
+    copy(language, 'earlier');
+    const lost = join(network.folder, 'lost.json');
+    writeFileSync(lost, JSON.stringify({ registration_number: 'L-1', registration_date: '2024-05-06', family_name: 'Lost', sex: 'F' }));
+    office('records', 'add', lost, '--type=birth', '--keep-years=9', '--office=D', '--yes');
+    copy('earlier', language);
+    office('records', 'restore', '--database');
+
+    const sam = await logIn('sam');
+    await sam.go('supervision');
+    await sam.says('recovery.state_wide');
+    const { go, field, press, look, text, words } = await logIn('chief');
+    await go('supervision');
+    assert((await text()).includes(MARKUP));
+    await field('recovery.lost_tick').press('Space');
+    await look('recovery');
+    await press('recovery.lost_yes');
+    assert(!(await text()).includes(words['recovery.lost']));
+    await (await logIn('ana')).says('start.enter_again');
+  });
+}
