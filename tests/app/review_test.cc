@@ -83,6 +83,23 @@ TEST(Review, ShowsAndBindsAllThatWillBeStoredAndReportsAReturn) {
   vault.Do(SetApprovalRule{.act = "publish", .off = true});
 }
 
+TEST(Review, AnApprovedPrintOutlastsAWrongPathButNoCorrection) {
+  SharedVault& vault = SharedVault::Common();
+  const Entry entry = vault.Publish({});
+  vault.Do(SetApprovalRule{"print", 0});
+  PrintCertificates print;
+  print.words = {entry.number};
+  print.out = vault.PathOf("asked.pdf");
+  EXPECT_EQ(ReasonOf(AtDesk("asker", print).status()), "approval_needed");
+  const uint64_t request = vault.Show(entry.attestation).requests.at(0).request;
+  EXPECT_TRUE(AtDesk("clerk-N", ApproveRequest{request, true}).ok());
+  EXPECT_FALSE(AtDesk("asker", FinishRequest{request, vault.PathOf("nowhere/a.pdf")}).ok());
+  EXPECT_EQ(vault.Show(entry.attestation).requests.size(), 1U);
+  vault.Do(ReissueRecord{{{.attestation = {entry.attestation}}, true}});
+  EXPECT_EQ(ReasonOf(AtDesk("asker", FinishRequest{request, print.out}).status()), "record_changed");
+  vault.Do(SetApprovalRule{.act = "print", .off = true});
+}
+
 TEST(NewRecord, TakesAThaiYearAndWarnsOfAMissingBirthDate) {
   SharedVault& vault = SharedVault::Common();
   const auto check = [&](const office::GivenAttributes& values) {

@@ -236,6 +236,8 @@ TEST(Supervisor, NeedsASecondPersonForEveryLogInAndNeverLearnsItsPassphrase) {
   const std::string head = NewLogIn();
   vault.Do(AddClerk{head, "supervisor", Passphrase});
   const ShowRecord show{{.attestation = {vault.Publish({.restricted = true}).attestation}}};
+  const Principal at_terminal = Principal::Person(vault.Member(head), Channel::kTerminal);
+  EXPECT_EQ(ReasonOf(vault.command().Call(at_terminal, MoveClerk{head, kNorth}).status()), "no_right");
   const auto moving = as(head, ManageClerk{"move", head, kNorth}).value();
   EXPECT_TRUE(absl::IsNotFound(as(head, show).status()));
   EXPECT_TRUE(as("clerk-N", ApproveRequest{moving.request, true}).ok());

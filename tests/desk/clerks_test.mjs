@@ -57,7 +57,7 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await changeTo(page, 'eva');
   const line = await page.getByRole('listitem').filter({ hasText: 'Approved by' }).innerText();
   assert.match(line, /^ana \(clerk\).*Revocation.*Reason: <b>Registered<\/b> twice.*Approved by: ben/s);
-  assert.deepEqual(await page.getByRole('navigation').getByRole('link').allInnerTexts(), ['Office log']);
+  assert.deepEqual(await page.getByRole('navigation').getByRole('link').allInnerTexts(), ['Office log', 'Change your passphrase']);
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a signed copy').click()]);
   const copy = join(network.folder, 'log.jsonl');
   await download.saveAs(copy);

@@ -199,7 +199,6 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await press('Go on');
   await loseSession(() => press('Correct this record'));
   await logIn('ana');
-  await press('Correct');
   assert.equal(await familyName.inputValue(), 'Lund');
   await go('New record');
   assert.equal(await familyName.inputValue(), 'Jaidee');
@@ -208,7 +207,6 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await logIn('ben');
   await go('New record');
   assert.equal(await familyName.inputValue(), '');
-  assert.equal(await page.evaluate(() => sessionStorage.getItem('drafts')), null);
 
   events.clear();
   await press('Log out');

@@ -77,7 +77,7 @@ async function logInByProvider(account) {
 async function find(page, words) {
   await page.getByRole('link', { name: 'Find a record' }).click();
   await page.getByRole('searchbox').fill(words);
-  const [request] = await Promise.all([page.waitForRequest('**/api/run'), button(page, 'Find').click()]);
+  const [request] = await Promise.all([page.waitForRequest('**/api/**'), button(page, 'Find').click()]);
   await page.locator('main').getByText('Office 100').waitFor();
   if (await page.getByText('Whose record is it?').isVisible()) await page.getByRole('button', { name: 'Jaidee' }).click();
   return request.headers().authorization;

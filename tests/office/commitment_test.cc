@@ -16,7 +16,7 @@ TEST(Commitment, IsTheSameWithEitherLibrary) {
     identity::Record record(*identity::FindRecordType(type));
     for (int i = 0; i < 100; ++i, seed = Sha256(View(seed))) {
       const identity::RecordSecret secret(seed);
-      record.values[0] = Bytes(View(seed));
+      record.values[0] = Bytes(1 + 3 * i, static_cast<char>(seed[0]));
       ASSERT_EQ(CommitmentOf(record, secret).value(),
                 identity::RecordTree::Build(record, secret)->commitment());
     }

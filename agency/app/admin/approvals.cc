@@ -112,6 +112,9 @@ absl::StatusOr<FinishRequest::Reply> FinishRequest::Run(Context& context) const 
   if (asked.asker.stamp != context.caller().actor().stamp)
     return refuse("not_own_request",
                   "only the clerk who has asked finishes a request: log in with --clerk NAME");
+  ASSIGN_OR_RETURN(const auto open, office::Approvals(context.vault(), NowMs()).Requests());
+  if (std::ranges::count(open, number, &office::ApprovalRequest::number) == 0)
+    return refuse("record_changed", "the record was corrected or has ended since this request: ask again");
   if (asked.approver.name.empty()) return refuse("not_approved", "nobody has approved this request yet");
   ASSIGN_OR_RETURN(KeptCall call, KeptCall::Load(context.vault(), asked.asker, number));
   const JsonOperation* const operation = FindJsonOperation(call.operation);

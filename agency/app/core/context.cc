@@ -1,5 +1,9 @@
 #include "app/core/context.h"
 
+#include <unistd.h>
+
+#include <filesystem>
+
 #include "app/core/kept_call.h"
 #include "client/connect.h"
 #include "client/files.h"
@@ -194,6 +198,12 @@ absl::Status Context::Finish(absl::Status result) {
   // A connection that has failed may wait long before it tries again.
   if (IsAway(result)) connections_.CloseIdle();
   return result;
+}
+
+absl::Status CheckCanWrite(const std::string& file) {
+  const std::filesystem::path folder = std::filesystem::path(file).parent_path() / ".";
+  if (access(file.c_str(), F_OK) == 0 || access(folder.c_str(), W_OK) == 0) return absl::OkStatus();
+  return absl::ErrnoToStatus(errno, "writing " + file);
 }
 
 }  // namespace symbolon::app

@@ -128,4 +128,7 @@ absl::Status CheckVaultIsCurrent(Context& context);
 // Warns if a recovery waits for decisions.
 absl::Status WarnOfRecovery(office::Vault& vault, const Note& warn);
 
+// Fails if a new file cannot be made at this path. Call it before an act that uses up an approval.
+absl::Status CheckCanWrite(const std::string& file);
+
 }  // namespace symbolon::app

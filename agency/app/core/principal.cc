@@ -145,7 +145,11 @@ absl::Status Principal::CheckRight(Right right, std::string_view profile_role) c
   const auto rule = std::ranges::find(RightRules(), right, &RightRule::right);
   if (rule == RightRules().end()) return Denied("nobody holds this right");
   if (channel_ == Channel::kDesk) return CheckAtDesk(actor_, *rule, profile_role);
-  // Whoever is at the terminal has the vault's key, so only an auditor's log-in narrows the rights.
+  // The administrator's commands would spare a supervisor the second person.
+  if (right == Right::kAdminister && actor_.is_supervisor)
+    return Denied(
+        "this is the administrator's work. A supervisor changes clerks with `symbolon clerk manage`");
+  // Whoever is at the terminal has the vault's key, so no clerk's log-in narrows the rights.
   if (channel_ == Channel::kTerminal)
     return right == Right::kReadLog || right == Right::kOwnLogIn ? absl::OkStatus()
                                                                  : office::CheckMayChange(actor_);

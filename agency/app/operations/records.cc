@@ -113,6 +113,8 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
                             {},
                             request.similar,
                             request.after};
+  if (!request.type.empty() && identity::FindRecordType(request.type) == nullptr)
+    return absl::InvalidArgumentError("there is no record type " + request.type);
   if (!request.born.empty()) {
     const auto date = identity::CanonicalDate(InGregorianYears(request.born));
     if (!date.ok() || date->starts_with('X'))
@@ -226,6 +228,7 @@ absl::StatusOr<ExportRecord::Reply> ExportRecord::Run(Context& context) const {
   if (out.empty() && !returns_text) return absl::InvalidArgumentError("--out is required");
   if (out.ends_with(".png") || out.ends_with(".pdf"))
     return absl::InvalidArgumentError("a code is written as .svg, and everything else as text");
+  if (!returns_text) RETURN_IF_ERROR(CheckCanWrite(out));
   ASSIGN_OR_RETURN(const RecordId selected, SelectOne(context));
   RETURN_IF_ERROR(context.vault().records().CheckMayShow(selected));
   ASSIGN_OR_RETURN(const office::Version version, context.vault().records().Get(selected));

@@ -117,6 +117,7 @@ absl::StatusOr<PrintCertificates::Reply> PrintCertificates::Run(Context& context
   context.KeepIfAsked(*this);
   if (out.empty()) return absl::InvalidArgumentError("--out is required");
   if (!words.empty() && !published.empty()) return absl::InvalidArgumentError("RECORD excludes --published");
+  RETURN_IF_ERROR(CheckCanWrite(out));
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SelectToPrint(context.vault(), *this));
   if (ids.empty()) return absl::NotFoundError("there is nothing to print: no such record is valid");

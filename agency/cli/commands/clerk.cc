@@ -106,7 +106,11 @@ void PrintApproved(const Console& console, const app::ApproveRequest::Reply& rep
 }
 
 void PrintFinished(const Console& console, const app::FinishRequest::Reply& reply) {
-  if (reply.ok) return console.Good("done: " + reply.operation);
+  if (reply.ok && reply.result.contains("file"))
+    return console.Good("written to " + TextField(reply.result, "file"));
+  if (reply.ok)
+    return console.Good("the record is attestation " +
+                        reply.result.value("attestation_number", Json()).dump());
   for (const Json& refusal : reply.result.value("refusals", Json::array()))
     console.Bad(TextField(refusal, "sentence"));
 }

@@ -238,7 +238,8 @@ void AddRecords(CLI::App& app, Context& context) {
       *records, context, "find", "Find records by number, name, date of birth or parent", PrintFoundRecords);
   find.command->add_option("--born", find.request.born, "YYYY-MM-DD, YYYY-MM or YYYY; implies --similar");
   find.command->add_option("--parent", find.request.parent, "Names of the mother or the father");
-  find.command->add_option("--in-office", find.request.in_office, "Code of the office that owns the record");
+  find.command->add_option("--in-office", find.request.in_office,
+                           "Code of the office that owns the record, without those below it");
   find.command->add_flag("--similar", find.request.similar, "Also find names that sound alike");
   find.command->add_option("--after", find.request.after, "Go on where the previous page has ended");
   auto& show = AddForRecord<app::ShowRecord>(*records, context, "show", "Show one record and its status",

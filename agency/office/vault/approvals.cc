@@ -348,9 +348,10 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   }
   RETURN_IF_ERROR(transaction.Commit());
   return WithReason(
-      absl::FailedPreconditionError(
-          fmt::format("not done yet: {0}. Request {1} waits for `symbolon clerk approve {1}`{2}", broken,
-                      number, intent.is_whole ? ", which carries it out" : ". Then run this command again")),
+      absl::FailedPreconditionError(fmt::format(
+          "not done yet: {0}. Request {1} waits for `symbolon clerk approve {1}`{2}", broken, number,
+          intent.is_whole ? ", which carries it out"
+                          : ". Then run this command again, or `clerk finish` for one record")),
       "approval_needed");
 }
 
