@@ -50,8 +50,11 @@ async function visit(address, language) {
     page,
     words,
     text,
-    // The keyboard is enough for all of it.
-    press: (key, more = '') => page.getByRole('button', { name: words[key] + more, exact: !more }).first().press('Enter'),
+    /** By keyboard. It waits for the page's rest, so that a colleague sees the result. */
+    async press(key, more = '') {
+      await page.getByRole('button', { name: words[key] + more, exact: !more }).first().press('Enter');
+      if (key !== 'login.out') await page.locator('main').count();
+    },
     go: (name) => page.locator(`nav a[href="#${name}"]`).press('Enter'),
     field: (key) => page.getByLabel(words[key]).first(),
     says: async (key) => assert((await text()).includes(beginning(key)), `${key} is missing in:\n${await text()}`),
@@ -258,7 +261,9 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     assert((await ledger.text()).includes(`Registry ${MARKUP}`));
     assert((await ledger.page.locator('.report .chart').count()) > 0);
     await ledger.look('report');
-    if (pictures) await ledger.page.pdf({ path: join(pictures, `day-report-${language}.pdf`) });
+    const path = join(pictures ?? network.folder, `day-report-${language}.pdf`);
+    await ledger.page.pdf({ path });
+    assert.match(execFileSync('pdftotext', [path, '-'], { encoding: 'utf8' }), /symbolon audit --profile/, 'the sheet is not cut off');
   });
 
   day('after a restore, the supervisor of the state decides about lost records', async () => {

@@ -76,7 +76,7 @@ export function AuditReport({ audit, since, agency, onBack }: { audit: Json; sin
         <p>{t('report.checks')}</p>
         <Facts
           rows={[
-            ['report.auditor', agencyName(agency)],
+            ['report.auditor', `\u2068${agencyName(agency)}\u2069`],
             ['report.entries', number(audit.entries)],
             ['ledger.attested', number(audit.attestations)],
             ['report.first', audit.entries > 0 ? time(audit.first_time) : undefined],
