@@ -100,7 +100,7 @@ absl::StatusOr<std::string> Waiting::OwnUnprinted(RecordId& below) {
   constexpr char kPosition[] = "print tasks below";
   constexpr uint64_t kFew = 100, kInOneStep = 20'000, kMostSteps = 16;
   if (HasWholeVault(vault_->log().actor()))
-    return "SELECT id FROM unprinted WHERE id >= ?1 + ?2 ORDER BY id DESC LIMIT ?3";
+    return "SELECT id FROM unprinted WHERE id >= ?1 AND id >= ?2 ORDER BY id DESC LIMIT ?3";
   ASSIGN_OR_RETURN(const RecordId settled, vault_->records().FirstUnsettled());
   ASSIGN_OR_RETURN(const auto stored, Settings(*database_).Number(kPosition));
   below = RecordId(stored.value_or(0));
@@ -340,14 +340,13 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) 
 absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
   RecordId below{};
   ASSIGN_OR_RETURN(const std::string ids, OwnUnprinted(below));
-  const char* const sql =
-      LastingSql(fmt::format("SELECT own.id, time, attestation + own.id - first, standing + (SELECT count(*) "
-                             "FROM settings WHERE name = "
-                             "'suspended ' || (attestation + own.id - first)) FROM ({}) AS own CROSS JOIN "
-                             "records CROSS JOIN batches WHERE "
-                             "records.id = own.id AND first = (SELECT max(first) FROM batches WHERE first <= "
-                             "own.id) ORDER BY 1 DESC",
-                             ids));
+  // The last column is 0 for a version that is neither ended nor suspended.
+  static constexpr char kVersions[] =
+      "SELECT own.id, time, attestation + own.id - first, standing + (SELECT count(*) FROM settings "
+      "WHERE name = 'suspended ' || (attestation + own.id - first)) "
+      "FROM ({}) AS own CROSS JOIN records CROSS JOIN batches WHERE records.id = own.id "
+      "AND first = (SELECT max(first) FROM batches WHERE first <= own.id) ORDER BY 1 DESC";
+  const char* const sql = LastingSql(fmt::format(kVersions, ids));
   std::vector<Version> all;
   // Nearly always, the newest ones are all valid.
   for (const uint64_t limit : {most, most + kMostClosedAtOnce}) {
