@@ -70,6 +70,15 @@ class Undo(unittest.TestCase):
         paper = self.net.present(THA, self.number(0))
         return paper, self.publish('rrrrrr')
 
+    def test_the_preview_holds_nothing_for_what_an_undone_table_has_done(self):
+        one_child = ['Amara', 'Amara']
+        self.publish('v')
+        wrong = self.publish('rr', '--attest-revoked', names=one_child)
+        self.undo(self.publish('vv', '--again', names=one_child))
+        self.assertEqual(self.undo(wrong, '--check')['restored'], 1)
+        self.undo(wrong)
+        self.assertEqual(self.statuses(1), 'v')
+
     def test_revoked_records_return_with_their_decisions(self):
         paper, wrong = self.revoke_all_by_mistake()
         self.assertEqual((self.undo(wrong, '--check')['restored'], self.statuses(1)), (4, 'r'))

@@ -32,11 +32,11 @@ void GroupRecordsCommands(CLI::App& records) {
   const auto group = [&](const std::string& purpose, std::initializer_list<const char*> names) {
     for (const char* name : names) records.get_subcommand(name)->group("Commands for " + purpose);
   };
-  group("finding records", {"find", "show", "waiting"});
+  group("finding records", {"find", "show", "waiting", "offices"});
   group("certificates and credentials", {"export", "certificate", "letterhead", "template", "offer"});
   group("changing records",
         {"correct", "reissue", "suspend", "reinstate", "revoke", "erase", "restrict", "unrestrict"});
-  group("adding records", {"add", "mend", "publications", "undo"});
+  group("adding records", {"add", "drafts", "save-draft", "mend", "publications", "undo"});
   group("numbers, offices and retention", {"renumber", "hand-over", "mappings", "retention", "keep"});
   group("the whole vault",
         {"revived", "backup", "restore", "passphrase", "rekey", "migrate", "tag", "reattest", "import"});

@@ -52,7 +52,10 @@ absl::StatusOr<bool> IsOnlyEndedBy(Vault& vault, uint64_t publication, const Sto
       stored.causes.size() > stored.causes.count({Cause::kTable}))
     return false;
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault).HistoryOf(stored.version.id));
-  return !history.empty() && history.back().publication == publication;
+  const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
+    return !event.is_undone || event.publication == publication;
+  });
+  return last != history.rend() && last->publication == publication;
 }
 
 }  // namespace

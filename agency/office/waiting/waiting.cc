@@ -348,8 +348,8 @@ absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
       "AND first = (SELECT max(first) FROM batches WHERE first <= own.id) ORDER BY 1 DESC";
   const char* const sql = LastingSql(fmt::format(kVersions, ids));
   std::vector<Version> all;
-  // Nearly always, the newest ones are all valid.
-  for (const uint64_t limit : {most, most + kMostClosedAtOnce}) {
+  // Nearly always, few of the newest ones are suspended.
+  for (const uint64_t limit : {most + most / 8, most + kMostClosedAtOnce}) {
     all.clear();
     ASSIGN_OR_RETURN(Statement get, database_->UseWith(sql, vault_->log().office(), below, limit));
     for (uint64_t rows = 0; all.size() < most; ++rows) {

@@ -89,8 +89,11 @@ Sighting Border::Inspect(const Entry& entry, const Site& issuer) {
   seen.is_disputed =
       entry.is_merged && entry.IsDocument() && last_reason_ == ledger::Verdict::kOfficesDisagree;
   // A birth that arrived revoked has the number of that time.
-  if (!seen.code && seen.lookup == Verdict::kAmber && issuer.was_renumbered)
-    seen.lookup = LookUp(entry, issuer.state, entry.Row(!issuer.settings.numbers_have_year));
+  for (const bool has_year : {false, true}) {
+    if ((!seen.code || entry.has_arrived_revoked) && seen.lookup == Verdict::kAmber &&
+        issuer.was_renumbered && seen.code != Verdict::kGreen)
+      seen.lookup = LookUp(entry, issuer.state, entry.Row(has_year));
+  }
   return seen;
 }
 

@@ -36,7 +36,8 @@ struct Entry {
   int times_given = 0;   // to its vault
   bool has_personal_number = false;
   bool is_in_opencrvs = false;
-  bool is_merged = false;  // It has come with another office's vault.
+  bool is_merged = false;            // It has come with another office's vault.
+  bool has_arrived_revoked = false;  // while it had no record, or only an undone one
   bool has_married_name = false;
   bool has_twins_number = false;  // by mistake
 

@@ -21,6 +21,9 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       may_wait_(MayWait(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
+  entry.has_arrived_revoked |= status_ == "revoked" && world.judge.Possibly(entry, [](const Fate& fate) {
+    return fate.life == Life::kAbsent;
+  });
   const auto is_current = [&](const Fate& fate) { return fate.edition == entry.edition || !wish.corrects; };
   if (!world.IsLive(entry) || !world.judge.Surely(entry, is_current)) world.may_be_replaced.insert(entry.id);
 }

@@ -130,6 +130,7 @@ void SwapTwins(World& world) {
 // A record that would wait as a new row does not return by an undoing either, and the reply must name it.
 void NoteHeld(World& world, const Entries& entries, const app::UndoPublication::Reply& reply) {
   for (const auto& [number, attestation, act] : reply.records) {
+    world.Trace(fmt::format("    {} {}", act, number));
     for (const Entry* const entry : entries) {
       if (act != "held" || !number.ends_with(entry->Row(false).at(entry->Key()))) continue;
       Demand(MayWait(world, *entry), "a record is held without a reason; " + entry->Title());
