@@ -32,7 +32,7 @@ void GroupRecordsCommands(CLI::App& records) {
   const auto group = [&](const std::string& purpose, std::initializer_list<const char*> names) {
     for (const char* name : names) records.get_subcommand(name)->group("Commands for " + purpose);
   };
-  group("finding records", {"find", "show", "waiting", "offices"});
+  group("finding records", {"find", "show", "waiting"});
   group("certificates and credentials", {"export", "certificate", "letterhead", "template", "offer"});
   group("changing records",
         {"correct", "reissue", "suspend", "reinstate", "revoke", "erase", "restrict", "unrestrict"});
