@@ -24,7 +24,8 @@ WALK(SaveDraft, kManageOffice, Reach::kOwner) {
 
 WALK(ListDrafts, kManageOffice, Reach::kAll, kUsesUp) {
   step.Once([&] { return AtDesk("clerk-N", SaveDraft{"new", "half a form"}).ok(); });
-  if (step.Call({})) EXPECT_EQ(step.Shows("half a form"), step.caller.principal.actor().name == "clerk-N");
+  if (!step.Call({})) return;
+  EXPECT_EQ(step.Shows("half a form"), step.caller.principal.actor().name == "clerk-N");
 }
 
 TEST(Drafts, EndWithTheirRecordAndAfterSevenDays) {

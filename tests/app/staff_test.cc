@@ -198,8 +198,8 @@ WALK(ChangeOwnPassphrase, kOwnLogIn, Reach::kAll) {
   own.RefusedIf(!is_person, "login_needed");
   step.was_called = true;
   step.has_succeeded = own.Call({*Passphrase(), "another one for this test"}) != nullptr;
-  if (step.has_succeeded)
-    EXPECT_TRUE(office::Staff(*step.vault.Open()).LogIn(name, "another one for this test", NowMs()).ok());
+  if (!step.has_succeeded) return;
+  EXPECT_TRUE(office::Staff(*step.vault.Open()).LogIn(name, "another one for this test", NowMs()).ok());
 }
 
 WALK(ManageClerk, kSupervise, Reach::kAll, kUsesUp) {

@@ -1,5 +1,5 @@
 #pragma once
-// Computes the commitments of new records. Salts are most of that work, and intel-ipsec-mb derives several at once on x86-64.
+// Computes the commitments of new records. That is mostly hashing, and intel-ipsec-mb does several hashes at once on x86-64.
 // Only offices need that speed, so nodes and the verifier's library do not link it. Both functions are thread-safe.
 
 #include <absl/status/statusor.h>
