@@ -142,7 +142,8 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
   std::error_code error;
   std::filesystem::copy_file(backup, unfinished, std::filesystem::copy_options::overwrite_existing, error);
   if (error) return absl::NotFoundError(fmt::format("copying {}: {}", backup, error.message()));
-  std::filesystem::permissions(unfinished, std::filesystem::perms(0600), error);
+  std::filesystem::permissions(
+      unfinished, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, error);
   if (absl::Status opened = AdoptBackup(context, *this, unfinished); !opened.ok()) {
     std::filesystem::remove(unfinished, error);
     if (!absl::IsDataLoss(opened)) return opened;

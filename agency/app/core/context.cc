@@ -173,7 +173,7 @@ absl::Status Context::KeepCall(uint64_t request) {
   }
   KeptCall call{std::string(policy_.name), Json::object(), options_.why.ground, options_.why.reason};
   for (const auto& [name, value] : kept_request_.items()) {
-    if (value != "") call.request[name] = value;
+    if (value != Json("")) call.request[name] = value;
   }
   return call.Store(vault(), asked);
 }
