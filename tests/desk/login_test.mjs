@@ -199,6 +199,7 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await press('Go on');
   await loseSession(() => press('Correct this record'));
   await logIn('ana');
+  await button(page, 'Continue').first().click(); // the newest draft on the start page
   assert.equal(await familyName.inputValue(), 'Lund');
   await go('New record');
   assert.equal(await familyName.inputValue(), 'Jaidee');
