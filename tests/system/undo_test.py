@@ -72,12 +72,12 @@ class Undo(unittest.TestCase):
 
     def test_the_preview_holds_nothing_for_what_an_undone_table_has_done(self):
         one_child = ['Amara', 'Amara']
-        self.publish('v')
-        wrong = self.publish('rr', '--attest-revoked', names=one_child)
+        self.publish('vv', names=one_child)
+        wrong = self.publish('rr', names=one_child)
         self.undo(self.publish('vv', '--again', names=one_child))
-        self.assertEqual(self.undo(wrong, '--check')['restored'], 1)
+        self.assertEqual(self.undo(wrong, '--check')['restored'], 2)
         self.undo(wrong)
-        self.assertEqual(self.statuses(1), 'v')
+        self.assertEqual(self.statuses(2), 'vv')
 
     def test_revoked_records_return_with_their_decisions(self):
         paper, wrong = self.revoke_all_by_mistake()

@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "app/core/kept_call.h"
+#include "base/error_reason.h"
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/patience.h"
@@ -163,9 +164,20 @@ absl::Status Context::RememberChange() {
   return office::Fallback(vault()).Remember();
 }
 
-absl::Status Context::KeepCall(uint64_t request) {
+void Context::Keep(Json request) {
+  kept_request_ = std::move(request);
+  kept_at_ms_ = NowMs();
+}
+
+// A repeated call makes no new request, and the old one has its call already.
+absl::Status Context::KeepCall() {
   RETURN_IF_ERROR(OpenVault());
-  ASSIGN_OR_RETURN(const office::ApprovalRequest asked, office::Approvals(vault(), NowMs()).Find(request));
+  ASSIGN_OR_RETURN(auto made, office::Approvals(vault(), NowMs()).Requests());
+  std::erase_if(made, [&](const office::ApprovalRequest& one) {
+    return one.asker.stamp != caller_.actor().stamp || one.time_ms < kept_at_ms_;
+  });
+  if (made.size() != 1) return absl::OkStatus();
+  const office::ApprovalRequest& asked = made[0];
   // Words may find another record tomorrow.
   if (kept_request_.contains("words") && asked.intent.records.count() == 1) {
     ASSIGN_OR_RETURN(const office::Version version, vault().records().Get(asked.intent.records.First(1)[0]));
@@ -180,8 +192,7 @@ absl::Status Context::KeepCall(uint64_t request) {
 
 absl::Status Context::Finish(absl::Status result) {
   // If this fails, the author can still repeat the call.
-  if (const auto request = office::RequestAwaitedBy(result); request && !kept_request_.is_null())
-    KeepCall(*request).IgnoreError();
+  if (!kept_request_.is_null() && ReasonOf(result) == "approval_needed") KeepCall().IgnoreError();
   if (policy_.audit == Audit::kSearch && vault_ && logged_.empty())
     RETURN_IF_ERROR(vault().log().NoteReading(office::Act::kSearch, {}));
   // A new record may show that somebody has fled whose notice lies in an outbox. A server leaves that to its periodic exchange.

@@ -81,7 +81,7 @@ class Context {
   // An act on one record calls this first. If the act then has to wait for an approval, `request` is kept (kept_call.h).
   template <typename Operation>
   void KeepIfAsked(const Operation& request) {
-    if (caller_.actor().kind == office::Actor::Kind::kClerk) kept_request_ = Encode(request);
+    if (caller_.actor().kind == office::Actor::Kind::kClerk) Keep(Encode(request));
   }
   // For an operation that calls another in the caller's name. Close the vault first.
   Application& application() { return application_; }
@@ -107,7 +107,8 @@ class Context {
   // Completes the audit rule, and returns the status of the call.
   absl::Status Finish(absl::Status result);
   absl::Status RememberChange();
-  absl::Status KeepCall(uint64_t request);
+  void Keep(Json request);
+  absl::Status KeepCall();
 
   Application& application_;
   Connections& connections_;
@@ -119,6 +120,7 @@ class Context {
   std::optional<std::unique_ptr<office::Registrar>> registrar_;
   std::set<RecordId> logged_;
   Json kept_request_;
+  uint64_t kept_at_ms_ = 0;
   bool is_current_ = false;  // the vault was found current during this call
 };
 

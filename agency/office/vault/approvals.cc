@@ -363,15 +363,6 @@ absl::StatusOr<uint64_t> Approvals::Demand(const Intent& intent) {
   return number;
 }
 
-// The message is all that survives the ways by which a status is passed on.
-std::optional<uint64_t> RequestAwaitedBy(const absl::Status& status) {
-  constexpr std::string_view kBefore = "`symbolon clerk approve ";
-  const std::string message(status.message());
-  const size_t at = message.find(kBefore);
-  if (ReasonOf(status) != "approval_needed" || at == std::string::npos) return std::nullopt;
-  return std::strtoull(message.c_str() + at + kBefore.size(), nullptr, 10);
-}
-
 absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, Load());

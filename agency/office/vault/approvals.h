@@ -65,9 +65,6 @@ class Approvals {
   uint64_t now_ms_;
 };
 
-// Returns the number of the request for which a failure with `approval_needed` waits, or nothing for another status.
-std::optional<uint64_t> RequestAwaitedBy(const absl::Status& status);
-
 // Call it in the transaction that changes a record's causes. All offices' requests to reinstate this version lapse, and so do
 // those to suspend it for an `added` cause. Other suspensions and revocations are still needed.
 absl::Status EndOutdatedRequests(Vault& vault, RecordId version, const Causes& added);

@@ -1,0 +1,53 @@
+// FinishRequest calls other operations by their names, so it stands beside the table and above their folders.
+
+#include <algorithm>
+
+#include "app/admin/approvals.h"
+#include "app/core/context.h"
+#include "app/core/kept_call.h"
+#include "app/table.h"
+#include "base/error_reason.h"
+#include "client/files.h"
+#include "office/vault/approvals.h"
+#include "office/vault/offices.h"
+
+namespace symbolon::app {
+
+absl::StatusOr<FinishRequest::Reply> FinishRequest::Run(Context& context) const {
+  if (!request) return absl::InvalidArgumentError("REQUEST is required");
+  const uint64_t number = *request;
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const auto asked, office::Approvals(context.vault(), NowMs()).Find(number));
+  const auto refuse = [](const char* reason, const std::string& text) {
+    return WithReason(absl::FailedPreconditionError(text), reason);
+  };
+  if (asked.asker.stamp != context.caller().actor().stamp)
+    return refuse("not_own_request",
+                  "only the clerk who has asked finishes a request: log in with --clerk NAME");
+  ASSIGN_OR_RETURN(const auto open, office::Approvals(context.vault(), NowMs()).Requests());
+  if (std::ranges::count(open, number, &office::ApprovalRequest::number) == 0)
+    return refuse("record_changed", "the record was corrected or has ended since this request: ask again");
+  if (asked.approver.name.empty()) return refuse("not_approved", "nobody has approved this request yet");
+  ASSIGN_OR_RETURN(KeptCall call, KeptCall::Load(context.vault(), asked.asker, number));
+  const JsonOperation* const operation = FindJsonOperation(call.operation);
+  if (operation == nullptr)
+    return refuse("must_repeat", "this request is not about one record: run its command again");
+  if (call.request.contains("yes")) call.request["yes"] = true;
+  ASSIGN_OR_RETURN(
+      const DecodedCall repeat,
+      operation->decode(call.request, [&](const Json&) -> absl::StatusOr<std::string> { return out; }));
+  ASSIGN_OR_RETURN(const office::OfficeEntry asked_for,
+                   office::Offices(context.vault()).Get(asked.asker.office));
+  context.CloseVault();
+  Reply reply{.operation = call.operation, .result = {}};
+  CallOptions options = context.options();
+  options.why = {call.ground, call.reason};
+  options.confirm = nullptr;  // The author has confirmed it when asking.
+  options.emit = [&](const Json& result) { reply.result = result; };
+  ASSIGN_OR_RETURN(reply.code,
+                   repeat(context.application(), context.caller().ForOffice(asked_for.code), options));
+  reply.ok = reply.code == kOk;
+  return reply;
+}
+
+}  // namespace symbolon::app
