@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "base/encoding.h"
 #include "base/error_reason.h"
@@ -328,7 +327,8 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   ASSIGN_OR_RETURN(const auto upgraded_at, Settings(database_).Number(kFirstUpgrade));
   const Bytes asked_before = EncodeAsked(log.actor(), log.why(), AsReleased(intent));
   const auto same = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
-    return EncodeAsked(one.asker, one.why, one.intent) == (one.number <= upgraded_at ? asked_before : asked);
+    return one.number <= upgraded_at ? EncodeAsked(one.asker, one.why, AsReleased(one.intent)) == asked_before
+                                     : EncodeAsked(one.asker, one.why, one.intent) == asked;
   });
   const std::string approver = same == all.end() ? "" : same->approver.name;
   ASSIGN_OR_RETURN(ApprovalState state, ReadState());
