@@ -108,9 +108,9 @@ void PrintApproved(const Console& console, const app::ApproveRequest::Reply& rep
 void PrintFinished(const Console& console, const app::FinishRequest::Reply& reply) {
   if (reply.ok && reply.result.contains("file"))
     return console.Good("written to " + TextField(reply.result, "file"));
-  if (reply.ok)
-    return console.Good("the record is attestation " +
-                        reply.result.value("attestation_number", Json()).dump());
+  if (const Json number = reply.result.value("attestation_number", Json()); reply.ok)
+    return console.Good(number.is_null() ? "done: " + reply.operation
+                                         : "the record is attestation " + number.dump());
   for (const Json& refusal : reply.result.value("refusals", Json::array()))
     console.Bad(TextField(refusal, "sentence"));
 }
