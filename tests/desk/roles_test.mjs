@@ -271,8 +271,11 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     const sql = (statement) => postgres('sql', server, 'postgres', statement);
     const copy = (from, to) => {
       sql(`DROP DATABASE IF EXISTS ${to} WITH (FORCE)`);
+      // A template must have no sessions, and the running desk reconnects at once.
+      sql(`ALTER DATABASE ${from} ALLOW_CONNECTIONS false`);
       sql(`SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = '${from}'`);
       sql(`CREATE DATABASE ${to} TEMPLATE ${from}`);
+      sql(`ALTER DATABASE ${from} ALLOW_CONNECTIONS true`);
     };
     office('clerk', 'rule', 'publish', '--off');
     copy(language, 'earlier');
