@@ -27,7 +27,7 @@ if(MOLD)
 endif()
 
 # Optimising the tests' own code takes longer than it saves, unless it simulates.
-symbolon_precompiled(symbolon_test_headers <fstream> <random> <gmock/gmock.h> <gtest/gtest.h>)
+symbolon_precompiled(symbolon_test_headers <fstream> <random> <gmock/gmock.h> <gtest/gtest.h> <nlohmann/json.hpp>)
 target_link_libraries(symbolon_test_headers PRIVATE GTest::gmock)
 target_compile_options(symbolon_test_headers PRIVATE -O0)
 function(symbolon_unoptimised target)

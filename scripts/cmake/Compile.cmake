@@ -1,9 +1,11 @@
 # One place for compiler and linker flags, and the functions with which a module declares itself.
 
+# Huge pages save the compiler some of its page faults.
+set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
 find_program(CCACHE ccache)
 if(CCACHE)
   # In its depend mode a miss costs no second run of the preprocessor. The rest lets it cache precompiled headers.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 find_program(MOLD mold)
 if(MOLD)
@@ -80,7 +82,7 @@ endfunction()
 # symbolon_cold(targets...): optimises them less, because nobody notices their speed. Not -O0: the linker keeps one copy of each
 # inline function, for all callers.
 set(SYMBOLON_COLD $<$<CONFIG:Release>:-O1>)
-symbolon_precompiled(symbolon_cold_headers)
+symbolon_precompiled(symbolon_cold_headers <absl/time/time.h> <nlohmann/json.hpp>)
 target_compile_options(symbolon_cold_headers PRIVATE ${SYMBOLON_COLD})
 function(symbolon_cold)
   foreach(target IN LISTS ARGN)
