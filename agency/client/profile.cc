@@ -28,6 +28,8 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   const absl::StatusOr<Bytes> text = files::ReadWholeFile(file, kMaxProfileBytes);
   if (absl::IsNotFound(text.status()))
     return Annotate(text.status(), "no client profile (give one with --profile FILE)");
+  if (std::error_code ignored; !text.ok() && std::filesystem::is_directory(file, ignored))
+    return Annotate(text.status(), "the profile is a folder (give the client.toml in it)");
   RETURN_IF_ERROR(text.status());
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(*text, file));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",

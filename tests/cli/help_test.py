@@ -46,7 +46,7 @@ class Help(unittest.TestCase):
     def test_an_unknown_command_gets_a_suggestion(self):
         for line, word, meant in (('pubish births.csv', 'pubish', 'publish'), ('help pubish', 'pubish', 'publish'),
                                   ('--json records fnid', 'fnid', 'records find'), ('recods export', 'recods', 'records'),
-                                  ('status gte 1', 'gte', 'status get'),
+                                  ('status gte 1', 'gte', 'status get'), ('records search kan', 'search', 'records find'),
                                   ('erase 1', 'erase', 'records erase` or `symbolon notices erase'),
                                   ('records xylophone', 'xylophone', 'records --help')):
             with self.subTest(line):
@@ -54,7 +54,14 @@ class Help(unittest.TestCase):
 
     def test_other_mistakes_name_the_remedy(self):
         self.assertEqual(self.refusal('records add a.json'), 'error: --type is required\nSee `symbolon records add --help`.\n')
-        self.assertIn('--profile FILE', self.refusal('records find jaidee'))
+        for line, remedy in {'records find jaidee': '--profile FILE',
+                             'records find jaidee --profile .': 'give the client.toml in it',
+                             'records find jaidee --bron=2024': 'Did you mean --born?',
+                             '--profile p records find jaidee': 'Put --profile after the command. See `symbolon records find',
+                             'records revoke 1 --ground stolen': 'stolen is not one of error, duplicate',
+                             'audit': 'give exactly one of --profile, --bundle\n'}.items():
+            with self.subTest(line):
+                self.assertIn(remedy, self.refusal(line))
 
     def test_every_example_is_shown_and_parses(self):
         examples = set(re.findall(r'^  \$ symbolon (.*)', all_help(), re.M))
@@ -70,9 +77,10 @@ class Help(unittest.TestCase):
         self.assertEqual(re.findall(r'\bU?INT\b|\w TEXT[:=]|REQUIRED|Needs:|Excludes:|Option Group|Positionals', all_help()), [])
         self.assertIn('(from 0 to 1000000000; default: 0; not with --off)', output(SYMBOLON, 'help', 'clerk', 'rule'))
 
-    def test_every_command_of_records_stands_in_a_group(self):
-        self.assertNotIn('Subcommands:', output(SYMBOLON, 'help', 'records'),
-                         'Add it to GroupRecordsCommands, in agency/cli/commands/command.cc.')
+    def test_long_lists_of_commands_have_groups(self):
+        for command in ('records', 'clerk', 'notices', 'network'):
+            self.assertNotIn('Subcommands:', output(SYMBOLON, 'help', command),
+                             'Add it to GroupLongLists, in agency/cli/commands/command.cc.')
 
     def test_the_command_reference_is_up_to_date(self):
         self.assertTrue(output(ROOT / 'scripts/command-reference', '--print') == PAGE.read_text(encoding='utf-8'),

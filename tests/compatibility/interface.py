@@ -19,7 +19,7 @@ CODES = {'answer', 'reason', 'found', 'code', 'check', 'step', 'standing', 'stat
 COUNTS = {'rows', 'attested', 'corrected', 'unchanged', 'ended', 'refused', 'keep_years'}
 TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', list: 'list', dict: 'object'}
 # An option that takes a value, its description, and its constraints. Without those, TEXT looks as it always did.
-OPTION_IN_WORDS = re.compile(r'^(  -\S+) (?:NUMBER|TEXT(?=\.\.\.|\s+.*\n {30}\())(\.\.\.)?\s+.*(?:\n {30}\((.*)\)$)?', re.M)
+OPTION_IN_WORDS = re.compile(r'^(  -\S+) (?:NUMBER|PATH|TEXT(?=\.\.\.|\s+.*\n {30}\())(\.\.\.)?\s+.*(?:\n {30}\((.*)\)$)?', re.M)
 
 
 def lost(released, today):

@@ -28,9 +28,11 @@ void AddAllCommands(CLI::App& app, Context& context) {
           {AddNetwork, AddOffices, AddNode, AddMember, AddClient, AddServe, AddSite, AddWalletFront});
 }
 
-void GroupRecordsCommands(CLI::App& records) {
+// A test refuses a long list of commands without headings.
+void GroupLongLists(CLI::App& app) {
+  CLI::App* parent = app.get_subcommand("records");
   const auto group = [&](const std::string& purpose, std::initializer_list<const char*> names) {
-    for (const char* name : names) records.get_subcommand(name)->group("Commands for " + purpose);
+    for (const char* name : names) parent->get_subcommand(name)->group("Commands for " + purpose);
   };
   group("finding records", {"find", "show", "waiting"});
   group("certificates and credentials", {"export", "certificate", "letterhead", "template", "offer"});
@@ -40,6 +42,25 @@ void GroupRecordsCommands(CLI::App& records) {
   group("numbers, offices and retention", {"renumber", "hand-over", "mappings", "retention", "keep"});
   group("the whole vault",
         {"revived", "backup", "restore", "passphrase", "rekey", "migrate", "tag", "reattest", "import"});
+
+  parent = app.get_subcommand("clerk");
+  group("administrators",
+        {"add", "list", "offices", "import", "token", "readmit", "remove", "passphrase", "rule", "move"});
+  group("clerks", {"requests", "approve", "finish", "reject", "own-passphrase"});
+  group("supervisors", {"overview", "manage"});
+
+  parent = app.get_subcommand("notices");
+  group("deaths and received notices", {"list", "show", "confirm", "undo", "dismiss", "erase"});
+  group("sending notices", {"resume", "release", "withhold", "withdraw", "erase-protection", "exchange"});
+  group("partners", {"address", "renew-key", "add-partner", "remove-partner", "partners"});
+
+  parent = app.get_subcommand("network");
+  group("founding a network", {"prepare", "found", "join"});
+  group("a training network", {"init", "up", "down"});
+  group("members, nodes and keys",
+        {"add-node", "add-mirror", "add-agency", "add-key", "renew-all", "renew", "replace-node"});
+  group("offices with their own vaults",
+        {"add-office", "register-offices", "list-offices", "stop-office", "take-over-office"});
 }
 
 // The parser reads an empty number as 0, which is somebody's attestation. A script's unset variable must not select it.
@@ -75,7 +96,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
   app.set_version_flag("--version", context.version);
   app.add_flag("--json", context.json, "Print one JSON object per line (docs/reference/json-output.md)");
   AddAllCommands(app, context);
-  GroupRecordsCommands(*app.get_subcommand("records"));
+  GroupLongLists(app);
   try {
     app.parse(std::vector(arguments.rbegin(), arguments.rend()));  // CLI11 takes them from the back.
   } catch (const CLI::ParseError& e) {

@@ -37,6 +37,8 @@ constexpr std::string_view kHelpExamples[] = {
     "records publications",
     "records undo 7 --earlier last-week.csv --mapping births.toml --check",
     "records suspend 910-2567-00002 --ground court_order",
+    "records reinstate 910-2567-00002 --cause court_order",
+    "records erase 910-2567-00002 --ground court_order",
     "records revoke 910-2567-00002 --ground fraud --reason 'case 7/24'",
     "records export 910-2567-00002 --out kan.json",
     "records certificate 910-2567-00002 --language th --out kan.pdf",
@@ -52,6 +54,11 @@ constexpr std::string_view kHelpExamples[] = {
     "notices renew-key --out new.card",
     "clerk add ana",
     "clerk manage add ben --to 1001 --clerk chief",
+    "clerk move ana --to 1002",
+    "clerk passphrase ana",
+    "clerk token city-hospital --may publish,print --office 5001",
+    "clerk approve 12 --clerk ben",
+    "clerk reject 12 --reason 'wrong child' --clerk ben",
     "clerk finish 12 --clerk ana",
     "clerk rule revoke --above 10",
     "verify kan.presentation --profile verifier/client.toml",
@@ -65,11 +72,32 @@ constexpr std::string_view kHelpExamples[] = {
     "present kan.json --disclose family_name_latin,birth_year --out kan.presentation",
     "audit --profile auditor/client.toml --report report.json",
     "log show --act revoke --actor ana",
+    "log export --out december.log",
     "network init --tolerance 1 --out net",
     "network up net",
     "member sign ken.proposal --steward steward.toml",
     "serve --token-file token --http 127.0.0.1:8080",
 };
+
+// What people type, and the command that they mean.
+constexpr std::pair<std::string_view, std::string_view> kCommandSynonyms[] = {{"search", "find"},
+                                                                              {"delete", "erase"},
+                                                                              {"delete", "remove"},
+                                                                              {"print", "certificate"},
+                                                                              {"edit", "correct"}};
+
+// These options take a file or a folder in every command, as do all whose names end in "-file".
+constexpr std::string_view kPathOptions[] = {
+    "--answers",   "--authority", "--backup-to", "--bundle",   "--cells",  "--changes", "--chip",
+    "--config",    "--csca",      "--earlier",   "--erasures", "--folder", "--genesis", "--mapping",
+    "--out",       "--profile",   "--propose",   "--qr",       "--report", "--steward", "--table",
+    "--templates", "--trust",     "--vault",     "--watch"};
+
+std::string KindOfValue(const CLI::Option& option) {
+  if (!option.get_type_name().starts_with("TEXT")) return "NUMBER";
+  const std::string name = option.get_name();
+  return name.ends_with("-file") || std::ranges::count(kPathOptions, name) > 0 ? "PATH" : "TEXT";
+}
 
 std::string SortedOptionNames(const std::set<CLI::Option*>& options) {
   std::set<std::string> names;
@@ -99,7 +127,7 @@ class HelpFormatter : public CLI::Formatter {
 
   std::string make_option_opts(const CLI::Option* option) const override {
     if (option->get_items_expected_max() == 0) return "";
-    const std::string value = option->get_type_name().starts_with("TEXT") ? " TEXT" : " NUMBER";
+    const std::string value = " " + KindOfValue(*option);
     return (option->nonpositional() ? value : "") + (option->get_expected_max() > 1 ? "..." : "");
   }
 
@@ -171,7 +199,10 @@ std::string UnknownCommandMessage(const CLI::App& parent, const std::string& wor
   size_t fewest_edits = 2;
   std::vector<std::string> nearest;
   const auto consider = [&](const CLI::App& command) {
-    const size_t edits = LevenshteinDistance(absl::AsciiStrToLower(word), command.get_name());
+    const std::pair<std::string_view, std::string_view> words(word, command.get_name());
+    const bool is_synonym = std::ranges::count(kCommandSynonyms, words) > 0;
+    const size_t edits =
+        is_synonym ? 0 : LevenshteinDistance(absl::AsciiStrToLower(word), command.get_name());
     if (edits > fewest_edits) return;
     if (edits < std::exchange(fewest_edits, edits)) nearest.clear();
     nearest.push_back(FullCommandName(command));
@@ -185,6 +216,33 @@ std::string UnknownCommandMessage(const CLI::App& parent, const std::string& wor
   return fmt::format(
       "unknown command `{}`: try `{}`", word,
       nearest.empty() ? FullCommandName(parent) + " --help" : absl::StrJoin(nearest, "` or `"));
+}
+
+// Returns "" if there is no advice about the arguments that the command has not taken.
+std::string AdviceOnSurplus(const CLI::App& app, const CLI::App& command) {
+  for (const std::string& argument : app.remaining(/*recurse=*/true)) {
+    const std::string typed = argument.substr(0, argument.find('='));
+    if (!typed.starts_with("--")) continue;
+    const auto edits = [&](const CLI::Option* option) {
+      return LevenshteinDistance(typed, option->get_name());
+    };
+    const CLI::Option* const nearest = std::ranges::min(command.get_options(), {}, edits);
+    if (edits(nearest) == 0) return fmt::format("Put {} after the command. ", typed);
+    if (edits(nearest) <= 2) return fmt::format("Did you mean {}? ", nearest->get_name());
+  }
+  return "";
+}
+
+// CLI11 writes "x not in {a,b}" and "Exactly 1 option from [--a,--b] is required".
+std::string ParserErrorInWords(const std::string& text) {
+  const auto listed = [&](size_t open, char close) {
+    return absl::StrReplaceAll(text.substr(open + 1, text.find(close, open) - open - 1), {{",", ", "}});
+  };
+  if (text.starts_with("Exactly 1 option from ["))
+    return "give exactly one of " + listed(text.find('['), ']');
+  const size_t choices = text.rfind(" not in {");
+  if (choices == std::string::npos) return text;
+  return text.substr(0, choices) + " is not one of " + listed(text.rfind('{'), '}');
 }
 
 }  // namespace
@@ -211,7 +269,12 @@ std::string ExplainUsageError(const CLI::App& app, const std::vector<std::string
   if (next.empty() && command->get_require_subcommand_min() > 0) return HelpOfCommand(*command);
   if (!next.empty() && absl::ascii_isalpha(next[0]) && !CommandsBelow(*command).empty())
     return fmt::format("error: {}\n", UnknownCommandMessage(*command, next));
-  return fmt::format("error: {}\nSee `{} --help`.\n", error.what(), FullCommandName(*command));
+  // The parser finds a command also behind a misplaced option.
+  const CLI::App* parsed = command;
+  while (!parsed->get_subcommands().empty() && !parsed->get_subcommands()[0]->get_name().empty())
+    parsed = parsed->get_subcommands()[0];
+  return fmt::format("error: {}\n{}See `{} --help`.\n", ParserErrorInWords(error.what()),
+                     AdviceOnSurplus(app, *parsed), FullCommandName(*parsed));
 }
 
 }  // namespace symbolon::cli
