@@ -190,6 +190,9 @@ class LocalDesk final : public Desk {
         options.is_shared || provider_ || (!options.certificate_file.empty() && may_have_clerks);
     if (is_shared && options.listen.empty())
       return absl::FailedPreconditionError("a shared desk needs --listen HOST:PORT");
+    if (is_shared && !may_have_clerks && profile_.role != "registrar")
+      return absl::FailedPreconditionError(
+          "only a registrar's desk has log-ins: leave out --shared, and send its user the printed address");
     if (is_shared && !may_have_clerks)
       return absl::FailedPreconditionError(
           "a shared desk needs log-ins: add clerks (symbolon clerk add), or give --openid");

@@ -157,6 +157,10 @@ absl::Status SubmitFirstDecision(const Path& network, const std::string& agency)
 }  // namespace
 
 absl::StatusOr<std::vector<std::string>> AgenciesOf(const Path& network) {
+  if (!files::FileExists(GenesisFile(network)))
+    return absl::NotFoundError(
+        network.string() +
+        " has no genesis: give the folder that `symbolon network init` or `join` has made");
   ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(GenesisFile(network), kMaxGenesisBytes));
   ASSIGN_OR_RETURN(ledger::Genesis genesis, ledger::DecodeGenesis(bytes));
   std::vector<std::string> out;

@@ -1,4 +1,5 @@
 // The cases of the operations on deaths, notices and partners.
+#include "tests/app/at_desk.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {
@@ -166,6 +167,23 @@ WALK(WithdrawNotice, kDecideDeaths, Reach::kOwner, kUsesUp) {
   step.Once([&] { return step.vault.Do(ReleaseNotice{DeathForPartner(step), true}).id; });
   if (step.Call({DeathForPartner(step)}))
     step.Expect({{"id", step.record().id}, {"withdrawal", "not_needed"}});
+}
+
+TEST(Review, FinishesDecisionsAboutADeath) {
+  SharedVault& vault = SharedVault::Common();
+  const std::string& partner = PartnerOffice::Get().name();
+  const Entry birth = vault.Publish({});
+  const uint64_t notice = ReceiveDeath(vault, birth);
+  AskApproveAndFinish("suspend",
+                      ConfirmDeath{.notice = notice, .attestation = {birth.attestation}, .yes = true});
+  EXPECT_EQ(vault.StatusOf(birth), "suspended");
+  AskApproveAndFinish("reinstate", UndoDeath{notice, {birth.attestation}, true});
+  EXPECT_EQ(vault.StatusOf(birth), "valid");
+
+  const Entry death = vault.Publish({.type = "death", .nationality = "VNM"});
+  const DispatchRequest dispatch{{.words = {death.number}}, partner};
+  AskApproveAndFinish("export", ReleaseNotice{dispatch, /*nobody_has_fled=*/true});
+  EXPECT_EQ(vault.Do(WithdrawNotice{dispatch}).id, death.id);
 }
 
 WALK(ResumeNotices, kSupervise, Reach::kWholeVault) {

@@ -2,16 +2,11 @@
 #include "base/error_reason.h"
 #include "client/files.h"
 #include "office/vault/drafts.h"
+#include "tests/app/at_desk.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {
 namespace {
-
-template <typename Operation>
-auto AtDesk(const std::string& name, const Operation& request, const CallOptions& options = {}) {
-  SharedVault& vault = SharedVault::Common();
-  return vault.server().Call(Principal::Person(vault.Member(name), Channel::kDesk), request, options);
-}
 
 std::string DraftsOf(const std::string& name) {
   return ReplyJson(AtDesk(name, ListDrafts{}).value()).dump();
@@ -99,6 +94,37 @@ TEST(Review, AnApprovedPrintOutlastsAWrongPathButNoCorrection) {
   vault.Do(ReissueRecord{{{.attestation = {entry.attestation}}, true}});
   EXPECT_EQ(ReasonOf(AtDesk("asker", FinishRequest{request, print.out}).status()), "record_changed");
   vault.Do(SetApprovalRule{.act = "print", .off = true});
+}
+
+TEST(Review, FinishesTheEndOfARestrictionAndOfADuplicate) {
+  SharedVault& vault = SharedVault::Common();
+  const Entry survivor = vault.Publish({.restricted = true}), duplicate = vault.Publish(survivor.Twin());
+  UnrestrictRecord unrestrict;
+  unrestrict.words = {survivor.number};
+  AskApproveAndFinish("unrestrict", unrestrict);
+  EXPECT_TRUE(AtDesk("clerk-S", ShowRecord{{.attestation = {survivor.attestation}}}).ok());
+
+  AskApproveAndFinish("revoke",
+                      RevokeDuplicates{{{.words = {duplicate.number}}, true}, survivor.attestation});
+  EXPECT_EQ(vault.StatusOf(duplicate), "revoked");
+  EXPECT_EQ(vault.StatusOf(survivor), "valid");
+}
+
+TEST(Review, AHandOverNamesTheRequestsThatLapse) {
+  SharedVault& vault = SharedVault::Common();
+  const RecordSelector forged{.attestation = {vault.Publish({}).attestation}};
+  vault.Do(SetApprovalRule{"revoke", 0});
+  EXPECT_EQ(ReasonOf(AtDesk("asker", RevokeRecords{{forged, true}}).status()), "approval_needed");
+  const uint64_t request = vault.Do(ShowRecord{forged}).requests.at(0).request;
+  for (const bool check : {true, false}) {
+    std::string warned;
+    const HandOverRecords hand_over{.to = kSouth, .records = forged, .check = check, .yes = true};
+    const CallOptions options{.warn = [&](const std::string& text) { warned += text; }};
+    EXPECT_TRUE(vault.command().Call(Principal::SystemUser(Channel::kTerminal), hand_over, options).ok());
+    EXPECT_TRUE(warned.ends_with(fmt::format("{}: {}", check ? "decided first" : "ask again", request)))
+        << warned;
+  }
+  vault.Do(SetApprovalRule{.act = "revoke", .off = true});
 }
 
 TEST(NewRecord, TakesAThaiYearAndWarnsOfAMissingBirthDate) {

@@ -254,6 +254,8 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await says('log.none');
 
     const ledger = await visit(await startAuditorsDesk(), language);
+    await ledger.go('journal');
+    assert(await ledger.page.getByRole('button', { name: ledger.words['journal.save'] }).isDisabled(), 'nobody has asked');
     await ledger.go('ledger');
     await ledger.page.locator('.result.verified').waitFor();
     await ledger.press('report.open');

@@ -69,13 +69,14 @@ class Service(unittest.TestCase):
         folder.mkdir()
         for name, target in (('net', self.net.path), ('samples', SAMPLES), ('node_modules', HERE / 'node_modules')):
             (folder / name).symlink_to(target)
-        lines = ''.join(blocks('docs/reference/service.md', 'sh'))
+        pages = ('docs/reference/service.md', 'samples/examples/service.md')
+        lines = ''.join(block for page in pages for block in blocks(page, 'sh'))
         self.assertLessEqual(len(lines.splitlines()), 20)
         done = subprocess.run(['bash', '-euo', 'pipefail', '-c', f"trap 'kill $(jobs -p)' EXIT\n{lines}"], cwd=folder, text=True,
                               env={**os.environ, 'PATH': buf.PATH}, capture_output=True, timeout=WAIT, check=False)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         self.assertEqual([line for line in done.stdout.splitlines() if ' at ' not in line],
-                         blocks('docs/reference/service.md', 'text')[0].splitlines())
+                         [line for page in pages for line in blocks(page, 'text')[0].splitlines()])
         for name in ('born.pdf', 'born2.pdf', 'born3.pdf'):
             self.assertIn('JAIDEE', subprocess.check_output(['pdftotext', folder / name, '-'], text=True).upper())
         self.assertEqual(subprocess.check_output(['node', HERE / 'lint_openapi.mjs', folder / 'openapi.json'], text=True), '')

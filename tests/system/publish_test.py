@@ -89,6 +89,11 @@ class BadFiles(unittest.TestCase):
         os.mkfifo(pipe)
         self.assertIn('save it as a file', self.refused(pipe, SAMPLES / 'births_tha.mapping.toml')[1].out)
 
+    def test_underscores_in_headings_are_not_taken_for_a_wrong_encoding(self):
+        said = self.refused(SAMPLES / 'births_bgd.csv', SAMPLES / 'births_tha.mapping.toml')[1].out
+        self.assertIn('The file has: brn; registration_date', said)
+        self.assertNotIn('misread', said)
+
     def test_missing_column(self):
         self.assertEqual(self.sample('births_missing_column'), [(1, 'missing_column')])
 

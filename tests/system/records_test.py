@@ -5,7 +5,7 @@ import shutil
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, Network, start, symbolon, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, start, symbolon, write_births
 
 ISSUER = 'THA-DOPA'
 
@@ -57,6 +57,9 @@ class Records(unittest.TestCase):
     def test_first_mistakes_are_answered_with_the_remedy(self):
         printing = ('records', 'certificate', '--out', self.vault.parent / 'out.pdf')
         for role, words, code, remedy in (
+                ('verifier', ('clerk', 'token', 'hospital', '--may=publish'), 'NOT_FOUND', "give a registrar's profile"),
+                ('verifier', ('publish', SAMPLES / 'births_tha.csv', '--mapping', SAMPLES / 'births_tha.mapping.toml'),
+                 'NOT_FOUND', "give a registrar's profile"),
                 ('verifier', ('records', 'find', 'given'), 'NOT_FOUND', "give a registrar's profile"),
                 ('registrar', (*printing, '12345'), 'NOT_FOUND', 'no valid record has this number'),
                 ('registrar', (*printing, '--published', '29/12/2026'), 'NOT_FOUND', 'YYYY-MM-DD'),

@@ -121,7 +121,9 @@ class Rekeying(unittest.TestCase):
             old.execute("INSERT INTO events VALUES (1, x'', 0, 0, 0, x'')")
 
         later = self.export('later')
-        self.assertEqual(self.net.must('log', 'check', later, '--since', earlier)['key'], done['log_key'])
+        checked = symbolon('log', 'check', later, '--since', earlier)
+        self.assertEqual((checked.code, checked.json['key']), (0, done['log_key']))
+        self.assertIn(done['log_key'], checked.err, 'the warning names the key that the auditor must compare')
         rest = self.export('rest', '--head', self.net.must('log', 'check', earlier)['head'])
         self.net.must('log', 'check', rest, '--since', earlier)
         self.assertIn('name that one with --since', symbolon('log', 'check', rest).out)

@@ -223,16 +223,34 @@ class Undo(unittest.TestCase):
         self.publish('vvvv')
         self.assertEqual(self.statuses(4), 'rsrv')
 
-    def test_a_request_to_revoke_outlasts_a_tables_revocation(self):
+    def demand_approval(self, act):
+        """Until the case ends. Returns the options for the office's profile, and for the log-in of ana or ben."""
         passphrase = self.net.folder / 'passphrase'
         passphrase.write_text('seven herons wade upstream')
         profile, log_in = ['--profile', self.net.profile(THA, 'registrar')], ['--yes', '--clerk-passphrase-file', passphrase]
-        self.publish('vv')
-        wrong = self.publish('rr')
         for name in 'ana', 'ben':
             self.net.must('clerk', 'add', name, '--new-passphrase-file', passphrase, *profile)
-        self.net.must('clerk', 'rule', 'revoke', *profile)
-        self.addCleanup(self.net.must, 'clerk', 'rule', 'revoke', '--off', *profile)
+            self.addCleanup(self.net.must, 'clerk', 'remove', name, *profile)
+        self.net.must('clerk', 'rule', act, *profile)
+        self.addCleanup(self.net.must, 'clerk', 'rule', act, '--off', *profile)
+        return profile, log_in
+
+    def test_the_approver_sees_the_values_that_come_back(self):
+        self.publish('v')
+        wrong = self.publish('v', '--correct', names=['Ikeja'])
+        profile, log_in = self.demand_approval('correct')
+        earlier = ['--earlier', self.table('v'), '--mapping', self.mapping]
+        self.net.records(THA, 'undo', wrong['publication'], *earlier, '--clerk=ana', *log_in)
+        asked, = self.net.must('clerk', 'requests', *profile)['requests']
+        self.assertIn('given_name: Ikeja → Amara', asked['shown'][-1])
+        self.net.must('clerk', 'approve', asked['request'], '--clerk=ben', *log_in, *profile)
+        self.records('undo', wrong['publication'], *earlier, '--clerk=ana', *log_in)
+        self.assertEqual(self.person(0), 'AMARA F')
+
+    def test_a_request_to_revoke_outlasts_a_tables_revocation(self):
+        self.publish('vv')
+        wrong = self.publish('rr')
+        profile, log_in = self.demand_approval('revoke')
         self.net.records(THA, 'revoke', self.number(0), '--ground=fraud', '--clerk=ana', *log_in)
         asked, = self.net.must('clerk', 'requests', *profile)['requests']
         self.net.must('clerk', 'approve', asked['request'], '--clerk=ben', *log_in, *profile)

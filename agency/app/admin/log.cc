@@ -118,7 +118,9 @@ absl::StatusOr<LogExport> CheckLog::Run(Context& context) const {
           "its key does not succeed that of the earlier export: somebody has used a key that was replaced";
     else if (!log.former_keys.empty())
       context.options().warn(
-          "warning: the vault was re-keyed: compare the key with the one that `records rekey` has printed");
+          "warning: the vault was re-keyed. Compare the log's new key with the one that your administrator "
+          "has sent: " +
+          ToHex(log.key));
   }
   LogExport verdict = VerdictOnExport(file, log);
   if (earlier) verdict.earlier_lines = earlier->lines;

@@ -84,8 +84,14 @@ absl::StatusOr<HandOverRecords::Reply> HandOverRecords::Run(Context& context) co
     request.closes = !keep_open && request.from != office::kWholeAgency;
   }
   office::HandedOver done;
+  const auto warn_of_requests = [&](const char* fate) {
+    if (!done.lapsing.empty())
+      context.options().warn(
+          fmt::format("warning: these requests for approval {}: {}", fate, fmt::join(done.lapsing, ", ")));
+  };
   if (check || !yes) {
     ASSIGN_OR_RETURN(done, office::HandOverRecords(nullptr, context.vault(), request));
+    warn_of_requests("would lapse, so have them decided first");
   }
   if (!check) {
     RETURN_IF_ERROR(context.Confirm(
@@ -93,6 +99,7 @@ absl::StatusOr<HandOverRecords::Reply> HandOverRecords::Run(Context& context) co
                          to, request.closes ? " " + from + " will be closed." : "")));
     RETURN_IF_ERROR(context.OpenRegistrar());
     ASSIGN_OR_RETURN(done, office::HandOverRecords(&context.registrar(), context.vault(), request));
+    warn_of_requests("have lapsed, so the new office must ask again");
   }
   return Reply{check, done.records, done.renumbered, request.closes};
 }

@@ -114,7 +114,8 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
                             request.similar,
                             request.after};
   if (!request.type.empty() && identity::FindRecordType(request.type) == nullptr)
-    return absl::InvalidArgumentError("there is no record type " + request.type);
+    return absl::InvalidArgumentError("there is no record type " + request.type +
+                                      ": try birth or travel_document");
   if (!request.born.empty()) {
     const auto date = identity::CanonicalDate(InGregorianYears(request.born));
     if (!date.ok() || date->starts_with('X'))

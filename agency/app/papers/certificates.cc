@@ -1,11 +1,13 @@
 #include "app/papers/certificates.h"
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_replace.h>
 #include <absl/time/time.h>
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <functional>
 
 #include "app/core/context.h"
@@ -137,6 +139,10 @@ absl::StatusOr<PrintCertificates::Reply> PrintCertificates::Run(Context& context
     ASSIGN_OR_RETURN(const Bytes picture, printer.Png(0));
     RETURN_IF_ERROR(files::WriteFileAtomically(out, picture, 0600));
   } else {
+    const std::string extension =
+        absl::AsciiStrToLower(std::filesystem::path(out.c_str()).extension().string());
+    if (!extension.empty() && extension != ".pdf")
+      options.warn("warning: the file is a PDF, so end its name in .pdf");
     RETURN_IF_ERROR(printer.WritePdf(out, {options.note, std::bind_front(options.progress, "printing")}));
   }
   return Reply{ids.size(), printer.signed_status().ok(), out};

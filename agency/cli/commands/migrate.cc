@@ -42,7 +42,7 @@ void PrintWhatIsLeft(const Console& console, const app::MergeVaults::Reply& repl
     console.Bad(
         fmt::format("the key of {} has signed {} transactions since the merge, which this vault lacks. "
                     "Does a copy of its vault still work? "
-                    "Keep that copy, and see docs/operating/national.md#merging-offices",
+                    "Keep that copy, and see docs/operating/national.md#merging-vaults",
                     reply.used_since[i], reply.transactions_since[i]));
   }
   if (reply.keys_to_stop.empty() && reply.files_to_delete.empty()) {

@@ -57,7 +57,8 @@ void AddPublications(CLI::App& records, Context& context) {
   AddReasonOptions(*o.command, o.office);
   o.prepare = [](const Console& console, app::UndoPublication& request) {
     request.preview = [&](const app::UndoPublication::Reply& reply) {
-      for (const auto& one : reply.records) console.Line(fmt::format("  {}: {}", one.number, one.act));
+      for (const auto& one : reply.records)
+        console.Line(fmt::format("  {}: {}", one.number, one.act == "missing" ? "needs --earlier" : one.act));
     };
   };
 }

@@ -113,6 +113,7 @@ void PrintRekeyedVault(const Console& console, const app::RekeyVault::Reply& rep
   console.Line(
       "  Make a backup now. Backups hold the new key, so give them a new passphrase, also scheduled ones.");
   console.Line("  Send your partners a new card (symbolon notices address).");
+  console.Line("  Renew clerks' passphrases and tokens, because the old ones still work.");
   console.Line("  Tell your auditor the new key of the log: " + reply.log_key);
   console.Line("  " + reply.old_key_reveals);
 }

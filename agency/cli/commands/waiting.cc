@@ -83,8 +83,13 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
 
 void PrintDrafts(const Console& console, const app::ListDrafts::Reply& reply) {
   if (reply.drafts.empty()) console.Line("you have no drafts");
-  for (const app::ListDrafts::Draft& one : reply.drafts)
-    console.Line(fmt::format("{}  {}  {}", one.form, one.time, one.text));
+  for (const app::ListDrafts::Draft& one : reply.drafts) {
+    const Json call = one.request ? ParseJson(one.text) : Json();
+    const std::string by = TextField(call, "returned_by");
+    const std::string text =
+        by.empty() ? one.text : fmt::format("returned by {}: {}", by, TextField(call, "returned_because"));
+    console.Line(fmt::format("{}  {}  {}", one.form, one.time, text));
+  }
 }
 
 void AddDrafts(CLI::App& records, Context& context) {

@@ -172,6 +172,7 @@ class JournalWriter {
   }
 
   absl::Status Finish() {
+    if (one_file_ && !file_) RETURN_IF_ERROR(Begin(out_, head_));
     if (file_) RETURN_IF_ERROR(file_->Finish());
     return one_file_ ? absl::OkStatus() : files::WriteFileAtomically(Path(out_) / "head", head_);
   }

@@ -7,8 +7,10 @@
 #include <set>
 
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "identity/canonical/register_number.h"
 #include "office/publish/known.h"
+#include "office/vault/approvals.h"
 #include "office/vault/filings.h"
 #include "office/vault/offices.h"
 
@@ -44,6 +46,11 @@ absl::Status HandOverSome(Vault& vault, HandOverPlan plan, const auto& ids, bool
     plan.filings.push_back({id, std::move(number)});
   }
   done.records += ids.size();
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> requests, Approvals(vault, NowMs()).Requests());
+  for (const ApprovalRequest& request : requests) {
+    if (std::ranges::any_of(ids, [&](RecordId id) { return request.intent.records.Has(id); }))
+      done.lapsing.insert(request.number);
+  }
   return applies ? Executor::ApplyLocal(vault, plan) : absl::OkStatus();
 }
 

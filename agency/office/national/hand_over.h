@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "office/executor/registrar.h"
@@ -19,6 +20,8 @@ struct HandedOver {
   uint64_t records = 0;
   uint64_t renumbered =
       0;  // The new office knows their numbers already, so they get their former office's code in front.
+  std::set<uint64_t>
+      lapsing{};  // the requests for approval about these records, as far as the actor sees them
 };
 
 // Works in steps, between which others may sign. After an interruption, the same call goes on. Without a registrar it only counts.

@@ -128,11 +128,16 @@ void ForgetWhatIsUsual(Survey& survey) {
 void NameWhatIsThere(const Table& table, Survey& survey) {
   std::vector<std::string> sheets;
   for (const Table::SheetFit& sheet : table.sheets()) sheets.push_back(sheet.name);
+  // In a heading, an underscore stands for a space, and not for a lost letter.
+  const auto is_misread = [](std::string heading) {
+    std::ranges::replace(heading, '_', ' ');
+    return HasDamagedLetters(heading);
+  };
   for (ReasonSum& sum : survey.sums) {
     if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn))
       sum.sentence += fmt::format(" The file has: {}.", fmt::join(table.header().fields, "; "));
     if (sum.reason == identity::ReasonName(identity::RejectCode::kMissingColumn) &&
-        std::ranges::any_of(table.header().fields, HasDamagedLetters))
+        std::ranges::any_of(table.header().fields, is_misread))
       sum.sentence += " Its letters look misread: does it have another encoding than the mapping says?";
     if (sum.reason == identity::ReasonName(identity::RejectCode::kSeveralSheets))
       sum.sentence += fmt::format(" Add --sheet with one of: {}.", fmt::join(sheets, "; "));

@@ -40,16 +40,7 @@ void TableIntent::AddNew(const identity::Record& record, ByteView number) {
 void TableIntent::AddCorrection(RecordId id, const identity::Record& before, const identity::Record& after) {
   Cover(after);
   corrected_.push_back(id);
-  if (corrected_.size() > kMaxShown) return;
-  std::string& line = shown_.emplace_back(WhoseIs(before));
-  for (const identity::Slot& slot : before.type->slots) {
-    const std::optional<Bytes>& old_value = before.values[slot.number];
-    const std::optional<Bytes>& new_value = after.values[slot.number];
-    if (old_value == new_value) continue;
-    line += fmt::format("; {}", slot.name);
-    if (slot.type != identity::ValueType::kBytes)
-      line += fmt::format(": {} → {}", old_value.value_or("–"), new_value.value_or("–"));
-  }
+  if (corrected_.size() <= kMaxShown) shown_.push_back(WhoseIs(before) + ChangedValuesText(before, after));
 }
 
 Intent TableIntent::Finish(const Digest& file, uint64_t exported, uint64_t keep_years) const {
@@ -62,6 +53,19 @@ Intent TableIntent::Finish(const Digest& file, uint64_t exported, uint64_t keep_
           Writer().Fixed(file).Fixed(values_).Take(),
           /*is_whole=*/false,
           is_restricted_};
+}
+
+std::string ChangedValuesText(const identity::Record& before, const identity::Record& after) {
+  std::string line;
+  for (const identity::Slot& slot : before.type->slots) {
+    const std::optional<Bytes>& old_value = before.values[slot.number];
+    const std::optional<Bytes>& new_value = after.values[slot.number];
+    if (old_value == new_value) continue;
+    line += fmt::format("; {}", slot.name);
+    if (slot.type != identity::ValueType::kBytes)
+      line += fmt::format(": {} → {}", old_value.value_or("–"), new_value.value_or("–"));
+  }
+  return line;
 }
 
 std::vector<GivenRecord> NewRecordsIn(const Intent& intent) {

@@ -31,6 +31,9 @@ class TableIntent {
   Digest values_{};
 };
 
+// Returns "; given_name: Gena → Gina" for each value that differs.
+std::string ChangedValuesText(const identity::Record& before, const identity::Record& after);
+
 // Returns the new records that an intent shows, with all values that will be stored and do not follow from others.
 std::vector<GivenRecord> NewRecordsIn(const Intent& intent);
 

@@ -4,11 +4,13 @@
 
 #include <algorithm>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "office/publish/expired.h"
 #include "office/publish/known.h"
 #include "office/publish/people_check.h"
 #include "office/publish/survey.h"
+#include "office/publish/table_intent.h"
 #include "office/rules/suspension.h"
 #include "office/vault/filings.h"
 #include "office/vault/publications.h"
@@ -32,20 +34,25 @@ absl::StatusOr<bool> HasNewerRecord(Vault& vault, const StoredVersion& stored) {
 
 void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, UndoPreview& preview) {
   bool is_listed = false;
-  const auto add = [&](uint64_t& count, std::string_view word, std::optional<Act> act) {
+  const auto add = [&](uint64_t& count, std::string_view word, std::optional<Act> act,
+                       const std::string& changes = "") {
     is_listed = true;
     if (act) ++preview.intent.counts[*act];
     if (++count > kMaxShown) return;
     preview.examples.push_back({stored.version.id, word});
     preview.intent.shown.push_back(
-        fmt::format("{}: {}", word,
+        fmt::format("{}: {}{}", word,
                     stored.held ? WhoseIs(stored.held->record)
-                                : "the expired record with attestation " + AttestationText(stored.version)));
+                                : "the expired record with attestation " + AttestationText(stored.version),
+                    changes));
   };
   const bool is_valid = stored.version.standing == Standing::kValid;
   if (decision.revokes) return add(preview.revoked, "revoke", Act::kRevoke);
   if (decision.lacks_values) return add(preview.missing, "missing", std::nullopt);
-  if (decision.next) add(preview.restored, "restore", is_valid ? Act::kCorrect : Act::kReinstate);
+  if (decision.next) {
+    add(preview.restored, "restore", is_valid ? Act::kCorrect : Act::kReinstate,
+        ChangedValuesText(stored.held->record, decision.next->record));
+  }
   if (is_valid || decision.next) {
     if (decision.table_cause == true || decision.suspends_in_doubt)
       add(preview.suspended, "suspend", Act::kSuspend);
@@ -74,7 +81,12 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, PeopleC
   ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, newest));
   if (!stored.held && !IsExpired(stored.version)) return Case{std::move(stored), {}};
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(newest));
-  if (access != Access::kChange) return OutsideJurisdiction("undo its publication");
+  if (access != Access::kChange) {
+    return WithReason(
+        absl::FailedPreconditionError(
+            "this publication has records of another office: ask a clerk of that office to undo it"),
+        kReasonOtherOffice);
+  }
   RETURN_IF_ERROR(vault_.records().CheckMayShow(newest));
   const auto row = earlier_.find(history[0].version);
   UndoDecision decision =

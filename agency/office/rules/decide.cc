@@ -320,7 +320,8 @@ std::string_view RowSentence(std::string_view reason) {
            "with the command or at the desk.";
   if (reason == kReasonOtherPerson) {
     return "This number already belongs to another person's record. Is a part of the number missing, such as "
-           "the year or the book? If an earlier table was wrong, undo it: symbolon records publications.";
+           "the year, the book or a former office's code? If an earlier table was wrong, undo it: symbolon "
+           "records publications.";
   }
   if (reason == kReasonOtherOffice)
     return "Another office has a record with this number. This office cannot change it, unless it gets the "

@@ -192,7 +192,8 @@ absl::StatusOr<ApprovalRequest> Approvals::Load(uint64_t number) {
   const auto found = std::ranges::find(all, number, &ApprovalRequest::number);
   if (found != all.end()) return std::move(*found);
   return WithReason(
-      absl::NotFoundError(fmt::format("no request {} waits: it may be done, rejected or too old", number)),
+      absl::NotFoundError(fmt::format(
+          "no request {} waits: it may be done, rejected or too old. See `symbolon clerk requests`", number)),
       "no_such_request");
 }
 

@@ -55,7 +55,7 @@ class Merger {
       if (merged.key.IsSameAs(key))
         return absl::AlreadyExistsError(
             "another copy of this vault was merged. This one may have later records: keep it "
-            "(docs/operating/national.md#merging-offices)");
+            "(docs/operating/national.md#merging-vaults)");
       if (merged.office == vault.office || merged.ledger_office == vault.ledger_office)
         return absl::AlreadyExistsError(
             "another vault of this office, or with this code, was merged already");

@@ -226,7 +226,9 @@ absl::Status Staff::CheckRoom(bool for_service, size_t more) {
 absl::Status Staff::CheckNewName(const std::string& name) {
   RETURN_IF_ERROR(CheckClerkName(name));
   ASSIGN_OR_RETURN(const std::optional<StaffMember> same, Find(name));
-  return same ? WithReason(absl::AlreadyExistsError("somebody has this name already"), "name_taken")
+  return same ? WithReason(absl::AlreadyExistsError("somebody has this name already: choose another, or end "
+                                                    "that log-in with `symbolon clerk remove`"),
+                           "name_taken")
               : absl::OkStatus();
 }
 

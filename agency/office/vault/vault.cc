@@ -80,8 +80,14 @@ absl::StatusOr<VaultKey> UnlockDatabase(Database& database, const Opener& opener
   if (was_open && opener.known->Mark() == mark.value_or(0)) return opener.known->Clone();
   if (was_open && !needs_file && !opener.ask_passphrase) return KeyIsReplaced();
   absl::StatusOr<VaultKey> key = VaultKey::Unlock(locked, opener);
-  if (!key.ok() && (was_open || (mark && needs_file && absl::IsInvalidArgument(key.status()))))
-    return Annotate(KeyIsReplaced(), std::string(key.status().message()));
+  if (mark && needs_file && absl::IsInvalidArgument(key.status())) {
+    return WithReason(
+        absl::UnavailableError(
+            opener.key_file + " is not the vault's present key: copy the key file from the machine that ran "
+                              "`symbolon records rekey`. A restored database needs the key file of its time"),
+        "rekeying");
+  }
+  if (!key.ok() && was_open) return Annotate(KeyIsReplaced(), std::string(key.status().message()));
   if (!absl::IsNotFound(key.status()) || !database.is_server()) return key;
   return Annotate(key.status(), "each server needs a copy of the vault's key");
 }

@@ -108,7 +108,7 @@ export function Journal(_: { about: About }) {
       {error && <Trouble error={error} />}
       {journal && (
         <div class="choices actions">
-          <button type="button" disabled={busy || !journal.ok} onClick={save}>
+          <button type="button" disabled={busy || !journal.ok || journal.last_line === 0} onClick={save}>
             {t('journal.save')}
           </button>
           <label class="button">

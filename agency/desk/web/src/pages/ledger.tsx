@@ -18,7 +18,7 @@ function Verdict({ audit, since }: { audit: Json; since: boolean }) {
         <h1>{verdictOf(audit)}</h1>
         {audit.missing && <p>{t('ledger.missing', { count: number(audit.missing.entries) })}</p>}
         {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
-        {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries), time: time(audit.last_full_replay) })}</p>}
+        {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries) })} {t('ledger.replayed_all', { time: time(audit.last_full_replay) })}</p>}
         {audit.ok && since && <p>{t('ledger.since_agrees')}</p>}
         {audit.finding && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}
       </div>

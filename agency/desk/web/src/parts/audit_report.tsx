@@ -84,7 +84,7 @@ export function AuditReport({ audit, since, agency, onBack }: { audit: Json; sin
             ['report.signers', signers],
           ]}
         />
-        {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries), time: time(audit.last_full_replay) })}</p>}
+        {audit.last_full_replay && <p>{t('ledger.replayed_all', { time: time(audit.last_full_replay) })}</p>}
       </section>
       <Findings audit={audit} since={since} />
       <UnusualInLedger audit={audit} showsAll />
