@@ -1,4 +1,4 @@
-# Cold is what no row of a table passes through.
+# These run rarely, or mostly wait for the database.
 string(JOIN | cold "^(certificate|national|notices|registry|travellers|waiting|wallet)/"
   "^executor/(registrar_move|registrar_recovery|vault_watch)"
   "^publish/(change_records|column_questions|format0|propose|reissue|remembered|renumbering|revived|undo)"

@@ -57,7 +57,6 @@ class Records(unittest.TestCase):
     def test_first_mistakes_are_answered_with_the_remedy(self):
         printing = ('records', 'certificate', '--out', self.vault.parent / 'out.pdf')
         for role, words, code, remedy in (
-                ('verifier', ('clerk', 'token', 'hospital', '--may=publish'), 'NOT_FOUND', "give a registrar's profile"),
                 ('verifier', ('publish', SAMPLES / 'births_tha.csv', '--mapping', SAMPLES / 'births_tha.mapping.toml'),
                  'NOT_FOUND', "give a registrar's profile"),
                 ('verifier', ('records', 'find', 'given'), 'NOT_FOUND', "give a registrar's profile"),

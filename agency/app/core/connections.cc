@@ -76,9 +76,8 @@ absl::StatusOr<std::unique_ptr<office::Vault>> Connections::OpenVault(const Clie
   opener.known = known ? known.get() : callers_key;
   // A database gets its vault from a migration. An empty one may have been lost. So has a missing file whose key is known,
   // and what that key sealed in a new vault could not be read after a restart.
-  const bool may_create = profile.vault_url.empty() && opener.known == nullptr &&
-                          (profile.role == "registrar" || profile.batch_key_id != 0);
-  auto vault = office::Vault::Open(VaultPlace(profile), opener, create && may_create);
+  auto vault = office::Vault::Open(VaultPlace(profile), opener,
+                                   create && profile.vault_url.empty() && opener.known == nullptr);
   if (absl::IsNotFound(vault.status()) && profile.role != "registrar" && profile.vault_url.empty())
     return absl::NotFoundError("this " + profile.role +
                                " has no vault: give a registrar's profile with --profile");

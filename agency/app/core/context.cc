@@ -68,6 +68,9 @@ absl::Status Context::OpenVault(VaultNeeds needs) {
   RETURN_IF_ERROR(OpenProfile());
   const bool from_reserve = caller_.channel() == Channel::kBackground || policy_.right == Right::kVerify ||
                             policy_.right == Right::kLookUp;
+  // A publication with the wrong profile fails, and must leave no empty vault behind.
+  if (policy_.right == Right::kPublish && profile().role != "registrar" && profile().batch_key_id == 0)
+    needs.create = false;
   ASSIGN_OR_RETURN(auto lease, connections_.LeaseVault(profile(), options_.ask_passphrase, needs.create,
                                                        options_.vault_key.get(), from_reserve));
   if (!needs.any_network) {
