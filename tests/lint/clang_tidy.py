@@ -1,7 +1,7 @@
 """Runs clang-tidy on many files cheaply.
 
 Most of its time goes into the headers of libraries. So the files of a module are joined into one translation unit, as are
-small modules, and a unit's findings are kept until a file that it includes changes.
+small modules, and a unit's findings are kept until a file that it includes changes. All checkouts of a user share them.
 """
 import collections
 import concurrent.futures
@@ -14,6 +14,9 @@ import shlex
 import subprocess
 
 CONFIG = pathlib.Path(__file__).resolve().parents[2] / '.clang-tidy'
+CACHE = pathlib.Path(os.environ.get('XDG_CACHE_HOME') or pathlib.Path.home() / '.cache') / 'symbolon' / 'clang-tidy'
+# What stands for the checkout's folder in the cache.
+ANY_ROOT = '<checkout>'
 # The first version whose checks do not walk through system headers.
 VERSION = 22
 PROGRAM = f'clang-tidy-{VERSION}'
@@ -73,8 +76,9 @@ def split_findings(output):
 class ClangTidy:
     def __init__(self, root, build, files):
         self.root = root
-        self.cache = build / 'lint' / 'clang-tidy'
-        self.cache.mkdir(parents=True, exist_ok=True)
+        self.work = build / 'lint' / 'clang-tidy'
+        for folder in self.work, CACHE:
+            folder.mkdir(parents=True, exist_ok=True)
         self.flags = flags_of_build(build)
         self.version = subprocess.run([PROGRAM, '--version'], check=True, capture_output=True, text=True).stdout
         self.checked = {str(root / file) for file in files}
@@ -87,18 +91,22 @@ class ClangTidy:
             self.digests[path] = os.path.isfile(path) and hashlib.sha256(pathlib.Path(path).read_bytes()).hexdigest()
         return self.digests[path]
 
+    def portable(self, text):
+        return re.sub(rf'(^|\s|^-I|^-isystem){re.escape(str(self.root))}(?=/|$)', rf'\1{ANY_ROOT}', text)
+
     def output(self, unit):
         is_c = unit[0].endswith('.c')
         flags = [*self.flags, '-w', '-std=gnu17' if is_c else '-std=c++20',
                  '-Xclang', '-analyzer-config', '-Xclang', f'max-nodes={ANALYZER_NODES}']
-        key = hashlib.sha256(repr((unit, flags, self.version, self.digest(str(CONFIG)))).encode()).hexdigest()[:20]
+        settings = (unit, sorted(map(self.portable, flags)), self.version, self.digest(str(CONFIG)))
+        key = hashlib.sha256(repr(settings).encode()).hexdigest()[:20]
         # The analyzer looks into included source files only if the main file has this name.
-        source = self.cache / f'UnifiedSource-{key}{".c" if is_c else ".cc"}'
-        result, depfile = source.with_suffix('.json'), source.with_suffix('.d')
+        source = self.work / f'UnifiedSource-{key}{".c" if is_c else ".cc"}'
+        result, depfile = CACHE / f'{key}.json', source.with_suffix('.d')
         if result.exists():
             kept = json.loads(result.read_text(encoding='utf-8'))
-            if all(self.digest(path) == digest for path, digest in kept['inputs'].items()):
-                return kept['output']
+            if all(self.digest(path.replace(ANY_ROOT, str(self.root))) == digest for path, digest in kept['inputs'].items()):
+                return kept['output'].replace(ANY_ROOT, str(self.root))
 
         source.write_text(''.join(f'#define LLVMFuzzerTestOneInput Fuzzer{i}\n#include "{self.root / file}"\n'
                                   for i, file in enumerate(unit)), encoding='utf-8')
@@ -109,9 +117,10 @@ class ClangTidy:
             raise RuntimeError(f'clang-tidy failed on {" ".join(unit)}:\n{done.stdout}{done.stderr}')
         if depfile.exists():  # not if a header is missing
             paths = shlex.split(depfile.read_text(encoding='utf-8').replace('\\\n', ' ').partition(': ')[2])
-            kept = {'inputs': {path: self.digest(path) for path in paths}, 'output': done.stdout}
-            depfile.write_text(json.dumps(kept), encoding='utf-8')
-            depfile.replace(result)
+            inputs = {self.portable(path): self.digest(path) for path in paths if path != str(source)}
+            partial = result.with_suffix(f'.{os.getpid()}')
+            partial.write_text(json.dumps({'inputs': inputs, 'output': self.portable(done.stdout)}), encoding='utf-8')
+            partial.replace(result)
         return done.stdout
 
     def findings(self, unit):

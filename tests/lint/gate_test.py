@@ -1,5 +1,6 @@
 """A new file with an error fails the linters, in each language, and an exempt file does not."""
 import json
+import os
 import pathlib
 import subprocess
 import sys
@@ -13,6 +14,10 @@ UNQUOTED = '#!/bin/sh\necho $1\n'
 
 class Gate(unittest.TestCase):
     def setUp(self):
+        self.cache = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.begin_checkout()
+
+    def begin_checkout(self):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
         self.write({'build/compile_commands.json': json.dumps([{'command': f'c++ -I{self.root} -c any.cc'}])})
         self.write_exempt({})
@@ -27,7 +32,7 @@ class Gate(unittest.TestCase):
 
     def lint(self, *arguments, status):
         done = subprocess.run([sys.executable, LINT, '--root', self.root, '--build', self.root / 'build', *arguments],
-                              check=False, capture_output=True, text=True)
+                              check=False, capture_output=True, text=True, env={**os.environ, 'XDG_CACHE_HOME': self.cache})
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         return done.stdout
 
@@ -68,6 +73,17 @@ class Gate(unittest.TestCase):
         self.write({'base/handle.h': 'using Handle = int*;\n'})
         for _ in ('checked', 'from the cache'):
             self.assertIn('modernize-use-nullptr', self.lint('clang-tidy', status=1))
+
+    def test_checkouts_share_findings_only_about_the_same_contents(self):
+        written = []
+        for handle, status in ('int', 0), ('int*', 1), ('int*', 1):
+            self.begin_checkout()
+            self.write_exempt({'base/handle.h': f'using Handle = {handle};\n'})
+            self.write({'room/a.cc': '#include "base/handle.h"\nHandle None() { return 0; }\n'})
+            self.lint('clang-tidy', status=status)
+            result, = self.cache.rglob('*.json')
+            written.append(result.stat().st_mtime_ns)
+        self.assertEqual(written[1], written[2], 'the same contents were checked again')
 
     def test_files_may_use_the_same_name_but_must_compile(self):
         self.write({'room/a.cc': 'static int count = 1;\n', 'room/b.cc': 'static int count = 2;\n'})
