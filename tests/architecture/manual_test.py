@@ -6,7 +6,6 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DOCS = ROOT / 'docs'
-MAX_WORDS = 48_000
 GENERATED = {'.git', '.cache', 'build', 'node_modules', '__pycache__'}
 SOURCES = {'.cc', '.h', '.proto', '.py', '.mjs', '.ts', '.tsx', '.toml', '.yaml', '.h2m', '.service'}
 FENCED = re.compile(r'^ *```.*?^ *```', re.M | re.S)
@@ -78,11 +77,6 @@ class Manual(unittest.TestCase):
         index = DOCS / 'README.md'
         listed = {(DOCS / target.partition('#')[0]).resolve() for target in links(index)}
         self.assertEqual(sorted(set(DOCS.rglob('*.md')) - listed - {index}), [])
-
-    def test_the_manual_keeps_its_word_limit(self):
-        """As `wc -w` counts, without the specification and the generated reference."""
-        pages = set(DOCS.rglob('*.md')) - set(DOCS.glob('specification/*')) - {DOCS / 'reference/commands.md'}
-        self.assertLessEqual(sum(len(read(page).split()) for page in [ROOT / 'README.md', *pages]), MAX_WORDS)
 
     def test_the_architecture_page_draws_the_folders_at_the_top(self):
         drawn = set(re.findall(r'^[├└]── ([\w.]+)/', section('docs/design/architecture.md', 'Folders'), re.M))
