@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { after, afterEach, test } from 'node:test';
 import { chromium } from 'playwright-core';
+import { findBrowser } from './find_browser.mjs';
 
-const BROWSER = '/usr/bin/chromium-headless-shell';
 const WAIT_MS = 120_000; // a bound for a broken product, not a measurement
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const LONG = 'SYMBOLON_LONG_TESTS' in process.env;
@@ -84,7 +84,7 @@ after(() => Promise.all([...browsers.values()].map(async (browser) => (await bro
 /** A page at this address, until the test is over. Errors in its scripts, and requests to others, fail the test. */
 export async function open(address, { args = [], alsoAsks = address, ...settings } = {}) {
   const key = args.join(' ');
-  if (!browsers.has(key)) browsers.set(key, chromium.launch({ executablePath: BROWSER, args: [...FLAGS, ...args] }));
+  if (!browsers.has(key)) browsers.set(key, chromium.launch({ executablePath: findBrowser(), args: [...FLAGS, ...args] }));
   const context = await (await browsers.get(key)).newContext({ locale: 'en-GB', ...settings });
   contexts.push(context);
   context.setDefaultTimeout(WAIT_MS);

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium } from 'playwright-core';
+import { findBrowser } from './find_browser.mjs';
 
 const { SYMBOLON_BIN, SYMBOLON_AGENCY, SYMBOLON_PASSPHRASE, SYMBOLON_TIMES } = process.env;
 
@@ -41,7 +42,7 @@ async function note(page, name) {
   times[name] = Math.max(ms, times[name] ?? 0);
 }
 
-const browser = await chromium.launch({ executablePath: '/usr/bin/chromium-headless-shell', args: ['--disable-gpu'] });
+const browser = await chromium.launch({ executablePath: findBrowser(), args: ['--disable-gpu'] });
 // The auditor comes last, because an audit goes on in the background.
 for (const [role, user] of [['verifier'], ['operator'], ['registrar', 'clerk'], ['registrar', 'auditor'], ['auditor']]) {
   const desk = spawn(join(SYMBOLON_BIN, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', join(SYMBOLON_AGENCY, role, 'client.toml')]);
