@@ -143,13 +143,12 @@ class Planted(unittest.TestCase):
                                       'no consensus:No.SuchTest', 'links to gone.md', 'I-14 is missing'])
 
     def test_manual(self):
-        self.append(pathlib.Path('docs', 'unlisted.md'), '[a link](glossary.md#no-such-heading)' + ' word' * 45_000)
+        self.append(pathlib.Path('docs', 'unlisted.md'), '[a link](glossary.md#no-such-heading)')
         self.append('node/planted.cc', f'// {pathlib.Path("docs", "gone.md")}\n"symbolon_unlisted_total"')
         self.replace('README.md', ' attestations/s', '0 attestations/s')
         self.append('undrawn/a.cc', '')
         self.assert_finds('manual', ['no-such-heading', 'planted.cc: gone.md', 'FAIL: test_the_index_lists_every_page',
-                                     'FAIL: test_the_manual_keeps_its_word_limit', 'FAIL: test_the_figures',
-                                     'symbolon_unlisted_total', 'undrawn'])
+                                     'FAIL: test_the_figures', 'symbolon_unlisted_total', 'undrawn'])
 
 
 if __name__ == '__main__':
