@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/core/context.h"
+#include "app/publishing/issued_types.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/iso3166.h"
@@ -255,7 +256,9 @@ absl::StatusOr<office::PublishSummary> PublishInDialogue(Context& context, const
   if (!request.yes) options.confirm_revoked = call.confirm;
   if (request.revoke_lost)
     options.revoke_lost = std::bind_front(ConfirmRevokingLost, std::ref(context), request.yes);
-  return office::Publish(context.registrar(), context.vault(), options);
+  auto summary = office::Publish(context.registrar(), context.vault(), options);
+  if (summary.ok()) return summary;
+  return ExplainRejectedType(summary.status(), context.registrar().trust(), context.profile().agency);
 }
 
 absl::Status KeepBadRows(Context& context, const TableRequest& request,
@@ -313,6 +316,7 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
   ASSIGN_OR_RETURN(
       const office::PublishSummary summary,
       office::CheckFile(options, has_vault && opened.ok() ? &context.vault() : nullptr, lookups));
+  if (trust.ok()) RETURN_IF_ERROR(CheckMayIssue(context, *trust, summary));
   RETURN_IF_ERROR(ReportOutcome(context, summary, reply));
   RETURN_IF_ERROR(ReportChangedRows(context, summary, reply));
   if (!summary.status_changes.empty()) reply.record_type = summary.status_changes[0].record.record.type->name;

@@ -198,6 +198,8 @@ absl::StatusOr<ExitCode> Up(const Console& console, const std::string& folder) {
   console.Good(fmt::format("{} node{} run{}; client profiles:", nodes.size(), nodes.size() == 1 ? "" : "s",
                            nodes.size() == 1 ? "s" : ""));
   for (const std::string& agency : agencies) {
+    if (const ledger::Agency* const member = members.FindAgency(agency))
+      console.Line(fmt::format("{} {}", agency, ledger::RecordTypesOf(*member)));
     for (const char* role : {"registrar", "verifier", "auditor", "operator"}) {
       const Path profile = Profile(folder, agency, role);
       if (!files::FileExists(profile.string())) continue;

@@ -20,14 +20,6 @@ std::string Short(ByteView key) {
   return ToHex(key.substr(0, kShown));
 }
 
-std::string RecordTypesOf(const Agency& agency) {
-  std::vector<std::string_view> names;
-  for (const RecordType& type : kRecordTypes) {
-    if (std::ranges::count(agency.record_types, type.number) > 0) names.push_back(type.name);
-  }
-  return names.empty() ? "issues nothing" : fmt::format("issues {}", fmt::join(names, ", "));
-}
-
 std::string KeysOf(const Agency& agency) {
   std::vector<std::string> keys;
   for (const BatchKey& key : agency.batch_keys)
@@ -244,6 +236,14 @@ struct Describe {
 };
 
 }  // namespace
+
+std::string RecordTypesOf(const Agency& agency) {
+  std::vector<std::string_view> names;
+  for (const RecordType& type : kRecordTypes) {
+    if (std::ranges::count(agency.record_types, type.number) > 0) names.push_back(type.name);
+  }
+  return names.empty() ? "issues nothing" : fmt::format("issues {}", fmt::join(names, ", "));
+}
 
 std::string DescribeAction(const Action& action) {
   return std::visit(Describe{nullptr}, action);
