@@ -112,7 +112,7 @@ absl::StatusOr<Presentation> DecodePresentationText(std::string_view text) {
     bytes = FromBase64Url(line);
   } else if (text.starts_with("\x89PNG") || text.starts_with("\xff\xd8") || text.starts_with("%PDF")) {
     return PresentationError(
-        "this is a picture: let a scanner read its code, or `zbarimg --raw -q FILE | symbolon verify -`");
+        "this is a picture: let a scanner read its code, or name its file in `symbolon verify FILE`");
   } else if (text.starts_with("symbolon-presentation-v1:")) {
     return PresentationError(Format0Message(
         "a presentation", "it is not shown to be forged. Its holder needs a new credential from the issuer"));

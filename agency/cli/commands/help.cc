@@ -61,7 +61,7 @@ constexpr std::string_view kHelpExamples[] = {
     "clerk reject 12 --reason 'wrong child' --clerk ben",
     "clerk finish 12 --clerk ana",
     "clerk rule revoke --above 10",
-    "verify kan.presentation --profile verifier/client.toml",
+    "verify certificate.pdf --profile verifier/client.toml",
     "verify kan.presentation --offline --trust trust.json",
     std::string_view(
         "lookup --issuer BGD-ORG --type birth --purpose registration family_name=Rahman given_name=Ayesha "

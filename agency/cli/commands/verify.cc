@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <csignal>
+#include <set>
 #include <utility>
 
 #include "app/verifying/papers.h"
@@ -17,6 +18,7 @@
 #include "cli/verify_passport.h"
 #include "cli/wallet_counter.h"
 #include "client/check_address.h"
+#include "office/pictures/file_codes.h"
 #include "office/travellers/check_list.h"
 
 namespace symbolon::cli {
@@ -76,7 +78,14 @@ ExitCode AsRequired(const VerifyArguments& o, ExitCode code) {
   return o.require_status && code != kOk ? kNotVerified : code;
 }
 
-ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper) {
+Json VerdictOnPage(const CheckedPaper& paper, std::optional<size_t> page) {
+  Json verdict = PaperJson(paper);
+  if (page) verdict["page"] = *page;
+  return verdict;
+}
+
+ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper,
+                  std::optional<size_t> page = {}) {
   const identity::PresentationResult& result = paper.result;
   if (paper.zone && paper.passport) {
     PrintPassport(console, result, *paper.zone, *paper.passport, paper.chip && paper.chip->accepted);
@@ -101,7 +110,7 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   }
   if (paper.is_training) console.Line("  TRAINING NETWORK: none of its papers is real.");
   if (paper.by_snapshot) console.Line("  The status is that of the snapshot.");
-  if (console.json()) console.Object(PaperJson(paper));
+  if (console.json()) console.Object(VerdictOnPage(paper, page));
   if (const std::string next =
           NextStep(result, o.check.offline || o.office.post.by_snapshot || paper.fell_back);
       !next.empty())
@@ -116,6 +125,47 @@ absl::StatusOr<ExitCode> SayReply(const Console& console, const VerifyArguments&
   console.Doubtful("NOT CHECKED: " + reply->paper.result.part);
   console.Object(reply->json());
   return AsRequired(o, reply->exit_code());
+}
+
+ExitCode SayNoCode(const Console& console, const VerifyArguments& o, const absl::Status& why,
+                   std::optional<size_t> page = {}) {
+  console.Doubtful("UNREADABLE: " + std::string(why.message()));
+  console.Object(VerdictOnPage(UnreadablePaper(why), page));
+  return AsRequired(o, kUnreadable);
+}
+
+absl::StatusOr<ExitCode> VerifyCodeOnPage(const Console& console, const VerifyArguments& o, Session& session,
+                                          const office::CodeOnPage& found) {
+  if (!found.code.ok()) return SayNoCode(console, o, found.code.status(), found.page);
+  ASSIGN_OR_RETURN(const auto reply, session.Call(app::VerifyPaper{o.check, /*file=*/{}, *found.code}));
+  return SayPaper(console, o, reply.paper, found.page);
+}
+
+absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyArguments& o,
+                                           Session& session) {
+  const auto codes = office::ReadCodesInFile(o.presentation, console.Watch("reading pages"));
+  if (absl::IsInvalidArgument(codes.status())) return SayNoCode(console, o, codes.status());
+  RETURN_IF_ERROR(codes.status());
+  if (codes->size() == 1) return VerifyCodeOnPage(console, o, session, codes->front());
+
+  std::set<ExitCode> failures;
+  std::set<size_t> failed_pages;
+  for (const office::CodeOnPage& found : *codes) {
+    console.Line(fmt::format("Page {}:", found.page));
+    ASSIGN_OR_RETURN(const ExitCode code, VerifyCodeOnPage(console, o, session, found));
+    console.Line("");
+    if (code == kOk) continue;
+    failures.insert(code);
+    failed_pages.insert(found.page);
+  }
+  if (failures.empty()) {
+    console.Good(fmt::format("Found {} certificates, and all are verified.", codes->size()));
+    return kOk;
+  }
+  console.Doubtful(fmt::format("Not everything in this file is verified. See {} {}.",
+                               failed_pages.size() == 1 ? "page" : "pages", fmt::join(failed_pages, ", ")));
+  // The lowest is kNotVerified, so an unreadable page never hides a refusal.
+  return *failures.begin();
 }
 
 // What a scanner types is long and personal: it does not appear on the screen.
@@ -194,6 +244,8 @@ absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
   if (o.check.offline) o.office.post.trust_file = o.trust;
   Session session(console, o.office);
   if (o.wallet) return VerifyWallet(console, o, session);
+  if (o.presentation != "-" && office::IsPictureFile(o.presentation))
+    return VerifyPictureFile(console, o, session);
   if (!o.lines && o.presentation != "-")
     return SayReply(console, o, session.Call(app::VerifyPaper{o.check, o.presentation}));
   const app::File file = o.presentation == "-" ? "/dev/stdin" : o.presentation;
@@ -213,12 +265,13 @@ absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
 
 void AddVerify(CLI::App& app, Context& context) {
   auto o = std::make_shared<VerifyArguments>();
-  CLI::App* verify = app.add_subcommand("verify",
-                                        "Verify a presentation, an SD-JWT credential, a VDS-NC seal or the "
-                                        "machine-readable zone of a passport");
+  CLI::App* verify = app.add_subcommand(
+      "verify",
+      "Verify a printed certificate, a presentation, an SD-JWT credential, a VDS-NC seal or the "
+      "machine-readable zone of a passport");
   verify->add_option("PRESENTATION", o->presentation,
-                     "File to verify, a DTC, the folder of a chip, or - to read one after another from "
-                     "standard input (a scanner)");
+                     "Certificates in a PDF, PNG or JPEG file, a file with a code's text, a DTC, the folder "
+                     "of a chip, or - to read one after another from standard input (a scanner)");
   verify->add_flag("--lines", o->lines, "The file has many presentations, one on each line");
   verify
       ->add_option("--purpose", o->check.purpose,

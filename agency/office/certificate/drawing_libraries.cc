@@ -1,36 +1,18 @@
 #include "office/certificate/drawing_libraries.h"
 
-#include <dlfcn.h>
-
-#include <cstdlib>
-
 #include "office/certificate/open_fonts.h"
 
 namespace symbolon::office {
-namespace {
 
 // librsvg brings Cairo, Pango and GLib with it.
-void* DrawingLibraries() {
-  static void* const libraries = dlopen("librsvg-2.so.2", RTLD_LAZY);
+const files::SharedLibrary& DrawingLibraries() {
+  static const files::SharedLibrary libraries("librsvg-2.so.2", "librsvg2-2");
   return libraries;
 }
 
-}  // namespace
-
 absl::Status LoadDrawingLibraries() {
-  if (DrawingLibraries() == nullptr) {
-    return absl::FailedPreconditionError(
-        "certificates need the library librsvg: install the package librsvg2-2");
-  }
-  KeepFontsOpen();
-  return absl::OkStatus();
-}
-
-void* FindDrawingFunction(const char* name) {
-  void* const function = dlsym(DrawingLibraries(), name);
-  // The name of a library file changes when a function of it goes away.
-  if (function == nullptr) std::abort();
-  return function;
+  if (DrawingLibraries().status().ok()) KeepFontsOpen();
+  return DrawingLibraries().status();
 }
 
 absl::StatusOr<Bytes> PngOf(cairo_surface_t* surface) {

@@ -12,24 +12,18 @@
 #include <memory>
 
 #include "base/bytes.h"
+#include "files/shared_library.h"
 
 namespace symbolon::office {
 
 // Must have succeeded before any function below is called. Thread-safe.
 absl::Status LoadDrawingLibraries();
 
-// The function of that name.
-void* FindDrawingFunction(const char* name);
+const files::SharedLibrary& DrawingLibraries();
 
 }  // namespace symbolon::office
 
-// The header of the library says which type the function has. Its address is looked up once for each call in the code.
-#define SYMBOLON_LOADED(function)                                                                  \
-  (*[] {                                                                                           \
-    static const auto found =                                                                      \
-        reinterpret_cast<decltype(&function)>(::symbolon::office::FindDrawingFunction(#function)); \
-    return found;                                                                                  \
-  }())
+#define SYMBOLON_LOADED(function) SYMBOLON_FUNCTION_OF(::symbolon::office::DrawingLibraries(), function)
 
 #define FcConfigGetFonts SYMBOLON_LOADED(FcConfigGetFonts)
 #define cairo_create SYMBOLON_LOADED(cairo_create)

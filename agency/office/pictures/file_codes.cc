@@ -1,0 +1,95 @@
+#include "office/pictures/file_codes.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "base/in_order.h"
+#include "base/status_macros.h"
+#include "client/check_address.h"
+#include "files/atomic_file.h"
+#include "office/pictures/pdf_pages.h"
+#include "office/pictures/qr_codes.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr ByteView kStartOfPdf = "%PDF";
+constexpr ByteView kStartOfPng = "\x89PNG";
+constexpr ByteView kStartOfJpeg = "\xff\xd8";
+
+using CodesOnPages = std::vector<CodeOnPage>;
+
+absl::StatusOr<CodesOnPages> ReadCodesOnPage(size_t page, GreyPicture picture) {
+  ASSIGN_OR_RETURN(std::vector<Bytes> codes, ReadQrCodes(std::move(picture)));
+  CodesOnPages found;
+  for (Bytes& code : codes) {
+    if (!IsWebAddress(code)) found.push_back({page, std::move(code)});
+  }
+  if (!found.empty()) return found;
+  const std::string what =
+      codes.empty() ? "no QR code was found" : "only the QR code of a web address was found";
+  return CodesOnPages{
+      {page, absl::InvalidArgumentError(
+                 what + ". If this is a certificate, scan it again, with its whole code in focus")}};
+}
+
+absl::StatusOr<CodesOnPages> ReadCodesOnPdfPage(const std::string& file, size_t page) {
+  absl::StatusOr<GreyPicture> picture = DrawPdfPage(file, page);
+  // One such page ends the work, or else each of the others could use up its time, too.
+  RETURN_IF_ERROR(Annotate(picture.status(), fmt::format("page {}", page)));
+  return ReadCodesOnPage(page, *std::move(picture));
+}
+
+// Poppler would take the pages that are left of a cut file for all.
+bool HasEndOfPdf(ByteView pdf) {
+  constexpr size_t kMostBytesAfterEnd = 4096;
+  const size_t end = pdf.rfind("%%EOF");
+  return end != ByteView::npos && pdf.size() - end <= kMostBytesAfterEnd;
+}
+
+absl::StatusOr<CodesOnPages> ReadCodesInPdf(const std::string& file, const Observer& observer) {
+  ASSIGN_OR_RETURN(const size_t pages, CountPdfPages(file));
+  if (pages > kMaxPdfPages) {
+    return absl::InvalidArgumentError(
+        fmt::format("the PDF file has {} pages, and the limit is {}: split it", pages, kMaxPdfPages));
+  }
+  InOrder<absl::StatusOr<CodesOnPages>> reading;
+  for (size_t page = 1; page <= pages; ++page)
+    reading.Add([&file, page] { return ReadCodesOnPdfPage(file, page); });
+  CodesOnPages all;
+  for (size_t page = 1; page <= pages; ++page) {
+    ASSIGN_OR_RETURN(const CodesOnPages found, reading.Take());
+    all.insert(all.end(), found.begin(), found.end());
+    observer.progress(page, pages);
+  }
+  return all;
+}
+
+}  // namespace
+
+bool IsPictureFile(const std::string& file) {
+  if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return false;
+  Bytes start(kStartOfPdf.size(), '\0');
+  std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start));
+  return start == kStartOfPdf || start == kStartOfPng || start.starts_with(kStartOfJpeg);
+}
+
+absl::StatusOr<CodesOnPages> ReadCodesInFile(const std::string& file, const Observer& observer) {
+  const absl::StatusOr<Bytes> bytes = files::ReadWholeFile(file, kMaxPictureFileBytes);
+  if (absl::IsResourceExhausted(bytes.status()))
+    return absl::InvalidArgumentError(
+        fmt::format("the file is larger than the limit of {} MiB", kMaxPictureFileBytes >> 20));
+  RETURN_IF_ERROR(bytes.status());
+  if (bytes->starts_with(kStartOfPdf)) {
+    if (!HasEndOfPdf(*bytes))
+      return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
+    return ReadCodesInPdf(file, observer);
+  }
+  ASSIGN_OR_RETURN(GreyPicture picture,
+                   bytes->starts_with(kStartOfPng) ? DecodePng(*bytes) : DecodeJpeg(*bytes));
+  return ReadCodesOnPage(1, std::move(picture));
+}
+
+}  // namespace symbolon::office

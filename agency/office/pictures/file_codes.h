@@ -1,0 +1,32 @@
+#pragma once
+// Finds the codes of the certificates in a PDF, PNG or JPEG file. The decoders are loaded when they are first needed.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "client/observer.h"
+
+namespace symbolon::office {
+
+// More limits are in picture.h and pdf_pages.h.
+inline constexpr size_t kMaxPictureFileBytes = size_t{256} << 20;
+inline constexpr size_t kMaxPdfPages = 200;
+
+struct CodeOnPage {
+  size_t page = 1;
+  absl::StatusOr<Bytes> code;  // An error says why no code was read on this page.
+};
+
+// Tells by its first bytes whether this is a PDF, PNG or JPEG file. A pipe is none, and is left unread.
+bool IsPictureFile(const std::string& file);
+
+// Returns the codes in the order of the pages, with at least one entry for every page. Web addresses are left out, because a
+// certificate may show that of a check page. The observer hears how many pages are done.
+// InvalidArgument if the file is damaged or exceeds a limit. FailedPrecondition if a decoder is not installed.
+absl::StatusOr<std::vector<CodeOnPage>> ReadCodesInFile(const std::string& file,
+                                                        const Observer& observer = {});
+
+}  // namespace symbolon::office

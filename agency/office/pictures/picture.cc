@@ -1,0 +1,97 @@
+#include "office/pictures/picture.h"
+
+#include <fmt/format.h>
+#include <png.h>
+#include <turbojpeg.h>
+
+#include <memory>
+
+#include "base/status_macros.h"
+#include "files/shared_library.h"
+
+namespace symbolon::office {
+namespace {
+
+absl::StatusOr<GreyPicture> WhitePicture(uint32_t width, uint32_t height) {
+  const uint64_t pixels = uint64_t{width} * height;
+  if (pixels > kMaxPicturePixels) {
+    return absl::InvalidArgumentError(
+        fmt::format("the picture has {} x {} pixels, and the limit is {} million: save it in a smaller size",
+                    width, height, kMaxPicturePixels / 1'000'000));
+  }
+  return GreyPicture{width, height, Bytes(pixels, '\xff')};
+}
+
+absl::Status UndecodablePicture(const char* why) {
+  return absl::InvalidArgumentError(fmt::format("the picture cannot be decoded ({})", why));
+}
+
+bool EndsAfterLastScan(ByteView jpeg) {
+  constexpr ByteView kStartOfScan = "\xff\xda";
+  constexpr ByteView kEndOfImage = "\xff\xd9";
+  return jpeg.find(kEndOfImage, jpeg.rfind(kStartOfScan)) != ByteView::npos;
+}
+
+}  // namespace
+
+absl::StatusOr<GreyPicture> DecodePng(ByteView file) {
+  static const files::SharedLibrary png("libpng16.so.16", "libpng16-16");
+  RETURN_IF_ERROR(png.status());
+  const auto read_header = SYMBOLON_FUNCTION_OF(png, png_image_begin_read_from_memory);
+  const auto read_pixels = SYMBOLON_FUNCTION_OF(png, png_image_finish_read);
+
+  png_image image{};
+  image.version = PNG_IMAGE_VERSION;
+  const std::shared_ptr<png_image> release(&image, SYMBOLON_FUNCTION_OF(png, png_image_free));
+  if (read_header(&image, file.data(), file.size()) == 0) return UndecodablePicture(image.message);
+  ASSIGN_OR_RETURN(GreyPicture picture, WhitePicture(image.width, image.height));
+  image.format = PNG_FORMAT_GRAY;
+  const png_color white{255, 255, 255};
+  if (read_pixels(&image, &white, picture.pixels.data(), 0, nullptr) == 0)
+    return UndecodablePicture(image.message);
+  return picture;
+}
+
+absl::StatusOr<GreyPicture> DecodeJpeg(ByteView file) {
+  static const files::SharedLibrary jpeg("libturbojpeg.so.0", "libturbojpeg0 (on Ubuntu: libturbojpeg)");
+  RETURN_IF_ERROR(jpeg.status());
+  const auto read_header = SYMBOLON_FUNCTION_OF(jpeg, tjDecompressHeader3);
+  const auto read_pixels = SYMBOLON_FUNCTION_OF(jpeg, tjDecompress2);
+  const auto error_code = SYMBOLON_FUNCTION_OF(jpeg, tjGetErrorCode);
+  const auto error_text = SYMBOLON_FUNCTION_OF(jpeg, tjGetErrorStr2);
+
+  const std::shared_ptr<void> decoder(SYMBOLON_FUNCTION_OF(jpeg, tjInitDecompress)(),
+                                      SYMBOLON_FUNCTION_OF(jpeg, tjDestroy));
+  // Many cameras' files cause harmless warnings. A file that was cut causes one, too, and may have lost a certificate.
+  const auto check = [&](int result) {
+    const bool is_good =
+        result == 0 || (error_code(decoder.get()) == TJERR_WARNING && EndsAfterLastScan(file));
+    return is_good ? absl::OkStatus() : UndecodablePicture(error_text(decoder.get()));
+  };
+  const auto* const bytes = reinterpret_cast<const unsigned char*>(file.data());
+  int width = 0, height = 0, subsampling = 0, colours = 0;
+  const int result = read_header(decoder.get(), bytes, file.size(), &width, &height, &subsampling, &colours);
+  // Only the size matters here. The decoder would take a size of 0 to mean that any size fits.
+  if (width <= 0 || height <= 0)
+    return UndecodablePicture(result == 0 ? "it is empty" : error_text(decoder.get()));
+  ASSIGN_OR_RETURN(GreyPicture picture, WhitePicture(width, height));
+  auto* const pixels = reinterpret_cast<unsigned char*>(picture.pixels.data());
+  RETURN_IF_ERROR(check(read_pixels(decoder.get(), bytes, file.size(), pixels, width, 0, height, TJPF_GRAY,
+                                    TJFLAG_LIMITSCANS)));
+  return picture;
+}
+
+GreyPicture HalfSize(const GreyPicture& picture) {
+  GreyPicture half{picture.width / 2, picture.height / 2, {}};
+  half.pixels.resize(size_t{half.width} * half.height);
+  char* out = half.pixels.data();
+  for (size_t y = 0; y < half.height; ++y) {
+    const auto* upper = reinterpret_cast<const uint8_t*>(picture.pixels.data()) + 2 * y * picture.width;
+    const uint8_t* lower = upper + picture.width;
+    for (size_t x = 0; x < half.width; ++x, upper += 2, lower += 2)
+      *out++ = static_cast<char>((upper[0] + upper[1] + lower[0] + lower[1]) / 4);
+  }
+  return half;
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,29 @@
+#pragma once
+// Pictures in shades of grey, as readers of codes want them. All functions are thread-safe.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+
+#include "base/bytes.h"
+
+namespace symbolon::office {
+
+// This is enough for A3 at 600 dots per inch.
+inline constexpr uint64_t kMaxPicturePixels = 80'000'000;
+
+struct GreyPicture {
+  uint32_t width = 0;
+  uint32_t height = 0;
+  Bytes pixels;  // Each has one byte, and 0 is black. The rows run from top to bottom.
+};
+
+// Both decode the bytes of a file. Transparent parts become white. InvalidArgument if the file is damaged, or its header
+// states too many pixels. FailedPrecondition if the decoder is not installed.
+absl::StatusOr<GreyPicture> DecodePng(ByteView file);
+absl::StatusOr<GreyPicture> DecodeJpeg(ByteView file);
+
+// Returns the picture at half its width and height.
+GreyPicture HalfSize(const GreyPicture& picture);
+
+}  // namespace symbolon::office
