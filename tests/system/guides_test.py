@@ -76,6 +76,8 @@ class Operating(Pages):
         self.checkout.type(f"export DATABASE='{postgres('database', server, 'vault')}'")
         self.follow()
 
+    test_vault_recovery = test_national
+
 
 if __name__ == '__main__':
     unittest.main()

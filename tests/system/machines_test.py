@@ -173,7 +173,8 @@ class Pages(unittest.TestCase):
         self.assertEqual(machine.status()['node'], 'THA-DOPA-MIRROR')
 
     def test_national(self):
-        create, migrate, offices, hand_over, servers, token, restore, merge = blocks('national')
+        create, migrate, offices, hand_over, servers, token, merge = blocks('national')
+        compare, revoke_lost = [block for block in blocks('vault-recovery') if 'records restore' in block]
         cluster = Patroni(self)
         subnet = pathlib.Path(cluster.folder, 'subnet').read_text().strip()
         machine = Machine(self, 'THA-DOPA', HOSTS | {f'db{n}.example': f'{subnet}.{n}' for n in (1, 2, 3)})
@@ -185,7 +186,7 @@ class Pages(unittest.TestCase):
         printed = machine.type('exec 2>&1', migrate, offices, hand_over, token)
         shown = ''.join(text for language, text in fenced('docs/operating/national.md') if language == 'text')
         self.assertEqual(missing(shown.splitlines(), printed), [])
-        machine.type(restore)
+        machine.type(compare, revoke_lost)
         machine.type('mv $NET/THA-DOPA/*chiang-mai* chiang-mai', 'cp $NET/genesis chiang-mai',
                      'sed -i s,../../genesis,genesis, chiang-mai/client.toml',
                      'symbolon publish $SAMPLES/births_bgd.csv --mapping $SAMPLES/births_bgd.mapping.toml '
