@@ -7,6 +7,7 @@ import tempfile
 
 import interface
 import questions
+import tour_decisions
 import tour_federation
 import tour_national
 from stored import Stored, pack
@@ -41,6 +42,7 @@ def keep(source, folder):
         if gaps:
             sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
         (folder / 'interface.txt').write_text('\n'.join(interface.listed(tour.facts)) + '\n', encoding='utf-8')
+        tour_decisions.on_a_server(tour)
         tour_national.dump(tour)
         tour_federation.fill(tour)
         pack(folder / 'data.tar.xz', tour.addresses[0].partition(':')[0])

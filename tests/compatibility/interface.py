@@ -1,13 +1,16 @@
 """A program's interface as a set of lines, one fact each. A later version must show every line that a release showed."""
 import concurrent.futures
 import functools
+import os
 import pathlib
 import re
 import subprocess
 import tempfile
 import tomllib
 
-RELEASES = sorted(pathlib.Path(__file__).resolve().parent.glob('releases/*'))
+ALL_RELEASES = pathlib.Path(__file__).resolve().with_name('releases')
+# SYMBOLON_RELEASES restricts a test to the releases that it names, with spaces between them.
+RELEASES = [ALL_RELEASES / name for name in os.environ.get('SYMBOLON_RELEASES', '').split() or sorted(os.listdir(ALL_RELEASES))]
 # The keys of these objects and tables are data, and no names of the interface.
 KEYED_BY_DATA = {'attributes', 'examples[]', 'before', 'after', 'attestations_by_issuer', 'revoked_by_issuer',
                  'suspended_by_issuer', 'rejected_entries', 'lookups', 'days', 'refused_days',

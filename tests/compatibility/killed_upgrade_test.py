@@ -16,7 +16,7 @@ from workplace import DUMP, SHARED_PROFILE, THA, read
 
 from network import BIN, WAIT
 
-UNKNOWN, DEATH = '0', '12'  # Cause::Kind
+UNKNOWN, NO_GROUND, DEATH = '0', '4', '12'  # Cause::Kind
 # A search is logged, so these grow with each attempt.
 LOG_TABLES = {'log', 'mentions', 'activity'}
 
@@ -67,9 +67,13 @@ class KilledUpgrade(unittest.TestCase):
         self.assertTrue(RELEASES)
         for release in RELEASES:
             with self.subTest(release.name), Stored(BIN, release) as stored:
-                self.check_every_commit(stored, FileVault(), UNKNOWN)
+                vault = FileVault()
+                # Releases from 0.4.0 on store causes, and their vaults need no conversion.
+                is_converted = ['causes'] not in vault.rows(vault.TABLES)
+                vault.reset()
+                self.check_every_commit(stored, vault, UNKNOWN if is_converted else NO_GROUND, is_converted)
                 if pathlib.Path(DUMP).exists():
-                    self.check_every_commit(stored, ServerVault(), DEATH)
+                    self.check_every_commit(stored, ServerVault(), DEATH, is_converted)
 
     def upgraded(self, stored, vault):
         found = stored.ask(vault.SEARCH)
@@ -78,7 +82,7 @@ class KilledUpgrade(unittest.TestCase):
         return {'found': found.json, 'causes': vault.rows('SELECT kind, record, notice FROM causes'),
                 'counts': vault.rows(' UNION ALL '.join(counts))}
 
-    def check_every_commit(self, stored, vault, cause):
+    def check_every_commit(self, stored, vault, cause, is_converted):
         expected = self.upgraded(stored, vault)
         self.assertIn(cause, [kind for kind, *_ in expected['causes']])
         libraries = f'{stored.env["LD_PRELOAD"]} {os.environ["SYMBOLON_KILL_LIBRARY"]}'
@@ -93,7 +97,7 @@ class KilledUpgrade(unittest.TestCase):
             self.assertEqual(done.returncode, -signal.SIGKILL, done.stderr)
             unfinished += len(vault.rows("SELECT 1 FROM settings WHERE name = 'upgrade due'"))
             self.assertEqual(self.upgraded(stored, vault), expected, f'killed at commit {commit}')
-        self.assertGreater(unfinished, 0, 'no kill came in the middle of the upgrade')
+        self.assertEqual(unfinished > 0, is_converted, f'{unfinished} kills came in the middle of an upgrade')
 
 
 if __name__ == '__main__':

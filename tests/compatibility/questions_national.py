@@ -3,14 +3,11 @@ import json
 import os
 import shlex
 
-from tour_national import ASK_WALLET, BORDER, PARTNER, SERVE_STATE, STATE, notice_about
+import questions_decisions
+from tour_national import ASK_WALLET, BORDER, PARTNER, SERVE_STATE, STATE, clerk, notice_about
 from workplace import NATIONAL, PHL, THA, profile
 
 REFUSED = range(1, 4)
-
-
-def clerk(name):
-    return f'{STATE} --clerk {name} --clerk-passphrase-file state/passphrase'
 
 
 def offices(ask):
@@ -18,6 +15,7 @@ def offices(ask):
     ask(f'log show --lines 1000 {STATE}')
     ask(f'clerk offices {STATE}')
     ask(f'clerk list {STATE}')
+    ask(f'clerk overview {clerk("chief")}')
     for office in ('N1', 'N', 'S'):
         numbers = [one['number'] for one in ask(f'records find Rakthai --type birth --office {office} {STATE}')['records']]
         assert ('B1-HIDDEN' in map(str.upper, numbers)) == (office == 'N1'), numbers
@@ -74,7 +72,7 @@ def tokens(ask):
 
 def ask_all(ask):
     ask(f'network up {NATIONAL}')
-    for step in (offices, notices, wallet, tokens):
+    for step in (offices, notices, wallet, tokens, questions_decisions.ask_all):
         step(ask)
     ask(f'log export --out new/state.jsonl {STATE}', without=['lines'])
     ask('log check new/state.jsonl --since state/log.jsonl', without=['lines'])

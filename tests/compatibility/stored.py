@@ -153,6 +153,14 @@ class Stored(Workplace):
                 yield from (f'{kept["ask"]}: {what}' for what in missing(kept['said'], now, 'output'))
 
 
+def check_the_nodes_have_read_their_state(folder):
+    """A node that cannot read it makes it again from the log, and gives the same answers."""
+    logs = list(folder.rglob('symbolond*.log'))
+    assert logs, f'no node has run in {folder}'
+    for log in logs:
+        assert 'made again' not in read(log), f'{log}:\n{read(log)}'
+
+
 def as_released(kept, objects):
     """Release 0.3.0 did not list the agency's own deaths that match no record, so nobody could search from them."""
     if kept['ask'].startswith('notices list --all'):

@@ -11,12 +11,14 @@ import socket
 import tempfile
 
 import interface
+import tour_decisions
 import tour_desk
 import tour_federation
 import tour_members
 import tour_national
 import tour_offices
 import tour_records
+import tour_rights
 import tour_servers
 import tour_service
 from workplace import Workplace, read
@@ -29,7 +31,8 @@ STEPS = (tour_members.found, tour_servers.two_ledgers, tour_records.publish, tou
          tour_members.stop, tour_members.succeed, tour_federation.found)
 # These need none of the steps above.
 NATIONAL_STEPS = (tour_national.found, tour_national.share, tour_national.notices, tour_national.wallets, tour_national.service,
-                  tour_desk.registrar, tour_desk.clerks, tour_desk.verifier, tour_desk.auditor, tour_desk.operator)
+                  tour_desk.registrar, tour_desk.clerks, tour_desk.verifier, tour_desk.auditor, tour_desk.operator,
+                  tour_rights.supervisor, tour_rights.service, tour_decisions.in_a_file)
 
 
 def own_addresses():

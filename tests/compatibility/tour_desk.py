@@ -162,7 +162,8 @@ def openid_provider(t):
     t.callback(server.shutdown)
     write('scratch/openid.toml', f'issuer = "{url}"\nclient_id = "desk"\nclient_secret_file = "../state/passphrase"\n'
           'scope = "openid"\nname_claim = "name"\nrole_claim = "role"\noffice_claim = "office"\nclerk_role = "clerk"\n'
-          f'auditor_role = "auditor"\ngrace_minutes = 5\nrequire_auth_time = true\npost_logout_redirect_uri = "{url}"\n')
+          'supervisor_role = "supervisor"\nauditor_role = "auditor"\n'
+          f'grace_minutes = 5\nrequire_auth_time = true\npost_logout_redirect_uri = "{url}"\n')
     t.accepted('openid.toml', 'scratch/openid.toml')
     return 'scratch/openid.toml'
 
@@ -239,6 +240,9 @@ def clerks(t):
     page.run('records show B1-Plain')
     ana, ben, sam, eva = map(page.logged_in, STAFF)
     page.port.ask('/api/about', {}, ana.key, case='of an office')
+    page.port.ask('/api/types', {}, ana.key)
+    status, kind, _ = page.port.fetch('/api/call', {'operation': 'records drafts'}, ana.key)  # Its job may not have ended yet.
+    t.facts.add(f'route desk POST /api/call: {status} {kind}')
     jurisdiction(t, ana, sam)
     approvals(ana, ben, sam)
     deaths(t, ana, sam)

@@ -63,7 +63,7 @@ def fill(t):
     """Runs only for the stored data, after the interface is noted. One node is killed."""
     write_large_table(LARGE_ROWS)
     t.must(f'publish {LARGE_TABLE} {LARGE}')
-    assert vault_version(f'{FEDERATION}/{THA}/registrar') == 3, 'the vault is not large'
+    assert vault_version(f'{FEDERATION}/{THA}/registrar') % 100 == 3, 'the vault is not large'
     t.paper(LARGE_ROWS, 'large/valid', LARGE)
     t.paper(5000, 'large/revoked', LARGE)
     t.must(f'records revoke 5000 --yes {LARGE}')

@@ -22,7 +22,11 @@ STAFF = {'ana': '--office N1', 'ben': '--office N', 'sam': '--office S', 'eva': 
 ASK_WALLET = 'verify --wallet --type=birth --ask=family_name_latin,birth_date'
 # Each has a year of birth of their own, so that a death matches one person only.
 PEOPLE = ('Plain', 'Hidden', 'Dead', 'Abroad', 'Undecided', 'Holder', 'Merged', 'Released', 'Withheld', 'Stranger', 'Changed',
-          'Twice', 'Late', 'Approved', 'Secret', 'Emigrant')
+          'Twice', 'Late', 'Approved', 'Secret', 'Emigrant', 'Exported', 'Served', 'Erased', 'Departed')
+
+
+def clerk(name):
+    return f'{STATE} --clerk {name} --clerk-passphrase-file state/passphrase'
 
 
 def record_file(kind, name, **more):

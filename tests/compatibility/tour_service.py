@@ -70,7 +70,8 @@ def serve(t):
     port.ask('/v1/state', token=TOKEN)
     port.ask('/v1/state', case='no token')
     port.ask('/v1/verify', token=TOKEN, case='wrong method')
-    port.ask('/health', token=TOKEN, until=200)
+    for path in ('/health', '/ready', '/ready/verify'):
+        port.ask(path, token=TOKEN, until=200)
     t.facts.update(interface.of_metrics(port.ask('/metrics', token=TOKEN)))
 
     # Generated clients take their names from this file. Its fields are those of service.proto.
