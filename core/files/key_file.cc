@@ -29,11 +29,14 @@ absl::StatusOr<Bytes> ReadKeyText(const std::string& path) {
 absl::Status CheckPrivate(const std::string& path) {
   struct stat info = {};
   if (stat(path.c_str(), &info) != 0) return ErrnoStatus(errno, "reading", path);
-  if ((info.st_mode & 077) != 0) {
-    return absl::FailedPreconditionError(
-        fmt::format("{} is a private key that others may read: chmod 600 {}", path, path));
+  if ((info.st_mode & 077) == 0) return absl::OkStatus();
+  std::string message = fmt::format("{} is a private key that others may read: chmod 600 {}", path, path);
+  // WSL shows this mode for every writable file on a Windows drive.
+  if ((info.st_mode & 0777) == 0777) {
+    message +=
+        " (on a Windows drive such as /mnt/c, chmod has no effect: first move the folder to your Linux home)";
   }
-  return absl::OkStatus();
+  return absl::FailedPreconditionError(message);
 }
 
 absl::StatusOr<SigningKey> MakeKeyFile(const std::string& path, const std::string& token) {

@@ -28,6 +28,12 @@ TEST_F(KeyFileTest, KeyThatOthersMayReadIsRefused) {
   EXPECT_EQ(files::ReadKeyFile(path_).status().code(), absl::StatusCode::kFailedPrecondition);
 }
 
+TEST_F(KeyFileTest, ModeOfAWindowsDriveGetsAdviceThatWorksThere) {
+  ASSERT_TRUE(files::WriteKeyFile(path_, SigningKey::Generate()).ok());
+  ASSERT_EQ(chmod(path_.c_str(), 0777), 0);
+  EXPECT_NE(files::ReadKeyFile(path_).status().message().find("your Linux home"), std::string::npos);
+}
+
 TEST_F(KeyFileTest, AnythingElseIsRefusedWithoutShowingIt) {
   ASSERT_TRUE(files::WriteFileAtomically(path_, "0123456789-not-a-key\n", 0600).ok());
   const absl::Status status = files::ReadKeyFile(path_).status();
