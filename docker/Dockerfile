@@ -4,18 +4,20 @@ ARG BASE=debian:12-slim
 FROM ${BASE} AS packages
 WORKDIR /source
 COPY . .
-RUN mkdir /packages && if [ -e scripts/package ]; then scripts/package && cd build/packages; fi && cp ./*.deb /packages
+RUN mkdir /packages && if [ -e scripts/package ]; then scripts/package && cd build/packages; fi && \
+    cp symbolon_*.deb symbolon-node_*.deb /packages
 
 FROM ${BASE}
+# A mount would save this layer, but needs BuildKit, which the Docker packages of Debian 12 and Ubuntu do not use by default.
+COPY --from=packages /packages /packages
 # The user's number is fixed, so that folders on the host can be prepared for it.
 # Slim images leave out all translations, but certificates need those of provinces.
-RUN --mount=type=bind,from=packages,source=/packages,target=/packages \
-    groupadd --system --gid 410 symbolon && \
+RUN groupadd --system --gid 410 symbolon && \
     useradd --system --uid 410 --gid 410 --home-dir /var/lib/symbolon --shell /usr/sbin/nologin symbolon && \
     echo 'path-include=/usr/share/locale/*/LC_MESSAGES/iso_3166*.mo' > /etc/dpkg/dpkg.cfg.d/symbolon && \
     apt-get update -q && \
-    apt-get install -q -y --no-install-recommends wget /packages/symbolon-node_*.deb /packages/symbolon_*.deb && \
-    rm -rf /var/lib/apt/lists/*
+    apt-get install -q -y --no-install-recommends wget /packages/*.deb && \
+    rm -rf /packages /var/lib/apt/lists/*
 USER 410:410
 WORKDIR /var/lib/symbolon
 # Of the [http] port. The node asks itself, so the name in its certificate does not matter.

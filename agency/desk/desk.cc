@@ -164,6 +164,13 @@ std::string OwnAddress() {
                      1 + randombytes_uniform(254));
 }
 
+std::string BrowserOrigin(const DeskOptions& options, const http::Server& server) {
+  if (options.published_port != 0) return fmt::format("http://127.0.0.1:{}", options.published_port);
+  // A certificate is for a name. Without one, a name could lead the browser to somebody else.
+  if (options.certificate_file.empty()) return "http://" + server.address();
+  return fmt::format("https://{}:{}", options.listen.substr(0, options.listen.rfind(':')), server.port());
+}
+
 class LocalDesk final : public Desk {
  public:
   LocalDesk(const DeskOptions& options, ClientProfile profile, FileFolder files,
@@ -197,7 +204,8 @@ class LocalDesk final : public Desk {
       return absl::FailedPreconditionError(
           "a shared desk needs log-ins: add clerks (symbolon clerk add), or give --openid");
     if (is_shared) key_ = kKeyIfShared;
-    is_private_ = !is_shared && options.certificate_file.empty();
+    const bool is_published = options.published_port != 0;
+    is_private_ = !is_shared && !is_published && options.certificate_file.empty();
     monitor_.emplace(application_, profile_, *link_, /*has_callers_in_vault=*/is_shared);
     http::Options http{.listen_address = options.listen.empty() ? OwnAddress() : options.listen,
                        .every_minute = [this] { EveryMinute(); },
@@ -205,7 +213,8 @@ class LocalDesk final : public Desk {
                        .may_post = [this](std::string_view authorization) { return HasKey(authorization); },
                        .max_body_bytes = kMaxFile,
                        .threads = is_shared ? kThreadsIfShared : kThreads,
-                       .page_policy = kPagePolicy};
+                       .page_policy = kPagePolicy,
+                       .allows_plain_text = is_published};
     if (is_shared)
       http.may_post_much = [this](std::string_view authorization) {
         return sessions_.IsGenuine(TokenIn(authorization));
@@ -214,10 +223,7 @@ class LocalDesk final : public Desk {
                                                     http.tls, application_.options().note));
     ASSIGN_OR_RETURN(
         server_, http::Server::Start(std::move(http), [this](std::string_view path) { return Page(path); }));
-    // A certificate is for a name. Without one, a name could lead the browser to somebody else.
-    const std::string host = options.listen.substr(0, options.listen.rfind(':'));
-    address_ = options.certificate_file.empty() ? "http://" + server_->address()
-                                                : fmt::format("https://{}:{}", host, server_->port());
+    address_ = BrowserOrigin(options, *server_);
     if (is_shared) stable_address_ = address_ + "/";
     const std::string language = files::ReadWholeFile(language_file_, kMaxLanguage).value_or("");
     address_ += fmt::format("/#{}{}{}", key_, language.empty() ? "" : "-", language);
@@ -497,6 +503,11 @@ class LocalDesk final : public Desk {
 absl::StatusOr<std::unique_ptr<Desk>> Desk::Start(const DeskOptions& options, app::Application& application,
                                                   RunCommand run) {
   ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(options.profile));
+  if (options.published_port != 0 && !IsTrainingNetwork(profile.genesis_file)) {
+    return absl::FailedPreconditionError(
+        "--published-port is only for training networks, because it serves without TLS: "
+        "give --certificate and --private-key instead");
+  }
   ASSIGN_OR_RETURN(FileFolder files, FileFolder::Make());
   std::unique_ptr<office::OpenIdProvider> provider;
   if (!options.provider_file.empty()) {

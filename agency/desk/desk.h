@@ -22,6 +22,9 @@ namespace symbolon::desk {
 struct DeskOptions {
   std::string profile;
   std::string listen;  // host:port; empty: a new address of this machine
+  // The port on its host's loopback at which a container publishes `listen`, or 0. Such a desk needs no certificate, so only a
+  // training network may have one.
+  int published_port = 0;
   // PEM files, for other machines of the office.
   std::string certificate_file;
   std::string private_key_file;

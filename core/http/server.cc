@@ -407,7 +407,8 @@ absl::StatusOr<tcp::endpoint> Resolve(const std::string& address) {
 
 absl::Status CheckOptions(const Options& options) {
   ASSIGN_OR_RETURN(const tcp::endpoint endpoint, Resolve(options.listen_address));
-  if (options.tls.Get()->certificate_chain.empty() && !endpoint.address().is_loopback()) {
+  const bool needs_tls = !options.allows_plain_text && !endpoint.address().is_loopback();
+  if (needs_tls && options.tls.Get()->certificate_chain.empty()) {
     return absl::InvalidArgumentError(
         fmt::format("{}: other machines could read and change what it says on the way: give it a "
                     "certificate, or listen on 127.0.0.1",

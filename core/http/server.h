@@ -79,6 +79,8 @@ struct Options {
   // The answer to a request that is malformed (400), too slow (408) or too large (413, 431).
   std::function<Response(int status, const std::string& why)> refusal =
       [](int status, const std::string& why) { return Response{.status = status, .body = why + "\n"}; };
+  // Lets a server without `tls` listen on any address. This is only for made-up data.
+  bool allows_plain_text = false;
 };
 
 // What Start refuses whatever the machine does now: an address that is none, or that other machines can reach without a

@@ -1,4 +1,5 @@
 """Desk, service and wallet front as a service manager and a renewal hook meet them."""
+import http.client
 import json
 import os
 import signal
@@ -7,7 +8,7 @@ import ssl
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, ROOT, WAIT, Network, wait_for_text, wait_until
+from network import BIN, ONE_NODE, ROOT, WAIT, Network, start, symbolon, wait_for_text, wait_until
 
 
 def shown_at(port):
@@ -77,6 +78,25 @@ class ServersTest(unittest.TestCase):
         for server in servers.values():
             server.terminate()
         self.assertEqual([server.wait(WAIT) for server in servers.values()], [0, 0, 0])
+
+    def test_only_a_training_desk_is_published_without_tls_and_it_needs_its_key(self):
+        port = free_port()
+        command = ('desk', '--profile', self.profile, '--no-browser', '--listen', f'0.0.0.0:{port}')
+        self.assertIn('give it a certificate', symbolon(*command).json['error']['message'])
+
+        desk = self.enterContext(start(*command, '--published-port', 9000))
+        self.addCleanup(desk.terminate)
+        address, key = json.loads(desk.stdout.readline())['address'].split('#')
+        self.assertEqual(address, 'http://127.0.0.1:9000/')
+        for given, status in ((key, 200), ('0' * 32, 401)):
+            connection = http.client.HTTPConnection('127.0.0.1', port)
+            self.addCleanup(connection.close)
+            connection.request('POST', '/api/about', headers={'Authorization': f'Bearer {given}'})
+            self.assertEqual(connection.getresponse().status, status)
+
+        mark = self.net.path / 'genesis.training'
+        self.addCleanup(mark.rename(self.folder / 'mark').rename, mark)
+        self.assertIn('only for training networks', symbolon(*command, '--published-port', 9000).json['error']['message'])
 
     def test_a_desk_closes_with_its_terminal(self):
         window, terminal = os.openpty()

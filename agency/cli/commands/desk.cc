@@ -92,6 +92,12 @@ void AddDesk(CLI::App& app, Context& context) {
   desk->add_option(
       "--openid", o->desk.provider_file,
       "Settings of an OpenID Connect provider, by which clerks log in (docs/operating/national.md)");
+  desk->add_option("--published-port", o->desk.published_port,
+                   "For training in a container: the port on the host's 127.0.0.1 that leads to --listen, "
+                   "which then needs no certificate")
+      ->check(CLI::Range(1, 65535))
+      ->needs("--listen")
+      ->excludes("--certificate", "--shared", "--openid");
   desk->add_option("--steward", o->desk.steward_file,
                    "steward.toml of the agency, so that a registrar's desk can permit look-ups, and an "
                    "operator's own desk can sign proposals");
