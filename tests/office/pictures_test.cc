@@ -17,6 +17,7 @@ class Pictures : public ::testing::Test {
  protected:
   using Texts = std::vector<std::string>;
   static constexpr int kWidth = 600, kHeight = 200;
+  static constexpr char kSmudged[] = "A black bar crosses this code.";
 
   // Draws the codes side by side. The ground stays transparent.
   static void DrawPage(cairo_surface_t* surface, const Texts& texts) {
@@ -28,6 +29,7 @@ class Pictures : public ::testing::Test {
         const int row = i / code->width, column = i % code->width;
         if (code->data[i] & 1) cairo_rectangle(drawing, 8 + column, 8 + row, 1, 1);
       }
+      if (text == kSmudged) cairo_rectangle(drawing, 8, 17, code->width, code->width - 18);
       QRcode_free(code);
       cairo_translate(drawing, 48, 0);
     }
@@ -94,6 +96,16 @@ TEST_F(Pictures, EveryPageWithoutACertificateIsNamed) {
   EXPECT_THAT(Read(Pdf({{"A"}, {}, {"https://check.example.org"}, {"A"}})),
               ::testing::ElementsAre("1: A", StartsWith("2: no QR code"),
                                      StartsWith("3: only the QR code of a web address"), "4: A"));
+}
+
+TEST_F(Pictures, AnUnreadableCodeDoesNotHideBesideAReadableOne) {
+  EXPECT_THAT(
+      Read(Jpeg({"A", kSmudged})),
+      ::testing::ElementsAre("1: A", ::testing::StartsWith("1: a QR code was found, but cannot be read")));
+}
+
+TEST_F(Pictures, ACopyOfACodeIsNotTakenForAnUnreadableOne) {
+  EXPECT_EQ(Read(Png({"A", "A", "A"})), Texts{"1: A"});
 }
 
 TEST_F(Pictures, ATitleCannotHidePages) {

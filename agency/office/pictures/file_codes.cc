@@ -21,18 +21,23 @@ constexpr ByteView kStartOfJpeg = "\xff\xd8";
 
 using CodesOnPages = std::vector<CodeOnPage>;
 
+std::string WhyNoCertificate(const QrCodes& codes) {
+  if (codes.has_unreadable) return "a QR code was found, but cannot be read";
+  return codes.contents.empty() ? "no QR code was found" : "only the QR code of a web address was found";
+}
+
 absl::StatusOr<CodesOnPages> ReadCodesOnPage(size_t page, GreyPicture picture) {
-  ASSIGN_OR_RETURN(std::vector<Bytes> codes, ReadQrCodes(std::move(picture)));
+  ASSIGN_OR_RETURN(const QrCodes codes, ReadQrCodes(std::move(picture)));
   CodesOnPages found;
-  for (Bytes& code : codes) {
-    if (!IsWebAddress(code)) found.push_back({page, std::move(code)});
+  for (const Bytes& code : codes.contents) {
+    if (!IsWebAddress(code)) found.push_back({page, code});
   }
-  if (!found.empty()) return found;
-  const std::string what =
-      codes.empty() ? "no QR code was found" : "only the QR code of a web address was found";
-  return CodesOnPages{
-      {page, absl::InvalidArgumentError(
-                 what + ". If this is a certificate, scan it again, with its whole code in focus")}};
+  if (found.empty() || codes.has_unreadable) {
+    constexpr char kAdvice[] =
+        ". If this is a certificate, scan it again by itself, with its whole code in focus";
+    found.push_back({page, absl::InvalidArgumentError(WhyNoCertificate(codes) + kAdvice)});
+  }
+  return found;
 }
 
 absl::StatusOr<CodesOnPages> ReadCodesOnPdfPage(const std::string& file, size_t page) {

@@ -17,7 +17,7 @@ inline constexpr size_t kMaxPdfPages = 200;
 
 struct CodeOnPage {
   size_t page = 1;
-  absl::StatusOr<Bytes> code;  // An error says why no code was read on this page.
+  absl::StatusOr<Bytes> code;  // An error says that the page has no code, or an unreadable one.
 };
 
 // Tells by its first bytes whether this is a PDF, PNG or JPEG file. A pipe is none, and is left unread.

@@ -49,10 +49,13 @@ absl::StatusOr<pid_t> StartPoppler(std::vector<std::string> command, files::File
   return child;
 }
 
+// Poppler would take a relative path such as "-v" or "http://…" for something other than a file.
+std::string PathForPoppler(const std::string& file) {
+  return std::filesystem::path(".") / file;
+}
+
 // Returns what the program prints.
-absl::StatusOr<Bytes> RunPoppler(std::vector<std::string> command, const std::string& file) {
-  // Poppler would take a relative path such as "-v" or "http://…" for something else than a file.
-  command.push_back(std::filesystem::path(".") / file);
+absl::StatusOr<Bytes> RunPoppler(std::vector<std::string> command) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) return files::ErrnoStatus(errno, "starting", command[0]);
   const files::FileDescriptor input(ends[0]);
@@ -76,7 +79,7 @@ absl::StatusOr<Bytes> RunPoppler(std::vector<std::string> command, const std::st
 }  // namespace
 
 absl::StatusOr<size_t> CountPdfPages(const std::string& file) {
-  ASSIGN_OR_RETURN(const Bytes facts, RunPoppler({"pdfinfo"}, file));
+  ASSIGN_OR_RETURN(const Bytes facts, RunPoppler({"pdfinfo", PathForPoppler(file)}));
   // The file's title comes earlier, and could imitate this line to hide pages.
   constexpr ByteView kLabel = "\nPages:";
   const size_t label = facts.rfind(kLabel);
@@ -89,20 +92,12 @@ absl::StatusOr<size_t> CountPdfPages(const std::string& file) {
 absl::StatusOr<GreyPicture> DrawPdfPage(const std::string& file, size_t page) {
   const std::string number = std::to_string(page);
   const std::string side = std::to_string(kPdfPagePixels);
+  // pdftoppm would round the edges of a code's modules to whole pixels, and ZBar then fails on some codes.
   // The crop box is what a person sees of the page.
-  ASSIGN_OR_RETURN(
-      Bytes pgm,
-      RunPoppler({"pdftoppm", "-gray", "-cropbox", "-scale-to", side, "-f", number, "-l", number}, file));
-  // A PGM file has the header "P5 WIDTH HEIGHT 255", and ends with its pixels.
-  constexpr size_t kLongestHeader = 32;
-  GreyPicture picture;
-  std::string format;
-  std::istringstream(pgm.substr(0, kLongestHeader)) >> format >> picture.width >> picture.height;
-  const size_t pixels = size_t{picture.width} * picture.height;
-  if (format != "P5" || pgm.size() < pixels) return UnreadablePdf();
-  pgm.erase(0, pgm.size() - pixels);
-  picture.pixels = std::move(pgm);
-  return picture;
+  ASSIGN_OR_RETURN(const Bytes jpeg,
+                   RunPoppler({"pdftocairo", "-jpeg", "-gray", "-cropbox", "-scale-to", side, "-singlefile",
+                               "-f", number, "-l", number, PathForPoppler(file), "-"}));
+  return DecodeJpeg(jpeg);
 }
 
 }  // namespace symbolon::office

@@ -4,6 +4,7 @@
 #include <png.h>
 #include <turbojpeg.h>
 
+#include <algorithm>
 #include <memory>
 
 #include "base/status_macros.h"
@@ -92,6 +93,22 @@ GreyPicture HalfSize(const GreyPicture& picture) {
       *out++ = static_cast<char>((upper[0] + upper[1] + lower[0] + lower[1]) / 4);
   }
   return half;
+}
+
+void PaintWhite(const std::vector<Pixel>& corners, GreyPicture& picture) {
+  const int64_t width = picture.width;
+  for (int64_t y = 0; y < picture.height; ++y) {
+    int64_t left = width, right = -1;
+    for (size_t i = 0; i < corners.size(); ++i) {
+      const Pixel from = corners[i], to = corners[(i + 1) % corners.size()];
+      if ((from.y <= y) == (to.y <= y)) continue;
+      const int64_t crossing = from.x + (to.x - from.x) * (y - from.y) / (to.y - from.y);
+      left = std::min(left, crossing);
+      right = std::max(right, crossing);
+    }
+    for (int64_t x = std::max<int64_t>(left, 0); x <= right && x < width; ++x)
+      picture.pixels[y * width + x] = '\xff';
+  }
 }
 
 }  // namespace symbolon::office

@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 
 #include <cstdint>
+#include <vector>
 
 #include "base/bytes.h"
 
@@ -18,6 +19,11 @@ struct GreyPicture {
   Bytes pixels;  // Each has one byte, and 0 is black. The rows run from top to bottom.
 };
 
+struct Pixel {
+  int64_t x = 0;
+  int64_t y = 0;
+};
+
 // Both decode the bytes of a file. Transparent parts become white. InvalidArgument if the file is damaged, or its header
 // states too many pixels. FailedPrecondition if the decoder is not installed.
 absl::StatusOr<GreyPicture> DecodePng(ByteView file);
@@ -25,5 +31,8 @@ absl::StatusOr<GreyPicture> DecodeJpeg(ByteView file);
 
 // Returns the picture at half its width and height.
 GreyPicture HalfSize(const GreyPicture& picture);
+
+// Paints the convex polygon with these corners white. They may lie outside the picture.
+void PaintWhite(const std::vector<Pixel>& corners, GreyPicture& picture);
 
 }  // namespace symbolon::office

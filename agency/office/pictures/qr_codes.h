@@ -9,8 +9,12 @@
 
 namespace symbolon::office {
 
-// Returns the exact bytes of each code that can be read. Equal codes come once. FailedPrecondition if ZBar is not installed.
-// Thread-safe.
-absl::StatusOr<std::vector<Bytes>> ReadQrCodes(GreyPicture picture);
+struct QrCodes {
+  std::vector<Bytes> contents;  // These are the exact bytes. Equal codes come once.
+  bool has_unreadable = false;  // The picture shows the corners of a further code.
+};
+
+// FailedPrecondition if ZBar is not installed. Thread-safe.
+absl::StatusOr<QrCodes> ReadQrCodes(GreyPicture picture);
 
 }  // namespace symbolon::office
