@@ -376,7 +376,9 @@ absl::StatusOr<std::string> ReissueCertificate(const GeneratedAuthority& authori
                                                int64_t now_s) {
   ASSIGN_OR_RETURN(const X509Ptr issuer, internal::ReadCertificate(authority.certificate));
   ASSIGN_OR_RETURN(const KeyPtr issuer_key, internal::ReadPrivateKey(authority.private_key));
-  ASSIGN_OR_RETURN(const X509Ptr renewed, ReadEndCertificate(certificate));
+  ASSIGN_OR_RETURN(const X509Ptr former, ReadEndCertificate(certificate));
+  const X509Ptr renewed(X509_dup(former.get()));
+  if (!renewed) return OpenSslError("copying a certificate");
   X509* c = renewed.get();
   ASSIGN_OR_RETURN(const Bytes issuer_der, CertificateDer(authority.certificate));
   if (!HasIssued(issuer_der, certificate)) RETURN_IF_ERROR(NameIssuer(c, issuer.get()));

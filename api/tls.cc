@@ -7,6 +7,8 @@
 
 #include "api/certificate_checks.h"
 #include "api/internal/openssl.h"
+#include "base/memo.h"
+#include "base/sha256.h"
 #include "base/status_macros.h"
 
 namespace symbolon::api {
@@ -104,9 +106,18 @@ absl::StatusOr<int64_t> CertificateExpiry(const std::string& certificate_pem) {
 
 absl::Status CheckKeyBelongsTo(const TlsIdentity& identity) {
   ASSIGN_OR_RETURN(const auto certificate, internal::ReadCertificate(identity.certificate_chain));
-  ASSIGN_OR_RETURN(const auto key, internal::ReadPrivateKey(identity.private_key));
-  const bool belongs = X509_check_private_key(certificate.get(), key.get()) == 1;
+  // A client checks the same pair for each node, and reading a key is slow.
+  constexpr size_t kRememberedPairs = 16;
+  static auto* const pairs = new Memo<bool>(kRememberedPairs);
+  absl::Status readable;
+  const bool belongs =
+      pairs->Get(Sha256({View(Sha256(identity.certificate_chain)), identity.private_key}), [&] {
+        const auto key = internal::ReadPrivateKey(identity.private_key);
+        readable = key.status();
+        return key.ok() && X509_check_private_key(certificate.get(), key->get()) == 1;
+      });
   ERR_clear_error();
+  RETURN_IF_ERROR(readable);
   if (!belongs) {
     return absl::InvalidArgumentError(
         "the private key does not belong to the certificate: use the pair made together");

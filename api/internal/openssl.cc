@@ -6,6 +6,7 @@
 
 #include <climits>
 
+#include "base/memo.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 
@@ -28,23 +29,38 @@ int NoPassword(char*, int, int, void*) {
   return 0;
 }
 
+// OpenSSL 3.0 takes about a millisecond to parse a certificate, and a program reads the same few again and again.
+template <typename Parse>
+X509Ptr ParseOnce(ByteView encoding, ByteView bytes, const Parse& parse) {
+  constexpr size_t kRememberedCertificates = 128;
+  static auto* const parsed = new Memo<std::shared_ptr<X509>>(kRememberedCertificates);
+  const std::shared_ptr<X509> shared = parsed->Get(Sha256({encoding, bytes}), parse);
+  ERR_clear_error();
+  return X509Ptr(shared && X509_up_ref(shared.get()) == 1 ? shared.get() : nullptr);
+}
+
 }  // namespace
 
 absl::StatusOr<X509Ptr> ReadDer(ByteView der) {
   if (der.size() > kMaxCertificateBytes) return absl::InvalidArgumentError("the certificate is too long");
-  const unsigned char* at = Data(der);
-  X509Ptr certificate(d2i_X509(nullptr, &at, static_cast<long>(der.size())));
-  ERR_clear_error();
+  bool has_surplus = false;
+  X509Ptr certificate = ParseOnce("DER", der, [&] {
+    const unsigned char* at = Data(der);
+    X509Ptr read(d2i_X509(nullptr, &at, static_cast<long>(der.size())));
+    has_surplus = read && at != Data(der) + der.size();
+    if (has_surplus) read.reset();
+    return read;
+  });
+  if (has_surplus) return absl::InvalidArgumentError("bytes behind the end of the certificate");
   if (!certificate) return absl::InvalidArgumentError("not an X.509 certificate in DER form");
-  if (at != Data(der) + der.size())
-    return absl::InvalidArgumentError("bytes behind the end of the certificate");
   return certificate;
 }
 
 absl::StatusOr<X509Ptr> ReadCertificate(const std::string& pem) {
-  const BioPtr bio = ReadOnly(pem);
-  X509Ptr certificate(bio ? PEM_read_bio_X509(bio.get(), nullptr, NoPassword, nullptr) : nullptr);
-  ERR_clear_error();
+  X509Ptr certificate = ParseOnce("PEM", pem, [&] {
+    const BioPtr bio = ReadOnly(pem);
+    return X509Ptr(bio ? PEM_read_bio_X509(bio.get(), nullptr, NoPassword, nullptr) : nullptr);
+  });
   if (!certificate) {
     return absl::InvalidArgumentError(
         "no X.509 certificate in PEM form found; expected a block that begins with -----BEGIN "

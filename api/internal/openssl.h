@@ -26,6 +26,8 @@ using BioPtr = Owned<BIO, BIO_free_all>;
 
 inline constexpr size_t kMaxCertificateBytes = 65535;  // as the genesis can carry
 
+// ReadDer and ReadCertificate share their results with other callers. To change a certificate, copy it with X509_dup.
+//
 // Bytes behind the certificate are refused.
 absl::StatusOr<X509Ptr> ReadDer(ByteView der);
 // The first certificate of a PEM text.

@@ -7,6 +7,8 @@
 #include <mutex>
 #include <utility>
 
+#include "base/memo.h"
+
 namespace symbolon {
 
 struct SigningKey::Outside {
@@ -63,7 +65,10 @@ bool VerifySignature(const PublicKey& key, ByteView message, ByteView signature)
 }
 
 bool IsRegistrable(const PublicKey& key) {
-  return crypto_core_ed25519_is_valid_point(key.data()) == 1;
+  // Whenever a registry is read, all its keys are checked, and each costs about as much as a signature.
+  constexpr size_t kRememberedKeys = 8192;
+  static auto* const valid = new Memo<bool>(kRememberedKeys);
+  return valid->Get(key, [&] { return crypto_core_ed25519_is_valid_point(key.data()) == 1; });
 }
 
 absl::StatusOr<PublicKey> PublicKeyFromBytes(ByteView bytes) {

@@ -1,0 +1,40 @@
+#pragma once
+// Remembers the results of a costly pure function, by a digest of its arguments.
+
+#include <absl/base/thread_annotations.h>
+
+#include <map>
+#include <mutex>
+
+#include "base/bytes.h"
+
+namespace symbolon {
+
+// Several threads may share one. When it holds `capacity` results, it forgets them all.
+template <typename Result>
+class Memo {
+ public:
+  explicit Memo(size_t capacity) : capacity_(capacity) {}
+
+  // Returns the remembered result, or else that of `compute`. A result that converts to false is not remembered.
+  template <typename Compute>
+  Result Get(const Digest& key, const Compute& compute) {
+    {
+      const std::lock_guard lock(mutex_);
+      if (const auto known = results_.find(key); known != results_.end()) return known->second;
+    }
+    Result result = compute();
+    if (!result) return result;
+    const std::lock_guard lock(mutex_);
+    if (results_.size() >= capacity_) results_.clear();
+    results_.emplace(key, result);
+    return result;
+  }
+
+ private:
+  const size_t capacity_;
+  std::mutex mutex_;
+  std::map<Digest, Result> results_ ABSL_GUARDED_BY(mutex_);
+};
+
+}  // namespace symbolon
