@@ -18,6 +18,7 @@
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "storage/disk/memory_only.h"
+#include "storage/disk/no_options_files.h"
 
 namespace symbolon::storage {
 namespace {
@@ -152,6 +153,7 @@ absl::StatusOr<std::unique_ptr<Database>> RocksDatabase::Open(const Options& opt
   if (options.env == nullptr) database->env_ = MakeEnv();
   rocksdb::Env* const env = options.env == nullptr ? database->env_.get() : options.env;
   rocksdb::DBOptions db_options = MakeDbOptions(options, wal_end, access, cache, env);
+  database->outer_env_ = WithoutOptionsFiles(db_options);
   db_options.info_log = database->log_->logger();
 
   std::vector<rocksdb::ColumnFamilyDescriptor> families;

@@ -47,6 +47,7 @@ class RocksDatabase final : public Database {
   std::shared_ptr<WarningLog> log_;
   std::shared_ptr<rocksdb::Cache> cache_;
   std::unique_ptr<rocksdb::Env> env_;  // null: the options' own
+  std::unique_ptr<rocksdb::Env> outer_env_;
   std::unique_ptr<rocksdb::DB> db_;
 };
 

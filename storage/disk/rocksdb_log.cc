@@ -7,6 +7,8 @@
 #include <deque>
 #include <mutex>
 
+#include "storage/disk/no_options_files.h"
+
 namespace symbolon::storage {
 namespace {
 
@@ -50,6 +52,7 @@ class ForwardingLogger final : public rocksdb::Logger {
     char line[512];
     std::vsnprintf(line, sizeof line, format, args);
     std::string text(line);
+    if (text.find(kNoOptionsFiles) != std::string::npos) return;
     while (!text.empty() && text.back() == '\n') text.pop_back();
     lines_->Add(std::move(text));
   }
