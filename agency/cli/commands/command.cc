@@ -3,36 +3,75 @@
 #include <algorithm>
 #include <initializer_list>
 #include <string>
+#include <string_view>
 
 #include "cli/commands/help.h"
 
 namespace symbolon::cli {
 namespace {
 
+struct TopLevelCommand {
+  std::string_view name;
+  std::string_view users;
+  void (*add)(CLI::App&, Context&);
+};
+
 // Each command stands in --help under the heading of those who use it. A test refuses a command that has no such heading.
-void AddAllCommands(CLI::App& app, Context& context) {
-  const auto add_for = [&](const std::string& users,
-                           std::initializer_list<void (*)(CLI::App&, Context&)> adders) {
-    for (const auto add : adders) add(app, context);
-    // Only now, because a command's own commands would inherit its heading.
+constexpr TopLevelCommand kTopLevelCommands[] = {
+    {"demo", "everyone", AddDemo},
+    {"desk", "everyone", AddDesk},
+    {"doctor", "everyone", AddDoctor},
+    {"help", "everyone", AddHelp},
+    {"publish", "registrars", AddPublish},
+    {"records", "registrars", AddRecords},
+    {"notices", "registrars", AddNotices},
+    {"clerk", "registrars", AddClerk},
+    {"signer", "registrars", AddSigner},
+    {"office", "registrars", AddOffice},
+    {"verify", "verifiers", AddVerify},
+    {"lookup", "verifiers", AddLookup},
+    {"travellers", "verifiers", AddTravellers},
+    {"status", "verifiers", AddStatus},
+    {"sync", "verifiers", AddSync},
+    {"present", "holders", AddPresent},
+    {"audit", "auditors", AddAudit},
+    {"evidence", "auditors", AddEvidence},
+    {"export", "auditors", AddExport},
+    {"journal", "auditors", AddJournal},
+    {"log", "auditors", AddOfficeLog},
+    {"network", "operators and stewards", AddNetwork},
+    {"network", "operators and stewards", AddOffices},
+    {"node", "operators and stewards", AddNode},
+    {"member", "operators and stewards", AddMember},
+    {"client", "operators and stewards", AddClient},
+    {"serve", "operators and stewards", AddServe},
+    {"site", "operators and stewards", AddSite},
+    {"wallet-front", "operators and stewards", AddWalletFront},
+};
+
+// Declaring all options takes longer than many commands do, so only the named command is added. Help and errors need all.
+void AddCommands(CLI::App& app, Context& context, const std::vector<std::string>& arguments) {
+  const auto named =
+      std::ranges::find_if(arguments, [](const std::string& word) { return word != "--json"; });
+  const bool needs_all = named == arguments.end() || *named == "help" ||
+                         std::ranges::count(kTopLevelCommands, *named, &TopLevelCommand::name) == 0;
+  for (const auto& [name, users, add] : kTopLevelCommands) {
+    if (!needs_all && name != *named) continue;
+    add(app, context);
+    // The heading is set only now, because a command's own commands would inherit it.
     for (CLI::App* command : app.get_subcommands({})) {
-      if (command->get_group() == app.get_group()) command->group("Commands for " + users);
+      if (command->get_group() == app.get_group()) command->group("Commands for " + std::string(users));
     }
-  };
-  add_for("everyone", {AddDemo, AddDesk, AddDoctor, AddHelp});
-  add_for("registrars", {AddPublish, AddRecords, AddNotices, AddClerk, AddSigner, AddOffice});
-  add_for("verifiers", {AddVerify, AddLookup, AddTravellers, AddStatus, AddSync});
-  add_for("holders", {AddPresent});
-  add_for("auditors", {AddAudit, AddEvidence, AddExport, AddJournal, AddOfficeLog});
-  add_for("operators and stewards",
-          {AddNetwork, AddOffices, AddNode, AddMember, AddClient, AddServe, AddSite, AddWalletFront});
+  }
 }
 
 // A test refuses a long list of commands without headings.
 void GroupLongLists(CLI::App& app) {
-  CLI::App* parent = app.get_subcommand("records");
+  std::string_view parent = "records";
   const auto group = [&](const std::string& purpose, std::initializer_list<const char*> names) {
-    for (const char* name : names) parent->get_subcommand(name)->group("Commands for " + purpose);
+    for (CLI::App* command : app.get_subcommands([&](CLI::App* one) { return one->get_name() == parent; })) {
+      for (const char* name : names) command->get_subcommand(name)->group("Commands for " + purpose);
+    }
   };
   group("finding records", {"find", "show", "waiting"});
   group("certificates and credentials", {"export", "certificate", "letterhead", "template", "offer"});
@@ -43,18 +82,18 @@ void GroupLongLists(CLI::App& app) {
   group("the whole vault",
         {"revived", "backup", "restore", "passphrase", "rekey", "migrate", "tag", "reattest", "import"});
 
-  parent = app.get_subcommand("clerk");
+  parent = "clerk";
   group("administrators",
         {"add", "list", "offices", "import", "token", "readmit", "remove", "passphrase", "rule", "move"});
   group("clerks", {"requests", "approve", "finish", "reject", "own-passphrase"});
   group("supervisors", {"overview", "manage"});
 
-  parent = app.get_subcommand("notices");
+  parent = "notices";
   group("deaths and received notices", {"list", "show", "confirm", "undo", "dismiss", "erase"});
   group("sending notices", {"resume", "release", "withhold", "withdraw", "erase-protection", "exchange"});
   group("partners", {"address", "renew-key", "add-partner", "remove-partner", "partners"});
 
-  parent = app.get_subcommand("network");
+  parent = "network";
   group("founding a network", {"prepare", "found", "join"});
   group("a training network", {"init", "up", "down"});
   group("members, nodes and keys",
@@ -95,7 +134,7 @@ int RunProgram(std::vector<std::string> arguments, Context context) {
       [&](const CLI::App*, const CLI::Error& e) { return ExplainUsageError(app, arguments, e); });
   app.set_version_flag("--version", context.version);
   app.add_flag("--json", context.json, "Print one JSON object per line (docs/reference/json-output.md)");
-  AddAllCommands(app, context);
+  AddCommands(app, context, arguments);
   GroupLongLists(app);
   try {
     app.parse(std::vector(arguments.rbegin(), arguments.rend()));  // CLI11 takes them from the back.
