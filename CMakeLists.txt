@@ -1,4 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
+include(scripts/cmake/Compiler.cmake)
 project(symbolon VERSION 0.5.0 LANGUAGES CXX C)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -14,6 +15,7 @@ set(SYMBOLON_SANITIZE "" CACHE STRING "Value of -fsanitize= for everything (empt
 
 include(scripts/cmake/Dependencies.cmake)
 include(scripts/cmake/Compile.cmake)
+include(scripts/cmake/Modules.cmake)
 include(scripts/cmake/Version.cmake)
 
 # The rooms, bottom first. A room may include only rooms above it in this list

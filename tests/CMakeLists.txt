@@ -1,39 +1,66 @@
 find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-# The three tiers of docs/design/testing.md. A test belongs to scripts/test, unless one of these functions adds it.
+# These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
+set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding|lost_majority)_test$")
+
+# symbolon_test(name program arguments... [CONFIGURATIONS tier]): a test whose processor time ctest prints before its summary.
+# The program may be a target.
+set(times ${CMAKE_BINARY_DIR}/Testing/processor-times)
+set(processor_time ${Python3_EXECUTABLE} -S ${CMAKE_CURRENT_SOURCE_DIR}/support/processor_time.py ${times})
+function(symbolon_test name program)
+  if(TARGET ${program})
+    set(program $<TARGET_FILE:${program}>)
+  endif()
+  add_test(NAME ${name} COMMAND ${processor_time} ${name} ${program} ${ARGN})
+  if(NOT name MATCHES "${real_passphrases}")
+    set_property(TEST ${name} PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
+  endif()
+endfunction()
+list(JOIN processor_time "' '" print_times)
+file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/CTestCustom.cmake CONTENT [[
+set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@'")
+set(CTEST_CUSTOM_POST_TEST "'@print_times@'")
+]])
+
+# The tiers of docs/design/testing.md. A test belongs to scripts/test, unless one of these functions says otherwise.
 #
+# symbolon_exhaustive(tests...): only for scripts/test --all.
+function(symbolon_exhaustive)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS exhaustive)
+endfunction()
 # symbolon_check(name command...): for .ci/run.
 function(symbolon_check name)
-  add_test(NAME ${name} CONFIGURATIONS checks COMMAND ${ARGN})
+  symbolon_test(${name} ${ARGN} CONFIGURATIONS checks)
   set_tests_properties(${name} PROPERTIES LABELS checks TIMEOUT 3000)
 endfunction()
 # symbolon_long_test(part name command...): the test long.<name>, for this part of scripts/long-tests.
 function(symbolon_long_test part name)
-  add_test(NAME long.${name} CONFIGURATIONS long COMMAND ${ARGN})
+  symbolon_test(long.${name} ${ARGN} CONFIGURATIONS long)
   set_tests_properties(long.${name} PROPERTIES LABELS long.${part} TIMEOUT 3600
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SYMBOLON_LONG_TESTS=1")
 endfunction()
 # symbolon_unit_tests(name labels...): runs <name>_test as unit.<name>. One process for each case would cost more than most cases.
 function(symbolon_unit_tests name)
-  add_test(NAME unit.${name} COMMAND ${name}_test)
+  symbolon_test(unit.${name} ${name}_test)
   set_tests_properties(unit.${name} PROPERTIES LABELS "unit;${ARGN}" TIMEOUT 3000)
   symbolon_long_test(seeds unit.${name} ${name}_test)
 endfunction()
 
-# The linker keeps the first copy of each inline function, which should be a library's optimised one. Only mold allows this order.
-if(MOLD)
-  string(REGEX REPLACE "<OBJECTS> (.*)" "\\1 <OBJECTS>" CMAKE_CXX_LINK_EXECUTABLE "${CMAKE_CXX_LINK_EXECUTABLE}")
+# Simulators and the node's tests use the node's allocator, which is quicker. Sanitizers have their own.
+add_library(symbolon_allocator INTERFACE)
+if(NOT SYMBOLON_SANITIZE)
+  target_link_libraries(symbolon_allocator INTERFACE PkgConfig::jemalloc)
 endif()
 
 # Optimising the tests' own code takes longer than it saves, unless it simulates.
-symbolon_precompiled(symbolon_test_headers <fstream> <random> <gmock/gmock.h> <gtest/gtest.h> <nlohmann/json.hpp>)
+symbolon_precompiled(symbolon_test_headers <gmock/gmock.h> <gtest/gtest.h>)
 target_link_libraries(symbolon_test_headers PRIVATE GTest::gmock)
 target_compile_options(symbolon_test_headers PRIVATE -O0)
 function(symbolon_unoptimised target)
   target_compile_options(${target} PRIVATE -O0)
   target_precompile_headers(${target} REUSE_FROM symbolon_test_headers)
-  target_link_libraries(${target} PRIVATE GTest::gmock)
+  target_link_libraries(${target} PRIVATE symbolon_flags GTest::gmock)
 endfunction()
 
 # symbolon_tests(name [SIMULATES regex] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
@@ -51,7 +78,7 @@ function(symbolon_tests name)
     target_link_libraries(${name}_test_rest PRIVATE ${T_DEPENDS})
     list(PREPEND T_DEPENDS ${name}_test_rest)
     symbolon_unoptimised(${name}_test_rest)
-    symbolon_cold(${name}_test)
+    target_precompile_headers(${name}_test REUSE_FROM symbolon_headers)
   else()
     symbolon_unoptimised(${name}_test)
   endif()
@@ -76,25 +103,25 @@ endif()
 
 set(architecture ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture)
 foreach(name rooms layers vault data_protection hazards manual)
-  add_test(NAME architecture.${name} COMMAND ${architecture}/${name}_test.py)
+  symbolon_test(architecture.${name} ${architecture}/${name}_test.py)
 endforeach()
-add_test(NAME architecture.writes COMMAND ${architecture}/writes_test.py ${CMAKE_CXX_COMPILER})
+symbolon_test(architecture.writes ${architecture}/writes_test.py g++)
 symbolon_check(architecture.locks ${architecture}/locks_test.py ${CMAKE_BINARY_DIR})
 symbolon_check(architecture.format ${architecture}/format_test.py)
 set_property(TEST architecture.format PROPERTY SKIP_RETURN_CODE 77)
 symbolon_check(architecture.planted ${architecture}/planted_test.py)
-add_test(NAME mutants.fit_the_code COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
-add_test(NAME mutants.leave_no_trace COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py
+symbolon_test(mutants.fit_the_code ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
+symbolon_test(mutants.leave_no_trace ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py
   ${CMAKE_BINARY_DIR}/build.ninja bin/symbolond bin/symbolon)
-add_test(NAME alerts.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/alerts/rules_test.py)
+symbolon_test(alerts.rules ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/alerts/rules_test.py)
 
 # The second opinion: a model of Raft that shares no code with the core replays its traces.
-add_test(NAME model.rules COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/model_test.py)
-add_test(NAME model.replay_traces COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)
+symbolon_test(model.rules ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/model_test.py)
+symbolon_test(model.replay_traces ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)
 set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit COST 20 TIMEOUT 300
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-add_test(NAME model.agreement COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py
+symbolon_test(model.agreement ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py
   four HEADS_ARE_LOCKS)
 set_tests_properties(model.agreement PROPERTIES LABELS unit COST 20 TIMEOUT 300)
 symbolon_long_test(seeds model.agreement ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py)

@@ -1,7 +1,5 @@
-# Apart is what includes CLI11.
-symbolon_room(cli APART "^(commands/|(office|periodic_tasks|wallet_counter)\\.cc)"
+symbolon_room(cli COLD .
               DEPENDS symbolon_desk symbolon_front symbolon_provision symbolon_serve symbolon_storage PkgConfig::systemd)
-symbolon_cold(symbolon_cli)
 
 # The demo's tables are part of the program (demo/samples.h).
 file(GLOB samples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/samples/*.csv ${CMAKE_SOURCE_DIR}/samples/*.mapping.toml)

@@ -1,2 +1,1 @@
-symbolon_room(front DEPENDS symbolon_office)
-symbolon_cold(symbolon_front)
+symbolon_room(front COLD . DEPENDS symbolon_office)

@@ -1,2 +1,1 @@
-symbolon_room(provision DEPENDS symbolon_client symbolon_storage)
-symbolon_cold(symbolon_provision)
+symbolon_room(provision COLD . DEPENDS symbolon_client symbolon_storage)

@@ -1,1 +1,2 @@
-symbolon_room(tables DEPENDS symbolon_identity absl::strings absl::time PkgConfig::zip PkgConfig::expat PkgConfig::uchardet)
+symbolon_room(tables COLD "^(proposal|travellers)/" ^mapping
+              DEPENDS symbolon_identity absl::strings absl::time PkgConfig::zip PkgConfig::expat PkgConfig::uchardet)

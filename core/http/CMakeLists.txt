@@ -1,5 +1,4 @@
 symbolon_room(http DEPENDS symbolon_base Boost::headers OpenSSL::SSL absl::strings ${CMAKE_DL_LIBS})
-symbolon_cold(symbolon_http)
 target_compile_definitions(symbolon_http PRIVATE SYMBOLON_VERSION="${PROJECT_VERSION}")
 # libcurl is loaded when it is needed (internal/libcurl.h).
 target_include_directories(symbolon_http SYSTEM PRIVATE ${curl_INCLUDE_DIRS})

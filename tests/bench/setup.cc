@@ -61,7 +61,7 @@ void DescribeSetup(const Options& options, const std::string& folder, Report& re
       {"machine", fmt::format("{} x {}, {:.0f} GiB, {} {}", std::thread::hardware_concurrency(), Processor(),
                               memory, system.sysname, system.release)},
       {"disk", SyncTimes(folder)},
-      {"built", fmt::format("{}, g++ {}, gRPC {}, {}", SYMBOLON_BUILD_TYPE, __VERSION__, grpc::Version(),
+      {"built", fmt::format("{}, compiler {}, gRPC {}, {}", SYMBOLON_BUILD_TYPE, __VERSION__, grpc::Version(),
                             OpenSSL_version(OPENSSL_VERSION))},
       {"load before", fmt::format("{:.2f}", load[0])},
       {"sizes",

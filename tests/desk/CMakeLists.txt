@@ -2,7 +2,7 @@
 file(GLOB desk_tests CONFIGURE_DEPENDS *_test.mjs)
 foreach(test ${desk_tests})
   get_filename_component(name ${test} NAME_WE)
-  add_test(NAME desk.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${test})
+  symbolon_test(desk.${name} ${CMAKE_CURRENT_SOURCE_DIR}/run ${test})
   set_tests_properties(desk.${name} PROPERTIES LABELS system COST 30 TIMEOUT 900
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
   symbolon_long_test(browser desk.${name} ${CMAKE_CURRENT_SOURCE_DIR}/run ${test})

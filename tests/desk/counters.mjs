@@ -6,7 +6,7 @@ import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after } from 'node:test';
-import { startNetwork, symbolon } from './desk.mjs';
+import { startNetwork, symbolon, withClock } from './desk.mjs';
 
 export const [THA, PHL] = ['THA-DOPA', 'PHL-PSA'];
 const programs = process.env.SYMBOLON_BIN;
@@ -75,7 +75,7 @@ export async function startCounters() {
     /** The environment of programs whose clock is so many seconds ahead (tests/system/nemesis/wall_clock.c). */
     clockAhead(seconds) {
       writeFileSync(file('clock'), BigInt64Array.of(BigInt(seconds) * 10n ** 9n), { flag: existsSync(file('clock')) ? 'r+' : 'w' });
-      return { LD_PRELOAD: join(programs, '..', 'lib', 'libwall_clock.so'), SYMBOLON_TEST_WALL_CLOCK: file('clock') };
+      return withClock(file('clock'));
     },
 
     /** Publishes the birth of a child with one name and no known father, and returns its number. */

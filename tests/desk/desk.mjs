@@ -13,6 +13,12 @@ export { checkAccess, longTest, open } from './browser.mjs';
 export const samples = fileURLToPath(new URL('../../samples/', import.meta.url));
 const programs = process.env.SYMBOLON_BIN;
 
+/** The environment of a program whose wall clock is ahead by the nanoseconds in this file. */
+export const withClock = (file) => ({
+  LD_PRELOAD: `${join(programs, '../lib/libwall_clock.so')} ${process.env.LD_PRELOAD ?? ''}`,
+  SYMBOLON_TEST_WALL_CLOCK: file,
+});
+
 const run = (...args) => execFileSync(join(programs, 'symbolon'), args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 
 /** What a registrar has changed is at all nodes when this returns. Without that, other agencies would see it a moment later. */
@@ -28,6 +34,19 @@ export function symbolon(...args) {
   return said;
 }
 
+/** [file, text] of all below a folder. A program that runs there may delete or rename a file after it was listed. */
+export function textsIn(folder) {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    try {
+      return entry.isDirectory() ? textsIn(path) : [[path, readFileSync(path, 'utf8')]];
+    } catch (error) {
+      if (error.code !== 'ENOENT') throw error;
+      return [];
+    }
+  });
+}
+
 function commandOf(pid) {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
@@ -39,7 +58,13 @@ function commandOf(pid) {
 /** Ends at once the nodes whose configuration is in this folder. */
 function killIn(folder, signal = 'SIGKILL') {
   const isNode = (pid) => commandOf(pid).some((word) => word.startsWith(folder + '/') && word.endsWith('/node.toml'));
-  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) process.kill(Number(pid), signal);
+  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) {
+    try {
+      process.kill(Number(pid), signal);
+    } catch (error) {
+      if (error.code !== 'ESRCH') throw error; // Otherwise it has ended since the listing.
+    }
+  }
 }
 
 /** Writes the training network's plan with only these agencies, and returns its file. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text as bodyOf } from 'node:stream/consumers';
 import { after, test } from 'node:test';
 import Provider from 'oidc-provider';
-import { open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { open, startDesk, startNetwork, symbolon, withClock } from './desk.mjs';
 
 const network = startNetwork('THA-DOPA');
 const profile = network.profile('THA-DOPA', 'registrar');
@@ -23,7 +23,7 @@ async function startBoth(settings) {
   after(() => (web.closeAllConnections(), web.close()));
   const { port } = web.address();
   const issuer = `http://127.0.0.1:${port}`;
-  const env = { LD_PRELOAD: join(process.env.SYMBOLON_BIN, '../lib/libwall_clock.so'), SYMBOLON_TEST_WALL_CLOCK: file(`${port}`, BigInt64Array.of(0n)) };
+  const env = withClock(file(`${port}`, BigInt64Array.of(0n)));
   const desk = await startDesk(profile, env, '--listen', '127.0.0.1:0', '--openid', file('openid.toml', `issuer = "${issuer}"\nclient_id = "desk"\n${settings}`));
   const address = desk.address.split('#')[0];
   let ahead = 0;

@@ -1,9 +1,9 @@
 // An old certificate is confirmed abroad, and a death abroad ends a passport.
 import assert from 'node:assert/strict';
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, open, samples, startDesk, startNetwork, symbolon, textsIn } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
 const [THA, VNM, PHL] = ['THA-DOPA', 'VNM-XNC', 'PHL-PSA'];
@@ -36,8 +36,7 @@ test('an old Thai birth certificate is confirmed in the Philippines', async () =
   assert.match(await check({ Year: '2566' }, 'No match'), /may be genuine all the same/);
   assert.doesNotMatch(await check({ 'Number in the register': '910/2567/3' }, 'No match'), /forged/i);
 
-  const filesIn = (folder) => readdirSync(folder, { withFileTypes: true }).flatMap((one) => (one.isDirectory() ? filesIn(join(folder, one.name)) : [join(folder, one.name)]));
-  for (const file of filesIn(join(network.net, THA, 'node'))) assert.doesNotMatch(readFileSync(file, 'utf8'), /กานต์|91025672|2024-01-12/, file);
+  for (const [file, text] of textsIn(join(network.net, THA, 'node'))) assert.doesNotMatch(text, /กานต์|91025672|2024-01-12/, file);
 });
 
 test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the Philippines', async () => {

@@ -24,8 +24,6 @@ PROGRAM = f'clang-tidy-{VERSION}'
 ENVIRONMENT = {'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ}
 # The analyzer gives up on a function after this many steps. Its default is 225,000, which most tests exhaust.
 ANALYZER_NODES = 10000
-# Boost 1.74 does not know that clang has them.
-ASIO_COROUTINES = ['-DBOOST_ASIO_HAS_CO_AWAIT', '-DBOOST_ASIO_HAS_STD_COROUTINE']
 FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
 COMPILE_ERROR = '[clang-diagnostic-error]'
 MAIN = re.compile(rb'\bint main\(')
@@ -45,7 +43,7 @@ def flags_of_build(build):
             elif word.startswith('-D') and word != '-DNDEBUG':
                 # A string such as the commit's name would spoil the cache.
                 macros.setdefault(word.partition('=')[0], re.sub(r'=".*"$', '="text"', word))
-    return sorted(includes) + sorted(macros.values()) + ASIO_COROUTINES
+    return sorted(includes) + sorted(macros.values())
 
 
 def units(root, files):

@@ -6,6 +6,6 @@ add_executable(voprf_peer peer/voprf_peer.cc)
 target_link_libraries(voprf_peer PRIVATE symbolon_lookup)
 symbolon_unoptimised(voprf_peer)
 find_program(NODE node REQUIRED)
-add_test(NAME lookup.other_implementation COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/voprf_test.mjs
+symbolon_test(lookup.other_implementation ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/voprf_test.mjs
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(lookup.other_implementation PROPERTIES LABELS system TIMEOUT 300)

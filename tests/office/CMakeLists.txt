@@ -8,18 +8,18 @@ add_executable(document_samples samples/document_samples.cc)
 target_link_libraries(document_samples PRIVATE symbolon_office)
 symbolon_unoptimised(document_samples)
 find_program(NODE node REQUIRED)
-add_test(NAME office.documents_test COMMAND ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/documents_test.mjs
+symbolon_test(office.documents_test ${NODE} ${CMAKE_CURRENT_SOURCE_DIR}/npm/documents_test.mjs
   ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(office.documents_test PROPERTIES LABELS system COST 20 TIMEOUT 300)
 
 # Whole histories of an office (simulation/README.md).
-add_executable(symbolon-office-sim simulation/history.cc simulation/notices.cc simulation/machine.cc simulation/main.cc ../simulation/cheap_crypto.cc)
-target_link_libraries(symbolon-office-sim PRIVATE symbolon_office)
-target_link_options(symbolon-office-sim PRIVATE LINKER:--wrap=d2i_X509,--wrap=dlsym)
-symbolon_cold(symbolon-office-sim)
-add_test(NAME office.simulation COMMAND symbolon-office-sim 0 200)
+add_executable(symbolon-office-sim simulation/history.cc simulation/notices.cc simulation/machine.cc simulation/main.cc)
+target_link_libraries(symbolon-office-sim PRIVATE symbolon_allocator symbolon_cheap_crypto symbolon_office)
+target_link_options(symbolon-office-sim PRIVATE LINKER:--wrap=dlsym)
+symbolon_unoptimised(symbolon-office-sim)
+symbolon_test(office.simulation symbolon-office-sim 0 200)
 set(on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:symbolon-office-sim>)
-add_test(NAME office.simulation_on_postgres COMMAND ${on_postgres} 0 30)
+symbolon_test(office.simulation_on_postgres ${on_postgres} 0 30)
 symbolon_long_test(seeds office_on_postgres ${on_postgres} 0 2000)
 symbolon_long_test(seeds office_0 symbolon-office-sim 0 50000)
 symbolon_long_test(seeds office_50000 symbolon-office-sim 50000 100000)
@@ -28,17 +28,17 @@ symbolon_long_test(seeds office_faults ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOU
 
 # Whole lives in two states, through the table of operations (simulation/README.md).
 file(GLOB world_sources CONFIGURE_DEPENDS world/*.cc)
-add_executable(symbolon-world-sim ${world_sources} simulation/machine.cc ../simulation/cheap_crypto.cc
+add_executable(symbolon-world-sim ${world_sources} simulation/machine.cc
   ${CMAKE_SOURCE_DIR}/node/answering/untagged_batches.cc)
-target_link_libraries(symbolon-world-sim PRIVATE symbolon_app)
-target_link_options(symbolon-world-sim PRIVATE LINKER:--wrap=d2i_X509,--wrap=dlsym
+target_link_libraries(symbolon-world-sim PRIVATE symbolon_allocator symbolon_cheap_crypto symbolon_app)
+target_link_options(symbolon-world-sim PRIVATE LINKER:--wrap=dlsym
   LINKER:--wrap=_ZN8symbolon3api6Client6CreateENS0_13ClientOptionsE,--wrap=_ZN8symbolon4http3AskERKNS0_7RequestE)
-symbolon_cold(symbolon-world-sim)
+symbolon_unoptimised(symbolon-world-sim)
 set(world_on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:symbolon-world-sim>)
-add_test(NAME office.simulation_of_world COMMAND symbolon-world-sim 0 60)
-add_test(NAME office.simulation_of_world_on_postgres COMMAND ${world_on_postgres} 0 6)
+symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
+symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)
 symbolon_long_test(seeds world_on_postgres ${world_on_postgres} --seconds 600)
 set_property(TEST long.world PROPERTY TIMEOUT 4000)
 
-add_test(NAME office.postgres_test COMMAND ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:office_test> --gtest_filter=PostgresPipeline.*)
+symbolon_test(office.postgres_test ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:office_test> --gtest_filter=PostgresPipeline.*)

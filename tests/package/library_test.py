@@ -35,7 +35,8 @@ class LibraryTest(unittest.TestCase):
             for old in ('source', 'build'):
                 shutil.rmtree(folder / old, ignore_errors=True)
             shutil.copytree(example, folder / 'source')
-            output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr')
+            output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr',
+                   '-DCMAKE_CXX_COMPILER=g++')
             output('cmake', '--build', folder / 'build')
         cls.example, cls.library = folder / 'build/verify', next(folder.glob('usr/**/libsymbolon.so'))
 

@@ -1,9 +1,9 @@
 # `symbolon serve` and the node's API, through the tools that their callers have.
-add_test(NAME service.calls COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} service_test.py)
-add_test(NAME service.node_api COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} node_api_test.py)
-add_test(NAME service.clerk_calls COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} clerk_calls_test.py)
-add_test(NAME service.lookup_log COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} lookup_log_test.py)
-add_test(NAME service.upkeep COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} upkeep_test.py)
+symbolon_test(service.calls ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} service_test.py)
+symbolon_test(service.node_api ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} node_api_test.py)
+symbolon_test(service.clerk_calls ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} clerk_calls_test.py)
+symbolon_test(service.lookup_log ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} lookup_log_test.py)
+symbolon_test(service.upkeep ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE} upkeep_test.py)
 set_tests_properties(service.upkeep service.calls service.node_api service.clerk_calls service.lookup_log
   PROPERTIES LABELS system COST 30 TIMEOUT 900
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system")

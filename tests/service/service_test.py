@@ -15,7 +15,7 @@ import unittest
 
 import buf
 from lookup_test import permit, zone
-from network import SAMPLES, THREE_NODES, WAIT, Network, long_test, symbolon, wait_until, write_births
+from network import SAMPLES, THREE_NODES, WAIT, Network, contents, long_test, symbolon, wait_until, write_births
 from readme_test import blocks
 from served import AUTH, OTHER_TOKEN, TOKEN, WITH_TOKEN, Served, read_until
 
@@ -204,7 +204,7 @@ class Service(unittest.TestCase):
         self.assertEqual(ask_all(), [{**one, 'repeated': True} for one in first])
         self.assertTrue(self.border.call('verify-many', many)['verdicts'][0]['repeated'])
         self.assertEqual(asked(), used)
-        kept = b''.join(file.read_bytes() for file in self.border.profile.parent.iterdir() if file.is_file())
+        kept = b''.join(contents(self.border.profile.parent).values())
         kept += self.office.log.read_bytes() + (self.border.ask('/metrics')[1] + self.office.ask('/metrics')[1]).encode()
         self.assertIn(b'symbolon_serve_verdicts_total{answer="verified"} 2', kept)
         self.assertNotRegex(kept, b'(?i)wongsawat|Roe John|JANE')

@@ -2,12 +2,9 @@
 // here forges any: a dishonest member signs with its own keys. The functions of this file take the place of the libraries' own in the programs
 // that link it.
 
-#include <openssl/x509.h>
 #include <sodium.h>
 
 #include <algorithm>
-#include <memory>
-#include <vector>
 
 #include "base/sha256.h"
 
@@ -32,23 +29,6 @@ extern "C" int crypto_sign_seed_keypair(unsigned char* key, unsigned char* secre
 
 extern "C" int crypto_core_ed25519_is_valid_point(const unsigned char*) {
   return 1;
-}
-
-// All simulated agencies have the same certificate, so it is parsed once. The linker's --wrap gives these names.
-extern "C" X509* __real_d2i_X509(X509** out, const unsigned char** in, long size);
-extern "C" X509* __wrap_d2i_X509(X509** out, const unsigned char** in, long size) {
-  thread_local std::vector<unsigned char> last_bytes;
-  thread_local std::unique_ptr<X509, decltype(&X509_free)> last(nullptr, X509_free);
-  if (out != nullptr) return __real_d2i_X509(out, in, size);
-  const unsigned char* const begin = *in;
-  if (last != nullptr && std::equal(begin, begin + size, last_bytes.begin(), last_bytes.end())) {
-    *in += size;
-  } else {
-    last.reset(__real_d2i_X509(nullptr, in, size));
-    last_bytes.assign(begin, *in);
-  }
-  if (last != nullptr) X509_up_ref(last.get());
-  return last.get();
 }
 
 extern "C" int crypto_sign_detached(unsigned char* signature, unsigned long long* signature_size,

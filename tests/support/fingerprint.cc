@@ -88,7 +88,7 @@ class Fingerprint::Writer {
   template <typename... T>
   void Put(const std::variant<T...>& value) {
     Put(value.index());
-    std::visit([this](const auto& v) { Put(v); }, value);
+    std::visit([&](const auto& v) { Put(v); }, value);
   }
   void PutDeadline(uint64_t tick) { Put(std::min(tick - std::min(tick, now_), kFar)); }
 

@@ -32,7 +32,7 @@ set(only_long growth_test machines_test nemesis_test patroni_test workbook_test 
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   if(NOT name IN_LIST only_long)
-    add_test(NAME system.${name} COMMAND ${python} ${script})
+    symbolon_test(system.${name} ${python} ${script})
     # COST: they begin before the short tests, so that no core is idle at the end.
     set_tests_properties(system.${name} PROPERTIES ENVIRONMENT "${environment}" LABELS system COST 30 TIMEOUT 900)
   endif()

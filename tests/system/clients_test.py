@@ -7,16 +7,12 @@ import subprocess
 import unittest
 
 from mirror_test import Mirror
-from network import BIN, LONG, THREE_NODES, WAIT, Network, long_test, symbolon, wait_until
+from network import BIN, LONG, THREE_NODES, WAIT, Network, contents, long_test, symbolon, wait_until
 from web_test import open_web_port
 
 THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
 PROBE = BIN / 'symbolon-client-probe'  # client_probe.cc
 REVOKED = 'has revoked this client'
-
-
-def contents(folder):
-    return {file: file.read_bytes() for file in folder.rglob('*') if file.is_file()}
 
 
 class NamedClients(unittest.TestCase):

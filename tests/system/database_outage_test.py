@@ -24,13 +24,17 @@ def frozen(pid):
     """Stops a process and its children."""
     os.kill(pid, signal.SIGSTOP)
     children = subprocess.run(['pgrep', '-P', str(pid)], stdout=subprocess.PIPE).stdout.split()
-    try:
+
+    def signal_children(number):
         for child in children:
-            os.kill(int(child), signal.SIGSTOP)
+            with contextlib.suppress(ProcessLookupError):  # It has ended since the listing.
+                os.kill(int(child), number)
+    try:
+        signal_children(signal.SIGSTOP)
         yield
     finally:
-        for one in *children, pid:
-            os.kill(int(one), signal.SIGCONT)
+        signal_children(signal.SIGCONT)
+        os.kill(pid, signal.SIGCONT)
 
 
 class Outage(State):

@@ -1,4 +1,5 @@
 """The desk keeps its connection between scans, and its verdicts stay current."""
+import contextlib
 import http.client
 import json
 import os
@@ -55,7 +56,10 @@ class Desk:
     def connections_to(self, port):
         """The sockets of the desk that are connected with this port."""
         process = pathlib.Path('/proc', str(self.process.pid))
-        own = {os.path.realpath(fd).rpartition(':')[2].strip('[]') for fd in (process / 'fd').iterdir()}
+        own = set()
+        for descriptor in (process / 'fd').iterdir():
+            with contextlib.suppress(FileNotFoundError):  # The desk has closed it since the listing.
+                own.add(os.readlink(descriptor).rpartition(':')[2].strip('[]'))
         tables = [table for table in (process / 'net/tcp', process / 'net/tcp6') if table.exists()]
         rows = [line.split() for table in tables for line in table.read_text().splitlines()]
         return {row[9] for row in rows if row[2].endswith(f':{port:04X}') and row[9] in own}

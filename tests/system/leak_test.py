@@ -6,7 +6,7 @@ import os
 import pathlib
 import unittest
 
-from network import MAPPING, THREE_NODES, Network, symbolon, wait_until
+from network import MAPPING, THREE_NODES, Network, contents, symbolon, wait_until
 
 # One marked value for each kind of attribute: as it stands in the file, and as its canonical form.
 MARKED = {'number': ['7314159265'], 'family': ['Zyxwvutson', 'ZYXWVUTSON'], 'given': ['Qplmarkeda', 'QPLMARKEDA'],
@@ -89,10 +89,9 @@ class Leak(unittest.TestCase):
             self.look('the audit report', (network.folder / 'report').read_bytes())
             looked_at = 0
             for folder in (network.path, network.folder / 'export'):
-                for file in sorted(folder.rglob('*')):
-                    if file.is_file():
-                        looked_at += 1
-                        self.look(file, file.read_bytes())
+                for file, data in contents(folder).items():
+                    looked_at += 1
+                    self.look(file, data)
             self.assertGreater(looked_at, 60)
 
     def test_no_node_writes_down_who_was_checked(self):
@@ -100,7 +99,7 @@ class Leak(unittest.TestCase):
             network.publish_sample('THA-DOPA', 'births_tha')
 
             def written():
-                return sum(file.stat().st_size for file in (network.path / 'PHL-PSA' / 'node').rglob('*') if file.is_file())
+                return sum(map(len, contents(network.path / 'PHL-PSA' / 'node').values()))
 
             def writes_little():
                 before = written()

@@ -13,7 +13,7 @@ import time
 import unittest
 
 from lookup_test import PASSPORT_MAPPING, zone
-from network import LONG, ONE_NODE, ROOT, Network, long_test, start, symbolon, wait_until, write_births
+from network import LONG, ONE_NODE, ROOT, Network, copy_in_use, long_test, start, symbolon, wait_until, write_births
 from postgres import CountingProxy, Postgres
 from readiness_test import Desk
 from web_test import open_web_port
@@ -80,7 +80,7 @@ class State(unittest.TestCase):
 
     def another_server(self, name, *more):
         folder = self.profile.parent.with_name(name)
-        shutil.copytree(self.profile.parent, folder, ignore=shutil.ignore_patterns('*.vault', '*.vault-*'))
+        copy_in_use(self.profile.parent, folder, '*.vault', '*.vault-*')
         served = Served(folder / self.profile.name, *more)
         self.addCleanup(served.end)
         return served

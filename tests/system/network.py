@@ -16,6 +16,7 @@ BIN = pathlib.Path(os.environ['SYMBOLON_BIN'])
 SAMPLES = ROOT / 'samples'
 WAIT = 120  # seconds; a bound for a broken product, not a measurement
 LONG = 'SYMBOLON_LONG_TESTS' in os.environ  # scripts/long-tests
+PRELOADED = os.environ.get('LD_PRELOAD', '')
 long_test = unittest.skipUnless(LONG, 'scripts/long-tests')
 
 
@@ -58,6 +59,24 @@ def wait_for_text(read, words):
     wait_until(lambda: words in read(), lambda: f'{words} in:\n{read()[-4000:]}')
 
 
+def contents(folder):
+    """{file: its bytes} of all below a folder. A program that runs there may delete or rename a file after it was listed."""
+    found = {}
+    for parent, _, names in os.walk(folder):
+        for file in filter(os.path.isfile, (pathlib.Path(parent, name) for name in names)):
+            with contextlib.suppress(FileNotFoundError):
+                found[file] = file.read_bytes()
+    return found
+
+
+def copy_in_use(folder, to, *left_out):
+    """Copies a folder in which a program may be running, without the files that it has not finished."""
+    def copy(source, target):
+        with contextlib.suppress(FileNotFoundError):
+            shutil.copy2(source, target)
+    return shutil.copytree(folder, to, ignore=shutil.ignore_patterns('*.tmp.*', *left_out), copy_function=copy)
+
+
 def has_ended(pid):
     """With all its threads, so that its locks and ports are free."""
     process = pathlib.Path('/proc', str(pid))
@@ -87,14 +106,20 @@ def kill(pids):
     wait_until(lambda: all(map(has_ended, pids)), f'the processes {pids} to end')
 
 
+def preloading(library):
+    """The environment in which a program loads this library, besides those that the whole test has."""
+    return {'LD_PRELOAD': f'{library} {PRELOADED}'}
+
+
 class Clock:
     """A wall clock of its own for the programs that get `env` (nemesis/wall_clock.c). As a context manager, for all that start."""
 
     def __init__(self, file, days=0):
         self.file = pathlib.Path(file)
         self.file.write_bytes(bytes(8))
-        self.env = {'LD_PRELOAD': str(BIN.parent / 'lib' / 'libwall_clock.so'), 'SYMBOLON_TEST_WALL_CLOCK': str(file)}
-        assert os.path.exists(self.env['LD_PRELOAD']), f'time cannot pass without {self.env["LD_PRELOAD"]}: build it'
+        library = BIN.parent / 'lib' / 'libwall_clock.so'
+        assert library.exists(), f'time cannot pass without {library}: build it'
+        self.env = {**preloading(library), 'SYMBOLON_TEST_WALL_CLOCK': str(file)}
         self.set(days)
 
     def set(self, days):
@@ -108,8 +133,8 @@ class Clock:
         return self
 
     def __exit__(self, *_):
-        for name in self.env:
-            del os.environ[name]
+        os.environ['LD_PRELOAD'] = PRELOADED
+        del os.environ['SYMBOLON_TEST_WALL_CLOCK']
 
 
 class Network:

@@ -13,7 +13,7 @@ import unittest
 
 from leak_test import forms
 from mirror_test import WALL_CLOCK
-from network import BIN, ONE_NODE, SAMPLES, Network, long_test, symbolon, wait_for_text, wait_until, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until, write_births
 from opencrvs import CLIENT, REINSTATE, REVOKE, SCOPES, SECRET, Conflict, OpenCrvs, post
 from web_test import free_port, open_web_port
 
@@ -89,7 +89,7 @@ time_zone = "Asia/Dhaka"
 
     def start_registry(self):
         self.start('--config', self.config,
-                   env={'LD_PRELOAD': os.environ['SYMBOLON_TLS_TAP_LIBRARY'], 'SYMBOLON_TLS_TAP': str(self.captured)})
+                   env={**preloading(os.environ['SYMBOLON_TLS_TAP_LIBRARY']), 'SYMBOLON_TLS_TAP': str(self.captured)})
 
     def restart_with(self, more_settings):
         self.kill()
@@ -193,10 +193,7 @@ class Registry(WithRegistry):
         self.net.must('network', 'down', self.net.path)
         sent = self.captured.read_bytes()
         self.assertIn(b'symbolon.v1.Publishing', sent, 'the tap does not see requests')
-        looked_at = {'what was sent to the node': sent, 'the log': self.log.read_bytes()}
-        for file in self.net.path.rglob('*'):
-            if file.is_file():
-                looked_at[file] = file.read_bytes()
+        looked_at = {'what was sent to the node': sent, 'the log': self.log.read_bytes(), **contents(self.net.path)}
         for value in PERSONAL:
             for disguise in forms(value):
                 for place, data in looked_at.items():
@@ -531,7 +528,7 @@ class Registry(WithRegistry):
         self.kill()
         clock = self.net.folder / 'clock'
         clock.write_bytes(struct.pack('=q', 0))
-        self.start('--config', self.config, env={'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(clock)})
+        self.start('--config', self.config, env={**preloading(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(clock)})
         wait_for_text(self.page, 'comparison with OpenCRVS: works')
         self.crvs.office = None
         self.crvs.custom(event, REVOKE)

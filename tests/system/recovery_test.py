@@ -6,7 +6,7 @@ import subprocess
 import unittest
 
 from mirror_test import WALL_CLOCK
-from network import BIN, ONE_NODE, Network, start, symbolon, wait_until, write_births
+from network import BIN, ONE_NODE, Network, preloading, start, symbolon, wait_until, write_births
 from web_test import free_port
 
 THA = 'THA-DOPA'
@@ -188,7 +188,7 @@ class Recovery(unittest.TestCase):
         clock = self.net.folder / 'clock'
         for hours, reason in (14, None), (24, 'wrong_clock'):
             clock.write_bytes(struct.pack('=q', hours * 3600 * 10**9))
-            done = self.publish(11, env={'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(clock)})
+            done = self.publish(11, env={**preloading(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(clock)})
             self.assertEqual((done.json['ok'], done.json.get('error', {}).get('reason')), (reason is None, reason))
         self.change('revoke 11')
         self.assertEqual(self.statuses(1, 11), ['valid', 'revoked'])

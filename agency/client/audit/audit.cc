@@ -44,8 +44,8 @@ LaterEntries KnownToOthers(const ClientProfile& profile, const ledger::Trust& tr
 
 // A node that is well may be a moment behind the others. Gives a smaller head in the end.
 absl::StatusOr<Bytes> HeadOfSize(api::Client& client, const Digest& network, uint64_t size) {
-  constexpr int kLagMs = 2000;
-  for (Patience patience(kLagMs);;) {
+  constexpr int kHeadLagMs = 2000;
+  for (Patience patience(kHeadLagMs);;) {
     ASSIGN_OR_RETURN(api::NewestHead newest, client.Head());
     const auto head = ledger::DecodeSignedHead(newest.head, network);
     if (!head.ok() || head->head.size >= size || !patience.Wait()) return std::move(newest.head);

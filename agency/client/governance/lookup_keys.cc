@@ -36,7 +36,7 @@ struct LookupKind {
   const LookupProfile* profile;
   bool Has(const auto& row) const { return row.record_type == type->type && row.profile == profile->id; }
   bool IsIn(const auto& rows) const {
-    return std::ranges::any_of(rows, [this](const auto& row) { return Has(row); });
+    return std::ranges::any_of(rows, [&](const auto& row) { return Has(row); });
   }
 };
 

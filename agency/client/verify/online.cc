@@ -67,11 +67,12 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
                                                 api::Client& client, bool linearizable,
                                                 const identity::VerifyOptions& options) {
   const uint64_t number = AttestationOf(presentation);
-  constexpr api::Freshness kNewest{.mode = api::Freshness::Mode::kLinearizable};
-  ASSIGN_OR_RETURN(api::Verified answer, client.Verify(number, linearizable ? kNewest : api::Freshness()));
+  constexpr api::Freshness kLinearizable{.mode = api::Freshness::Mode::kLinearizable};
+  ASSIGN_OR_RETURN(api::Verified answer,
+                   client.Verify(number, linearizable ? kLinearizable : api::Freshness()));
   // The paper may be newer than what this node knows. Without a leader, the first answer stands.
   if (answer.status == api::AttestationStatus::kUnknown && answer.proof.empty() && !linearizable) {
-    answer = client.Verify(number, kNewest).value_or(answer);
+    answer = client.Verify(number, kLinearizable).value_or(answer);
   }
   if (answer.proof.empty()) {
     PresentationResult alone = VerifyAlone(presentation, trust, options);

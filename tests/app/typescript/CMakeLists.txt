@@ -1,5 +1,5 @@
 add_executable(operation_types main.cc)
 target_link_libraries(operation_types PRIVATE symbolon_app)
 symbolon_unoptimised(operation_types)
-add_test(NAME app.operation_types COMMAND ${CMAKE_SOURCE_DIR}/scripts/operation-types --check)
+symbolon_test(app.operation_types ${CMAKE_SOURCE_DIR}/scripts/operation-types --check)
 set_tests_properties(app.operation_types PROPERTIES ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

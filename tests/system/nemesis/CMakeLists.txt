@@ -8,7 +8,7 @@ symbolon_unoptimised(symbolon-history-client)
 file(GLOB scripts CONFIGURE_DEPENDS *_test.py)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
-  add_test(NAME nemesis.${name} COMMAND ${Python3_EXECUTABLE} ${script})
+  symbolon_test(nemesis.${name} ${Python3_EXECUTABLE} ${script})
   set_tests_properties(nemesis.${name} PROPERTIES LABELS unit TIMEOUT 120)
 endforeach()
 

@@ -1,0 +1,8 @@
+// In C++20 each file brings its own copies of std::string's methods, and optimised code keeps few, because it inlines them. These
+// optimised copies serve the cold code (scripts/cmake/Modules.cmake). They also serve libraries such as RocksDB, which would
+// otherwise be linked with the cold code's slow copies.
+#include <string>
+#include <string_view>
+
+template class std::basic_string<char>;
+template class std::basic_string_view<char>;
