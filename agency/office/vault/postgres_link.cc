@@ -395,7 +395,8 @@ absl::Status PostgresLink::Commit(std::vector<Request> requests, std::chrono::se
     return DatabaseIsAway(url_, fmt::format("a change counts as unconfirmed, because its commit gave the "
                                             "warning \"{}\". Tell the database's administrator",
                                             LastPostgresWarning()));
-  if (std::string_view(SYMBOLON_PQ(cmdStatus)(results.back().get())) == kCommitSql) return absl::OkStatus();
+  const std::string_view outcome = SYMBOLON_PQ(cmdStatus)(results.back().get());
+  if (outcome == kCommitSql) return absl::OkStatus();
   return absl::InternalError(PostgresName(url_) + ": a transaction has failed");
 }
 
