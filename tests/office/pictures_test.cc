@@ -8,6 +8,7 @@
 
 #include "files/shared_library.h"
 #include "office/pictures/file_codes.h"
+#include "office/pictures/qr_codes.h"
 #include "tests/office/certificates.h"
 
 namespace symbolon::office {
@@ -54,9 +55,11 @@ class Pictures : public ::testing::Test {
     return FileContents(file_);
   }
 
-  Bytes Jpeg(const Texts& texts) const {
+  Bytes Jpeg(const Texts& texts, const std::string& options = "-jpeg -r 72") const {
     Pdf({texts});
-    return OutputOf("pdftoppm -jpeg -r 72 " + file_);
+    // pdftoppm cannot write CMYK to a pipe.
+    OutputOf("pdftoppm -singlefile " + options + " " + file_ + " " + file_);
+    return FileContents(file_ + ".jpg");
   }
 
   // Returns "PAGE: CODE" or "PAGE: ERROR" for each entry, sorted.
@@ -74,6 +77,7 @@ class Pictures : public ::testing::Test {
   void ExpectRefused(ByteView bytes, const std::string& words, size_t padded_size = 0) const {
     WriteFile(file_, bytes);
     std::filesystem::resize_file(file_, std::max(bytes.size(), padded_size));
+    EXPECT_TRUE(IsPictureFile(file_));
     const absl::Status status = ReadCodesInFile(file_).status();
     EXPECT_EQ(status.code(), absl::StatusCode::kInvalidArgument);
     EXPECT_THAT(status.ToString(), ::testing::HasSubstr(words));
@@ -106,6 +110,39 @@ TEST_F(Pictures, AnUnreadableCodeDoesNotHideBesideAReadableOne) {
 
 TEST_F(Pictures, ACopyOfACodeIsNotTakenForAnUnreadableOne) {
   EXPECT_EQ(Read(Png({"A", "A", "A"})), Texts{"1: A"});
+}
+
+TEST_F(Pictures, AWhiteLineThroughFinderPatternsHidesNoCode) {
+  for (const size_t thickness : {1, 2, 4}) {
+    const GreyPicture clean =
+        DecodeJpeg(Jpeg({"A", "B"}, "-jpeg -r " + std::to_string(72 * thickness))).value();
+    // The row is like the gap that pdftoppm leaves at 200 dots per inch. The column crosses two patterns of the first code.
+    GreyPicture with_row = clean, with_column = clean;
+    std::fill_n(&with_row.pixels[104 * thickness * clean.width], thickness * clean.width, '\xff');
+    for (size_t y = 0; y < clean.height; ++y)
+      std::fill_n(&with_column.pixels[y * clean.width + 45 * thickness], thickness, '\xff');
+    for (const GreyPicture& picture : {with_row, with_column}) {
+      const QrCodes codes = ReadQrCodes(picture).value();
+      EXPECT_THAT(codes.contents, ::testing::UnorderedElementsAre("A", "B")) << thickness;
+      EXPECT_FALSE(codes.has_unreadable) << thickness;
+    }
+  }
+}
+
+TEST_F(Pictures, ATinyPictureHasNoCode) {
+  EXPECT_TRUE(ReadQrCodes({1, 1, "x"}).value().contents.empty());
+}
+
+TEST_F(Pictures, AJpegFileMayHaveCmykColours) {
+  EXPECT_EQ(Read(Jpeg({"A"}, "-jpegcmyk -r 72")), Texts{"1: A"});
+}
+
+TEST_F(Pictures, APdfFileMayFollowAByteOrderMark) {
+  EXPECT_EQ(Read("\xef\xbb\xbf\r\n" + Pdf({{"A"}})), Texts{"1: A"});
+}
+
+TEST_F(Pictures, ATiffFileIsRefusedWithAdvice) {
+  ExpectRefused(ByteView("II*\0", 4), "save the scan as PDF");
 }
 
 TEST_F(Pictures, ATitleCannotHidePages) {

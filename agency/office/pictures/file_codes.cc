@@ -21,6 +21,16 @@ constexpr ByteView kStartOfJpeg = "\xff\xd8";
 
 using CodesOnPages = std::vector<CodeOnPage>;
 
+// Some web servers put a byte order mark or empty lines first, and viewers accept that.
+bool HasStartOfPdf(ByteView file) {
+  const size_t start = file.find_first_not_of("\xef\xbb\xbf \t\r\n");
+  return start != ByteView::npos && file.substr(start).starts_with(kStartOfPdf);
+}
+
+bool HasStartOfTiff(ByteView file) {
+  return file.starts_with(ByteView("II*\0", 4)) || file.starts_with(ByteView("MM\0*", 4));
+}
+
 std::string WhyNoCertificate(const QrCodes& codes) {
   if (codes.has_unreadable) return "a QR code was found, but cannot be read";
   return codes.contents.empty() ? "no QR code was found" : "only the QR code of a web address was found";
@@ -76,9 +86,11 @@ absl::StatusOr<CodesOnPages> ReadCodesInPdf(const std::string& file, const Obser
 
 bool IsPictureFile(const std::string& file) {
   if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return false;
-  Bytes start(kStartOfPdf.size(), '\0');
+  constexpr size_t kBytesOfStart = 64;
+  Bytes start(kBytesOfStart, '\0');
   std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start));
-  return start == kStartOfPdf || start == kStartOfPng || start.starts_with(kStartOfJpeg);
+  return HasStartOfPdf(start) || HasStartOfTiff(start) || start.starts_with(kStartOfPng) ||
+         start.starts_with(kStartOfJpeg);
 }
 
 absl::StatusOr<CodesOnPages> ReadCodesInFile(const std::string& file, const Observer& observer) {
@@ -87,7 +99,9 @@ absl::StatusOr<CodesOnPages> ReadCodesInFile(const std::string& file, const Obse
     return absl::InvalidArgumentError(
         fmt::format("the file is larger than the limit of {} MiB", kMaxPictureFileBytes >> 20));
   RETURN_IF_ERROR(bytes.status());
-  if (bytes->starts_with(kStartOfPdf)) {
+  if (HasStartOfTiff(*bytes))
+    return absl::InvalidArgumentError("TIFF files are not read: save the scan as PDF, PNG or JPEG");
+  if (HasStartOfPdf(*bytes)) {
     if (!HasEndOfPdf(*bytes))
       return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
     return ReadCodesInPdf(file, observer);

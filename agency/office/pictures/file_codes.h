@@ -21,6 +21,7 @@ struct CodeOnPage {
 };
 
 // Tells by its first bytes whether this is a PDF, PNG or JPEG file. A pipe is none, and is left unread.
+// A TIFF file counts too, because scanners make them, and ReadCodesInFile refuses it with advice.
 bool IsPictureFile(const std::string& file);
 
 // Returns the codes in the order of the pages, with at least one entry for every page. Web addresses are left out, because a

@@ -33,6 +33,28 @@ bool EndsAfterLastScan(ByteView jpeg) {
   return jpeg.find(kEndOfImage, jpeg.rfind(kStartOfScan)) != ByteView::npos;
 }
 
+// JPEG files store the four inks inverted, so 255 means no ink.
+Bytes GreyOfCmyk(ByteView cmyk) {
+  Bytes grey(cmyk.size() / 4, '\0');
+  const auto* inks = reinterpret_cast<const uint8_t*>(cmyk.data());
+  for (char& pixel : grey) {
+    pixel = static_cast<char>((inks[0] + inks[1] + inks[2]) * inks[3] / (3 * 255));
+    inks += 4;
+  }
+  return grey;
+}
+
+// A median removes thin lines, but unlike a blur it leaves the edges of wider shapes as they are.
+Bytes MedianWithNeighbours(ByteView pixels, size_t distance) {
+  Bytes medians(pixels);
+  char* const out = medians.data();
+  for (size_t i = distance; i + distance < pixels.size(); ++i) {
+    const uint8_t before = pixels[i - distance], own = pixels[i], after = pixels[i + distance];
+    out[i] = static_cast<char>(std::clamp(own, std::min(before, after), std::max(before, after)));
+  }
+  return medians;
+}
+
 }  // namespace
 
 absl::StatusOr<GreyPicture> DecodePng(ByteView file) {
@@ -76,9 +98,13 @@ absl::StatusOr<GreyPicture> DecodeJpeg(ByteView file) {
   if (width <= 0 || height <= 0)
     return UndecodablePicture(result == 0 ? "it is empty" : error_text(decoder.get()));
   ASSIGN_OR_RETURN(GreyPicture picture, WhitePicture(width, height));
+  // The decoder cannot turn inks into grey.
+  const bool is_cmyk = colours == TJCS_CMYK || colours == TJCS_YCCK;
+  if (is_cmyk) picture.pixels.resize(4 * picture.pixels.size());
   auto* const pixels = reinterpret_cast<unsigned char*>(picture.pixels.data());
-  RETURN_IF_ERROR(check(read_pixels(decoder.get(), bytes, file.size(), pixels, width, 0, height, TJPF_GRAY,
-                                    TJFLAG_LIMITSCANS)));
+  RETURN_IF_ERROR(check(read_pixels(decoder.get(), bytes, file.size(), pixels, width, 0, height,
+                                    is_cmyk ? TJPF_CMYK : TJPF_GRAY, TJFLAG_LIMITSCANS)));
+  if (is_cmyk) picture.pixels = GreyOfCmyk(picture.pixels);
   return picture;
 }
 
@@ -93,6 +119,11 @@ GreyPicture HalfSize(const GreyPicture& picture) {
       *out++ = static_cast<char>((upper[0] + upper[1] + lower[0] + lower[1]) / 4);
   }
   return half;
+}
+
+GreyPicture WithoutStreaks(const GreyPicture& picture, size_t thickness) {
+  const Bytes without_vertical = MedianWithNeighbours(picture.pixels, thickness);
+  return {picture.width, picture.height, MedianWithNeighbours(without_vertical, thickness * picture.width)};
 }
 
 void PaintWhite(const std::vector<Pixel>& corners, GreyPicture& picture) {

@@ -32,6 +32,9 @@ absl::StatusOr<GreyPicture> DecodeJpeg(ByteView file);
 // Returns the picture at half its width and height.
 GreyPicture HalfSize(const GreyPicture& picture);
 
+// Returns the picture without its horizontal and vertical lines, light or dark, of up to so many pixels in thickness.
+GreyPicture WithoutStreaks(const GreyPicture& picture, size_t thickness);
+
 // Paints the convex polygon with these corners white. They may lie outside the picture.
 void PaintWhite(const std::vector<Pixel>& corners, GreyPicture& picture);
 

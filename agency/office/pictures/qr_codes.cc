@@ -59,12 +59,26 @@ std::vector<LocatedCode> ScanWithZbar(const GreyPicture& picture) {
   return codes;
 }
 
-void PaintOverInAllSizes(const LocatedCode& code, int64_t scanned_width, std::vector<GreyPicture>& sizes) {
-  for (GreyPicture& size : sizes) {
+void PaintOverInAllCopies(const LocatedCode& code, int64_t scanned_width, std::vector<GreyPicture>& copies) {
+  for (GreyPicture& copy : copies) {
     std::vector<Pixel> corners = code.corners;
     for (Pixel& corner : corners)
-      corner = {corner.x * size.width / scanned_width, corner.y * size.width / scanned_width};
-    PaintWhite(corners, size);
+      corner = {corner.x * copy.width / scanned_width, corner.y * copy.width / scanned_width};
+    PaintWhite(corners, copy);
+  }
+}
+
+// Reads the codes in one of the copies, and paints them over in all.
+void TakeCodesFrom(const GreyPicture& copy, std::vector<GreyPicture>& copies, QrCodes& codes) {
+  // ZBar locates only one of several equal codes. It finds the next when that one is gone.
+  for (int scan = 0; scan < kMostScansOfOneSize; ++scan) {
+    const std::vector<LocatedCode> found = ScanWithZbar(copy);
+    if (found.empty()) break;
+    for (const LocatedCode& code : found) {
+      PaintOverInAllCopies(code, copy.width, copies);
+      if (!code.content.empty() && std::ranges::count(codes.contents, code.content) == 0)
+        codes.contents.push_back(code.content);
+    }
   }
 }
 
@@ -73,25 +87,24 @@ void PaintOverInAllSizes(const LocatedCode& code, int64_t scanned_width, std::ve
 absl::StatusOr<QrCodes> ReadQrCodes(GreyPicture picture) {
   RETURN_IF_ERROR(ZbarLibrary().status());
   // ZBar misses large codes that are grainy or blurred. The small sizes come first, because they are cheap.
-  std::vector<GreyPicture> sizes;
+  std::vector<GreyPicture> copies;
   while (std::min(picture.width, picture.height) >= kSmallestCodePixels)
-    sizes.insert(sizes.begin(), std::exchange(picture, HalfSize(picture)));
-
+    copies.insert(copies.begin(), std::exchange(picture, HalfSize(picture)));
   QrCodes codes;
-  for (const GreyPicture& size : sizes) {
-    // ZBar locates only one of several equal codes. It finds the next when that one is gone.
-    for (int scan = 0; scan < kMostScansOfOneSize; ++scan) {
-      const std::vector<LocatedCode> found = ScanWithZbar(size);
-      if (found.empty()) break;
-      for (const LocatedCode& code : found) {
-        PaintOverInAllSizes(code, size.width, sizes);
-        if (!code.content.empty() && std::ranges::count(codes.contents, code.content) == 0)
-          codes.contents.push_back(code.content);
-      }
-    }
-  }
+  if (copies.empty()) return codes;
+  for (const GreyPicture& copy : copies) TakeCodesFrom(copy, copies, codes);
+
+  // One thin line through a finder pattern defeats ZBar. Printers, dusty scanners and pdftoppm all make such lines.
+  // A line through two patterns hides the code altogether, so the mended copies are made even if nothing seems to be left.
+  const size_t original = copies.size() - 1;
+  copies.push_back(HalfSize(WithoutStreaks(copies[original], 4)));
+  copies.push_back(HalfSize(WithoutStreaks(copies[original], 2)));
+  copies.push_back(WithoutStreaks(copies[original], 1));
   // All that was read is white by now.
-  codes.has_unreadable = std::ranges::any_of(sizes, HasFinderPatterns);
+  if (std::ranges::none_of(copies, HasFinderPatterns)) return codes;
+  for (size_t mended = original + 1; mended < copies.size(); ++mended)
+    TakeCodesFrom(copies[mended], copies, codes);
+  codes.has_unreadable = std::ranges::any_of(copies, HasFinderPatterns);
   return codes;
 }
 
