@@ -156,6 +156,30 @@ class Units(unittest.TestCase):
         self.assertIn('no certificate is due', shell('journalctl --sync; journalctl -u symbolon-renew'))
 
 
+class TrainingDesk:
+    """The desk of compose.yaml, called from outside its container as its pages call it."""
+
+    def __init__(self):
+        printed = r'open at (http://127\.0\.0\.1:8440)/#(\w+)'
+        logs = 'docker logs $(docker ps --latest --quiet)'
+        self.address, self.key = wait_until(lambda: re.search(printed, shell(logs)), 'the desk', 5).groups()
+
+    def post(self, route, body):
+        data = json.dumps(body).encode() if isinstance(body, dict) else body
+        request = urllib.request.Request(f'{self.address}/api/{route}', data, {'Authorization': f'Bearer {self.key}'})
+        with urllib.request.urlopen(request, timeout=120) as answer:
+            return answer.read()
+
+    def run(self, command, *words, **options):
+        job = json.loads(self.post('run', {'command': command, 'words': words, 'options': options}))
+        while not job['done']:
+            job = json.loads(self.post('job', {'job': job['job'], 'seen': job['progress']}))
+        return job['objects'][-1]
+
+    def verify(self, code):
+        return self.run('verify', json.loads(self.post('file/txt', code.encode()))['file'])
+
+
 class Containers(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -191,6 +215,32 @@ class Containers(unittest.TestCase):
         key = wait_until(lambda: re.search(r'/#(\w+)', inside(office, 'cat /tmp/desk')), 'the desk')[1]
         provinces = send('127.0.0.1:8443/api/provinces', key, {'country': 'TH', 'language': 'th'})['provinces']
         self.assertEqual(provinces['TH-57'], 'เชียงราย')
+
+    def test_compose_builds_a_training_desk_that_verifies_its_certificate(self):
+        # The guest has no network. So the base image has our dependencies already, and packages stand in for the sources.
+        shell('''docker run --name base --user root --workdir / symbolon sh -ec '
+                     dpkg --purge symbolon symbolon-node; userdel symbolon; rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*'
+                 docker commit base debian:12-slim; docker rm base
+                 mkdir /srv/clone; cd /mnt; cp -r compose.yaml .dockerignore docker packages/*.deb /srv/clone''')
+        compose = 'cd /srv/clone; docker-compose'
+        shell(f'{compose} up --detach')
+        desk, container = TrainingDesk(), shell('docker ps --quiet')
+        self.assertEqual(shell(f'docker port {container}'), '8440/tcp -> 127.0.0.1:8440')
+        desk.run('records certificate', '910-2567-00002', out='certificate.pdf')
+        pathlib.Path('/tmp/certificate.pdf').write_bytes(desk.post('read', {'file': 'certificate.pdf'}))
+        code = shell('pdftoppm -gray -r 200 -singlefile /tmp/certificate.pdf /tmp/page; zbarimg --nodbus --raw -q /tmp/page.pgm')
+        verdict = desk.verify(code)
+        self.assertEqual((verdict['reason'], verdict['attributes']['family_name_latin']), ('accepted', 'JAIDEE'))
+        # The image also has the decoders that the command needs.
+        shell(f'docker cp /tmp/certificate.pdf {container}:/tmp')
+        verify = 'symbolon verify /tmp/certificate.pdf --profile net/PHL-PSA/verifier/client.toml'
+        self.assertIn('✓ VERIFIED', shell(f'docker exec {container} {verify}'))
+        self.wait_for_health(1)
+
+        self.assertEqual(shell(f'{compose} stop >&2; docker wait {container}'), '0')
+        shell(f'{compose} up --detach --force-recreate')
+        self.assertEqual(TrainingDesk().verify(code)['reason'], 'accepted', 'a new container has the same network')
+        self.assertRaisesRegex(urllib.error.HTTPError, '401', desk.verify, code)  # It has a new key.
 
     def test_the_node_of_the_readme_becomes_healthy(self):
         shell(f"docker run --rm --user root --volume /root:/here --workdir /here symbolon sh -ec '{FOUND}'")
