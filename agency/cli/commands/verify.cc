@@ -146,7 +146,13 @@ absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyA
   const auto codes = office::ReadCodesInFile(o.presentation, console.Watch("reading pages"));
   if (absl::IsInvalidArgument(codes.status())) return SayNoCode(console, o, codes.status());
   RETURN_IF_ERROR(codes.status());
-  if (codes->size() == 1) return VerifyCodeOnPage(console, o, session, codes->front());
+  // A page may show another paper whose code is missing or destroyed, so green says how many it covers.
+  constexpr char kOthersUnchecked[] = "Any other paper in this file was not checked.";
+  if (codes->size() == 1) {
+    ASSIGN_OR_RETURN(const ExitCode code, VerifyCodeOnPage(console, o, session, codes->front()));
+    if (code == kOk) console.Line(fmt::format("Found one certificate. {}", kOthersUnchecked));
+    return code;
+  }
 
   std::set<ExitCode> failures;
   std::set<size_t> failed_pages;
@@ -160,6 +166,7 @@ absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyA
   }
   if (failures.empty()) {
     console.Good(fmt::format("Found {} certificates, and all are verified.", codes->size()));
+    console.Line(kOthersUnchecked);
     return kOk;
   }
   console.Doubtful(fmt::format("Not everything in this file is verified. See {} {}.",
