@@ -2,7 +2,7 @@ find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
-set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding|lost_majority)_test$")
+set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.cli$")
 
 # symbolon_test(name program arguments... [CONFIGURATIONS tier]): a test whose processor time ctest prints before its summary.
 # The program may be a target.
@@ -57,6 +57,8 @@ endif()
 symbolon_precompiled(symbolon_test_headers <gmock/gmock.h> <gtest/gtest.h>)
 target_link_libraries(symbolon_test_headers PRIVATE GTest::gmock)
 target_compile_options(symbolon_test_headers PRIVATE -O0)
+# clang-tidy reads the precompiled headers, too.
+add_dependencies(generated_headers symbolon_cold_headers symbolon_test_headers)
 function(symbolon_unoptimised target)
   target_compile_options(${target} PRIVATE -O0)
   target_precompile_headers(${target} REUSE_FROM symbolon_test_headers)
@@ -124,6 +126,7 @@ set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit COST
 symbolon_test(model.agreement ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py
   four HEADS_ARE_LOCKS)
 set_tests_properties(model.agreement PROPERTIES LABELS unit COST 20 TIMEOUT 300)
+symbolon_exhaustive(model.agreement model.replay_traces)
 symbolon_long_test(seeds model.agreement ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py)
 symbolon_long_test(seeds model.replay_traces env SYMBOLON_SIM_SEEDS=4
   ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)

@@ -9,6 +9,6 @@ add_custom_command(
   DEPENDS ${page_sources} ${web}/build ${web}/build.mjs ${web}/package-lock.json ${web}/tsconfig.json
           ${CMAKE_SOURCE_DIR}/samples/catalogue.json ${CMAKE_SOURCE_DIR}/agency/verifier/package-lock.json
   VERBATIM)
-symbolon_room(desk COLD . DEPENDS symbolon_app)
+symbolon_room(desk DEPENDS symbolon_app)
 target_sources(symbolon_desk PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/pages.cc)
 symbolon_generates(symbolon_desk ${CMAKE_CURRENT_BINARY_DIR}/pages.cc)

@@ -23,7 +23,7 @@ class Tree:
         self.tests = root / 'tests'
         self.gtests = {}
         cmake = '\n'.join(p.read_text(encoding='utf-8') for p in self.tests.rglob('CMakeLists.txt'))
-        self.ctests = set(re.findall(r'add_test\(NAME ([a-z]\S+)', cmake))
+        self.ctests = set(re.findall(r'symbolon_test\(([a-z]\S+)', cmake))
         self.ctests |= {f'system.{p.stem}' for p in self.tests.glob('system/*_test.py')}
         self.ctests |= {'architecture.' + p.name.removesuffix('_test.py') for p in self.tests.glob('architecture/*_test.py')}
         self.programs = set(re.findall(r'add_executable\((symbolon-\w+)', cmake))

@@ -55,7 +55,7 @@ def keep(source, folder):
     # Programs that use the installed headers must go on compiling.
     for examples in (source / 'samples/examples', source / 'examples'):  # the second until release 0.2.0
         if examples.is_dir():
-            shutil.copytree(examples, folder / 'examples')
+            shutil.copytree(examples, folder / 'examples', ignore=shutil.ignore_patterns('*.md'))
 
 
 if __name__ == '__main__':

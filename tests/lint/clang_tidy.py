@@ -1,7 +1,8 @@
 """Runs clang-tidy on many files cheaply.
 
-Most of its time goes into the headers of libraries. So the files of a module are joined into one translation unit, as are
-small modules, and a unit's findings are kept until a file that it includes changes. All checkouts of a user share them.
+Most of its time goes into the headers of libraries. So it reads the build's precompiled headers, and the files of a module are
+joined into one translation unit, as are small modules. A unit's findings are kept until a file that it includes changes.
+All checkouts of a user share them.
 """
 import collections
 import concurrent.futures
@@ -20,8 +21,8 @@ ANY_ROOT = '<checkout>'
 # The first version whose checks do not walk through system headers.
 VERSION = 22
 PROGRAM = f'clang-tidy-{VERSION}'
-# Huge pages save clang most of its page faults.
-ENVIRONMENT = {'GLIBC_TUNABLES': 'glibc.malloc.hugetlb=1', **os.environ}
+# This allocator and its huge pages save clang time, as in the build.
+ENVIRONMENT = {**os.environ, 'LD_PRELOAD': 'libjemalloc.so.2', 'MALLOC_CONF': 'thp:always,dirty_decay_ms:-1'}
 # The analyzer gives up on a function after this many steps. Its default is 225,000, which most tests exhaust.
 ANALYZER_NODES = 10000
 FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
@@ -44,6 +45,16 @@ def flags_of_build(build):
                 # A string such as the commit's name would spoil the cache.
                 macros.setdefault(word.partition('=')[0], re.sub(r'=".*"$', '="text"', word))
     return sorted(includes) + sorted(macros.values())
+
+
+def precompiled_header(build, target):
+    """The flags with which clang-tidy reads this precompiled header of the build. There are none if another compiler made it."""
+    for entry in json.loads((build / 'compile_commands.json').read_text(encoding='utf-8')):
+        compiler, *words = shlex.split(entry['command'])
+        if f'/{target}.dir/cmake_pch' in entry['file'] and compiler.endswith(f'clang++-{VERSION}'):
+            language = [word for word in words if word.startswith(('-fPIC', '-pthread', '-fclang-abi'))]
+            return [*language, '-include-pch', build / words[words.index('-o') + 1]]
+    return []
 
 
 def units(root, files):
@@ -78,6 +89,8 @@ class ClangTidy:
         for folder in self.work, CACHE:
             folder.mkdir(parents=True, exist_ok=True)
         self.flags = flags_of_build(build)
+        self.headers = precompiled_header(build, 'symbolon_cold_headers')
+        self.test_headers = precompiled_header(build, 'symbolon_test_headers')
         self.version = subprocess.run([PROGRAM, '--version'], check=True, capture_output=True, text=True).stdout
         self.checked = {str(root / file) for file in files}
         self.digests = {}
@@ -109,6 +122,8 @@ class ClangTidy:
         source.write_text(''.join(f'#define LLVMFuzzerTestOneInput Fuzzer{i}\n#include "{self.root / file}"\n'
                                   for i, file in enumerate(unit)), encoding='utf-8')
         depfile.unlink(missing_ok=True)
+        if not is_c:
+            flags += self.test_headers if unit[0].startswith('tests/') else self.headers
         done = subprocess.run([PROGRAM, '--quiet', f'--config-file={CONFIG}', source, '--', *flags, f'-Wp,-MD,{depfile}'],
                               check=False, capture_output=True, text=True, errors='replace', env=ENVIRONMENT)
         if done.returncode != 0 and COMPILE_ERROR not in done.stdout:
