@@ -23,7 +23,7 @@ std::string WhyNotIssued(const ledger::Trust& trust, const std::string& id, std:
 absl::Status CheckMayIssue(Context& context, const ledger::Trust& known,
                            const office::PublishSummary& checked) {
   // An agency that has lost a record type still changes the statuses of its old records.
-  if (checked.examples.empty() || checked.rows <= checked.unchanged + checked.ended) return absl::OkStatus();
+  if (checked.examples.empty() || checked.to_attest == 0) return absl::OkStatus();
   const identity::RecordType& type = *checked.examples[0].record.type;
   const std::string& agency = context.profile().agency;
   if (known.registry().MayIssue(agency, type.type)) return absl::OkStatus();

@@ -316,7 +316,8 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
   ASSIGN_OR_RETURN(
       const office::PublishSummary summary,
       office::CheckFile(options, has_vault && opened.ok() ? &context.vault() : nullptr, lookups));
-  if (trust.ok()) RETURN_IF_ERROR(CheckMayIssue(context, *trust, summary));
+  // While the vault is locked, published rows look new.
+  if (trust.ok() && opened.ok()) RETURN_IF_ERROR(CheckMayIssue(context, *trust, summary));
   RETURN_IF_ERROR(ReportOutcome(context, summary, reply));
   RETURN_IF_ERROR(ReportChangedRows(context, summary, reply));
   if (!summary.status_changes.empty()) reply.record_type = summary.status_changes[0].record.record.type->name;

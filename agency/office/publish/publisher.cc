@@ -522,6 +522,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     if (run) RETURN_IF_ERROR(run->Add(row, found, decision));
     if (decision.action != RowDecision::kRefuse) RETURN_IF_ERROR(revoked_rows.Note(row, found));
     if (row.IsLeftOut() || decision.action == RowDecision::kRefuse) return std::string(decision.reason);
+    summary.to_attest += decision.attests() ? 1 : 0;
     summary.unchanged += found.known == Known::kUnchanged ? 1 : 0;
     summary.ended += found.known == Known::kEnded || found.known == Known::kRevokedInRegister ? 1 : 0;
     return "";

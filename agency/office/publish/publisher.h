@@ -91,6 +91,9 @@ struct PublishSummary : TableOutcome {
 
   // The first kMaxShown erased numbers that wait for a decision, by their lines.
   std::map<uint64_t, Bytes> erased_numbers;
+
+  // The number of rows that publishing would attest. Only CheckFile counts them.
+  uint64_t to_attest = 0;
 };
 
 struct PublishOptions {
