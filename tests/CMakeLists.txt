@@ -3,6 +3,12 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
 set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.cli$")
+function(symbolon_cheap_passphrases test)
+  # The library would bring a sanitizer into every other program, too.
+  if(NOT SYMBOLON_SANITIZE)
+    set_property(TEST ${test} PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
+  endif()
+endfunction()
 
 # symbolon_test(name program arguments... [CONFIGURATIONS tier]): a test whose processor time ctest prints before its summary.
 # The program may be a target.
@@ -14,7 +20,7 @@ function(symbolon_test name program)
   endif()
   add_test(NAME ${name} COMMAND ${processor_time} ${name} ${program} ${ARGN})
   if(NOT name MATCHES "${real_passphrases}")
-    set_property(TEST ${name} PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
+    symbolon_cheap_passphrases(${name})
   endif()
 endfunction()
 list(JOIN processor_time "' '" print_times)

@@ -1,4 +1,4 @@
-"""What a mutex guards (ABSL_GUARDED_BY) is only touched with that mutex held. clang checks it; the build uses GCC."""
+"""What a mutex guards (ABSL_GUARDED_BY) is only touched with that mutex held. clang's lock analysis checks it."""
 import concurrent.futures
 import functools
 import os

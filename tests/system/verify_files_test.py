@@ -37,6 +37,11 @@ class VerifyFiles(unittest.TestCase):
                                  list(enumerate(map(answers.get, pages), 1)))
                 self.assertEqual(done.code, code)
 
+    def test_green_says_how_many_certificates_it_covers(self) -> None:
+        said = subprocess.check_output([BIN / 'symbolon', 'verify', self.net.folder / 'valid.png',
+                                        '--profile', self.net.profile(THA, 'verifier')], text=True)
+        self.assertIn('Found one certificate. Any other paper in this file was not checked.', said)
+
     def test_only_a_pdf_file_needs_poppler(self) -> None:
         no_programs = {'PATH': str(self.net.folder)}
         self.assertEqual(self.verify('valid.png', env=no_programs).code, 0)

@@ -2,7 +2,7 @@
 add_executable(verifier-oracle oracle.cc)
 target_link_libraries(verifier-oracle PRIVATE symbolon_client)
 symbolon_unoptimised(verifier-oracle)
-target_link_options(verifier-oracle PRIVATE LINKER:--wrap=crypto_core_ed25519_is_valid_point,--wrap=crypto_sign_verify_detached)
+target_link_options(verifier-oracle PRIVATE LINKER:--wrap=crypto_sign_verify_detached)
 
 set(run ${CMAKE_CURRENT_SOURCE_DIR}/run)
 symbolon_test(verifier.agreement ${run} node --test agreement_test.mjs)

@@ -52,14 +52,8 @@ std::chrono::system_clock::time_point PostTime() {
   return std::chrono::system_clock::time_point(std::chrono::milliseconds(post_time_ms));
 }
 
-// Bundles repeat the same keys and decisions, and checking them again would be most of the test's time. So the linker sends two
-// calls of libsodium here, which asks it once for each input.
-int IsValidPoint(const char* point) asm("__real_crypto_core_ed25519_is_valid_point");
-int IsValidPointOnce(const char* point) asm("__wrap_crypto_core_ed25519_is_valid_point");
-int IsValidPointOnce(const char* point) {
-  return Once(std::string(point, sizeof(PublicKey)), [&] { return IsValidPoint(point); });
-}
-
+// Bundles repeat the same decisions, and checking them again would be most of the test's time. So the linker sends this call of
+// libsodium here, which asks it once for each input.
 int Verify(const char* signature, const char* message, uint64_t size,
            const char* key) asm("__real_crypto_sign_verify_detached");
 int VerifyOnce(const char* signature, const char* message, uint64_t size,
