@@ -51,7 +51,7 @@ def precompiled_header(build, target):
     """The flags with which clang-tidy reads this precompiled header of the build. There are none if another compiler made it."""
     for entry in json.loads((build / 'compile_commands.json').read_text(encoding='utf-8')):
         compiler, *words = shlex.split(entry['command'])
-        if f'/{target}.dir/cmake_pch' in entry['file'] and compiler.endswith(f'clang++-{VERSION}'):
+        if compiler.endswith(f'clang++-{VERSION}') and f'/{target}.dir/cmake_pch' in words[-1]:
             language = [word for word in words if word.startswith(('-fPIC', '-pthread', '-fclang-abi'))]
             return [*language, '-include-pch', build / words[words.index('-o') + 1]]
     return []

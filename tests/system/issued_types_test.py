@@ -35,7 +35,8 @@ class IssuedTypes(unittest.TestCase):
         self.assertEqual(net.publish(THA, *table).code, 0)
         self.assertEqual(net.publish(THA, *table, '--check').code, 0, 'the table has nothing to attest')
         self.assertEqual(net.records(THA, 'revoke', 980000000001, '--yes').code, 0)
-        self.assertEqual(net.publish(THA, *table, '--check', '--again').json['error']['reason'], 'rejected.record_type_not_allowed')
+        again = net.publish(THA, *table, '--check', '--again')
+        self.assertEqual(again.json['error']['reason'], 'rejected.record_type_not_allowed')
 
         (net.folder / 'passphrase').write_text('a long enough passphrase')
         self.assertEqual(net.records(THA, 'passphrase', '--new-passphrase-file', net.folder / 'passphrase').code, 0)
