@@ -4,5 +4,7 @@
 #include <string>
 #include <string_view>
 
+// NOLINTBEGIN(bugprone-std-namespace-modification): these only instantiate what the library defines.
 template class std::basic_string<char>;
 template class std::basic_string_view<char>;
+// NOLINTEND(bugprone-std-namespace-modification)
