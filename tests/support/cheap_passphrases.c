@@ -7,7 +7,7 @@ int crypto_pwhash(unsigned char* const out, unsigned long long size, const char*
                   unsigned long long length, const unsigned char* const salt, unsigned long long passes,
                   size_t memory, int algorithm) {
   (void)passes, (void)memory;
-  __typeof__(crypto_pwhash)* const real = dlsym(RTLD_NEXT, "crypto_pwhash");
+  const __typeof__(&crypto_pwhash) real = dlsym(RTLD_NEXT, "crypto_pwhash");
   return real(out, size, passphrase, length, salt, crypto_pwhash_OPSLIMIT_MIN, crypto_pwhash_MEMLIMIT_MIN,
               algorithm);
 }
@@ -15,6 +15,6 @@ int crypto_pwhash(unsigned char* const out, unsigned long long size, const char*
 int crypto_pwhash_str(char out[crypto_pwhash_STRBYTES], const char* const passphrase,
                       unsigned long long length, unsigned long long passes, size_t memory) {
   (void)passes, (void)memory;
-  __typeof__(crypto_pwhash_str)* const real = dlsym(RTLD_NEXT, "crypto_pwhash_str");
+  const __typeof__(&crypto_pwhash_str) real = dlsym(RTLD_NEXT, "crypto_pwhash_str");
   return real(out, passphrase, length, crypto_pwhash_OPSLIMIT_MIN, crypto_pwhash_MEMLIMIT_MIN);
 }
