@@ -1,6 +1,6 @@
 #pragma once
-// RocksDB writes all its options to a file, syncs it and parses it again, twice for each column family of a new database. That is
-// most of a node's start. Nothing reads these files, because the options are in the program.
+// RocksDB writes all its options to a file, syncs it and parses it again, twice for each column family of a new database. That
+// slows a node's start. Nothing reads these files, because the options are in the program.
 
 #include <rocksdb/env.h>
 #include <rocksdb/options.h>
