@@ -28,7 +28,7 @@ function(bench_unit group regex)
   list(FILTER sources INCLUDE REGEX "/(${regex})\\.cc$")
   set_source_files_properties(${sources} ${ARGN} PROPERTIES UNITY_GROUP ${group})
 endfunction()
-bench_unit(stages "audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|national|program|proof_size|service|setup|snapshot|sustained|table|travellers"
+bench_unit(stages "audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|national|program|proof_size|service|setup|snapshot|sustained|table|travellers|versions"
   ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 bench_unit(beside_etcd "borders|bulk|etcd_.*|grpc_channel|main|office.*|options|people|ports|process_stats|sites|tls_files")
 bench_unit(aged "aged.*|postgres_server|tagging")

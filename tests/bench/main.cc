@@ -36,6 +36,7 @@
 #include "tests/bench/table.h"
 #include "tests/bench/tagging.h"
 #include "tests/bench/travellers.h"
+#include "tests/bench/versions.h"
 #include "tests/bench/wallets.h"
 #include "tests/bench/writes.h"
 
@@ -81,7 +82,7 @@ absl::Status Run(const Options& options) {
       {"lines", &MeasureLines},       {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
       {"locks", &MeasureLocks},       {"borders", &MeasureBorders},     {"national", &MeasureNational},
       {"tagging", &MeasureTagging},   {"wallets", &MeasureWallets},     {"people", &MeasurePeople},
-      {"aged", &MeasureAged}};
+      {"aged", &MeasureAged},         {"versions", &MeasureVersions}};
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;
     const OthersWatch others;

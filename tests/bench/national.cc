@@ -23,33 +23,8 @@ namespace {
 
 constexpr int kCallers = 32, kSearchTurns = 9;
 
-absl::StatusOr<std::unique_ptr<Served>> ServeAnOffice(const Path& profile, const std::string& programs = "") {
-  RETURN_IF_ERROR(AddOffices(profile, 1, programs));
-  ASSIGN_OR_RETURN(
-      const Finished made,
-      RunSymbolon(profile, {"clerk", "token", "hospital", "--office=1", "--may=verify,publish,print"},
-                  programs));
-  auto served = std::make_unique<Served>(made.reply.value("token", ""));
-  ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
-  RETURN_IF_ERROR(served->Start(profile, "--keep-years=100", program));
-  return served;
-}
-
-// Each call gets the code of its certificate. One that is refused is an error.
 absl::StatusOr<Load> RegisterSingly(Served& served, int callers, double seconds) {
-  static std::atomic<uint64_t> count = 0;
-  const Client caller = [&served](uint64_t) {
-    const uint64_t number = ++count;
-    const auto birth = DrawBirth(number);
-    service::v1::PublishRequest request;
-    request.set_idempotency_key(fmt::format("registration-{}", number));
-    request.mutable_certificate()->set_without_pdf(true);
-    request.mutable_record()->set_type("birth");
-    request.mutable_record()->mutable_attributes()->insert(birth.begin(), birth.end());
-    service::v1::RecordReply reply;
-    RETURN_IF_ERROR(served.Call("/symbolon.service.v1.Registrar/Publish", request, reply));
-    return reply.code().empty() ? absl::InternalError("a registration has no code") : absl::OkStatus();
-  };
+  const Client caller = [&served](uint64_t) { return RegisterBirth(served).status(); };
   RETURN_IF_ERROR(caller(0));
   return RunSeconds(std::vector<Client>(callers, caller), seconds);
 }
@@ -239,6 +214,33 @@ absl::Status MeasureTenfold(const Options& options, const std::string& folder, R
 }
 
 }  // namespace
+
+absl::StatusOr<std::unique_ptr<Served>> ServeAnOffice(const Path& profile, const std::string& programs) {
+  RETURN_IF_ERROR(AddOffices(profile, 1, programs));
+  ASSIGN_OR_RETURN(
+      const Finished made,
+      RunSymbolon(profile, {"clerk", "token", "hospital", "--office=1", "--may=verify,publish,print"},
+                  programs));
+  auto served = std::make_unique<Served>(made.reply.value("token", ""));
+  ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
+  RETURN_IF_ERROR(served->Start(profile, "--keep-years=100", program));
+  return served;
+}
+
+absl::StatusOr<std::string> RegisterBirth(Served& served) {
+  static std::atomic<uint64_t> count = 0;
+  const uint64_t number = ++count;
+  const auto birth = DrawBirth(number);
+  service::v1::PublishRequest request;
+  request.set_idempotency_key(fmt::format("registration-{}", number));
+  request.mutable_certificate()->set_without_pdf(true);
+  request.mutable_record()->set_type("birth");
+  request.mutable_record()->mutable_attributes()->insert(birth.begin(), birth.end());
+  service::v1::RecordReply reply;
+  RETURN_IF_ERROR(served.Call("/symbolon.service.v1.Registrar/Publish", request, reply));
+  if (reply.code().empty()) return absl::InternalError("a registration has no code");
+  return reply.code();
+}
 
 absl::Status MeasureNational(const Options& options, const std::string& folder, Report& report) {
   RunPart(options, "national.registrations", report,

@@ -19,6 +19,7 @@
 #include "tests/bench/load.h"
 #include "tests/bench/office_table.h"
 #include "tests/bench/process_stats.h"
+#include "tests/bench/program.h"
 #include "tests/bench/symbolon_network.h"
 
 namespace symbolon::bench {
@@ -92,14 +93,15 @@ double CommitmentsPerSecond(uint64_t records) {
 }  // namespace
 
 absl::StatusOr<Publication> PublishBirths(const SymbolonNetwork& network, const std::string& agency,
-                                          uint64_t first, uint64_t births, uint64_t attested) {
+                                          uint64_t first, uint64_t births, uint64_t attested,
+                                          const std::string& programs) {
   const Path table = network.folder() / "births.csv", mapping = network.folder() / "births.toml",
              log = network.folder() / "publish.log";
   RETURN_IF_ERROR(WriteBirths(table, first, births));
   RETURN_IF_ERROR(files::WriteFileAtomically(mapping, kBirthsMapping));
   RETURN_IF_ERROR(files::WriteFileAtomically(log, ""));
   RETURN_IF_ERROR(network.AwaitCaughtUp());
-  ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
+  ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
   const auto start = std::chrono::steady_clock::now();
   ASSIGN_OR_RETURN(const pid_t pid,
                    cli::SpawnDetached({program, "publish", table, "--mapping", mapping, "--profile",

@@ -18,7 +18,8 @@ struct Publication {
 
 // A whole `symbolon publish` of the births from this number on. It must attest so many.
 absl::StatusOr<Publication> PublishBirths(const SymbolonNetwork& network, const std::string& agency,
-                                          uint64_t first, uint64_t births, uint64_t attested);
+                                          uint64_t first, uint64_t births, uint64_t attested,
+                                          const std::string& programs = "");
 
 // The first agency publishes so many new births. Returns the seconds.
 absl::StatusOr<double> PublishTable(const SymbolonNetwork& network, uint64_t births);

@@ -61,13 +61,14 @@ const char kUsage[] =
     "  Measures nodes of this project, members of etcd and a gRPC echo, one after the other.\n"
     "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
     "  service, audit, lines, growth, locks, borders, national, tagging, wallets, people, aged\n"
-    "  (all by default), mirrors and desk. --only also takes these parts of a group:\n"
+    "  (all by default), mirrors, desk and versions. --only also takes these parts of a group:\n"
     "  aged.{make,restart,pages,upkeep,audit,operations,starts}, bulk.{echo,etcd}, "
     "tagging.{background,tags},\n"
-    "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds}.\n";
+    "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds},\n"
+    "  versions.{ledger,office}.\n";
 
 bool Options::Wants(const std::string& group) const {
-  if (only.empty()) return group != "mirrors" && group != "desk";
+  if (only.empty()) return group != "mirrors" && group != "desk" && group != "versions";
   const auto has = [&](const std::string& text) {
     return ("," + only + ",").find("," + text) != std::string::npos;
   };

@@ -24,7 +24,7 @@ struct Options {
   std::string released;           // a folder with the programs of the release d1e6dca; empty: none
   std::string released_0_2;       // the same of d1613575
   std::string
-      before;  // one with the programs that `locks`, `people` and `national` compare with; empty: these
+      before;  // one with the programs that `locks`, `people`, `national` and `versions` compare with; empty: these
   uint64_t turns = 5;         // of each side of a comparison
   uint64_t turn_seconds = 2;  // of a turn that is a load
   uint64_t age = 200'000;     // ledger entries of the older state
