@@ -1,18 +1,21 @@
 find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
+# A version manager's wrapper takes longer to start than Python itself.
+execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')" OUTPUT_VARIABLE Python3_EXECUTABLE)
 
 # These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
 set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.cli$")
 function(symbolon_cheap_passphrases test)
   # The library would bring a sanitizer into every other program, too.
   if(NOT SYMBOLON_SANITIZE)
-    set_property(TEST ${test} PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
   endif()
 endfunction()
 
 # symbolon_test(name program arguments... [CONFIGURATIONS tier]): a test whose processor time ctest prints before its summary.
 # The program may be a target.
 set(times ${CMAKE_BINARY_DIR}/Testing/processor-times)
+set(postgres_template ${CMAKE_BINARY_DIR}/Testing/postgres-template.tar)
 set(processor_time ${Python3_EXECUTABLE} -S ${CMAKE_CURRENT_SOURCE_DIR}/support/processor_time.py ${times})
 function(symbolon_test name program)
   if(TARGET ${program})
@@ -22,10 +25,14 @@ function(symbolon_test name program)
   if(NOT name MATCHES "${real_passphrases}")
     symbolon_cheap_passphrases(${name})
   endif()
+  if(NOT name MATCHES "^long\\." AND NOT SYMBOLON_SANITIZE)
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT_MODIFICATION
+      SYMBOLON_FORK_SERVER=set:$<TARGET_FILE:fork_server> SYMBOLON_POSTGRES_TEMPLATE=set:${postgres_template})
+  endif()
 endfunction()
 list(JOIN processor_time "' '" print_times)
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/CTestCustom.cmake CONTENT [[
-set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@'")
+set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@' '@postgres_template@'")
 set(CTEST_CUSTOM_POST_TEST "'@print_times@'")
 ]])
 
@@ -51,6 +58,14 @@ function(symbolon_unit_tests name)
   symbolon_test(unit.${name} ${name}_test)
   set_tests_properties(unit.${name} PROPERTIES LABELS "unit;${ARGN}" TIMEOUT 3000)
   symbolon_long_test(seeds unit.${name} ${name}_test)
+endfunction()
+
+# symbolon_exhaustive_cases(name patterns...): moves these cases of unit.<name> into the exhaustive test unit.<name>.matrices.
+function(symbolon_exhaustive_cases name)
+  list(JOIN ARGN : filter)
+  set_property(TEST unit.${name} APPEND PROPERTY ENVIRONMENT GTEST_FILTER=-${filter})
+  symbolon_test(unit.${name}.matrices ${name}_test --gtest_filter=${filter})
+  set_tests_properties(unit.${name}.matrices PROPERTIES LABELS "unit;exhaustive" TIMEOUT 3000 COST 50)
 endfunction()
 
 # Simulators and the node's tests use the node's allocator, which is quicker. Sanitizers have their own.

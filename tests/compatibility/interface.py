@@ -5,8 +5,13 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import tomllib
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'system'))
+
+import forking  # noqa: E402
 
 ALL_RELEASES = pathlib.Path(__file__).resolve().with_name('releases')
 # SYMBOLON_RELEASES restricts a test to the releases that it names, with spaces between them.
@@ -105,7 +110,9 @@ def of_help(programs):
     """Commands and flags, as --help shows them."""
     def ask(command):
         program, *words = command.split()
-        return subprocess.run([programs / program, *words, '--help'], capture_output=True, text=True, check=True).stdout
+        done = forking.run([programs / program, *words, '--help'])
+        done.check_returncode()
+        return done.stdout.decode()
 
     facts, commands = set(), ['symbolon', 'symbolond']
     with concurrent.futures.ThreadPoolExecutor(2) as pool:

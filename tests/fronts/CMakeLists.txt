@@ -6,3 +6,4 @@ foreach(name papers acts)
   set_tests_properties(fronts.${name} PROPERTIES LABELS system COST 30 TIMEOUT 900
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>;PYTHONPATH=../system:../service")
 endforeach()
+symbolon_exhaustive(fronts.papers fronts.acts)

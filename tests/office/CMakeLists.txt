@@ -2,6 +2,7 @@ symbolon_tests(office DEPENDS symbolon_office PkgConfig::rsvg)
 file(GLOB import_tests CONFIGURE_DEPENDS import/*.cc)
 target_sources(office_test PRIVATE ${import_tests} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc ${CMAKE_SOURCE_DIR}/tests/bench/proof_size.cc)
 target_compile_definitions(office_test PRIVATE SYMBOLON_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+symbolon_exhaustive_cases(office TableProperty.* *.Random* *.ManyPagesInManyScriptsPrint *.NothingOverlapsOrLeavesThePage)
 
 # Other programs read our documents, and we refuse theirs if need be.
 add_executable(document_samples samples/document_samples.cc)

@@ -6,3 +6,4 @@ symbolon_hot(symbolon_simulated_disk)
 
 symbolon_tests(storage DEPENDS symbolon_simulated_disk)
 set_property(TEST unit.storage PROPERTY COST 100)
+symbolon_exhaustive_cases(storage CrashTest.*AtAnyMoment CrashTest.Every* DamageTest.NoFlippedBit*)

@@ -11,6 +11,8 @@ import tempfile
 import time
 import unittest
 
+import forking
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ['SYMBOLON_BIN'])
 SAMPLES = ROOT / 'samples'
@@ -33,8 +35,7 @@ class Result:
 
 
 def symbolon(*arguments, env=None, timeout=600, programs=BIN):
-    p = subprocess.run([programs / 'symbolon', '--json', *map(str, arguments)], capture_output=True, timeout=timeout,
-                       env={**os.environ, **(env or {})}, check=False)
+    p = forking.run([programs / 'symbolon', '--json', *map(str, arguments)], {**os.environ, **(env or {})}, timeout)
     return Result(p.returncode, p.stdout.decode(), p.stderr.decode(errors='replace'))
 
 

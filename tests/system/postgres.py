@@ -1,5 +1,7 @@
 """A private PostgreSQL server for a test, as scripts/demo has one."""
 import contextlib
+import glob
+import os
 import select
 import socket
 import socketserver
@@ -8,6 +10,9 @@ import threading
 import time
 
 from network import ROOT, WAIT
+
+# Debian's wrapper around psql takes longer to start than the program.
+os.environ['PATH'] = ':'.join([*sorted(glob.glob('/usr/lib/postgresql/*/bin'))[-1:], os.environ['PATH']])
 
 
 def script(*arguments):
