@@ -27,6 +27,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "files/engine_settings.h"
 #include "files/refused_pins.h"
 
 namespace symbolon::files {
@@ -155,7 +156,8 @@ class TokenSession {
  public:
   static absl::StatusOr<std::unique_ptr<TokenSession>> Open(P11KitUri* uri, CK_KEY_TYPE type,
                                                             bool writes = false) {
-    ASSIGN_OR_RETURN(const std::vector<Slot> slots, Slots(uri));
+    ASSIGN_OR_RETURN(std::vector<Slot> slots, Slots(uri));
+    if (slots.size() > 1 && !writes) slots = SlotsOfKey(slots, uri, type);
     if (slots.size() != 1) {
       return TokenFailed(
           slots.empty() ? "no PKCS #11 token fits the URI: is it plugged in? `p11-kit list-modules` shows all"
@@ -169,6 +171,7 @@ class TokenSession {
     if (slots[0].needs_pin) RETURN_IF_ERROR(session->LogIn(CKU_USER));
     return session;
   }
+  static bool HasToken(P11KitUri* uri) { return !Slots(uri).value_or(std::vector<Slot>()).empty(); }
   TokenSession(const TokenSession&) = delete;
   TokenSession& operator=(const TokenSession&) = delete;
   ~TokenSession() {
@@ -318,6 +321,23 @@ class TokenSession {
     return fitting;
   }
 
+  // Trying the PIN on each token could lock the others. So this goes by what they show without it. If none shows the key, it
+  // cannot be on a token that needs no PIN, such as the system's trust store.
+  static std::vector<Slot> SlotsOfKey(const std::vector<Slot>& slots, P11KitUri* uri, CK_KEY_TYPE type) {
+    std::vector<Slot> showing, locked;
+    for (const Slot& slot : slots) {
+      if (slot.needs_pin) locked.push_back(slot);
+      TokenSession session(slot, uri, type);
+      if (slot.module->C_OpenSession(slot.id, CKF_SERIAL_SESSION, nullptr, nullptr, &session.handle_) !=
+          CKR_OK)
+        continue;
+      if (session.Find(CKO_PRIVATE_KEY).ok() ||
+          (slot.needs_pin && (session.Find(CKO_PUBLIC_KEY).ok() || session.Find(CKO_CERTIFICATE).ok())))
+        showing.push_back(slot);
+    }
+    return showing.empty() ? locked : showing;
+  }
+
   size_t PointBytes() const { return type_ == CKK_EC ? kP256PointBytes : sizeof(PublicKey); }
 
   absl::StatusOr<Bytes> Read(CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE name) {
@@ -350,6 +370,20 @@ class TokenSession {
   bool asks_each_time_ = false;
   CK_SESSION_HANDLE handle_ = CK_INVALID_HANDLE;
 };
+
+// Releases before 0.4.0 opened ECDSA keys with OpenSSL's engine, so their URIs may lack what its settings say.
+void AddEngineSettings(P11KitUri* uri) {
+  if (p11_kit_uri_get_module_path(uri) == nullptr) {
+    const std::string path = Pkcs11EngineSetting("MODULE_PATH");
+    p11_kit_uri_set_module_path(uri, path.c_str());
+    if (path.empty() || !TokenSession::HasToken(uri))
+      p11_kit_uri_set_module_path(uri, std::getenv("PKCS11_MODULE_PATH"));
+  }
+  if (p11_kit_uri_get_pin_value(uri) != nullptr || !PinFileOf(uri).empty()) return;
+  Bytes pin = Pkcs11EngineSetting("PIN");
+  const WipeOnExit wipe(pin);
+  if (!pin.empty()) p11_kit_uri_set_pin_value(uri, pin.c_str());
+}
 
 class TokenSigner final : public OutsideSigner {
  public:
@@ -444,9 +478,7 @@ absl::StatusOr<SigningKey> OpenTokenKey(const std::string& key_uri) {
 
 absl::StatusOr<TokenEcdsaKey> OpenTokenEcdsaKey(const std::string& key_uri) {
   ASSIGN_OR_RETURN(TokenUri uri, ParseTokenUri(key_uri));
-  // Released versions opened these keys with OpenSSL's engine, which takes its module from this variable.
-  if (p11_kit_uri_get_module_path(uri.get()) == nullptr)
-    p11_kit_uri_set_module_path(uri.get(), std::getenv("PKCS11_MODULE_PATH"));
+  AddEngineSettings(uri.get());
   const auto signer = std::make_shared<TokenSigner>(std::move(uri), key_uri, CKK_EC);
   ASSIGN_OR_RETURN(Bytes point, signer->Connect());
   return TokenEcdsaKey{std::move(point),
