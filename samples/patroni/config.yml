@@ -22,6 +22,12 @@ restapi:
   # Anybody may read the state. A change needs a certificate.
   verify_client: optional
 
+# From Patroni 3.1 on, patronictl takes its certificate only from here.
+ctl:
+  cacert: /etc/patroni/ca.crt
+  certfile: /etc/patroni/tls.crt
+  keyfile: /etc/patroni/tls.key
+
 # Resets the primary's machine before its leader key expires, if Patroni hangs. Without the device, a machine is never promoted.
 watchdog:
   mode: required
@@ -57,6 +63,7 @@ bootstrap:
 postgresql:
   listen: 0.0.0.0:5432
   connect_address: db1.example:5432  # own
+  # Debian 12 has PostgreSQL 15, Ubuntu 24.04 has 16, and Debian 13 has 17.
   bin_dir: /usr/lib/postgresql/15/bin
   data_dir: /var/lib/postgresql/vault
   pgpass: /var/lib/postgresql/vault.pgpass

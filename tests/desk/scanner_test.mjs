@@ -32,7 +32,8 @@ const [desk, site] = await Promise.all([startDesk(verifier), serve(file('site'))
 
 const keysFor = (texts, layout, { sender = 'us', caps = 0 } = {}) => JSON.parse(execFileSync('python3', ['keyboard.py', layout, sender, String(caps), ...texts]));
 const textOf = (keys) => keys.map(({ text }) => text).join('');
-const scans = Object.keys(NAMES).flatMap((layout) => [0, 1].map((caps) => [`${layout}, Caps Lock ${caps}`, keysFor([code, ...zone], layout, { caps })]));
+// The space bars of Khmer and Dzongkha type other characters.
+const scans = [...Object.keys(NAMES), 'kh', 'bt'].flatMap((layout) => [0, 1].map((caps) => [`${layout}, Caps Lock ${caps}`, keysFor([code, ...zone], layout, { caps })]));
 
 /** The events have a scanner's times, however slow this machine is. */
 async function press(page, keys) {

@@ -2,6 +2,7 @@
 import http.client
 import json
 import os
+import re
 import signal
 import socket
 import ssl
@@ -28,6 +29,11 @@ class UnitsTest(unittest.TestCase):
     def test_a_start_may_be_long_but_has_an_end(self):
         for unit in 'symbolon-node', 'symbolon.symbolon-desk', 'symbolon.symbolon-serve':
             self.assertIn('\nTimeoutStartSec=30min\n', (ROOT / f'debian/{unit}.service').read_text())
+
+    def test_patronictl_has_the_certificate_that_the_sample_demands(self):
+        sections = dict(re.findall(r'^(\w+):\n((?:  .*\n)+)', (ROOT / 'samples/patroni/config.yml').read_text(), re.M))
+        for key in 'certfile', 'keyfile':
+            self.assertIn(re.search(f'{key}: .*', sections['restapi'])[0], sections['ctl'])
 
 
 class ServersTest(unittest.TestCase):

@@ -15,6 +15,7 @@ const SIGNS: Record<string, string> = {
   Quote: '\'"',
   Semicolon: ';:',
   Slash: '/?',
+  Space: '  ',
 };
 const ZONE = /^(?=.*[<\n])[A-Z0-9<]{28}[A-Z0-9<\s]*$/i;
 const CODE = /^(SYMBOLON:[A-Z0-9 $%*+./:-]+|https?:\/\/[!-~]+|\{"data":.+|symbolon-presentation-v\d:.+)$/i;
