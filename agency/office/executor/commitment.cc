@@ -119,6 +119,8 @@ bool InitializeManager(IMB_MGR* manager) {
 }
 
 IMB_MGR* UsableManager() {
+  // The library asks only the processor. A virtual machine may have AVX that its system has not enabled.
+  if (!__builtin_cpu_supports("avx2")) return nullptr;
   thread_local const std::unique_ptr<IMB_MGR, decltype(&free_mb_mgr)> manager(alloc_mb_mgr(0), free_mb_mgr);
   thread_local const bool is_usable = InitializeManager(manager.get());
   return is_usable ? manager.get() : nullptr;
