@@ -130,8 +130,14 @@ Progress::~Progress() {
 }
 
 void Progress::Set(uint64_t done) {
-  if (!shown_ && !take_) return;
+  static const bool has_journal = std::getenv("JOURNAL_STREAM") != nullptr;  // systemd sets it
+  if (!shown_ && !take_ && !has_journal) return;
   const auto now = std::chrono::steady_clock::now();
+  if (!shown_ && !take_) {
+    if (now - std::max(start_, drawn_) < std::chrono::seconds(10)) return;
+    drawn_ = now;
+    return Remark(fmt::format("{}: {}{}", label_, done, total_ == 0 ? "" : fmt::format(" of {}", total_)));
+  }
   if (now - drawn_ < kRedraw && done != total_) return;
   drawn_ = now;
   if (take_) return take_({{"progress", done}, {"total", total_}});

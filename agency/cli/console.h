@@ -53,6 +53,7 @@ class Console {
 void Remark(const std::string& text);
 
 // A bar on standard error while long work runs. With --json, and when standard error is no terminal, there is none.
+// systemd's journal then gets a line every ten seconds.
 class Progress {
  public:
   // `total` 0: unknown, then only the count is shown.

@@ -102,6 +102,8 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings, b
     if (finding.records.empty())
       line(!finding.why.ok() ? std::string(finding.why.message()) : of_certificate ? "no match" : "nobody");
     if (finding.incomplete) line("has records that are not searchable yet: ask again later");
+    if (finding.spellings_left_out)
+      line("further spellings were left out, to save today's quota: check the accents");
     if (finding.respelled) line("has the names in another spelling or order than you typed");
     if (finding.sibling_may_match()) line(kSiblingMayMatch);
     if (!finding.asked_as.empty()) line(AskedAsWords(finding.asked_as));

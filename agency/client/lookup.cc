@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <thread>
 
 #include "base/status_macros.h"
@@ -81,14 +81,16 @@ class OneIssuer {
         issuer_(*trust_.registry().FindAgency(id)),
         people_(wish.people.size()) {}
 
+  // No guess is paid for until everybody has been asked about as typed, by all profiles.
   std::vector<LookupFinding> Ask() {
-    for (size_t begin = 0, end = 0; begin < people_.size(); begin = end) {
-      end = EndOfGroup(begin);
-      refusing_.clear();
-      // No guess is paid for while another profile may find the name as it was typed.
-      if (AskGroup(begin, end, /*further=*/false) && !wish_.exact) AskGroup(begin, end, /*further=*/true);
-      if (people_[begin].queries > 0 || people_[begin].why.ok()) continue;
-      for (; end < people_.size(); ++end) people_[end].why = people_[begin].why;
+    if (wish_.left_for_second_round) {
+      left_today_ = left_by_profile_[wish_.profiles[0]->id] = *wish_.left_for_second_round;
+      for (Person& person : people_) person.asked = true;
+    } else {
+      AskAsTyped();
+    }
+    for (const LookupProfile* by : wish_.profiles) {
+      if (!wish_.exact) AskFurtherSpellings(*by);
     }
     return Findings();
   }
@@ -101,6 +103,7 @@ class OneIssuer {
     std::string_view by;
     uint32_t queries = 0;
     uint32_t further_queries = 0;
+    bool spellings_left_out = false;
   };
 
   size_t KeysOf(const LookupProfile& by) const {
@@ -109,57 +112,74 @@ class OneIssuer {
     });
   }
 
-  // People are asked about together only if the quota lasts for all their spellings. Otherwise it could end, day after day,
+  // People are asked about together only if the quota lasts for all their questions. Otherwise it could end, day after day,
   // before anybody has a whole answer. The first person's answer tells how much is left.
   size_t EndOfGroup(size_t begin) const {
     size_t end = begin;
     for (size_t cost = 0; end < people_.size(); ++end) {
       for (const LookupProfile* by : wish_.profiles)
-        cost += KeysOf(*by) *
-                (identity::LookupQuestions(*by, wish_.people[end]).size() + identity::kMaxFurtherQuestions);
+        cost += KeysOf(*by) * identity::LookupQuestions(*by, wish_.people[end]).size();
       if (cost > left_today_.value_or(0)) break;
     }
     return std::max(end, begin + 1);
   }
 
-  // Guesses stop at half of a day's quota, so that even a small one is enough for an answer.
-  std::vector<Bytes> AffordableSpellings(const LookupProfile& by, const identity::Record& person) const {
-    const size_t per_day =
-        ledger::BudgetOf(issuer_.lookup, profile_.agency, wish_.type->type, by.id, wish_.purpose);
-    const size_t most = KeysOf(by) == 0 ? 0 : per_day / 2 / KeysOf(by);
-    const size_t asked = identity::LookupQuestions(by, person).size();
-    if (asked >= most) return {};
-    std::vector<Bytes> further = identity::FurtherQuestions(by, person);
-    further.resize(std::min(further.size(), most - asked));
-    return further;
+  void AskAsTyped() {
+    for (size_t begin = 0, end = 0; begin < people_.size(); begin = end) {
+      end = EndOfGroup(begin);
+      AskGroup(begin, end);
+      if (people_[begin].queries > 0 || people_[begin].why.ok()) continue;
+      for (; end < people_.size(); ++end) people_[end].why = people_[begin].why;
+    }
   }
 
-  // Returns false if the issuer's node fails.
-  bool AskGroup(size_t begin, size_t end, bool further) {
+  void AskGroup(size_t begin, size_t end) {
     for (const LookupProfile* by : wish_.profiles) {
-      if (refusing_.contains(by)) continue;
       PeopleInputs inputs(people_.size());
-      for (size_t i = begin; i < end; ++i) {
-        if (!people_[i].records.empty()) continue;
-        inputs[i] = further ? AffordableSpellings(*by, wish_.people[i])
-                            : identity::LookupQuestions(*by, wish_.people[i]);
-      }
+      for (size_t i = begin; i < end; ++i) inputs[i] = identity::LookupQuestions(*by, wish_.people[i]);
       absl::Status asked;
       for (size_t which = 0; which < inputs.most() && asked.ok(); ++which)
-        asked = AskAbout(*by, inputs, which, further);
-      if (asked.ok()) continue;
-      if (!absl::IsPermissionDenied(asked)) return false;
-      refusing_.insert(by);  // perhaps another profile is allowed
+        asked = AskAbout(*by, inputs, which, NotFound(inputs, which), /*further=*/false);
+      if (!asked.ok() && !absl::IsPermissionDenied(asked))
+        return;  // After a refusal, another profile may be allowed.
     }
-    return true;
   }
 
-  // The question with this number about each person who has not been found yet.
-  absl::Status AskAbout(const LookupProfile& by, const PeopleInputs& inputs, size_t which, bool further) {
+  size_t AffordableGuesses(const LookupProfile& by) const {
+    if (wish_.defers_spellings || !left_by_profile_.contains(by.id)) return 0;
+    const uint64_t per_day =
+        ledger::BudgetOf(issuer_.lookup, profile_.agency, wish_.type->type, by.id, wish_.purpose);
+    const uint64_t reserved = per_day - per_day * kSpellingsPercent / 100, left = left_by_profile_.at(by.id);
+    return left > reserved ? (left - reserved) / KeysOf(by) : 0;
+  }
+
+  // Everybody's likeliest spelling comes first. A guess that is refused leaves the answer as typed standing.
+  void AskFurtherSpellings(const LookupProfile& by) {
+    if (KeysOf(by) == 0) return;
+    PeopleInputs inputs(people_.size());
+    for (size_t i = 0; i < people_.size(); ++i) {
+      if (people_[i].records.empty()) inputs[i] = identity::FurtherQuestions(by, wish_.people[i]);
+    }
+    for (size_t which = 0; which < inputs.most(); ++which) {
+      const std::vector<size_t> open = NotFound(inputs, which);
+      size_t asked = std::min(open.size(), AffordableGuesses(by));
+      if (!AskAbout(by, inputs, which, {open.begin(), open.begin() + asked}, /*further=*/true).ok())
+        asked = 0;
+      for (size_t i = asked; i < open.size(); ++i) people_[open[i]].spellings_left_out = true;
+    }
+  }
+
+  // The people who have not been found yet, and have a question with this number.
+  std::vector<size_t> NotFound(const PeopleInputs& inputs, size_t which) const {
     std::vector<size_t> open;
     for (size_t i = 0; i < people_.size(); ++i) {
       if (people_[i].records.empty() && which < inputs[i].size()) open.push_back(i);
     }
+    return open;
+  }
+
+  absl::Status AskAbout(const LookupProfile& by, const PeopleInputs& inputs, size_t which,
+                        const std::vector<size_t>& open, bool further) {
     absl::Status all;
     // While the issuer replaces its key there are two.
     for (const ledger::LookupKey& key : issuer_.lookup.keys) {
@@ -170,10 +190,11 @@ class OneIssuer {
       for (const size_t person : open) {
         people_[person].asked = true;
         if (!people_[person].records.empty()) people_[person].by = by.name;
-        people_[person].why.Update(found);
+        if (!further || !absl::IsPermissionDenied(found)) people_[person].why.Update(found);
       }
       all.Update(found);
     }
+    if (!all.ok()) left_by_profile_.erase(by.id);  // No guess follows a failure.
     return all;
   }
 
@@ -186,6 +207,7 @@ class OneIssuer {
       if (further) ++people_[person].further_queries;
     }
     left_today_ = std::min(left_today_.value_or(UINT32_MAX), answer.left_today);
+    left_by_profile_[key.profile] = answer.left_today;
     incomplete_ = incomplete_ || answer.incomplete;
     ledger::Trust trust = trust_;
     ASSIGN_OR_RETURN(auto found, FindTagged(client_, {issuer_.id, wish_.type->type, wish_.linearizable},
@@ -243,6 +265,7 @@ class OneIssuer {
       finding.by = person.by;
       finding.queries = person.queries;
       finding.further_queries = person.further_queries;
+      finding.spellings_left_out = person.spellings_left_out && finding.kind == Kind::kNone;
       finding.respelled = person.further_queries > 0 && !finding.records.empty();
       for (const LookupProfile* by : wish_.profiles) {
         if (finding.kind == Kind::kNone && finding.asked_as.empty())
@@ -260,7 +283,7 @@ class OneIssuer {
   const ledger::Trust trust_;
   const ledger::Agency& issuer_;
   std::vector<Person> people_;
-  std::set<const LookupProfile*> refusing_;  // for the present group
+  std::map<uint16_t, uint32_t> left_by_profile_;
   std::optional<uint32_t> left_today_;
   bool incomplete_ = false;
 };

@@ -18,6 +18,9 @@
 
 namespace symbolon {
 
+// Further spellings are asked only within this first share of a day's quota, so all of an agency's guesses together take no more.
+inline constexpr uint32_t kSpellingsPercent = 25;
+
 struct LookupWish {
   std::vector<std::string> issuers;  // agency ids; all are asked at the same time
   const identity::RecordType* type = nullptr;
@@ -32,6 +35,10 @@ struct LookupWish {
   // Says whether the asker may not learn of this attestation of its own agency. Calls come from one other thread.
   std::function<absl::StatusOr<bool>(uint64_t attestation)> is_hidden = {};
   bool exact = false;  // a miss is not asked again in further spellings
+  // A long table asks in two rounds. In the first, misses only get `spellings_left_out`. The second gives those people again, with
+  // the last `left_today`, and asks only their further spellings.
+  bool defers_spellings = false;
+  std::optional<uint32_t> left_for_second_round = {};
 };
 
 // What one issuer has about one person.
@@ -59,6 +66,7 @@ struct LookupFinding {
   bool respelled = false;                   // a further spelling has found the records
   std::string asked_as =
       {};  // after a miss, the Latin form of names that were typed in another script. Personal data.
+  bool spellings_left_out = false;  // Nobody was found, and not all further spellings could be asked.
 
   // Whether the records may be those of a twin with a similar name.
   bool sibling_may_match() const {

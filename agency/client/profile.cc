@@ -33,7 +33,8 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   RETURN_IF_ERROR(text.status());
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(*text, file));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
-                                 "status_lists", "check_at", "check_at_code", "tag_later", "wallets"}));
+                                 "status_lists", "check_at", "check_at_code", "tag_later", "wallets",
+                                 "single_database"}));
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto path = [&](const TomlTable& table, const char* key) -> absl::StatusOr<std::string> {
     ASSIGN_OR_RETURN(std::string relative, table.String(key));
@@ -96,6 +97,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
     }
   }
   ASSIGN_OR_RETURN(p.tags_later, top.BooleanOr("tag_later", false));
+  ASSIGN_OR_RETURN(p.has_single_database, top.BooleanOr("single_database", false));
   ASSIGN_OR_RETURN(p.check_at_code, top.BooleanOr("check_at_code", false));
   if (top.Has("check_at")) {
     ASSIGN_OR_RETURN(p.check_at, top.String("check_at"));

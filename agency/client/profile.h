@@ -41,12 +41,13 @@ struct ClientProfile {
   std::string vault_file;  // registrars only: the office's records (office/vault/vault.h)
   std::string vault_url;   // if set, the vault is in this database, and only its key is beside `vault_file`
   std::vector<uint32_t>
-      merged_offices;            // whose records the vault has taken over; a registrar reads them there
-  std::string lookup_seed_file;  // beside it: from which its look-up keys come (files/seed_file.h)
-  std::string status_lists_url;  // where everybody can read its status lists; empty: nowhere
-  std::string check_at;          // the public check page that its certificates name; empty: none
-  bool check_at_code = false;    // its certificates show that address as a second QR code, too
-  bool tags_later = false;       // batches of several records get their look-up tags afterwards
+      merged_offices;                // whose records the vault has taken over; a registrar reads them there
+  std::string lookup_seed_file;      // beside it: from which its look-up keys come (files/seed_file.h)
+  std::string status_lists_url;      // where everybody can read its status lists; empty: nowhere
+  std::string check_at;              // the public check page that its certificates name; empty: none
+  bool check_at_code = false;        // its certificates show that address as a second QR code, too
+  bool tags_later = false;           // batches of several records get their look-up tags afterwards
+  bool has_single_database = false;  // The shared vault has no standby on purpose.
   WalletSettings wallets;
 };
 

@@ -206,7 +206,7 @@ class LocalDesk final : public Desk {
     if (is_shared) key_ = kKeyIfShared;
     const bool is_published = options.published_port != 0;
     is_private_ = !is_shared && !is_published && options.certificate_file.empty();
-    monitor_.emplace(application_, profile_, *link_, /*has_callers_in_vault=*/is_shared);
+    monitor_.emplace(application_, profile_, *link_, /*has_callers_in_vault=*/is_shared, provider_.get());
     http::Options http{.listen_address = options.listen.empty() ? OwnAddress() : options.listen,
                        .every_minute = [this] { EveryMinute(); },
                        .on_post = [this](const http::Post& post) { return AnswerAnything(post); },

@@ -4,7 +4,7 @@ symbolon_room(office COLD "^(national|notices|waiting|wallet)/"
               "^publish/(change_records|column_questions|format0|propose|reissue|remembered|renumbering|revived|undo)"
               "^registry/(access_token|event_|front|opencrvs|osia|reconciler|record_reporter|register_sync|settings|watched)"
               "^vault/(activity|approvals|drafts|log_export|mapping_store|merge|migration|notice|rekey|.*backups|.*upgrade)"
-              DEPENDS symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
+              DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
 # These are loaded when they are needed (certificate/drawing_libraries.h, vault/postgres_link.h).
 target_include_directories(symbolon_office SYSTEM PUBLIC ${rsvg_INCLUDE_DIRS} ${pangocairo_INCLUDE_DIRS} ${libpq_INCLUDE_DIRS})
 if(IPSEC_MB)

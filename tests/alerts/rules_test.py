@@ -27,7 +27,7 @@ class RulesTest(unittest.TestCase):
         asked = re.findall(r'\b(symbolon_\w+?)(?:_bucket)?\b',
                            read(DOCKER / 'prometheus/alerts.yaml', DOCKER / 'grafana/dashboard.json'))
         told = re.findall(r'"(symbolon_\w+)"', read(ROOT / 'node/metrics.cc', ROOT / 'node/answering/metrics_text.cc'))
-        told += re.findall(r'"(symbolon_doctor_\w+)', read(ROOT / 'agency/client/checkup/checkup.cc'))
+        told += re.findall(r'"(symbolon_doctor_\w+)', read(ROOT / 'agency/app/admin/checkup.cc'))
         told += re.findall(r'"(symbolon_\w+)',
                            read(ROOT / 'agency/app/admin/monitor.cc', ROOT / 'agency/serve/internal/methods.cc'))
         self.assertLessEqual(set(asked), set(told))

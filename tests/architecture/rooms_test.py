@@ -36,7 +36,7 @@ ONLY_IN = {
     'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'}, 'intel-ipsec-mb': {'office/executor'},
     'zbar.h': {'office/pictures'}, 'png.h': {'office/pictures'}, 'turbojpeg.h': {'office/pictures'},
     'zip.h': {'tables'}, 'expat.h': {'tables'}, 'uchardet': {'tables'}, 'curl/': {'http'},
-    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve'}, 'spdlog': {'node'},
+    'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve', 'app/admin'}, 'spdlog': {'node'},
     'openssl/x509': {'api', 'client/documents', 'files'},
 }
 # Only programs print, or read standard input.

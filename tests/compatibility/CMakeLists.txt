@@ -29,6 +29,10 @@ foreach(release IN LISTS releases)
     endif()
   endforeach()
 
+  if(NOT release MATCHES "d1e6dca|d161357")
+    symbolon_compatibility_test(jobs.${release} jobs ${release})
+  endif()
+
   # It builds the release.
   symbolon_long_test(versions mixed_versions.${release} ${PROJECT_SOURCE_DIR}/scripts/mixed-versions ${release})
   set_tests_properties(long.mixed_versions.${release} PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)

@@ -7,6 +7,7 @@ import tempfile
 
 import interface
 import questions
+import replay
 import tour_decisions
 import tour_federation
 import tour_national
@@ -52,6 +53,7 @@ def keep(source, folder):
         unstable = list(stored.differences(join=True))
     if unstable:
         sys.exit('the release does not repeat its own answers; see MOVING in questions.py:\n  ' + '\n  '.join(unstable))
+    replay.record(folder)
     # Programs that use the installed headers must go on compiling.
     for examples in (source / 'samples/examples', source / 'examples'):  # the second until release 0.2.0
         if examples.is_dir():

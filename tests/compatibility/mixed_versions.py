@@ -10,6 +10,8 @@ import tempfile
 import threading
 import unittest
 
+from jobs import OFFICE, POST, birth, export
+from replay import Night
 from stored import Stored
 from tour_records import AUDITOR, REGISTRAR, VERIFIER
 from workplace import PHL, THA, VOTERS, profile, write
@@ -36,6 +38,26 @@ class MixedVersions(unittest.TestCase):
 
     def test_new_clients_against_old_nodes(self):
         self.assert_the_release_s_answers(clients=NEW, nodes=OLD)
+
+    @unittest.skipUnless(RELEASE.name == '4322e32', 'only 0.3.0 misreads the causes in a shared vault')
+    def test_a_running_old_service_undoes_no_decision(self):
+        for is_shared in False, True:
+            with self.subTest(is_shared=is_shared), Night(OLD, RELEASE) as night:
+                if is_shared:
+                    night.must(f'records migrate --to {night.new_database()} --yes {OFFICE}')
+                night.ask(f'start symbolon --json serve --http 127.0.0.1:0 --grpc 127.0.0.1:0 --token-file tokens {OFFICE}')
+                night.post('before', 'publish', {'record': {'type': 'birth', 'attributes': birth('F0', 'Early')}})
+                night.programs = NEW
+                number = night.must(f'records show A1 {OFFICE}')['attestation_number']
+                added = night.post('old', 'publish', {'record': {'type': 'birth', 'attributes': birth('F1', 'Forger')}})
+                self.assertEqual('attestationNumber' in added, not is_shared, added)
+                if not is_shared:
+                    night.post('old', 'revoke', {'attestationNumber': added['attestationNumber'], 'ground': 'fraud'})
+                    self.assertIn('needs_decision', night.ask(export('again', ('G77', 'Forger', 'ok'))).out)
+                for ground in 'lost', 'fraud':
+                    night.must(f'records suspend A1 --ground {ground} --yes {OFFICE}')
+                night.post('old', 'reinstate', {'attestationNumber': number, 'ground': 'lost'})
+                self.assertEqual(night.ask(f'verify A1.paper --linearizable {POST}').json['reason'], 'suspended')
 
     def must(self, programs, line, code=0):
         result = symbolon(*shlex.split(line), programs=programs, env=self.stored.env)

@@ -33,6 +33,7 @@ def pack(archive, host):
 
 class Stored(Workplace):
     """The programs' clock starts at the same hour in every run, soon after the data were made. So nothing in them expires."""
+    ARCHIVE = 'data.tar.xz'
 
     def __init__(self, programs, release):
         super().__init__(programs)
@@ -42,13 +43,14 @@ class Stored(Workplace):
         super().__enter__()
         try:
             self.unpack()
+            self.start_servers()
         except BaseException:
             self.close()
             raise
         return self
 
     def unpack(self):
-        subprocess.run(['tar', '--no-same-owner', '-xJf', self.release / 'data.tar.xz'], check=True)
+        subprocess.run(['tar', '--no-same-owner', '-xJf', self.release / self.ARCHIVE], check=True)
         pathlib.Path('new').mkdir()
         about = json.loads(read('about.json'))
         self.reserve(about['host'])
@@ -61,6 +63,7 @@ class Stored(Workplace):
         pathlib.Path('clock').write_bytes(struct.pack('q', self.ahead_ns))
         self.env = {'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(pathlib.Path('clock').resolve())}
 
+    def start_servers(self):
         # No trigger comes and no search works, so the office knows of an event only by its queue.
         crvs = OpenCrvs(pathlib.Path('new').resolve(), None)
         self.callback(crvs.close)

@@ -49,6 +49,7 @@ async function imitate(sub, settings, { metadata, backdates = 0, ...changing }) 
   let ofLogIn;
   it.web.on('request', async (request, response) => {
     const form = new URLSearchParams(await bodyOf(request));
+    if (it.secretHasExpired && request.url === '/token') return response.writeHead(401).end('{"error":"invalid_client"}');
     if (it.forgetsScope && form.has('refresh_token') && !form.get('scope')?.includes('openid')) return response.writeHead(400).end('{}');
     const claims = { iss: it.issuer, aud: 'desk', sub, iat: it.now() - backdates, exp: it.now() + 600, ...it.id, ...ofLogIn };
     const id_token = `e30.${Buffer.from(JSON.stringify(claims)).toString('base64url')}.`;
@@ -123,6 +124,18 @@ const MICROSOFT = {
   entra: { metadata: { msgraph_host: 'graph.example' }, backdates: 300, info: { name: 'A Clerk' } },
   adfs: { metadata: { microsoft_multi_refresh_token: true } },
 };
+test('an expired client secret is an outage: sessions have their grace, and the desk reports a fault', async () => {
+  const id = { preferred_username: 'patient', role: 'clerk' };
+  const it = await imitate('s', `${OFFLINE}grace_minutes = 120`, { ...MICROSOFT.entra, id });
+  const hasFault = async () => (await (await fetch(`${it.address}metrics`)).text()).includes('_fault{reason="provider_unavailable"');
+  const session = await it.logIn();
+  it.secretHasExpired = true;
+  assert.deepEqual([await it.stateAfter(31, session), (await it.logIn()).reason, await hasFault()], ['patient', 'provider_unavailable', true]);
+  it.secretHasExpired = false;
+  assert((await it.logIn()).token);
+  assert.equal(await hasFault(), false);
+});
+
 for (const [kind, ways] of Object.entries(MICROSOFT)) {
   const name = `${kind}@example.gov`;
   const settings = `${OFFLINE}role_claim = "roles"\npost_logout_redirect_uri = "https://desk.example/"`;

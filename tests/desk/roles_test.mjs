@@ -176,6 +176,34 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await other.says('trouble.other_office');
   });
 
+  day('the tick for an adoption outlasts a step back, a reload and a return, and the approver sees it', async () => {
+    office('clerk', 'rule', 'correct', '--above', '0');
+    const [ana, ben] = [await logIn('ana'), await logIn('ben')];
+    await find(ana, 'S-12');
+    await ana.press('records.correct');
+    await ana.page.fill('#family_name', 'Adoptive');
+    await ana.press('records.go_on');
+    await ana.field('records.unlinked').check();
+    await ana.press('records.back');
+    await ana.page.reload();
+    const submitTicked = async () => {
+      await ana.press('records.go_on');
+      assert(await ana.field('records.unlinked').isChecked());
+      await ana.press('records.correct_yes');
+    };
+    await submitTicked();
+    await ben.go('approvals');
+    await ben.says('records.unlinked');
+    await ben.look('adoption');
+    await ben.press('approvals.reject');
+    await ana.go('start');
+    await ana.press('start.edit_again');
+    await submitTicked();
+    assert.deepEqual(office('clerk', 'requests').requests.map(({ unlinked }) => unlinked), [true]);
+    await ben.press('approvals.refresh');
+    await ben.press('approvals.approve');
+  });
+
   day('a supervisor adds, moves, resets and removes a clerk, and a second person holds half of each passphrase', async () => {
     const sam = await logIn('sam');
     const { page, go, press, says, text, look, field, words } = sam;

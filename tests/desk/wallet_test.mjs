@@ -128,12 +128,12 @@ test('the clock of a phone may be ten minutes wrong', async () => {
   assert.deepEqual(reasons, ['holder_not_proved', 'accepted', 'accepted', 'holder_not_proved']);
 });
 
-test('an exported credential has iss only on request', () => {
+test('an exported credential has iss, unless that is declined', () => {
   const issuers = [[], ['--without-iss'], ['--with-iss']].map((more) => {
     office('records', 'export', KAN, '--as', 'sd-jwt', '--out', file('paper'), ...more);
     return JSON.parse(Buffer.from(readFileSync(file('paper'), 'utf8').split('.')[1], 'base64url')).iss;
   });
-  assert.deepEqual(issuers, [undefined, undefined, THA]);
+  assert.deepEqual(issuers, [THA, undefined, THA]);
 });
 
 test('a child with both parents fits a code, what was not asked for is dropped, and a divorce shows', async () => {

@@ -238,21 +238,22 @@ class Lookup(unittest.TestCase):
             self.assertEqual(said.json['found'], found, said.out)
             self.assertEqual(said.json['issuers'][0].get('by'), 'one_family_name' if found == 'one' else None)
 
-    def test_further_spellings_are_counted_and_a_short_quota_gives_whole_answers(self):
+    def test_further_spellings_are_counted_and_come_after_all_rows_within_a_quarter_of_the_quota(self):
         register, mapping = write_births(self.net.folder, 1, first=7100)
         register.write_text(register.read_text().replace('Family,Given', 'Böll,Irene'))
         born = register.read_text().splitlines()[1].split(',')[5]
         self.assertEqual(self.net.publish('THA-DOPA', register, mapping).code, 0)
-        permit(self.net, 'THA-DOPA', '--budget', 'BGD-ORG:birth:no_place:school:8')
+        permit(self.net, 'THA-DOPA', '--budget', 'BGD-ORG:birth:no_place:school:292')
         table = self.net.folder / 'pupils.csv'
-        names = ['سالم,نور', 'Bull,Irene'] + ['Boll,Irene'] * 6
+        names = ['سالم,نور', 'Bull,Irene'] + ['Boll,Irene'] * 3 + ['Böll,Irene'] * 65
         table.write_text('family_name,given_name,birth_date,sex\n' + ''.join(f'{name},{born},F\n' for name in names))
         done = symbolon('lookup', '--table', table, '--answers', table.with_suffix('.answers'), '--issuer=THA-DOPA', '--type=birth',
                         '--by=no_place', '--purpose=school', '--linearizable', '--profile', self.net.profile('BGD-ORG', 'verifier'))
-        expected = {'totals': {'nobody': 2, 'one': 2}, 'not_answered': 4, 'queries': 8, 'further_queries': 3, 'respelled': [4, 5],
+        expected = {'totals': {'nobody': 3, 'one': 67}, 'one': 67, 'other': 3, 'not_answered': 0, 'queries': 73,
+                    'further_queries': 3, 'respelled': [4, 5], 'spellings_left_out': [6],
                     'transliterated': [{'line': 2, 'asked_as': 'SALM, NWR'}], 'sibling_may_match': True}
         self.assertEqual({key: done.json.get(key) for key in expected}, expected, done.out)
-        self.assertEqual([r['asked'] for r in self.journal('THA-DOPA').json['rows'] if r['purpose'] == 'school'], [8])
+        self.assertEqual([r['asked'] for r in self.journal('THA-DOPA').json['rows'] if r['purpose'] == 'school'], [73])
 
     def test_old_and_new_certificates_are_found_by_the_same_words(self):
         rahman = ('family_name=Rahman', 'birth_date=2023-08-05', 'sex=F')

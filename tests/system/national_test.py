@@ -304,6 +304,21 @@ class Offices(State):
         self.assertNotIn('B-2', self.add(birth('B-3', 'Hidden', personal_number='7002'), '--office=S1').out)
         self.assertIn('B-1', self.add(birth('B-4'), '--office=S1').out, 'a duplicate in another office')
 
+    def test_undoing_leaves_a_hidden_row_to_its_office_without_a_trace(self):
+        def listed(office):
+            return [(one['added'], one['state']) for one in self.must('records', 'publications', office)['publications']]
+        self.share()
+        for rows, first in (3, 1), (1, 4):
+            self.net.publish(AGENCY, *write_births(self.net.folder, rows, first), '--office=N1')
+            self.must('records', 'restrict', f'98000000000{first}', '--office=N1')
+        self.assertEqual(listed('--office=N'), [(2, 'published')])
+        undone = self.must('records', 'undo', 1, '--yes', '--office=N')
+        self.assertEqual((undone['revoked'], undone['unchanged'], listed('--office=N')), (2, 0, [(2, 'undone')]))
+        self.assertEqual(listed('--office=N1'), [(1, 'published'), (3, 'undoing')])
+        self.assertIn('unfinished_undo', self.run_('doctor').out)
+        self.assertEqual(self.must('records', 'undo', 1, '--yes', '--office=N1')['revoked'], 1)
+        self.assertNotIn('unfinished_undo', self.run_('doctor').out)
+
     def clerk(self, name, code):
         self.must('clerk', 'add', name, f'--office={code}', '--new-passphrase-file', self.file(name, f'the words of {name}'))
         return '--clerk', name, '--clerk-passphrase-file', self.net.folder / name

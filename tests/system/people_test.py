@@ -91,6 +91,21 @@ class People(unittest.TestCase):
         self.publish('death', [*deaths, record('death', 'Unrelated, Olga')])
         self.assertEqual(self.notices().keys() - before.keys(), {one['family_name'] for one in deaths})
 
+    def test_registering_anew_after_an_error_waits_only_if_more_stands_against_it(self):
+        births = {name: self.add('birth', f'{name}, Odile') for name in ('Plain', 'Suspected', 'Forger', 'Unexplained')}
+        self.change('suspend', births['Suspected'], '--ground=fraud')
+        self.change('revoke', self.add(CARD, 'Forger, Odile'), '--ground=fraud')
+        self.change('revoke', self.add(CARD, 'Plain, Odile'), '--ground=lost')
+        self.change('suspend', births['Unexplained'], '--ground=error')
+        self.change('revoke', births['Unexplained'])
+        for name in 'Plain', 'Suspected', 'Forger':
+            self.change('revoke', births[name], '--ground=error')
+        self.assertEqual({name: self.problems('birth', f'{name}, Odile', '--check') for name in births},
+                         {**dict.fromkeys(births, WAITS), 'Plain': ['person_was_revoked']})
+        old, anew = (record('birth', 'Retyped, Odile', state='ok') for _ in range(2))
+        self.publish('birth', [old])
+        self.assertEqual(self.held_rows('birth', [old | {'state': 'void'}, anew], '--ground=error'), [])
+
     def test_an_ended_birth_under_a_new_number_waits_until_a_clerk_decides(self):
         self.change('revoke', self.add('birth', 'Dizon, Marta'), '--ground=fraud')
         self.change('suspend', self.add('birth', 'Ebora, Lina'))

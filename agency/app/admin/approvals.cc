@@ -31,6 +31,7 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
       request.number,     TimeText(request.time_ms), request.asker.name,    std::string(ActName(intent.act)),
       request.why.ground, request.why.reason,        intent.records.Text(), intent.shown,
       intent.is_whole,    request.approver.name,     intent.CountsText()};
+  view.unlinked = intent.content == "unlinked";
   view.carries_out |= office::IsStaffChange(intent.act);
   for (office::GivenRecord& one : office::NewRecordsIn(intent))
     view.new_records.push_back({std::move(one.type), std::move(one.attributes)});

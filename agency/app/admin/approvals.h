@@ -36,8 +36,9 @@ struct RequestView {
   };
   std::vector<NewRecord> new_records{};  // in the order of the lines of `shown` that begin with "+"
   bool may_finish = false;  // It is the caller's own, and FinishRequest can carry it out once it is approved.
+  bool unlinked = false;    // After this correction, the old certificate will not lead to the new one.
   SYMBOLON_FIELDS(request, time, clerk, act, counts, ground, reason, ids, more_records, records, shown,
-                  carries_out, approver, new_records, may_finish);
+                  carries_out, approver, new_records, may_finish, unlinked);
 };
 
 // Gives the requests, the oldest first.

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "api/renewals.h"
 #include "api/status_list_numbers.h"
+#include "app/admin/metrics_page.h"
 #include "app/admin/readiness.h"
 #include "app/core/context.h"
 #include "base/error_reason.h"
@@ -24,6 +26,7 @@
 #include "office/signer.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/notice_keys.h"
+#include "office/vault/publications.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/rekeying.h"
 #include "office/vault/retention.h"
@@ -142,6 +145,33 @@ absl::Status CheckRetention(office::Vault& vault, const Principal& caller, bool 
   return absl::OkStatus();
 }
 
+// This is for the textfile collector of Prometheus's node exporter. Labels have codes only, because a sentence may name a client.
+std::string MetricsOfCheckup(const Checkup& checkup, const ClientProfile& profile) {
+  std::set<std::tuple<std::string, std::string, bool>> faults;
+  for (const auto& [topic, warning] : checkup.faults()) faults.emplace(topic, warning.reason, warning.urgent);
+  MetricsPage page;
+  page.Gauge("symbolon_doctor_fault", "1 for each fault that the last run has found.");
+  for (const auto& [topic, reason, urgent] : faults)
+    page.Add(1, {{"agency", profile.agency},
+                 {"role", profile.role},
+                 {"topic", topic},
+                 {"reason", reason},
+                 {"urgent", fmt::to_string(urgent)}});
+  page.Gauge("symbolon_doctor_timestamp_seconds", "When it ran.");
+  page.Add(NowMs() / 1000, {{"agency", profile.agency}, {"role", profile.role}});
+  return page.Text();
+}
+
+absl::Status CheckUndoing(office::Vault& vault, const Principal& caller, Checkup& checkup) {
+  const office::OfficeLog::As as(vault.log(), {caller.actor()});
+  ASSIGN_OR_RETURN(const auto unfinished, office::Publications(vault).LeftToOwners());
+  for (const uint64_t number : unfinished)
+    checkup.Later("database", "unfinished_undo",
+                  fmt::format("Publication {} was undone without its restricted records.", number),
+                  fmt::format("symbolon records undo {}", number));
+  return absl::OkStatus();
+}
+
 absl::Status CheckKeysAndMappings(office::Vault& vault, Checkup& checkup) {
   ASSIGN_OR_RETURN(const bool has_replaced_key, office::HasReplacedKey(vault));
   if (has_replaced_key)
@@ -236,6 +266,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   RETURN_IF_ERROR(CheckBackup(*vault, checkup));
   RETURN_IF_ERROR(CheckKeysAndMappings(*vault, checkup));
   RETURN_IF_ERROR(CheckColumnQuestions(*vault, context.caller(), checkup));
+  RETURN_IF_ERROR(CheckUndoing(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckRetention(*vault, context.caller(), reads_all, checkup));
   return CheckLists(profile, trust.registry(), *vault, checkup);
 }
@@ -300,7 +331,7 @@ absl::StatusOr<RunCheckup::Reply> RunCheckup::Run(Context& context) const {
     if (profile.batch_key_id != 0)
       RETURN_IF_ERROR(CheckOffice(profile, members, context, reads_whole_vault, checkup));
   }
-  Reply reply{checkup.faults().empty(), checkup.topics(), {}, checkup.ToMetrics(profile)};
+  Reply reply{checkup.faults().empty(), checkup.topics(), {}, MetricsOfCheckup(checkup, profile)};
   for (const auto& [topic, warning] : checkup.faults()) reply.faults.push_back({warning, topic});
   return reply;
 }

@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/admin/metrics_page.h"
 #include "app/admin/readiness.h"
 #include "app/core/connections.h"
 #include "client/files.h"
+#include "office/national/openid.h"
 
 namespace symbolon::app {
 namespace {
@@ -26,9 +28,10 @@ std::string WhyNotReady(const std::map<std::string, api::Warning>& faults) {
 }  // namespace
 
 Monitor::Monitor(Application& application, const ClientProfile& profile, const offline::PostLink& link,
-                 bool has_callers_in_vault)
+                 bool has_callers_in_vault, office::OpenIdProvider* provider)
     : application_(application),
       link_(link),
+      provider_(provider),
       has_office_(profile.batch_key_id != 0),
       has_callers_in_vault_(has_callers_in_vault),
       pause_(profile.vault_url.empty() ? kPauseWithFile : kPauseWithDatabase),
@@ -79,9 +82,14 @@ void Monitor::LogChanges() {
 }
 
 Monitor::Faults Monitor::FaultsOfActs() const {
-  if (!has_office_) return FaultsOfVerifying();
+  Faults faults = has_office_ ? Faults() : FaultsOfVerifying();
+  // It is not urgent, because all desks share the provider: a load balancer would only cut off the sessions that have a grace.
+  if (const absl::Status outage = provider_ != nullptr ? provider_->Outage() : absl::OkStatus(); !outage.ok())
+    faults["provider_unavailable"] = {false, std::string(outage.message()) + ".",
+                                      "Check the provider and the client secret, and then log in once"};
+  if (!has_office_) return faults;
   const absl::MutexLock lock(&mutex_);
-  Faults faults = latest_;
+  faults.insert(latest_.begin(), latest_.end());
   if (std::chrono::steady_clock::now() > checked_ + pause_ + kLongestCheck)
     faults[kCheckOverdue] = {true, "The database, a node or the hardware token keeps the checks waiting.",
                              "Run: symbolon doctor"};
@@ -126,26 +134,19 @@ std::optional<http::Response> Monitor::Readiness(std::string_view path) const {
 }
 
 std::string Monitor::Metrics() const {
-  std::string text =
-      "# HELP symbolon_office_fault 1 for each present fault.\n"
-      "# TYPE symbolon_office_fault gauge\n";
+  MetricsPage page;
+  page.Gauge("symbolon_office_fault", "1 for each present fault.");
   for (const auto& [reason, fault] : AllFaults())
-    text += fmt::format("symbolon_office_fault{{reason=\"{}\",urgent=\"{}\"}} 1\n", reason, fault.urgent);
-  const bool acts = WhyNotReady(FaultsOfActs()).empty(), verifies = WhyNotReady(FaultsOfVerifying()).empty();
+    page.Add(1, {{"reason", reason}, {"urgent", fmt::to_string(fault.urgent)}});
+  page.Gauge("symbolon_office_ready", "1 while the server is ready for this work.");
+  page.Add(WhyNotReady(FaultsOfActs()).empty(), {{"work", "acts"}});
+  page.Add(WhyNotReady(FaultsOfVerifying()).empty(), {{"work", "verify"}});
   const absl::MutexLock lock(&mutex_);
-  return text +
-         fmt::format(
-             "# HELP symbolon_office_ready 1 while the server is ready for this work.\n"
-             "# TYPE symbolon_office_ready gauge\n"
-             "symbolon_office_ready{{work=\"acts\"}} {:d}\n"
-             "symbolon_office_ready{{work=\"verify\"}} {:d}\n"
-             "# HELP symbolon_office_failovers_total Changes of the primary database.\n"
-             "# TYPE symbolon_office_failovers_total counter\n"
-             "symbolon_office_failovers_total {}\n"
-             "# HELP symbolon_office_turns_held_total Times that a program has kept the turn to sign.\n"
-             "# TYPE symbolon_office_turns_held_total counter\n"
-             "symbolon_office_turns_held_total {}\n",
-             acts, verifies, failovers_, turns_held_);
+  page.Counter("symbolon_office_failovers_total", "Changes of the primary database.");
+  page.Add(failovers_);
+  page.Counter("symbolon_office_turns_held_total", "Times that a program has kept the turn to sign.");
+  page.Add(turns_held_);
+  return page.Text();
 }
 
 }  // namespace symbolon::app

@@ -21,9 +21,10 @@ namespace symbolon::app {
 // Routes and metrics give only reason codes, because a fault's sentence names hosts and files.
 class Monitor {
  public:
-  // `application` and `link` must outlive this. With `has_callers_in_vault`, nobody can verify before the vault was opened once.
+  // `application`, `link` and `provider` must outlive this.
+  // With `has_callers_in_vault`, nobody can verify before the vault was opened once.
   Monitor(Application& application, const ClientProfile& profile, const offline::PostLink& link,
-          bool has_callers_in_vault);
+          bool has_callers_in_vault, office::OpenIdProvider* provider = nullptr);
 
   // Answers /ready and /ready/verify with 200 or 503, and no other path.
   std::optional<http::Response> Readiness(std::string_view path) const;
@@ -43,6 +44,7 @@ class Monitor {
 
   Application& application_;
   const offline::PostLink& link_;
+  office::OpenIdProvider* const provider_;
   const bool has_office_;
   const bool has_callers_in_vault_;
   const std::chrono::seconds pause_;

@@ -26,10 +26,16 @@ struct KnownFault {
 
 constexpr KnownFault kKnownFaults[] = {
     {"database_away", "database",
-     "Start the database (systemctl start postgresql), or promote its standby: "
+     "With Patroni, wait a minute for the failover, and then run `patronictl list`. "
+     "Start the database or promote its standby only if nothing manages it: "
      "docs/operating/national.md#failover"},
-    {"standby_away", "database", "Start its standby, or name another in synchronous_standby_names"},
-    {"no_synchronous_standby", "database", "Name a standby in synchronous_standby_names", false},
+    {"standby_away", "database",
+     "With Patroni, wait a minute, and then run `patronictl list`. "
+     "Start its standby or correct synchronous_standby_names only if nothing manages the database"},
+    {"no_synchronous_standby", "database",
+     "Add one: docs/operating/national.md#failover. "
+     "If one server is intended, put single_database = true at the top of the profile",
+     false},
     {"two_primaries", "database", "Stop the old primary, and let it rejoin as a standby", false},
     {"transaction_pooler", "database", "Connect directly, or set the pooler to session mode"},
     {"turn_held", "database", "Wait for that program, or end it"},
@@ -97,7 +103,9 @@ absl::StatusOr<CheckReadiness::Reply> CheckReadiness::Run(Context& context) cons
   }
   passes(CheckSigningKey(context));
   if (!profile.vault_url.empty()) {
-    for (const absl::Status& fault : office::DiagnosePostgres(profile.vault_url)) passes(fault);
+    for (const absl::Status& fault : office::DiagnosePostgres(profile.vault_url)) {
+      if (!profile.has_single_database || ReasonOf(fault) != "no_synchronous_standby") passes(fault);
+    }
     reply.primary = office::PostgresPrimary(profile.vault_url);
   }
   reply.is_readable =

@@ -14,7 +14,7 @@ office::Opener OpenerOf(const ClientProfile& profile, const AskPassphrase& ask_p
         absl::FailedPreconditionError("there is no terminal to ask at: add --passphrase-file FILE"),
         "passphrase_needed");
   };
-  return {profile.vault_file + ".key", ask_passphrase ? ask_passphrase : nobody};
+  return {profile.vault_file + ".key", ask_passphrase ? ask_passphrase : nobody, nullptr, profile.note};
 }
 
 Connections::Connections(ApplicationOptions options)
@@ -74,6 +74,7 @@ absl::StatusOr<std::unique_ptr<office::Vault>> Connections::OpenVault(const Clie
   const std::shared_ptr<const office::VaultKey> known = key();
   office::Opener opener = OpenerOf(profile, deferred.value_or(ask_passphrase));
   opener.known = known ? known.get() : callers_key;
+  opener.on_upgrade = options_.note;
   // A database gets its vault from a migration. An empty one may have been lost. So has a missing file whose key is known,
   // and what that key sealed in a new vault could not be read after a restart.
   auto vault = office::Vault::Open(VaultPlace(profile), opener,

@@ -48,7 +48,7 @@ absl::StatusOr<std::string> DocumentText(Context& context, const ExportRecord& r
                    office::PartsOfDocument(context.profile(), context.vault(), id));
   if (request.as == "vds-nc") return documents::IssueVdsNc(parts.record, parts.signer, parts.status);
   return documents::IssueSdJwtVc(parts.record, parts.signer,
-                                 {parts.now_s, parts.status, request.holder_key, request.with_iss});
+                                 {parts.now_s, parts.status, request.holder_key, !request.without_iss});
 }
 
 // Verifiers accept only a status list of the last day.

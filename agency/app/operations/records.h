@@ -82,8 +82,9 @@ struct ExportRecord : RecordSelector {
   bool returns_text = false;      // the reply has the credential, and no file is written
   std::string as = "credential";  // or "sd-jwt" or "vds-nc"
   std::string holder_key{};
-  bool with_iss = false;
-  SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, with_iss);
+  bool without_iss = false;
+  bool with_iss = false;  // Released callers may ask for the default.
+  SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, with_iss, without_iss);
   struct Reply {
     std::string as;
     std::string file;

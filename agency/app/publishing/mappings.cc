@@ -7,6 +7,7 @@
 #include "app/core/context.h"
 #include "base/sha256.h"
 #include "base/text_encoding.h"
+#include "office/publish/remembered.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/offices.h"
 
@@ -45,6 +46,8 @@ absl::StatusOr<AssignMappings::Reply> AssignMappings::Run(Context& context) cons
   RETURN_IF_ERROR(office::CheckIsStateWide(vault.log().actor()));
   if (!assign.empty()) RETURN_IF_ERROR(AssignOneMapping(vault, assign, to));
   for (const std::string& id : discard) RETURN_IF_ERROR(AssignOneMapping(vault, id, {}));
+  office::ListCurrentMappingFiles(vault, context.profile_file())
+      .IgnoreError();  // The folder may be read-only.
   ASSIGN_OR_RETURN(const auto left, office::MappingStore(vault).Unassigned());
   Reply reply;
   for (const auto& one : left) reply.unassigned.push_back({IdOfMapping(one), one.why_unassigned, one.text});

@@ -51,6 +51,11 @@ absl::StatusOr<UndoPublication::Reply> UndoPublication::Run(Context& context) co
         reply.records.push_back({views.at(id).number, views.at(id).attestation_number, std::string(act)});
     }
     if (preview) preview(reply);
+    if (const office::Actor& actor = context.vault().log().actor();
+        !office::HasWholeVault(actor) && actor.office != found.office)
+      context.options().warn(
+          "tell the office that has published this: if it has restricted records in it, only it can undo "
+          "those");
     if (planned.held > 0)
       context.profile().note(fmt::format(
           "warning: held records stay revoked: {}. Their person has another record that is revoked or "

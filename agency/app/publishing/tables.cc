@@ -15,6 +15,7 @@
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
 #include "office/publish/unsearchable.h"
+#include "office/rules/jurisdiction.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/offices.h"
 #include "office/vault/retention.h"
@@ -57,31 +58,51 @@ absl::Status ReadChoices(const TableRequest& options, office::ProposalOptions& k
 absl::Status ProposeRetention(Context& context, office::Proposal& proposal) {
   office::Retention retention(context.vault());
   ASSIGN_OR_RETURN(const auto offices, office::Offices(context.vault()).List());
-  if (!offices.empty()) proposal.keep_years = office::UsualYears(*proposal.type);
-  ASSIGN_OR_RETURN(const uint64_t years, offices.empty() ? retention.Period(*proposal.type)
-                                                         : retention.DefaultYears(*proposal.type));
+  const bool is_own_choice = offices.empty() || (office::HasWholeVault(context.vault().log().actor()) &&
+                                                 proposal.keep_years != office::UsualYears(*proposal.type));
+  if (!is_own_choice) proposal.keep_years = office::UsualYears(*proposal.type);
+  ASSIGN_OR_RETURN(const uint64_t years,
+                   is_own_choice ? retention.Period(*proposal.type) : retention.DefaultYears(*proposal.type));
   if (years > 0) proposal.keep_years = years;
   return absl::OkStatus();
 }
 
-// A proposal needs no vault. But where there is one, the folder of older releases may hold other offices' answers.
+// A proposal needs no vault. The folder of older releases may hold any office's answers, so beside a vault it serves only a command
+// that acts for the whole agency.
 absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::string& file,
                                                   const office::ProposalOptions& known) {
+  office::StoredMappings in_folder = office::MappingFilesBeside(context.profile_file());
   if (!context.OpenProfile().ok() || !HasVault(context.profile()))
-    return office::ProposeForFile(file, known, office::MappingFilesBeside(context.profile_file()));
+    return office::ProposeForFile(file, known, in_folder);
+  if (!context.caller().office_code().empty() || !office::HasWholeVault(context.caller().actor()))
+    in_folder.clear();
   if (const absl::Status opened = context.OpenVault({.any_network = true}); !opened.ok()) {
-    context.options().warn("earlier answers are not used: " + std::string(opened.message()));
-    return office::ProposeForFile(file, known);
+    context.options().warn("the answers in the vault are not used: " + std::string(opened.message()));
+    if (!in_folder.empty())
+      in_folder = office::CurrentMappingFiles(context.profile_file(), VaultPlace(context.profile()));
+    return office::ProposeForFile(file, known, in_folder);
   }
-  ASSIGN_OR_RETURN(const auto own, office::MappingStore(context.vault()).Of(context.vault().log().office()));
-  ASSIGN_OR_RETURN(office::Proposal proposal, office::ProposeForFile(file, known, own));
+  office::MappingStore store(context.vault());
+  ASSIGN_OR_RETURN(office::StoredMappings own, store.Of(context.vault().log().office()));
+  ASSIGN_OR_RETURN(const office::StoredMappings unassigned, store.Unassigned());
+  for (const office::StoredMapping& one : in_folder) {
+    if (std::ranges::count(unassigned, one.text, &office::StoredMapping::text) > 0) own.push_back(one);
+  }
+  ASSIGN_OR_RETURN(office::Proposal proposal, office::ProposeForFile(file, known, own, &context.vault()));
   if (known.keep_years == 0) RETURN_IF_ERROR(ProposeRetention(context, proposal));
   return proposal;
 }
 
-absl::Status RememberMapping(office::Vault& vault, const TableRequest& request) {
+absl::Status RememberMapping(Context& context, const TableRequest& request) {
+  office::MappingStore store(context.vault());
+  const office::OfficeId own = context.vault().log().office();
   ASSIGN_OR_RETURN(const auto edit, office::RememberingOf(request.file, request.mapping));
-  return office::MappingStore(vault).Change(vault.log().office(), edit);
+  RETURN_IF_ERROR(store.Change(own, edit));
+  if (own != office::kWholeAgency) return absl::OkStatus();
+  office::StoredMappings added;
+  edit(added);
+  RETURN_IF_ERROR(office::ReplaceMappingFile(context.profile_file(), added.at(0)));
+  return office::ListCurrentMappingFiles(context.vault(), context.profile_file());
 }
 
 constexpr uint64_t kSlowToRebuild = 100'000;
@@ -263,7 +284,7 @@ absl::StatusOr<office::PublishSummary> PublishInDialogue(Context& context, const
 
 absl::Status KeepBadRows(Context& context, const TableRequest& request,
                          const office::PublishSummary& summary) {
-  // Without skip_bad nothing was published, and the caller still has the whole table.
+  // Without skip_bad there is no file of bad rows, and the exit code reports them at every run.
   if (summary.refused > 0 && !request.skip_bad) return absl::OkStatus();
   ASSIGN_OR_RETURN(office::Waiting waiting, office::Waiting::Open(context.vault(), NowMs()));
   const std::string& file = request.file;
@@ -351,9 +372,9 @@ absl::StatusOr<TableReport> PublishTable::Run(Context& context) const {
   if (const absl::Status kept = KeepBadRows(context, *this, summary); !kept.ok())
     call.warn("`records waiting` will not list the bad rows: " + std::string(kept.message()));
   RETURN_IF_ERROR(ReportOutcome(context, summary, report));
-  if (!report.ok) return report;
+  if (!report.applied) return report;
   context.registrar().Unlock();  // others need not wait while the table is read once more
-  if (const absl::Status kept = RememberMapping(context.vault(), *this); !kept.ok())
+  if (const absl::Status kept = RememberMapping(context, *this); !kept.ok())
     call.warn("the mapping is not remembered: " + std::string(kept.message()));
   return report;
 }

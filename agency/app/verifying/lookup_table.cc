@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <map>
+#include <span>
 #include <sstream>
 
 #include "app/verifying/checking.h"
@@ -23,6 +24,7 @@ namespace {
 
 constexpr size_t kMaxAnswerBytes = size_t{256} << 20;
 constexpr size_t kMostMistakesNamed = 20;
+constexpr size_t kMostMissesRespelled = 50'000;    // They are kept in memory.
 constexpr char kNobodySoFar[] = "not_searchable";  // it is asked for again
 
 struct PersonRow {
@@ -59,8 +61,13 @@ class AnswersFile {
       const size_t comma = std::min(line.find(','), line.size());
       of_[std::strtoull(line.c_str(), nullptr, 10)] = line.substr(comma);
     }
+    std::istringstream marked(files::ReadWholeFile(MarksFile(), kMaxAnswerBytes).value_or(""));
+    for (uint64_t line = 0; marked >> line;) only_as_typed_.insert(line);
     return absl::OkStatus();
   }
+
+  // The lines whose further spellings were left out. They have a file of their own, because scripts read the columns of this one.
+  std::set<uint64_t>& only_as_typed() { return only_as_typed_; }
 
   bool Has(uint64_t line) const {
     return of_.contains(line) && of_.at(line) != fmt::format(",{},", kNobodySoFar);
@@ -78,15 +85,22 @@ class AnswersFile {
   }
 
   absl::Status Write() const {
+    if (!only_as_typed_.empty())
+      RETURN_IF_ERROR(files::WriteFileAtomically(MarksFile(),
+                                                 fmt::format("{}\n", fmt::join(only_as_typed_, "\n")), 0600));
+    if (only_as_typed_.empty()) std::remove(MarksFile().c_str());
     std::string text = header_;
     for (const auto& [line, answer] : of_) text += fmt::format("{}{}\n", line, answer);
     return files::WriteFileAtomically(file_, text, 0600);
   }
 
  private:
+  std::string MarksFile() const { return file_ + ".spellings-left-out"; }
+
   const std::string file_;
   const std::string header_;
   std::map<uint64_t, std::string> of_;
+  std::set<uint64_t> only_as_typed_;
 };
 
 absl::StatusOr<office::PeopleTable> OpenPeople(const LookUpTable& table, office::FileSource& source,
@@ -121,18 +135,59 @@ class Asker {
   // Whether it makes sense to go on. If the day's budget is too small for all, as many as possible are asked for.
   absl::StatusOr<bool> Ask(const std::vector<PersonRow>& rows) {
     if (rows.empty()) return true;
-    wish_.people.clear();
-    for (const PersonRow& row : rows) wish_.people.push_back(row.person);
-    ASSIGN_OR_RETURN(const auto findings, LookUp(profile_, wish_));
-    for (size_t i = 0; i < rows.size(); ++i) Note(rows[i].line, findings[i]);
+    wish_.defers_spellings = true;
+    ASSIGN_OR_RETURN(const auto findings, AskAbout(rows));
+    for (size_t i = 0; i < rows.size(); ++i) {
+      Note(rows[i].line, findings[i]);
+      answers_.only_as_typed().erase(rows[i].line);
+      if (!findings[i][0].spellings_left_out) continue;
+      answers_.only_as_typed().insert(rows[i].line);
+      if (misses_.size() < kMostMissesRespelled) misses_.push_back(rows[i]);
+    }
     RETURN_IF_ERROR(answers_.Write());
     return findings.back()[0].kind != LookupFinding::Kind::kRefused;
   }
 
+  // Call it after the last row. A failure leaves the answers as typed standing.
+  absl::Status AskFurtherSpellings() {
+    wish_.defers_spellings = false;
+    wish_.before_asking = nullptr;  // These people are in the log already.
+    for (std::span<const PersonRow> rest = misses_; !rest.empty() && summary_.not_answered == 0;) {
+      const auto rows = rest.first(std::min(rest.size(), api::kMaxLookups));
+      rest = rest.subspan(rows.size());
+      wish_.left_for_second_round = left_today_;
+      const auto findings = AskAbout(rows);
+      if (!findings.ok() || (*findings)[0][0].queries == 0) break;
+      for (size_t i = 0; i < rows.size(); ++i) Revise(rows[i].line, (*findings)[i]);
+      RETURN_IF_ERROR(answers_.Write());
+    }
+    return absl::OkStatus();
+  }
+
  private:
+  absl::StatusOr<std::vector<std::vector<LookupFinding>>> AskAbout(std::span<const PersonRow> rows) {
+    wish_.people.clear();
+    for (const PersonRow& row : rows) wish_.people.push_back(row.person);
+    ASSIGN_OR_RETURN(auto findings, LookUp(profile_, wish_));
+    left_today_ = findings[0][0].left_today.value_or(0);
+    for (const std::vector<LookupFinding>& one : findings) {
+      summary_.queries += one[0].queries;
+      summary_.further_queries += one[0].further_queries;
+    }
+    return findings;
+  }
+
+  // A match in a further spelling replaces the miss that was noted.
+  void Revise(uint64_t line, const std::vector<LookupFinding>& findings) {
+    if (!findings[0].spellings_left_out && findings[0].why.ok()) answers_.only_as_typed().erase(line);
+    if (findings[0].records.empty()) return;
+    --summary_.other;
+    if (!answers_.Has(line)) --summary_.not_searchable;
+    std::erase_if(summary_.transliterated, [&](const auto& one) { return one.line == line; });
+    Note(line, findings);
+  }
+
   void Note(uint64_t line, const std::vector<LookupFinding>& findings) {
-    summary_.queries += findings[0].queries;
-    summary_.further_queries += findings[0].further_queries;
     if (findings[0].respelled) summary_.respelled.push_back(line);
     if (findings[0].sibling_may_match()) summary_.sibling_may_match = true;
     if (!findings[0].asked_as.empty()) summary_.transliterated.push_back({line, findings[0].asked_as});
@@ -159,6 +214,8 @@ class Asker {
   LookupWish wish_;
   AnswersFile& answers_;
   LookUpTable::Reply& summary_;
+  std::vector<PersonRow> misses_;
+  uint32_t left_today_ = 0;
 };
 
 absl::StatusOr<LookUpTable::Reply> LookUpRows(Context& context, const LookUpTable& table, LookupWish wish) {
@@ -208,8 +265,10 @@ absl::StatusOr<LookUpTable::Reply> LookUpRows(Context& context, const LookUpTabl
     }
   }
   RETURN_IF_ERROR(answers.Write());  // bad lines after the last question
+  RETURN_IF_ERROR(asker.AskFurtherSpellings());
   summary.table = {people->Account()};
   summary.totals = answers.Totals();
+  summary.spellings_left_out = answers.only_as_typed();
   summary.ok = summary.not_answered == 0;
   return summary;
 }

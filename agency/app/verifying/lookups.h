@@ -84,9 +84,10 @@ struct LookUpTable : LookUpRequest {
     std::vector<uint64_t> respelled;  // lines
     std::vector<Transliterated> transliterated;
     bool sibling_may_match = false;
+    std::set<uint64_t> spellings_left_out;  // lines, also those of earlier calls
     SYMBOLON_FIELDS(ok, table, people, before, one, other, not_searchable, bad, not_answered, totals,
                     mistakes, unchecked, validity, queries, further_queries, respelled, transliterated,
-                    sibling_may_match);
+                    sibling_may_match, spellings_left_out);
     ExitCode exit_code() const { return ok ? kOk : kNotChecked; }
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -65,6 +65,7 @@ std::vector<std::string> RequestLines(const app::RequestView& request) {
   if (!request.ground.empty()) lines.push_back("  ground: " + request.ground);
   if (!request.reason.empty()) lines.push_back("  reason: " + request.reason);
   for (const std::string& shown : request.shown) lines.push_back("  " + shown);
+  if (request.unlinked) lines.emplace_back("  unlinked: the old certificate will not lead to the new one");
   for (const auto& [type, attributes] : request.new_records) {
     lines.push_back("  the new " + type + " has:");
     for (const auto& [name, value] : attributes) lines.push_back(fmt::format("    {}: {}", name, value));

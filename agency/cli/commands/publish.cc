@@ -117,10 +117,13 @@ void PrintResult(const Console& console, const app::TableReport& s) {
 }
 
 ExitCode PrintBadTable(const Console& console, const std::string& file, const app::TableReport& s) {
+  if (s.applied)
+    console.Line(fmt::format("  {} attested, {} revoked, {} suspended and {} reinstated", s.attested,
+                             s.statuses.revoked, s.statuses.suspended, s.statuses.reinstated));
   PrintSums(console, s.sums);
   console.Bad(fmt::format("{} in {}; {} of this file was published",
                           Rows(s.refused, "row is bad", "rows are bad"), file,
-                          s.publication ? "the rest" : "nothing"));
+                          s.applied ? "the rest" : "nothing"));
   PrintWarnings(console, s);
   return s.exit_code();
 }

@@ -115,11 +115,11 @@ void AddExportRecord(CLI::App& records, Context& context) {
       ->check(CLI::IsMember({"credential", "sd-jwt", "vds-nc"}));
   o.command->add_option("--holder-key", o.request.holder_key,
                         "Public key of the wallet (JWK or did:jwk), for sd-jwt");
-  o.command->add_flag("--without-iss")
-      ->description("For sd-jwt: leave out the claim iss. This is the default.");
+  o.command->add_flag("--without-iss", o.request.without_iss,
+                      "For sd-jwt: leave out the claim iss, which some wallets refuse.");
   o.command
       ->add_flag("--with-iss", o.request.with_iss,
-                 "For sd-jwt: name the agency in the claim iss, which some wallets refuse.")
+                 "For sd-jwt: name the agency in the claim iss. This is the default.")
       ->excludes("--without-iss");
 }
 

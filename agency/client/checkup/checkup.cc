@@ -74,28 +74,4 @@ bool Checkup::Has(std::string_view reason) const {
   return std::ranges::any_of(faults_, [&](const Fault& fault) { return fault.warning.reason == reason; });
 }
 
-// Labels have codes only: a sentence may name a client.
-std::string Checkup::ToMetrics(const ClientProfile& profile) const {
-  const auto label = [](std::string text) {
-    std::erase_if(text, [](char c) { return c == '"' || c == '\\' || c == '\n'; });
-    return text;
-  };
-  const std::string whose =
-      fmt::format("agency=\"{}\",role=\"{}\"", label(profile.agency), label(profile.role));
-  std::set<std::string> series;
-  for (const auto& [topic, w] : faults_) {
-    series.insert(fmt::format("symbolon_doctor_fault{{{},topic=\"{}\",reason=\"{}\",urgent=\"{}\"}} 1\n",
-                              whose, topic, label(w.reason), w.urgent));
-  }
-  std::string text =
-      "# HELP symbolon_doctor_fault 1 for each fault that the last run has found.\n# TYPE "
-      "symbolon_doctor_fault gauge\n";
-  for (const std::string& line : series) text += line;
-  return text + fmt::format(
-                    "# HELP symbolon_doctor_timestamp_seconds When it ran.\n# TYPE "
-                    "symbolon_doctor_timestamp_seconds gauge\n"
-                    "symbolon_doctor_timestamp_seconds{{{}}} {}\n",
-                    whose, NowMs() / 1000);
-}
-
 }  // namespace symbolon

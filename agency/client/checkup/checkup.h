@@ -32,9 +32,6 @@ class Checkup {
   const std::vector<Fault>& faults() const { return faults_; }  // the urgent ones first
   bool Has(std::string_view reason) const;
 
-  // For the textfile collector of Prometheus's node exporter.
-  std::string ToMetrics(const ClientProfile& profile) const;
-
  private:
   std::vector<std::string> topics_;
   std::vector<Fault> faults_;

@@ -67,6 +67,7 @@ Json ToJson(const std::vector<LookupFinding>& findings) {
     if (finding.left_today) issuer["left_today"] = *finding.left_today;
     issuer["queries"] = finding.queries;
     issuer["further_queries"] = finding.further_queries;
+    if (finding.spellings_left_out) issuer["spellings_left_out"] = true;
     if (finding.respelled) issuer["respelled"] = true;
     if (finding.sibling_may_match()) issuer["sibling_may_match"] = true;
     if (!finding.asked_as.empty()) issuer["asked_as"] = finding.asked_as;

@@ -64,8 +64,10 @@ struct TableOutcome {
   std::vector<Unsearchable> unsearchable;
   std::string refused_file;  // It has the bad rows, if the good ones were published without them.
   std::vector<PublishedBatch> batches;
+  bool applied = false;  // The good rows have taken effect, even if others were refused.
   SYMBOLON_FIELDS(rows, attested, corrected, still_suspended, unchanged, ended, left_out, revoked_attested,
-                  revoked_unconfirmed, expired, refused, sums, warnings, unsearchable, refused_file, batches);
+                  revoked_unconfirmed, expired, refused, sums, warnings, unsearchable, refused_file, batches,
+                  applied);
 };
 
 // Counts the records of a publication by what undoing it does to them.

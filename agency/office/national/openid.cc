@@ -82,9 +82,12 @@ absl::StatusOr<documents::Json> AskForJson(http::Request request) {
   const absl::StatusOr<http::Answer> answer = http::Ask(request);
   if (!answer.ok()) return ProviderIsAway(std::string(answer.status().message()));
   absl::StatusOr<documents::Json> json = documents::ReadJson(answer->body, "its answer");
+  const std::string error = json.ok() ? TextOf(*json, "error").substr(0, 64) : "";
+  // This concerns the desk's own credentials, and says nothing about the person. Keycloak uses the second form.
+  if (error == "invalid_client" || (error == "unauthorized_client" && answer->status == 401))
+    return ProviderIsAway("it refuses this desk's client id or secret, which may have expired: " + error);
   if (answer->status == 400 || answer->status == 401 || answer->status == 403)
-    return NotAdmitted("the OpenID provider has refused: " +
-                       (json.ok() ? TextOf(*json, "error").substr(0, 64) : ""));
+    return NotAdmitted("the OpenID provider has refused: " + error);
   if (answer->status == 200 && json.ok() && json->is_object()) return json;
   return ProviderIsAway(answer->status == 200 ? "its answer is no JSON object"
                                               : fmt::format("HTTP status {}", answer->status));
@@ -152,10 +155,23 @@ void OpenIdProvider::Report(const char* what, const absl::Status& failure, uint6
   if (logged_.insert(line).second) log_(line);
 }
 
+absl::StatusOr<documents::Json> OpenIdProvider::Ask(const http::Request& request) {
+  absl::StatusOr<documents::Json> answer = AskForJson(request);
+  const std::lock_guard lock(mutex_);
+  outages_.erase(request.url);
+  if (absl::IsUnavailable(answer.status())) outages_[request.url] = answer.status();
+  return answer;
+}
+
+absl::Status OpenIdProvider::Outage() {
+  const std::lock_guard lock(mutex_);
+  return outages_.empty() ? absl::OkStatus() : outages_.begin()->second;
+}
+
 absl::StatusOr<OpenIdProvider::Endpoints> OpenIdProvider::Discover() {
   if (const std::lock_guard lock(mutex_); endpoints_) return *endpoints_;
   const std::string base = issuer_.substr(0, issuer_.find_last_not_of('/') + 1);
-  const absl::StatusOr<documents::Json> said = AskForJson({base + "/.well-known/openid-configuration"});
+  const absl::StatusOr<documents::Json> said = Ask({base + "/.well-known/openid-configuration"});
   if (absl::IsUnauthenticated(said.status())) return ProviderIsAway("it does not show its configuration");
   RETURN_IF_ERROR(said.status());
   if (TextOf(*said, "issuer") != issuer_) return ProviderIsAway("it calls itself " + TextOf(*said, "issuer"));
@@ -213,7 +229,7 @@ absl::StatusOr<documents::Json> OpenIdProvider::AskForTokens(const std::string& 
   if (!client_secret_.empty())
     request.authorization =
         "Basic " + ToBase64(http::PercentEncoded(client_id_) + ":" + http::PercentEncoded(client_secret_));
-  ASSIGN_OR_RETURN(const documents::Json said, AskForJson(std::move(request)));
+  ASSIGN_OR_RETURN(const documents::Json said, Ask(request));
   tokens.access = TextOf(said, "access_token");
   if (said.contains("refresh_token")) tokens.refresh = TextOf(said, "refresh_token");
   if (!said.contains("id_token")) return documents::Json::object();
@@ -234,7 +250,7 @@ absl::StatusOr<documents::Json> OpenIdProvider::AskForTokens(const std::string& 
 absl::StatusOr<documents::Json> OpenIdProvider::AskForUserInfo(const OpenIdTokens& tokens) {
   ASSIGN_OR_RETURN(const Endpoints endpoints, Discover());
   if (endpoints.userinfo.empty()) return documents::Json::object();
-  ASSIGN_OR_RETURN(documents::Json info, AskForJson({endpoints.userinfo, "Bearer " + tokens.access}));
+  ASSIGN_OR_RETURN(documents::Json info, Ask({endpoints.userinfo, "Bearer " + tokens.access}));
   if (TextOf(info, "sub") != tokens.subject)
     return NotAdmitted("the provider's user info is about somebody else");
   return info;

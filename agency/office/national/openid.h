@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -15,6 +16,7 @@
 #include <string>
 
 #include "client/documents/json.h"
+#include "http/client.h"
 #include "office/model/act.h"
 
 namespace symbolon::office {
@@ -62,6 +64,8 @@ class OpenIdProvider {
   const std::string& issuer() const { return issuer_; }
   // Sessions go on for this long while the provider is away.
   uint64_t grace_ms() const { return grace_ms_; }
+  // Returns why the last request to one of the provider's endpoints has found it unusable, or OK.
+  absl::Status Outage();
   // Logs the cause of a failure, without names. The same line comes at most once a minute.
   void Report(const char* what, const absl::Status& failure, uint64_t now_ms);
 
@@ -84,6 +88,7 @@ class OpenIdProvider {
   };
 
   OpenIdProvider() = default;
+  absl::StatusOr<documents::Json> Ask(const http::Request& request);
   absl::StatusOr<Endpoints> Discover();
   // Returns the claims of the ID token, if one comes.
   absl::StatusOr<documents::Json> AskForTokens(const std::string& form, uint64_t now_ms,
@@ -100,6 +105,7 @@ class OpenIdProvider {
   uint64_t logged_minute_ = 0;
   std::set<std::string> logged_;
   std::optional<Endpoints> endpoints_;
+  std::map<std::string, absl::Status> outages_;  // by endpoint
 };
 
 }  // namespace symbolon::office

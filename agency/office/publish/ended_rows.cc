@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "office/publish/file_source.h"
 #include "office/publish/known.h"
+#include "office/publish/people_check.h"
 #include "office/publish/survey.h"
 #include "office/rules/hold.h"
 #include "office/vault/number_shape.h"
@@ -47,9 +48,9 @@ absl::StatusOr<bool> MayShareNumber(const ImportedRow& row, const EndedRows::Row
   return Match(record, row.key, std::move(candidates)).known == Known::kUndecided;
 }
 
-absl::StatusOr<bool> RepeatsEndedRow(const ImportedRow& row, ByteView encoded, Vault* vault) {
+absl::StatusOr<bool> RepeatsEndedRow(const ImportedRow& row, const EndedRows::Row& other_row, Vault* vault) {
   const identity::Record& record = *row.record;
-  const HeldRecord held = DecodeEndedRow(*record.type, encoded);
+  const HeldRecord held = DecodeEndedRow(*record.type, other_row.encoded);
   const identity::Record& ended = held.record;
   const ByteView number = held.number;
   const auto is_same = [&, person = SubjectsOf(record)[0]](const NamedPerson& other) {
@@ -64,8 +65,12 @@ absl::StatusOr<bool> RepeatsEndedRow(const ImportedRow& row, ByteView encoded, V
   ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault->search().Newest(*record.type, number));
   if (!id) return true;
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(*vault, *id));
-  return stored.ending == Ending::kUndone ||
-         (stored.version.standing == Standing::kValid && !stored.suspended);
+  if (stored.version.standing != Standing::kValid || stored.suspended)
+    return stored.ending == Ending::kUndone;
+  ASSIGN_OR_RETURN(const bool may_replace, other_row.is_revoked&& stored.held
+                                               ? PeopleCheck(*vault).MayReplace(*stored.held, record)
+                                               : false);
+  return !may_replace;
 }
 
 }  // namespace
@@ -123,7 +128,7 @@ absl::StatusOr<bool> EndedRows::Hold(const ImportedRow& row, Vault* vault) const
   for (const Bytes& key : keys) {
     if (!has(key)) continue;
     for (const uint32_t place : by_key_.at(EndedRowKey(record, key))) {
-      ASSIGN_OR_RETURN(const bool repeats, RepeatsEndedRow(row, rows_[place].encoded, vault));
+      ASSIGN_OR_RETURN(const bool repeats, RepeatsEndedRow(row, rows_[place], vault));
       if (repeats) return true;
     }
   }

@@ -58,6 +58,16 @@ absl::StatusOr<bool> IsOnlyEndedBy(Vault& vault, uint64_t publication, const Sto
   return last != history.rend() && last->publication == publication;
 }
 
+// The office's own error and the holder's wish say nothing against the person.
+bool IsHarmlessGround(std::string_view ground) {
+  return ground == "error" || ground == "holder_request";
+}
+
+// A new record would lack the old one's restriction or dissolution.
+bool LosesDecision(const HeldRecord& old, const identity::Record& record) {
+  return old.is_restricted || LosesDissolution(old.record, record);
+}
+
 }  // namespace
 
 bool RemovesDissolution(const identity::Record& record, const Comparison& known) {
@@ -133,8 +143,13 @@ absl::StatusOr<std::vector<PeopleCheck::Related>> PeopleCheck::RelatedTo(const i
   std::vector<Related> all;
   for (const PersonMatch& match : matches) {
     ASSIGN_OR_RETURN(const Bearing bearing, match.id == own ? Bearing::kNone : BearingOf(match, record));
-    if (bearing != Bearing::kNone)
-      all.push_back({match.id, bearing, MaySee(vault_.log().actor(), match.held)});
+    if (bearing == Bearing::kNone) continue;
+    const bool is_visible = MaySee(vault_.log().actor(), match.held);
+    ASSIGN_OR_RETURN(const auto cause, bearing == Bearing::kRepeatsCancelled ? CauseAgainst(record)
+                                                                             : std::optional<RecordId>());
+    // The clerk is shown the record with the cause, and not the harmless one.
+    all.push_back(
+        {is_visible ? cause.value_or(match.id) : match.id, cause ? Bearing::kRepeats : bearing, is_visible});
   }
   return all;
 }
@@ -154,6 +169,8 @@ absl::StatusOr<PeopleCheck::Bearing> PeopleCheck::BearingOf(const PersonMatch& m
   ASSIGN_OR_RETURN(const std::set<std::string> grounds, GroundsOf(stored));
   if (is_document && !RepeatsDocument(record, match.held.record, grounds)) return Bearing::kNone;
   if (!is_same) return Bearing::kResembles;
+  if (!LosesDecision(match.held, record) && WasOnlyCancelled(stored, grounds))
+    return Bearing::kRepeatsCancelled;
   return grounds == std::set<std::string>{"duplicate"} ? Bearing::kRepeatsDuplicate : Bearing::kRepeats;
 }
 
@@ -184,6 +201,40 @@ absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(const StoredVersion
       *revocations_, versions, [](const auto& one, RecordId id) { return one.first.Has(id); });
   if (last != revocations_->end()) grounds.insert(last->second);
   return grounds;
+}
+
+// The ground of an earlier version does not explain why this one was revoked.
+bool PeopleCheck::WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds) const {
+  const auto names_it = [&](const auto& revocation) { return revocation.first.Has(stored.version.id); };
+  if (stored.version.standing == Standing::kValid || std::ranges::none_of(*revocations_, names_it))
+    return false;
+  return std::ranges::all_of(grounds, IsHarmlessGround);
+}
+
+// Looks at the person's records of all types. A hidden one must leave no trace.
+absl::StatusOr<std::optional<RecordId>> PeopleCheck::CauseAgainst(const identity::Record& record) {
+  std::vector<PersonMatch> matches;
+  const identity::Record* source = &record;  // only for the first subject
+  for (NamedPerson& person : SubjectsOf(record)) {
+    if (person.is_newborn) person.birth_number.clear();
+    ASSIGN_OR_RETURN(auto some, PeopleIndex(vault_).FindLinked(person, std::exchange(source, nullptr)));
+    std::ranges::move(some, std::back_inserter(matches));
+  }
+  for (const PersonMatch& match : matches) {
+    if (!SufficesToHold(match.likeness, *record.type) || !MaySee(vault_.log().actor(), match.held)) continue;
+    ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, match.id));
+    ASSIGN_OR_RETURN(const std::set<std::string> grounds, GroundsOf(stored));
+    if (grounds.contains("fraud") || grounds.contains("court_order")) return match.id;
+    ASSIGN_OR_RETURN(const std::vector<DeathMark> deaths, ConfirmationsOf(vault_, match.id));
+    if (record.type->name != "death" && (grounds.contains("death") || !deaths.empty())) return match.id;
+  }
+  return std::nullopt;
+}
+
+absl::StatusOr<bool> PeopleCheck::MayReplace(const HeldRecord& old, const identity::Record& record) {
+  if (!IsHarmlessGround(vault_.log().why().ground) || LosesDecision(old, record)) return false;
+  ASSIGN_OR_RETURN(const std::optional<RecordId> cause, CauseAgainst(record));
+  return !cause;
 }
 
 // Reading all those records pays only once the rows so far have cost about as much.

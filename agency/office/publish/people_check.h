@@ -43,11 +43,21 @@ class PeopleCheck {
   PeopleFindings OfLine(uint64_t line) const {
     return lines_.contains(line) ? lines_.at(line) : PeopleFindings();
   }
+  // Tells whether `record` need not wait for `old`, which the same table revokes on the ground of the present act.
+  absl::StatusOr<bool> MayReplace(const HeldRecord& old, const identity::Record& record);
   // Tells a clerk why a single record waits, and what to do.
   absl::StatusOr<std::string> Explain(const PeopleFindings& held);
 
  private:
-  enum class Bearing : uint8_t { kNone, kDuplicate, kResembles, kRepeatsDuplicate, kRepeats, kAfterDeath };
+  enum class Bearing : uint8_t {
+    kNone,
+    kDuplicate,
+    kResembles,
+    kRepeatsCancelled,
+    kRepeatsDuplicate,
+    kRepeats,
+    kAfterDeath
+  };
   struct Related {
     RecordId id{};
     Bearing bearing = Bearing::kNone;
@@ -58,6 +68,8 @@ class PeopleCheck {
   absl::StatusOr<Bearing> BearingOf(const PersonMatch& match, const identity::Record& record);
   absl::StatusOr<bool> IsAfterDeath(const identity::Record& document, const PersonMatch& holder);
   absl::StatusOr<std::set<std::string>> GroundsOf(const StoredVersion& stored);
+  bool WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds) const;
+  absl::StatusOr<std::optional<RecordId>> CauseAgainst(const identity::Record& record);
   absl::Status WatchNotValid(const identity::RecordType& type);
   void Watch(const HeldRecord& held);
   bool MayBeWatched(const identity::Record& record) const;

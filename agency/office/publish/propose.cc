@@ -7,6 +7,7 @@
 
 #include "base/status_macros.h"
 #include "office/certificate/provinces.h"
+#include "office/publish/column_questions.h"
 #include "office/publish/file_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
@@ -44,21 +45,31 @@ Json ColumnJson(const SampleColumn& column, const Proposal& proposal) {
   return one;
 }
 
+// A mapping without a list of columns gets the codes that were seen since the upgrade, if any.
+absl::StatusOr<bool> CoversAllCodes(Vault* vault, Mapping& before, const TableSample& table) {
+  if (before.lists_columns || vault == nullptr) return !before.lists_columns;
+  RETURN_IF_ERROR(AddLaterAnswers(*vault, before));
+  std::vector<std::string> columns;
+  std::ranges::transform(table.columns, std::back_inserter(columns), &SampleColumn::written);
+  return IsFirstSinceUpgrade(*vault, before, NameOfAnsweredMapping(columns));
+}
+
 }  // namespace
 
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
-                                        const StoredMappings& remembered) {
+                                        const StoredMappings& remembered, Vault* vault) {
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
   ASSIGN_OR_RETURN(TableSample table, ReadTableSample(source->AsTable(), options.answers));
   options.find_provinces = ProvinceCodes;
   options.current_year = fmt::gmtime(std::time(nullptr)).tm_year + 1900;
-  ASSIGN_OR_RETURN(const std::optional<Remembered> before, RememberedMapping(remembered, table));
+  ASSIGN_OR_RETURN(std::optional<Remembered> before, RememberedMapping(remembered, table));
   if (const auto said = options.answers.find("type");
       said != options.answers.end() && options.record_type.empty())
     options.record_type = said->second;
   if (before && (options.record_type.empty() || options.record_type == before->mapping.type->name)) {
     options.before = &before->mapping;
     options.before_is_answered = before->is_answered;
+    ASSIGN_OR_RETURN(options.before_covers_all_codes, CoversAllCodes(vault, before->mapping, table));
     const std::string& encoding = before->mapping.table.encoding;
     if (before->is_answered && std::ranges::count(table.encodings, encoding) > 0 &&
         options.answers.emplace("encoding", encoding).second) {

@@ -11,9 +11,9 @@
 
 namespace symbolon::office {
 
-// What the office has published before (remembered.h) counts more than a guess.
+// What the office has published before (remembered.h) counts more than a guess. `vault` has its later answers.
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
-                                        const StoredMappings& remembered = {});
+                                        const StoredMappings& remembered = {}, class Vault* vault = nullptr);
 
 inline constexpr size_t kRecordsShown = 3;
 // So many records, of the first thousand rows.

@@ -530,6 +530,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare, hooks));
   if (numbering) numbering->Finish(survey, summary);
   if (run) RETURN_IF_ERROR(run->EndSurvey(mapping, survey));
+  RETURN_IF_ERROR(ApplyEarlierAnswer(vault, mapping, survey));
   RETURN_IF_ERROR(Report(vault, survey, mapping, lookups, summary));
   revoked_rows.Report(summary);
   return summary;
@@ -546,11 +547,12 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   Publisher publisher(registrar, vault, options, !mapping.statuses.empty());
   RETURN_IF_ERROR(publisher.Begin());
   ASSIGN_OR_RETURN(Survey survey, publisher.SurveyRows(mapping));
+  RETURN_IF_ERROR(ApplyEarlierAnswer(&vault, mapping, survey));
   RETURN_IF_ERROR(OpenColumnQuestions(vault, options, mapping, survey));
   PublishSummary& summary = publisher.summary();
   RETURN_IF_ERROR(
       Report(&vault, survey, mapping, LookupRulesOf(registrar.trust(), registrar.profile().agency), summary));
-  if (survey.bad > (options.skip_bad || survey.unreadable ? 0 : survey.unanswered.size())) {
+  if (survey.bad > (options.skip_bad || survey.unreadable ? 0 : survey.held + survey.unanswered.size())) {
     if (!options.skip_bad || survey.unreadable) {
       summary.status_counts.clear();
       return std::move(summary);
@@ -561,6 +563,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   RETURN_IF_ERROR(options.on_checked(summary));
   RETURN_IF_ERROR(publisher.Ask());
   RETURN_IF_ERROR(publisher.PublishRows(mapping, survey));
+  summary.applied = true;
   RETURN_IF_ERROR(RefuseWaitingRows(options, mapping, publisher.waiting(), survey, summary));
   RETURN_IF_ERROR(CloseColumnQuestions(vault, mapping, survey));
   RETURN_IF_ERROR(ReviewRetentionWarning(vault, mapping, summary));

@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "files/atomic_file.h"
+#include "office/publish/column_questions.h"
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
 #include "office/vault/mapping_store.h"
@@ -29,6 +30,15 @@ std::string MappingNameFor(const std::vector<std::string>& columns, bool is_answ
   for (const std::string& name : names) all += name + '\n';
   const std::string short_name = ToHex(View(Sha256(all))).substr(0, 16);
   return short_name + (is_answered ? kAnsweredEnding : ".toml");
+}
+
+std::string ListOfCurrentMappings(const std::string& profile_file) {
+  return std::filesystem::path(profile_file).replace_filename("mappings.current");
+}
+
+absl::Status WriteIfChanged(const std::string& file, const std::string& text) {
+  if (files::ReadWholeFile(file, kMaxMappingBytes).value_or("") == text) return absl::OkStatus();
+  return files::WriteFileAtomically(file, text, 0600);
 }
 
 // The newest first.
@@ -83,6 +93,10 @@ absl::StatusOr<std::optional<Remembered>> RememberedMapping(const StoredMappings
   return std::nullopt;
 }
 
+std::string NameOfAnsweredMapping(const std::vector<std::string>& columns) {
+  return MappingNameFor(columns, /*is_answered=*/true);
+}
+
 void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, ProposalOptions& options) {
   for (const auto& [mapping, is_answered] : AllRemembered(stored)) {
     if (mapping.type != guess.type) continue;
@@ -135,12 +149,45 @@ StoredMappings MappingFilesBeside(const std::string& profile_file) {
   return mappings;
 }
 
+StoredMappings CurrentMappingFiles(const std::string& profile_file, const std::string& place) {
+  StoredMappings all = MappingFilesBeside(profile_file);
+  if (all.empty() || !MappingStore::HasImported(place).value_or(true)) return all;
+  const Bytes current =
+      files::ReadWholeFile(ListOfCurrentMappings(profile_file), kMaxMappingBytes).value_or("");
+  std::erase_if(all, [&](const StoredMapping& one) { return current.find(one.name) == Bytes::npos; });
+  return all;
+}
+
+absl::Status ListCurrentMappingFiles(Vault& vault, const std::string& profile_file) {
+  const StoredMappings in_folder = MappingFilesBeside(profile_file);
+  if (in_folder.empty()) return absl::OkStatus();
+  const OfficeLog::As as(vault.log(), {SystemUser()});
+  ASSIGN_OR_RETURN(const StoredMappings own, MappingStore(vault).Of(kWholeAgency));
+  ASSIGN_OR_RETURN(const StoredMappings unassigned, MappingStore(vault).Unassigned());
+  std::string current;
+  for (const StoredMapping& file : in_folder) {
+    const auto kept = std::ranges::find(own, file.name, &StoredMapping::name);
+    if (kept == own.end() && std::ranges::count(unassigned, file.text, &StoredMapping::text) == 0) continue;
+    if (kept != own.end() && kept->text != file.text) continue;
+    ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(file.text, file.name));
+    RETURN_IF_ERROR(AddLaterAnswers(vault, mapping));
+    if (mapping.lists_columns || !HasOpenQuestion(mapping)) current += file.name + "\n";
+  }
+  return WriteIfChanged(ListOfCurrentMappings(profile_file), current);
+}
+
+absl::Status ReplaceMappingFile(const std::string& profile_file, const StoredMapping& current) {
+  const auto file = std::filesystem::path(profile_file).replace_filename("mappings") / current.name;
+  return files::FileExists(file) ? WriteIfChanged(file, current.text) : absl::OkStatus();
+}
+
 bool ImportMappingFiles(Vault& vault, const std::string& profile_file, const Note& warn) {
   const absl::StatusOr<size_t> unassigned = MappingStore(vault).Import(MappingFilesBeside(profile_file));
   if (!unassigned.ok())
     warn("warning: the folder `mappings` is not imported yet: " + std::string(unassigned.status().message()));
   if (unassigned.value_or(0) > 0)
     warn("warning: some mappings of this server conflict, or belong to no office: symbolon records mappings");
+  ListCurrentMappingFiles(vault, profile_file).IgnoreError();  // The folder may be read-only.
   return unassigned.ok();
 }
 

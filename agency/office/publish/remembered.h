@@ -30,13 +30,22 @@ absl::StatusOr<std::optional<Remembered>> RememberedMapping(const StoredMappings
 // `guess` is what the program makes of the table without it.
 void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, ProposalOptions& options);
 
+// Returns the name under which a mapping for these columns is remembered, if it has no open question.
+std::string NameOfAnsweredMapping(const std::vector<std::string>& columns);
+
 // Returns the edit that adds this mapping to an office's. Comments that show cells of the table are not kept.
 absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::string& table_file,
                                                                    const std::string& mapping_file);
 
 // Reads the folder `mappings` beside this file, where releases before 0.4.0 remembered them.
 StoredMappings MappingFilesBeside(const std::string& profile_file);
-// Brings those into the vault, and warns of conflicts. After a failure it warns too, and the next call tries again.
+// Returns those of the files that a proposal may use although it cannot unlock the vault at `place`.
+StoredMappings CurrentMappingFiles(const std::string& profile_file, const std::string& place);
+// Notes which those are: a file is left out once its answers are replaced, discarded, assigned to an office, or in question.
+absl::Status ListCurrentMappingFiles(Vault& vault, const std::string& profile_file);
+// Replaces the file with this mapping's name, if there is one.
+absl::Status ReplaceMappingFile(const std::string& profile_file, const StoredMapping& current);
+// Brings the files into the vault, and warns of conflicts. After a failure it warns too, and the next call tries again.
 // Returns whether that has succeeded.
 bool ImportMappingFiles(Vault& vault, const std::string& profile_file, const Note& warn);
 

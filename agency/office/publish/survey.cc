@@ -60,6 +60,7 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
 
 void NoteBadRow(const RecordReader& records, const RowInWork& row, const std::string& other, Survey& survey) {
   ++survey.bad;
+  if (row.ok() && (other == kNeedsDecision || other == kOtherTwin)) ++survey.held;
   BadRow bad{.line = row.line};
   const auto add = [&](Refused refused) {
     bad.reasons += (bad.reasons.empty() ? "" : " ") + refused.Text();

@@ -27,17 +27,19 @@ struct BadRow {
 struct Survey {
   uint64_t good = 0;
   uint64_t bad = 0;
-  uint64_t left_out = 0;                 // by their status
-  std::vector<Refused> refusals;         // the first kMaxShown of each sum
-  std::vector<ReasonSum> sums;           // of all refusals
-  std::vector<Refused> odd;              // about good rows, likewise
-  std::vector<ReasonSum> warnings;       // of all these
-  std::vector<BadRow> bad_rows;          // all
+  uint64_t held = 0;                // So many bad rows only wait for a decision, and do not stop the others.
+  uint64_t left_out = 0;            // by their status
+  std::vector<Refused> refusals;    // the first kMaxShown of each sum
+  std::vector<ReasonSum> sums;      // of all refusals
+  std::vector<Refused> odd;         // about good rows, likewise
+  std::vector<ReasonSum> warnings;  // of all these
+  std::vector<BadRow> bad_rows;     // all
   std::vector<NumberedRecord> examples;  // the first good ones
   std::optional<identity::Record> seen;  // of the good rows, as NoteAttributes gathers it
   std::vector<std::string>
       columns;  // as DistinctNames gives them, up to the last that is named or in question
   std::map<std::string, ColumnCodes> questions;  // the columns with unexplained texts that may be a status
+  std::map<std::string, ColumnCodes> answered;   // the columns that ApplyEarlierAnswer has settled
   // The lines of new records with such a text, by their places. They count as bad, but do not stop the other rows.
   std::map<uint64_t, uint64_t> unanswered;
   // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.

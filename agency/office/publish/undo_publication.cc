@@ -79,8 +79,12 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, PeopleC
   if (first == history.end() || first->version != id) return std::nullopt;
   ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
   ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, newest));
-  if (!stored.held && !IsExpired(stored.version)) return Case{std::move(stored), {}};
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(newest));
+  if (access == Access::kHidden) {  // A refusal or a count would tell of it.
+    has_hidden_ |= stored.held || IsExpired(stored.version);
+    return std::nullopt;
+  }
+  if (!stored.held && !IsExpired(stored.version)) return Case{std::move(stored), {}};
   if (access != Access::kChange) {
     return WithReason(
         absl::FailedPreconditionError(
@@ -195,6 +199,7 @@ absl::Status Undoing::CarryOut(Registrar& registrar, const UndoPreview& preview,
       RETURN_IF_ERROR(registrar.LetOthersWork());
     }
     if (!is_complete_) return absl::OkStatus();
+    if (has_hidden_) return Publications(vault_).NoteVisibleUndone(publication_.number);
     return Executor::ApplyLocal(vault_, PublicationPlan{publication_.number, Publication::kUndone});
   });
 }

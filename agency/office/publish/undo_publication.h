@@ -26,7 +26,7 @@ struct UndoPreview : UndoOutcome {
   Intent intent{Act::kUndo};
 };
 
-// Not thread-safe.
+// Records that are hidden from the actor are left to their own office, and are not counted. The class is not thread-safe.
 class Undoing {
  public:
   Undoing(Vault& vault, Publication publication) : vault_(vault), publication_(std::move(publication)) {}
@@ -48,6 +48,7 @@ class Undoing {
   const Publication publication_;
   std::map<RecordId, HeldRecord> earlier_;  // by the version of the record's first event
   bool is_complete_ = true;
+  bool has_hidden_ = false;
 };
 
 }  // namespace symbolon::office

@@ -1,5 +1,6 @@
 #include "office/registry/opencrvs_client.h"
 
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -11,22 +12,13 @@
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "http/client.h"
+#include "http/form.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr size_t kMaxSecretFile = 4 << 10;
 constexpr uint64_t kEventsPerPage = 200;
-
-// For forms (application/x-www-form-urlencoded).
-std::string Escaped(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
-    out += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<uint8_t>(c));
-  }
-  return out;
-}
 
 absl::Status BusyOrBroken(const std::string& address, int status) {
   return absl::UnavailableError(
@@ -89,8 +81,9 @@ absl::Status OpenCrvsClient::LogIn() {
   std::string& secret = *read;
   const WipeOnExit wipe(secret);
   std::string form =
-      fmt::format("grant_type=client_credentials&client_id={}&client_secret={}", Escaped(settings_.client_id),
-                  Escaped(std::string_view(secret).substr(0, secret.find_first_of("\r\n"))));
+      fmt::format("grant_type=client_credentials&client_id={}&client_secret={}",
+                  http::PercentEncoded(settings_.client_id),
+                  http::PercentEncoded(std::string_view(secret).substr(0, secret.find_first_of("\r\n"))));
   const WipeOnExit wipe_form(form);
   ASSIGN_OR_RETURN(const http::Answer answer, http::Ask({.url = settings_.auth + "/token",
                                                          .content_type = "application/x-www-form-urlencoded",
@@ -162,7 +155,9 @@ absl::StatusOr<documents::Json> OpenCrvsClient::AskEvents(const std::string& pat
 }
 
 absl::StatusOr<documents::Json> OpenCrvsClient::GetEvent(const std::string& id) {
-  return AskEvents("/events/" + Escaped(id), "", "record.read");
+  // An id of dots must not lead to another path.
+  return AskEvents("/events/" + absl::StrReplaceAll(http::PercentEncoded(id), {{".", "%2E"}}), "",
+                   "record.read");
 }
 
 absl::StatusOr<std::vector<ListedEvent>> OpenCrvsClient::NextPage(EventSearch& search) {

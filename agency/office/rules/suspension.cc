@@ -24,6 +24,11 @@ absl::StatusOr<CauseKinds> KindsNamed(const std::string& named) {
   return kinds;
 }
 
+// A suspension without a ground became `unknown` at the upgrade, and a nightly job repeats it. After a restore, `unknown` may be any cause.
+bool HasOlderSuspensionWithoutGround(const StoredVersion& one) {
+  return HasCause(one.causes, Cause::kUnknown) && !HasCause(one.causes, Cause::kRestore);
+}
+
 // A ground may also say why a suspension ends: a court order can lift one for fraud.
 absl::StatusOr<CauseKinds> KindsMeantBy(Cause::Kind ground, const CauseKinds& present,
                                         const StoredVersion& one) {
@@ -33,7 +38,8 @@ absl::StatusOr<CauseKinds> KindsMeantBy(Cause::Kind ground, const CauseKinds& pr
     return CauseKinds{ground};
   const bool is_beside_register =
       ground > Cause::kError && !present.empty() && one.in_register != InRegister::kValid;
-  if (present.size() > 1 || is_beside_register) {
+  const size_t repeated = HasOlderSuspensionWithoutGround(one) ? present.count(Cause::kNoGround) : 0;
+  if (present.size() - repeated > 1 || is_beside_register) {
     return WithReason(
         absl::FailedPreconditionError(fmt::format(
             "nothing was changed: attestation {} is suspended for several causes: {}. Which one has ended? "
@@ -64,6 +70,7 @@ Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusD
   // Who undoes a thief's reinstatement means the causes that the record had.
   const bool undoes = one.version.undecided && one.suspended && ground.empty();
   Causes causes = undoes ? one.causes : Causes{Cause::OfGround(ground)};
+  if (!undoes && ground.empty() && HasOlderSuspensionWithoutGround(one)) causes = {Cause{Cause::kUnknown}};
   statuses.to_suspend.push_back({one.version.id, causes});
   causes.insert(one.causes.begin(), one.causes.end());
   return causes;

@@ -174,6 +174,8 @@ class Database {
   // `waits` is not set. If the connection breaks, the lock is lost, and all calls fail until EndTurn.
   virtual absl::StatusOr<bool> TakeTurn(bool /*waits*/) { return true; }
   virtual void EndTurn() {}
+  // Without deadlines, statements and the wait for other writers may take as long as the server answers probes. Commits keep theirs.
+  virtual void SetDeadlines(bool /*has_deadlines*/) {}
 
   // Returns the vault's format (vault_format.h), which is 0 in an empty database.
   absl::StatusOr<uint64_t> Format();

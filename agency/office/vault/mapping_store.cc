@@ -15,7 +15,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr char kUnassignedMappings[] = "mappings unassigned", kImportedMappings[] = "mappings imported";
-constexpr char kColumnQuestions[] = "mappings questions";
+constexpr char kColumnQuestions[] = "mappings questions", kUnexaminedMappings[] = "mappings unexamined";
 
 std::string MappingsSetting(OfficeId office) {
   return fmt::format("mappings {}", office);
@@ -151,12 +151,16 @@ absl::Status MappingStore::Ask(const ColumnQuestion& question) {
   return AddQuestion(kColumnQuestions, question);
 }
 
+absl::Status MappingStore::Dismiss(const ColumnQuestion& question) {
+  return AddQuestion(DismissedColumnsSetting(question.office), question);
+}
+
 absl::Status MappingStore::Close(const std::string& item, bool is_no_status) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(const ColumnQuestions open, Questions());
   const auto found = std::ranges::find(open, item, &ColumnQuestion::Item);
   if (found == open.end()) return absl::OkStatus();
-  if (is_no_status) RETURN_IF_ERROR(AddQuestion(DismissedColumnsSetting(found->office), *found));
+  if (is_no_status) RETURN_IF_ERROR(Dismiss(*found));
   RETURN_IF_ERROR(RemoveQuestion(item));
   return transaction.Commit();
 }
@@ -173,6 +177,15 @@ absl::Status MappingStore::PassQuestions(Vault& source, OfficeId from, OfficeId 
   return absl::OkStatus();
 }
 
+absl::StatusOr<StoredMappings> MappingStore::Unexamined() {
+  return Read(kUnexaminedMappings);
+}
+
+absl::StatusOr<bool> MappingStore::HasImported(const std::string& place) {
+  ASSIGN_OR_RETURN(const auto database, OpenDatabase(place, /*create=*/false));
+  return Settings(*database).Has(kImportedMappings);
+}
+
 // The files stay, for older programs and older backups. So the vault notes them, or a discarded one would return.
 absl::StatusOr<size_t> MappingStore::Import(StoredMappings files) {
   if (files.empty()) return 0;
@@ -183,6 +196,11 @@ absl::StatusOr<size_t> MappingStore::Import(StoredMappings files) {
   RETURN_IF_ERROR(Update(kImportedMappings,
                          [&](StoredMappings& all) { all.insert(all.end(), files.begin(), files.end()); }));
   ASSIGN_OR_RETURN(const auto offices, Offices(vault_).List());
+  ASSIGN_OR_RETURN(const StoredMappings own, Of(kWholeAgency));
+  std::erase_if(files, [&](const StoredMapping& one) { return std::ranges::count(own, one) > 0; });
+  RETURN_IF_ERROR(Update(kUnexaminedMappings, [&](StoredMappings& all) {
+    for (const StoredMapping& one : files) all.push_back({one.name});
+  }));
   size_t unassigned = files.size();
   if (offices.empty()) {
     ASSIGN_OR_RETURN(unassigned, Give(kWholeAgency, files, "a server's folder"));

@@ -1,6 +1,6 @@
 #pragma once
 // Keeps each office's remembered mappings, sealed. A mapping whose office is unknown, or that conflicts with its office's own,
-// is unassigned: no proposal uses it until somebody assigns it. The questions that later exports raise are kept here, too.
+// is unassigned: no office's proposal uses it until somebody assigns it. The questions that later exports raise are kept here, too.
 
 #include <absl/status/statusor.h>
 
@@ -46,11 +46,17 @@ class MappingStore {
   absl::StatusOr<ColumnQuestions> Dismissed(OfficeId office);
   // Opens a question, or adds its codes to the open one.
   absl::Status Ask(const ColumnQuestion& question);
+  // Notes that these codes are no status, without asking.
+  absl::Status Dismiss(const ColumnQuestion& question);
   // Does nothing unless Questions() has the item.
   absl::Status Close(const std::string& item, bool is_no_status);
 
   // Takes each of a server's files once. Returns how many have become unassigned.
   absl::StatusOr<size_t> Import(StoredMappings files);
+  // Returns the names of the files that came straight from 0.3.0, so that 0.4.0 has not examined their tables.
+  absl::StatusOr<StoredMappings> Unexamined();
+  // Tells whether the vault at `place` has imported any, without unlocking it.
+  static absl::StatusOr<bool> HasImported(const std::string& place);
   // These are steps of a hand-over and of a merge, and run within their transactions.
   absl::Status HandOver(OfficeId from, OfficeId to);
   absl::Status TakeOver(Vault& source, OfficeId to);

@@ -97,6 +97,7 @@ class Migration {
     ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
     if (format != kFormatUnfinished) return next - kFirstRecord;
     RETURN_IF_ERROR(database.SetFormat(kSharedFormat));
+    RETURN_IF_ERROR(MakeAdditions(database));
     for (const char* const table : {"refusals", "twins"})
       RETURN_IF_ERROR(database.Execute(
           fmt::format("SELECT setval(pg_get_serial_sequence('{0}', 'id'), max(id)) FROM {0}", table)));
@@ -188,6 +189,7 @@ absl::Status MarkMoved(Database& file) {
 absl::StatusOr<uint64_t> MigrateVault(const std::string& file, const std::string& url, const Opener& opener,
                                       const OnMoving& on_progress) {
   ASSIGN_OR_RETURN(std::unique_ptr<Database> target, OpenPostgres(url));
+  target->SetDeadlines(false);
   absl::StatusOr<std::unique_ptr<Vault>> source = Vault::Open(file, opener, /*create=*/true, SystemUser());
   if (ReasonOf(source.status()) != "vault_moved") RETURN_IF_ERROR(source.status());
   ASSIGN_OR_RETURN(const std::unique_ptr<Database> old, OpenSqlite(file, /*create=*/false));

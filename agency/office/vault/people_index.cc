@@ -12,6 +12,7 @@
 #include "office/model/by_hand.h"
 #include "office/model/cause.h"
 #include "office/vault/read_scope.h"
+#include "office/vault/upgrade_progress.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
@@ -201,7 +202,7 @@ absl::Status PeopleIndex::NotePairs(const HeldRecord& held, uint64_t number_key)
   return absl::OkStatus();
 }
 
-absl::Status PeopleIndex::CatchUp() {
+absl::Status PeopleIndex::CatchUp(UpgradeProgress* progress) {
   constexpr uint64_t kIndexedAtOnce = 32'768;
   Database& database = vault_.storage().database();
   RETURN_IF_ERROR(SweepErased());
@@ -212,6 +213,7 @@ absl::Status PeopleIndex::CatchUp() {
     const RecordId first = RecordId::From(below).value_or(kFirstRecord),
                    next = std::min(first + kIndexedAtOnce, end);
     if (first == end) return absl::OkStatus();
+    if (progress != nullptr) progress->Advance(first - kFirstRecord);
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
     ASSIGN_OR_RETURN(const std::optional<uint64_t> meanwhile, Settings(database).Number(mark));
     if (meanwhile != below) continue;

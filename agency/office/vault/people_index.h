@@ -55,7 +55,7 @@ class PeopleIndex {
   // Lists a new version with each of HeldRecord::to_compare, within the transaction that adds it.
   absl::Status NotePairs(const HeldRecord& held, uint64_t number_key);
   // Indexes what older releases have added, and removes the keys of what they have erased. It commits in steps.
-  absl::Status CatchUp();
+  absl::Status CatchUp(class UpgradeProgress* progress = nullptr);
   // Does only the latter. Releases before 0.3.0 leave no other trace of an erasure.
   absl::Status SweepErased();
   // Notes that all versions have their keys. Call CatchUp before adding versions, and this afterwards.

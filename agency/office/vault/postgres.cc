@@ -79,6 +79,7 @@ class Postgres final : public Database {
   Postgres(std::string url, PostgresCluster& cluster, std::unique_ptr<PostgresLink> link)
       : url_(std::move(url)), name_(PostgresName(url_)), cluster_(cluster), link_(std::move(link)) {}
   ~Postgres() override {
+    link_->set_has_deadline(true);
     if (!is_in_transaction_ && !link_->has_turn()) cluster_.Keep(std::move(link_));
   }
 
@@ -144,6 +145,8 @@ class Postgres final : public Database {
             "regexp_replace(current_setting('application_name'), ' since [0-9]+', ''), false)")
         .IgnoreError();
   }
+
+  void SetDeadlines(bool has_deadlines) override { link_->set_has_deadline(has_deadlines_ = has_deadlines); }
 
   absl::StatusOr<uint64_t> StoredFormat() override {
     ASSIGN_OR_RETURN(const bool is_there, HasRow("SELECT 1 WHERE to_regclass('format') IS NOT NULL"));
@@ -325,6 +328,7 @@ class Postgres final : public Database {
     if (results.ok() || !link_->is_broken() || has_begun || link_->has_turn()) return results;
     reads_.DropAnswers();
     ASSIGN_OR_RETURN(link_, cluster_.Link());
+    link_->set_has_deadline(has_deadlines_);
     return link_->Run(requests);
   }
 
@@ -334,13 +338,17 @@ class Postgres final : public Database {
     constexpr int kAttempts = 12;
     for (int attempt = 1;; ++attempt) {
       if (begins) queue_.push_back({"BEGIN"});
+      // An administrator may have set a limit for the user or the database.
+      if (!has_deadlines_) queue_.push_back({"SELECT set_config('statement_timeout', '0', true)"});
       queue_.insert(queue_.end(), {{"SELECT set_config('lock_timeout', '5s', true)"}, {take}});
       absl::StatusOr<Result> taken = Send();
       if (taken.ok() || is_in_transaction_) return taken;
       // The turn may have been granted just as the time ran out, and a rollback would not give it back.
       link_->Execute(link_->has_turn() ? "ROLLBACK" : "ROLLBACK; SELECT pg_advisory_unlock_all()")
           .IgnoreError();
-      if (link_->is_broken() || !absl::IsUnavailable(taken.status()) || attempt == kAttempts) return taken;
+      if (link_->is_broken() || !absl::IsUnavailable(taken.status()) ||
+          (has_deadlines_ && attempt == kAttempts))
+        return taken;
     }
   }
 
@@ -359,8 +367,9 @@ class Postgres final : public Database {
     if (is_in_transaction_) return absl::InternalError(name_ + ": a transaction has begun already");
     ReadAfresh(place);
     if (writes) {
-      const std::string sql = fmt::format(
-          "SELECT set_config('lock_timeout', '60s', true) FROM pg_advisory_xact_lock({})", kWriteLock);
+      const std::string sql =
+          fmt::format("SELECT set_config('lock_timeout', '{}s', true) FROM pg_advisory_xact_lock({})",
+                      has_deadlines_ ? 60 : 0, kWriteLock);
       RETURN_IF_ERROR(AwaitLock(/*begins=*/true, sql).status());
     } else {
       queue_.push_back({"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"});
@@ -391,6 +400,7 @@ class Postgres final : public Database {
   std::unique_ptr<PostgresLink> link_;
   std::map<const char*, Query> statements_;
   bool is_in_transaction_ = false, only_reads_ = false, is_begin_queued_ = false;
+  bool has_deadlines_ = true;
   std::vector<Request> queue_;
   size_t queued_bytes_ = 0;
   absl::Status failure_;

@@ -23,12 +23,15 @@ absl::Status CheckOwnSession(const std::string& url, const PostgresHost& host, P
   return is_shared ? TransactionPooler(url) : absl::OkStatus();
 }
 
-absl::StatusOr<PostgresCluster::Primary> ProbeHost(const std::string& url, const PostgresHost& host) {
+absl::StatusOr<PostgresCluster::Primary> ProbeHost(const std::string& url, const PostgresHost& host,
+                                                   bool is_only_host) {
   ASSIGN_OR_RETURN(const auto link, PostgresLink::Connect(url, host));
   RETURN_IF_ERROR(CheckOwnSession(url, host, *link));
-  ASSIGN_OR_RETURN(const auto history,
-                   link->Row("SELECT system_identifier, left(pg_walfile_name(pg_current_wal_lsn()), 8) "
-                             "FROM pg_control_system()"));
+  auto probed = link->Row(
+      "SELECT system_identifier, left(pg_walfile_name(pg_current_wal_lsn()), 8) FROM pg_control_system()");
+  // Hosted databases may refuse these functions. Only the choice among several hosts cannot do without them.
+  if (!probed.ok() && is_only_host && !link->is_broken()) probed = std::vector<std::string>(2);
+  ASSIGN_OR_RETURN(const auto history, std::move(probed));
   // The server's idle time-outs do not end the lease of a program that froze within a statement, such as COPY.
   link->Execute(fmt::format("SELECT pg_terminate_backend(pid) FROM {} AND state = 'active' AND "
                             "wait_event_type = 'Client' AND state_change < now() - interval '15s' AND "
@@ -83,7 +86,7 @@ PostgresCluster::Survey PostgresCluster::AskHosts() {
   std::vector<std::future<absl::StatusOr<Primary>>> probes;
   probes.reserve(hosts_.size());
   for (const PostgresHost& host : hosts_)
-    probes.push_back(std::async(std::launch::async, ProbeHost, url_, host));
+    probes.push_back(std::async(std::launch::async, ProbeHost, url_, host, hosts_.size() == 1));
   std::vector<Primary> writable;
   absl::Status failure;
   for (auto& probe : probes) {

@@ -41,7 +41,7 @@ absl::Status DiagnoseStandby(PostgresCluster& cluster, PostgresLink& link,
   if (standbys[0].empty()) {
     faults.push_back(DatabaseFault("no_synchronous_standby",
                                    "the database has no synchronous standby, so a failover can lose "
-                                   "acknowledged acts. Add one: docs/operating/national.md#failover"));
+                                   "acknowledged acts"));
     return absl::OkStatus();
   }
   if (standbys[1] != "0") {
@@ -49,12 +49,10 @@ absl::Status DiagnoseStandby(PostgresCluster& cluster, PostgresLink& link,
     if (link.Commit({}, kProbeWithin).ok()) return absl::OkStatus();
     RETURN_IF_ERROR(cluster.Link().status());
   }
-  faults.push_back(DatabaseFault(
-      "standby_away",
-      fmt::format("the database waits for its synchronous standby ({}), which confirms nothing. Start its "
-                  "standby. If this server was promoted, correct the synchronous_standby_names that it has "
-                  "inherited: docs/operating/national.md#failover",
-                  standbys[0])));
+  faults.push_back(
+      DatabaseFault("standby_away",
+                    fmt::format("the database waits for its synchronous standby ({}), which confirms nothing",
+                                standbys[0])));
   return absl::OkStatus();
 }
 

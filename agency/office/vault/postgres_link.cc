@@ -293,7 +293,7 @@ absl::StatusOr<PostgresLink::Result> PostgresLink::Await(int sent, std::chrono::
 absl::StatusOr<PostgresLink::Result> PostgresLink::Execute(const std::string& sql) {
   ASSIGN_OR_RETURN(const auto call, BeginCall());
   return Await(SYMBOLON_PQ(sendQuery)(connection_, sql.c_str()),
-               watcher_ == nullptr ? kProbeWithin : kAnswerWithin);
+               watcher_ == nullptr ? kProbeWithin : answer_within_);
 }
 
 absl::StatusOr<std::vector<std::string>> PostgresLink::Row(const std::string& sql) {
@@ -360,13 +360,13 @@ absl::StatusOr<std::vector<PostgresLink::Result>> PostgresLink::Run(const std::v
   std::vector<Result> results;
   absl::Status status;
   for (const auto& [sql, prepares] : steps) {
-    absl::StatusOr<Result> result = Await(sent, sql == kCommitSql ? commit_within : kAnswerWithin);
+    absl::StatusOr<Result> result = Await(sent, sql == kCommitSql ? commit_within : answer_within_);
     if (is_broken()) return result.status();
     status.Update(result.status());
     if (prepares && !status.ok()) prepared_.erase(std::string(sql));
     if (!prepares && status.ok()) results.push_back(*std::move(result));
   }
-  status.Update(Await(sent, kAnswerWithin).status());
+  status.Update(Await(sent, answer_within_).status());
   if (!is_broken() && SYMBOLON_PQ(exitPipelineMode)(connection_) != 1)
     return Break(SYMBOLON_PQ(errorMessage)(connection_));
   RETURN_IF_ERROR(status);
@@ -376,15 +376,15 @@ absl::StatusOr<std::vector<PostgresLink::Result>> PostgresLink::Run(const std::v
 absl::Status PostgresLink::Copy(const char* table, ByteView data) {
   ASSIGN_OR_RETURN(const auto call, BeginCall());
   const std::string sql = fmt::format("COPY {} FROM STDIN (FORMAT binary)", table);
-  RETURN_IF_ERROR(Await(SYMBOLON_PQ(sendQuery)(connection_, sql.c_str()), kAnswerWithin).status());
+  RETURN_IF_ERROR(Await(SYMBOLON_PQ(sendQuery)(connection_, sql.c_str()), answer_within_).status());
   constexpr size_t kPartBytes = 128 << 10;  // libpq moves all unsent data after each write
   for (size_t at = 0; at < data.size(); at += kPartBytes) {
     const ByteView part = data.substr(at, kPartBytes);
     if (SYMBOLON_PQ(putCopyData)(connection_, part.data(), static_cast<int>(part.size())) != 1)
       return Break(SYMBOLON_PQ(errorMessage)(connection_));
-    RETURN_IF_ERROR(Transfer(last_call_, kAnswerWithin));
+    RETURN_IF_ERROR(Transfer(last_call_, answer_within_));
   }
-  return Await(SYMBOLON_PQ(putCopyEnd)(connection_, nullptr), kAnswerWithin).status();
+  return Await(SYMBOLON_PQ(putCopyEnd)(connection_, nullptr), answer_within_).status();
 }
 
 // When its wait for the standby is cancelled, a commit succeeds with a mere warning.

@@ -39,7 +39,7 @@ using PostgresHost = std::map<std::string, std::string>;
 // Loads the library and checks the address, so call it first.
 absl::StatusOr<std::vector<PostgresHost>> PostgresHosts(const std::string& url);
 
-// Every call has a timeout, also if the server is frozen. One thread may use a link at a time.
+// A call ends at its deadline, or when the watcher finds the server frozen. One thread may use a link at a time.
 class PostgresLink {
  public:
   // Tells a server that is busy from one that is frozen or replaced.
@@ -81,6 +81,9 @@ class PostgresLink {
   // With the turn, heartbeats are sent between transactions, too.
   bool has_turn() const { return has_turn_; }
   void set_has_turn(bool has_turn) { has_turn_ = has_turn; }
+  void set_has_deadline(bool has_deadline) {
+    answer_within_ = has_deadline ? kAnswerWithin : std::chrono::years(10);
+  }
 
   // Runs statements without parameters, and returns the result of the last one as text.
   absl::StatusOr<Result> Execute(const std::string& sql);
@@ -114,6 +117,7 @@ class PostgresLink {
   const PostgresHost host_;
   std::string host_name_, server_id_, session_;
   bool is_pooled_ = false;
+  std::chrono::seconds answer_within_ = kAnswerWithin;
   Watcher* watcher_ = nullptr;
   std::mutex mutex_;  // Whoever talks to the server holds it: the caller, or `keeper_`.
   std::atomic<PGconn*> connection_ = nullptr;

@@ -10,6 +10,7 @@
 #include "office/rules/flight.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/upgrade.h"
+#include "office/vault/upgrade_progress.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -250,12 +251,13 @@ absl::Status ProtectedPeople::NoteAdditionsAreBack() {
   return absl::OkStatus();
 }
 
-absl::Status ProtectedPeople::CatchUp() {
+absl::Status ProtectedPeople::CatchUp(UpgradeProgress& progress) {
   constexpr uint64_t kAtOnce = 4096;
   ASSIGN_OR_RETURN(const std::optional<uint64_t> below, Settings(database_).Number(kProtectedBelow));
   ASSIGN_OR_RETURN(const RecordId end, vault_.records().NextId());
   // The last step is repeated next time, because the ids of a pending batch may go to other records.
   for (RecordId first(below.value_or(1)); first < end; first += kAtOnce) {
+    progress.Advance(first - kFirstRecord);
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
     ASSIGN_OR_RETURN(const auto records, UndamagedRecords(vault_, first, kAtOnce));
     std::vector<Seen> seen;

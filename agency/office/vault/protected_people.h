@@ -51,7 +51,7 @@ class ProtectedPeople {
   absl::Status NoteAdditionsAreBack();
 
   // Follows what older releases have added and erased. It commits in steps.
-  absl::Status CatchUp();
+  absl::Status CatchUp(class UpgradeProgress& progress);
   // Copies the identities of a vault that is being merged, whose ids grow by `offset`.
   absl::Status TakeOver(Vault& source, uint64_t offset);
 

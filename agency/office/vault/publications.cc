@@ -19,6 +19,12 @@ namespace {
 // A merged vault's publications are numbered like the lines of its log, and stay sealed with its key.
 constexpr uint64_t kFirstMergedPublication = uint64_t{1} << kMergedShift;
 
+constexpr char kVisibleUndone[] = "undone as far as visible";
+
+std::string VisibleUndoneSetting(uint64_t number) {
+  return fmt::format("{} {}", kVisibleUndone, number);
+}
+
 Bytes EncodeChangedValues(const std::map<uint8_t, ChangedValue>& values) {
   Writer out;
   for (const auto& [slot, value] : values)
@@ -53,7 +59,46 @@ absl::StatusOr<Publication> Publications::Get(uint64_t number) {
   ASSIGN_OR_RETURN(const Bytes plain, Unseal(number, get.Blob(4)));
   Reader in(plain, "publication");
   for (std::string* const text : {&one.by, &one.name}) *text = in.Vec32("text", 0, plain.size());
+  ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, HiddenVersionsOf(number));
+  if (hidden.empty()) return one;
+  ASSIGN_OR_RETURN(const auto counts, CountsOf(number));
+  if (std::ranges::all_of(counts, [](const auto& count) { return count.second == 0; })) return unknown;
+  ASSIGN_OR_RETURN(const auto undone_by, Settings(database_).Number(VisibleUndoneSetting(number)));
+  if (undone_by && (actor.office != one.office || OfficeId(*undone_by) == one.office))
+    one.state = Publication::kUndone;
   return one;
+}
+
+absl::StatusOr<std::vector<RecordId>> Publications::HiddenVersionsOf(uint64_t number) {
+  std::vector<RecordId> hidden;
+  if (HasWholeVault(vault_.log().actor())) return hidden;
+  ASSIGN_OR_RETURN(const auto restricted,
+                   database_.Integers<RecordId>(
+                       "SELECT id FROM publication_batches JOIN owners ON id >= first AND id < first + count "
+                       "WHERE publication = ?1 AND is_restricted = 1 "
+                       "UNION SELECT id FROM publication_events JOIN owners USING (id) "
+                       "WHERE publication = ?1 AND is_restricted = 1",
+                       number));
+  for (const RecordId id : restricted) {
+    ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(id));
+    if (access == Access::kHidden) hidden.push_back(id);
+  }
+  return hidden;
+}
+
+absl::Status Publications::NoteVisibleUndone(uint64_t number) {
+  return Settings(database_).Set(VisibleUndoneSetting(number), vault_.log().actor().office.value());
+}
+
+absl::StatusOr<std::vector<uint64_t>> Publications::LeftToOwners() {
+  ASSIGN_OR_RETURN(const auto noted, Settings(database_).Numbers(kVisibleUndone));
+  std::vector<uint64_t> numbers;
+  for (const auto& [number, office] : noted) {
+    const absl::StatusOr<Publication> one = Get(std::stoull(number));
+    if (!absl::IsNotFound(one.status())) RETURN_IF_ERROR(one.status());
+    if (one.ok() && one->state == Publication::kUndoing) numbers.push_back(one->number);
+  }
+  return numbers;
 }
 
 absl::StatusOr<std::vector<Publication>> Publications::List(uint64_t before, size_t most) {
@@ -76,11 +121,20 @@ absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> Publications::CountsOf(uin
       database_.UseWith("SELECT kind, count(*) FROM publication_events WHERE publication = ?1 GROUP BY kind "
                         "UNION ALL SELECT 0, added FROM publication_batches WHERE publication = ?1",
                         number));
-  for (std::map<RecordEvent::Kind, uint64_t> counts;;) {
+  std::map<RecordEvent::Kind, uint64_t> counts;
+  while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) return counts;
+    if (!more) break;
     counts[static_cast<RecordEvent::Kind>(get.Integer(0))] += get.Integer(1);
   }
+  ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, HiddenVersionsOf(number));
+  for (const RecordId id : hidden) {
+    ASSIGN_OR_RETURN(const RecordHistory history, HistoryOf(id));
+    for (const RecordEvent& event : history) {
+      if (event.publication == number && event.version == id) --counts[event.kind];
+    }
+  }
+  return counts;
 }
 
 absl::StatusOr<std::vector<RecordId>> Publications::VersionsOf(uint64_t number) {

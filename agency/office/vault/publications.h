@@ -37,7 +37,12 @@ class Publications {
   absl::StatusOr<Publication> Get(uint64_t number);
   // Lists those publications, the newest first. Unless `before` is 0, they are older than that one.
   absl::StatusOr<std::vector<Publication>> List(uint64_t before, size_t most);
+  // Leaves out the records that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
+  // Notes that the actor has undone all that they can see. Whoever sees the rest finds the publication unfinished.
+  absl::Status NoteVisibleUndone(uint64_t number);
+  // Lists those publications, if the actor can finish them.
+  absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
   // Returns the versions that the publication has made or changed, in ascending order.
   absl::StatusOr<std::vector<RecordId>> VersionsOf(uint64_t number);
   // Tells whether Publication::was_partial holds for a run of this table.
@@ -63,6 +68,7 @@ class Publications {
   absl::Status DestroyFormerValues(const IdRanges& versions);
 
  private:
+  absl::StatusOr<std::vector<RecordId>> HiddenVersionsOf(uint64_t number);
   absl::Status AddEvents(RecordId id, RecordHistory& history);
   absl::Status Store(const Rows& events);
   absl::StatusOr<Bytes> Unseal(uint64_t number, ByteView sealed) const;

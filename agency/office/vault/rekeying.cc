@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/vault/fence.h"
 #include "office/vault/notice_keys.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/rekeyed_rows.h"
@@ -67,33 +68,36 @@ absl::Status DropVaultTriggers(Database& database) {
   }
 }
 
-// A release before 0.4.0 may have the vault open, and never checks its key. It lacks what these triggers ask for.
 absl::Status FenceFormerKey(Database& database, std::vector<std::string> tables) {
   tables.insert(tables.end(), {"settings", "batches"});
   for (const KeyedTable& table : KeyedTables()) tables.emplace_back(table.name);
-  std::string on_file, on_server =
-                           "CREATE OR REPLACE FUNCTION check_vault_key() RETURNS trigger LANGUAGE plpgsql AS "
-                           "$$ BEGIN IF current_setting('symbolon.checks_key', true) = 'on' THEN RETURN "
-                           "NULL; END IF; RAISE 'this vault has a new key: upgrade this program'; END $$;";
-  for (const std::string& table : tables) {
-    on_server += fmt::format(
-        "CREATE OR REPLACE TRIGGER fenced BEFORE INSERT OR UPDATE OR DELETE ON {} EXECUTE FUNCTION "
-        "check_vault_key();",
-        table);
-    for (const std::string_view change : {"INSERT", "UPDATE", "DELETE"}) {
-      // SQLite runs a trigger for each row, and these rows come only with a row of `batches`.
-      if (change == "INSERT" && (table == "records" || table == "words" || table == "buckets")) continue;
-      on_file += fmt::format(
-          "CREATE TRIGGER fenced_{0}_{1} BEFORE {0} ON {1} BEGIN SELECT check_vault_key((SELECT value FROM "
-          "settings WHERE name = '{2}')); END;",
-          change, table, kKeyMark);
-    }
-  }
-  return database.Execute(database.is_server() ? on_server : on_file);
+  return FenceTables(database, tables);
+}
+
+// The failed transaction can read nothing more, so this takes another connection.
+absl::Status NameBlockingSession(Vault& vault, absl::Status failure) {
+  if (!vault.is_on_server() || !absl::IsUnavailable(failure)) return failure;
+  ASSIGN_OR_RETURN(const auto database, vault.Connect());
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database->Use("SELECT application_name, pid FROM pg_locks JOIN pg_stat_activity USING (pid) "
+                    "JOIN pg_class ON pg_class.oid = relation WHERE granted AND datname = current_database() "
+                    "AND relnamespace = to_regnamespace(quote_ident(current_schema())) "
+                    "ORDER BY application_name LIKE 'symbolon%', xact_start LIMIT 1"));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return failure;
+  return WithReason(
+      absl::UnavailableError(fmt::format(
+          "nothing was changed, because \"{}\" (database session {}) is using the vault's tables. "
+          "Run this command again when that has ended",
+          get.Blob(0), get.Integer(1))),
+      "database_unavailable");
 }
 
 absl::Status PauseForRekeying(Database& database, const VaultKey& key) {
   ASSIGN_OR_RETURN(const std::vector<std::string> disposable, DisposableTables(database));
+  // While this waits for a table, as it does during a dump, all readers of that table wait behind it.
+  if (database.is_server()) RETURN_IF_ERROR(database.Execute("SET LOCAL lock_timeout = '2s'"));
   RETURN_IF_ERROR(RefuseOlderPrograms(database));
   RETURN_IF_ERROR(DropVaultTriggers(database));
   for (const std::string& table : disposable)
@@ -156,7 +160,7 @@ absl::Status BeginRekeying(Vault& vault, const Opener& next) {
   const absl::Cleanup stay_with_former_key = [&] { database.BindKey(vault.key().Mark()); };
   RETURN_IF_ERROR(vault.log().Add({Act::kChangeLock, {}, "new key"}));
   RETURN_IF_ERROR(KeepNoticeKeys(vault));
-  RETURN_IF_ERROR(PauseForRekeying(database, key));
+  RETURN_IF_ERROR(NameBlockingSession(vault, PauseForRekeying(database, key)));
   if (!has_passphrase) {
     ASSIGN_OR_RETURN(lock, LockWithNewFile(vault, key, next.key_file));
   }
@@ -172,6 +176,7 @@ absl::StatusOr<RekeyedVault> FinishRekeying(std::unique_ptr<Database> database, 
   Vault vault(std::move(database), std::move(key));
   Database& tables = vault.storage().database();
   tables.BindKey(MarkWhileRekeying(vault.key()));
+  tables.SetDeadlines(false);
   RekeyingPlace place;
   for (bool more = true; more;) {
     ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());

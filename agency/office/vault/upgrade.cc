@@ -13,6 +13,7 @@
 #include "office/vault/publications.h"
 #include "office/vault/retention.h"
 #include "office/vault/staff.h"
+#include "office/vault/upgrade_progress.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_storage.h"
 
@@ -40,8 +41,11 @@ absl::Status NoteClerksEnding(Vault& vault, const LogLine& line, uint64_t offset
   return absl::OkStatus();
 }
 
-absl::Status NoteClerksEndings(Vault& vault, OfficeLog& log, uint64_t count, uint64_t offset) {
+absl::Status NoteClerksEndings(Vault& vault, OfficeLog& log, uint64_t count, uint64_t offset,
+                               UpgradeProgress& progress) {
+  progress.Begin("reading the log", count);
   for (uint64_t first = 1; first <= count; first += kLinesInOneStep) {
+    progress.Advance(first);
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(vault.storage().database()));
     ASSIGN_OR_RETURN(const auto lines, log.Read(first, std::min(count, first + kLinesInOneStep - 1)));
     for (const LogLine& line : lines) RETURN_IF_ERROR(NoteClerksEnding(vault, line, offset));
@@ -54,33 +58,37 @@ absl::Status NoteClerksEndings(Vault& vault, OfficeLog& log, uint64_t count, uin
 
 // Each step makes its own transactions. It must be idempotent, because an older release may write to the vault again, and
 // because several programs may open it at once.
-absl::Status FinishUpgrade(Vault& vault) {
+absl::Status FinishUpgrade(Vault& vault, UpgradeProgress& progress) {
   Settings settings(vault.storage().database());
   ASSIGN_OR_RETURN(const bool is_due, settings.Has(kUpgradeDue));
-  if (!is_due) return PeopleIndex(vault).SweepErased();
+  // An older release that has a file open may have added people to it.
+  if (!is_due) return vault.is_on_server() ? PeopleIndex(vault).SweepErased() : PeopleIndex(vault).CatchUp();
+  ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
+  progress.Begin("looking for protected people", next - kFirstRecord);
   const absl::StatusOr<LogHead> head = vault.log().Head();
   if (head.ok()) RETURN_IF_ERROR(settings.Set("older log lines", head->lines));
   ASSIGN_OR_RETURN(const bool was_upgraded, settings.Has(kFirstUpgrade));
   if (!was_upgraded) {
-    ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
     if (next != kFirstRecord) RETURN_IF_ERROR(Retention(vault).PauseExpiry(NowMs()));
     RETURN_IF_ERROR(settings.Set(kFirstUpgrade, head.ok() ? head->lines : 0));
   }
   const OfficeLog::As as(vault.log(), {SystemUser()});
-  RETURN_IF_ERROR(ProtectedPeople(vault).CatchUp());
+  RETURN_IF_ERROR(ProtectedPeople(vault).CatchUp(progress));
   RETURN_IF_ERROR(NoticeStore(vault).SetPosition(kRecordsWalk, kFirstRecord));
-  RETURN_IF_ERROR(PeopleIndex(vault).CatchUp());
+  progress.Begin("indexing people", next - kFirstRecord);
+  RETURN_IF_ERROR(PeopleIndex(vault).CatchUp(&progress));
+  progress.Begin("converting suspensions");
   RETURN_IF_ERROR(ConvertFormerCauses(vault));
   for (const MergedVault& merged : vault.merged()) {
     OfficeLog log = vault.MergedLog(merged);
-    RETURN_IF_ERROR(NoteClerksEndings(vault, log, merged.log_lines, merged.offset));
+    RETURN_IF_ERROR(NoteClerksEndings(vault, log, merged.log_lines, merged.offset, progress));
   }
-  RETURN_IF_ERROR(NoteClerksEndings(vault, vault.log(), head.ok() ? head->lines : 0, 0));
-  if (head.ok()) RETURN_IF_ERROR(CompleteLogIndex(vault));
+  RETURN_IF_ERROR(NoteClerksEndings(vault, vault.log(), head.ok() ? head->lines : 0, 0, progress));
+  if (head.ok()) RETURN_IF_ERROR(CompleteLogIndex(vault, &progress));
   return settings.Remove(kUpgradeDue);
 }
 
-absl::Status CompleteLogIndex(Vault& vault) {
+absl::Status CompleteLogIndex(Vault& vault, UpgradeProgress* progress) {
   LogIndex index(vault.storage().database(), vault.key());
   ASSIGN_OR_RETURN(LogHead head, vault.log().Head());
   ASSIGN_OR_RETURN(uint64_t done, index.CompleteUpTo());
@@ -90,11 +98,13 @@ absl::Status CompleteLogIndex(Vault& vault) {
   std::map<std::pair<std::string, std::string>, OfficeId> offices;
   for (const StaffMember& one : members.value_or(std::vector<StaffMember>()))
     offices[{std::string(KindName(one.actor.kind)), one.actor.name}] = one.actor.office;
+  if (progress != nullptr) progress->Begin("indexing the log", head.lines);
   while (true) {
     ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(vault.storage().database()));
     ASSIGN_OR_RETURN(head, vault.log().Head());
     ASSIGN_OR_RETURN(done, index.CompleteUpTo());
     if (done >= head.lines) return transaction.Commit();
+    if (progress != nullptr) progress->Advance(done);
     ASSIGN_OR_RETURN(auto lines, vault.log().Read(done + 1, std::min(head.lines, done + kLinesInOneStep)));
     for (LogLine& line : lines) {
       if (line.office == kWholeAgency) line.office = offices[{line.actor_kind, line.actor}];

@@ -5,6 +5,7 @@
 
 namespace symbolon::office {
 
+class UpgradeProgress;
 class Vault;
 
 // This setting exists from the moment when the traces of an older release are noticed, until all conversions have ended.
@@ -13,9 +14,9 @@ inline constexpr char kUpgradeDue[] = "upgrade due";
 inline constexpr char kFirstUpgrade[] = "first upgrade";
 
 // Runs the conversions if they are due. After an interruption, the next call goes on.
-absl::Status FinishUpgrade(Vault& vault);
+absl::Status FinishUpgrade(Vault& vault, UpgradeProgress& progress);
 // Indexes the log lines that older releases have written, in steps. They count for the office that their actor has now.
-absl::Status CompleteLogIndex(Vault& vault);
+absl::Status CompleteLogIndex(Vault& vault, UpgradeProgress* progress = nullptr);
 // Returns the length that the log had at the last upgrade.
 absl::StatusOr<uint64_t> LogLinesOfOlderReleases(Vault& vault);
 

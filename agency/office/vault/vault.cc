@@ -17,6 +17,7 @@
 #include "office/vault/recovery_notes.h"
 #include "office/vault/sqlite.h"
 #include "office/vault/upgrade.h"
+#include "office/vault/upgrade_progress.h"
 #include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
 
@@ -128,12 +129,14 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& place, con
   vault->opened_for_.emplace(vault->log_, Author{std::move(actor)});
   vault->erasures_file_ =
       ErasuresFile(vault->is_on_server() ? Path(opener.key_file).replace_extension().string() : place);
-  RETURN_IF_ERROR(vault->Upgrade());
+  UpgradeProgress progress(*vault->database_, is_new ? nullptr : opener.on_upgrade);
+  ASSIGN_OR_RETURN(const bool lacks_additions, LacksAdditions(*vault->database_));
+  RETURN_IF_ERROR(vault->Upgrade(progress, lacks_additions));
   RETURN_IF_ERROR(vault->shapes_.ReadShapeless());
   RETURN_IF_ERROR(vault->CheckNotRestored());
   RETURN_IF_ERROR(vault->database_->CheckKey());  // A re-keying may have begun since it was unlocked.
   RETURN_IF_ERROR(vault->Reload());
-  RETURN_IF_ERROR(FinishUpgrade(*vault));
+  RETURN_IF_ERROR(FinishUpgrade(*vault, progress));
   return vault;
 }
 
@@ -142,12 +145,13 @@ absl::Status Vault::Refresh() {
   const ReadScope reads(*database_);
   RETURN_IF_ERROR(IsNew(*database_).status());
   RETURN_IF_ERROR(CheckNotRestored());
+  UpgradeProgress progress(*database_, nullptr);
   if (!is_on_server()) {  // a release that notes no shapes may have written to the file
-    RETURN_IF_ERROR(Upgrade());
+    RETURN_IF_ERROR(Upgrade(progress, /*lacks_additions=*/false));
     RETURN_IF_ERROR(shapes_.ReadShapeless());
   }
   RETURN_IF_ERROR(Reload());
-  return is_on_server() ? absl::OkStatus() : FinishUpgrade(*this);
+  return is_on_server() ? absl::OkStatus() : FinishUpgrade(*this, progress);
 }
 
 bool IsStillUsable(Vault& vault) {
@@ -192,18 +196,21 @@ OfficeLog Vault::MergedLog(const MergedVault& merged) {
 }
 
 // In a vault from before the log, the first line says which records it knows nothing about.
-absl::Status Vault::Upgrade() {
+absl::Status Vault::Upgrade(UpgradeProgress& progress, bool lacks_additions) {
   ASSIGN_OR_RETURN(const bool has_tables, HasAllTables(*database_));
   ASSIGN_OR_RETURN(std::optional<uint64_t> shaped, Settings(*database_).Number("shapes below"));
   ASSIGN_OR_RETURN(RecordId next, records_.NextId());
   // Opening must not wait for those who write.
-  if (has_tables && shaped == next.value()) return absl::OkStatus();
+  if (has_tables && shaped == next.value() && !lacks_additions) return absl::OkStatus();
+  if (!has_tables || lacks_additions) progress.Begin("adding tables and indexes");
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   // A batch that was committed between those two reads is no trace of an older release.
   ASSIGN_OR_RETURN(shaped, Settings(*database_).Number("shapes below"));
   ASSIGN_OR_RETURN(next, records_.NextId());
-  if (has_tables && shaped == next.value()) return absl::OkStatus();
-  if (!has_tables || !is_on_server()) RETURN_IF_ERROR(AddTables(*database_));
+  const bool is_current = has_tables && shaped == next.value();
+  if (!has_tables || !(is_current || is_on_server())) RETURN_IF_ERROR(AddTables(*database_));
+  if (lacks_additions) RETURN_IF_ERROR(MakeAdditions(*database_));
+  if (is_current) return transaction.Commit();
   RETURN_IF_ERROR(shapes_.LearnShapes());
   RETURN_IF_ERROR(Settings(*database_).Set(kUpgradeDue, ""));
   // With a damaged head the records can still be read.

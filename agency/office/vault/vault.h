@@ -86,7 +86,7 @@ class Vault {
   const std::string& file() const { return database_->file(); }
 
  private:
-  absl::Status Upgrade();
+  absl::Status Upgrade(class UpgradeProgress& progress, bool lacks_additions);
   absl::Status CheckNotRestored();
 
   std::unique_ptr<Database> database_;

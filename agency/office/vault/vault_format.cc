@@ -6,6 +6,7 @@
 #include "base/status_macros.h"
 #include "office/vault/causes.h"
 #include "office/vault/drafts.h"
+#include "office/vault/fence.h"
 #include "office/vault/filings.h"
 #include "office/vault/kept_lists.h"
 #include "office/vault/notice_matches.h"
@@ -196,8 +197,25 @@ absl::Status RefuseOlderPrograms(Database& database) {
   ASSIGN_OR_RETURN(const bool refuses, Settings(database).Has(kRefusesOlderPrograms));
   if (refuses) return absl::OkStatus();
   RETURN_IF_ERROR(Settings(database).Set(kRefusesOlderPrograms, ""));
+  RETURN_IF_ERROR(FenceActs(database));
   ASSIGN_OR_RETURN(const uint64_t format, database.Format());
   return database.SetFormat(format);
+}
+
+absl::StatusOr<bool> LacksAdditions(Database& database) {
+  ASSIGN_OR_RETURN(const bool needs_it,
+                   database.is_server() ? true : Settings(database).Has(kRefusesOlderPrograms));
+  ASSIGN_OR_RETURN(const bool has_it, needs_it ? AreActsFenced(database) : true);
+  return !has_it;
+}
+
+// The index is no part of kAddedSchemas, because a new stamp would make 0.4.0 and this version convert the vault in turn.
+absl::Status MakeAdditions(Database& database) {
+  if (database.is_server())
+    RETURN_IF_ERROR(database.Execute(
+        "CREATE INDEX IF NOT EXISTS restricted_versions ON owners (id) WHERE is_restricted = 1"));
+  RETURN_IF_ERROR(FenceActs(database));
+  return RefuseOlderPrograms(database);
 }
 
 absl::Status MakeFirstTables(Database& database) {

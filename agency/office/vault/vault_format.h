@@ -31,8 +31,13 @@ absl::StatusOr<bool> HasAllTables(Database& database);
 
 // Leaves a higher format as it is.
 absl::Status RaiseFormat(Database& database, uint64_t format);
-// Keeps releases before 0.4.0 from opening the vault. Call it in the transaction that stores something which they would misread.
+// Keeps releases before 0.4.0 from opening the vault, and running ones from acting. Call it in the transaction that stores something
+// which they would misread.
 absl::Status RefuseOlderPrograms(Database& database);
+// Adds what 0.4.0 did not make, but can work with: the fence (fence.h), and an index. A vault on a server always gets the fence, because
+// programs there do not notice what an older release writes meanwhile. This needs a transaction.
+absl::Status MakeAdditions(Database& database);
+absl::StatusOr<bool> LacksAdditions(Database& database);
 
 inline constexpr char kForgetDecidedNotices[] =
     "UPDATE notices SET content = NULL WHERE keep_until <= ? AND content IS NOT NULL "

@@ -24,6 +24,8 @@ struct Opener {
   std::string key_file;
   std::function<absl::StatusOr<std::string>()> ask_passphrase;
   const VaultKey* known = nullptr;  // instead of both: the key of an earlier opening
+  std::function<void(const std::string&)>
+      on_upgrade{};  // gets the progress of a long upgrade, on another thread
 };
 
 class VaultKey {

@@ -92,6 +92,7 @@ absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUp
     issuer.set_incomplete(finding.incomplete);
     issuer.set_queries(finding.queries);
     issuer.set_further_queries(finding.further_queries);
+    issuer.set_spellings_left_out(finding.spellings_left_out);
     issuer.set_respelled(finding.respelled);
     issuer.set_sibling_may_match(finding.sibling_may_match());
     issuer.set_asked_as(finding.asked_as);

@@ -113,7 +113,8 @@ bool CoversCodes(const ColumnCodes& known, const ColumnCodes& codes) {
 
 bool HasUnansweredStatus(const SampleColumn& column, size_t rows, const ProposalOptions& options) {
   const ColumnCodes codes = CodesOfSample(column, rows);
-  if (!options.HasAccountedFor()) return std::ranges::any_of(codes, IsWordCode);
+  if (!options.HasAccountedFor() || options.before_covers_all_codes)
+    return std::ranges::any_of(codes, IsWordCode);
   return JudgeColumn(column, rows, codes, *options.before) == ColumnChange::kMayBeStatus;
 }
 

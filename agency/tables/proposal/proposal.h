@@ -81,6 +81,8 @@ struct ProposalOptions {
   bool HasAccountedFor() const { return before != nullptr && before_is_answered && before->has_status_table; }
   Answers answers{};
   int current_year = 0;  // 0: not known
+  // `before` is from 0.3.0, and nothing tells what the columns held when it was answered.
+  bool before_covers_all_codes = false;
 };
 
 absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions& given);

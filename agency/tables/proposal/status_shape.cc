@@ -66,6 +66,8 @@ bool DescribesOtherPerson(const ColumnFacts& facts) {
   return meaning.sure && !meaning.what.starts_with("status_kind");
 }
 
+}  // namespace
+
 // "deleted_at" and "Fecha de anulación" say so however many rows they fill.
 bool NamesCancellation(const std::string& heading) {
   constexpr std::string_view kStems[] = {" DELET", " CANCEL", " REVOK", " REVOC",
@@ -74,8 +76,6 @@ bool NamesCancellation(const std::string& heading) {
   return std::ranges::any_of(kStems,
                              [&](std::string_view stem) { return words.find(stem) != std::string::npos; });
 }
-
-}  // namespace
 
 bool HasDates(const ColumnFacts& facts) {
   const auto& values = facts.column->values;

@@ -25,6 +25,8 @@ CountedTexts StatusTextsOf(const SampleColumn& column, const ColumnFacts& facts,
 std::optional<RowStatus> KnownStatus(const std::string& text);
 // Whether a cell has a known word such as "cancelled".
 bool HasWordForInvalid(const SampleColumn& column);
+// Whether a heading has such a word.
+bool NamesCancellation(const std::string& heading);
 // Whether the text is a date that databases write for "never", such as 9999-12-31.
 bool MeansNever(const std::string& text);
 

@@ -44,7 +44,7 @@ function NewRecord({ record: { record_type: type, attributes } }: { record: Requ
   );
 }
 
-function What({ asked: { act, carries_out, records, more_records, shown, new_records } }: { asked: RequestView }) {
+function What({ asked: { act, carries_out, records, more_records, shown, new_records, unlinked } }: { asked: RequestView }) {
   const corrected = act === 'correct' && carries_out && records[0];
   return (
     <>
@@ -68,6 +68,7 @@ function What({ asked: { act, carries_out, records, more_records, shown, new_rec
       {new_records.length === 1 && <NewRecord record={new_records[0]} />}
       {new_records.length > 1 && <Folded summary={t('approvals.all_values')} content={() => new_records.map((record, i) => <Folded key={i} summary={<bdi>{whose(record.attributes)}</bdi>} content={() => <NewRecord record={record} />} />)} />}
       {corrected && <Differences type={corrected.record_type} before={corrected.attributes} after={{ ...corrected.attributes, ...settingsIn(shown) }} />}
+      {unlinked && <p class="notice">{t('records.unlinked')}</p>}
     </>
   );
 }

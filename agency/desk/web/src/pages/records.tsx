@@ -77,17 +77,18 @@ interface ConfirmProps {
   asksWhy: boolean;
   why: Why;
   onWhy: (why: Why) => void;
+  unlinked: boolean;
+  onUnlinked: (unlinked: boolean) => void;
   /** The correction needs a decision, because the record would repeat one that has ended. */
   isHeld: boolean;
   onYes: (options: Options) => void;
   onBack: () => void;
 }
 /** Whose record it is, and what will happen. */
-function Confirm({ record, change, corrected, busy, asksWhy, why, onWhy, isHeld, onYes, onBack }: ConfirmProps) {
+function Confirm({ record, change, corrected, busy, asksWhy, why, onWhy, unlinked, onUnlinked, isHeld, onYes, onBack }: ConfirmProps) {
   const [survivor, setSurvivor] = useState('');
   const { record_type: type, attributes, causes = [] } = record;
   const [cause, setCause] = useState(change === 'reinstate' && causes.length === 1 ? causes[0] : '');
-  const [unlinked, setUnlinked] = useState(false);
   const [isDecided, setDecided] = useState(false);
   const choosesCause = change === 'reinstate' && causes.length > 1;
   const chosen = { ...optionsOf(why), survivor: plainDigits(survivor.trim()), cause, unlinked, decide: isDecided && 'valid' };
@@ -103,7 +104,7 @@ function Confirm({ record, change, corrected, busy, asksWhy, why, onWhy, isHeld,
       {change === 'correct' && <Differences type={type} before={attributes} after={{ ...attributes, ...corrected }} />}
       {choosesCause ? <ChooseCause causes={causes} cause={cause} onCause={setCause} /> : <p>{t(`records.${change}_what` as Key)}</p>}
       {cause && !choosesCause && <p>{t('cause.lifts', { causes: causeName(cause) })}</p>}
-      {change === 'correct' && <Tick label={t('records.unlinked')} checked={unlinked} onTick={setUnlinked} />}
+      {change === 'correct' && <Tick label={t('records.unlinked')} checked={unlinked} onTick={onUnlinked} />}
       {(isHeld || isDecided) && <Tick label={t('held.checked')} checked={isDecided} onTick={setDecided} />}
       {record.status === 'suspended' && REPLACING.includes(change) && <p>{t('records.stays_suspended')}</p>}
       {change === 'revoke' && (
@@ -241,6 +242,7 @@ function placeInAddress(): Place {
 interface Typed {
   values?: Record<string, string>;
   why?: Why;
+  unlinked?: boolean;
 }
 
 // The last search. It has no records after a change, and is then repeated.
@@ -437,7 +439,7 @@ export function Records({ about }: { about: About }) {
           <CorrectForm key={record.id} type={record.record_type} attributes={record.attributes} follows={record.follows} typed={typed.values ?? {}} onType={(values) => type({ values })} onChange={setCorrected} onBack={back} />
         </section>
       ) : record && change ? (
-        <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} asksWhy={!!about.user} why={typed.why ?? {}} onWhy={(why) => type({ why })} isHeld={isHeld} onYes={doIt} onBack={corrected ? () => (setCorrected(undefined), setError(undefined)) : back} />
+        <Confirm record={record} change={change} corrected={corrected ?? {}} busy={busy} asksWhy={!!about.user} why={typed.why ?? {}} onWhy={(why) => type({ why })} unlinked={!!typed.unlinked} onUnlinked={(unlinked) => type({ unlinked })} isHeld={isHeld} onYes={doIt} onBack={corrected ? () => (setCorrected(undefined), setError(undefined)) : back} />
       ) : record ? (
         <Details about={about} record={record} onAsk={(asked) => (setOutdated(undefined), go({ attestation, change: asked }))} onSave={save} onOffer={makeOffer} onExtended={() => load({ attestation })} done={done} />
       ) : (

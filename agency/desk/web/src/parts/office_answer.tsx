@@ -16,7 +16,7 @@ export interface Answer {
   confirmed?: string[]; // the lines of a certificate
   incomplete?: boolean; // the issuer has records that are not searchable yet
   validity?: string; // what a look-up cannot show, such as a divorce
-  spelling?: { queries: number; respelled?: boolean; sibling_may_match?: boolean; asked_as?: string };
+  spelling?: { queries: number; respelled?: boolean; spellings_left_out?: boolean; sibling_may_match?: boolean; asked_as?: string };
   left?: number; // such questions today
   reason?: string; // what only the program has words for
 }
@@ -60,6 +60,7 @@ function Spelling({ of }: { of: NonNullable<Answer['spelling']> }) {
   return (
     <>
       {of.respelled && <p>{t('lookup.respelled')}</p>}
+      {of.spellings_left_out && <p>{t('lookup.spellings_left_out')}</p>}
       {of.sibling_may_match && <p><strong>{t('lookup.sibling')}</strong></p>}
       {of.asked_as && <p>{t('lookup.asked_as', { name: of.asked_as })}</p>}
       {of.queries > 1 && <p>{t('lookup.cost', { count: number(of.queries) })}</p>}

@@ -83,6 +83,7 @@ export function Undo({ of, earlier, chooseEarlier, onDone, onBack }: UndoProps) 
         ))}
       </ul>
       <p>{t('undo.means')}</p>
+      <p class="hint">{t('undo.hidden')}</p>
       {!isDone && !!found?.missing && (
         <div class="notice">
           <p>{t('undo.needs_table')}</p>

@@ -52,7 +52,7 @@ function reopenerOf(kept?: Draft): (() => void) | undefined {
   const { operation, request, ground, reason } = kept ? contentOf<KeptCall>(kept) : ({} as Partial<KeptCall>);
   const reopen = (form: string, value: unknown, subject: Parameters<typeof saveDraft>[2]) => () => (saveDraft(form, value, subject), goOn({ ...kept!, form }));
   if (operation === 'records correct' && kept!.attestation !== null)
-    return reopen(`correct ${kept!.attestation}`, { values: settingsIn(request.set), why: { ground, reason } }, { attestation: kept!.attestation });
+    return reopen(`correct ${kept!.attestation}`, { values: settingsIn(request.set), why: { ground, reason }, unlinked: request.unlinked }, { attestation: kept!.attestation });
   if (operation !== 'records add') return undefined;
   const { type, restricted, keep_years: years } = request;
   const draft = JSON.parse(request.attributes);
