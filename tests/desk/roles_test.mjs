@@ -201,7 +201,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await submitTicked();
     assert.deepEqual(office('clerk', 'requests').requests.map(({ unlinked }) => unlinked), [true]);
     await ben.press('approvals.refresh');
-    await ben.press('approvals.approve');
+    await ben.press('approvals.carry_out');
   });
 
   day('a supervisor adds, moves, resets and removes a clerk, and a second person holds half of each passphrase', async () => {
