@@ -141,6 +141,9 @@ struct NodeReport {
   bool does_lookups = false;
   std::vector<uint16_t> untagged_types = {};  // of which its agency has batches that no look-up finds yet
   std::vector<uint64_t> old_copies = {};      // nodes that seem to run on an old copy of their data
+  // How often its durable mark had been written at its start, and by now. Both are 0 before release 0.5.0.
+  uint64_t incarnation = 0, mark_writes = 0;
+  bool is_unfit = false;  // It runs, but cannot take the place of a voter that fails.
 };
 
 // The newest final head that a node has, in two forms.

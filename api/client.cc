@@ -4,8 +4,10 @@
 #include <grpcpp/grpcpp.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 
+#include "api/cancel_scope.h"
 #include "api/internal/connection.h"
 #include "api/internal/conversion.h"
 #include "api/internal/stall_guard.h"
@@ -36,6 +38,7 @@ constexpr int kClientMaxBackoffMs = 2000;
 constexpr int kClientConnectTimeoutMs = 5000;
 // Three round trips by satellite, or the longest pause between two attempts.
 constexpr auto kClientReconnectTime = std::chrono::seconds(2);
+constexpr auto kClientIdleTime = std::chrono::seconds(5);
 constexpr int kClientKeepaliveTimeMs = 10'000;
 constexpr int kClientKeepaliveTimeoutMs = 10'000;
 
@@ -327,11 +330,24 @@ class GrpcClient final : public Client, public NodeHistory {
   template <typename Stub, typename Request, typename Reply>
   absl::Status Call(Stub& stub, grpc::Status (Stub::*method)(grpc::ClientContext*, const Request&, Reply*),
                     const Request& request, Reply* reply) {
+    const auto now = std::chrono::steady_clock::now();
+    const bool may_be_forgotten = now - last_call_.exchange(now) > kClientIdleTime && IsConnected();
     Reconnect();
-    grpc::ClientContext context;
-    context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(options_.timeout_ms));
-    return Explain((stub.*method)(&context, request, reply), options_);
+    const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(options_.timeout_ms);
+    const auto attempt = [&] {
+      grpc::ClientContext context;
+      context.set_deadline(deadline);
+      const std::stop_callback cancel(CancelScope::token(), [&] { context.TryCancel(); });
+      return (stub.*method)(&context, request, reply);
+    };
+    grpc::Status status = attempt();
+    // A router that has dropped an idle connection lets a new one pass.
+    if (may_be_forgotten && status.error_code() == grpc::StatusCode::UNAVAILABLE && !IsConnected())
+      status = attempt();
+    return Explain(status, options_);
   }
+
+  bool IsConnected() { return channel_->GetState(/*try_to_connect=*/false) == GRPC_CHANNEL_READY; }
 
   // Until the stream ends, or `on_message` returns an error.
   template <typename Message, typename OnMessage>
@@ -342,6 +358,7 @@ class GrpcClient final : public Client, public NodeHistory {
     bool stalled = false;
     {
       internal::StallGuard guard(context, options_.timeout_ms);
+      const std::stop_callback cancel(CancelScope::token(), [&] { context->TryCancel(); });
       Message message;
       while (result.ok() && stream->Read(&message)) {
         result = on_message(Read(std::move(message)));
@@ -360,10 +377,15 @@ class GrpcClient final : public Client, public NodeHistory {
   // once until it is connected, and so would never wait.
   void Reconnect() {
     if (channel_->GetState(/*try_to_connect=*/true) != GRPC_CHANNEL_TRANSIENT_FAILURE) return;
-    channel_->WaitForConnected(std::chrono::system_clock::now() + kClientReconnectTime);
+    constexpr std::chrono::milliseconds kSlice(50);
+    for (auto left = kClientReconnectTime / kSlice; left > 0 && !CancelScope::token().stop_requested();
+         --left) {
+      if (channel_->WaitForConnected(std::chrono::system_clock::now() + kSlice)) return;
+    }
   }
 
   const ClientOptions options_;
+  std::atomic<std::chrono::steady_clock::time_point> last_call_{};
   const std::shared_ptr<grpc::Channel> channel_;
   const std::unique_ptr<v1::Publishing::Stub> publishing_;
   const std::unique_ptr<v1::StatusRegister::Stub> status_register_;
@@ -393,6 +415,9 @@ absl::StatusOr<std::unique_ptr<Client>> Client::Create(ClientOptions options) {
                    kClientConnectTimeoutMs);  // gRPC waits so long for a connection, too
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kClientKeepaliveTimeMs);
   arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kClientKeepaliveTimeoutMs);
+  // Pings on an idle connection keep a NAT from forgetting it.
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
+  arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   ASSIGN_OR_RETURN(const auto channel, internal::Connect(options, arguments));
   return std::make_unique<GrpcClient>(std::move(options), channel);
 }

@@ -44,6 +44,9 @@ class LookupService final : public Service {
                                      v1::FindTagsReply* reply) {
     const auto tags = ReadTags(*request);
     if (!tags.ok()) return Answer(context, ToGrpc(tags.status()));
+    // The proofs of a list repeat one head, and on a new connection each doubling of the bytes costs a round trip.
+    constexpr size_t kWorthCompressing = 16;
+    if (tags->size() >= kWorthCompressing) context->set_compression_level(GRPC_COMPRESS_LEVEL_LOW);
     const auto freshness = Read(request->freshness());
     if (!freshness.ok()) return Answer(context, ToGrpc(freshness.status()));
     const auto call = PendingCall::Start();

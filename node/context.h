@@ -76,6 +76,9 @@ class Context {
   std::atomic<uint64_t> certificate_end_ms{0};  // of the one that the node shows
   Live<std::map<uint64_t, api::NodeReport>> reports;  // by number: the last one of each other node
   OldCopies old_copies;
+  Live<std::set<uint64_t>> rolled_back;  // by number: see PeerMemory. Their messages are dropped.
+  std::atomic<uint64_t> incarnation{0}, mark_writes{0};  // as in api::NodeReport
+  std::atomic<bool> cannot_answer_leader{false};         // This node hears its leader, but does not reach it.
   Authorities authorities{&config, &files, runtime};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;

@@ -330,4 +330,8 @@ absl::Status Store::failure() const {
   return status;
 }
 
+uint64_t Store::mark_writes() const {
+  return mark_->generation();
+}
+
 }  // namespace symbolon::storage

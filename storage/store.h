@@ -136,6 +136,8 @@ class Store {
 
   // Grows with every Open. A peer that sees it fall is talking to a copy of the disk.
   uint64_t incarnation() const { return incarnation_; }
+  // Grows with every durable promise. The next incarnation is larger, unless the disk was set back. Thread-safe.
+  uint64_t mark_writes() const;
 
   // How much space there is. `low` from when less than the reserve is free until an eighth more than it is:
   // the node should take no proposals then, and hand over leadership; term, vote and mark can be written on.

@@ -84,6 +84,7 @@ void PrintNotices(const Console& console, const app::ListNotices::Reply& reply) 
   if (heading.empty())
     console.Line(reply.has_vault ? "nothing waits" : "there is no vault yet, so nothing waits");
   if (reply.more) console.Line("more wait behind these");
+  if (reply.next) console.Line("  next page: --after " + *reply.next);
 }
 
 void PrintSideBySide(const Console& console, const app::ShowNotice::Reply& reply) {

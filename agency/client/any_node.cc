@@ -12,9 +12,11 @@
 #include <string>
 #include <utility>
 
+#include "api/cancel_scope.h"
 #include "api/refusal.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "client/head_watch.h"
 #include "client/own_certificate.h"
 #include "client/patience.h"
 #include "ledger/proofs/receipt.h"
@@ -23,7 +25,7 @@ namespace symbolon {
 namespace {
 
 // So long a check of a node holds.
-constexpr std::chrono::minutes kChecked{1};
+constexpr std::chrono::seconds kChecked{60}, kStallHolds{10};
 // Honest nodes give different answers while one of them is behind.
 constexpr int kLagMs = 10'000;
 
@@ -131,7 +133,9 @@ class AnyNode final : public api::Client {
     return Ask([&](api::Client& node) { return node.ReadSnapshot(part); });
   }
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {
-    return At(current_).client->PutStatusList(list, token);
+    // Only the agency's own node serves its lists, also while others take its transactions.
+    const size_t i = current_;
+    return At(At(i).agency.empty() ? i : 0).client->PutStatusList(list, token);
   }
   absl::StatusOr<std::vector<Bytes>> SignStatements(const std::vector<uint64_t>& numbers) override {
     return Ask([&](api::Client& node) { return node.SignStatements(numbers); });
@@ -144,7 +148,8 @@ class AnyNode final : public api::Client {
   absl::StatusOr<std::vector<api::TagMatch>> FindTags(const std::string& issuer,
                                                       const std::vector<ledger::LookupTag>& tags,
                                                       api::Freshness freshness, api::AsOf* as_of) override {
-    return AskOne(0, [&](api::Client& node) { return node.FindTags(issuer, tags, freshness, as_of); });
+    if (absl::Status status = Check(0); !status.ok() && ReasonOf(status) != kNodeStalled) return status;
+    return At(0).client->FindTags(issuer, tags, freshness, as_of);
   }
   absl::Status ReadJournal(uint32_t first_day, uint32_t last_day,
                            const std::function<absl::Status(api::JournalPage)>& on_page) override {
@@ -188,6 +193,11 @@ class AnyNode final : public api::Client {
     return state;
   }
 
+  absl::Status CheckNow() {
+    ForgetCheck(current_);
+    return Ask([](api::Client&) { return absl::OkStatus(); });
+  }
+
  private:
   struct Node {
     Node(std::unique_ptr<api::Client> c, const Doubts& doubts)
@@ -196,6 +206,7 @@ class AnyNode final : public api::Client {
     const std::string agency;  // empty: it is believed
     std::atomic<bool> told = false, accused = false;
     std::optional<std::chrono::steady_clock::time_point> checked;  // guarded by checking_
+    absl::Status stall;                                            // what that check has found; likewise
   };
 
   // A node stays where it is when others are added.
@@ -213,17 +224,21 @@ class AnyNode final : public api::Client {
     const std::lock_guard lock(checking_);
     Node& node = At(i);
     const auto now = std::chrono::steady_clock::now();
-    if (node.checked && now - *node.checked < kChecked) return absl::OkStatus();
+    if (node.checked && now - *node.checked < (node.stall.ok() ? kChecked : kStallHolds)) return node.stall;
     node.checked.reset();
-    RETURN_IF_ERROR(check_(*node.client));
+    absl::Status checked = check_(*node.client);
+    if (!checked.ok() && ReasonOf(checked) != kNodeStalled) return checked;
     node.checked = now;
-    return absl::OkStatus();
+    return node.stall = checked;
   }
+
+  void ForgetCheck(size_t i) {
+    const std::lock_guard lock(checking_);
+    At(i).checked.reset();
+  }
+
   void CheckAgain(size_t i) {
-    {
-      const std::lock_guard lock(checking_);
-      At(i).checked.reset();
-    }
+    ForgetCheck(i);
     Check(i).IgnoreError();  // the next question gets it
   }
 
@@ -266,6 +281,7 @@ class AnyNode final : public api::Client {
       auto answer = AskOne(next, question);
       why = StatusOf(answer);
       if (i == 0) first_error = why;
+      if (!why.ok() && api::CancelScope::token().stop_requested()) return answer;
       if (api::IsUnknownClient(why)) shut_out = why;
       if (MayAnotherAnswer(why)) continue;
       const std::string said = IsBelieved(*At(next).client) ? ""
@@ -282,6 +298,9 @@ class AnyNode final : public api::Client {
       }
       unconfirmed.push_back({next, said, std::move(answer)});
     }
+    if (unconfirmed.empty() && shut_out.ok() && ReasonOf(first_error) == kNodeStalled &&
+        IsBelieved(*At(first).client))
+      return question(*At(first).client);
     if (unconfirmed.empty()) return first_error;
     if (!shut_out.ok()) return shut_out;  // the one that has answered has not heard of it yet
     return Unconfirmed(At(unconfirmed.front().node), StatusOf(unconfirmed.front().answer));
@@ -342,9 +361,10 @@ class AnyNode final : public api::Client {
         (lies ? from.accused : from.told).exchange(true))
       return;
     const std::string what = lies ? fmt::format("is not believed ({})", std::string(why.message()))
-                             : WasRemoved(why)           ? "was removed from the network"
-                             : api::IsUnknownClient(why) ? "does not know this client"
-                                                         : "cannot answer now";
+                             : WasRemoved(why)               ? "was removed from the network"
+                             : api::IsUnknownClient(why)     ? "does not know this client"
+                             : ReasonOf(why) == kNodeStalled ? "has stalled"
+                                                             : "cannot answer now";
     note_(fmt::format("{} {}: asking {}", from.client->NodeName(), what, to.client->NodeName()));
   }
 
@@ -364,6 +384,10 @@ std::unique_ptr<api::Client> AskAny(std::vector<std::unique_ptr<api::Client>> no
                                     FindNodes find, Doubts doubts, Note note) {
   return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find), std::move(doubts),
                                    std::move(note));
+}
+
+absl::Status CheckNodeNow(api::Client& any) {
+  return dynamic_cast<AnyNode&>(any).CheckNow();
 }
 
 }  // namespace symbolon

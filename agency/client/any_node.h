@@ -20,7 +20,7 @@ namespace symbolon {
 // and no other. ReadEntries without a last index asks only a node that is believed (Doubts).
 //
 // `check` looks at a node before its answers count, once a minute, and when it has told of new members. Its error is the answer
-// to whatever was asked.
+// to whatever was asked. But a stalled node (kNodeStalled) still finds tags, and answers when no other does.
 using CheckNode = std::function<absl::Status(api::Client& node)>;
 // `find` is asked for the nodes of now when none of those that are known answers: a desk may stay open longer than they are members.
 using FindNodes = std::function<std::vector<std::unique_ptr<api::Client>>()>;
@@ -40,5 +40,8 @@ std::unique_ptr<api::Client> AskAny(
     CheckNode check = [](api::Client&) { return absl::OkStatus(); },
     FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); }, Doubts doubts = {},
     Note note = NoNote);
+
+// Has a client of AskAny check its node now, and go on to the next if that fails.
+absl::Status CheckNodeNow(api::Client& any);
 
 }  // namespace symbolon

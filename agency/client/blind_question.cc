@@ -31,14 +31,30 @@ bool MayAnotherEvaluate(const absl::Status& status) {
 
 }  // namespace
 
+void TagAsker::Connect() {
+  const std::vector<const ledger::Node*> nodes = NodesOf(issuer_);
+  if (nodes.empty()) return;
+  auto made = ConnectTo(profile_, *nodes.front(), kIssuerTimeoutMs);
+  if (!made.ok()) return;  // The first question gets the error.
+  const std::shared_ptr<api::Client> client = clients_[nodes.front()->name] = *std::move(made);
+  connecting_ = Background<void>::Start([client] { client->Head().IgnoreError(); });
+}
+
 absl::StatusOr<api::LookupAnswer> TagAsker::AskNode(const ledger::Node& node, api::LookupQuestion question) {
   const JournalWitness witness(profile_, genesis_, node);
   question.journal_size = witness.known_size();
-  std::unique_ptr<api::Client>& client = clients_[node.name];
+  std::shared_ptr<api::Client>& client = clients_[node.name];
   if (client == nullptr) {
-    ASSIGN_OR_RETURN(client, ConnectTo(profile_, node.name, kIssuerTimeoutMs));
+    ASSIGN_OR_RETURN(client, ConnectTo(profile_, node, kIssuerTimeoutMs));
   }
-  ASSIGN_OR_RETURN(api::LookupAnswer answer, client->Evaluate(question));
+  absl::StatusOr<api::LookupAnswer> said = client->Evaluate(question);
+  // A router may have forgotten the connection that has worked so far.
+  if (std::exchange(answered_, "") == node.name && absl::IsDeadlineExceeded(said.status())) {
+    ASSIGN_OR_RETURN(client, ConnectTo(profile_, node, kIssuerTimeoutMs));
+    said = client->Evaluate(question);
+  }
+  ASSIGN_OR_RETURN(api::LookupAnswer answer, std::move(said));
+  answered_ = node.name;
   RETURN_IF_ERROR(witness.Check(answer.journal_head, answer.journal_proof));
   return answer;
 }

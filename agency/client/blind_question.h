@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/background.h"
 #include "client/profile.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/trust.h"
@@ -32,6 +33,9 @@ class TagAsker {
   TagAsker(ClientProfile profile, const ledger::Trust& trust, ledger::Agency issuer)
       : profile_(std::move(profile)), genesis_(trust.genesis()), issuer_(std::move(issuer)) {}
 
+  // Begins to connect, so that the first question waits less.
+  void Connect();
+
   // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one answers.
   // PermissionDenied: the issuer does not allow it, or not so often. DataLoss: the answer does not prove that this key was used, or
   // the node has removed something from its journal.
@@ -44,7 +48,9 @@ class TagAsker {
   ClientProfile profile_;
   ledger::Genesis genesis_;
   ledger::Agency issuer_;
-  std::map<std::string, std::unique_ptr<api::Client>> clients_;  // by the node's name
+  std::string answered_;                                         // the node that has given the last answer
+  std::map<std::string, std::shared_ptr<api::Client>> clients_;  // by the node's name
+  Background<void> connecting_;
 };
 
 }  // namespace symbolon

@@ -16,6 +16,7 @@
 #include "client/any_node.h"
 #include "client/files.h"
 #include "client/head_memory.h"
+#include "client/head_watch.h"
 #include "client/own_certificate.h"
 #include "client/receipt_check.h"
 #include "client/revocation.h"
@@ -138,20 +139,14 @@ absl::Status CheckAndLearn(const ClientProfile& profile, api::Client& node, Head
   return is_stranger ? memory.Check(node) : checked;
 }
 
-NodeHead HeadOf(ledger::Member member, api::Client& node, ledger::Trust trust) {
-  NodeHead shown{std::move(member), {}};
-  shown.status = [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(api::NewestHead newest, node.Head());
-    RETURN_IF_ERROR(FollowMembers(node, trust).status());
-    ASSIGN_OR_RETURN(const ledger::SignedHead head, ledger::DecodeSignedHead(newest.head, trust.network()));
-    const auto facts = trust.VerifyHead(head);
-    if (!facts.ok()) return absl::DataLossError("its newest head is not believed: " + facts.message());
-    shown.size = head.head.size;
-    shown.time_ms = facts->time_ms;
-    shown.report = std::move(newest.report);
-    return absl::OkStatus();
-  }();
-  return shown;
+// Asks the node for the members only if the head needs that.
+absl::StatusOr<ledger::HeadFacts> FollowToHead(api::Client& node, const ledger::SignedHead& head,
+                                               ledger::Trust& trust) {
+  if (const auto facts = trust.SetDate(head); facts.ok() && !facts->newer_registry) return *facts;
+  RETURN_IF_ERROR(FollowMembers(node, trust).status());
+  const auto facts = trust.SetDate(head);
+  if (!facts.ok()) return absl::DataLossError("its newest head is not believed: " + facts.message());
+  return *facts;
 }
 
 // A member without a number is the profile's mirror.
@@ -164,27 +159,13 @@ std::vector<NodeHead> AskEach(const ClientProfile& profile, const ledger::Trust&
       const auto client = node.number == 0
                               ? DialMirror(profile, std::make_shared<MirrorTrust>(trust), timeout_ms)
                               : DialNode(profile, node, timeout_ms);
-      return client.ok() ? HeadOf(node, **client, trust) : NodeHead{node, client.status()};
+      return client.ok() ? AskForHead(node, **client, trust) : NodeHead{node, client.status()};
     }));
   }
   std::vector<NodeHead> heads;
   heads.reserve(nodes.size());
   for (std::future<NodeHead>& one : asked) heads.push_back(one.get());
   return heads;
-}
-
-// A mirror that has lost its source knows no later revocation. It still answers if no voter is ahead of it, or none can be reached.
-absl::Status CheckNotStalled(const ClientProfile& profile, api::Client& mirror, const ledger::Trust& trust) {
-  constexpr uint64_t kStalledMs = 60'000;
-  constexpr int kVoterTimeoutMs = 2000;
-  const uint64_t own_ms = HeadOf({}, mirror, trust).time_ms;
-  if (own_ms == 0 || own_ms + kStalledMs > NowMs()) return absl::OkStatus();
-  const bool is_behind =
-      std::ranges::any_of(AskEach(profile, trust, NodesToAsk(profile, trust), kVoterTimeoutMs),
-                          [&](const NodeHead& voter) { return voter.time_ms > own_ms; });
-  return is_behind
-             ? absl::UnavailableError(fmt::format("the mirror has heard nothing since {}", TimeText(own_ms)))
-             : absl::OkStatus();
 }
 
 // Whether the proof bears out what the node says. That it is about the paper at hand is for the caller to check.
@@ -241,6 +222,21 @@ std::string DoubtedAgency(const ClientProfile& profile, const ledger::Registry& 
   return name == profile.node || !node || node->agency->id == profile.agency ? "" : node->agency->id;
 }
 
+NodeHead AskForHead(ledger::Member member, api::Client& node, ledger::Trust trust) {
+  NodeHead shown{std::move(member), {}};
+  shown.status = [&]() -> absl::Status {
+    ASSIGN_OR_RETURN(api::NewestHead newest, node.Head());
+    shown.evidence = std::move(newest.evidence);
+    ASSIGN_OR_RETURN(shown.head, ledger::DecodeSignedHead(newest.head, trust.network()));
+    ASSIGN_OR_RETURN(const ledger::HeadFacts facts, FollowToHead(node, shown.head, trust));
+    shown.size = facts.size;
+    shown.time_ms = facts.time_ms;
+    shown.report = std::move(newest.report);
+    return absl::OkStatus();
+  }();
+  return shown;
+}
+
 std::vector<NodeHead> AskAllNodes(const ClientProfile& profile, const ledger::Trust& trust, int timeout_ms) {
   std::vector<ledger::Member> nodes = trust.membership().in_force.members;
   if (KnowsMirror(profile, trust.registry()))
@@ -269,14 +265,38 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
     auto now = DialAll(profile, memory->trust(), mirror, timeout_ms);
     return now.ok() ? *std::move(now) : std::vector<std::unique_ptr<api::Client>>();
   };
-  const auto check = [memory, profile, mirror, timeout_ms](api::Client& node) {
+  const auto check = [memory, profile, mirror, timeout_ms,
+                      watch = HeadWatch::Of(profile)](api::Client& node) {
     RETURN_IF_ERROR(CheckOwnCertificate(profile));
     RETURN_IF_ERROR(CheckAndLearn(profile, node, *memory, *mirror, timeout_ms));
     RenewOwnCertificate(profile, memory->trust().registry(), node);
-    const bool is_mirror = !profile.mirror.empty() && node.NodeName() == profile.node;
-    return is_mirror ? CheckNotStalled(profile, node, memory->trust()) : absl::OkStatus();
+    return watch->Check(node, memory->shown());
   };
   return AskAny(std::move(nodes), check, find, DoubtsOf(profile, memory), profile.note);
+}
+
+absl::StatusOr<ledger::Trust> ReachAgain(const ClientProfile& profile, api::Client& client) {
+  RETURN_IF_ERROR(CheckNodeNow(client));
+  const std::optional<ledger::TrustDate> shown = HeadWatch::Of(profile)->ShownBy(client.NodeName());
+  ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
+  if (shown) {
+    if (const auto facts = trust.SetDate(shown->head); facts.ok() && !facts->newer_registry) return trust;
+  }
+  return LoadTrust(profile, client);  // The check could not store the members, or has seen no head.
+}
+
+absl::StatusOr<ReachedNodes> ReachNodes(const ClientProfile& profile, int timeout_ms) {
+  ClientProfile quiet = profile;
+  quiet.note = NoNote;
+  for (bool is_second = false;; is_second = true) {
+    ASSIGN_OR_RETURN(const ledger::Trust before, LoadTrust(profile));
+    ASSIGN_OR_RETURN(std::shared_ptr<api::Client> client, Connect(profile, timeout_ms));
+    std::string first = client->NodeName();
+    ASSIGN_OR_RETURN(ledger::Trust trust, ReachAgain(profile, *client));
+    if (is_second || client->NodeName() == first ||
+        NodesToAsk(quiet, before).front() == NodesToAsk(quiet, trust).front())
+      return ReachedNodes{std::move(client), std::move(first), std::move(trust)};
+  }
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const std::string& node,
@@ -294,6 +314,11 @@ absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& prof
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile,
                                                        const ledger::AddNode& node, int timeout_ms) {
   return DialNode(profile, node.node, timeout_ms);
+}
+
+absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const ledger::Node& node,
+                                                       int timeout_ms) {
+  return DialNode(profile, node, timeout_ms);
 }
 
 }  // namespace symbolon

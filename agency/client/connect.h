@@ -14,14 +14,29 @@
 namespace symbolon {
 
 // A client of all nodes that may answer (any_node.h): first the profile's, then its agency's, then the other voters.
-// It holds each of them to what it remembers of the ledger (head_memory.h). Connections are made at the first call.
+// It holds each of them to what it remembers of the ledger (head_memory.h), and leaves one that has stalled (head_watch.h).
+// Connections are made at the first call.
 absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profile, int timeout_ms = 30000);
+// Checks the node of such a client now, and returns the members, dated by that node's head or a newer one.
+absl::StatusOr<ledger::Trust> ReachAgain(const ClientProfile& profile, api::Client& client);
+struct ReachedNodes {
+  std::shared_ptr<api::Client> client;
+  std::string first_node;  // which alone finds tags
+  ledger::Trust trust;
+};
+// Both in one step. If the first node has moved or was replaced, the client is one that knows it.
+absl::StatusOr<ReachedNodes> ReachNodes(const ClientProfile& profile, int timeout_ms = 30000);
+
 // A client of one node and no other, by its number or name. Empty: the node that Connect asks first.
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const std::string& node,
                                                        int timeout_ms = 30000);
 // The same of a node that is no member yet.
 absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile,
                                                        const ledger::AddNode& node, int timeout_ms = 30000);
+// The same of a node in a registry.
+absl::StatusOr<std::unique_ptr<api::Client>> ConnectTo(const ClientProfile& profile, const ledger::Node& node,
+                                                       int timeout_ms);
+
 // What one node answers now.
 struct NodeHead {
   ledger::Member node;  // of a mirror, only its name and agency
@@ -29,7 +44,10 @@ struct NodeHead {
   uint64_t size = 0;
   uint64_t time_ms = 0;
   api::NodeReport report = {};
+  ledger::SignedHead head = {};      // as it was shown, also if it is not believed
+  std::vector<Bytes> evidence = {};  // that came with it, unchecked
 };
+NodeHead AskForHead(ledger::Member member, api::Client& node, ledger::Trust trust);
 // Asks all members at once, and the profile's mirror.
 std::vector<NodeHead> AskAllNodes(const ClientProfile& profile, const ledger::Trust& trust, int timeout_ms);
 

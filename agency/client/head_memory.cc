@@ -10,9 +10,7 @@
 #include "ledger/proofs/evidence.h"
 
 namespace symbolon {
-namespace {
 
-// What the signatures of both heads prove, with the node's own words about its ledger.
 absl::StatusOr<ledger::Evidence> MakeEvidence(api::Client& node, const ledger::SignedHead& known,
                                               const ledger::SignedHead& shown) {
   ledger::Evidence evidence{known, shown, {}, {}};
@@ -26,9 +24,8 @@ absl::StatusOr<ledger::Evidence> MakeEvidence(api::Client& node, const ledger::S
   return evidence;
 }
 
-}  // namespace
-
 absl::Status HeadMemory::Check(api::Client& node) {
+  shown_.reset();
   const auto newest = node.Head();
   // A network that has just begun has none yet.
   if (!newest.ok()) return trust_.date() ? newest.status() : absl::OkStatus();
@@ -39,6 +36,7 @@ absl::Status HeadMemory::Check(api::Client& node) {
     RETURN_IF_ERROR(FollowMembers(node, trust).status());
   }
   RETURN_IF_ERROR(SetDate(newest->head, node.NodeName(), trust));
+  shown_ = {head, trust.VerifyHead(head)->time_ms};
   // The stewards' signatures do not say in which entry a decision stands: one node could make that up, and this client would
   // refuse the truth from then on. So a majority must have signed a head over these members.
   const auto& history = trust.membership().history;

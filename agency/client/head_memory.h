@@ -3,8 +3,11 @@
 
 #include <absl/status/status.h>
 
+#include <optional>
+
 #include "api/client.h"
 #include "client/profile.h"
+#include "ledger/proofs/evidence.h"
 #include "ledger/proofs/trust.h"
 
 namespace symbolon {
@@ -22,6 +25,8 @@ class HeadMemory {
   // another one, or the node hides changes of the members. If signatures prove a contradiction, they are in a new file.
   absl::Status Check(api::Client& node);
   const ledger::Trust& trust() const { return trust_; }
+  // The head that the last Check has verified.
+  const std::optional<ledger::TrustDate>& shown() const { return shown_; }
 
  private:
   absl::Status Compare(api::Client& node, const ledger::SignedHead& head) const;
@@ -30,6 +35,12 @@ class HeadMemory {
   const std::string members_file_;
   const std::string evidence_file_;
   ledger::Trust trust_;
+  std::optional<ledger::TrustDate> shown_;
 };
+
+// Asks the node that has shown a head what its ledger was at the size of a `known` one, which is no larger. Whether the two
+// contradict each other is for ledger::CheckEvidence to say.
+absl::StatusOr<ledger::Evidence> MakeEvidence(api::Client& node, const ledger::SignedHead& known,
+                                              const ledger::SignedHead& shown);
 
 }  // namespace symbolon

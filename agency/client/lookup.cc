@@ -72,11 +72,11 @@ void JudgeAsPaper(const identity::Record& said, LookupFinding& finding) {
 // All questions to one issuer, one after the other. Not thread-safe.
 class OneIssuer {
  public:
-  OneIssuer(const ClientProfile& profile, const LookupWish& wish, const std::string& id, api::Client& client,
-            ledger::Trust trust)
+  OneIssuer(const ClientProfile& profile, const LookupWish& wish, const std::string& id,
+            const TagFinder& finder, ledger::Trust trust)
       : profile_(profile),
         wish_(wish),
-        client_(client),
+        finder_(finder),
         trust_(std::move(trust)),
         issuer_(*trust_.registry().FindAgency(id)),
         people_(wish.people.size()) {}
@@ -200,8 +200,8 @@ class OneIssuer {
 
   absl::Status Find(const ledger::LookupKey& key, const std::vector<size_t>& people,
                     std::vector<Bytes> questions, bool further) {
-    ASSIGN_OR_RETURN(const LookupTags answer,
-                     TagAsker(profile_, trust_, issuer_).Ask(key, wish_.purpose, std::move(questions)));
+    RETURN_IF_ERROR(finder_.freshness.watch().CheckInReach(issuer_));
+    ASSIGN_OR_RETURN(const LookupTags answer, asker_.Ask(key, wish_.purpose, std::move(questions)));
     for (const size_t person : people) {
       ++people_[person].queries;
       if (further) ++people_[person].further_queries;
@@ -209,9 +209,10 @@ class OneIssuer {
     left_today_ = std::min(left_today_.value_or(UINT32_MAX), answer.left_today);
     left_by_profile_[key.profile] = answer.left_today;
     incomplete_ = incomplete_ || answer.incomplete;
-    ledger::Trust trust = trust_;
-    ASSIGN_OR_RETURN(auto found, FindTagged(client_, {issuer_.id, wish_.type->type, wish_.linearizable},
-                                            answer.tags, trust));
+    ASSIGN_OR_RETURN(TagFinder::Found matches,
+                     finder_.Find({issuer_.id, wish_.type->type, wish_.linearizable}, answer.tags, trust_));
+    stall_.Update(matches.stall);
+    auto& found = matches.records;
     for (size_t i = 0; i < found.size(); ++i) {
       RETURN_IF_ERROR(DropHidden(found[i]));
       for (PresentationResult& record : found[i]) Add(std::move(record), people_[people[i]].records);
@@ -244,10 +245,12 @@ class OneIssuer {
 
   std::vector<LookupFinding> Findings() {
     std::vector<LookupFinding> findings;
+    const bool is_offline = finder_.freshness.watch().Look().is_cut_off;
     for (Person& person : people_) {
       using Kind = LookupFinding::Kind;
       LookupFinding& finding = findings.emplace_back(LookupFinding{issuer_.id});
       const auto standing = std::ranges::count_if(person.records, std::not_fn(IsRevoked));
+      if (person.asked) person.why.Update(stall_);
       if (!person.records.empty()) {
         finding.kind = standing > 1 ? Kind::kSeveral : Kind::kFound;
       } else if (!person.why.ok()) {
@@ -271,7 +274,9 @@ class OneIssuer {
         if (finding.kind == Kind::kNone && finding.asked_as.empty())
           finding.asked_as = identity::TransliteratedNames(*by, wish_.people[findings.size() - 1]);
       }
-      finding.incomplete = incomplete_ && (finding.kind == Kind::kNone || EndsInReplacement(finding.records));
+      finding.is_offline = is_offline;
+      finding.incomplete = (incomplete_ || !stall_.ok()) &&
+                           (finding.kind == Kind::kNone || EndsInReplacement(finding.records));
       JudgeAsPaper(wish_.people[findings.size() - 1], finding);
     }
     return findings;
@@ -279,9 +284,11 @@ class OneIssuer {
 
   const ClientProfile& profile_;
   const LookupWish& wish_;
-  api::Client& client_;
+  const TagFinder& finder_;
   const ledger::Trust trust_;
   const ledger::Agency& issuer_;
+  TagAsker asker_{profile_, trust_, issuer_};
+  absl::Status stall_;  // of the finder
   std::vector<Person> people_;
   std::map<uint16_t, uint32_t> left_by_profile_;
   std::optional<uint32_t> left_today_;
@@ -310,18 +317,19 @@ absl::Status CheckWish(const LookupWish& wish, const ledger::Registry& registry)
 
 absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfile& profile,
                                                                const LookupWish& wish) {
-  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
-  const std::string finder = client->NodeName();
+  ASSIGN_OR_RETURN(ReachedNodes nodes, ReachNodes(profile));
+  FreshnessRule freshness(profile);
+  const TagFinder finder{*nodes.client, nodes.first_node, freshness};
   if (wish.linearizable) {  // the issuer may have changed its keys a moment ago
-    api::AsOf as_of;
-    RETURN_IF_ERROR(client->GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, &as_of).status());
+    RETURN_IF_ERROR(finder.client.GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, nullptr).status());
+    RETURN_IF_ERROR(FollowMembers(finder.client, nodes.trust).status());
   }
-  ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile, *client));
+  const ledger::Trust& trust = nodes.trust;
   RETURN_IF_ERROR(CheckWish(wish, trust.registry()));
-  RETURN_IF_ERROR(CheckFinder(finder, profile.agency, trust.registry()));
+  RETURN_IF_ERROR(CheckFinder(finder.name, profile.agency, trust.registry()));
   // Else a question would be used up, and the issuer blamed.
   const std::vector<ledger::LookupTag> nobody = {{wish.profiles[0]->id, Digest{}}};
-  const auto finds = client->FindTags(wish.issuers[0], nobody, {});
+  const auto finds = finder.client.FindTags(wish.issuers[0], nobody, {});
   if (!finds.ok()) return Annotate(finds.status(), "your own agency's node, which finds the records");
   for (const std::string& issuer : wish.issuers) {
     if (wish.before_asking)
@@ -332,7 +340,7 @@ absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfi
   std::vector<std::thread> threads;
   for (size_t i = 0; i < wish.issuers.size(); ++i) {
     threads.emplace_back(
-        [&, i] { by_issuer[i] = OneIssuer(profile, wish, wish.issuers[i], *client, trust).Ask(); });
+        [&, i] { by_issuer[i] = OneIssuer(profile, wish, wish.issuers[i], finder, trust).Ask(); });
   }
   for (std::thread& thread : threads) thread.join();
   std::vector<std::vector<LookupFinding>> by_person(wish.people.size());

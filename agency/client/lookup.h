@@ -67,6 +67,7 @@ struct LookupFinding {
   std::string asked_as =
       {};  // after a miss, the Latin form of names that were typed in another script. Personal data.
   bool spellings_left_out = false;  // Nobody was found, and not all further spellings could be asked.
+  bool is_offline = false;          // No majority of the voters answers, so the statuses may be old.
 
   // Whether the records may be those of a twin with a similar name.
   bool sibling_may_match() const {

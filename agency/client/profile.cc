@@ -56,6 +56,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   ASSIGN_OR_RETURN(p.mirror, top.StringOr("mirror", ""));
   if (!p.mirror.empty() && p.node.empty()) return top.Error("mirror", "needs `node`, the mirror's name");
   ASSIGN_OR_RETURN(p.genesis_file, path(top, "genesis"));
+  p.file = file;
   p.members_file = file + ".members";
   p.evidence_file = file + ".evidence";
   p.journals_folder = file + ".journals";

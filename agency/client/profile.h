@@ -49,6 +49,7 @@ struct ClientProfile {
   bool tags_later = false;           // batches of several records get their look-up tags afterwards
   bool has_single_database = false;  // The shared vault has no standby on purpose.
   WalletSettings wallets;
+  std::string file;  // from which it was read
 };
 
 bool IsDatabaseUrl(std::string_view place);

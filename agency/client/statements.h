@@ -17,7 +17,8 @@
 namespace symbolon {
 
 // One for each number, in their order, each verified and with the signatures that a verifier needs who asks for `signatures`
-// (0: a majority). All voters are asked at once. NotFound when the ledger has no such attestation; Unavailable when too few
+// (0: a majority). All voters are asked at once, and the slowest are not waited for.
+// NotFound when the ledger has no such attestation; Unavailable when too few
 // voters answer. The profile's note names a voter whose signature is false.
 absl::StatusOr<std::vector<ledger::SignedStatement>> GetStatements(const ClientProfile& profile,
                                                                    const std::vector<uint64_t>& numbers,
@@ -26,17 +27,25 @@ absl::StatusOr<std::vector<ledger::SignedStatement>> GetStatements(const ClientP
 // The same, again and again, over connections that stay open. Not thread-safe.
 class StatementSource {
  public:
-  explicit StatementSource(ClientProfile profile) : profile_(std::move(profile)) {}
+  explicit StatementSource(ClientProfile profile);
+  ~StatementSource();
 
   absl::StatusOr<std::vector<ledger::SignedStatement>> Get(const std::vector<uint64_t>& numbers,
                                                            size_t signatures = 0);
   const ClientProfile& profile() const { return profile_; }
 
+  // Learns the members anew with the next call. The connections to those who are still voters stay open.
+  void Reload(ClientProfile profile);
+
  private:
-  const ClientProfile profile_;
-  std::unique_ptr<api::Client> client_;
+  struct Question;
+  class Voter;
+
+  absl::Status FollowVoters();
+
+  ClientProfile profile_;
   std::optional<ledger::Trust> trust_;
-  std::map<std::string, absl::StatusOr<std::unique_ptr<api::Client>>> voters_;
+  std::map<std::string, std::unique_ptr<Voter>> voters_;
   std::set<std::string> named_;
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/patience.h"
 #include "client/profile.h"
 #include "client/revocation.h"
 #include "ledger/members/offices.h"
@@ -72,33 +73,35 @@ absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
   return Judge(match, *std::move(proved), trust, limits);
 }
 
-absl::StatusOr<std::vector<std::vector<PresentationResult>>> FindTagged(
-    api::Client& node, const TagSearch& search, const std::vector<ledger::LookupTag>& tags,
-    ledger::Trust& trust) {
-  api::Freshness freshness;
-  if (search.linearizable) freshness.mode = api::Freshness::Mode::kLinearizable;
-  std::vector<std::vector<PresentationResult>> found(tags.size());
-  for (size_t first = 0, count = tags.size(); first < tags.size();) {
-    count = std::min(count, tags.size() - first);
-    const auto begin = tags.begin() + static_cast<ptrdiff_t>(first);
-    const auto matches =
-        node.FindTags(search.issuer, {begin, begin + static_cast<ptrdiff_t>(count)}, freshness);
-    // Records that were often corrected do not fit into one answer.
-    if (absl::IsOutOfRange(matches.status()) && count > 1) {
-      count /= 2;
-      continue;
+absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search,
+                                                 const std::vector<ledger::LookupTag>& tags,
+                                                 ledger::Trust trust) const {
+  constexpr int kBusyNodeMs = 10'000;
+  const api::Freshness mode{search.linearizable ? api::Freshness::Mode::kLinearizable
+                                                : api::Freshness::Mode::kAny};
+  auto matches = client.FindTags(search.issuer, tags, mode);
+  for (Patience patience(kBusyNodeMs); absl::IsResourceExhausted(matches.status()) && patience.Wait();)
+    matches = client.FindTags(search.issuer, tags, mode);
+  RETURN_IF_ERROR(matches.status());
+  Found found{std::vector<std::vector<PresentationResult>>(tags.size()), {}};
+  bool has_followed = false;
+  for (const api::TagMatch& match : *matches) {
+    if (match.tag >= tags.size())
+      return absl::DataLossError("the node's answer names a tag that was not asked for");
+    const auto read = [&] {
+      return ReadTagMatch(match, tags[match.tag], search.issuer, search.record_type, trust, search.limits);
+    };
+    auto record = read();
+    const bool needs_members =
+        !record.ok() || (*record && (*record)->facts && (*record)->facts->head.newer_registry);
+    if (needs_members && !std::exchange(has_followed, true)) {
+      RETURN_IF_ERROR(FollowMembers(client, trust).status());
+      record = read();
     }
-    RETURN_IF_ERROR(matches.status());
-    if (!matches->empty()) RETURN_IF_ERROR(FollowMembers(node, trust).status());
-    for (const api::TagMatch& match : *matches) {
-      if (match.tag >= count)
-        return absl::DataLossError("the node's answer names a tag that was not asked for");
-      ASSIGN_OR_RETURN(auto record, ReadTagMatch(match, tags[first + match.tag], search.issuer,
-                                                 search.record_type, trust, search.limits));
-      if (record) found[first + match.tag].push_back(*std::move(record));
-    }
-    first += count;
+    RETURN_IF_ERROR(record.status());
+    if (*record) found.records[match.tag].push_back(**std::move(record));
   }
+  if (!search.linearizable) found.stall = freshness.ApplyToMatches(found.records, name, trust, search.limits);
   return found;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "api/client.h"
+#include "client/verify/freshness.h"
 #include "identity/verify_presentation.h"
 #include "ledger/proofs/trust.h"
 
@@ -25,11 +26,20 @@ struct TagSearch {
   bool linearizable = false;
   identity::VerifyOptions limits = {};
 };
-// For each of at most api::kMaxLookups tags, the records that the node proves for it. `trust` follows the members to those who
-// have signed the proofs.
-absl::StatusOr<std::vector<std::vector<identity::PresentationResult>>> FindTagged(
-    api::Client& node, const TagSearch& search, const std::vector<ledger::LookupTag>& tags,
-    ledger::Trust& trust);
+// Finds records by their tags at the first node of a client, and holds their statuses to the rule of freshness. Thread-safe.
+struct TagFinder {
+  struct Found {
+    std::vector<std::vector<identity::PresentationResult>> records;  // for each tag
+    absl::Status stall;                                              // why newer records may be missing
+  };
+  // Takes at most api::kMaxLookups tags.
+  absl::StatusOr<Found> Find(const TagSearch& search, const std::vector<ledger::LookupTag>& tags,
+                             ledger::Trust trust) const;
+
+  api::Client& client;
+  std::string name;  // of that node
+  FreshnessRule& freshness;
+};
 
 // Says whether all matches are revoked, and the newest names a successor. That one may lack its tags.
 bool EndsInReplacement(const std::vector<identity::PresentationResult>& matches);

@@ -103,7 +103,7 @@ Json LinkJson(const offline::LinkState& link, uint64_t max_age_seconds) {
   const auto time = [](const std::optional<uint64_t>& ms) {
     return ms ? Json(TimeText(*ms)) : Json(nullptr);
   };
-  return {{"offline", link.offline},
+  return {{"offline", link.offline || link.is_cut_off},
           {"offline_since", time(link.offline ? link.contact_ms : std::nullopt)},
           {"snapshot_as_of", time(link.snapshot_ms)},
           {"too_old", link.snapshot_ms && *link.snapshot_ms + max_age_seconds * 1000 < NowMs()},

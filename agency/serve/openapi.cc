@@ -2,11 +2,17 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_replace.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <map>
+#include <set>
 #include <string>
 
 #include "app/registry/stored_replies.h"
 #include "client/json.h"
+#include "identity/catalogue/catalogue.h"
+#include "office/model/act.h"
 #include "proto/service/service.pb.h"
 #include "serve/internal/descriptors.h"
 #include "serve/service.h"
@@ -25,6 +31,35 @@ std::string CommentOf(const Part& part) {
       absl::StripAsciiWhitespace(absl::StrReplaceAll(location.leading_comments, {{"\n", ""}})));
 }
 
+// The attributes that a caller may give, each with the record types that have it.
+Json AttributeSchemas() {
+  std::map<std::string, std::set<std::string_view>> types;
+  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    for (const identity::Slot& slot : type->slots) {
+      if (slot.presence != identity::Presence::kReserved && slot.presence != identity::Presence::kDerived)
+        types[std::string(slot.name)].insert(type->name);
+    }
+  }
+  Json all = Json::object();
+  for (const auto& [name, in] : types)
+    all[name] = {{"type", "string"}, {"description", fmt::format("In: {}.", fmt::join(in, ", "))}};
+  return all;
+}
+
+// A request calls a field `optional` only so that a missing one can be refused.
+void AddRulesOfInput(const Descriptor& message, Json& schema) {
+  for (int i = 0; i < message.field_count(); ++i) {
+    const FieldDescriptor& field = *message.field(i);
+    Json& property = schema["properties"][field.json_name()];
+    if (field.has_presence() && field.message_type() == nullptr)
+      schema["required"].push_back(field.json_name());
+    if (field.name() == "attributes" && field.is_map()) property["properties"] = AttributeSchemas();
+    if (field.name() != "ground") continue;
+    property["enum"] = office::kGrounds;
+    property["enum"].push_back("");
+  }
+}
+
 // Gathers the schemas that are referred to.
 class Schemas {
  public:
@@ -40,7 +75,9 @@ class Schemas {
     Json properties = Json::object();
     for (int i = 0; i < message.field_count(); ++i)
       properties[message.field(i)->json_name()] = Of(*message.field(i));
-    return Named(name, {{"type", "object"}, {"description", CommentOf(message)}, {"properties", properties}});
+    Json schema = {{"type", "object"}, {"description", CommentOf(message)}, {"properties", properties}};
+    if (name.ends_with("Request") || name == "Record") AddRulesOfInput(message, schema);
+    return Named(name, std::move(schema));
   }
 
  private:

@@ -291,6 +291,9 @@ void Write(NewestHead newest, v1::GetHeadReply* out) {
   report.set_does_lookups(newest.report.does_lookups);
   for (const uint16_t type : newest.report.untagged_types) report.add_untagged_types(type);
   for (const uint64_t node : newest.report.old_copies) report.add_old_copies(node);
+  report.set_incarnation(newest.report.incarnation);
+  report.set_mark_writes(newest.report.mark_writes);
+  report.set_unfit(newest.report.is_unfit);
 }
 
 NewestHead Read(v1::GetHeadReply&& in) {
@@ -302,7 +305,10 @@ NewestHead Read(v1::GetHeadReply&& in) {
           {report.certificate_end_ms(),
            report.does_lookups(),
            {report.untagged_types().begin(), report.untagged_types().end()},
-           {report.old_copies().begin(), report.old_copies().end()}}};
+           {report.old_copies().begin(), report.old_copies().end()},
+           report.incarnation(),
+           report.mark_writes(),
+           report.unfit()}};
 }
 
 void Write(LedgerEntry entry, v1::LedgerEntry* out) {

@@ -2,6 +2,7 @@
 
 #include <thread>
 
+#include "api/cancel_scope.h"
 #include "api/internal/connection.h"
 #include "api/internal/conversion.h"
 #include "api/internal/stall_guard.h"
@@ -51,6 +52,7 @@ absl::Status VerifyMany(v1::Verification::Stub* stub, const ClientOptions& optio
                         const std::vector<uint64_t>& numbers, Freshness freshness,
                         const std::function<void(size_t, absl::StatusOr<Verified>)>& on_reply) {
   grpc::ClientContext context;
+  const std::stop_callback cancel(CancelScope::token(), [&] { context.TryCancel(); });
   std::vector<bool> answered(numbers.size());
   size_t open = numbers.size();
   absl::Status result;

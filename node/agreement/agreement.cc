@@ -192,7 +192,7 @@ ConsensusView Agreement::view() const {
 // ---- from and to other nodes
 
 void Agreement::Deliver(consensus::Message message) {
-  if (context_->failed()) return;
+  if (context_->failed() || context_->rolled_back.Get()->contains(message.from.value())) return;
   const auto warn = [&](RateLimit& limit, const char* event, const absl::Status& why) {
     if (!limit.Allow(context_->runtime->Now())) return;
     context_->log->Warning(event, {{"from", message.from.value()}, {"reason", why.message()}});
@@ -289,7 +289,7 @@ absl::StatusOr<std::unique_ptr<api::Peer>> Agreement::Connect(const ledger::Memb
 std::optional<ledger::Member> Agreement::FindOtherNode(consensus::NodeId node) const {
   const MembershipViewPtr members = applying_->membership();
   const auto found = members->registry().FindNode(node.value());
-  if (!found) return callers_.FindIntroduced(node.value());
+  if (auto introduced = callers_.FindIntroduced(node.value()); introduced || !found) return introduced;
   return ledger::Member{.number = node.value(),
                         .kind = ledger::NodeKind::kLearner,
                         .agency = found->agency->id,
@@ -320,7 +320,12 @@ absl::Status Agreement::Introduce(const Digest& spki_digest, const std::vector<B
 void Agreement::FollowMembership() {
   const MembershipViewPtr members = applying_->membership();
   const ledger::Configuration* in_log = proposing_->tail().NewestConfiguration();
-  peers_.SetMembers((in_log != nullptr ? *in_log : members->membership.in_force).members);
+  std::vector<ledger::Member> peers = (in_log != nullptr ? *in_log : members->membership.in_force).members;
+  // Each node speaks only for its own address. A liar could show a decision that was signed, but never submitted.
+  for (ledger::Member& peer : peers) {
+    if (const auto introduced = callers_.FindIntroduced(peer.number)) peer.address = introduced->address;
+  }
+  peers_.SetMembers(peers);
   if (members == followed_) return;
   const bool first = followed_ == nullptr;
   followed_ = members;
@@ -334,6 +339,22 @@ void Agreement::FollowMembership() {
                                   {"in_force_at", now.in_force_at},
                                   {"in_force", ToRaft(now.in_force).ToString()},
                                   {"under_way", members->under_way}});
+}
+
+// LV-29: a node that is heard, but cannot be reached, may have moved by a decision that this log lacks. Its introduction proves
+// the new address. That interrupts its stream, so it is asked for seldom.
+void Agreement::FindMovedPeers(const consensus::Raft& raft) {
+  constexpr int64_t kAskAfter = 3, kAskEvery = 20;  // election timeouts
+  const int64_t timeout = context_->config.consensus.election_ticks;
+  for (const auto& member : followed_->registry().members()) {
+    const consensus::NodeId node(member.node->number);
+    int64_t& ticks = unanswered_[node.value()];
+    ticks = guard_.WasHeardLately(node) && !peers_.IsReachable(node) ? ticks + 1 : 0;
+    if (ticks % (kAskEvery * timeout) == kAskAfter * timeout)
+      callers_.AskForIntroduction(node.value(), context_->runtime->Now());
+  }
+  const auto leader = raft.leader();
+  context_->cannot_answer_leader = leader && unanswered_[leader->value()] > 2 * kAskAfter * timeout;
 }
 
 // ---- the turns of consensus
@@ -402,6 +423,7 @@ void Agreement::OnTick(consensus::Raft& raft) {
   proofs_->Tick();
   proposing_->OnTick(raft, RulesKnownToVoters(raft));
   FollowMembership();
+  FindMovedPeers(raft);
   raft.SetDiskFull(context_->disk_low);
   removed_ = raft.removed().has_value();  // a leader that is heard afterwards takes it back
   if (raft.role() == consensus::Role::kLeader) StepAsideIfUnfit(raft);

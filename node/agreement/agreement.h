@@ -116,6 +116,7 @@ class Agreement final : public Others, private LoopListener {
   void SendBytes(consensus::NodeId node, Bytes bytes, consensus::Term term = consensus::Term());
   absl::Status CheckAppend(const consensus::AppendRequest& append);
   void FollowMembership();
+  void FindMovedPeers(const consensus::Raft& raft);
   absl::StatusOr<std::unique_ptr<api::Peer>> Connect(const ledger::Member& member);
   std::optional<ledger::Member> FindOtherNode(consensus::NodeId node) const;
 
@@ -139,6 +140,8 @@ class Agreement final : public Others, private LoopListener {
   RateLimit refused_appends_, refused_messages_, refused_heads_, role_changes_, new_leaders_, lying_leaders_;
   // Belong to the turns.
   MembershipViewPtr followed_;
+  std::map<uint64_t, int64_t>
+      unanswered_;  // by node: for so many ticks it was heard, but could not be reached
   consensus::Index log_end_;
   std::optional<consensus::LogPosition> named_;       // by the leader, and not in the log yet
   std::optional<consensus::NodeId> withholds_heads_;  // while it is distrusted for that

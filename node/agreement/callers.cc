@@ -122,8 +122,10 @@ void Callers::AskForIntroduction(uint64_t number, MonotonicTime now) {
 
 void Callers::OnMembership(const MembershipView& view) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(introduced_,
-                [&](const auto& item) { return item.second.version <= view.membership.version; });
+  // A new address is in force only when its decision is carried out.
+  std::erase_if(introduced_, [&](const auto& item) {
+    return item.second.version < view.membership.version + (view.carried_out() ? 1 : 0);
+  });
   std::erase_if(shown_by_,
                 [&](const auto& item) { return !IsNewer(item.second->membership, view.membership); });
 }

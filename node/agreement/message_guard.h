@@ -42,6 +42,11 @@ class MessageGuard {
   void Distrust(consensus::NodeId node, uint64_t election_timeouts = kDistrustFor);
   bool IsDistrusted(consensus::NodeId node) const;
 
+  // Whether a message of this node has come within the last two election timeouts.
+  bool WasHeardLately(consensus::NodeId node) const {
+    const auto life = lives_.find(node);
+    return life != lives_.end() && ticks_ - life->second.heard <= 2 * options_.election_ticks;
+  }
   void Tick() { ++ticks_; }
 
  private:

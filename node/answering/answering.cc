@@ -52,6 +52,11 @@ std::function<Bytes(uint64_t)> PassedOn(const Context& context, const Others* ot
   return [others](uint64_t size) { return others->CheckpointOf(size); };
 }
 
+bool IsUnfit(const Context& context, const ConsensusView& consensus) {
+  return context.disk_low || context.signing_stopped || context.cannot_answer_leader ||
+         consensus.standing != consensus::Standing::kMember;
+}
+
 absl::Status AskVoter() {
   return absl::FailedPreconditionError(
       fmt::format("{}: it only shows what others have signed. Ask a voter", api::kMirror));
@@ -377,7 +382,11 @@ absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, 
     return absl::InvalidArgumentError(
         "a status list has 1 to 131072 bytes, and a number below 4096 or one of a registered office");
   }
-  return context_->options.disk->Replace(context_->PathInData(api::StatusListFile(list)), token, 0600);
+  const std::string file = context_->PathInData(api::StatusListFile(list));
+  absl::Status kept = context_->options.disk->Replace(file, token, 0600);
+  // Posts would take the former list for the current one.
+  if (!kept.ok()) context_->options.disk->Remove(file).IgnoreError();
+  return kept;
 }
 
 absl::StatusOr<Bytes> Answering::SignStatement(uint64_t attestation_number) {
@@ -481,8 +490,15 @@ absl::StatusOr<std::optional<AppliedEntry>> Answering::FindApplied(uint64_t inde
 absl::StatusOr<api::NewestHead> Answering::Head() {
   ASSIGN_OR_RETURN(api::NewestHead newest, queries_.Head());
   for (KeptEvidence::Item& item : context_->evidence.All()) newest.evidence.push_back(std::move(item.bytes));
-  newest.report = {context_->certificate_end_ms, lookups_.HasAllSeeds(), lookups_.UntaggedTypes(),
-                   context_->old_copies.At(context_->runtime->Now())};
+  newest.report = {context_->certificate_end_ms,
+                   lookups_.HasAllSeeds(),
+                   lookups_.UntaggedTypes(),
+                   context_->old_copies.At(context_->runtime->Now()),
+                   context_->incarnation,
+                   context_->mark_writes,
+                   IsUnfit(*context_, others_->view())};
+  const auto rolled_back = context_->rolled_back.Get();
+  newest.report.old_copies.insert(newest.report.old_copies.end(), rolled_back->begin(), rolled_back->end());
   return newest;
 }
 
@@ -556,7 +572,8 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
 
   const consensus::Configuration& in_force = consensus.configuration;
   const auto catching_up = context_->catching_up.Get();
-  int32_t ready = 0;
+  const auto reports = context_->reports.Get();
+  std::set<uint64_t> ready;
   for (const auto& ref : registry.members()) {
     const consensus::NodeId number(ref.node->number);
     const bool is_self = number == context_->self;
@@ -566,8 +583,10 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
     if (in_force.IsVoter(number)) {
       ++out->voters;
       if (reachable) ++out->voters_reachable;
-      const bool recovers = is_self && consensus.standing != consensus::Standing::kMember;
-      if (reachable && !recovers && !catching_up->contains(number.value())) ++ready;
+      const bool is_unfit = is_self
+                                ? IsUnfit(*context_, consensus)
+                                : reports->contains(number.value()) && reports->at(number.value()).is_unfit;
+      if (reachable && !is_unfit && !catching_up->contains(number.value())) ready.insert(number.value());
     }
     if (is_self) continue;
     std::string problem = peer && !reachable ? std::string(peer->LinkStatus().message()) : "";
@@ -588,7 +607,8 @@ void Answering::FillMembers(const ConsensusView& consensus, api::NodeState* out)
                           .last_contact_ms = peer ? peer->LastContactMs() : 0,
                           .problem = std::move(problem)});
   }
-  out->failures_tolerable = ready - static_cast<int32_t>(in_force.Majority());
+  for (const uint64_t node : FindOldCopies(*context_, *out)) ready.erase(node);
+  out->failures_tolerable = static_cast<int32_t>(ready.size()) - static_cast<int32_t>(in_force.Majority());
 }
 
 }  // namespace symbolon::node

@@ -94,19 +94,29 @@ void CheckCatchingUp(const Context& context, const api::NodeState& state, bool h
       waits ? "Until then nothing new gets into the ledger."
             : fmt::format("Until then {} more may fail.", std::max(state.failures_tolerable, 0));
   const uint64_t all = std::max(context.final_entries.load(), state.commit_index);
-  if (all > applied &&
+  const bool has_other_cause = context.disk_low || context.cannot_answer_leader;  // Waiting would not help.
+  if (all > applied && !has_other_cause &&
       (catching_up->contains(state.node_number) || state.commit_index > state.applied_index + kFarBehind)) {
     out.Add(waits, "behind",
             fmt::format("This node is {} entries behind. It has applied {} of {} ({} %).", all - applied,
                         applied, all, 100 * applied / all),
             "Wait. If it grows, this machine or its link is too slow for what the agencies publish.");
   }
+  if (context.cannot_answer_leader) {
+    out.Urgent("cannot_answer_leader",
+               "This node hears its leader, but cannot reach it. It takes no part in decisions.",
+               "Check the leader's address in \"symbolon member list\", and the firewall of this machine.");
+  }
+  const auto reports = context.reports.Get();
   for (const api::PeerState& peer : state.peers) {
-    if (peer.kind != "voter" || !peer.reachable || !catching_up->contains(peer.number) ||
-        old_copies.contains(peer.number))
-      continue;
-    out.Add(waits, "voter_behind", fmt::format("{} has yet to catch up. {}", peer.name, consequence),
-            "Stop no other voter meanwhile. The status of that node shows its progress.");
+    if (peer.kind != "voter" || !peer.reachable || old_copies.contains(peer.number)) continue;
+    if (reports->contains(peer.number) && reports->at(peer.number).is_unfit) {
+      out.Add(waits, "voter_unfit", fmt::format("{} runs, but needs a repair. {}", peer.name, consequence),
+              "Stop no other voter meanwhile. The status of that node names the cause, such as a full disk.");
+    } else if (catching_up->contains(peer.number)) {
+      out.Add(waits, "voter_behind", fmt::format("{} has yet to catch up. {}", peer.name, consequence),
+              "Stop no other voter meanwhile. The status of that node shows its progress.");
+    }
   }
 }
 
@@ -183,22 +193,6 @@ void CheckPeerCertificates(const Context& context, const api::NodeState& state, 
   }
 }
 
-// What this node has found, and what nodes that answer say of themselves or of this one.
-std::set<uint64_t> FindOldCopies(const Context& context, const api::NodeState& state) {
-  const std::vector<uint64_t> found = context.old_copies.At(context.runtime->Now());
-  std::set<uint64_t> nodes(found.begin(), found.end());
-  const auto reports = context.reports.Get();
-  size_t accusers = 0;
-  for (const api::PeerState& peer : state.peers) {
-    if (!peer.reachable || !reports->contains(peer.number)) continue;
-    const std::vector<uint64_t>& named = reports->at(peer.number).old_copies;
-    if (std::ranges::count(named, peer.number) > 0) nodes.insert(peer.number);
-    if (std::ranges::count(named, state.node_number) > 0) ++accusers;
-  }
-  if (accusers > state.liars_tolerable) nodes.insert(state.node_number);
-  return nodes;
-}
-
 void CheckOldCopies(const api::NodeState& state, const std::set<uint64_t>& old_copies, Warnings& out) {
   if (old_copies.contains(state.node_number)) {
     out.Urgent("old_copy",
@@ -208,9 +202,9 @@ void CheckOldCopies(const api::NodeState& state, const std::set<uint64_t>& old_c
   }
   for (const api::PeerState& peer : state.peers) {
     if (!old_copies.contains(peer.number)) continue;
-    out.Later("peer_old_copy",
-              fmt::format("{} runs on an old copy of its data, and does not help the network.", peer.name),
-              fmt::format("Ask {} to replace it with \"symbolon network replace-node\".", peer.agency));
+    out.Add(state.failures_tolerable < 0, "peer_old_copy",
+            fmt::format("{} runs on an old copy of its data, and does not help the network.", peer.name),
+            fmt::format("Ask {} to replace it with \"symbolon network replace-node\".", peer.agency));
   }
 }
 
@@ -233,6 +227,22 @@ void CheckLookups(const Context& context, const api::NodeState& state, const Cir
 }
 
 }  // namespace
+
+std::set<uint64_t> FindOldCopies(const Context& context, const api::NodeState& state) {
+  const std::vector<uint64_t> found = context.old_copies.At(context.runtime->Now());
+  std::set<uint64_t> nodes = *context.rolled_back.Get();
+  nodes.insert(found.begin(), found.end());
+  const auto reports = context.reports.Get();
+  size_t accusers = 0;
+  for (const api::PeerState& peer : state.peers) {
+    if (!peer.reachable || !reports->contains(peer.number)) continue;
+    const std::vector<uint64_t>& named = reports->at(peer.number).old_copies;
+    if (std::ranges::count(named, peer.number) > 0) nodes.insert(peer.number);
+    if (std::ranges::count(named, state.node_number) > 0) ++accusers;
+  }
+  if (accusers > state.liars_tolerable) nodes.insert(state.node_number);
+  return nodes;
+}
 
 std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state,
                                        const Circumstances& now) {

@@ -1,6 +1,7 @@
 #pragma once
 // Finds out what the people who run a node should know, and says what they can do about it.
 
+#include <set>
 #include <vector>
 
 #include "api/backend.h"
@@ -19,5 +20,8 @@ struct Circumstances {
 // `state` is complete but for its warnings. The urgent ones come first.
 std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeState& state,
                                        const Circumstances& now);
+
+// Returns the nodes that run on an old copy of their data, by this node's findings and the reports of the peers in `state`.
+std::set<uint64_t> FindOldCopies(const Context& context, const api::NodeState& state);
 
 }  // namespace symbolon::node

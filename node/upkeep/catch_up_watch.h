@@ -19,7 +19,7 @@ class CatchUpWatch {
 
   // Another node has shown its newest head; size 0: it has none. `is_final`: a majority of the voters has signed it.
   void OnShown(uint64_t node, uint64_t size, bool is_final) {
-    Note(node, LacksForLong(size));
+    Note(node, LacksForLong(size) || StandsStill(size, shown_[node]));
     if (size > 0) shown_[node] = size;
     if (!is_final) return;
     final_size_ = std::max(final_size_, size);
@@ -35,7 +35,8 @@ class CatchUpWatch {
     final_size_ = std::max(final_size_, own_size);
     if (looks_.size() == kLooks) looks_.pop_front();
     looks_.push_back(final_size_);
-    Note(self_, Lacks(own_size));
+    Note(self_, Lacks(own_size) || StandsStill(own_size, shown_[self_]));
+    shown_[self_] = own_size;
   }
 
   // By number. Nodes that are away may be among them.
@@ -50,6 +51,10 @@ class CatchUpWatch {
 
   bool Lacks(uint64_t size) const { return size < looks_.front() && looks_.front() - size > kFew; }
   bool LacksForLong(uint64_t size) const { return looks_.size() == kLooks && Lacks(size); }
+  // Then a single missing entry counts.
+  bool StandsStill(uint64_t size, uint64_t before) const {
+    return looks_.size() == kLooks && size == before && size < looks_.front();
+  }
   void Note(uint64_t node, bool catches_up) {
     nodes_.erase(node);
     if (catches_up) nodes_.insert(node);

@@ -58,7 +58,7 @@ void HeadComparer::TakeAnswers(const ledger::Registry& registry) {
     auto read = Check(registry, std::move(newest->head));
     if (read.ok()) {
       callbacks_.shown(number, read->head.head.size, HasMajority(registry, read->signers));
-      waiting_.insert_or_assign(number, *std::move(read));
+      waiting_.try_emplace(number, *std::move(read));
     } else if (!absl::IsUnavailable(read.status())) {
       callbacks_.refused(*from->node, read.status());
     }
@@ -118,7 +118,7 @@ void HeadComparer::AskNext(const ledger::Registry& registry) {
   std::set<uint64_t> others;
   for (const auto& ref : registry.members()) {
     const uint64_t number = ref.node->number;
-    const bool busy = asked_.contains(number) || waiting_.contains(number) || differing_.contains(number);
+    const bool busy = asked_.contains(number) || differing_.contains(number);
     if (number != self_ && !busy) others.insert(number);
   }
   if (others.empty()) return;

@@ -55,7 +55,7 @@ class HeadComparer {
       : self_(self), network_(network), callbacks_(std::move(callbacks)) {}
 
   // Compares what has come, as far as the own tree, of `size` leaves, reaches. Then it asks one more member. A head of a
-  // larger tree waits, and its node is not asked again before: a joining node compares its whole way with what the
+  // larger tree waits, and no later one of its node replaces it: a joining node compares its whole way with what the
   // others had signed when it began (L24).
   void Turn(const ledger::Registry& registry, uint64_t size);
 

@@ -59,7 +59,10 @@ Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Othe
                               bool is_final) { catch_up_.OnShown(node, size, is_final); },
               .reported = [this](uint64_t node, const api::NodeReport& report) { OnReport(node, report); }}),
       catch_up_(context->self.value()),
-      check_(store, applying->ledger()) {
+      check_(store, applying->ledger()),
+      peers_(context->options.disk, context->PathInData("PEERS")) {
+  context->rolled_back.Renew(peers_.rolled_back());
+  context->mark_writes = context->incarnation = store->incarnation();
   CheckDisk();
   const std::chrono::milliseconds period(std::min<int64_t>(context->config.consensus.tick_ms, 1000));
   worker_ = context->runtime->NewWorker(WorkerKind::kUpkeep, [this, period] {
@@ -84,6 +87,15 @@ void Upkeep::Turn() {
   LookForRot(now);
   WarmCaches(now);
   CompareHeads(now);
+  RememberPeers(now);
+}
+
+void Upkeep::RememberPeers(MonotonicTime now) {
+  constexpr std::chrono::seconds kBetweenSaves{10};
+  context_->mark_writes = store_->mark_writes();
+  if (now < next_saving_) return;
+  next_saving_ = now + kBetweenSaves;
+  peers_.Save().IgnoreError();  // A disk that fails is reported elsewhere, and the next turn tries again.
 }
 
 void Upkeep::CheckDisk() {
@@ -152,12 +164,19 @@ void Upkeep::WatchCatchingUp(MonotonicTime now) {
 
 // Of its lists, only what is about this node or about the sender is of use. So a liar cannot fill the memory.
 void Upkeep::OnReport(uint64_t node, const api::NodeReport& report) {
+  if (peers_.Hear(node, report)) {
+    context_->rolled_back.Renew(peers_.rolled_back());
+    next_saving_ = kAtOnce;
+    context_->log->Error("peer_old_copy",
+                         {{"peer", node}, {"consequence", "it is ignored until it is replaced"}});
+  }
   std::set<uint64_t> old_copies;
   for (const uint64_t named : report.old_copies) {
     if (named == node || named == context_->self.value()) old_copies.insert(named);
   }
   std::map<uint64_t, api::NodeReport> all = *context_->reports.Get();
   all[node] = {report.certificate_end_ms, report.does_lookups, {}, {old_copies.begin(), old_copies.end()}};
+  all[node].is_unfit = report.is_unfit;
   context_->reports.Renew(std::move(all));
 }
 

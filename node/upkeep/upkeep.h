@@ -15,6 +15,7 @@
 #include "node/upkeep/catch_up_watch.h"
 #include "node/upkeep/evidence_keeper.h"
 #include "node/upkeep/head_comparer.h"
+#include "node/upkeep/peer_memory.h"
 #include "storage/recovery/background_check.h"
 #include "storage/store.h"
 
@@ -37,6 +38,7 @@ class Upkeep {
   void WarmCaches(MonotonicTime now);
   void CompareHeads(MonotonicTime now);
   void WatchCatchingUp(MonotonicTime now);
+  void RememberPeers(MonotonicTime now);
   void OnReport(uint64_t node, const api::NodeReport& report);
   void OnOtherHistory(const HeadComparer::Difference& difference);
 
@@ -52,6 +54,8 @@ class Upkeep {
   RateLimit refused_heads_;
   CatchUpWatch catch_up_;
   storage::BackgroundCheck check_;
+  PeerMemory peers_;
+  MonotonicTime next_saving_ = kAtOnce;
   uint64_t next_warmed_ = 0;  // attestation number
   MonotonicTime next_warming_ = kAtOnce;
   MonotonicTime next_progress_ = kAtOnce;

@@ -53,6 +53,12 @@ class DurableMark {
                                     uint64_t vote, const consensus::Locks* locks = nullptr);
   [[nodiscard]] absl::Status SetSigned(uint64_t size, const Digest& root, const Digest& head);
 
+  // Counts the writes that are on the disk.
+  uint64_t generation() const {
+    const std::lock_guard lock(mutex_);
+    return generation_;
+  }
+
  private:
   DurableMark(std::unique_ptr<FixedFile> file, Promises promises, uint64_t generation)
       : file_(std::move(file)), wanted_(promises), written_(promises), generation_(generation) {}

@@ -109,7 +109,9 @@ TEST_F(AuditStateTest, ALedgerThatDoesNotExtendTheKeptHeadIsDetected) {
         EXPECT_TRUE(absl::IsFailedPrecondition(audit.status()));
         EXPECT_EQ(ReasonOf(audit.status()), "behind_last_audit");
       } else {
-        EXPECT_THAT(audit->report.finding.value().detail, ::testing::HasSubstr("the head of the last audit"));
+        EXPECT_FALSE(audit->Agrees());
+        EXPECT_EQ(audit->fork.value().first_source, "the last audit");
+        EXPECT_TRUE(std::filesystem::remove(audit->fork->file));
       }
     }
     exported_.emplace(ledger_);
@@ -138,6 +140,17 @@ TEST_F(AuditStateTest, DamageToANewEntryIsFound) {
   exported_.emplace(ledger_);
   Flip(exported_->folder() + "/" + BodyPath(5), 20);
   EXPECT_EQ(ExpectSameAsFull().report.finding.value().entry_index, 5u);
+}
+
+TEST_F(AuditStateTest, AMissingNewFileCostsNoFullReplay) {
+  ledger_.AppendBatch(0, 3);
+  ledger_.AppendBatch(0, 3);
+  exported_.emplace(ledger_);
+  std::filesystem::remove(exported_->folder() + "/" + BodyPath(6));
+  EXPECT_EQ(Audit()->wrong_files.at(0).name, BodyPath(6));
+  exported_.emplace(ledger_);
+  EXPECT_TRUE(ExpectSameAsFull().Agrees());
+  EXPECT_EQ(judged_, 2u);
 }
 
 TEST_F(AuditStateTest, WhatAFullReplayHasFoundIsNotSkippedLater) {

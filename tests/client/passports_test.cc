@@ -165,9 +165,10 @@ class StateInquiryTest : public testing::Test {
           BudgetOf(office.lookup, "THA-IMM", kTravel, key.profile, "border") - used_[key.profile];
       if (inputs.size() > left) return absl::PermissionDeniedError("");
       used_[key.profile] += inputs.size();
-      OfficeReply reply{{}, static_cast<uint32_t>(left - inputs.size())};
-      for (const Bytes& input : inputs) reply.records.push_back(records_[office.id + input]);
-      return reply;
+      absl::StatusOr<TagFinder::Found> found = TagFinder::Found();
+      for (const Bytes& input : inputs) found->records.push_back(records_[office.id + input]);
+      return OfficeReply{std::async(std::launch::deferred, [found] { return found; }),
+                         static_cast<uint32_t>(left - inputs.size())};
     };
     std::vector<Finding> findings(passports.size());
     Inquiry(passports).Run(ask, [&](size_t i, const Finding& finding) { findings.at(i) = finding; });

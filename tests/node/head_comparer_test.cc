@@ -98,7 +98,7 @@ TEST_F(HeadComparerTest, L24_ANodeThatJoinsComparesWithWhatWasSignedWhenItBegan)
   Turns(0);
   shown_[2] = HeadBy({2}, 2000, Root(2000));  // too late to take it back
   Turns(999);
-  EXPECT_THAT(asked_, ElementsAre(2)) << "not again before it is compared";
+  EXPECT_GT(asked_.size(), 1u) << "a node that is behind still needs the reports of its peers";
   EXPECT_THAT(differences_, IsEmpty());
   Turns(1000);
   ASSERT_THAT(differences_, SizeIs(1));

@@ -1,4 +1,5 @@
 """What a clerk can do to records, deaths and approvals, other software can do at the service, with a right for each."""
+import base64
 import json
 import unittest
 
@@ -127,6 +128,38 @@ class ClerkCalls(notices_test.Offices):
         self.must(THA, 'notices', 'exchange')
         self.assertEqual(self.change('withdraw-notice', **dispatch)['withdrawal'], 'due')
 
+    def pages(self, route, field, **request):
+        pages = [self.call(route, **request)]
+        while 'next' in pages[-1]:
+            pages.append(self.call(route, after=pages[-1]['next'], **request))
+        items = [json.dumps(item) for page in pages for item in page[field]]
+        self.assertEqual(len(set(items)), len(items))
+        return [len(page[field]) for page in pages]
+
+    def test_long_lists_come_in_pages(self):
+        self.agree(THA, VNM, '--send=death', '--country=VNM')
+        self.serve()
+        self.call('publish-many', certificate={'withoutPdf': True}, records=[{'type': 'death', 'attributes': {
+            **ANH, 'registration_number': f'D{i}', 'registration_date': '2024-08-20', 'death_date': '2024-08-19'}}
+            for i in range(105)])
+        self.must(THA, 'notices', 'list')
+        self.assertEqual(self.pages('search', 'records', words=['Anh'], type='death', born=ANH['birth_date']), [50, 50, 5])
+        self.assertEqual([self.pages('list-notices', field) for field in ('notices', 'dispatches')], [[100, 5]] * 2)
+        self.assertEqual(self.error('list-notices', after='7'), (400, 'INVALID_ARGUMENT'))
+        self.assertEqual(self.call('show', attestationNumber=self.birth)['statusCode'], 'STATUS_VALID')
+
+    def test_an_error_names_each_bad_attribute(self):
+        self.serve()
+        request = {'record': {'type': 'birth', 'attributes': {
+            **ANH, 'registration_number': 'B2', 'registration_date': '03/04/2024', 'sex': 'Q'}}}
+        text = self.served.ask('/v1/publish', request)[1]
+        self.assertEqual({one['attribute'] for one in json.loads(text)['problems']}, {'registration_date', 'sex'})
+        self.assertNotIn('mapping', text)
+        error = json.loads(self.served.call_grpc('symbolon.service.v1.Registrar/Publish', request)[1])
+        details = {one['type']: base64.b64decode(one['value'] + '==') for one in error['details']}
+        self.assertIn(b'\x12\x08symbolon', details['google.rpc.ErrorInfo'])
+        self.assertIn(b'\x0a\x15record.attributes.sex', details['google.rpc.BadRequest'])
+
     def test_approvals(self):
         second = self.token('Supervisor', 'approve')
         (self.net.folder / 'passphrase').write_text('a long passphrase of a clerk\n')
@@ -140,7 +173,11 @@ class ClerkCalls(notices_test.Offices):
             asked, = self.call('list-approvals', second)['requests']
             self.assertEqual((asked['clerk'], asked['act'], asked['records'][0]['attributes']['sex']), ('Registry', 'erase', 'F'))
             return asked['request']
-        self.change('reject', second, request=ask())
+        first, other = ask(), self.add(THA, 'birth', 'B2', given_name='Lan')
+        self.error('erase', attestationNumber=other)
+        self.assertEqual(self.pages('list-approvals', 'requests', pageSize=1), [1, 1])
+        self.call('reject', second, request=self.call('list-approvals', after=first)['requests'][0]['request'])
+        self.change('reject', second, request=first)
         self.assertEqual((self.call('list-approvals')['requests'], self.status(self.birth)), ([], 'valid'))
         request = ask()
         self.assertEqual(self.error('approve', request=request), (400, 'own_request'))

@@ -83,6 +83,15 @@ class Service(unittest.TestCase):
         paths = json.loads((folder / 'openapi.json').read_text())['paths']
         self.assertEqual([(one['in'], one['name']) for one in paths['/v1/revoke']['post']['parameters']],
                          [('header', 'Idempotency-Key')])
+        schemas = json.loads((folder / 'openapi.json').read_text())['components']['schemas']
+        self.assertEqual(schemas['ChangeRequest']['required'], ['attestationNumber'])
+        self.assertIn('fraud', schemas['ChangeRequest']['properties']['ground']['enum'])
+        self.assertIn('birth_date', schemas['Record']['properties']['attributes']['properties'])
+
+        (folder / 'codes').write_text(f'{self.code}\n{json.loads((folder / "born.json").read_text())["code"]}\n')
+        recheck = [SAMPLES / 'examples' / 'recheck', self.net.profile('PHL-PSA', 'verifier'), 'kept', 'codes']
+        self.assertEqual(subprocess.check_output(recheck, cwd=folder, text=True, env={**os.environ, 'PATH': buf.PATH}),
+                         'line 2: revoked\n')
 
     def test_a_verdict_says_what_was_proved(self):
         good = self.border.call('verify', {'code': self.code, 'linearizable': True})

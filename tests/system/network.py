@@ -225,16 +225,7 @@ class Network:
             subprocess.run(['setsid', '--fork', BIN / 'symbolond', '--config', folder / 'node.toml', *more], stdout=log, stderr=log, check=True)
 
     def replace_node(self, agency, *more):
-        """With the signatures of all other stewards. Returns what the last run says."""
-        command = ['network', 'replace-node', self.path, '--agency', agency, *more]
-        waits = symbolon(*command)
-        assert (waits.code, waits.json.get('waits_for')) == (1, 'signatures'), waits.out + waits.err
-        copies = []
-        for steward in self.path.glob('*/steward/steward.toml'):
-            if agency not in steward.parts:
-                copies.append(shutil.copy(waits.json['proposal'], steward.parent / 'replacement'))
-                self.must('member', 'sign', copies[-1], '--yes', '--steward', steward)
-        return self.must(*command, '--signed', *copies)
+        return replace_node(self.path, agency, *more)
 
     def audit(self, agency='THA-DOPA'):
         return symbolon('audit', '--profile', self.profile(agency, 'auditor'))
@@ -308,6 +299,22 @@ def decide(network, *proposal):
         assert done[-1].code == 0, done[-1].out + done[-1].err
     file.unlink()
     return done[0].json
+
+
+def replace_node(network, agency, *more):
+    """With the signatures of all other stewards. Returns what the last run says."""
+    command = ['network', 'replace-node', network, '--agency', agency, *more]
+    waits = symbolon(*command)
+    assert (waits.code, waits.json.get('waits_for')) == (1, 'signatures'), waits.out + waits.err
+    copies = []
+    for steward in network.glob('*/steward/steward.toml'):
+        if agency not in steward.parts:
+            copies.append(shutil.copy(waits.json['proposal'], steward.parent / 'replacement'))
+            signed = symbolon('member', 'sign', copies[-1], '--yes', '--steward', steward)
+            assert signed.code == 0, signed.out + signed.err
+    done = symbolon(*command, '--signed', *copies)
+    assert done.code == 0, f'the new node has not joined: {done.out}{done.err}'
+    return done.json
 
 
 def write_births(folder, rows, first=1):

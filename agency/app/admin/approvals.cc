@@ -60,12 +60,17 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
 
 absl::StatusOr<ListRequests::Reply> ListRequests::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
-  ASSIGN_OR_RETURN(const auto all, office::Approvals(context.vault(), NowMs()).Requests());
+  ASSIGN_OR_RETURN(auto all, office::Approvals(context.vault(), NowMs()).Requests());
+  std::erase_if(all, [&](const office::ApprovalRequest& request) { return request.number <= after; });
+  Reply reply;
+  if (page_size != 0 && all.size() > page_size) {
+    all.erase(all.begin() + static_cast<ptrdiff_t>(page_size), all.end());
+    reply.next = all.back().number;
+  }
   // Viewed together, the records of all requests take one line of the log.
   std::vector<RecordId> ids;
   for (const auto& request : all) std::ranges::copy(ListedRecords(request.intent), std::back_inserter(ids));
   RETURN_IF_ERROR(context.View(ids, IfWithheld::kNumberOnly).status());
-  Reply reply;
   for (const auto& request : all) {
     ASSIGN_OR_RETURN(reply.requests.emplace_back(), ViewRequest(context, request));
   }

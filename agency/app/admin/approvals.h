@@ -44,10 +44,13 @@ struct RequestView {
 // Gives the requests, the oldest first.
 struct ListRequests {
   static constexpr Policy kPolicy{"clerk requests", Right::kApprove, Audit::kView};
-  SYMBOLON_FIELDS();
+  uint64_t after = 0;
+  uint64_t page_size = 0;  // 0 lists all.
+  SYMBOLON_FIELDS(after, page_size);
   struct Reply {
     std::vector<RequestView> requests;
-    SYMBOLON_FIELDS(requests);
+    Omittable<uint64_t> next{};  // `after` of the next page
+    SYMBOLON_FIELDS(requests, next);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -189,7 +189,7 @@ absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(Application& applicat
         "the watch over the vault", absl::Seconds(2), absl::Seconds(10),
         [&connections, call](const absl::Notification&) { return WatchVault(connections, call); }, call.warn);
   if (!profile.status_lists_url.empty())
-    tasks.emplace_back("the signing of status lists", absl::Minutes(1), absl::Minutes(1),
+    tasks.emplace_back("the signing of status lists", absl::Minutes(1), absl::Seconds(10),
                        Repeated(application, "status lists", RenewStatusLists(), call), call.warn);
   if (backs_up)
     tasks.emplace_back("the scheduled backup", absl::Minutes(1), absl::Minutes(10),

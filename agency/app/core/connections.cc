@@ -24,9 +24,12 @@ Connections::Connections(ApplicationOptions options)
              {options_.retry_for_ms, options_.note}),
       reporter_(std::make_unique<office::RecordReporter>(
           options_.profile_file, [this] { return OpenUnlockedVault(); }, options_.note)),
+      printer_(std::make_unique<office::RecordReporter>(
+          options_.profile_file, [this] { return OpenUnlockedVault(); }, options_.note)),
       watch_([this] {
         queue_.Reopen();
         reporter_->Reopen();
+        printer_->Reopen();
       }) {}
 
 Connections::~Connections() = default;

@@ -66,6 +66,8 @@ class Connections {
   office::WriteQueue* queue() { return options_.is_server && key() != nullptr ? &queue_ : nullptr; }
   // It works only while the vault opens without a passphrase.
   office::RecordReporter& reporter() { return *reporter_; }
+  // The same for calls that print. They have their own queue, so that no other call waits for the voters' signatures.
+  office::RecordReporter& printer() { return *printer_; }
 
   office::VaultWatch& watch() { return watch_; }
   // VaultWatch::IsCurrent for a call that leases no vault. If it returns false, ask VaultWatch::Check.
@@ -102,7 +104,7 @@ class Connections {
   std::optional<offline::PostLink> link_;
   Pool<PaperChecker> checkers_;
   office::WriteQueue queue_;
-  const std::unique_ptr<office::RecordReporter> reporter_;
+  const std::unique_ptr<office::RecordReporter> reporter_, printer_;
   office::VaultWatch watch_;
 };
 

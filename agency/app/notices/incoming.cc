@@ -1,8 +1,12 @@
 #include "app/notices/incoming.h"
 
+#include <absl/strings/numbers.h>
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 #include "app/core/context.h"
@@ -70,9 +74,36 @@ absl::StatusOr<IncomingNotice> DescribeNotice(Context& context, const office::Sh
                         .waits_at = std::move(waits_at)};
 }
 
-absl::Status ListIncoming(Context& context, bool waiting, ListNotices::Reply& reply) {
-  ASSIGN_OR_RETURN(const auto all,
-                   office::NoticeDecisions(context.vault(), NowMs()).List(waiting, kMostNoticesListed));
+// A reply has a page of each of five lists, so its cursor has a position in each. A list that has ended has none.
+using ListPosition = std::optional<uint64_t>;
+using NoticeCursor = std::array<ListPosition, 5>;
+
+absl::StatusOr<NoticeCursor> ReadNoticeCursor(const std::string& text, bool all) {
+  const std::string start = all ? "0.0.0.0.0" : "0..0.0.";
+  const std::vector<std::string> parts = absl::StrSplit(text.empty() ? start : text, '.');
+  NoticeCursor cursor;
+  for (size_t i = 0; i < parts.size(); ++i) {
+    int64_t after = 0;
+    if (parts.size() != cursor.size() || (!parts[i].empty() && !absl::SimpleAtoi(parts[i], &after)) ||
+        after < 0)
+      return absl::InvalidArgumentError("after: give the `next` of the page before, unchanged");
+    if (!parts[i].empty()) cursor[i] = after;
+  }
+  return cursor;
+}
+
+std::string NoticeCursorText(const NoticeCursor& cursor) {
+  return absl::StrJoin(cursor, ".", [](std::string* text, const ListPosition& position) {
+    if (position) *text += std::to_string(*position);
+  });
+}
+
+absl::Status ListIncoming(Context& context, bool waiting, ListPosition& position, ListNotices::Reply& reply) {
+  if (!position) return absl::OkStatus();
+  ASSIGN_OR_RETURN(
+      const auto page,
+      office::NoticeDecisions(context.vault(), NowMs()).List(waiting, kMostNoticesListed, *position));
+  const auto& all = page.items;
   std::vector<RecordId> ids;
   for (const office::ShownNotice& one : all) {
     if (one.notice.record) ids.push_back(*one.notice.record);
@@ -81,13 +112,17 @@ absl::Status ListIncoming(Context& context, bool waiting, ListNotices::Reply& re
   for (const office::ShownNotice& one : all) {
     ASSIGN_OR_RETURN(reply.notices.emplace_back(), DescribeNotice(context, one, views));
   }
-  reply.more |= waiting && all.size() == kMostNoticesListed;
+  position = page.next == 0 ? ListPosition() : page.next;
+  reply.more |= waiting && position;
   return absl::OkStatus();
 }
 
 absl::Status ListOutgoing(Context& context, office::Dispatch::State state, const char* name,
-                          ListNotices::Reply& reply) {
-  ASSIGN_OR_RETURN(const auto all, office::Outbox(context.vault(), NowMs()).List(state, kMostNoticesListed));
+                          ListPosition& position, ListNotices::Reply& reply) {
+  if (!position) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto page,
+                   office::Outbox(context.vault(), NowMs()).List(state, kMostNoticesListed, *position));
+  const auto& all = page.items;
   std::vector<RecordId> ids(all.size());
   std::ranges::transform(all, ids.begin(), [](const auto& one) { return one.dispatch.record; });
   ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
@@ -111,7 +146,8 @@ absl::Status ListOutgoing(Context& context, office::Dispatch::State state, const
     }
     reply.dispatches.push_back(std::move(one));
   }
-  reply.more |= state == office::Dispatch::kWaits && all.size() == kMostNoticesListed;
+  position = page.next == 0 ? ListPosition() : page.next;
+  reply.more |= state == office::Dispatch::kWaits && position;
   return absl::OkStatus();
 }
 
@@ -182,11 +218,14 @@ absl::StatusOr<ListNotices::Reply> ListNotices::Run(Context& context) const {
   ASSIGN_OR_RETURN(const bool has_collected, outbox.Collect(catches_up ? UINT64_MAX : 100'000));
   reply.more = !has_compared || !has_collected;
   reply.followed = FollowPartners(context);
-  RETURN_IF_ERROR(ListIncoming(context, /*waiting=*/true, reply));
-  if (all) RETURN_IF_ERROR(ListIncoming(context, /*waiting=*/false, reply));
-  RETURN_IF_ERROR(ListOutgoing(context, office::Dispatch::kWaits, "waits", reply));
-  RETURN_IF_ERROR(ListOutgoing(context, office::Dispatch::kOnItsWay, "on_its_way", reply));
-  if (all) RETURN_IF_ERROR(ListOutgoing(context, office::Dispatch::kWithheld, "withheld", reply));
+  ASSIGN_OR_RETURN(NoticeCursor cursor, ReadNoticeCursor(after, all));
+  auto& [waiting, decided, unsent, sent, withheld] = cursor;
+  RETURN_IF_ERROR(ListIncoming(context, /*waiting=*/true, waiting, reply));
+  RETURN_IF_ERROR(ListIncoming(context, /*waiting=*/false, decided, reply));
+  RETURN_IF_ERROR(ListOutgoing(context, office::Dispatch::kWaits, "waits", unsent, reply));
+  RETURN_IF_ERROR(ListOutgoing(context, office::Dispatch::kOnItsWay, "on_its_way", sent, reply));
+  RETURN_IF_ERROR(ListOutgoing(context, office::Dispatch::kWithheld, "withheld", withheld, reply));
+  if (cursor != NoticeCursor()) reply.next = NoticeCursorText(cursor);
   ASSIGN_OR_RETURN(const auto partners, office::PartnersOf(context.vault()));
   for (const office::Partner& one : partners) reply.partners.push_back(one.name());
   return reply;
@@ -294,8 +333,8 @@ absl::StatusOr<NoticeCounts> CountNotices(Context& context) {
   ASSIGN_OR_RETURN(const bool has_collected, outbox.Collect(kMostCollected));
   ASSIGN_OR_RETURN(const auto in, decisions.List(/*waiting=*/true, kMostNoticesListed));
   ASSIGN_OR_RETURN(const auto out, outbox.List(office::Dispatch::kWaits, kMostNoticesListed));
-  const bool is_full = std::max(in.size(), out.size()) == kMostNoticesListed;
-  return NoticeCounts{in.size(), out.size(), !has_compared || !has_collected || is_full};
+  const bool is_full = in.next != 0 || out.next != 0;
+  return NoticeCounts{in.items.size(), out.items.size(), !has_compared || !has_collected || is_full};
 }
 
 }  // namespace symbolon::app

@@ -45,7 +45,8 @@ struct ListNotices {
   bool all = false;         // also those that were decided or withheld
   bool again = false;       // compares all deaths again
   bool catches_up = false;  // goes through all new records, which may take too long for a page
-  SYMBOLON_FIELDS(all, again);
+  std::string after{};      // the `next` of the page before
+  SYMBOLON_FIELDS(all, again, after);
   struct Reply {
     std::vector<IncomingNotice> notices;
     std::vector<OutgoingNotice> dispatches;
@@ -53,7 +54,8 @@ struct ListNotices {
     bool more = false;
     bool followed = true;  // the ledger has said whether the partners' records are still valid
     bool has_vault = false;
-    SYMBOLON_FIELDS(notices, dispatches, partners, more, followed);
+    Omittable<std::string> next{};
+    SYMBOLON_FIELDS(notices, dispatches, partners, more, followed, next);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -178,7 +178,8 @@ absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
   }
   if (page.ids.empty())
     return absl::NotFoundError(
-        "no record has all of these words: try the number of the record, one name only, or --similar");
+        "no record has all of these words: try the number of the record, one name only, or `similar` "
+        "(--similar in a command)");
   ASSIGN_OR_RETURN(std::vector<RecordView> views, context.View(page.ids, IfWithheld::kSkip));
   // If all are withheld, the caller learns why. But a page of undecided records must not hide the next one.
   ASSIGN_OR_RETURN(const bool is_last,

@@ -31,6 +31,7 @@ struct AuditOptions {
 };
 
 void Print(const Console& console, const Audited& audit) {
+  if (audit.fork) return console.Bad(Describe(*audit.fork));
   const ledger::AuditReport& r = audit.report;
   console.Line(fmt::format("  {} entries, {} attestations; {} entries accepted", r.entries, r.attestations,
                            r.accepted));
@@ -56,8 +57,10 @@ void Print(const Console& console, const Audited& audit) {
     return;
   }
   if (audit.Agrees()) {
-    console.Good(fmt::format("the whole history agrees with the head that the nodes signed {} ago; root {}",
-                             AgeText(NowMs() - std::min(NowMs(), audit.head_time_ms)), ToHex(r.root)));
+    console.Good(fmt::format(
+        "{} with the head that the nodes signed {} ago; root {}",
+        audit.verified_before > 0 ? "the last audit and the entries since agree" : "the whole history agrees",
+        AgeText(NowMs() - std::min(NowMs(), audit.head_time_ms)), ToHex(r.root)));
     return;
   }
   if (r.finding) console.Bad(Describe(*r.finding));

@@ -6,10 +6,13 @@
 #include "api/tls.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "client/background.h"
 #include "client/checkup/checkup.h"
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/governance/propose.h"
+#include "client/head_memory.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 #include "provision/node_folder.h"
 
@@ -68,6 +71,25 @@ Json ToJson(const api::NodeState& s) {
           {"warnings", warnings},
           {"certificates", certificates},
           {"peers", peers}};
+}
+
+// Asks the other voters whether the node has another address by now, or was replaced, and stores what they prove.
+bool LearnsOfMove(const ClientProfile& profile, const std::string& name) {
+  constexpr int kOthersWithinMs = 2000;
+  const auto trust = LoadTrust(profile);
+  const auto before = trust.ok() ? trust->registry().FindNodeByName(name) : std::nullopt;
+  if (!before) return false;
+  const auto knows_more = [&](const std::string& voter) {
+    const auto other = ConnectTo(profile, voter, kOthersWithinMs);
+    HeadMemory memory(profile, *trust);
+    return other.ok() && memory.Check(**other).ok() &&
+           *memory.trust().registry().FindNodeByName(name)->node != *before->node;
+  };
+  std::vector<Background<bool>> asked;
+  for (const std::string& voter : trust->VotersNow()) {
+    if (voter != name) asked.push_back(Background<bool>::Start([=] { return knows_more(voter); }));
+  }
+  return std::ranges::any_of(asked, &Background<bool>::Take);
 }
 
 // The node that is meant may have joined since this client last asked who the members are.
@@ -140,6 +162,10 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
   RETURN_IF_ERROR(LearnOfNode(profile_file, profile, node));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node, o.timeout_s * 1000));
   auto state = client->State();
+  if (IsAway(state.status()) && !files::FileExists(node) && LearnsOfMove(profile, client->NodeName())) {
+    ASSIGN_OR_RETURN(client, ConnectToNode(profile, node, o.timeout_s * 1000));
+    state = client->State();
+  }
   if (absl::IsPermissionDenied(state.status()) && files::FileExists(node)) {
     return absl::UnavailableError(fmt::format(
         "the node runs, but does not know {} yet. It answers when the stewards have admitted it and "

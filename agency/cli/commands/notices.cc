@@ -88,6 +88,7 @@ void AddIncomingNotices(CLI::App& notices, Context& context) {
                    "Instead of NOTICE: the number of a death that was registered here")
       ->excludes(number);
   list.request.catches_up = true;
+  list.command->add_option("--after", list.request.after, "Continue a long list, as its last line says");
   list.command->add_flag("--all", list.request.all,
                          "Also the newest that were decided, and what was withheld");
   list.command->add_flag("--again", list.request.again,

@@ -89,6 +89,7 @@ void PrintListReport(const Console& console, const office::TravellerList& list,
   console.Line(fmt::format("Travellers with a problem: {} of {} ({})",
                            std::ranges::count_if(checked, &office::CheckedTraveller::has_problem),
                            checked.size(), fmt::join(counts, ", ")));
+  if (const std::string age = office::ListAgeSentence(checked); !age.empty()) console.Line(age);
   console.Line(office::kWhatAMatchProves);
 }
 

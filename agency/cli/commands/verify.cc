@@ -70,6 +70,8 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
   if (result.facts && !result.facts->attestation_number) {
     return offline ? "ask online" : "ask again later, or ask the issuer";
   }
+  if (result.reason == ledger::Verdict::kTooOld && !result.part.empty())
+    return "ask again later, and have your IT staff run symbolon doctor";
   return offline ? "ask online, or get a newer status snapshot (symbolon sync)"
                  : "ask again with --linearizable";
 }
@@ -102,7 +104,8 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   }
   if (paper.issuer_has_left)
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
-  if (paper.fell_back) console.Line("  No node has answered: this was checked offline.");
+  if (paper.fell_back)
+    console.Line("  No node with a current status has answered: this was checked offline.");
   if (paper.is_stale_online) {
     console.Line(
         "  A node has answered just now. So this computer's clock is ahead, or the network stands still: "

@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/audit/audit_state.h"
 #include "client/audit/export.h"
 #include "client/audit/export_writer.h"
 #include "client/audit/replay.h"
@@ -33,13 +34,43 @@ LaterEntries KnownTo(const ledger::Trust& trust) {
                                                : known;
 }
 
-LaterEntries KnownToOthers(const ClientProfile& profile, const ledger::Trust& trust) {
+// A file that cannot be read gets its error from the replay.
+std::vector<SeenHead> HeadsAtHand(const ledger::Trust& trust, const std::string& since_file,
+                                  const AuditState* state) {
+  std::vector<SeenHead> heads;
+  const auto add = [&](const std::string& source, const std::string& file) {
+    const auto head = ledger::DecodeSignedHead(HeadIn(file).value_or(""), trust.network());
+    if (head.ok()) heads.push_back({source, *head});
+  };
+  if (!since_file.empty()) add(since_file, since_file);
+  if (state != nullptr) add("the last audit", state->head_file());
+  if (trust.date()) heads.push_back({"the trust bundle", trust.date()->head});
+  return heads;
+}
+
+// Also the heads that `trust` refuses, because they may be those of a fork's other side.
+LaterEntries AddHeadsOfNodes(const ClientProfile& profile, const ledger::Trust& trust,
+                             std::vector<SeenHead>& heads) {
   constexpr int kTimeoutMs = 3000;
   LaterEntries known = KnownTo(trust);
-  for (const NodeHead& other : AskAllNodes(profile, trust, kTimeoutMs)) {
+  for (NodeHead& other : AskAllNodes(profile, trust, kTimeoutMs)) {
     if (other.size > known.size) known = {other.size, other.time_ms, other.node.name};
+    if (other.head.head.size != 0)
+      heads.push_back({other.node.name, other.head, true, std::move(other.evidence)});
   }
   return known;
+}
+
+Audited Forked(Audited audit, Fork fork, const std::string& file_prefix) {
+  const std::string file = fmt::format("{}-{}", file_prefix, fork.evidence.second.head.size);
+  if (files::WriteFileAtomically(file, EncodeEvidence(audit.trust->network(), fork.evidence)).ok())
+    fork.file = file;
+  ledger::AuditFinding& finding = audit.report.finding.emplace();
+  finding.check = ledger::AuditCheck::kHead;
+  finding.entry_index = fork.evidence.first.head.size;
+  finding.detail = Describe(fork);
+  audit.fork = std::move(fork);
+  return audit;
 }
 
 // A node that is well may be a moment behind the others. Gives a smaller head in the end.
@@ -211,11 +242,19 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
   ASSIGN_OR_RETURN(std::optional<SavedAudit> saved, SavedIn(progress_file));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   Audited out;
-  ASSIGN_OR_RETURN(const ledger::Trust before, LoadTrust(profile));
-  const LaterEntries known = KnownToOthers(profile, before);
-  ASSIGN_OR_RETURN(out.head, saved ? saved->head : HeadOfSize(*client, before.network(), known.size));
+  ASSIGN_OR_RETURN(out.trust, LoadTrust(profile));
+  std::vector<SeenHead> heads = HeadsAtHand(*out.trust, since_file, state);
+  const LaterEntries known = AddHeadsOfNodes(profile, *out.trust, heads);
+  if (auto fork = FindFork(profile, *out.trust, heads)) return Forked(out, *fork, profile.evidence_file);
+  ASSIGN_OR_RETURN(out.head, saved ? saved->head : HeadOfSize(*client, out.trust->network(), known.size));
   ASSIGN_OR_RETURN(out.trust, LoadTrust(profile, *client));  // after the head: it knows who signed
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(out.head, *out.trust, "the node's newest head"));
+  if (std::ranges::none_of(
+          heads, [&](const SeenHead& seen) { return seen.is_of_node && seen.head.head == end.head; })) {
+    heads.push_back({saved ? progress_file : client->NodeName(), end, /*is_of_node=*/!saved});
+    if (auto fork = FindFork(profile, *out.trust, heads, heads.size() - 1))
+      return Forked(out, *fork, profile.evidence_file);
+  }
   if (known.size > end.head.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
                    StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state, out));
@@ -253,6 +292,10 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
     observer.note("no --trust given: the export is checked against the genesis that came with it");
   }
   out.head = reader.head().head;
+  if (auto fork = FindFork(reader, *out.trust, HeadsAtHand(*out.trust, since_file, state)))
+    return Forked(
+        out, *fork,
+        (std::filesystem::absolute(folder) / "").lexically_normal().parent_path().string() + ".evidence");
   const LaterEntries known = KnownTo(*out.trust);
   if (const absl::Status head = CheckHead(reader, *out.trust); !head.ok()) {
     const uint64_t size = SizeInCheckpoint(reader.head().checkpoint);

@@ -10,6 +10,7 @@
 
 #include "client/audit/chronicle.h"
 #include "client/audit/export_check.h"
+#include "client/audit/forks.h"
 #include "client/observer.h"
 #include "client/profile.h"
 #include "ledger/auditor.h"
@@ -18,7 +19,7 @@ namespace symbolon {
 
 class AuditState;
 
-// Entries that are proved to follow those that were audited.
+// A signed head that is larger than the audited one.
 struct LaterEntries {
   uint64_t size = 0;  // of the ledger, at least
   uint64_t time_ms = 0;
@@ -43,6 +44,7 @@ struct Audited {
   std::optional<ledger::Trust> trust;   // by which the head was checked
   std::optional<ledger::Head> earlier;  // with which the ledger was compared
   std::optional<LaterEntries> later;
+  std::optional<Fork> fork;  // Then it is the finding, and no entry was replayed.
   bool Agrees() const { return !report.finding && wrong_files.empty(); }
 };
 
@@ -56,7 +58,8 @@ absl::StatusOr<Bytes> HeadIn(const std::string& file);
 // In `progress_file` an audit notes how far it is. If the file is there already, the audit goes on from there, and comes to the
 // same result as one without a pause. The caller removes the file in the end. Empty: none. `state` comes from AuditState::Audit.
 
-// Streams every entry from the profile's node, up to its newest final head. The other agencies' nodes say whether there are more.
+// Streams every entry from the profile's node, up to its newest final head. The other agencies' nodes say whether there are more,
+// and all heads are compared. The evidence of a fork is written beside the profile, or beside the export.
 absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile& profile,
                                   const std::string& since_file, Chronicle* chronicle = nullptr,
                                   const std::string& progress_file = "", AuditState* state = nullptr);

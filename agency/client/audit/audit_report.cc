@@ -14,6 +14,13 @@ std::string Entries(uint64_t first, uint64_t last) {
   return first == last ? fmt::format("entry {}", first) : fmt::format("entries {} to {}", first, last);
 }
 
+Json SideJson(const ledger::Head& head, const std::string& source,
+              const std::vector<ledger::EvidenceFacts::Signer>& signers) {
+  Json side = {{"source", source}, {"entries", head.size}, {"root", ToHex(head.ledger_root)}};
+  for (const auto& signer : signers) side["signed_by"].push_back(signer.node);
+  return side;
+}
+
 std::vector<ledger::Signer> SignersOf(const Audited& audit) {
   if (!audit.trust) return {};
   const auto head = ledger::DecodeSignedHead(audit.head, audit.trust->network());
@@ -47,7 +54,8 @@ std::string DescribeIssued(const ledger::AuditReport& report, const std::string&
 std::string DescribeMissing(const Audited& audit) {
   const LaterEntries& later = *audit.later;
   return fmt::format(
-      "up to entry {} of {}, which is of {}. {} later entries were not audited: {} proves them, as of {}",
+      "up to entry {} of {}, which is of {}. {} later entries were not audited: {} has a signed head of that "
+      "size, as of {}",
       audit.report.entries, later.size, TimeText(audit.report.last_time_ms),
       later.size - audit.report.entries, later.proved_by, TimeText(later.time_ms));
 }
@@ -101,6 +109,15 @@ Json AuditJson(const Audited& audit) {
     json["missing"] = {{"entries", audit.later->size - r.entries},
                        {"as_of", TimeText(audit.later->time_ms)},
                        {"proved_by", audit.later->proved_by}};
+  }
+  if (audit.fork) {
+    const Fork& fork = *audit.fork;
+    json["fork"] = {{"heads",
+                     {SideJson(fork.evidence.first.head, fork.first_source, fork.facts.first),
+                      SideJson(fork.evidence.second.head, fork.second_source, fork.facts.second)}},
+                    {"signed_both", fork.facts.liars},
+                    {"evidence_file", fork.file},
+                    {"evidence", ToBase64(EncodeEvidence(audit.trust->network(), fork.evidence))}};
   }
   if (r.finding) {
     json["finding"] = {{"entry_index", r.finding->entry_index},

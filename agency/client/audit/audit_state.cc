@@ -48,11 +48,16 @@ absl::StatusOr<Audited> AuditState::Audit(const Observer& observer, const std::s
 
 absl::StatusOr<Audited> AuditState::Attempt(Chronicle& chronicle, const Run& run) {
   ASSIGN_OR_RETURN(Audited audit, run(&chronicle_, this));
+  if (audit.fork) return audit;
   // The replay takes a failure of the index for a finding, but the ledger is not to blame.
   auto history = index_.damage().ok() ? index_.History(chronicle.numbers()) : index_.damage();
   if (absl::IsDataLoss(history.status())) doubt_ = std::string(history.status().message());
   RETURN_IF_ERROR(history.status());
-  if (audit.verified_before > 0 && !audit.Agrees()) {
+  // An incomplete copy says nothing against the cache.
+  const bool is_incomplete =
+      !audit.report.finding &&
+      std::ranges::all_of(audit.wrong_files, [](const WrongFile& file) { return file.what == "is missing"; });
+  if (audit.verified_before > 0 && !audit.Agrees() && !is_incomplete) {
     doubt_ = audit.report.finding ? Describe(*audit.report.finding) : Describe(audit.wrong_files.front());
     return audit;
   }

@@ -2,7 +2,7 @@
 // A folder in which audits keep what they have verified, so that each replays only the new entries.
 //
 // Every later ledger must extend the head that is kept there. All else is a cache. If that is damaged, or a continued audit
-// finds anything wrong, all entries are replayed: a finding is always that of a full replay.
+// finds anything wrong but a fork or a missing file, all entries are replayed: a finding is always that of a full replay.
 
 #include "client/audit/audit.h"
 #include "client/audit/audit_index.h"
@@ -23,6 +23,9 @@ class AuditState {
   absl::StatusOr<ledger::Auditor> Begin(const ledger::Trust& trust, std::vector<ledger::Waypoint> waypoints);
   // For Replay: the auditor has just found this entry to be sound.
   absl::Status Add(const ledger::DecodedEntry& entry, ledger::Auditor& auditor);
+
+  // Has the head of the last audit, if there was one.
+  const std::string& head_file() const { return head_file_; }
 
  private:
   AuditState(const std::string& folder, bool full)

@@ -69,6 +69,10 @@ void TellResult(const Audited& audit, Page& page) {
       "attestation). Each office's computer (node) keeps a copy. One entry can hold thousands of "
       "attestations. A fingerprint (SHA-256) of data changes completely if one letter changes.");
   page.Blank();
+  if (audit.fork) {
+    page.Paragraph("Result: THE NODES HAVE SIGNED TWO DIFFERENT LEDGERS.");
+    return;
+  }
   if (audit.Agrees() && audit.later) {
     page.Paragraph("Result: ONLY A PART WAS AUDITED.");
     page.Paragraph(fmt::format("The ledger is sound {}.", DescribeMissing(audit)));
@@ -76,7 +80,9 @@ void TellResult(const Audited& audit, Page& page) {
   }
   if (audit.Agrees()) {
     page.Paragraph("Result: THE LEDGER IS SOUND.");
-    page.Paragraph("Nothing was changed, and every entry was allowed.");
+    page.Paragraph(audit.verified_before > 0 ? "The new entries are unchanged and allowed, and continue "
+                                               "those of the last audit, which were not read again."
+                                             : "Nothing was changed, and every entry was allowed.");
     return;
   }
   page.Paragraph("Result: SOMETHING IS WRONG.");
@@ -188,7 +194,9 @@ void TellFindings(const Audited& audit, Page& page) {
         "This does not prove that {} has done anything wrong. Whoever had this copy may have altered it.",
         r.finding && !r.finding->agency.empty() ? r.finding->agency : "an office"));
   }
-  if (audit.Agrees()) page.Item("No entry was changed, removed or added.");
+  if (audit.Agrees())
+    page.Item(
+        fmt::format("No {}entry was changed, removed or added.", audit.verified_before > 0 ? "new " : ""));
   if (audit.Agrees() && audit.earlier) page.Item("The ledger agrees with the head that was signed earlier.");
   page.Item(Count(r.accepted, "entry was accepted.", "entries were accepted."));
   for (const auto& [verdict, count] : r.rejected) {
@@ -199,6 +207,16 @@ void TellFindings(const Audited& audit, Page& page) {
   }
   for (const std::string& name : audit.unknown_files)
     page.Item(fmt::format("Not read, because it belongs to no export: {}", name));
+}
+
+void TellFork(const Fork& fork, Page& page) {
+  page.Section("What was found");
+  page.Paragraph(Describe(fork));
+  page.Blank();
+  page.Paragraph(
+      "Altering a copy cannot cause this, because it takes the nodes' keys. No entry was replayed. "
+      "Anybody can check the evidence:");
+  page.Raw("\n    symbolon evidence verify FILE --trust trust.json\n");
 }
 
 void TellActivity(const Json& months, Page& page) {
@@ -281,12 +299,16 @@ std::string AuditText(const Audited& audit, const Json& months) {
   page.Raw("AUDIT OF A SYMBOLON LEDGER\n\n");
   TellResult(audit, page);
   TellWho(audit, page);
-  TellWhat(audit, page);
-  TellHow(audit, page);
-  TellFindings(audit, page);
-  TellActivity(months, page);
-  TellLimits(audit, page);
-  TellHowToRepeat(audit, page);
+  if (audit.fork) {
+    TellFork(*audit.fork, page);
+  } else {
+    TellWhat(audit, page);
+    TellHow(audit, page);
+    TellFindings(audit, page);
+    TellActivity(months, page);
+    TellLimits(audit, page);
+    TellHowToRepeat(audit, page);
+  }
   page.Raw(fmt::format("\nMade with symbolon {}.\n\n\n", SYMBOLON_VERSION));
   page.Raw("Date, place ______________________   Name, signature ______________________\n");
   return page.Take();

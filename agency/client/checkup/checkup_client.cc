@@ -141,7 +141,7 @@ void CheckNodes(const ClientProfile& profile, const std::vector<NodeHead>& heads
   // A replacement is a decision, which needs a quorum.
   const std::string replace =
       checkup.Has("no_quorum") ? "docs/operating/lost-majority.md" : "symbolon network replace-node";
-  for (const auto& [node, status, size, time_ms, report] : heads) {
+  for (const auto& [node, status, size, time_ms, report, head, evidence] : heads) {
     const bool is_own = node.agency == profile.agency;
     const std::string ask = is_own ? "" : fmt::format("Ask {} to do this. ", node.agency);
     const auto says_old = [&, number = node.number](const NodeHead& other) {

@@ -20,9 +20,10 @@ namespace {
 constexpr int64_t kAskAgainS = 60;
 constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
-absl::StatusOr<Bytes> Download(const std::string& uri) {
-  ASSIGN_OR_RETURN(http::Answer answer,
-                   http::Ask({.url = uri, .accept = "application/statuslist+jwt, */*;q=0.1"}));
+absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within) {
+  ASSIGN_OR_RETURN(
+      http::Answer answer,
+      http::Ask({.url = uri, .within = within, .accept = "application/statuslist+jwt, */*;q=0.1"}));
   if (answer.status != 200) {
     return absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status));
   }
@@ -145,16 +146,29 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
   if (ReasonOf(known.status()) == kSignerRevoked) kept = {};
   const bool good = known.ok() && now_s - known->issued_s() <= max_age_s;
   // A clock that was set back must not keep it from asking.
-  const bool just_asked = std::abs(now_s - kept.asked_s) < (good ? known->ttl_s() : kAskAgainS);
+  const bool just_asked =
+      std::abs(now_s - kept.asked_s) < std::min(good ? known->ttl_s() : kAskAgainS, kAskAgainS);
+  confirmed_s_ = kept.confirmed_s;
   if (!online_ || (just_asked && !linearizable)) return known;
 
   kept.asked_s = now_s;
-  absl::StatusOr<Bytes> token = Download(uri);
+  const bool renews = good && !linearizable;
+  absl::StatusOr<Bytes> token = renews ? Download(uri, renewal_.within) : Download(uri);
   absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
+  if (renews && renewal_.ask_nodes && (!newest.ok() || newest->issued_s() < known->issued_s())) {
+    for (Bytes& other : renewal_.ask_nodes(agency, Tokens())) {
+      if (AddressOfList(other) != uri) continue;
+      absl::StatusOr<StatusList> list = read(other);
+      if (!list.ok() || (newest.ok() && list->issued_s() < newest->issued_s())) continue;
+      newest = std::move(list);
+      token = std::move(other);
+    }
+  }
   if (!newest.ok()) return known.ok() && !linearizable ? known : newest;
   // Somebody on the way may show an old list again.
   if (known.ok() && newest->issued_s() < known->issued_s()) return known;
   kept.token = *std::move(token);
+  confirmed_s_ = kept.confirmed_s = now_s;
   // Who may not write here asks again each time.
   if (files::CreateDirectories(folder_).ok()) {
     files::WriteFileAtomically(FileOf(NameOfList(agency, uri)), kept.token).IgnoreError();

@@ -3,7 +3,9 @@
 
 #include <absl/status/statusor.h>
 
+#include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -32,11 +34,21 @@ class ListCache {
   // In the same folder. Their lists do not count.
   RevokedSigners& revoked() { return revoked_; }
 
-  // The newest list that is known of this agency at this address. Its server is asked for another one when the list says so
-  // (ttl), and at most once a minute when there is no good one: none that was signed in the last `max_age_s` seconds. Errors
-  // say why there is none. If `linearizable`, the server must answer now.
+  // The newest list that is known of this agency at this address. Its server is asked for another one after a minute, or sooner if
+  // the list says so (ttl). A good list is one that was signed in the last `max_age_s` seconds. Errors say why there is none.
+  // If `linearizable`, the server must answer now.
   absl::StatusOr<StatusList> Get(const std::string& agency, const std::string& uri, const Issuers& issuers,
                                  int64_t now_s, int64_t max_age_s, bool linearizable = false);
+
+  // When its agency has last served the list that Get has just returned, in seconds since 1970.
+  int64_t confirmed_s() const { return confirmed_s_; }
+  // How Get renews a good list.
+  struct Renewal {
+    std::chrono::seconds within{5};  // for its server
+    // Gives all lists that the agency's nodes have, unverified, if that server fails. The lists at hand need no download.
+    std::function<std::vector<Bytes>(const std::string& agency, std::vector<Bytes> at_hand)> ask_nodes{};
+  };
+  void set_renewal(Renewal renewal) { renewal_ = std::move(renewal); }
 
   // Keeps a list that comes from elsewhere, unless a newer one is known. Or the entry of a revoked signer.
   absl::Status Take(const Bytes& token, const Issuers& all, int64_t now_s);
@@ -52,6 +64,7 @@ class ListCache {
   struct Kept {
     Bytes token;  // empty: none
     int64_t asked_s = 0;
+    int64_t confirmed_s = asked_s;
   };
   int64_t TimeFor(ByteView token, int64_t now_s) const {
     return is_archive_ ? SigningTimeOfList(token) : now_s;
@@ -63,6 +76,8 @@ class ListCache {
   bool online_;
   bool is_archive_;
   RevokedSigners revoked_;
+  Renewal renewal_;
+  int64_t confirmed_s_ = 0;
   std::map<std::string, Kept> kept_;  // by agency and address
   std::set<std::string> taken_;       // addresses
 };

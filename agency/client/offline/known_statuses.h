@@ -30,6 +30,8 @@ class KnownStatuses {
   // Keeps a revocation or suspension that a node has proved, until a snapshot covers it. Drops a suspension that has ended.
   absl::Status Remember(const identity::PresentationResult& result);
 
+  const std::optional<ProvedSnapshot>& snapshot() const { return snapshot_; }
+
  private:
   std::string file_;
   Digest network_;

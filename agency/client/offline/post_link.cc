@@ -7,6 +7,7 @@
 
 #include "base/error_reason.h"
 #include "client/files.h"
+#include "client/head_watch.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync_lists.h"
 #include "client/patience.h"
@@ -81,7 +82,12 @@ void PostLink::Run() {
     state_.offline = IsAway(synced) && ReasonOf(synced) != kOnlyBundle;
     if (!state_.offline) state_.contact_ms = NowMs();
     state_.problem = state_.offline ? absl::OkStatus() : synced;
-    mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced) ? kBetweenAttempts : kBetweenSyncs);
+    state_.stall = result.ok() ? result->stall : absl::OkStatus();
+    state_.is_cut_off = result.ok() && result->is_cut_off;
+    const bool is_unwell = result.ok() && (!result->stall.ok() || !IsRecentHead(result->time_ms));
+    mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced) ? kBetweenAttempts
+                                                         : is_unwell    ? kBetweenSyncs / 4
+                                                                        : kBetweenSyncs);
     if (is_ending_) return;
     is_woken_ = false;
   }

@@ -21,9 +21,11 @@ struct LinkState {
   absl::Status problem = {};  // why the last sync failed, although a node answered
   uint64_t segments = 0;      // of the snapshot that is on its way; 0: none is
   uint64_t segments_done = 0;
+  absl::Status stall = {};  // as in Synced
+  bool is_cut_off = false;  // likewise
 };
 
-// Thread-safe. It syncs every minute, and every five seconds while offline.
+// Thread-safe. It syncs every minute, every 15 seconds while its node is unwell, and every five seconds while offline.
 class PostLink {
  public:
   explicit PostLink(Post post);

@@ -15,6 +15,7 @@
 #include "base/text_encoding.h"
 #include "client/connect.h"
 #include "client/files.h"
+#include "client/head_watch.h"
 #include "client/offline/known_statuses.h"
 #include "client/offline/snapshot_file.h"
 #include "files/atomic_file.h"
@@ -287,19 +288,28 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   return synced;
 }
 
-absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer, CheckedSnapshot* checked) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile, observer.note));
-  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
-  const auto follow = [&](ledger::Trust& trust) -> absl::Status {
-    ASSIGN_OR_RETURN(const api::NewestHead newest, client->Head());
-    RETURN_IF_ERROR(FollowMembers(*client, trust).status());
-    return SetDate(newest.head, client->NodeName(), trust);
+SnapshotSource SourceAt(api::Client& client) {
+  const auto follow = [&client](ledger::Trust& trust) -> absl::Status {
+    ASSIGN_OR_RETURN(const api::NewestHead newest, client.Head());
+    RETURN_IF_ERROR(FollowMembers(client, trust).status());
+    return SetDate(newest.head, client.NodeName(), trust);
   };
-  const auto read = [&](Part part) -> absl::StatusOr<Bytes> {
-    auto bytes = client->ReadSnapshot(part);
+  const auto read = [&client](Part part) -> absl::StatusOr<Bytes> {
+    auto bytes = client.ReadSnapshot(part);
     return absl::IsUnimplemented(bytes.status()) ? NoSnapshotServed() : std::move(bytes);
   };
-  return SyncFrom({follow, read}, post, observer, checked);
+  return {follow, read};
+}
+
+absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer, CheckedSnapshot* checked) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile, observer.note));
+  // The post's files are not locked while silent nodes are waited for.
+  ASSIGN_OR_RETURN(const ReachedNodes nodes, ReachNodes(profile));
+  ASSIGN_OR_RETURN(Synced synced, SyncFrom(SourceAt(*nodes.client), post, observer, checked));
+  const std::shared_ptr<HeadWatch> watch = HeadWatch::Of(profile);
+  synced.stall = watch->StallOf(nodes.first_node);
+  synced.is_cut_off = watch->Look().is_cut_off;
+  return synced;
 }
 
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer) {

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "api/backend.h"
+#include "api/client.h"
 #include "client/observer.h"
 #include "ledger/proofs/trust.h"
 #include "ledger/snapshot/status_snapshot.h"
@@ -38,6 +39,9 @@ struct Synced {
   uint64_t attestations = 0;
   uint64_t received_bytes = 0;  // of segments and updates
   bool is_first = false;        // neither a profile nor a bundle named the network before
+  // SyncFromNodes sets these two, as HeadWatch has found them.
+  absl::Status stall = {};  // of the first node
+  bool is_cut_off = false;
 };
 
 // A node, however it is reached.
@@ -47,6 +51,9 @@ struct SnapshotSource {
   // As api::Client::ReadSnapshot.
   std::function<absl::StatusOr<Bytes>(api::SnapshotPart)> read;
 };
+
+// The client must outlive the result.
+SnapshotSource SourceAt(api::Client& client);
 
 // The snapshot that a running program has last checked and written. Its next sync hashes only the segments that change, and
 // replaces whatever damage the files have got meanwhile. While neither the ledger nor the files change, it stores only the

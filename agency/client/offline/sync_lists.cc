@@ -32,7 +32,8 @@ using AskedNodes =
 
 // A registrar may have handed a list to any node of its agency, also to a mirror.
 AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& trust, uint64_t first,
-                          int timeout_ms, std::vector<Bytes> at_hand = {}) {
+                          int timeout_ms, std::vector<Bytes> at_hand = {},
+                          const std::string& only_agency = "") {
   const auto known = std::make_shared<KnownLists>();
   at_hand.resize(std::min(at_hand.size(), kMostLists));
   for (Bytes& token : at_hand) (*known)[api::ListFingerprint(token)].swap(token);
@@ -40,9 +41,13 @@ AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& tru
     return ListsAtNode(profile, node, first, timeout_ms, *known);
   };
   AskedNodes asked;
-  for (const ledger::Member& node : trust.membership().in_force.members)
-    asked.emplace(node.agency, std::async(std::launch::async, ask, node.name));
-  if (!profile.mirror.empty())
+  const auto is_wanted = [&](const std::string& agency) {
+    return only_agency.empty() || agency == only_agency;
+  };
+  for (const ledger::Member& node : trust.membership().in_force.members) {
+    if (is_wanted(node.agency)) asked.emplace(node.agency, std::async(std::launch::async, ask, node.name));
+  }
+  if (!profile.mirror.empty() && is_wanted(profile.agency))
     asked.emplace(profile.agency, std::async(std::launch::async, ask, profile.node));
   return asked;
 }
@@ -110,6 +115,17 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profi
     }
   }
   return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");
+}
+
+std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Trust& trust,
+                                 const std::string& agency, std::vector<Bytes> at_hand) {
+  std::vector<Bytes> all;
+  for (auto& [owner, answer] :
+       AskAllForLists(profile, trust, 0, /*timeout_ms=*/3000, std::move(at_hand), agency)) {
+    for (auto& [number, token] : answer.get().value_or(std::map<uint64_t, Bytes>()))
+      all.push_back(std::move(token));
+  }
+  return all;
 }
 
 std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,

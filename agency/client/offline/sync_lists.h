@@ -33,6 +33,10 @@ using KnownLists = std::map<Bytes, Bytes>;
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
                                                       uint64_t first = 0, int timeout_ms = 10'000,
                                                       const KnownLists& known = {});
+// The same from all nodes of one agency that answer within three seconds.
+std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Trust& trust,
+                                 const std::string& agency, std::vector<Bytes> at_hand);
+
 // The genuine entries by their numbers. It asks all nodes, so that none can hide one, and waits three seconds for those that are
 // away. Nothing: none has answered.
 std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,

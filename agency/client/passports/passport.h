@@ -72,7 +72,8 @@ struct Finding {
   std::vector<std::string> other_purposes = {};  // with kNotPermitted: those that the office permits
   std::optional<uint32_t> left_today = {};       // of the office's budget, where the fewest are left
   std::optional<identity::PresentationFacts> contrary =
-      {};  // with kOfficesDisagree: the record that is not valid
+      {};                   // with kOfficesDisagree: the record that is not valid
+  bool is_offline = false;  // No majority of the voters answers, so the status may be old.
 };
 
 // The finding as the verdict on a paper. Only a zone that matches gives attributes.

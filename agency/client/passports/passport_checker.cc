@@ -120,23 +120,23 @@ class Findings {
 };
 
 // Why no office is worth asking: without the records, a query would be used up for nothing.
-std::optional<Finding> TryOwnNode(api::Client& node, const std::string& first_node, const std::string& agency,
+std::optional<Finding> TryOwnNode(const TagFinder& finder, const std::string& agency,
                                   const ledger::Registry& registry) {
   const auto no_own_node = [](const absl::Status& why) {
     return NotAsked(Why::kNoOwnNode, std::string(why.message()));
   };
-  if (const absl::Status own = CheckFinder(first_node, agency, registry); !own.ok()) return no_own_node(own);
-  if (node.NodeName() != first_node) {
+  if (const absl::Status own = CheckFinder(finder.name, agency, registry); !own.ok()) return no_own_node(own);
+  if (finder.client.NodeName() != finder.name && finder.freshness.watch().StallOf(finder.name).ok()) {
     return NotAsked(
         Why::kNoOwnNode,
-        fmt::format("{} does not answer, and no other node may learn whom you check", first_node));
+        fmt::format("{} does not answer, and no other node may learn whom you check", finder.name));
   }
   const ledger::Agency* const asker = registry.FindAgency(agency);
   if (asker == nullptr || asker->standing != ledger::Standing::kMember)
     return NotAsked(Why::kNotPermitted,
                     fmt::format("{} is suspended or no member, so no office answers it", agency));
   const absl::Status finds =
-      node.FindTags(agency, {{identity::FindLookupProfile("zone")->id, Digest{}}}, {}).status();
+      finder.client.FindTags(agency, {{identity::FindLookupProfile("zone")->id, Digest{}}}, {}).status();
   if (finds.ok()) return std::nullopt;
   if (absl::IsPermissionDenied(finds)) return NotAsked(Why::kNotPermitted, std::string(finds.message()));
   return no_own_node(Annotate(finds, "your own agency's node, which finds the records"));
@@ -182,10 +182,10 @@ absl::StatusOr<std::vector<Queries>> PassportChecker::Count(const std::vector<Pa
 
 absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Passport>& passports,
                                                             const AskOptions& options,
-                                                            const ledger::Trust& trust, api::Client* own_node,
-                                                            const std::string& first_node) {
+                                                            const ledger::Trust& trust,
+                                                            const TagFinder* finder) {
   Findings findings(passports, options);
-  if (own_node == nullptr || profile_file_.empty()) {
+  if (finder == nullptr || profile_file_.empty()) {
     for (size_t i = 0; i < passports.size(); ++i)
       findings.Set(i, NotAsked(Why::kOffline, "there is no network"));
     return findings.Take();
@@ -194,7 +194,17 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
   const SortedPassports sorted = SortByState(passports, profile.agency, options.purpose, trust.registry());
   for (const auto& [index, finding] : sorted.settled) findings.Set(index, finding);
   if (sorted.by_state.empty()) return findings.Take();
-  if (const auto obstacle = TryOwnNode(*own_node, first_node, profile.agency, trust.registry())) {
+  for (const auto& [state, list] : sorted.by_state) {
+    for (const ledger::Agency* office : list.inquiry.offices) {
+      std::unique_ptr<Line>& line = lines_[office->id];
+      if (line && line->away.ok() && line->nodes == office->nodes) continue;
+      line = std::make_unique<Line>(Line{office->nodes, TagAsker(profile, trust, *office)});
+      // An office that will not be asked must not learn that its passports are here.
+      const auto is_asked = [&](const Queries& one) { return one.office == office->id && one.at_most > 0; };
+      if (std::ranges::any_of(list.inquiry.Count(), is_asked)) line->asker.Connect();
+    }
+  }
+  if (const auto obstacle = TryOwnNode(*finder, profile.agency, trust.registry())) {
     for (const auto& [state, list] : sorted.by_state) findings.SetAll(list, *obstacle);
     return findings.Take();
   }
@@ -202,21 +212,20 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
     for (const ledger::Agency* office : list.inquiry.offices) {
       if (options.before_asking)
         RETURN_IF_ERROR(options.before_asking(*office, options.purpose, list.inquiry.passports.size()));
-      std::unique_ptr<Line>& line = lines_[office->id];
-      if (!line || !line->away.ok() || line->nodes != office->nodes)
-        line = std::make_unique<Line>(Line{office->nodes, TagAsker(profile, trust, *office)});
     }
   }
+  HeadWatch& watch = finder->freshness.watch();
   const auto ask_state = [&](const StateList& list) {
-    ledger::Trust followed = trust;
     const auto ask = [&](const ledger::Agency& office, const ledger::LookupKey& key,
                          const std::vector<Bytes>& inputs) -> absl::StatusOr<OfficeReply> {
+      RETURN_IF_ERROR(watch.CheckInReach(office));
       ASSIGN_OR_RETURN(const LookupTags tags, lines_.at(office.id)->Ask(key, options.purpose, inputs));
       const TagSearch search{office.id, key.record_type, options.linearizable, options.limits};
-      ASSIGN_OR_RETURN(auto records, FindTagged(*own_node, search, tags.tags, followed));
-      return OfficeReply{std::move(records), tags.left_today, tags.incomplete};
+      return OfficeReply{std::async(std::launch::async, &TagFinder::Find, finder, search, tags.tags, trust),
+                         tags.left_today, tags.incomplete};
     };
-    list.inquiry.Run(ask, [&](size_t which, const Finding& finding) {
+    list.inquiry.Run(ask, [&](size_t which, Finding finding) {
+      finding.is_offline = watch.Look().is_cut_off;
       for (const size_t index : list.places[which]) findings.Set(index, finding);
     });
   };

@@ -41,11 +41,10 @@ class PassportChecker {
                                              const std::string& purpose, const ledger::Trust& trust) const;
 
   // One finding for each passport, in order. All states are asked at the same time, and the connections stay open. A budget that
-  // is too small is used for the first passports. `own_node` finds the records; null: offline.
-  // `first_node` is the name that it had when it was made: no other gets tags. An error is about the profile.
+  // is too small is used for the first passports. Without a `finder`, it is offline. An error is about the profile.
   absl::StatusOr<std::vector<Finding>> Check(const std::vector<Passport>& passports,
                                              const AskOptions& options, const ledger::Trust& trust,
-                                             api::Client* own_node, const std::string& first_node);
+                                             const TagFinder* finder);
 
  private:
   struct Line;  // to an office

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "api/backend.h"
@@ -63,6 +64,10 @@ struct Way {
   }
 
   void Close(Why why, std::string detail) { closed = Obstacle{why, office->id, std::move(detail)}; }
+  void Fail(const absl::Status& error) {
+    Close(absl::IsDataLoss(error) ? Why::kBadAnswer : Why::kNoAnswer,
+          fmt::format("{}: {}", office->id, std::string(error.message())));
+  }
 
   const ledger::Agency* office;
   const identity::LookupProfile* by;
@@ -97,6 +102,7 @@ struct Matches {
 struct Open {
   const Passport* passport;
   Matches zone = {}, number = {};
+  absl::Status stall = {};  // as in TagFinder::Found
 };
 
 // Visas are numbered apart, so a record with the same number would be a stranger's passport.
@@ -118,7 +124,7 @@ Finding Matched(Outcome outcome, const PresentationResult& record, bool by_zone)
   finding.outcome = Outcome::kNotAsked;
   finding.why = Why::kStatusInDoubt;
   finding.detail = fmt::format("a record matches, but its status cannot be relied on: {}",
-                               ledger::VerdictName(record.reason));
+                               record.part.empty() ? ledger::VerdictName(record.reason) : record.part);
   return finding;
 }
 
@@ -228,12 +234,32 @@ Matches& MatchesOf(const Way& way, Open& open) {
   return way.by->name == kByZone ? open.zone : open.number;
 }
 
+void TakeReply(OfficeReply& reply, std::span<Open* const> passports, Way& way) {
+  const absl::StatusOr<TagFinder::Found> found = reply.found.get();
+  if (!found.ok()) way.Fail(found.status());
+  for (size_t i = 0; i < passports.size(); ++i) {
+    Matches& matches = MatchesOf(way, *passports[i]);
+    if (!found.ok()) {
+      if (!matches.obstacle) matches.obstacle = way.closed;
+      continue;
+    }
+    matches.records.insert(matches.records.end(), found->records[i].begin(), found->records[i].end());
+    if (reply.incomplete || !found->stall.ok()) matches.untagged_at = way.office->id;
+    passports[i]->stall.Update(found->stall);
+  }
+}
+
 // An office refuses a call as a whole, and does not say what would fit. A single query finds that out.
 void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::vector<Open*>& all, Way& way) {
+  struct Call {
+    std::span<Open* const> passports;
+    OfficeReply reply;
+  };
+  std::vector<Call> calls;
   size_t done = 0;
   while (done < all.size() && !way.closed) {
-    const size_t count =
-        std::min<size_t>(all.size() - done, way.left_today.value_or(way.may_be_short ? 1 : way.per_day));
+    const size_t count = std::min<size_t>(
+        {all.size() - done, api::kMaxLookups, way.left_today.value_or(way.may_be_short ? 1 : way.per_day)});
     std::vector<Bytes> inputs;
     inputs.reserve(count);
     for (size_t i = 0; i < count; ++i) inputs.push_back(InputOf(way, *all[done + i]->passport));
@@ -241,14 +267,10 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
         count == 0 ? absl::PermissionDeniedError("") : ask(*way.office, key, inputs);
     if (reply.ok()) {
       way.left_today = reply->left_today;
-      for (size_t i = 0; i < count; ++i) {
-        Matches& matches = MatchesOf(way, *all[done++]);
-        matches.records.insert(matches.records.end(), reply->records[i].begin(), reply->records[i].end());
-        if (reply->incomplete) matches.untagged_at = way.office->id;
-      }
+      calls.push_back({std::span(all).subspan(done, count), *std::move(reply)});
+      done += count;
     } else if (!absl::IsPermissionDenied(reply.status())) {
-      way.Close(absl::IsDataLoss(reply.status()) ? Why::kBadAnswer : Why::kNoAnswer,
-                fmt::format("{}: {}", way.office->id, std::string(reply.status().message())));
+      way.Fail(reply.status());
     } else if (count > 1) {
       way.left_today.reset();
       way.may_be_short = true;
@@ -263,6 +285,7 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
     Matches& matches = MatchesOf(way, *all[done]);
     if (!matches.obstacle) matches.obstacle = way.closed;
   }
+  for (Call& call : calls) TakeReply(call.reply, call.passports, way);
 }
 
 // Each query costs budget, so none is made that could not change the finding.
@@ -321,13 +344,17 @@ std::vector<Queries> StateInquiry::Count() const {
 void StateInquiry::Run(const AskOffice& ask,
                        const std::function<void(size_t, const Finding&)>& on_finding) const {
   std::vector<Way> ways = WaysOf(*this);
-  for (size_t first = 0; first < passports.size(); first += api::kMaxLookups) {
+  // The records of one call are found while the office answers the next ones of its group.
+  constexpr size_t kGroup = 8 * api::kMaxLookups;
+  for (size_t first = 0; first < passports.size(); first += kGroup) {
     std::vector<Open> some;
-    for (size_t i = first; i < std::min(first + api::kMaxLookups, passports.size()); ++i)
+    for (size_t i = first; i < std::min(first + kGroup, passports.size()); ++i)
       some.push_back({&passports[i]});
     for (Way& way : ways) AskInOneWay(ask, some, way);
     for (size_t i = 0; i < some.size(); ++i) {
       Finding finding = Conclude(some[i]);
+      if (finding.why == Why::kNotSearchable && !some[i].stall.ok())
+        finding.detail += fmt::format(" ({})", std::string(some[i].stall.message()));
       if (finding.office.empty()) finding.office = offices.front()->id;
       for (const Way& way : ways) {
         if (way.office->id == finding.office && way.left_today)

@@ -4,10 +4,12 @@
 #include <absl/status/statusor.h>
 
 #include <functional>
+#include <future>
 #include <string>
 #include <vector>
 
 #include "client/passports/passport.h"
+#include "client/tagged_record.h"
 #include "ledger/members/registry.h"
 
 namespace symbolon::passports {
@@ -26,7 +28,7 @@ struct Queries {
 };
 
 struct OfficeReply {
-  std::vector<std::vector<identity::PresentationResult>> records;  // for each input
+  std::future<absl::StatusOr<TagFinder::Found>> found;  // The next call need not wait for it.
   uint32_t left_today = 0;
   bool incomplete = false;  // as in LookupTags
 };

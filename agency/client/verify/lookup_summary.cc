@@ -74,6 +74,7 @@ Json ToJson(const std::vector<LookupFinding>& findings) {
     if (!finding.by.empty()) issuer["by"] = finding.by;
     if (!finding.confirmed.empty()) issuer["confirmed"] = finding.confirmed;
     if (finding.incomplete) issuer["incomplete"] = true;
+    if (finding.is_offline) issuer["offline"] = true;
     if (finding.why.ok()) continue;
     issuer["code"] = absl::StatusCodeToString(finding.why.code());
     issuer["reason"] = std::string(finding.why.message());

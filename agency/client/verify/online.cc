@@ -70,10 +70,30 @@ absl::StatusOr<PresentationResult> VerifyOnline(identity::Presentation presentat
   constexpr api::Freshness kLinearizable{.mode = api::Freshness::Mode::kLinearizable};
   ASSIGN_OR_RETURN(api::Verified answer,
                    client.Verify(number, linearizable ? kLinearizable : api::Freshness()));
-  // The paper may be newer than what this node knows. Without a leader, the first answer stands.
-  if (answer.status == api::AttestationStatus::kUnknown && answer.proof.empty() && !linearizable) {
-    answer = client.Verify(number, kLinearizable).value_or(answer);
+  if (MayBeNewer(answer) && !linearizable) {
+    ASSIGN_OR_RETURN(answer, client.Verify(number, kLinearizable));
   }
+  return JudgeAnswer(std::move(presentation), answer, trust, client, options);
+}
+
+PresentationResult VerifyNewerPaper(const identity::Presentation& presentation, const ledger::Trust& trust,
+                                    uint64_t node_time_ms, const identity::VerifyOptions& options) {
+  PresentationResult result = identity::VerifyPresentation(presentation, trust, options);
+  const bool is_too_early =
+      result.facts && result.facts->head.time_ms + ledger::kClocksDifferMs < node_time_ms;
+  if (!is_too_early && result.reason != Verdict::kTooFewSignatures) return result;
+  result = VerifyAlone(presentation, trust, options);
+  if (!result.facts) return result;
+  result.facts->status.reset();
+  result.reason = Verdict::kStatusUnknown;
+  return result;
+}
+
+absl::StatusOr<PresentationResult> JudgeAnswer(identity::Presentation presentation,
+                                               const api::Verified& answer, ledger::Trust& trust,
+                                               api::Client& client, const identity::VerifyOptions& options) {
+  if (auto settled = VerifyByAnswer(presentation, answer, trust, options)) return *std::move(settled);
+  const uint64_t number = AttestationOf(presentation);
   if (answer.proof.empty()) {
     PresentationResult alone = VerifyAlone(presentation, trust, options);
     if (alone.facts) alone.facts->status.reset();

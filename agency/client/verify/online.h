@@ -18,6 +18,21 @@ absl::StatusOr<identity::PresentationResult> VerifyOnline(identity::Presentation
                                                           bool linearizable,
                                                           const identity::VerifyOptions& options);
 
+// The same by the node's answer.
+absl::StatusOr<identity::PresentationResult> JudgeAnswer(identity::Presentation presentation,
+                                                         const api::Verified& answer, ledger::Trust& trust,
+                                                         api::Client& client,
+                                                         const identity::VerifyOptions& options);
+// Whether the paper may be newer than what the node knows. Only a linearizable answer tells.
+inline bool MayBeNewer(const api::Verified& answer) {
+  return answer.status == api::AttestationStatus::kUnknown && answer.proof.empty();
+}
+// The verdict on such a paper if there is no linearizable answer. As offline, its own code counts, unless that claims to be older
+// than the node's last entry.
+identity::PresentationResult VerifyNewerPaper(const identity::Presentation& presentation,
+                                              const ledger::Trust& trust, uint64_t node_time_ms,
+                                              const identity::VerifyOptions& options);
+
 uint64_t AttestationOf(const identity::Presentation& presentation);
 
 // The same by an answer that the node has given already, when that settles it: `trust` verifies its proof, and knows the members

@@ -14,11 +14,9 @@
 #include "client/connect.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
-#include "client/offline/snapshot_file.h"
 #include "client/offline/sync_lists.h"
 #include "client/patience.h"
 #include "client/scan.h"
-#include "client/training.h"
 #include "client/verify/online.h"
 #include "client/verify/result_json.h"
 #include "client/verify/unconfirmed.h"
@@ -26,8 +24,6 @@
 namespace symbolon {
 namespace {
 
-// Long enough to get past one node that is down.
-constexpr std::chrono::seconds kWaitForNodes{3};
 // The voters sign every ten seconds.
 constexpr uint64_t kOldForNodeMs = 600'000;
 
@@ -107,124 +103,6 @@ Json PaperJson(const CheckedPaper& paper) {
   return json;
 }
 
-absl::StatusOr<PaperChecker::Connection> PaperChecker::Reach(const TrustSources& sources, const Note& note,
-                                                             std::shared_ptr<api::Client> open,
-                                                             const std::string& first_node) {
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources.profile, note));
-  if (sources.by_snapshot && sources.link == nullptr) {
-    RETURN_IF_ERROR(offline::SyncFromNodes({sources.bundle, sources.profile}, {.note = note}).status());
-  }
-  // Another agency's node learns what is checked here, so the first node gets a new chance.
-  if (open && open->NodeName() == first_node) {
-    auto trust = LoadTrust(profile, *open);
-    if (trust.ok()) return Connection{std::move(open), first_node, *std::move(trust)};
-    if (IsAway(trust.status()))
-      return trust.status();  // otherwise the profile may have a new certificate by now
-  }
-  ASSIGN_OR_RETURN(std::shared_ptr<api::Client> client, Connect(profile));
-  std::string first = client->NodeName();
-  ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
-  return Connection{std::move(client), std::move(first), std::move(trust),
-                    IsTrainingNetwork(profile.genesis_file)};
-}
-
-absl::Status PaperChecker::Take(absl::StatusOr<Connection> reached) {
-  if (IsAway(reached.status()) && !sources_.bundle.empty()) {
-    if (sources_.link != nullptr) sources_.link->Wake(/*is_away=*/true);
-    return ReadBundle();
-  }
-  trust_.reset();
-  RETURN_IF_ERROR(reached.status());
-  client_ = std::move(reached->client);
-  first_node_ = std::move(reached->first_node);
-  trust_ = std::move(reached->trust);
-  is_training_ |= reached->is_training;
-  lists_.emplace(documents::ListsBeside(sources_.profile), /*online=*/true);
-  file_times_ = ReadFileTimes();
-  if (!sources_.bundle.empty()) statuses_.emplace(sources_.bundle, *trust_, note_);
-  return absl::OkStatus();
-}
-
-absl::Status PaperChecker::Refresh() {
-  trust_.reset();
-  predecessors_.reset();
-  if (sources_.link != nullptr) link_state_ = sources_.link->state();
-  absl::Status status = sources_.profile.empty() ? ReadBundle()
-                        : sources_.link != nullptr
-                            ? RefreshInTime()
-                            : Take(Reach(sources_, note_, std::move(client_), first_node_));
-  refreshed_ = std::chrono::steady_clock::now();
-  return status;
-}
-
-PaperChecker::FileTimes PaperChecker::ReadFileTimes() const {
-  if (sources_.bundle.empty()) return {};
-  std::error_code missing;
-  return {std::filesystem::last_write_time(sources_.bundle, missing),
-          std::filesystem::last_write_time(offline::SnapshotBeside(sources_.bundle), missing)};
-}
-
-// A refresh reads the snapshot, so it is too slow for each paper. A new head is signed every ten seconds, too, so the suspension
-// of an issuer shows no later than a revocation.
-bool PaperChecker::IsDue() const {
-  constexpr std::chrono::seconds kTrustHolds{10}, kBetweenReconnects{1};
-  const auto age = std::chrono::steady_clock::now() - refreshed_;
-  if (!trust_ || age >= kTrustHolds) return true;
-  if (sources_.link == nullptr) return false;
-  const offline::LinkState now = sources_.link->state();
-  return now.offline != link_state_.offline || now.contact_ms != link_state_.contact_ms ||
-         now.snapshot_ms != link_state_.snapshot_ms || (!now.offline && !client_ && age > kBetweenReconnects);
-}
-
-// In an outage, an attempt may take minutes. A link makes them in the background; without one, a probe does.
-absl::Status PaperChecker::RefreshIfDue() {
-  if (!IsDue()) return absl::OkStatus();
-  if (!trust_ || client_ || sources_.profile.empty() || sources_.link != nullptr) return Refresh();
-  const bool probes = probe_.valid() && probe_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
-  if (!probes) {
-    if (probe_.valid() && probe_.get()) return Refresh();
-    probe_ = std::async(std::launch::async, [profile = sources_.profile] {
-      return !IsAway(Reach({profile}, NoNote, nullptr, "").status());
-    });
-    if (probe_.wait_for(std::chrono::seconds(1)) == std::future_status::ready && probe_.get())
-      return Refresh();
-  }
-  refreshed_ = std::chrono::steady_clock::now();
-  return ReadBundle();
-}
-
-absl::Status PaperChecker::RefreshInTime() {
-  const auto ends_within = [this](std::chrono::seconds time) {
-    return reaching_.wait_for(time) == std::future_status::ready;
-  };
-  // Its connection is of use, but what it has learned may be hours old.
-  if (reaching_.valid() && ends_within({})) {
-    if (auto late = reaching_.get(); late.ok()) {
-      client_ = std::move(late->client);
-      first_node_ = std::move(late->first_node);
-    }
-  }
-  if (sources_.link->state().offline && ReadBundle().ok()) return absl::OkStatus();
-  if (!reaching_.valid()) {
-    reaching_ = std::async(std::launch::async, &Reach, sources_, note_, std::move(client_), first_node_);
-    if (ends_within(kWaitForNodes)) return Take(reaching_.get());
-    sources_.link->Wake(/*is_away=*/false);
-  }
-  return ReadBundle().ok() ? absl::OkStatus() : Take(reaching_.get());
-}
-
-absl::Status PaperChecker::ReadBundle() {
-  client_.reset();
-  trust_.reset();
-  if (sources_.bundle.empty()) return absl::InvalidArgumentError("name a profile or a trust bundle");
-  file_times_ = ReadFileTimes();
-  ASSIGN_OR_RETURN(trust_, ReadNewestTrustFile(sources_.bundle, note_));
-  is_training_ |= IsTrainingGenesis(trust_->genesis());
-  lists_.emplace(documents::ListsBeside(sources_.bundle), /*online=*/false);
-  statuses_.emplace(sources_.bundle, *trust_, note_);
-  return absl::OkStatus();
-}
-
 // Nothing, if a node must still be asked.
 std::optional<identity::PresentationResult> PaperChecker::Settle(
     Prepared& prepared, const identity::VerifyOptions& limits) const {
@@ -233,43 +111,97 @@ std::optional<identity::PresentationResult> PaperChecker::Settle(
   return VerifyByAnswer(*prepared.presentation, *prepared.answer, *trust_, limits);
 }
 
-absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options,
-                                                 Prepared& prepared) {
-  identity::VerifyOptions limits = options.limits;
-  limits.now_ms = NowMs();
-  CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
-  if (documents::IsDocument(text)) {
-    if (client_ && (options.linearizable || lists_->revoked().IsDue())) {
-      ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile));
-      offline::LearnRevokedSigners(profile, *trust_, lists_->revoked());
+absl::Status PaperChecker::AskNode(const Prepared& prepared, const identity::VerifyOptions& limits,
+                                   bool linearizable, CheckedPaper& paper) {
+  const identity::Presentation& shown = *prepared.presentation;
+  const uint64_t number = AttestationOf(shown);
+  std::optional<api::Verified> answer;
+  if (!linearizable) {
+    ASSIGN_OR_RETURN(answer, client_->Verify(number, {}));
+  }
+  if (linearizable || MayBeNewer(*answer)) {
+    auto call = Background<absl::StatusOr<api::Verified>>::Start(
+        [&] { return client_->Verify(number, {api::Freshness::Mode::kLinearizable}); });
+    HeadWatch& watch = freshness_->watch();
+    // Without a bundle, giving up would gain no verdict. A post may be allowed to reach only its own node.
+    const bool must_wait = linearizable && sources_.bundle.empty() && watch.IsCurrent();
+    const bool has_ended = must_wait || watch.Await([&](auto time) { return call.EndsWithin(time); },
+                                                    HeadWatch::Needs::kMajority);
+    auto newest =
+        has_ended ? call.Take() : absl::UnavailableError("no majority of the voters can be reached");
+    if (!newest.ok() && !linearizable) {
+      paper.result = VerifyNewerPaper(shown, *trust_, answer->as_of.applied_time_ms, limits);
+      paper.fell_back = true;
+      return absl::OkStatus();
     }
-    paper.result =
-        documents::CheckDocument(text, *trust_, *lists_, limits, options.linearizable, prepared.binding);
-    return paper;
+    ASSIGN_OR_RETURN(answer, std::move(newest));
   }
-  const auto& presentation = prepared.presentation;
-  if (!presentation.ok()) {
-    paper.result = UnreadablePaper(presentation.status()).result;
-    return paper;
+  ASSIGN_OR_RETURN(paper.result, JudgeAnswer(shown, *answer, *trust_, *client_, limits));
+  return absl::OkStatus();
+}
+
+identity::PresentationResult PaperChecker::JudgeDocument(std::string_view text,
+                                                         const identity::VerifyOptions& limits,
+                                                         bool linearizable,
+                                                         const documents::KeyBinding* binding) {
+  if (client_ && !linearizable && freshness_->watch().Look().is_cut_off) {
+    lists_->set_renewal({.within = std::chrono::seconds(1)});  // An issuer at home may still answer.
+  } else if (client_) {
+    const ClientProfile& profile = freshness_->profile();
+    if (linearizable || lists_->revoked().IsDue())
+      offline::LearnRevokedSigners(profile, *trust_, lists_->revoked());
+    lists_->set_renewal(
+        {.ask_nodes = std::bind_front(&offline::ListsOfAgency, std::cref(profile), std::cref(*trust_))});
   }
+  return documents::CheckDocument(text, *trust_, *lists_, limits, linearizable, binding);
+}
+
+absl::Status PaperChecker::JudgeCode(const CheckOptions& options, const identity::VerifyOptions& limits,
+                                     Prepared& prepared, CheckedPaper& paper) {
   std::optional<identity::PresentationResult> settled = prepared.result && prepared.basis == basis()
                                                             ? std::exchange(prepared.result, {})
                                                             : Settle(prepared, limits);
   if (settled) {
     paper.result = *std::move(settled);
   } else {
-    ASSIGN_OR_RETURN(paper.result,
-                     VerifyOnline(*presentation, *trust_, *client_, options.linearizable, limits));
+    RETURN_IF_ERROR(AskNode(prepared, limits, options.linearizable, paper));
   }
-  if (!statuses_) return paper;
-  ASSIGN_OR_RETURN(paper.by_snapshot, statuses_->Amend(paper.result, *trust_, limits));
+  if (!statuses_ && !paper.fell_back) return absl::OkStatus();
+  if (statuses_) {
+    ASSIGN_OR_RETURN(paper.by_snapshot, statuses_->Amend(paper.result, *trust_, limits));
+  }
   // Also online, so that a wrong name shows before the outage.
   ASSIGN_OR_RETURN(const auto distrusted, offline::FindDistrusted(options.distrusted, *trust_));
-  if (!asks()) {
-    offline::Distrust(distrusted, *presentation, *trust_, limits, paper.result);
+  if (!asks() || paper.fell_back) {
+    offline::Distrust(distrusted, *prepared.presentation, *trust_, limits, paper.result);
   } else if (const absl::Status kept = statuses_->Remember(paper.result); !kept.ok()) {
     note_("this refusal will not be known offline: " + std::string(kept.message()));
   }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const CheckOptions& options,
+                                                 Prepared& prepared) {
+  identity::VerifyOptions limits = options.limits;
+  limits.now_ms = NowMs();
+  CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
+  const bool is_document = documents::IsDocument(text);
+  if (is_document) {
+    paper.result = JudgeDocument(text, limits, options.linearizable, prepared.binding);
+  } else if (prepared.presentation.ok()) {
+    RETURN_IF_ERROR(JudgeCode(options, limits, prepared, paper));
+  } else {
+    paper.result = UnreadablePaper(prepared.presentation.status()).result;
+  }
+  // A server that has given up on one slow node may still reach the others.
+  if (!client_ && (sources_.link == nullptr || sources_.link->state().offline)) return paper;
+  const FreshnessRule::Outcome fresh =
+      is_document
+          ? freshness_->ApplyToDocument(paper.result, static_cast<uint64_t>(lists_->confirmed_s()) * 1000,
+                                        *trust_, client_.get())
+          : freshness_->ApplyToCode(paper.result, *trust_, limits);
+  paper.by_snapshot |= fresh.by_snapshot;
+  paper.fell_back |= fresh.is_cut_off;
   return paper;
 }
 
@@ -310,21 +242,22 @@ void PaperChecker::AskInTime(std::vector<Prepared>& all, const CheckOptions& opt
   for (const Prepared& one : all) {
     if (one.presentation.ok()) numbers.push_back(AttestationOf(*one.presentation));
   }
-  if (numbers.empty()) return;
+  const bool is_limited = sources_.link != nullptr && !options.waits_for_nodes;
+  if (numbers.empty() || (linearizable && !is_limited)) return;
   if (linearizable) numbers.resize(1);  // only single questions get a second opinion on how new an answer is
   const api::Freshness freshness =
       linearizable ? api::Freshness{.mode = api::Freshness::Mode::kLinearizable} : api::Freshness();
-  const bool is_stuck =
-      asking_.valid() && asking_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
-  if (!is_stuck || options.waits_for_nodes)
-    asking_ = std::async(std::launch::async, &AskAboutAll, client_, std::move(numbers), freshness);
-  if (sources_.link != nullptr && !options.waits_for_nodes &&
-      (is_stuck || asking_.wait_for(kWaitForNodes) != std::future_status::ready)) {
+  asking_ =
+      Background<NodeAnswers>::Start(std::bind_front(&AskAboutAll, client_, std::move(numbers), freshness));
+  if (is_limited && !freshness_->watch().Await([this](auto time) { return asking_.EndsWithin(time); },
+                                               HeadWatch::Needs::kAnswer)) {
+    asking_.Cancel();
     sources_.link->Wake(/*is_away=*/false);
-    ReadBundle().IgnoreError();  // without one, Check waits for the nodes
+    const bool has_bundle = ReadBundle().ok();  // without one, Check waits for the nodes
+    for (Prepared& one : all) one.has_waited = has_bundle;
     return;
   }
-  NodeAnswers answers = asking_.get();
+  NodeAnswers answers = asking_.Take();
   auto answer = answers.begin();
   for (Prepared& one : all) {
     if (one.presentation.ok() && answer != answers.end()) one.answer = std::move(*answer++);
@@ -398,15 +331,14 @@ absl::Status PaperChecker::AskPredecessors(std::string_view text, const CheckOpt
 
 absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, const CheckOptions& options,
                                                       Prepared& prepared) {
-  RETURN_IF_ERROR(RefreshIfDue());
+  if (!prepared.has_waited || !trust_) RETURN_IF_ERROR(RefreshIfDue());
   absl::StatusOr<CheckedPaper> judged = Judge(text, options, prepared);
   const auto is_open = [](identity::Answer answer) {
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;
   };
   // What cannot be settled offline is worth the wait for a slow link.
-  if (judged.ok() && is_open(judged->result.answer()) && reaching_.valid() &&
-      !sources_.link->state().offline) {
-    RETURN_IF_ERROR(Take(reaching_.get()));
+  if (judged.ok() && is_open(judged->result.answer()) && IsStillReaching()) {
+    RETURN_IF_ERROR(Take(reaching_.Take()));
     judged = Judge(text, options, prepared);
   }
   if (IsAway(judged.status()) && !sources_.bundle.empty()) {
@@ -414,7 +346,8 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, con
     judged = Judge(text, options, prepared);
   }
   ASSIGN_OR_RETURN(CheckedPaper paper, std::move(judged));
-  if (const auto& facts = paper.result.facts; facts && facts->attestation_number && asks())
+  if (const auto& facts = paper.result.facts;
+      facts && facts->attestation_number && asks() && !paper.fell_back)
     paper.is_stale_online = facts->age_ms > kOldForNodeMs;
   if (paper.result.reason == ledger::Verdict::kReplaced && asks()) AddSuccessor(*client_, *trust_, paper);
   if (!paper.result.facts) RETURN_IF_ERROR(AskPredecessors(text, options, prepared, paper));

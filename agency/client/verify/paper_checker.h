@@ -7,7 +7,6 @@
 #include <array>
 #include <chrono>
 #include <filesystem>
-#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -16,6 +15,8 @@
 #include <vector>
 
 #include "api/client.h"
+#include "client/background.h"
+#include "client/connect.h"
 #include "client/documents/list_cache.h"
 #include "client/observer.h"
 #include "client/offline/known_statuses.h"
@@ -25,6 +26,7 @@
 #include "client/revocation.h"
 #include "client/validity.h"
 #include "client/verify/chip_report.h"
+#include "client/verify/freshness.h"
 #include "client/wallet/request.h"
 
 namespace symbolon {
@@ -58,7 +60,7 @@ struct CheckedPaper {
   identity::PresentationResult result;
   std::optional<ChipReport> chip = {};
   bool issuer_has_left = false;  // nobody can revoke the paper any more
-  bool fell_back = false;        // no node has answered, so the trust bundle was used
+  bool fell_back = false;        // Too few nodes have answered, so the offline rules have decided.
   bool by_snapshot = false;      // the status is the snapshot's
   // Both are set if the text is a machine-readable zone that can be read.
   std::optional<passports::Zone> zone = {};
@@ -114,13 +116,6 @@ class PaperChecker {
                                                                const std::string& purpose);
 
  private:
-  struct Connection {
-    std::shared_ptr<api::Client> client;
-    std::string first_node;
-    ledger::Trust trust;
-    bool is_training = false;
-  };
-
   // Whether a node is asked, and how many changes of the members are known.
   using Basis = std::pair<bool, size_t>;
 
@@ -132,13 +127,17 @@ class PaperChecker {
     std::optional<identity::PresentationResult> result = {};
     Basis basis = {};
     const documents::KeyBinding* binding = nullptr;
+    bool has_waited = false;  // for the nodes, in vain
   };
   using NodeAnswers = std::vector<std::optional<api::Verified>>;
 
-  static absl::StatusOr<Connection> Reach(const TrustSources& sources, const Note& note,
-                                          std::shared_ptr<api::Client> open, const std::string& first_node);
-  absl::Status Take(absl::StatusOr<Connection> reached);
+  static absl::StatusOr<ReachedNodes> Reach(const TrustSources& sources, const Note& note,
+                                            std::shared_ptr<api::Client> open, const std::string& first_node);
+  absl::Status Take(absl::StatusOr<ReachedNodes> reached);
   absl::Status RefreshInTime();
+  bool IsStillReaching() const {
+    return reaching_.valid() && (sources_.link == nullptr || !sources_.link->state().offline);
+  }
   bool IsDue() const;
   // When the bundle and the snapshot were written.
   using FileTimes = std::array<std::filesystem::file_time_type, 2>;
@@ -154,6 +153,12 @@ class PaperChecker {
   Basis basis() const { return {asks(), trust_->followed().size()}; }
   std::optional<identity::PresentationResult> Settle(Prepared& prepared,
                                                      const identity::VerifyOptions& limits) const;
+  absl::Status AskNode(const Prepared& prepared, const identity::VerifyOptions& limits, bool linearizable,
+                       CheckedPaper& paper);
+  identity::PresentationResult JudgeDocument(std::string_view text, const identity::VerifyOptions& limits,
+                                             bool linearizable, const documents::KeyBinding* binding);
+  absl::Status JudgeCode(const CheckOptions& options, const identity::VerifyOptions& limits,
+                         Prepared& prepared, CheckedPaper& paper);
   absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options, Prepared& prepared);
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options, Prepared& prepared);
   void AskInTime(std::vector<Prepared>& all, const CheckOptions& options);
@@ -170,9 +175,10 @@ class PaperChecker {
   std::optional<documents::ListCache> lists_;
   std::optional<offline::KnownStatuses> statuses_;     // with a bundle
   std::optional<offline::Predecessors> predecessors_;  // read when a paper is not proved
-  std::future<absl::StatusOr<Connection>> reaching_;   // with a link: an attempt that took too long
-  std::future<NodeAnswers> asking_;                    // likewise
-  std::future<bool> probe_;                            // without a link: whether a node answers again
+  std::unique_ptr<FreshnessRule> freshness_;           // with a profile
+  Background<absl::StatusOr<ReachedNodes>> reaching_;  // an attempt that took too long
+  Background<NodeAnswers> asking_;                     // likewise
+  Background<bool> probe_;                             // without a link: whether a node answers again
   passports::PassportChecker passports_{sources_.profile, note_};
 };
 

@@ -28,22 +28,29 @@ absl::Status LearnOfficesRules(api::Client& node, bool linearizable, ledger::Tru
 absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
     const std::vector<passports::Passport>& all, const passports::AskOptions& options) {
   // Only the first node finds passports, so it gets a new chance.
-  if (IsDue() || (client_ && client_->NodeName() != first_node_)) {
+  const bool has_left_first = client_ && client_->NodeName() != first_node_;
+  if (IsDue() ||
+      (has_left_first && std::chrono::steady_clock::now() > refreshed_ + std::chrono::milliseconds(100))) {
     const absl::Status refreshed = Refresh();
     if (IsAway(refreshed)) {  // and there is no bundle
       ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile));
       ASSIGN_OR_RETURN(const ledger::Trust known, LoadTrust(profile));
-      return passports_.Check(all, options, known, nullptr, first_node_);
+      return passports_.Check(all, options, known, nullptr);
     }
     RETURN_IF_ERROR(refreshed);
   }
   // No passport is settled offline, so a slow link is worth the wait.
-  if (reaching_.valid() && !sources_.link->state().offline) RETURN_IF_ERROR(Take(reaching_.get()));
+  if (IsStillReaching()) RETURN_IF_ERROR(Take(reaching_.Take()));
+  // A command has learned the members just now.
+  const bool knows_rules = sources_.link == nullptr && !options.linearizable &&
+                           std::chrono::steady_clock::now() < refreshed_ + std::chrono::seconds(1);
   const absl::Status learned =
-      client_ ? LearnOfficesRules(*client_, options.linearizable, *trust_) : absl::OkStatus();
+      client_ && !knows_rules ? LearnOfficesRules(*client_, options.linearizable, *trust_) : absl::OkStatus();
   if (!IsAway(learned)) RETURN_IF_ERROR(learned);
   if (!learned.ok() && !sources_.bundle.empty()) RETURN_IF_ERROR(Take(learned));
-  return passports_.Check(all, options, *trust_, learned.ok() ? client_.get() : nullptr, first_node_);
+  if (!learned.ok() || !client_) return passports_.Check(all, options, *trust_, nullptr);
+  const TagFinder finder{*client_, first_node_, *freshness_};
+  return passports_.Check(all, options, *trust_, &finder);
 }
 
 absl::StatusOr<std::vector<passports::Queries>> PaperChecker::CountQueries(
@@ -71,7 +78,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckZone(std::string_view text, cons
                      CheckPassports({passport}, {options.purpose, options.limits, options.linearizable,
                                                  options.before_asking}));
     paper = {.result = passports::VerdictOn(passport, found[0]),
-             .fell_back = !client_ && !sources_.profile.empty(),
+             .fell_back = (!client_ && !sources_.profile.empty()) || found[0].is_offline,
              .zone = *std::move(zone),
              .passport = std::move(found[0])};
   }

@@ -77,20 +77,21 @@ absl::StatusOr<ShownNotice> NoticeDecisions::Read(uint64_t id) {
   return shown;
 }
 
-absl::StatusOr<std::vector<ShownNotice>> NoticeDecisions::List(bool waiting, size_t most) {
-  constexpr size_t kMostPassedOver = 1000;
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, waiting
-                                                        ? store_.Waiting(OwnOffice(), most + kMostPassedOver)
-                                                        : store_.Newest(most + kMostPassedOver));
+absl::StatusOr<NoticePage<ShownNotice>> NoticeDecisions::List(bool waiting, size_t most, uint64_t after) {
+  const size_t read = most + kMostPassedOver;
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids,
+                   waiting ? store_.Waiting(OwnOffice(), read, after)
+                           : store_.Newest(read, after == 0 ? INT64_MAX : after));
   std::vector<ShownNotice> all;
-  for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
+  size_t i = 0;
+  for (; i < ids.size() && all.size() < most; ++i) {
     absl::StatusOr<ShownNotice> shown = Read(ids[i]);
     if (absl::IsNotFound(shown.status()) || ReasonOf(shown.status()) == kNeedsDecision) continue;
     RETURN_IF_ERROR(shown.status());
     const bool is_gone = shown->notice.record && !shown->event && !shown->is_matched && !waiting;
     if (shown->waits == waiting && !is_gone) all.push_back(*std::move(shown));
   }
-  return all;
+  return NoticePage<ShownNotice>{std::move(all), i < ids.size() || i == read ? ids[i - 1] : 0};
 }
 
 // Adds the record unless it is there already. Returns null if the actor cannot suspend it for a death.

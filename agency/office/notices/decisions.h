@@ -10,6 +10,7 @@
 
 #include "office/executor/registrar.h"
 #include "office/notices/inbox.h"
+#include "office/notices/page.h"
 #include "office/rules/death.h"
 
 namespace symbolon::office {
@@ -31,7 +32,7 @@ class NoticeDecisions {
   NoticeDecisions(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), inbox_(vault, now_ms) {}
 
   // Lists the waiting notices, oldest first, or the others, newest first. Their `records` stay empty.
-  absl::StatusOr<std::vector<ShownNotice>> List(bool waiting, size_t most);
+  absl::StatusOr<NoticePage<ShownNotice>> List(bool waiting, size_t most, uint64_t after = 0);
   // Returns a notice with the records that match it, were suspended for it, or are found by the words in `search`.
   absl::StatusOr<ShownNotice> Show(uint64_t id, const std::string& search = "");
 

@@ -198,19 +198,19 @@ absl::StatusOr<bool> Outbox::Collect(uint64_t most) {
   return is_all;
 }
 
-absl::StatusOr<std::vector<ShownDispatch>> Outbox::List(Dispatch::State state, size_t most) {
-  constexpr size_t kMostPassedOver = 1000;
+absl::StatusOr<NoticePage<ShownDispatch>> Outbox::List(Dispatch::State state, size_t most, uint64_t after) {
+  const size_t read = most + kMostPassedOver;
   const Actor& actor = vault_.log().actor();
   ASSIGN_OR_RETURN(const std::vector<Partner> partners, PartnersOf(vault_));
   ASSIGN_OR_RETURN(std::vector<Dispatch> found,
                    store_.Dispatches(state, HasWholeVault(actor) ? std::nullopt : std::optional(actor.office),
-                                     most + kMostPassedOver));
+                                     read, after));
   std::vector<ShownDispatch> all;
-  for (Dispatch& dispatch : found) {
+  size_t i = 0;
+  for (; i < found.size() && all.size() < most; ++i) {
+    const Dispatch& dispatch = found[i];
     const auto partner = std::ranges::find(partners, dispatch.partner, &Partner::name);
-    if (all.size() == most || partner == partners.end() ||
-        !vault_.records().CheckMayShow(dispatch.record).ok())
-      continue;
+    if (partner == partners.end() || !vault_.records().CheckMayShow(dispatch.record).ok()) continue;
     ASSIGN_OR_RETURN(const std::optional<HeldRecord> valid, ValidRecord(vault_, dispatch.record));
     if (!valid && dispatch.left == kNoRecord) continue;
     const bool withdraws =
@@ -218,9 +218,9 @@ absl::StatusOr<std::vector<ShownDispatch>> Outbox::List(Dispatch::State state, s
     const std::string kind = state > Dispatch::kWithheld ? dispatch.kind
                              : withdraws                 ? kNoticeWithdrawn
                                                          : KindOfNotice(dispatch);
-    all.push_back({std::move(dispatch), kind});
+    all.push_back({dispatch, kind});
   }
-  return all;
+  return NoticePage<ShownDispatch>{std::move(all), i < found.size() || i == read ? found[i - 1].id : 0};
 }
 
 // By the clock, so that a vault that was restored does not use a number again.

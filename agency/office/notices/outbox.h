@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "office/executor/registrar.h"
+#include "office/notices/page.h"
 #include "office/notices/partners.h"
 #include "office/notices/walk.h"
 #include "office/vault/notice_store.h"
@@ -44,7 +45,7 @@ class Outbox {
   // Returns false if it has stopped after `most` records of one type.
   absl::StatusOr<bool> Collect(uint64_t most = UINT64_MAX);
   // Lists the notices of the actor's office that have this state, oldest first.
-  absl::StatusOr<std::vector<ShownDispatch>> List(Dispatch::State state, size_t most);
+  absl::StatusOr<NoticePage<ShownDispatch>> List(Dispatch::State state, size_t most, uint64_t after = 0);
 
   // Fails with kStatusesLost if the office has attested protection statuses that the vault lacks. Then nothing but
   // withdrawals may leave.

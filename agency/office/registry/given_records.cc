@@ -36,9 +36,17 @@ constexpr char kSecurityObject[] = "ef_sod";
 constexpr size_t kLongestQuotedName = 40;
 constexpr char kYearsEnding[] = ".keep-years";
 
+// Whoever gives single records has no mapping to change.
+std::string_view SentenceWithoutTable(identity::RejectCode code) {
+  if (code == identity::RejectCode::kUnclearDateOrder)
+    return "Nothing shows whether day or month comes first. Write the date as 2024-12-31.";
+  if (code == identity::RejectCode::kBadSex) return "This word for a sex is not known. Write F, M or X.";
+  return identity::ReasonSentence(code);
+}
+
 RecordProblem ProblemOf(const Refusal& refusal) {
   return {refusal.column, std::string(refusal.reason_code()),
-          std::string(identity::ReasonSentence(refusal.reason))};
+          std::string(SentenceWithoutTable(refusal.reason))};
 }
 
 // What is no name of an attribute may be a value in the wrong place.

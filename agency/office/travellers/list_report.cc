@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "client/files.h"
 #include "office/publish/propose.h"
 #include "tables/table/spreadsheet_text.h"
 
@@ -28,6 +29,9 @@ std::string ReasonOnList(const CheckedDocument& checked) {
       {"unknown_state", "The issuing state on the list is not known."},
       {"bad_row", "The row has more cells than the header, or is damaged."}};
   if (checked.finding.contrary) return fmt::format("Two offices disagree: {}.", checked.finding.detail);
+  if (checked.finding.why == passports::Why::kStatusInDoubt ||
+      checked.finding.why == passports::Why::kNotSearchable)
+    return fmt::format("The office was asked: {}.", checked.finding.detail);
   const auto found = sentences.find(checked.reason);
   return found != sentences.end() ? std::string(found->second)
                                   : fmt::format("The office could not be asked: {}.", checked.finding.detail);
@@ -35,6 +39,22 @@ std::string ReasonOnList(const CheckedDocument& checked) {
 
 const std::string& StateOnList(const ListedDocument& document) {
   return document.state.empty() ? document.written_state : document.state;
+}
+
+// Returns the finding with the oldest status, or null. A revocation is final, so it counts only if there is nothing else.
+const passports::Finding* OldestStatus(const std::vector<CheckedTraveller>& checked) {
+  const auto order = [](const passports::Finding& of) {
+    return std::pair(of.record->facts->status == ledger::Status::kRevoked, of.record->facts->head.time_ms);
+  };
+  const passports::Finding* oldest = nullptr;
+  for (const CheckedTraveller& one : checked) {
+    for (const CheckedDocument& document : one.documents) {
+      const passports::Finding& found = document.finding;
+      if (found.record && found.record->facts && (oldest == nullptr || order(found) < order(*oldest)))
+        oldest = &found;
+    }
+  }
+  return oldest;
 }
 
 Json CheckedDocumentJson(const CheckedDocument& checked) {
@@ -72,6 +92,15 @@ std::string DocumentSentence(const CheckedDocument& checked) {
 std::string PlaceOnList(const TravellerList& list, const Traveller& traveller) {
   return fmt::format("{}line {}", list.sources.size() > 1 ? list.sources[traveller.source] + ", " : "",
                      traveller.line);
+}
+
+std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked) {
+  const passports::Finding* const oldest = OldestStatus(checked);
+  if (oldest == nullptr) return "";
+  const identity::PresentationFacts& facts = *oldest->record->facts;
+  return fmt::format("Revocations are known until {}, {} before this check.{}", TimeText(facts.head.time_ms),
+                     AgeText(facts.age_ms),
+                     oldest->is_offline ? " No node with a current status has answered." : "");
 }
 
 Json ListJson(const TravellerList& list, const ListPlan* plan) {
@@ -117,10 +146,16 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
                       {"line", traveller.line},
                       {"documents", std::move(documents)}});
   }
-  return {{"answers", answers},
-          {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
-          {"match_proves", kWhatAMatchProves},
-          {"people", std::move(people)}};
+  Json report = {{"answers", answers},
+                 {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
+                 {"match_proves", kWhatAMatchProves},
+                 {"people", std::move(people)}};
+  if (const passports::Finding* const oldest = OldestStatus(checked)) {
+    report["as_of"] = TimeText(oldest->record->facts->head.time_ms);
+    report["status_age_seconds"] = oldest->record->facts->age_ms / 1000;
+    report["offline"] = oldest->is_offline;
+  }
+  return report;
 }
 
 std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {

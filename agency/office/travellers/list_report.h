@@ -21,9 +21,12 @@ std::string DocumentSentence(const CheckedDocument& checked);
 // "crew.xlsx, line 12", or only the line if the list has one source.
 std::string PlaceOnList(const TravellerList& list, const Traveller& traveller);
 
+// Says how old the statuses of the report are. Empty if no record was found.
+std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked);
+
 // What was read, and what a check would cost. `plan` is null while questions are open.
 Json ListJson(const TravellerList& list, const ListPlan* plan);
-// "answers", "problems", "match_proves" and "people".
+// "answers", "problems", "match_proves", "people", and the age of the statuses.
 Json ListReportJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 // A row for each passport, or traveller without one, and then one for each remark. No cell is a formula.
 std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked);

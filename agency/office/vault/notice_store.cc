@@ -189,16 +189,19 @@ absl::StatusOr<std::vector<uint64_t>> NoticeStore::Due(uint64_t until_ms, uint64
                             until_ms, after, most);
 }
 
-absl::StatusOr<std::vector<uint64_t>> NoticeStore::Waiting(std::optional<OfficeId> office, uint64_t most) {
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Waiting(std::optional<OfficeId> office, uint64_t most,
+                                                           uint64_t after) {
   if (!office)
-    return database_.Integers("SELECT DISTINCT notice FROM notice_tasks ORDER BY notice LIMIT ?", most);
+    return database_.Integers(
+        "SELECT DISTINCT notice FROM notice_tasks WHERE notice > ? ORDER BY notice LIMIT ?", after, most);
   return database_.Integers(
-      "SELECT notice FROM notice_tasks WHERE office BETWEEN ?1 AND ?1 ORDER BY office, notice LIMIT ?2",
-      office, most);
+      "SELECT notice FROM notice_tasks WHERE office BETWEEN ?1 AND ?1 AND notice + 0 > ?3 ORDER BY office, "
+      "notice LIMIT ?2",
+      office, most, after);
 }
 
-absl::StatusOr<std::vector<uint64_t>> NoticeStore::Newest(uint64_t most) {
-  return database_.Integers("SELECT id FROM notices ORDER BY id DESC LIMIT ?", most);
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Newest(uint64_t most, uint64_t before) {
+  return database_.Integers("SELECT id FROM notices WHERE id < ? ORDER BY id DESC LIMIT ?", before, most);
 }
 
 absl::StatusOr<std::set<OfficeId>> NoticeStore::Tasks(uint64_t notice) {
@@ -270,9 +273,11 @@ absl::StatusOr<std::vector<Dispatch>> NoticeStore::DispatchesOf(RecordId record)
 }
 
 absl::StatusOr<std::vector<Dispatch>> NoticeStore::Dispatches(Dispatch::State state,
-                                                              std::optional<OfficeId> office, uint64_t most) {
-  return ReadDispatches("state = ? AND office BETWEEN ? AND ? ORDER BY id + 0 LIMIT ?",
-                        {state, Untyped(office).value_or(0), Untyped(office).value_or(INT64_MAX), most});
+                                                              std::optional<OfficeId> office, uint64_t most,
+                                                              uint64_t after) {
+  return ReadDispatches(
+      "state = ? AND office BETWEEN ? AND ? AND id + 0 > ? ORDER BY id + 0 LIMIT ?",
+      {state, Untyped(office).value_or(0), Untyped(office).value_or(INT64_MAX), after, most});
 }
 
 absl::StatusOr<std::vector<Dispatch>> NoticeStore::StaleDispatches() {

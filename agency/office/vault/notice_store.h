@@ -41,8 +41,9 @@ class NoticeStore {
   absl::Status Put(StoredNotice& notice);
   // These three return ids of notices, the first two in ascending order.
   absl::StatusOr<std::vector<uint64_t>> Due(uint64_t until_ms, uint64_t after, uint64_t most);
-  absl::StatusOr<std::vector<uint64_t>> Waiting(std::optional<OfficeId> office, uint64_t most);
-  absl::StatusOr<std::vector<uint64_t>> Newest(uint64_t most);
+  absl::StatusOr<std::vector<uint64_t>> Waiting(std::optional<OfficeId> office, uint64_t most,
+                                                uint64_t after = 0);
+  absl::StatusOr<std::vector<uint64_t>> Newest(uint64_t most, uint64_t before = INT64_MAX);
 
   // Returns the offices that still have to decide about a notice.
   absl::StatusOr<std::set<OfficeId>> Tasks(uint64_t notice);
@@ -57,7 +58,7 @@ class NoticeStore {
   absl::StatusOr<std::vector<Dispatch>> DispatchesOf(RecordId record);
   // Returns the dispatches in a state, the oldest first.
   absl::StatusOr<std::vector<Dispatch>> Dispatches(Dispatch::State state, std::optional<OfficeId> office,
-                                                   uint64_t most);
+                                                   uint64_t most, uint64_t after = 0);
   absl::StatusOr<std::vector<Dispatch>> StaleDispatches();
   // These two need a transaction. Put gives a new dispatch its id.
   absl::Status Put(Dispatch& dispatch);

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/error_reason.h"
+#include "serve/internal/error_details.h"
 #include "serve/internal/limits.h"
 #include "serve/internal/messages.h"
 
@@ -91,10 +92,12 @@ void GrpcCall::Finish(const absl::Status& status) {
   if (writing_.is_pending) return;  // nothing gets past that reply
   if (const std::string reason = ReasonOf(status); !reason.empty())
     context_.AddTrailingMetadata("symbolon-reason", reason);
-  constexpr size_t kLongestMessage =
-      2000;  // clients refuse trailers of more than 8 KiB, and escapes triple a byte
+  // Clients refuse trailers of more than 8 KiB. Escapes triple a byte, and the details repeat the message.
+  constexpr size_t kLongestMessage = 800;
   const std::string message = AsUtf8(std::string(status.message().substr(0, kLongestMessage)));
-  stream_.Finish({static_cast<grpc::StatusCode>(status.code()), message}, Begin(writing_));
+  stream_.Finish({static_cast<grpc::StatusCode>(status.code()), message,
+                  status.ok() ? "" : RpcStatusOf(status, message)},
+                 Begin(writing_));
   is_open_ = !Await(writing_, kMessageWithin);
 }
 

@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "base/utf8.h"
 #include "client/verify/result_json.h"
+#include "serve/internal/error_details.h"
 #include "serve/internal/limits.h"
 
 namespace symbolon::serve::internal {
@@ -101,6 +102,7 @@ void Fill(const absl::Status& error, pb::Error& out) {
   out.set_code(absl::StatusCodeToString(error.code()));
   out.set_message(AsUtf8(std::string(error.message())));
   out.set_reason(ReasonOf(error));
+  AddProblems(error, out);
 }
 
 void Fill(const wallet::Invitation& invitation, pb::WalletInvitation& out) {

@@ -54,7 +54,10 @@ absl::Status Bridge(Call& call, const Message& request, Message& reply) {
   if constexpr (requires { operation.returns_text; }) operation.returns_text = true;
   return call.Once(Operation::kPolicy.name, request, reply, [&]() -> absl::Status {
     ASSIGN_OR_RETURN(const auto result, call.Run(operation));
-    return FillFromJson(app::Encode(result), reply);
+    Json json = app::Encode(result);
+    if (json.contains("status") && json["status"].is_string())
+      json["status_code"] = "STATUS_" + absl::AsciiStrToUpper(json["status"].get<std::string>());
+    return FillFromJson(json, reply);
   });
 }
 

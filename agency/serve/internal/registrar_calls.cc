@@ -11,6 +11,7 @@
 #include "app/papers/offer.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "serve/internal/error_details.h"
 
 namespace symbolon::serve::internal {
 namespace {
@@ -48,10 +49,13 @@ absl::Status ErrorFor(const office::RecordOutcome& refused) {
   for (const office::RecordProblem& problem : refused.refusals)
     text +=
         fmt::format(" {}{}{}", problem.attribute, problem.attribute.empty() ? "" : ": ", problem.sentence);
-  return WithReason(refused.attestation ? absl::AlreadyExistsError(fmt::format("{} Its attestation is {}.",
-                                                                               text, *refused.attestation))
-                                        : absl::InvalidArgumentError(text),
-                    refused.refusals[0].reason);
+  const absl::Status error =
+      refused.attestation
+          ? absl::AlreadyExistsError(fmt::format("{} Its attestation is {}.", text, *refused.attestation))
+          : absl::InvalidArgumentError(text);
+  pb::Error details;
+  FillProblems(refused.refusals, *details.mutable_problems());
+  return WithProblems(WithReason(error, refused.refusals[0].reason), details);
 }
 
 // 0 is the number of a record, so it must not stand in for a missing one.

@@ -84,6 +84,7 @@ absl::StatusOr<app::LookUpPerson> ReadGivenPerson(const pb::LookUpRequest& reque
 
 absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUpReply& out) {
   out.set_found(std::string(FoundName(SumUp(findings))));
+  out.set_in_doubt(SumUp(findings) == Found::kInDoubt);
   for (const LookupFinding& finding : findings) {
     pb::LookUpReply::Issuer& issuer = *out.add_issuers();
     issuer.set_issuer(finding.issuer);
@@ -101,7 +102,8 @@ absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUp
     if (!finding.why.ok()) Fill(finding.why, *issuer.mutable_error());
     for (const identity::PresentationResult& record : finding.records)
       RETURN_IF_ERROR(
-          Fill(CheckedPaper{.result = record, .validity = finding.validity}, *issuer.add_records()));
+          Fill(CheckedPaper{.result = record, .fell_back = finding.is_offline, .validity = finding.validity},
+               *issuer.add_records()));
   }
   return absl::OkStatus();
 }
@@ -233,7 +235,10 @@ absl::Status VerifierCalls::GetState(pb::State& reply) {
   const offline::LinkState state = link_.state();
   reply = fixed_;
   reply.set_offline(state.offline);
-  reply.set_problem(AsUtf8(std::string(state.problem.message())));
+  absl::Status problem = state.problem;
+  problem.Update(state.stall);
+  if (state.is_cut_off) problem.Update(absl::UnavailableError("no majority of the voters answers"));
+  reply.set_problem(AsUtf8(std::string(problem.message())));
   if (state.contact_ms) Fill(*state.contact_ms, *reply.mutable_last_contact());
   if (state.snapshot_ms) Fill(*state.snapshot_ms, *reply.mutable_snapshot_as_of());
   return absl::OkStatus();

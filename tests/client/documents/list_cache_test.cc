@@ -48,12 +48,13 @@ class ListCacheTest : public testing::Test {
   ListCache desk_{folder_ / "lists", true};
 };
 
-TEST_F(ListCacheTest, AsksAgainWhenTheTimeOfTheListIsOver) {
+TEST_F(ListCacheTest, AsksAgainAfterAMinute) {
   Serve(kOfficeNow);
-  for (const int64_t later : {int64_t{0}, kHour - 1}) EXPECT_EQ(Known(desk_, kOfficeNow + later), kOfficeNow);
+  for (const int64_t later : {int64_t{0}, int64_t{59}})
+    EXPECT_EQ(Known(desk_, kOfficeNow + later), kOfficeNow);
   EXPECT_EQ(asked_, 1);
-  Serve(kOfficeNow + kHour);
-  EXPECT_EQ(Known(desk_, kOfficeNow + kHour), kOfficeNow + kHour);
+  Serve(kOfficeNow + 60);
+  EXPECT_EQ(Known(desk_, kOfficeNow + 60), kOfficeNow + 60);
   EXPECT_EQ(asked_, 2);
 }
 

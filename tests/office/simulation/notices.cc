@@ -343,7 +343,7 @@ class NoticeHistory {
   // A family name and a birthday are enough to be taken for a protected person. The clerk must be told.
   bool WaitsForTwinsSake(int person) {
     if (person > 1 || !Find(kHost, "protection_status", 1 - person).ok()) return false;
-    const auto waiting = Must(Outbox(vault(kHost), NowMs()).List(Dispatch::kWaits, 100));
+    const auto waiting = Must(Outbox(vault(kHost), NowMs()).List(Dispatch::kWaits, 100)).items;
     return std::ranges::any_of(waiting, [&](const ShownDispatch& one) {
       const absl::StatusOr<HeldRecord> held = vault(kHost).records().Record(one.dispatch.record);
       return held.ok() && PersonOf(held->record) == person && one.dispatch.answer == kProtectedPerson;

@@ -12,6 +12,8 @@ foreach(script ${scripts})
   set_tests_properties(nemesis.${name} PROPERTIES LABELS unit TIMEOUT 120)
 endforeach()
 
+symbolon_long_test(attacks verdicts ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/verdicts.py --minutes 30)
+
 # A wall clock that can be made to jump, for LD_PRELOAD.
 add_library(wall_clock MODULE wall_clock.c)
 target_link_libraries(wall_clock PRIVATE ${CMAKE_DL_LIBS})

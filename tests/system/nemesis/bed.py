@@ -1,4 +1,5 @@
 """The test bed: real symbolond processes, each with its own namespace, disk and clock where the machine allows it."""
+import json
 import os
 import pathlib
 import shutil
@@ -172,7 +173,7 @@ class Bed:
         self.links = links.Links(self.folder / 'namespaces', count) if isolated else None
         self._make_network(agencies[:count])
         # In the order of the registry, which is that of their numbers in the genesis' plan.
-        self.nodes = [Node(self, i + 1, agency) for i, (agency, _) in enumerate(agencies[:count])]
+        self.nodes = [Node(self, i + 1, agency) for i, (agency, *_) in enumerate(agencies[:count])]
         for node in self.nodes:
             self._furnish(node, isolated)
 
@@ -210,9 +211,9 @@ class Bed:
 
     def _make_network(self, agencies):
         plan = ['origin = "nemesis.symbolon.example"', 'issue_time_granularity_seconds = 60']
-        for i, (agency, record_type) in enumerate(agencies):
+        for i, (agency, *record_types) in enumerate(agencies):
             address = f'{links.address(i + 1)}:{links.PORT}' if self.links else '127.0.0.1:0'
-            plan += ['[[agency]]', f'id = "{agency}"', f'name = "{agency}"', f'issues = ["{record_type}"]',
+            plan += ['[[agency]]', f'id = "{agency}"', f'name = "{agency}"', f'issues = {json.dumps(record_types)}',
                      f'address = "{address}"', 'clients = ["registrar", "verifier", "auditor", "operator"]']
         (self.folder / 'network.toml').write_text('\n'.join(plan) + '\n')
         symbolon('network', 'init', '--config', self.folder / 'network.toml', '--out', self.network)

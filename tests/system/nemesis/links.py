@@ -1,5 +1,7 @@
 """The wires between the nodes, and what can be done to them: a bridge, a pair of veth for each node, filters of nftables at
 each node's input, narrow links by a token bucket, delay by netem or by a forwarder of our own (delay.py)."""
+import contextlib
+import ctypes
 import os
 import pathlib
 import subprocess
@@ -69,6 +71,19 @@ class Links:
     def within(self, number):
         """What to put before a command so that it runs at a node."""
         return ['nsenter', f'--net={self._namespace(number)}']
+
+    @contextlib.contextmanager
+    def entered(self, number):
+        """The sockets and processes that this thread makes meanwhile are at that node."""
+        def enter(namespace):
+            if ctypes.CDLL(None, use_errno=True).setns(namespace.fileno(), 0) != 0:
+                raise OSError(ctypes.get_errno(), 'setns')
+        with open('/proc/thread-self/ns/net') as own, open(self._namespace(number)) as there:
+            enter(there)
+            try:
+                yield
+            finally:
+                enter(own)
 
     def at(self, number, *command, stdin=None):
         return run(*self.within(number), *command, stdin=stdin)

@@ -20,9 +20,9 @@ function Verdict({ audit, since }: { audit: Json; since: boolean }) {
         {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
         {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries) })} {t('ledger.replayed_all', { time: time(audit.last_full_replay) })}</p>}
         {audit.ok && since && <p>{t('ledger.since_agrees')}</p>}
-        {audit.finding && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}
+        {audit.finding && !audit.fork && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}
       </div>
-      {(audit.finding || audit.repeated_because) && <InEnglish text={audit.finding?.detail ?? audit.repeated_because} />}
+      {(audit.finding || audit.repeated_because) && <InEnglish text={audit.finding?.detail ?? audit.repeated_because} folded={!audit.fork} />}
     </section>
   );
 }

@@ -35,7 +35,7 @@ function Findings({ audit, since }: { audit: Json; since: boolean }) {
         {audit.missing && <li>{t('ledger.missing', { count: number(audit.missing.entries) })}</li>}
         {audit.finding && (
           <li>
-            {t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })} <InEnglish text={audit.finding.detail} folded={false} />
+            {!audit.fork && t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })} <InEnglish text={audit.finding.detail} folded={false} />
           </li>
         )}
         {audit.repeated_because && (

@@ -51,6 +51,8 @@ export interface Listed {
 export interface ListReport extends Listed {
   answers: Record<ListAnswer, number>;
   problems: number;
+  as_of?: string;
+  offline?: boolean;
   people: Traveller[];
 }
 

@@ -1,7 +1,7 @@
 // A passenger or crew list, from what was read and what it costs to the report.
 import { useEffect, useState } from 'preact/hooks';
 import { type DeskError, saveAs } from '../desk';
-import { hasWords, type Key, number, readableName, t } from '../words';
+import { hasWords, type Key, number, readableName, t, time } from '../words';
 import { agencyName } from './agencies';
 import { type Choice, countries } from './choices';
 import { Heading } from './heading';
@@ -130,6 +130,7 @@ function Report({ report, onNext }: { report: ListReport; onNext: () => void }) 
       <Heading>{t('travellers.summary', counts)}</Heading>
       <Summary listed={report} />
       <p>{ANSWERS.map((answer) => `${answerOf({ answer })}: ${number(report.answers[answer])}`).join(' · ')}</p>
+      {report.as_of && <p>{t('link.known', { time: time(report.as_of) })} {report.offline && t('check.offline')}</p>}
       <p>{t('travellers.proves')}</p>
       <div class="choices">
         <button type="button" onClick={() => saveAs(reportFile(report), 'report.csv')}>

@@ -1,0 +1,43 @@
+#pragma once
+// Calls to nodes that run in a thread of their own, and that nobody has to wait out.
+
+#include <chrono>
+#include <future>
+#include <thread>
+#include <utility>
+
+#include "api/cancel_scope.h"
+
+namespace symbolon {
+
+// Destroying or replacing it cancels the calls, and waits for the work to return.
+template <typename Result>
+class Background {
+ public:
+  Background() = default;
+  template <typename Work>
+  static Background Start(Work work) {
+    std::packaged_task<Result()> task(std::move(work));
+    Background started;
+    started.result_ = task.get_future();
+    started.thread_ = std::jthread([task = std::move(task)](std::stop_token stop) mutable {
+      const api::CancelScope scope(std::move(stop));
+      task();
+    });
+    return started;
+  }
+
+  // Whether it was started, and its result was not taken yet.
+  bool valid() const { return result_.valid(); }
+  bool EndsWithin(std::chrono::milliseconds time) const {
+    return result_.wait_for(time) == std::future_status::ready;
+  }
+  void Cancel() { thread_.request_stop(); }
+  Result Take() { return result_.get(); }
+
+ private:
+  std::future<Result> result_;
+  std::jthread thread_;
+};
+
+}  // namespace symbolon

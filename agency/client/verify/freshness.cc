@@ -1,0 +1,214 @@
+#include "client/verify/freshness.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "base/error_reason.h"
+#include "client/connect.h"
+#include "client/files.h"
+#include "client/offline/sync.h"
+#include "ledger/entries/status_change.h"
+
+namespace symbolon {
+namespace {
+
+using identity::PresentationResult;
+using ledger::Verdict;
+
+constexpr int kNewerNodeTimeoutMs = 10'000;
+// Two healthy nodes may differ by two heads.
+constexpr uint64_t kHealthyLagMs = 20'000;
+
+// A head of the same size has the same statuses, however much later it was signed.
+uint64_t LagMs(const ledger::HeadFacts& status, const HeadWatch::Newest& newest) {
+  return status.size >= newest.size ? 0 : newest.time_ms - std::min(newest.time_ms, status.time_ms);
+}
+
+// The newest known head may itself be half a minute old, so this machine's clock has a say, too.
+bool WantsNewer(const ledger::HeadFacts& status, const HeadWatch::Newest& newest) {
+  return LagMs(status, newest) > (NowMs() > status.time_ms + kMaxLagMs ? kHealthyLagMs : kMaxLagMs);
+}
+
+void DoubtIfBehind(PresentationResult& result, uint64_t lag_ms) {
+  if (result.reason != Verdict::kAccepted || lag_ms <= kMaxLagMs) return;
+  result.reason = Verdict::kTooOld;
+  result.part =
+      fmt::format("its status is {} behind the ledger, and no newer one could be had", AgeText(lag_ms));
+}
+
+bool MayChange(const PresentationResult& result) {
+  return result.facts && result.facts->status && result.facts->status != ledger::Status::kRevoked;
+}
+
+std::optional<ledger::StatusTransaction> SignedChangesIn(const api::LedgerEntry& entry,
+                                                         const ledger::Registry& registry) {
+  const auto header = ledger::DecodeEntryHeader(entry.header);
+  if (!header.ok() || header->kind != ledger::Kind::kStatus || entry.verdict != 0) return std::nullopt;
+  auto read = ledger::DecodeSignedStatusTransaction(header->payload);
+  const ledger::Agency* const issuer = read.ok() ? registry.FindAgency(read->transaction.issuer) : nullptr;
+  const ledger::BatchKey* const key =
+      issuer != nullptr ? issuer->FindBatchKey(read->transaction.key_id) : nullptr;
+  if (key == nullptr || !VerifySignature(key->key, read->signed_bytes, read->signature)) return std::nullopt;
+  return std::move(read->transaction);
+}
+
+}  // namespace
+
+FreshnessRule::FreshnessRule(ClientProfile profile, const std::string& bundle)
+    : profile_(std::move(profile)),
+      bundle_(bundle.empty() ? offline::PostOf(profile_.file).bundle : bundle),
+      watch_(HeadWatch::Of(profile_)) {}
+
+// An earlier run may have seen a newer head than any node shows now. It counts unless no node answers at all.
+HeadWatch::Newest FreshnessRule::NewestHead(const ledger::Trust& trust) const {
+  HeadWatch::Newest newest = watch_->Look();
+  if (newest.is_cut_off && watch_->NodesAhead(0, /*asks_all=*/false).empty()) return {.is_cut_off = true};
+  const auto& date = trust.date();
+  if (date && date->head.head.size > newest.size)
+    return {date->head.head.size, date->time_ms, newest.is_cut_off};
+  return newest;
+}
+
+bool FreshnessRule::HasSnapshotOf(const HeadWatch::Newest& newest) const {
+  return statuses_ && statuses_->snapshot() && statuses_->snapshot()->head.size >= newest.size;
+}
+
+void FreshnessRule::ReadSnapshot() {
+  auto trust = ReadNewestTrustFile(bundle_);
+  const auto own = LoadTrust(profile_);
+  if (!trust.ok() || !own.ok() || trust->network() != own->network()) return;
+  trust_ = *std::move(trust);
+  statuses_.emplace(bundle_, *trust_, NoNote);
+}
+
+// The node that has shown the newest head may withhold the snapshot, so all others get their turn.
+void FreshnessRule::RenewSnapshot(const HeadWatch::Newest& newest, uint64_t after_ms) {
+  constexpr std::chrono::seconds kBetweenFailedAttempts{10};
+  if (HasSnapshotOf(newest) || std::chrono::steady_clock::now() < next_attempt_) return;
+  ReadSnapshot();
+  std::set<std::string> tried;
+  for (const bool asks_all : {false, true}) {
+    if (HasSnapshotOf(newest)) return;
+    for (const std::string& name : watch_->NodesAhead(after_ms, asks_all)) {
+      if (HasSnapshotOf(newest) || !tried.insert(name).second) continue;
+      const auto node = ConnectTo(profile_, name, kNewerNodeTimeoutMs);
+      if (node.ok() && offline::SyncFrom(offline::SourceAt(**node), {bundle_, profile_.file}, {}).ok())
+        ReadSnapshot();
+    }
+  }
+  if (!HasSnapshotOf(newest)) next_attempt_ = std::chrono::steady_clock::now() + kBetweenFailedAttempts;
+}
+
+// They are read whatever is checked, because asking only after a hit would tell the node whose paper is here.
+void FreshnessRule::ReadRevocations(const ledger::TrustDate& after) {
+  constexpr size_t kMostBytesAtOnce = 1 << 20;
+  if (!statuses_ || !statuses_->snapshot()) return;
+  if (after.head.head.size >= read_up_to_) {
+    has_successor_.clear();
+    read_up_to_ = after.head.head.size;
+  }
+  const uint64_t last = statuses_->snapshot()->head.size;
+  size_t bytes = 0;
+  const auto take = [&](const api::LedgerEntry& entry) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
+    if (const auto signed_changes = SignedChangesIn(entry, trust_->registry())) {
+      for (const ledger::StatusChange& change : signed_changes->changes) {
+        if (change.status == ledger::Status::kRevoked)
+          has_successor_[{signed_changes->issuer, change.attestation_number}] = change.successor.has_value();
+      }
+    }
+    bytes += entry.header.size() + entry.body.size();
+    return ++read_up_to_ < last && bytes < kMostBytesAtOnce ? absl::OkStatus()
+                                                            : absl::CancelledError("enough");
+  };
+  for (const std::string& name : watch_->NodesAhead(after.time_ms, /*asks_all=*/false)) {
+    if (read_up_to_ >= last || bytes >= kMostBytesAtOnce) return;
+    const auto node = ConnectTo(profile_, name, kNewerNodeTimeoutMs);
+    if (node.ok()) (*node)->ReadEntries(read_up_to_ + 1, last, take).IgnoreError();
+  }
+}
+
+bool FreshnessRule::TakeFromSnapshot(PresentationResult& result, identity::VerifyOptions limits) {
+  if (!statuses_ || !statuses_->snapshot() ||
+      statuses_->snapshot()->head.time_ms <= result.facts->head.time_ms)
+    return false;
+  limits.now_ms = NowMs();
+  // The members may have suspended the issuer since.
+  if (trust_->date() && trust_->date()->time_ms > result.facts->trust_time_ms)
+    identity::AddIssuer(*trust_, *result.facts);
+  return statuses_->Amend(result, *trust_, limits).value_or(false);
+}
+
+FreshnessRule::Outcome FreshnessRule::ApplyToCode(PresentationResult& result, const ledger::Trust& trust,
+                                                  const identity::VerifyOptions& limits) {
+  if (!MayChange(result) || IsRecentHead(result.facts->head.time_ms)) return {};
+  const HeadWatch::Newest newest = NewestHead(trust);
+  Outcome outcome{.is_cut_off = newest.is_cut_off};
+  if (!WantsNewer(result.facts->head, newest)) return outcome;
+  const std::lock_guard lock(mutex_);
+  RenewSnapshot(newest, result.facts->head.time_ms);
+  outcome.by_snapshot = TakeFromSnapshot(result, limits);
+  if (result.facts) DoubtIfBehind(result, LagMs(result.facts->head, newest));
+  return outcome;
+}
+
+FreshnessRule::Outcome FreshnessRule::ApplyToDocument(PresentationResult& result, uint64_t confirmed_ms,
+                                                      const ledger::Trust& trust, api::Client* node) {
+  constexpr uint64_t kRestOfSecondMs = 999;  // Lists are dated in seconds.
+  if (result.reason != Verdict::kAccepted) return {};
+  const uint64_t known_ms = std::max(confirmed_ms, result.facts->head.time_ms) + kRestOfSecondMs;
+  if (NowMs() <= known_ms + kMaxLagMs) return {};
+  const HeadWatch::Newest newest = NewestHead(trust);
+  if (newest.is_cut_off) return {.is_cut_off = true};
+  // A status changes only by an entry, so a list stays current in a quiet network.
+  api::AsOf last_entry;
+  const bool is_quiet = node != nullptr && node->GetStatus({0}, {}, &last_entry).ok() &&
+                        last_entry.applied_index >= newest.size && last_entry.applied_time_ms <= known_ms;
+  if (!is_quiet) DoubtIfBehind(result, newest.time_ms - std::min(newest.time_ms, known_ms));
+  return {};
+}
+
+absl::Status FreshnessRule::ApplyToMatches(std::vector<std::vector<PresentationResult>>& matches,
+                                           const std::string& finder, const ledger::Trust& trust,
+                                           const identity::VerifyOptions& limits) {
+  const std::optional<ledger::TrustDate> shown = watch_->ShownBy(finder);
+  const HeadWatch::Newest newest = NewestHead(trust);
+  const bool is_behind = shown && shown->head.head.size < newest.size &&
+                         (!watch_->StallOf(finder).ok() || shown->time_ms + kMaxLagMs < newest.time_ms);
+  const std::lock_guard lock(mutex_);
+  if (is_behind) {
+    RenewSnapshot(newest, shown->time_ms);
+    ReadRevocations(*shown);
+  }
+  const auto may_lack_records = [&]() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
+    return !shown || !HasSnapshotOf(newest) ||
+           statuses_->snapshot()->statuses.head().head.status_count > shown->head.head.status_count;
+  };
+  for (std::vector<PresentationResult>& of_tag : matches) {
+    for (PresentationResult& record : of_tag) {
+      if (!MayChange(record) || !(is_behind || WantsNewer(record.facts->head, newest))) continue;
+      RenewSnapshot(newest, record.facts->head.time_ms);
+      const identity::PresentationFacts found = *record.facts;
+      TakeFromSnapshot(record, limits);
+      if (record.facts) DoubtIfBehind(record, LagMs(record.facts->head, newest));
+      if (record.reason != Verdict::kRevoked) continue;
+      // A correction revokes too, and the passport then lives on in a record that the finder lacks.
+      if (const auto known = has_successor_.find({found.issuer, *found.attestation_number});
+          known != has_successor_.end()) {
+        if (known->second) record.reason = Verdict::kReplaced;
+      } else if (may_lack_records() && found.status == ledger::Status::kValid) {
+        record = {Verdict::kTooOld,
+                  "it has since been revoked or corrected, and your node does not know which", found};
+      }
+    }
+  }
+  if (!is_behind || !may_lack_records()) return absl::OkStatus();
+  return WithReason(
+      absl::UnavailableError(fmt::format("your node {} has stalled, and finds no record from after {}",
+                                         finder, TimeText(shown->time_ms))),
+      kNodeStalled);
+}
+
+}  // namespace symbolon

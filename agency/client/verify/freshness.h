@@ -1,0 +1,72 @@
+#pragma once
+// The one rule of freshness, which every verdict with a network passes (docs/specification/verdicts.md#freshness).
+//
+// A status that is over a minute behind the newest head gives way to a newer one from a snapshot, so no node learns which paper
+// is checked. If there is none, green becomes kTooOld, and red stays red.
+
+#include <absl/status/status.h>
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/head_watch.h"
+#include "client/offline/known_statuses.h"
+#include "identity/verify_presentation.h"
+
+namespace symbolon {
+
+// Thread-safe.
+class FreshnessRule {
+ public:
+  // Newer snapshots are kept beside `bundle`, or beside the profile if that is empty.
+  explicit FreshnessRule(ClientProfile profile, const std::string& bundle = "");
+
+  const ClientProfile& profile() const { return profile_; }
+  HeadWatch& watch() const { return *watch_; }
+
+  struct Outcome {
+    bool by_snapshot = false;
+    bool is_cut_off =
+        false;  // Nobody could tell whether there is a newer status, so the offline rules have decided.
+  };
+  // For the verdict on a code.
+  Outcome ApplyToCode(identity::PresentationResult& result, const ledger::Trust& trust,
+                      const identity::VerifyOptions& limits);
+  // For the verdict on a credential or a seal, whose issuer has last served its status list at `confirmed_ms`. `node` may be null.
+  Outcome ApplyToDocument(identity::PresentationResult& result, uint64_t confirmed_ms,
+                          const ledger::Trust& trust, api::Client* node);
+  // For the records that the node `finder` has found by their tags. Returns why it may have missed newer records, or OK.
+  absl::Status ApplyToMatches(std::vector<std::vector<identity::PresentationResult>>& matches,
+                              const std::string& finder, const ledger::Trust& trust,
+                              const identity::VerifyOptions& limits);
+
+ private:
+  HeadWatch::Newest NewestHead(const ledger::Trust& trust) const;
+  bool HasSnapshotOf(const HeadWatch::Newest& newest) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void ReadSnapshot() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void RenewSnapshot(const HeadWatch::Newest& newest, uint64_t after_ms)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void ReadRevocations(const ledger::TrustDate& after) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  bool TakeFromSnapshot(identity::PresentationResult& result, identity::VerifyOptions limits)
+      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+
+  const ClientProfile profile_;
+  const std::string bundle_;
+  const std::shared_ptr<HeadWatch> watch_;
+
+  std::mutex mutex_;
+  std::optional<ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // of the snapshot
+  std::optional<offline::KnownStatuses> statuses_ ABSL_GUARDED_BY(mutex_);
+  std::chrono::steady_clock::time_point next_attempt_ ABSL_GUARDED_BY(mutex_);
+  // Whether a revocation names a successor, by issuer and attestation. These are the ones that a stalled finder lacks.
+  std::map<std::pair<std::string, uint64_t>, bool> has_successor_ ABSL_GUARDED_BY(mutex_);
+  uint64_t read_up_to_ ABSL_GUARDED_BY(mutex_) = 0;
+};
+
+}  // namespace symbolon

@@ -1,0 +1,136 @@
+// How PaperChecker reaches the nodes, and when it falls back to the trust bundle.
+
+#include <chrono>
+#include <functional>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "client/offline/snapshot_file.h"
+#include "client/patience.h"
+#include "client/training.h"
+#include "client/verify/paper_checker.h"
+
+namespace symbolon {
+
+absl::StatusOr<ReachedNodes> PaperChecker::Reach(const TrustSources& sources, const Note& note,
+                                                 std::shared_ptr<api::Client> open,
+                                                 const std::string& first_node) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources.profile, note));
+  if (sources.by_snapshot && sources.link == nullptr) {
+    RETURN_IF_ERROR(offline::SyncFromNodes({sources.bundle, sources.profile}, {.note = note}).status());
+  }
+  // Another agency's node learns what is checked here, so the first node gets a new chance.
+  if (open && open->NodeName() == first_node) {
+    auto trust = ReachAgain(profile, *open);
+    // A first node that has failed may have moved, which only a new client finds out.
+    if (trust.ok() && open->NodeName() == first_node)
+      return ReachedNodes{std::move(open), first_node, *std::move(trust)};
+    if (IsAway(trust.status()))
+      return trust.status();  // otherwise the profile may have a new certificate by now
+  }
+  return ReachNodes(profile);
+}
+
+absl::Status PaperChecker::Take(absl::StatusOr<ReachedNodes> reached) {
+  if (IsAway(reached.status()) && !sources_.bundle.empty()) {
+    if (sources_.link != nullptr) sources_.link->Wake(/*is_away=*/true);
+    return ReadBundle();
+  }
+  trust_.reset();
+  RETURN_IF_ERROR(reached.status());
+  client_ = std::move(reached->client);
+  first_node_ = std::move(reached->first_node);
+  trust_ = std::move(reached->trust);
+  is_training_ |= IsTrainingNetwork(freshness_->profile().genesis_file);
+  lists_.emplace(documents::ListsBeside(sources_.profile), /*online=*/true);
+  file_times_ = ReadFileTimes();
+  if (!sources_.bundle.empty()) statuses_.emplace(sources_.bundle, *trust_, note_);
+  return absl::OkStatus();
+}
+
+absl::Status PaperChecker::Refresh() {
+  trust_.reset();
+  predecessors_.reset();
+  if (sources_.link != nullptr) link_state_ = sources_.link->state();
+  if (!freshness_ && !sources_.profile.empty()) {
+    ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(sources_.profile));
+    const bool syncs_bundle = sources_.link != nullptr || sources_.by_snapshot;
+    freshness_ = std::make_unique<FreshnessRule>(std::move(profile), syncs_bundle ? sources_.bundle : "");
+  }
+  absl::Status status = sources_.profile.empty() ? ReadBundle()
+                        : !sources_.bundle.empty()
+                            ? RefreshInTime()
+                            : Take(Reach(sources_, note_, std::move(client_), first_node_));
+  refreshed_ = std::chrono::steady_clock::now();
+  return status;
+}
+
+PaperChecker::FileTimes PaperChecker::ReadFileTimes() const {
+  if (sources_.bundle.empty()) return {};
+  std::error_code missing;
+  return {std::filesystem::last_write_time(sources_.bundle, missing),
+          std::filesystem::last_write_time(offline::SnapshotBeside(sources_.bundle), missing)};
+}
+
+// A refresh reads the snapshot, so it is too slow for each paper. A new head is signed every ten seconds, too, so the suspension
+// of an issuer shows no later than a revocation.
+bool PaperChecker::IsDue() const {
+  constexpr std::chrono::seconds kTrustHolds{10}, kBetweenReconnects{1};
+  const auto age = std::chrono::steady_clock::now() - refreshed_;
+  if (!trust_ || age >= kTrustHolds) return true;
+  if (sources_.link == nullptr) return false;
+  const offline::LinkState now = sources_.link->state();
+  return now.offline != link_state_.offline || now.contact_ms != link_state_.contact_ms ||
+         now.snapshot_ms != link_state_.snapshot_ms || (!now.offline && !client_ && age > kBetweenReconnects);
+}
+
+// In an outage, an attempt may take minutes. A link makes them in the background; without one, a probe does.
+absl::Status PaperChecker::RefreshIfDue() {
+  if (!IsDue()) return absl::OkStatus();
+  if (!trust_ || client_ || sources_.profile.empty() || sources_.link != nullptr) return Refresh();
+  if (!probe_.valid() || probe_.EndsWithin({})) {
+    if (probe_.valid() && probe_.Take()) return Refresh();
+    probe_ = Background<bool>::Start(
+        [profile = sources_.profile] { return !IsAway(Reach({profile}, NoNote, nullptr, "").status()); });
+    if (probe_.EndsWithin(std::chrono::seconds(1)) && probe_.Take()) return Refresh();
+  }
+  refreshed_ = std::chrono::steady_clock::now();
+  return ReadBundle();
+}
+
+absl::Status PaperChecker::RefreshInTime() {
+  // Its connection is of use, but what it has learned may be hours old.
+  if (reaching_.valid() && reaching_.EndsWithin({})) {
+    if (auto late = reaching_.Take(); late.ok()) {
+      client_ = std::move(late->client);
+      first_node_ = std::move(late->first_node);
+    }
+  }
+  offline::PostLink* const link = sources_.link;
+  if (link != nullptr && link->state().offline && ReadBundle().ok()) return absl::OkStatus();
+  if (!reaching_.valid()) {
+    reaching_ =
+        decltype(reaching_)::Start(std::bind_front(&Reach, sources_, note_, std::move(client_), first_node_));
+    // Without a link the snapshot may be old, so any node that answers is worth the wait.
+    const auto needs = link != nullptr ? HeadWatch::Needs::kAnswer : HeadWatch::Needs::kAnyVoter;
+    if (freshness_->watch().Await([this](auto time) { return reaching_.EndsWithin(time); }, needs))
+      return Take(reaching_.Take());
+    if (link != nullptr) link->Wake(/*is_away=*/false);
+  }
+  return ReadBundle().ok() ? absl::OkStatus() : Take(reaching_.Take());
+}
+
+absl::Status PaperChecker::ReadBundle() {
+  client_.reset();
+  trust_.reset();
+  if (sources_.bundle.empty()) return absl::InvalidArgumentError("name a profile or a trust bundle");
+  file_times_ = ReadFileTimes();
+  ASSIGN_OR_RETURN(trust_, ReadNewestTrustFile(sources_.bundle, note_));
+  is_training_ |= IsTrainingGenesis(trust_->genesis());
+  lists_.emplace(documents::ListsBeside(sources_.bundle), /*online=*/false);
+  statuses_.emplace(sources_.bundle, *trust_, note_);
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon

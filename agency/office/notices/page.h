@@ -1,0 +1,19 @@
+#pragma once
+// A part of a list of notices.
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace symbolon::office {
+
+// A page ends after so many items that the actor may not see, even if it is not full.
+inline constexpr size_t kMostPassedOver = 1000;
+
+template <typename Item>
+struct NoticePage {
+  std::vector<Item> items;
+  uint64_t next = 0;  // the `after` of the next page; 0 at the end of the list
+};
+
+}  // namespace symbolon::office

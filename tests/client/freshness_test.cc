@@ -1,0 +1,78 @@
+// The rule of freshness where no newer status can be had. tests/system/unwell_test.py has the cases with nodes.
+
+#include "client/verify/freshness.h"
+
+#include <gtest/gtest.h>
+
+#include "client/connect.h"
+#include "tests/client/status_world.h"
+#include "tests/client/test_node.h"
+
+namespace symbolon {
+namespace {
+
+class FreshnessTest : public testing::Test {
+ protected:
+  struct ShowingNode : SilentNode {
+    absl::StatusOr<api::NewestHead> Head() override { return api::NewestHead{head, ""}; }
+    absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>&,
+                                                                  api::Freshness, api::AsOf* as_of) override {
+      *as_of = last_entry;
+      return std::vector<api::AttestationStatus>();
+    }
+    Bytes head;
+    api::AsOf last_entry;
+  };
+
+  void SetUp() override { ASSERT_TRUE(rule_.watch().Check(node_, {{world_.Head(), world_.now_ms}}).ok()); }
+
+  identity::PresentationResult Result(ledger::Status status, uint64_t size, uint64_t age_s) const {
+    identity::PresentationFacts facts;
+    facts.status = status;
+    facts.head = {size, world_.now_ms - age_s * 1000, {}};
+    return {JudgeStatus(facts, {.now_ms = world_.now_ms}), "", facts};
+  }
+  std::string_view OfCode(ledger::Status status, uint64_t size, uint64_t age_s) {
+    identity::PresentationResult result = Result(status, size, age_s);
+    rule_.ApplyToCode(result, trust_, {});
+    return VerdictName(result.reason);
+  }
+
+  offline::StatusWorld world_{10};
+  ledger::Trust trust_ = *ledger::Trust::FromGenesis(world_.members.network().genesis_bytes());
+  ShowingNode node_;
+  FreshnessRule rule_{ClientProfile()};
+};
+
+TEST_F(FreshnessTest, GreenEndsAMinuteBehindAndRedStays) {
+  EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size - 1, 60), "accepted");
+  EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size - 1, 61), "too_old");
+  EXPECT_EQ(OfCode(ledger::Status::kSuspended, world_.size - 1, 600), "suspended");
+  EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size, 600), "accepted") << "the network is quiet";
+}
+
+TEST_F(FreshnessTest, AStatusListCountsFromWhenItWasLastServed) {
+  const auto of_document = [&](uint64_t served_s_ago, uint64_t last_entry_s_ago) {
+    identity::PresentationResult result = Result(ledger::Status::kValid, 0, 3600);
+    node_.last_entry = {world_.size, world_.now_ms - last_entry_s_ago * 1000};
+    rule_.ApplyToDocument(result, world_.now_ms - served_s_ago * 1000, trust_, &node_);
+    return VerdictName(result.reason);
+  };
+  EXPECT_EQ(of_document(30, 1), "accepted");
+  EXPECT_EQ(of_document(90, 1), "too_old");
+  EXPECT_EQ(of_document(90, 100), "accepted") << "the network is quiet";
+}
+
+TEST_F(FreshnessTest, OneNodeCannotMakeUpANewerHead) {
+  const auto size_of = [&](const ledger::SignedHead& head) {
+    node_.head = EncodeSignedHead(trust_.network(), head);
+    return AskForHead({}, node_, trust_).size;
+  };
+  ledger::SignedHead head = world_.Head();
+  EXPECT_EQ(size_of(head), world_.size);
+  head.signatures.resize(1);
+  EXPECT_EQ(size_of(head), 0u);
+}
+
+}  // namespace
+}  // namespace symbolon

@@ -1,0 +1,173 @@
+"""Verdicts, joins and audits while one member is unwell. nemesis/verdicts.py does the like in real time."""
+import json
+import shutil
+import sys
+import unittest
+
+from lookup_test import permit, zone
+from network import ROOT, THREE_NODES, Clock, Network, decide, symbolon, wait_until, write_births
+from web_test import free_port, open_web_port
+
+sys.path.append(str(ROOT / 'tests' / 'service'))
+from served import Served  # noqa: E402
+
+THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
+PLAN = THREE_NODES.replace('["birth"]', '["birth", "travel_document"]')
+
+
+class Unwell(unittest.TestCase):
+    def setUp(self):
+        self.net = self.enterContext(Network(PLAN, up=False))
+
+    def file(self, text, name='shown'):
+        (self.net.folder / name).write_text(text)
+        return self.net.folder / name
+
+    def restart(self, agency, change=str):
+        self.net.kill(agency)
+        config = self.net.path / agency / 'node' / 'node.toml'
+        config.write_text(change(config.read_text()))
+        self.net.start(agency)
+
+    def reasons(self, agency):
+        return [warning['reason'] for warning in self.net.status(agency).get('warnings', [])]
+
+    def serve(self, agency, role):
+        served = Served(self.net.profile(agency, role))
+        self.addCleanup(served.end)
+        return served
+
+    def issue(self, number):
+        lines = zone(number, state='THA')
+        return self.office.call('publish', {'certificate': {'withoutPdf': True}, 'record': {
+            'type': 'travel_document', 'attributes': {
+                'mrz': lines, 'mrz_format': 'td3', 'document_code': 'P', 'issuing_state': 'THA', 'document_number': number,
+                'sex': 'F', 'family_name': 'Doe', 'expiry_date': f'20{lines[66:68]}-{lines[68:70]}-{lines[70:72]}'}}})['code']
+
+    def test_a_post_whose_node_has_a_full_disk(self):
+        net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
+        web, registrar, post = open_web_port(net), net.profile(THA, 'registrar'), ('--profile', net.profile(PHL, 'verifier'))
+        permit(net, THA, '--budget', 'all:all:all:border:1000')
+        registrar.write_text(f'status_lists = "{web}/statuslists"\n' + registrar.read_text())
+        net.must('signer', 'new', '--profile', registrar)
+        self.office = self.serve(THA, 'registrar')
+        good, revoked, _ = map(self.issue, ('GOOD', 'REVOKED', 'CORRECTED'))
+        wallets = [net.credential(THA, number, '--as', 'sd-jwt').read_text() for number in ('GOOD', 'REVOKED')]
+        net.settle()
+        self.restart(PHL, lambda config: config + '\n[limits]\nmin_free_disk_mib = 1000000\n')
+        wait_until(lambda: 'voter_unfit' in self.reasons(UNHCR) and net.status(PHL).get('head_size'), 'the disk is full')
+        self.assertEqual([net.status(agency)['failures_tolerable'] for agency in (PHL, UNHCR)], [0, 0])
+        border = self.serve(PHL, 'verifier')
+
+        def verify(text, *more):
+            return symbolon('verify', self.file(text), *post, *more).json
+
+        def on_both_fronts(text):
+            return {border.call('verify', {'code': text})['reason'], verify(text)['reason']}
+        papers = revoked, zone('REVOKED', state='THA'), wallets[1]
+        self.assertEqual(list(map(on_both_fronts, papers)), [{'accepted'}] * 3)
+        self.office.call('revoke', {'attestationNumber': 1})
+        self.office.call('correct', {'attestationNumber': 2, 'attributes': {'given_name': 'Jane'}})
+        clock.set(90 / 86400)
+        new = self.issue('NEW')
+        self.assertEqual(list(map(on_both_fronts, papers)), [{'revoked'}] * 3)
+        self.assertEqual(list(map(on_both_fronts, (good, zone('GOOD', state='THA'), wallets[0]))), [{'accepted'}] * 3)
+        self.assertEqual(verify(revoked, '--by-snapshot', '--trust', net.folder / 'trust.json')['reason'], 'revoked')
+
+        rows = ''.join(f'Doe,{number},THA,{number}\n' for number in ('GOOD', 'REVOKED', 'CORRECTED', 'NEW'))
+        crew = self.file('Family name,Given name,Issuing state,Passport number\n' + rows, 'crew.csv')
+        report = symbolon('travellers', crew, '--yes', *post).json
+        self.assertEqual({one['documents'][0]['number']: one['answer'] for one in report['people']},
+                         {'GOOD': 'number_matches', 'REVOKED': 'not_valid', 'CORRECTED': 'not_checked', 'NEW': 'not_checked'})
+        self.assertLess(report['status_age_seconds'], 90)
+        found = [symbolon('lookup', '--issuer', THA, '--type', 'travel_document', '--by', 'document', '--purpose', 'border', *post,
+                          'issuing_state=THA', f'document_number={number}').json['found'] for number in ('REVOKED', 'NEW')]
+        self.assertEqual(found, ['not_valid', 'not_answered'])
+
+        border.end()
+        border.start()
+        wait_until(lambda: 'stalled' in border.call('state')['problem'], 'the service names the stall')
+        self.assertEqual(json.loads(border.ask('/ready/verify')[1]),
+                         {'status': 'READY', 'reason': '', 'faults': ['node_stalled']})
+        border.end()
+
+        net.kill(THA)
+        net.kill(UNHCR)
+        self.assertEqual(verify(revoked)['reason'], 'revoked', 'the post keeps what it has learned')
+        for snapshot in post[1].parent.glob('*status.snapshot*'):
+            shutil.rmtree(snapshot) if snapshot.is_dir() else snapshot.unlink()
+        self.assertEqual(verify(revoked)['reason'], 'too_old', 'it knows of a newer head, and can get no status')
+        post[1].with_name('client.toml.members').unlink()
+        self.assertEqual([(said['reason'], said['offline']) for said in map(verify, (good, new))], [('accepted', True)] * 2)
+
+    def test_a_node_joins_after_all_founders_have_moved(self):
+        net = self.net
+        net.must('network', 'up', net.path)
+        for agency in THA, PHL:
+            address = f'127.0.0.1:{free_port()}'
+            net.kill(agency)
+            decide(net.path, 'address', f'{agency}-1', address)
+            self.restart(agency, lambda config, a=address: config.replace('listen = ', f'listen = "{a}"\n# '))
+            wait_until(lambda a=agency: net.status(a).get('failures_tolerable') == 1, 'its operator finds the moved node')
+        net.kill(UNHCR)
+        self.assertTrue(net.replace_node(UNHCR)['done'])
+
+    def copy_disks(self, *agencies):
+        for agency in agencies:
+            self.net.kill(agency)
+        for agency in agencies:
+            shutil.copytree(self.net.path / agency / 'node' / 'data', self.net.folder / agency)
+        self.net.must('network', 'up', self.net.path)
+
+    def restore_disks(self, *agencies):
+        for agency in agencies:
+            self.net.kill(agency)
+        for agency in agencies:
+            data = self.net.path / agency / 'node' / 'data'
+            shutil.rmtree(data)
+            (self.net.folder / agency).rename(data)
+            self.net.start(agency, '--moved')
+
+    def test_peers_remember_an_old_image_across_restarts(self):
+        net = self.net
+        self.copy_disks(UNHCR)
+        net.publish(THA, *write_births(net.folder, 1))
+        for agency in THA, PHL:
+            wait_until((net.path / agency / 'node' / 'data' / 'PEERS').exists, 'the peers know each other')
+        self.restore_disks(UNHCR)
+        for agency in THA, PHL:
+            log = net.path / agency / 'node' / 'symbolond.log'
+            wait_until(lambda log=log: 'peer_old_copy' in log.read_text(), 'the peers notice')
+        wait_until(lambda: self.reasons(UNHCR) == ['old_copy'], lambda: self.reasons(UNHCR))
+        for agency in THA, PHL, UNHCR:
+            self.restart(agency)
+        for agency, reason in (THA, 'peer_old_copy'), (PHL, 'peer_old_copy'), (UNHCR, 'old_copy'):
+            wait_until(lambda a=agency, r=reason: r in self.reasons(a) and net.status(a)['voters_reachable'] == 3, reason)
+            self.assertLess(net.status(agency)['failures_tolerable'], 1)
+
+    def test_an_audit_fails_on_either_side_of_a_fork(self):
+        net = self.net
+        self.copy_disks(THA, PHL)
+        net.publish(THA, *write_births(net.folder, 1))
+        net.settle()
+        net.must('member', 'trust', '--profile', net.profile(UNHCR, 'auditor'), '--out', net.folder / 'trust.json')
+        wait_until((net.path / UNHCR / 'node' / 'data' / 'PEERS').exists, 'the third node knows its peers')
+        net.kill(UNHCR)
+        self.restore_disks(THA, PHL)
+        for first in range(2, 5):
+            self.assertEqual(net.publish(PHL, *write_births(net.folder, 1, first)).code, 0)
+        net.start(UNHCR)
+        wait_until(lambda: net.status(UNHCR).get('head_size'), 'the first history is shown again')
+        for agency in UNHCR, PHL:
+            audit = symbolon('audit', '--profile', net.profile(agency, 'auditor'), '--report', net.folder / 'report.json')
+            self.assertEqual(audit.code, 1, audit.out)
+            fork = audit.json['fork']
+            proved = net.must('evidence', 'verify', fork['evidence_file'], '--trust', net.folder / 'trust.json')
+            self.assertEqual(fork['signed_both'], proved['liars'])
+            report = (net.folder / 'report.txt').read_text()
+            self.assertIn(proved['liars'][0], report)
+            self.assertNotIn('may have altered', report)
+
+
+if __name__ == '__main__':
+    unittest.main()
