@@ -20,7 +20,7 @@ using std::chrono::steady_clock;
 
 // Two missed heads. It is half of kMaxLagMs, so that a clock that is a little slow hides no stall.
 constexpr milliseconds kRecentHead{30'000};
-constexpr milliseconds kSurveyWait{3000}, kSurveyWaitInOutage{1000};
+constexpr milliseconds kSurveyWait{2750}, kSurveyWaitInOutage{1000};
 constexpr milliseconds kSurveyHolds{10'000}, kDoubtedSurveyHolds{2000};
 constexpr int kSurveyTimeoutMs = 5000;
 
@@ -134,11 +134,11 @@ HeadWatch::Newest HeadWatch::Look() {
     });
     newest.is_cut_off = !survey->has_majority() && !KnowsRecentHead();
   }
+  // A leader can backdate the largest head by its own signature, so size and time may come from two heads.
   for (const auto& [node, shown] : shown_) {
-    if (std::pair(shown.head.head.head.size, shown.head.time_ms) < std::pair(newest.size, newest.time_ms))
-      continue;
-    newest.size = shown.head.head.head.size;
-    newest.time_ms = shown.head.time_ms;
+    newest.size = std::max(newest.size, shown.head.head.head.size);
+    if (steady_clock::now() < shown.last + kRecentHead || shown.head.time_ms < NowMs())
+      newest.time_ms = std::max(newest.time_ms, shown.head.time_ms);
   }
   return newest;
 }
@@ -152,6 +152,13 @@ std::vector<std::string> HeadWatch::NodesAhead(uint64_t time_ms, bool asks_all) 
     if (shown.head.time_ms > time_ms && steady_clock::now() < shown.last + kRecentHead) nodes.push_back(node);
   }
   return nodes;
+}
+
+bool HeadWatch::ReachesAnyVoter() {
+  const std::shared_ptr<const Survey> survey = StartSurvey();
+  const absl::MutexLock lock(&mutex_);
+  WaitFor(*survey, [&] { return !survey->answered.empty(); });
+  return !survey->answered.empty();
 }
 
 absl::Status HeadWatch::CheckInReach(const ledger::Agency& agency) {

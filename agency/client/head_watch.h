@@ -55,6 +55,8 @@ class HeadWatch {
   bool IsCurrent() const;
   // Returns the nodes that have lately shown a head after this time. With `asks_all`, a whole survey comes first.
   std::vector<std::string> NodesAhead(uint64_t time_ms, bool asks_all);
+  // Surveys the voters until one answers.
+  bool ReachesAnyVoter();
   // Unavailable if this process is cut off, and reaches other voters, but none of this agency's.
   absl::Status CheckInReach(const ledger::Agency& agency);
 

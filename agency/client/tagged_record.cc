@@ -79,9 +79,10 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search,
   constexpr int kBusyNodeMs = 10'000;
   const api::Freshness mode{search.linearizable ? api::Freshness::Mode::kLinearizable
                                                 : api::Freshness::Mode::kAny};
-  auto matches = client.FindTags(search.issuer, tags, mode);
+  api::AsOf as_of;
+  auto matches = client.FindTags(search.issuer, tags, mode, &as_of);
   for (Patience patience(kBusyNodeMs); absl::IsResourceExhausted(matches.status()) && patience.Wait();)
-    matches = client.FindTags(search.issuer, tags, mode);
+    matches = client.FindTags(search.issuer, tags, mode, &as_of);
   RETURN_IF_ERROR(matches.status());
   Found found{std::vector<std::vector<PresentationResult>>(tags.size()), {}};
   bool has_followed = false;
@@ -101,7 +102,8 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search,
     RETURN_IF_ERROR(record.status());
     if (*record) found.records[match.tag].push_back(**std::move(record));
   }
-  if (!search.linearizable) found.stall = freshness.ApplyToMatches(found.records, name, trust, search.limits);
+  if (!search.linearizable)
+    found.stall = freshness.ApplyToMatches(found.records, name, as_of.applied_index, trust, search.limits);
   return found;
 }
 

@@ -346,14 +346,16 @@ void Agreement::FollowMembership() {
 void Agreement::FindMovedPeers(const consensus::Raft& raft) {
   constexpr int64_t kAskAfter = 3, kAskEvery = 20;  // election timeouts
   const int64_t timeout = context_->config.consensus.election_ticks;
-  for (const auto& member : followed_->registry().members()) {
-    const consensus::NodeId node(member.node->number);
+  const auto leader = raft.leader();
+  std::set<consensus::NodeId> nodes;
+  if (leader) nodes.insert(*leader);
+  for (const auto& member : followed_->registry().members()) nodes.emplace(member.node->number);
+  for (const consensus::NodeId node : nodes) {
     int64_t& ticks = unanswered_[node.value()];
     ticks = guard_.WasHeardLately(node) && !peers_.IsReachable(node) ? ticks + 1 : 0;
     if (ticks % (kAskEvery * timeout) == kAskAfter * timeout)
       callers_.AskForIntroduction(node.value(), context_->runtime->Now());
   }
-  const auto leader = raft.leader();
   context_->cannot_answer_leader = leader && unanswered_[leader->value()] > 2 * kAskAfter * timeout;
 }
 

@@ -14,6 +14,7 @@ namespace {
 class FreshnessTest : public testing::Test {
  protected:
   struct ShowingNode : SilentNode {
+    std::string NodeName() const override { return "OWN-MIRROR"; }
     absl::StatusOr<api::NewestHead> Head() override { return api::NewestHead{head, ""}; }
     absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>&,
                                                                   api::Freshness, api::AsOf* as_of) override {

@@ -31,6 +31,7 @@ class Result:
 
     @property
     def json(self):
+        assert self.objects, f"exit {self.code}: {self.err}"
         return self.objects[-1]
 
 

@@ -51,8 +51,8 @@ class Unwell(unittest.TestCase):
         registrar.write_text(f'status_lists = "{web}/statuslists"\n' + registrar.read_text())
         net.must('signer', 'new', '--profile', registrar)
         self.office = self.serve(THA, 'registrar')
-        good, revoked, _ = map(self.issue, ('GOOD', 'REVOKED', 'CORRECTED'))
-        wallets = [net.credential(THA, number, '--as', 'sd-jwt').read_text() for number in ('GOOD', 'REVOKED')]
+        good, revoked, _ = map(self.issue, ('GOOD1', 'REVOKED1', 'MENDED1'))
+        wallets = [net.credential(THA, number, '--as', 'sd-jwt').read_text() for number in ('GOOD1', 'REVOKED1')]
         net.settle()
         self.restart(PHL, lambda config: config + '\n[limits]\nmin_free_disk_mib = 1000000\n')
         wait_until(lambda: 'voter_unfit' in self.reasons(UNHCR) and net.status(PHL).get('head_size'), 'the disk is full')
@@ -64,24 +64,24 @@ class Unwell(unittest.TestCase):
 
         def on_both_fronts(text):
             return {border.call('verify', {'code': text})['reason'], verify(text)['reason']}
-        papers = revoked, zone('REVOKED', state='THA'), wallets[1]
+        papers = revoked, zone('REVOKED1', state='THA'), wallets[1]
         self.assertEqual(list(map(on_both_fronts, papers)), [{'accepted'}] * 3)
         self.office.call('revoke', {'attestationNumber': 1})
         self.office.call('correct', {'attestationNumber': 2, 'attributes': {'given_name': 'Jane'}})
         clock.set(90 / 86400)
-        new = self.issue('NEW')
+        new = self.issue('NEW1')
         self.assertEqual(list(map(on_both_fronts, papers)), [{'revoked'}] * 3)
-        self.assertEqual(list(map(on_both_fronts, (good, zone('GOOD', state='THA'), wallets[0]))), [{'accepted'}] * 3)
-        self.assertEqual(verify(revoked, '--by-snapshot', '--trust', net.folder / 'trust.json')['reason'], 'revoked')
+        self.assertEqual(list(map(on_both_fronts, (good, zone('GOOD1', state='THA'), wallets[0]))), [{'accepted'}] * 3)
+        self.assertEqual(verify(revoked, '--by-snapshot')['reason'], 'revoked')
 
-        rows = ''.join(f'Doe,{number},THA,{number}\n' for number in ('GOOD', 'REVOKED', 'CORRECTED', 'NEW'))
+        rows = ''.join(f'Doe,{number},THA,{number}\n' for number in ('GOOD1', 'REVOKED1', 'MENDED1', 'NEW1'))
         crew = self.file('Family name,Given name,Issuing state,Passport number\n' + rows, 'crew.csv')
         report = symbolon('travellers', crew, '--yes', *post).json
         self.assertEqual({one['documents'][0]['number']: one['answer'] for one in report['people']},
-                         {'GOOD': 'number_matches', 'REVOKED': 'not_valid', 'CORRECTED': 'not_checked', 'NEW': 'not_checked'})
+                         {'GOOD1': 'number_matches', 'REVOKED1': 'not_valid', 'MENDED1': 'not_checked', 'NEW1': 'not_checked'})
         self.assertLess(report['status_age_seconds'], 90)
         found = [symbolon('lookup', '--issuer', THA, '--type', 'travel_document', '--by', 'document', '--purpose', 'border', *post,
-                          'issuing_state=THA', f'document_number={number}').json['found'] for number in ('REVOKED', 'NEW')]
+                          'issuing_state=THA', f'document_number={number}').json['found'] for number in ('REVOKED1', 'NEW1')]
         self.assertEqual(found, ['not_valid', 'not_answered'])
 
         border.end()
@@ -109,12 +109,11 @@ class Unwell(unittest.TestCase):
             decide(net.path, 'address', f'{agency}-1', address)
             self.restart(agency, lambda config, a=address: config.replace('listen = ', f'listen = "{a}"\n# '))
             wait_until(lambda a=agency: net.status(a).get('failures_tolerable') == 1, 'its operator finds the moved node')
+        net.must('member', 'list', '--profile', net.profile(UNHCR, 'operator'))
         net.kill(UNHCR)
         self.assertTrue(net.replace_node(UNHCR)['done'])
 
     def copy_disks(self, *agencies):
-        for agency in agencies:
-            self.net.kill(agency)
         for agency in agencies:
             shutil.copytree(self.net.path / agency / 'node' / 'data', self.net.folder / agency)
         self.net.must('network', 'up', self.net.path)
@@ -126,7 +125,7 @@ class Unwell(unittest.TestCase):
             data = self.net.path / agency / 'node' / 'data'
             shutil.rmtree(data)
             (self.net.folder / agency).rename(data)
-            self.net.start(agency, '--moved')
+            self.net.start(agency)
 
     def test_peers_remember_an_old_image_across_restarts(self):
         net = self.net
@@ -134,7 +133,10 @@ class Unwell(unittest.TestCase):
         net.publish(THA, *write_births(net.folder, 1))
         for agency in THA, PHL:
             wait_until((net.path / agency / 'node' / 'data' / 'PEERS').exists, 'the peers know each other')
+            net.kill(agency)
         self.restore_disks(UNHCR)
+        for agency in THA, PHL:
+            net.start(agency)
         for agency in THA, PHL:
             log = net.path / agency / 'node' / 'symbolond.log'
             wait_until(lambda log=log: 'peer_old_copy' in log.read_text(), 'the peers notice')
@@ -154,6 +156,7 @@ class Unwell(unittest.TestCase):
         wait_until((net.path / UNHCR / 'node' / 'data' / 'PEERS').exists, 'the third node knows its peers')
         net.kill(UNHCR)
         self.restore_disks(THA, PHL)
+        wait_until(lambda: net.status(PHL).get('leader'), 'a leader')
         for first in range(2, 5):
             self.assertEqual(net.publish(PHL, *write_births(net.folder, 1, first)).code, 0)
         net.start(UNHCR)

@@ -44,6 +44,8 @@ void Print(const Console& console, const Audited& audit) {
   for (const std::string& name : audit.unknown_files) {
     console.Line(fmt::format("  not read: {} does not belong to an export", name));
   }
+  for (const std::string& node : audit.not_compared)
+    console.Line(fmt::format("  not compared: {} gave no head, or no proof", node));
   for (const WrongFile& wrong : audit.wrong_files) console.Bad(Describe(wrong));
   if (!audit.wrong_files.empty() && audit.head_time_ms != 0) {
     const auto head = ledger::DecodeSignedHead(audit.head, audit.trust->network());

@@ -255,6 +255,11 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
     if (auto fork = FindFork(profile, *out.trust, heads, heads.size() - 1))
       return Forked(out, *fork, profile.evidence_file);
   }
+  for (const std::string& voter : out.trust->VotersNow()) {
+    const auto seen = std::ranges::find(heads, voter, &SeenHead::source);
+    if (seen == heads.end() ? voter != client->NodeName() : seen->lacks_proof)
+      out.not_compared.push_back(voter);
+  }
   if (known.size > end.head.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
                    StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state, out));

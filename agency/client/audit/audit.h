@@ -44,7 +44,8 @@ struct Audited {
   std::optional<ledger::Trust> trust;   // by which the head was checked
   std::optional<ledger::Head> earlier;  // with which the ledger was compared
   std::optional<LaterEntries> later;
-  std::optional<Fork> fork;  // Then it is the finding, and no entry was replayed.
+  std::optional<Fork> fork;               // Then it is the finding, and no entry was replayed.
+  std::vector<std::string> not_compared;  // nodes whose heads could not be compared with the others
   bool Agrees() const { return !report.finding && wrong_files.empty(); }
 };
 

@@ -110,6 +110,7 @@ Json AuditJson(const Audited& audit) {
                        {"as_of", TimeText(audit.later->time_ms)},
                        {"proved_by", audit.later->proved_by}};
   }
+  if (!audit.not_compared.empty()) json["not_compared"] = audit.not_compared;
   if (audit.fork) {
     const Fork& fork = *audit.fork;
     json["fork"] = {{"heads",

@@ -255,6 +255,8 @@ void TellLimits(const Audited& audit, Page& page) {
   if (audit.verified_before > 0)
     page.Item(
         "That this copy still holds the earlier entries undamaged. Only a full replay reads all of it.");
+  for (const std::string& node : audit.not_compared)
+    page.Item(fmt::format("That {} has the same ledger. It gave no head, or no proof.", node));
   page.Item("The exact time. Times are those of the nodes' clocks.");
   page.Item("Anything that happened after the last entry.");
   page.Item(

@@ -59,8 +59,8 @@ bool MayContradict(const ledger::Head& earlier, const ledger::Head& later) {
   return earlier.size != 0 && earlier.size <= later.size && earlier != later;
 }
 
-std::optional<Fork> FindForkAtNode(const ClientProfile& profile, const ledger::Trust& trust,
-                                   const SeenHead& shown, std::span<const SeenHead> others) {
+std::optional<Fork> FindForkAtNode(const ClientProfile& profile, const ledger::Trust& trust, SeenHead& shown,
+                                   std::span<const SeenHead> others) {
   constexpr int kProofWithinMs = 30'000;
   const auto node = ConnectTo(profile, shown.source, kProofWithinMs);
   if (!node.ok()) return std::nullopt;
@@ -71,6 +71,7 @@ std::optional<Fork> FindForkAtNode(const ClientProfile& profile, const ledger::T
     if (!MayContradict(earlier, later) || std::ranges::count(done, earlier) > 0) continue;
     if (earlier.size < later.size) {
       const auto path = (*node)->ConsistencyProof(earlier.size, later.size);
+      shown.lacks_proof |= !path.ok();
       if (!path.ok()) break;
       if (ledger::VerifyConsistency(earlier.size, later.size, earlier.ledger_root, later.ledger_root, *path)
               .ok()) {
@@ -79,6 +80,7 @@ std::optional<Fork> FindForkAtNode(const ClientProfile& profile, const ledger::T
       }
     }
     const auto evidence = MakeEvidence(**node, other.head, shown.head);
+    shown.lacks_proof |= !evidence.ok() || !CheckEvidence(*evidence, trust.network(), trust.registry()).ok();
     if (!evidence.ok()) continue;
     if (auto fork = ProveFork({other.source, shown.source, *evidence, {}}, trust, follow)) return fork;
   }
@@ -102,7 +104,7 @@ std::string DescribeSide(const ledger::SignedHead& head, const std::string& sour
 }  // namespace
 
 std::optional<Fork> FindFork(const ClientProfile& profile, const ledger::Trust& trust,
-                             const std::vector<SeenHead>& heads, size_t compared) {
+                             std::vector<SeenHead>& heads, size_t compared) {
   std::vector<std::future<std::optional<Fork>>> asked;
   for (size_t i = 0; i < heads.size(); ++i) {
     if (!heads[i].is_of_node) continue;

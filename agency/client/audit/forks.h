@@ -19,6 +19,7 @@ struct SeenHead {
   ledger::SignedHead head;
   bool is_of_node = false;           // Then that node is asked what its ledger began with.
   std::vector<Bytes> evidence = {};  // that the node holds, unchecked
+  bool lacks_proof = false;          // FindFork sets it if the node has not said what its ledger began with.
 };
 
 struct Fork {
@@ -30,7 +31,7 @@ struct Fork {
 
 // Compares each node's head with all that are no larger. Pairs among the first `compared` heads are left out.
 std::optional<Fork> FindFork(const ClientProfile& profile, const ledger::Trust& trust,
-                             const std::vector<SeenHead>& heads, size_t compared = 0);
+                             std::vector<SeenHead>& heads, size_t compared = 0);
 // Compares an export's head with all that are no larger.
 std::optional<Fork> FindFork(const ExportReader& reader, const ledger::Trust& trust,
                              const std::vector<SeenHead>& heads);

@@ -18,6 +18,7 @@ namespace symbolon::documents {
 namespace {
 
 constexpr int64_t kAskAgainS = 60;
+constexpr char kListWithdrawn[] = "list_withdrawn";
 constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
 absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within) {
@@ -25,7 +26,9 @@ absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds with
       http::Answer answer,
       http::Ask({.url = uri, .within = within, .accept = "application/statuslist+jwt, */*;q=0.1"}));
   if (answer.status != 200) {
-    return absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status));
+    return WithReason(
+        absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status)),
+        answer.status == 404 ? kListWithdrawn : "");
   }
   return std::move(answer.body);
 }
@@ -156,8 +159,14 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
   absl::StatusOr<Bytes> token = renews ? Download(uri, renewal_.within) : Download(uri);
   absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
   if (renews && renewal_.ask_nodes && (!newest.ok() || newest->issued_s() < known->issued_s())) {
-    for (Bytes& other : renewal_.ask_nodes(agency, Tokens())) {
-      if (AddressOfList(other) != uri) continue;
+    // The agency must not learn which lists of others are here.
+    std::vector<Bytes> at_hand = Tokens();
+    std::erase_if(at_hand, [&](const Bytes& other) {
+      return !AddressOfList(other).starts_with(uri.substr(0, uri.rfind('/') + 1));
+    });
+    const bool is_withdrawn = ReasonOf(token.status()) == kListWithdrawn;
+    for (Bytes& other : renewal_.ask_nodes(agency, std::move(at_hand))) {
+      if (AddressOfList(other) != uri || (is_withdrawn && other == kept.token)) continue;
       absl::StatusOr<StatusList> list = read(other);
       if (!list.ok() || (newest.ok() && list->issued_s() < newest->issued_s())) continue;
       newest = std::move(list);

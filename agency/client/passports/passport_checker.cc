@@ -121,7 +121,7 @@ class Findings {
 
 // Why no office is worth asking: without the records, a query would be used up for nothing.
 std::optional<Finding> TryOwnNode(const TagFinder& finder, const std::string& agency,
-                                  const ledger::Registry& registry) {
+                                  const ledger::Registry& registry, const std::function<void()>& connect) {
   const auto no_own_node = [](const absl::Status& why) {
     return NotAsked(Why::kNoOwnNode, std::string(why.message()));
   };
@@ -135,6 +135,7 @@ std::optional<Finding> TryOwnNode(const TagFinder& finder, const std::string& ag
   if (asker == nullptr || asker->standing != ledger::Standing::kMember)
     return NotAsked(Why::kNotPermitted,
                     fmt::format("{} is suspended or no member, so no office answers it", agency));
+  connect();  // The handshakes with the offices run meanwhile.
   const absl::Status finds =
       finder.client.FindTags(agency, {{identity::FindLookupProfile("zone")->id, Digest{}}}, {}).status();
   if (finds.ok()) return std::nullopt;
@@ -194,17 +195,19 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
   const SortedPassports sorted = SortByState(passports, profile.agency, options.purpose, trust.registry());
   for (const auto& [index, finding] : sorted.settled) findings.Set(index, finding);
   if (sorted.by_state.empty()) return findings.Take();
-  for (const auto& [state, list] : sorted.by_state) {
-    for (const ledger::Agency* office : list.inquiry.offices) {
-      std::unique_ptr<Line>& line = lines_[office->id];
-      if (line && line->away.ok() && line->nodes == office->nodes) continue;
-      line = std::make_unique<Line>(Line{office->nodes, TagAsker(profile, trust, *office)});
-      // An office that will not be asked must not learn that its passports are here.
-      const auto is_asked = [&](const Queries& one) { return one.office == office->id && one.at_most > 0; };
-      if (std::ranges::any_of(list.inquiry.Count(), is_asked)) line->asker.Connect();
+  const auto connect = [&] {
+    for (const auto& [state, list] : sorted.by_state) {
+      for (const ledger::Agency* office : list.inquiry.offices) {
+        std::unique_ptr<Line>& line = lines_[office->id];
+        if (line && line->away.ok() && line->nodes == office->nodes) continue;
+        line = std::make_unique<Line>(Line{office->nodes, TagAsker(profile, trust, *office)});
+        // An office that will not be asked must not learn that its passports are here.
+        const auto is_asked = [&](const Queries& one) { return one.office == office->id && one.at_most > 0; };
+        if (std::ranges::any_of(list.inquiry.Count(), is_asked)) line->asker.Connect();
+      }
     }
-  }
-  if (const auto obstacle = TryOwnNode(*finder, profile.agency, trust.registry())) {
+  };
+  if (const auto obstacle = TryOwnNode(*finder, profile.agency, trust.registry(), connect)) {
     for (const auto& [state, list] : sorted.by_state) findings.SetAll(list, *obstacle);
     return findings.Take();
   }

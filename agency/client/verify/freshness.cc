@@ -68,7 +68,7 @@ HeadWatch::Newest FreshnessRule::NewestHead(const ledger::Trust& trust) const {
   if (newest.is_cut_off && watch_->NodesAhead(0, /*asks_all=*/false).empty()) return {.is_cut_off = true};
   const auto& date = trust.date();
   if (date && date->head.head.size > newest.size)
-    return {date->head.head.size, date->time_ms, newest.is_cut_off};
+    return {date->head.head.size, std::max(date->time_ms, newest.time_ms), newest.is_cut_off};
   return newest;
 }
 
@@ -106,27 +106,28 @@ void FreshnessRule::RenewSnapshot(const HeadWatch::Newest& newest, uint64_t afte
 void FreshnessRule::ReadRevocations(const ledger::TrustDate& after) {
   constexpr size_t kMostBytesAtOnce = 1 << 20;
   if (!statuses_ || !statuses_->snapshot()) return;
-  if (after.head.head.size >= read_up_to_) {
-    has_successor_.clear();
-    read_up_to_ = after.head.head.size;
-  }
-  const uint64_t last = statuses_->snapshot()->head.size;
-  size_t bytes = 0;
-  const auto take = [&](const api::LedgerEntry& entry) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
-    if (const auto signed_changes = SignedChangesIn(entry, trust_->registry())) {
-      for (const ledger::StatusChange& change : signed_changes->changes) {
+  const uint64_t size = after.head.head.size, last = statuses_->snapshot()->head.size;
+  std::erase_if(read_up_to_, [&](const auto& read) { return read.second <= size; });
+  if (read_up_to_.empty()) has_successor_.clear();
+  // The issuers have signed what is taken. But one node could leave it out, so two are read.
+  std::vector<std::string> nodes = watch_->NodesAhead(after.time_ms, /*asks_all=*/false);
+  nodes.resize(std::min<size_t>(nodes.size(), 2));
+  for (const std::string& name : nodes) {
+    uint64_t& read = read_up_to_.try_emplace(name, size).first->second;
+    if (read >= last) continue;
+    size_t bytes = 0;
+    const auto take = [&](const api::LedgerEntry& entry) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
+      const ledger::StatusTransaction all =
+          SignedChangesIn(entry, trust_->registry()).value_or(ledger::StatusTransaction());
+      for (const ledger::StatusChange& change : all.changes) {
         if (change.status == ledger::Status::kRevoked)
-          has_successor_[{signed_changes->issuer, change.attestation_number}] = change.successor.has_value();
+          has_successor_[{all.issuer, change.attestation_number}] = change.successor.has_value();
       }
-    }
-    bytes += entry.header.size() + entry.body.size();
-    return ++read_up_to_ < last && bytes < kMostBytesAtOnce ? absl::OkStatus()
-                                                            : absl::CancelledError("enough");
-  };
-  for (const std::string& name : watch_->NodesAhead(after.time_ms, /*asks_all=*/false)) {
-    if (read_up_to_ >= last || bytes >= kMostBytesAtOnce) return;
+      bytes += entry.header.size() + entry.body.size();
+      return ++read < last && bytes < kMostBytesAtOnce ? absl::OkStatus() : absl::CancelledError("enough");
+    };
     const auto node = ConnectTo(profile_, name, kNewerNodeTimeoutMs);
-    if (node.ok()) (*node)->ReadEntries(read_up_to_ + 1, last, take).IgnoreError();
+    if (node.ok()) (*node)->ReadEntries(read + 1, last, take).IgnoreError();
   }
 }
 
@@ -165,18 +166,21 @@ FreshnessRule::Outcome FreshnessRule::ApplyToDocument(PresentationResult& result
   // A status changes only by an entry, so a list stays current in a quiet network.
   api::AsOf last_entry;
   const bool is_quiet = node != nullptr && node->GetStatus({0}, {}, &last_entry).ok() &&
+                        DoubtedAgency(profile_, trust.registry(), node->NodeName()).empty() &&
                         last_entry.applied_index >= newest.size && last_entry.applied_time_ms <= known_ms;
   if (!is_quiet) DoubtIfBehind(result, newest.time_ms - std::min(newest.time_ms, known_ms));
   return {};
 }
 
 absl::Status FreshnessRule::ApplyToMatches(std::vector<std::vector<PresentationResult>>& matches,
-                                           const std::string& finder, const ledger::Trust& trust,
+                                           const std::string& finder, uint64_t size,
+                                           const ledger::Trust& trust,
                                            const identity::VerifyOptions& limits) {
   const std::optional<ledger::TrustDate> shown = watch_->ShownBy(finder);
   const HeadWatch::Newest newest = NewestHead(trust);
-  const bool is_behind = shown && shown->head.head.size < newest.size &&
-                         (!watch_->StallOf(finder).ok() || shown->time_ms + kMaxLagMs < newest.time_ms);
+  const bool is_behind = shown && size < newest.size &&
+                         (!watch_->StallOf(finder).ok() ||
+                          (size <= shown->head.head.size && shown->time_ms + kMaxLagMs < newest.time_ms));
   const std::lock_guard lock(mutex_);
   if (is_behind) {
     RenewSnapshot(newest, shown->time_ms);

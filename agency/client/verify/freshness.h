@@ -41,9 +41,10 @@ class FreshnessRule {
   // For the verdict on a credential or a seal, whose issuer has last served its status list at `confirmed_ms`. `node` may be null.
   Outcome ApplyToDocument(identity::PresentationResult& result, uint64_t confirmed_ms,
                           const ledger::Trust& trust, api::Client* node);
-  // For the records that the node `finder` has found by their tags. Returns why it may have missed newer records, or OK.
+  // For the records that the node `finder` has found by their tags in a ledger of this size.
+  // Returns why it may have missed newer records, or OK.
   absl::Status ApplyToMatches(std::vector<std::vector<identity::PresentationResult>>& matches,
-                              const std::string& finder, const ledger::Trust& trust,
+                              const std::string& finder, uint64_t size, const ledger::Trust& trust,
                               const identity::VerifyOptions& limits);
 
  private:
@@ -66,7 +67,7 @@ class FreshnessRule {
   std::chrono::steady_clock::time_point next_attempt_ ABSL_GUARDED_BY(mutex_);
   // Whether a revocation names a successor, by issuer and attestation. These are the ones that a stalled finder lacks.
   std::map<std::pair<std::string, uint64_t>, bool> has_successor_ ABSL_GUARDED_BY(mutex_);
-  uint64_t read_up_to_ ABSL_GUARDED_BY(mutex_) = 0;
+  std::map<std::string, uint64_t> read_up_to_ ABSL_GUARDED_BY(mutex_);  // by node
 };
 
 }  // namespace symbolon

@@ -249,8 +249,10 @@ void PaperChecker::AskInTime(std::vector<Prepared>& all, const CheckOptions& opt
       linearizable ? api::Freshness{.mode = api::Freshness::Mode::kLinearizable} : api::Freshness();
   asking_ =
       Background<NodeAnswers>::Start(std::bind_front(&AskAboutAll, client_, std::move(numbers), freshness));
-  if (is_limited && !freshness_->watch().Await([this](auto time) { return asking_.EndsWithin(time); },
-                                               HeadWatch::Needs::kAnswer)) {
+  HeadWatch& watch = freshness_->watch();
+  const auto needs =
+      linearizable && !watch.IsCurrent() ? HeadWatch::Needs::kMajority : HeadWatch::Needs::kAnswer;
+  if (is_limited && !watch.Await([this](auto time) { return asking_.EndsWithin(time); }, needs)) {
     asking_.Cancel();
     sources_.link->Wake(/*is_away=*/false);
     const bool has_bundle = ReadBundle().ok();  // without one, Check waits for the nodes

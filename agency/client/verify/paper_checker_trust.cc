@@ -89,11 +89,14 @@ bool PaperChecker::IsDue() const {
 absl::Status PaperChecker::RefreshIfDue() {
   if (!IsDue()) return absl::OkStatus();
   if (!trust_ || client_ || sources_.profile.empty() || sources_.link != nullptr) return Refresh();
+  if (freshness_->watch().ReachesAnyVoter()) return Refresh();
+  // A mirror may answer where no voter does.
   if (!probe_.valid() || probe_.EndsWithin({})) {
     if (probe_.valid() && probe_.Take()) return Refresh();
     probe_ = Background<bool>::Start(
         [profile = sources_.profile] { return !IsAway(Reach({profile}, NoNote, nullptr, "").status()); });
-    if (probe_.EndsWithin(std::chrono::seconds(1)) && probe_.Take()) return Refresh();
+    if (!freshness_->profile().mirror.empty() && probe_.EndsWithin(std::chrono::seconds(1)) && probe_.Take())
+      return Refresh();
   }
   refreshed_ = std::chrono::steady_clock::now();
   return ReadBundle();
@@ -109,7 +112,7 @@ absl::Status PaperChecker::RefreshInTime() {
   }
   offline::PostLink* const link = sources_.link;
   if (link != nullptr && link->state().offline && ReadBundle().ok()) return absl::OkStatus();
-  if (!reaching_.valid()) {
+  if (!reaching_.valid() || link == nullptr) {
     reaching_ =
         decltype(reaching_)::Start(std::bind_front(&Reach, sources_, note_, std::move(client_), first_node_));
     // Without a link the snapshot may be old, so any node that answers is worth the wait.

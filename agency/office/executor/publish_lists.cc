@@ -12,6 +12,7 @@
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/ownership.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/snapshot/parts.h"
 #include "office/executor/begin.h"
@@ -256,6 +257,7 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
   ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault.outbox().DueLists());
   ASSIGN_OR_RETURN(KeptLists kept, KeptLists::Open(vault));
   ASSIGN_OR_RETURN(const auto position, UpdateKeptLists(registrar, vault, kept));
+  absl::Status refused;
   for (const uint64_t number : due) {
     ASSIGN_OR_RETURN(const TakenPlaces places, PlacesOfList(vault, number));
     const MergedVault* const merged = places.first.merged;
@@ -280,10 +282,13 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
     ASSIGN_OR_RETURN(
         const std::string token,
         documents::SignStatusList(signer, secret, list, AddressOf(lists, list), statuses, now_s));
-    RETURN_IF_ERROR(client.PutStatusList(api::FirstListOf(lists.office) + list, token));
-    RETURN_IF_ERROR(vault.outbox().MarkListSigned(number, registrar.Now()));
+    // A node that cannot store a list withdraws its former one, so it must hear of all that are due.
+    absl::Status put = client.PutStatusList(api::FirstListOf(lists.office) + list, token);
+    if (IsAway(put)) return put;
+    refused.Update(put);
+    if (put.ok()) RETURN_IF_ERROR(vault.outbox().MarkListSigned(number, registrar.Now()));
   }
-  return absl::OkStatus();
+  return refused;
 }
 
 }  // namespace symbolon::office

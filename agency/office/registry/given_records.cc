@@ -80,9 +80,9 @@ ImportedRow ReadGiven(const GivenRecord& given, RecordOutcome& outcome) {
       mapping.ef_sod = name;
     } else if (std::optional<RecordProblem> problem = WhyNotGiven(*mapping.type, name)) {
       outcome.refusals.push_back(*std::move(problem));
-      return {};
     }
   }
+  if (!outcome.refusals.empty()) return {};
   for (const identity::Slot& slot : mapping.type->slots) {
     if (!given.attributes.contains(std::string(slot.name))) continue;
     FieldMapping& field = mapping.fields.emplace_back();

@@ -4,6 +4,7 @@
 #include <grpc/support/time.h>
 #include <grpcpp/impl/codegen/proto_utils.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "base/error_reason.h"
@@ -92,12 +93,14 @@ void GrpcCall::Finish(const absl::Status& status) {
   if (writing_.is_pending) return;  // nothing gets past that reply
   if (const std::string reason = ReasonOf(status); !reason.empty())
     context_.AddTrailingMetadata("symbolon-reason", reason);
-  // Clients refuse trailers of more than 8 KiB. Escapes triple a byte, and the details repeat the message.
-  constexpr size_t kLongestMessage = 800;
+  // Clients refuse trailers of more than 8 KiB. Escapes triple a byte, and base64 adds a third.
+  constexpr size_t kLongestMessage = 2000, kMostTrailerBytes = 7500;
   const std::string message = AsUtf8(std::string(status.message().substr(0, kLongestMessage)));
-  stream_.Finish({static_cast<grpc::StatusCode>(status.code()), message,
-                  status.ok() ? "" : RpcStatusOf(status, message)},
-                 Begin(writing_));
+  const auto escaped =
+      std::ranges::count_if(message, [](unsigned char c) { return c < ' ' || c > '~' || c == '%'; });
+  std::string details = status.ok() ? "" : RpcStatusOf(status, message);
+  if (message.size() + 2 * escaped + details.size() * 4 / 3 > kMostTrailerBytes) details.clear();
+  stream_.Finish({static_cast<grpc::StatusCode>(status.code()), message, details}, Begin(writing_));
   is_open_ = !Await(writing_, kMessageWithin);
 }
 
