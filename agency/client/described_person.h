@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "client/lookup.h"
+#include "client/online/lookup.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/record.h"
 

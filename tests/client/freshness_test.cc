@@ -1,6 +1,6 @@
 // The rule of freshness where no newer status can be had. tests/system/unwell_test.py has the cases with nodes.
 
-#include "client/verify/freshness.h"
+#include "client/online/freshness.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "client/tagged_record.h"
+#include "client/online/tagged_record.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 
 #include "app/core/context.h"
 #include "app/verifying/papers.h"
-#include "client/lookup.h"
+#include "client/online/lookup.h"
 
 namespace symbolon::app {
 

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "api/backend.h"
-#include "client/tagged_record.h"
+#include "client/online/tagged_record.h"
 #include "identity/canonical/lookup_profile.h"
 #include "ledger/members/tagging.h"
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "client/online/tagged_record.h"
 #include "client/passports/passport.h"
-#include "client/tagged_record.h"
 #include "ledger/members/registry.h"
 
 namespace symbolon::passports {

@@ -8,7 +8,7 @@
 
 #include "client/exit_codes.h"
 #include "client/json.h"
-#include "client/lookup.h"
+#include "client/online/lookup.h"
 
 namespace symbolon {
 

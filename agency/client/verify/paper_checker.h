@@ -22,11 +22,11 @@
 #include "client/offline/known_statuses.h"
 #include "client/offline/post_link.h"
 #include "client/offline/predecessors.h"
+#include "client/online/freshness.h"
 #include "client/passports/passport_checker.h"
 #include "client/revocation.h"
 #include "client/validity.h"
 #include "client/verify/chip_report.h"
-#include "client/verify/freshness.h"
 #include "client/wallet/request.h"
 
 namespace symbolon {

@@ -43,7 +43,7 @@ export interface Operations {
   'clerk overview': { request: { search: string; skip: number }; reply: { offices: Array<OfficeName & { backlog: { refused: number; duplicates: number; notices: number; requests: number; unsent: number; to_print: number; undecided: number; more: boolean }; registrations: Array<number>; clerks: Array<{ name: string; supervisor: boolean; by_provider: boolean }> }>; total: number; days: Array<string>; lost_attestations: boolean; notices_stopped: boolean } };
   'clerk own-passphrase': { request: { present: string; next: string }; reply: StaffName };
   'clerk reject': { request: { request: number | null }; reply: { request: number } };
-  'clerk requests': { request: Record<string, never>; reply: { requests: Array<RequestView> } };
+  'clerk requests': { request: { after: number; page_size: number }; reply: { requests: Array<RequestView>; next?: number } };
   'doctor': { request: Record<string, never>; reply: { ok: boolean; topics: Array<string>; faults: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }> } };
   'log check': { request: { file: string; since: string }; reply: LogExport };
   'log export': { request: { out: string; head: string; id: number | null; actor: string; act: string; from: string; to: string; by_office: string; number: string }; reply: LogExport };
@@ -53,7 +53,7 @@ export interface Operations {
   'notices confirm': { request: { notice: number; attestation: Array<number>; by_hand: boolean; yes: boolean }; reply: { notice: number; suspended: Array<number> } };
   'notices dismiss': { request: { notice: number }; reply: { notice: number } };
   'notices exchange': { request: { now: boolean }; reply: { ok: boolean; in: Array<Delivery>; sent: number; problems: Array<string>; folder: string } };
-  'notices list': { request: { all: boolean; again: boolean }; reply: { notices: Array<IncomingNotice>; dispatches: Array<OutgoingNotice>; partners: Array<string>; more: boolean; followed: boolean } };
+  'notices list': { request: { all: boolean; again: boolean; after: string }; reply: { notices: Array<IncomingNotice>; dispatches: Array<OutgoingNotice>; partners: Array<string>; more: boolean; followed: boolean; next?: string } };
   'notices release': { request: DispatchRequest & { nobody_has_fled: boolean; requested: boolean; passport: string }; reply: { id: number; partner: string; withdrawal?: string } };
   'notices resume': { request: { yes: boolean }; reply: { was_stopped: boolean } };
   'notices show': { request: { notice: number; search: string; out: string; death: number }; reply: IncomingNotice & { records: Array<DeathCandidate>; followed: boolean; more: boolean } };

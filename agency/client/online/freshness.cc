@@ -1,4 +1,4 @@
-#include "client/verify/freshness.h"
+#include "client/online/freshness.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "client/lookup.h"
+#include "client/online/lookup.h"
 
 #include <fmt/format.h>
 
@@ -10,7 +10,7 @@
 #include "client/blind_question.h"
 #include "client/connect.h"
 #include "client/files.h"
-#include "client/tagged_record.h"
+#include "client/online/tagged_record.h"
 #include "client/validity.h"
 #include "identity/canonical/certificate_lines.h"
 #include "identity/canonical/other_spellings.h"

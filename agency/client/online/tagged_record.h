@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "api/client.h"
-#include "client/verify/freshness.h"
+#include "client/online/freshness.h"
 #include "identity/verify_presentation.h"
 #include "ledger/proofs/trust.h"
 
