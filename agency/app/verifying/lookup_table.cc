@@ -12,7 +12,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/described_person.h"
+#include "client/online/described_person.h"
 #include "client/validity.h"
 #include "files/atomic_file.h"
 #include "office/certificate/provinces.h"

@@ -1,4 +1,4 @@
-#include "client/described_person.h"
+#include "client/online/described_person.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
