@@ -1,4 +1,4 @@
-#include "client/online/described_person.h"
+#include "client/described_person.h"
 
 #include <gmock/gmock.h>
 

@@ -7,7 +7,8 @@
 
 #include "app/verifying/checking.h"
 #include "base/error_reason.h"
-#include "client/online/described_person.h"
+#include "client/described_person.h"
+#include "client/online/lookup.h"
 #include "office/travellers/list_report.h"
 
 namespace symbolon::app {

@@ -11,7 +11,8 @@
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
 #include "cli/propose.h"
-#include "client/online/described_person.h"
+#include "client/described_person.h"
+#include "client/online/lookup.h"
 #include "client/validity.h"
 
 namespace symbolon::cli {

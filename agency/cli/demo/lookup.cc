@@ -7,8 +7,9 @@
 #include "app/publishing/whole_vault.h"
 #include "base/status_macros.h"
 #include "cli/demo/stage.h"
+#include "client/described_person.h"
 #include "client/governance/lookup_keys.h"
-#include "client/online/described_person.h"
+#include "client/online/lookup.h"
 
 namespace symbolon::cli {
 namespace {

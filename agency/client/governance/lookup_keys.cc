@@ -7,9 +7,9 @@
 #include <charconv>
 
 #include "base/status_macros.h"
+#include "client/described_person.h"
 #include "client/files.h"
 #include "client/governance/decide.h"
-#include "client/online/described_person.h"
 #include "client/ownership.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"

@@ -304,10 +304,14 @@ SnapshotSource SourceAt(api::Client& client) {
 absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer, CheckedSnapshot* checked) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile, observer.note));
   // The post's files are not locked while silent nodes are waited for.
-  ASSIGN_OR_RETURN(const ReachedNodes nodes, ReachNodes(profile));
-  ASSIGN_OR_RETURN(Synced synced, SyncFrom(SourceAt(*nodes.client), post, observer, checked));
+  const absl::StatusOr<ReachedNodes> nodes = ReachNodes(profile);
+  // A mistake in the post's own files is reported before an outage.
+  const SnapshotSource away{[&](ledger::Trust&) { return nodes.status(); },
+                            [&](Part) { return nodes.status(); }};
+  ASSIGN_OR_RETURN(Synced synced,
+                   SyncFrom(nodes.ok() ? SourceAt(*nodes->client) : away, post, observer, checked));
   const std::shared_ptr<HeadWatch> watch = HeadWatch::Of(profile);
-  synced.stall = watch->StallOf(nodes.first_node);
+  synced.stall = watch->StallOf(nodes.value().first_node);
   synced.is_cut_off = watch->Look().is_cut_off;
   return synced;
 }

@@ -30,7 +30,7 @@ struct LookupWish {
   std::string purpose;        // one that the issuers allow, such as "registration"
   bool linearizable = false;  // wait for everything acknowledged anywhere until now
   std::vector<identity::Record>
-      people;  // 1 to api::kMaxLookups, as far as they are known (client/online/described_person.h)
+      people;  // 1 to api::kMaxLookups, as far as they are known (client/described_person.h)
   BeforeAsking before_asking = {};
   // Says whether the asker may not learn of this attestation of its own agency. Calls come from one other thread.
   std::function<absl::StatusOr<bool>(uint64_t attestation)> is_hidden = {};
@@ -79,5 +79,14 @@ struct LookupFinding {
 // or there is no such issuer.
 absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfile& profile,
                                                                const LookupWish& wish);
+
+// A wish with this record type and these profiles, by their names. InvalidArgument if nobody can be found that way.
+absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by);
+
+// Each one once: its record would count as several.
+void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish);
+
+// Adds DescribePerson to the wish. InvalidArgument also when it is too little for each of its profiles.
+absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish);
 
 }  // namespace symbolon

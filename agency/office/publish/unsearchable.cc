@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "client/online/described_person.h"
+#include "client/described_person.h"
 #include "identity/canonical/lookup_profile.h"
 
 namespace symbolon::office {

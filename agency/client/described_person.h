@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "client/online/lookup.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/record.h"
 
@@ -30,14 +29,5 @@ std::vector<std::string> AttributesAsked(const identity::RecordType& type,
 absl::StatusOr<identity::Record> DescribePerson(const identity::RecordType& type,
                                                 const std::vector<std::string>& said,
                                                 const identity::LookupProfile* by = nullptr);
-
-// A wish with this record type and these profiles, by their names. InvalidArgument if nobody can be found that way.
-absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by);
-
-// Each one once: its record would count as several.
-void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish);
-
-// Adds DescribePerson to the wish. InvalidArgument also when it is too little for each of its profiles.
-absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish);
 
 }  // namespace symbolon

@@ -1,4 +1,4 @@
-#include "client/online/described_person.h"
+#include "client/described_person.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -116,16 +116,6 @@ class Said {
 };
 
 // Which attributes a look-up lacks, by its name.
-absl::Status TooLittle(const LookupWish& wish) {
-  std::vector<std::string> needs;
-  for (const identity::LookupProfile* by : wish.profiles)
-    needs.push_back(fmt::format("{} needs {}", by->name, fmt::join(AttributesAsked(*wish.type, *by), ", ")));
-  return absl::InvalidArgumentError(
-      fmt::format("this is too little to look for somebody: {}. Of a person with a single name, leave the "
-                  "other name empty",
-                  fmt::join(needs, "; ")));
-}
-
 }  // namespace
 
 const RecordType& TypeOfPerson(const RecordType& type, const identity::LookupProfile* by) {
@@ -156,42 +146,6 @@ absl::StatusOr<identity::Record> DescribePerson(const RecordType& type, const st
   Said all(TypeOfPerson(type, by), by != nullptr && by->is_certificate());
   for (const std::string& one : said) RETURN_IF_ERROR(all.Take(one));
   return all.Read();
-}
-
-absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by) {
-  LookupWish wish;
-  wish.type = identity::FindRecordType(type);
-  if (wish.type == nullptr)
-    return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", type));
-  for (const std::string& name : by) {
-    wish.profiles.push_back(identity::FindLookupProfile(name));
-    if (wish.profiles.back() == nullptr || !CanBeFoundBy(*wish.type, *wish.profiles.back())) {
-      return absl::InvalidArgumentError(
-          fmt::format("nobody can be found by \"{}\" in records of type {}: docs/specification/records.md "
-                      "section 2.9 has the profiles",
-                      name, type));
-    }
-    if (wish.profiles.back()->is_certificate() && by.size() > 1)
-      return absl::InvalidArgumentError(
-          "a certificate is checked by itself: name no other profile beside it");
-  }
-  return wish;
-}
-
-void SetIssuers(const std::vector<std::string>& issuers, LookupWish& wish) {
-  for (const std::string& issuer : issuers) {
-    if (std::ranges::count(wish.issuers, issuer) == 0) wish.issuers.push_back(issuer);
-  }
-}
-
-absl::Status AddPerson(const std::vector<std::string>& said, LookupWish& wish) {
-  ASSIGN_OR_RETURN(identity::Record person, DescribePerson(*wish.type, said, wish.profiles[0]));
-  const bool is_enough = std::ranges::any_of(wish.profiles, [&](const identity::LookupProfile* by) {
-    return !identity::LookupInputs(*by, person).empty();
-  });
-  if (!is_enough) return TooLittle(wish);
-  wish.people.push_back(std::move(person));
-  return absl::OkStatus();
 }
 
 }  // namespace symbolon
