@@ -8,7 +8,7 @@ from rooms_test import INCLUDE, ROOT
 
 Graph = Mapping[str, Iterable[str]]
 
-STORAGE = ('office/vault/', 'office/executor/', 'office/publish/')
+STORAGE = ('office/vault/', 'office/executor/', 'office/admission/', 'office/publish/')
 # Each entry has the folders, what they must not reach, and the advice for whoever does.
 OUT_OF_REACH = [
     (('cli/', 'desk/', 'serve/', 'front/'), (*STORAGE, 'app/core/context.h'), 'a front calls an operation of app/'),

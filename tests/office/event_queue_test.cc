@@ -1,4 +1,4 @@
-#include "office/registry/event_queue.h"
+#include "office/connectors/event_queue.h"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "office/registry/comparison.h"
+#include "office/connectors/comparison.h"
 
 namespace symbolon::office {
 namespace {

@@ -1,4 +1,4 @@
-#include "office/registry/paper_credential.h"
+#include "office/connectors/paper_credential.h"
 
 #include <gtest/gtest.h>
 

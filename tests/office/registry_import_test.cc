@@ -8,9 +8,9 @@
 
 #include "base/text_encoding.h"
 #include "identity/canonical/lookup_profile.h"
-#include "office/registry/opencrvs_event.h"
-#include "office/registry/osia.h"
-#include "office/registry/settings.h"
+#include "office/connectors/opencrvs_event.h"
+#include "office/connectors/osia.h"
+#include "office/connectors/settings.h"
 
 namespace symbolon::office {
 namespace {

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "base/error_reason.h"
-#include "office/registry/event_queue.h"
+#include "office/connectors/event_queue.h"
 #include "office/vault/drafts.h"
 #include "office/vault/filings.h"
 #include "office/vault/notice_keys.h"

@@ -10,7 +10,7 @@
 #include "base/error_reason.h"
 #include "client/files.h"
 #include "files/file_descriptor.h"
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 #include "office/publish/revived.h"
 #include "office/registry/given_records.h"
 #include "office/rules/death.h"

@@ -12,9 +12,9 @@
 #include "app/core/connections.h"
 #include "client/files.h"
 #include "client/web_certificate.h"
-#include "office/registry/event_worker.h"
-#include "office/registry/front.h"
-#include "office/registry/watched_folder.h"
+#include "office/connectors/event_worker.h"
+#include "office/connectors/front.h"
+#include "office/connectors/watched_folder.h"
 
 namespace symbolon::app {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/core/application.h"
-#include "office/registry/settings.h"
+#include "office/connectors/settings.h"
 
 namespace symbolon::app {
 

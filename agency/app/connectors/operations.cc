@@ -6,9 +6,9 @@
 
 #include "app/core/context.h"
 #include "client/files.h"
-#include "office/registry/paper_credential.h"
-#include "office/registry/register_sync.h"
-#include "office/registry/watched_folder.h"
+#include "office/connectors/paper_credential.h"
+#include "office/connectors/register_sync.h"
+#include "office/connectors/watched_folder.h"
 #include "office/vault/approvals.h"
 
 namespace symbolon::app {

@@ -11,8 +11,8 @@
 
 #include "app/core/record_view.h"
 #include "client/documents/signer.h"
-#include "office/registry/settings.h"
-#include "office/registry/sync_summary.h"
+#include "office/connectors/settings.h"
+#include "office/connectors/sync_summary.h"
 
 namespace symbolon::office {
 class EventQueue;
@@ -84,7 +84,7 @@ struct SignPaperStatuses {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs the code that OpenCRVS prints on a birth certificate. office/registry/paper_credential.h lists the refusals.
+// Signs the code that OpenCRVS prints on a birth certificate. office/connectors/paper_credential.h lists the refusals.
 struct IssuePaperCredential {
   static constexpr Policy kPolicy{"office paper", Right::kPrint, Audit::kChange};
   const documents::DocumentSigner& signer;

@@ -14,9 +14,9 @@
 #include "client/connect.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/admission/expired.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
-#include "office/publish/expired.h"
 #include "office/vault/approvals.h"
 #include "office/vault/offices.h"
 

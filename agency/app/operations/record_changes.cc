@@ -4,9 +4,9 @@
 
 #include "app/core/context.h"
 #include "identity/canonical/register_number.h"
+#include "office/admission/expired.h"
 #include "office/executor/publish_lists.h"
 #include "office/publish/change_records.h"
-#include "office/publish/expired.h"
 #include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
 #include "office/registry/given_records.h"

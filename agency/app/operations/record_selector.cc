@@ -10,7 +10,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
-#include "office/publish/expired.h"
+#include "office/admission/expired.h"
 #include "office/vault/filings.h"
 #include "office/vault/office_log.h"
 

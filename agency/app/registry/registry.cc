@@ -7,8 +7,8 @@
 #include "app/core/context.h"
 #include "base/error_reason.h"
 #include "identity/canonical/register_number.h"
+#include "office/connectors/reconciler.h"
 #include "office/registry/given_records.h"
-#include "office/registry/reconciler.h"
 #include "office/registry/record_reporter.h"
 #include "office/vault/staff.h"
 

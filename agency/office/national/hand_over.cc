@@ -9,7 +9,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "identity/canonical/register_number.h"
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 #include "office/vault/approvals.h"
 #include "office/vault/filings.h"
 #include "office/vault/offices.h"

@@ -5,7 +5,7 @@
 
 #include "base/status_macros.h"
 #include "identity/presentation.h"
-#include "office/publish/expired.h"
+#include "office/admission/expired.h"
 #include "office/rules/death.h"
 #include "office/vault/filings.h"
 #include "office/vault/number_shape.h"

@@ -6,9 +6,9 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/admission/known.h"
 #include "office/executor/begin.h"
 #include "office/notices/comparer.h"
-#include "office/publish/known.h"
 #include "office/rules/people.h"
 #include "office/vault/office_log.h"
 

@@ -7,9 +7,9 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "office/admission/known.h"
+#include "office/admission/people_check.h"
 #include "office/publish/file_source.h"
-#include "office/publish/known.h"
-#include "office/publish/people_check.h"
 #include "office/publish/survey.h"
 #include "office/rules/hold.h"
 #include "office/vault/number_shape.h"

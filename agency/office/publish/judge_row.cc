@@ -1,7 +1,7 @@
 #include "office/publish/judge_row.h"
 
 #include "base/status_macros.h"
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 
 namespace symbolon::office {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
 // Judges one row of a table before anything is published. A dry run and a publication share this step.
 
+#include "office/admission/people_check.h"
 #include "office/publish/ended_rows.h"
-#include "office/publish/people_check.h"
 #include "office/publish/row_statuses.h"
 
 namespace symbolon::office {

@@ -7,7 +7,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "identity/canonical/register_number.h"
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 #include "office/vault/filings.h"
 
 namespace symbolon::office {

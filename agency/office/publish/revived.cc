@@ -4,8 +4,8 @@
 
 #include "base/status_macros.h"
 #include "ledger/entries/batch.h"
+#include "office/admission/known.h"
 #include "office/model/by_hand.h"
-#include "office/publish/known.h"
 #include "office/vault/people_index.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/upgrade.h"

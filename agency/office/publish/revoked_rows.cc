@@ -5,8 +5,8 @@
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
+#include "office/admission/known.h"
 #include "office/publish/file_source.h"
-#include "office/publish/known.h"
 #include "office/publish/row_pipeline.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/recovery_notes.h"

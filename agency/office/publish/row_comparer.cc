@@ -5,7 +5,7 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
-#include "office/publish/former_numbers.h"
+#include "office/admission/former_numbers.h"
 #include "office/vault/number_shape.h"
 
 namespace symbolon::office {

@@ -9,7 +9,7 @@
 #include <deque>
 #include <optional>
 
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {

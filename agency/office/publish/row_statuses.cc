@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "office/publish/expired.h"
-#include "office/publish/former_numbers.h"
-#include "office/publish/known.h"
+#include "office/admission/expired.h"
+#include "office/admission/former_numbers.h"
+#include "office/admission/known.h"
 #include "office/rules/suspension.h"
 #include "office/vault/causes.h"
 #include "office/vault/recovery_notes.h"

@@ -6,8 +6,8 @@
 #include <filesystem>
 
 #include "base/status_macros.h"
+#include "office/admission/known.h"
 #include "office/publish/file_source.h"
-#include "office/publish/known.h"
 #include "office/publish/row_statuses.h"
 #include "office/vault/filings.h"
 #include "office/vault/people_index.h"

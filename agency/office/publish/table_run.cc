@@ -6,8 +6,8 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/publish/expired.h"
-#include "office/publish/people_check.h"
+#include "office/admission/expired.h"
+#include "office/admission/people_check.h"
 #include "office/publish/row_statuses.h"
 #include "office/rules/undo.h"
 #include "office/vault/number_shape.h"

@@ -13,8 +13,8 @@
 #include "ledger/entries/batch_limits.h"
 #include "ledger/entries/decoded_entry.h"
 #include "ledger/entries/tag_transaction.h"
+#include "office/admission/known.h"
 #include "office/executor/lookup_tags.h"
-#include "office/publish/known.h"
 #include "office/vault/tag_limits.h"
 #include "office/vault/tag_notes.h"
 

@@ -6,9 +6,9 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "office/publish/expired.h"
-#include "office/publish/known.h"
-#include "office/publish/people_check.h"
+#include "office/admission/expired.h"
+#include "office/admission/known.h"
+#include "office/admission/people_check.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/rules/suspension.h"

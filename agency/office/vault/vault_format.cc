@@ -84,7 +84,7 @@ CREATE TABLE IF NOT EXISTS holds (entry INTEGER PRIMARY KEY, type INTEGER NOT NU
 CREATE TABLE IF NOT EXISTS ended_numbers (number INTEGER PRIMARY KEY);
 CREATE TRIGGER IF NOT EXISTS settled AFTER UPDATE OF sealed ON records BEGIN DELETE FROM undecided WHERE id = new.id; END;
 )";
-// Single registrations make many batches. `events` is that of office/registry/event_queue.h.
+// Single registrations make many batches. `events` is that of office/connectors/event_queue.h.
 constexpr char kServingSchema[] = R"(
 CREATE INDEX IF NOT EXISTS batch_attestations ON batches (attestation);
 CREATE INDEX IF NOT EXISTS batch_entries ON batches (entry);

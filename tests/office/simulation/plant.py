@@ -42,7 +42,7 @@ FAULTS = {
         'publish/row_statuses.cc', r'PlanLifting\(stored, [^,]*', 'PlanLifting(stored, stored.causes',
         'valid again after a suspension',
     ),
-    'lost rows are published as new': ('publish/known.cc', r'found.known = Known::kUndecided', '', 'valid again'),
+    'lost rows are published as new': ('admission/known.cc', r'found.known = Known::kUndecided', '', 'valid again'),
     'a restore destroys what was revoked': (
         'executor/registrar_recovery.cc',
         r'erasures.contains\(notes.ErasureMark',

@@ -10,9 +10,9 @@
 #include "app/registry/registry.h"
 #include "base/text_encoding.h"
 #include "identity/record_tree.h"
-#include "office/registry/event_worker.h"
+#include "office/connectors/event_worker.h"
+#include "office/connectors/watched_folder.h"
 #include "office/registry/given_records.h"
-#include "office/registry/watched_folder.h"
 #include "tests/office/world/rows.h"
 #include "tests/office/world/steps.h"
 

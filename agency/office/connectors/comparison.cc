@@ -1,4 +1,4 @@
-#include "office/registry/comparison.h"
+#include "office/connectors/comparison.h"
 
 #include <fmt/format.h>
 

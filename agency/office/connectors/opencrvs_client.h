@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "client/documents/json.h"
-#include "office/registry/settings.h"
+#include "office/connectors/settings.h"
 
 namespace symbolon::office {
 

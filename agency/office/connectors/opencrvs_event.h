@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "client/documents/json.h"
+#include "office/connectors/opencrvs_form.h"
 #include "office/registry/json_records.h"
-#include "office/registry/opencrvs_form.h"
 #include "office/rules/registration.h"
 
 namespace symbolon::office {

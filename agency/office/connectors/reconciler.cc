@@ -1,4 +1,4 @@
-#include "office/registry/reconciler.h"
+#include "office/connectors/reconciler.h"
 
 #include <fmt/format.h>
 
@@ -8,11 +8,11 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/admission/people_check.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/model/by_hand.h"
 #include "office/publish/change_records.h"
-#include "office/publish/people_check.h"
 #include "office/publish/tag_published.h"
 #include "office/registry/given_records.h"
 #include "office/vault/filings.h"

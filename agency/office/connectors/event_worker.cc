@@ -1,4 +1,4 @@
-#include "office/registry/event_worker.h"
+#include "office/connectors/event_worker.h"
 
 #include <algorithm>
 #include <utility>

@@ -10,7 +10,7 @@
 #include <optional>
 #include <string>
 
-#include "office/registry/event_worker.h"
+#include "office/connectors/event_worker.h"
 
 namespace symbolon::office {
 

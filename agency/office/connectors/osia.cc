@@ -1,4 +1,4 @@
-#include "office/registry/osia.h"
+#include "office/connectors/osia.h"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "office/registry/event_queue.h"
+#include "office/connectors/event_queue.h"
 
 #include <fmt/format.h>
 

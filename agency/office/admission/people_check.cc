@@ -1,11 +1,11 @@
-#include "office/publish/people_check.h"
+#include "office/admission/people_check.h"
 
 #include <algorithm>
 
 #include "base/status_macros.h"
 #include "identity/presentation.h"
+#include "office/admission/known.h"
 #include "office/model/by_hand.h"
-#include "office/publish/known.h"
 #include "office/vault/log_export.h"
 #include "office/vault/notice_store.h"
 #include "office/vault/publications.h"

@@ -10,12 +10,12 @@
 #include <string>
 
 #include "http/server.h"
-#include "office/registry/access_token.h"
-#include "office/registry/comparison.h"
-#include "office/registry/event_queue.h"
-#include "office/registry/health.h"
-#include "office/registry/opencrvs_client.h"
-#include "office/registry/paper_credential.h"
+#include "office/connectors/access_token.h"
+#include "office/connectors/comparison.h"
+#include "office/connectors/event_queue.h"
+#include "office/connectors/health.h"
+#include "office/connectors/opencrvs_client.h"
+#include "office/connectors/paper_credential.h"
 
 namespace symbolon::office {
 

@@ -1,4 +1,4 @@
-#include "office/registry/watched_folder.h"
+#include "office/connectors/watched_folder.h"
 
 #include <absl/strings/match.h>
 #include <fmt/format.h>

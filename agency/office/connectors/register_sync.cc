@@ -1,4 +1,4 @@
-#include "office/registry/register_sync.h"
+#include "office/connectors/register_sync.h"
 
 #include <algorithm>
 #include <memory>

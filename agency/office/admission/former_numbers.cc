@@ -1,9 +1,9 @@
-#include "office/publish/former_numbers.h"
+#include "office/admission/former_numbers.h"
 
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 #include "office/rules/filing.h"
 #include "office/vault/filings.h"
 #include "office/vault/number_shape.h"

@@ -1,4 +1,4 @@
-#include "office/publish/expired.h"
+#include "office/admission/expired.h"
 
 #include <algorithm>
 

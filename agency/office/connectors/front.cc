@@ -1,4 +1,4 @@
-#include "office/registry/front.h"
+#include "office/connectors/front.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_split.h>

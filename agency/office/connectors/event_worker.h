@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "office/registry/event_queue.h"
-#include "office/registry/opencrvs_client.h"
-#include "office/registry/opencrvs_event.h"
-#include "office/registry/reconciler.h"
+#include "office/connectors/event_queue.h"
+#include "office/connectors/opencrvs_client.h"
+#include "office/connectors/opencrvs_event.h"
+#include "office/connectors/reconciler.h"
 
 namespace symbolon::office {
 

@@ -1,4 +1,4 @@
-#include "office/registry/opencrvs_event.h"
+#include "office/connectors/opencrvs_event.h"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <set>
 
 #include "base/status_macros.h"
-#include "office/registry/opencrvs_mapping.h"
+#include "office/connectors/opencrvs_mapping.h"
 
 namespace symbolon::office {
 namespace {

@@ -1,4 +1,4 @@
-#include "office/registry/opencrvs_form.h"
+#include "office/connectors/opencrvs_form.h"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include "base/status_macros.h"
 #include "client/documents/json.h"
 #include "identity/canonical/value.h"
-#include "office/registry/opencrvs_mapping.h"
+#include "office/connectors/opencrvs_mapping.h"
 
 namespace symbolon::office {
 namespace {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "office/registry/opencrvs_event.h"
+#include "office/connectors/opencrvs_event.h"
 
 namespace symbolon::office {
 

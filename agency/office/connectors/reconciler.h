@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
+#include "office/admission/known.h"
+#include "office/connectors/opencrvs_event.h"
+#include "office/connectors/sync_summary.h"
 #include "office/executor/executor.h"
-#include "office/publish/known.h"
-#include "office/registry/opencrvs_event.h"
-#include "office/registry/sync_summary.h"
 
 namespace symbolon::office {
 

@@ -1,4 +1,4 @@
-#include "office/registry/access_token.h"
+#include "office/connectors/access_token.h"
 
 #include <openssl/pem.h>
 #include <openssl/rsa.h>

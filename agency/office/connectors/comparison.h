@@ -9,7 +9,7 @@
 #include <mutex>
 #include <string>
 
-#include "office/registry/event_queue.h"
+#include "office/connectors/event_queue.h"
 
 namespace symbolon::office {
 

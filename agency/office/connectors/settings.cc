@@ -1,4 +1,4 @@
-#include "office/registry/settings.h"
+#include "office/connectors/settings.h"
 
 #include <algorithm>
 #include <filesystem>

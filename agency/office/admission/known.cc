@@ -1,9 +1,9 @@
-#include "office/publish/known.h"
+#include "office/admission/known.h"
 
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "office/publish/former_numbers.h"
+#include "office/admission/former_numbers.h"
 #include "office/vault/causes.h"
 #include "office/vault/fallback.h"
 #include "office/vault/filings.h"

@@ -1,4 +1,4 @@
-#include "office/registry/opencrvs_client.h"
+#include "office/connectors/opencrvs_client.h"
 
 #include <absl/strings/str_replace.h>
 #include <fmt/format.h>

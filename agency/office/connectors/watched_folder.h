@@ -16,8 +16,8 @@
 #include <map>
 #include <memory>
 
+#include "office/connectors/settings.h"
 #include "office/publish/publisher.h"
-#include "office/registry/settings.h"
 
 namespace symbolon::office {
 
