@@ -4,7 +4,6 @@
 #include <grpcpp/grpcpp.h>
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 
 #include "api/cancel_scope.h"
@@ -38,7 +37,6 @@ constexpr int kClientMaxBackoffMs = 2000;
 constexpr int kClientConnectTimeoutMs = 5000;
 // Three round trips by satellite, or the longest pause between two attempts.
 constexpr auto kClientReconnectTime = std::chrono::seconds(2);
-constexpr auto kClientIdleTime = std::chrono::seconds(5);
 constexpr int kClientKeepaliveTimeMs = 10'000;
 constexpr int kClientKeepaliveTimeoutMs = 10'000;
 
@@ -330,8 +328,7 @@ class GrpcClient final : public Client, public NodeHistory {
   template <typename Stub, typename Request, typename Reply>
   absl::Status Call(Stub& stub, grpc::Status (Stub::*method)(grpc::ClientContext*, const Request&, Reply*),
                     const Request& request, Reply* reply) {
-    const auto now = std::chrono::steady_clock::now();
-    const bool may_be_forgotten = now - last_call_.exchange(now) > kClientIdleTime && IsConnected();
+    const bool was_connected = IsConnected();
     Reconnect();
     const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(options_.timeout_ms);
     const auto attempt = [&] {
@@ -341,8 +338,9 @@ class GrpcClient final : public Client, public NodeHistory {
       return (stub.*method)(&context, request, reply);
     };
     grpc::Status status = attempt();
-    // A router that has dropped an idle connection lets a new one pass.
-    if (may_be_forgotten && status.error_code() == grpc::StatusCode::UNAVAILABLE && !IsConnected())
+    // A router that has forgotten a connection lets a new one pass.
+    if (status.error_code() == grpc::StatusCode::UNAVAILABLE &&
+        ((was_connected && !IsConnected()) || status.error_message().starts_with("keepalive watchdog")))
       status = attempt();
     return Explain(status, options_);
   }
@@ -385,7 +383,6 @@ class GrpcClient final : public Client, public NodeHistory {
   }
 
   const ClientOptions options_;
-  std::atomic<std::chrono::steady_clock::time_point> last_call_{};
   const std::shared_ptr<grpc::Channel> channel_;
   const std::unique_ptr<v1::Publishing::Stub> publishing_;
   const std::unique_ptr<v1::StatusRegister::Stub> status_register_;

@@ -29,7 +29,8 @@ struct Request {
 
 struct Answer {
   int status = 0;
-  Bytes body;  // at most 16 MiB, unpacked
+  Bytes body;                // at most 16 MiB, unpacked
+  bool is_outdated = false;  // it has the header Symbolon-Outdated
 };
 
 // Asks once. Servers with https:// need a certificate that this machine trusts. Unavailable when

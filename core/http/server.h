@@ -24,6 +24,7 @@ struct Response {
   bool for_all_pages = false;
   const char* allow = "GET, HEAD";  // with 405
   bool is_secret = false;           // no cache may store it
+  bool is_outdated = false;         // sends the header Symbolon-Outdated
 };
 
 // Answers a GET request by its path. It may wait for the disk.

@@ -116,10 +116,14 @@ absl::Status Answering::Listen() {
   options.memory_quota_bytes = limits.grpc_memory_bytes;
   ASSIGN_OR_RETURN(server_, context_->options.make_server(std::move(options), this));
   server_->SetServing(false);  // until a leader is known
-  ASSIGN_OR_RETURN(web_, Web::Start(context_, &files_,
-                                    {.state = [this] { return State(); },
-                                     .in_flight = [this] { return server_->in_flight(); },
-                                     .is_ready = [this] { return serving_.load(); }}));
+  ASSIGN_OR_RETURN(
+      web_,
+      Web::Start(context_, &files_,
+                 {.state = [this] { return State(); },
+                  .in_flight = [this] { return server_->in_flight(); },
+                  .is_ready = [this] { return serving_.load(); },
+                  .is_outdated =
+                      [this](uint64_t list) { return outdated_lists_.IsOutdated(list).value_or(false); }}));
   witnesses_.Start();
   return absl::OkStatus();
 }
@@ -386,7 +390,7 @@ absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, 
   absl::Status kept = context_->options.disk->Replace(file, token, 0600);
   // Posts would take the former list for the current one.
   if (!kept.ok()) context_->options.disk->Remove(file).IgnoreError();
-  return kept;
+  return kept.ok() ? outdated_lists_.NoteArrival(agency, list) : kept;
 }
 
 absl::StatusOr<Bytes> Answering::SignStatement(uint64_t attestation_number) {

@@ -81,7 +81,10 @@ http::Response Web::AnswerStatusList(std::string_view text) const {
                                                        kMaxStatusList)
                         : absl::StatusOr<Bytes>(absl::NotFoundError(""));
   if (!list.ok()) return {.status = 404, .body = "there is no such list\n"};
-  return {.type = "application/statuslist+jwt", .body = *std::move(list), .for_all_pages = true};
+  return {.type = "application/statuslist+jwt",
+          .body = *std::move(list),
+          .for_all_pages = true,
+          .is_outdated = sources_.is_outdated(number)};
 }
 
 http::Response Web::AnswerFile(std::string_view name) const {

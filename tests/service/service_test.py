@@ -88,10 +88,10 @@ class Service(unittest.TestCase):
         self.assertIn('fraud', schemas['ChangeRequest']['properties']['ground']['enum'])
         self.assertIn('birth_date', schemas['Record']['properties']['attributes']['properties'])
 
-        (folder / 'codes').write_text(f'{self.code}\n{json.loads((folder / "born.json").read_text())["code"]}\n')
+        (folder / 'codes').write_text(f'{self.code}\n\n{json.loads((folder / "born.json").read_text())["code"]}\n')
         recheck = [SAMPLES / 'examples' / 'recheck', self.net.profile('PHL-PSA', 'verifier'), 'kept', 'codes']
         self.assertEqual(subprocess.check_output(recheck, cwd=folder, text=True, env={**os.environ, 'PATH': buf.PATH}),
-                         'line 2: revoked\n')
+                         'line 3: revoked\n')
 
     def test_a_verdict_says_what_was_proved(self):
         good = self.border.call('verify', {'code': self.code, 'linearizable': True})

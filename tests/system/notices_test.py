@@ -106,6 +106,8 @@ class AtHome(Offices):
 
         self.must(VNM, 'notices', 'confirm', 1, '--attestation', birth, '--yes')
         self.assertEqual(self.statuses(birth, twin, namesake, same_day), ['suspended', 'valid', 'valid', 'valid'])
+        self.assertEqual(self.waiting(), [(1, 'new')], 'the other sure match is undecided')
+        self.must(VNM, 'notices', 'dismiss', 1)
         self.assertEqual(self.waiting(), [])
         history = self.must(VNM, 'records', 'show', 'B1', '--history')['history']
         self.assertIn(('suspend', 'death'), [(line['act'], line['ground']) for line in history])

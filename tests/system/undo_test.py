@@ -161,7 +161,7 @@ class Undo(unittest.TestCase):
     def test_replaced_values_come_from_the_earlier_table_alone(self):
         self.publish('vvvv')
         self.change('correct', 1, '--set', 'given_name=Yusuf')
-        wrong = self.publish('vvvv', '--correct', names=['Ikeja', 'Epe', 'Badagry', 'Apapa'], sex='M')
+        wrong = self.publish('vvvv', '--correct', '--decide=valid', names=['Ikeja', 'Epe', 'Badagry', 'Apapa'], sex='M')
         self.change('correct', 2, '--set', 'given_name=Zainab')
         self.change('erase', 3)
         self.assertEqual((self.undo(wrong)['missing'], self.person(0)), (3, 'IKEJA M'))

@@ -1,7 +1,13 @@
 """Verdicts, joins and audits while one member is unwell. nemesis/verdicts.py does the like in real time."""
+import contextlib
 import json
+import re
+import select
 import shutil
+import socket
+import socketserver
 import sys
+import threading
 import unittest
 
 from lookup_test import permit, zone
@@ -13,6 +19,33 @@ from served import Served  # noqa: E402
 
 THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
 PLAN = THREE_NODES.replace('["birth"]', '["birth", "travel_document"]')
+
+
+class Nat(socketserver.ThreadingTCPServer):
+    """Takes the address of a node that has not started. Connections in `forgotten` stay open, and carry nothing."""
+    allow_reuse_address = daemon_threads = True
+
+    def __init__(self, config):
+        listen = re.search(r'listen = ".*:(\d+)"', config.read_text())
+        super().__init__(('127.0.0.1', int(listen[1])), None)
+        self.port, self.connections, self.forgotten = free_port(), set(), set()
+        config.write_text(listen.string.replace(listen[0], f'listen = "127.0.0.1:{self.port}"'))
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def __exit__(self, *_):
+        self.shutdown()
+        self.server_close()
+
+    def finish_request(self, caller, _):
+        self.connections.add(caller)
+        with contextlib.suppress(OSError), socket.create_connection(('127.0.0.1', self.port)) as node:
+            other = {caller: node, node: caller}
+            while (data := (end := select.select(other, [], [])[0][0]).recv(65536)) and caller not in self.forgotten:
+                other[end].sendall(data)
+        with contextlib.suppress(OSError):
+            while caller in self.forgotten and caller.recv(65536):
+                pass
+        self.connections.remove(caller)
 
 
 class Unwell(unittest.TestCase):
@@ -80,8 +113,9 @@ class Unwell(unittest.TestCase):
         self.assertEqual({one['documents'][0]['number']: one['answer'] for one in report['people']},
                          {'GOOD1': 'number_matches', 'REVOKED1': 'not_valid', 'MENDED1': 'not_checked', 'NEW1': 'not_checked'})
         self.assertLess(report['status_age_seconds'], 90)
-        found = [symbolon('lookup', '--issuer', THA, '--type', 'travel_document', '--by', 'document', '--purpose', 'border', *post,
-                          'issuing_state=THA', f'document_number={number}').json['found'] for number in ('REVOKED1', 'NEW1')]
+        found = [symbolon('lookup', '--issuer', THA, '--type', 'travel_document', '--by', 'document', '--purpose', 'border',
+                          *post, 'issuing_state=THA', f'document_number={number}').json['found']
+                 for number in ('REVOKED1', 'NEW1')]
         self.assertEqual(found, ['not_valid', 'not_answered'])
 
         border.end()
@@ -99,6 +133,52 @@ class Unwell(unittest.TestCase):
         self.assertEqual(verify(revoked)['reason'], 'too_old', 'it knows of a newer head, and can get no status')
         post[1].with_name('client.toml.members').unlink()
         self.assertEqual([(said['reason'], said['offline']) for said in map(verify, (good, new))], [('accepted', True)] * 2)
+
+    def test_passports_are_checked_after_a_nat_forgets_its_connections(self):
+        net = self.net
+        nats = [self.enterContext(Nat(net.path / agency / 'node' / 'node.toml')) for agency in (THA, PHL, UNHCR)]
+        for agency in THA, PHL, UNHCR:
+            net.start(agency)
+        wait_until(lambda: net.status(THA).get('failures_tolerable') == 1, 'the network runs')
+        permit(net, THA, '--budget', 'all:all:all:border:1000')
+        self.office = self.serve(THA, 'registrar')
+        for number in 'REVOKED1', 'GOOD1', 'GOOD2':
+            self.issue(number)
+        self.office.call('revoke', {'attestationNumber': 0})
+        net.settle()
+        of_others = set().union(*(nat.connections for nat in nats))
+        border = self.serve(PHL, 'verifier')
+
+        def check(number):
+            return border.call('verify', {'code': zone(number, state='THA')})['reason']
+        self.assertEqual(check('GOOD1'), 'accepted')
+        for nat in nats:
+            nat.forgotten = nat.connections - of_others
+        self.assertTrue(nats[0].forgotten and nats[1].forgotten, 'the post keeps connections to the issuer and its own node')
+        self.assertEqual([check('GOOD2'), check('REVOKED1')], ['accepted', 'revoked'])
+
+    def test_a_status_list_that_has_missed_a_revocation_confirms_nothing(self):
+        net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
+        web, registrar = open_web_port(net), net.profile(THA, 'registrar')
+        registrar.write_text(f'status_lists = "{web}/statuslists"\n' + registrar.read_text())
+        net.must('signer', 'new', '--profile', registrar)
+        self.office = self.serve(THA, 'registrar')
+        self.issue('REVOKED1')
+        self.office.end()
+        wallet = net.credential(THA, 'REVOKED1', '--as', 'sd-jwt')
+
+        def verify():
+            return symbolon('verify', wallet, '--profile', net.profile(PHL, 'verifier')).json['reason']
+        self.assertEqual(verify(), 'accepted')
+        clock.set(5 / 86400)
+        net.kill(THA)
+        self.assertTrue(net.records(THA, 'revoke', 'REVOKED1', '--yes').json['lists_due'])
+        net.start(THA)
+        net.settle()
+        clock.set(95 / 86400)
+        wait_until(lambda: verify() == 'too_old', 'the credential is amber')
+        net.must('signer', 'lists', '--profile', registrar)
+        self.assertEqual(verify(), 'revoked')
 
     def test_a_node_joins_after_all_founders_have_moved(self):
         net = self.net

@@ -21,7 +21,8 @@ constexpr int64_t kAskAgainS = 60;
 constexpr char kListWithdrawn[] = "list_withdrawn";
 constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
-absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within) {
+absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within,
+                               bool* is_outdated = nullptr) {
   ASSIGN_OR_RETURN(
       http::Answer answer,
       http::Ask({.url = uri, .within = within, .accept = "application/statuslist+jwt, */*;q=0.1"}));
@@ -30,6 +31,7 @@ absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds with
         absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status)),
         answer.status == 404 ? kListWithdrawn : "");
   }
+  if (is_outdated != nullptr) *is_outdated = answer.is_outdated;
   return std::move(answer.body);
 }
 
@@ -156,7 +158,9 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
 
   kept.asked_s = now_s;
   const bool renews = good && !linearizable;
-  absl::StatusOr<Bytes> token = renews ? Download(uri, renewal_.within) : Download(uri);
+  bool is_outdated = false;
+  absl::StatusOr<Bytes> token =
+      Download(uri, renews ? renewal_.within : http::Request().within, &is_outdated);
   absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
   if (renews && renewal_.ask_nodes && (!newest.ok() || newest->issued_s() < known->issued_s())) {
     // The agency must not learn which lists of others are here.
@@ -177,6 +181,7 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
   // Somebody on the way may show an old list again.
   if (known.ok() && newest->issued_s() < known->issued_s()) return known;
   kept.token = *std::move(token);
+  if (is_outdated) return newest;  // It counts only as of its signing, or of its last confirmation.
   confirmed_s_ = kept.confirmed_s = now_s;
   // Who may not write here asks again each time.
   if (files::CreateDirectories(folder_).ok()) {
