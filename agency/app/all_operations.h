@@ -24,6 +24,7 @@
 #include "app/publishing/tables.h"
 #include "app/publishing/whole_vault.h"
 #include "app/registry/registry.h"
+#include "app/tasks/cases.h"
 #include "app/tasks/drafts.h"
 #include "app/tasks/tasks.h"
 #include "app/verifying/lookups.h"

@@ -68,6 +68,12 @@ app::PreviewChange ChangePreview(const Console& console) {
   };
 }
 
+void PrintCauseSources(const Console& console, const std::vector<app::CauseSource>& sources) {
+  for (const auto& [cause, reference] : sources)
+    console.Line(reference.empty() ? fmt::format("  {}, without a reference", cause)
+                                   : fmt::format("  {}, reference \"{}\"", cause, reference));
+}
+
 void PrintChange(const Console& console, const app::ChangeReply& reply) {
   if (reply.replaces) {
     console.Good(
@@ -85,6 +91,10 @@ void PrintChange(const Console& console, const app::ChangeReply& reply) {
   if (reply.causes)
     console.Doubtful(fmt::format("{} is suspended for: {}", reply.status ? "it" : "the survivor",
                                  fmt::join(*reply.causes, ", ")));
+  if (reply.sources) PrintCauseSources(console, *reply.sources);
+  if (reply.stood_already)
+    console.Doubtful(
+        "this cause stood already. If this is another case, repeat the command with its own --reference");
 }
 
 void PrintRecoveryTasks(const Console& console, const app::RecoveryTasks& tasks) {

@@ -15,6 +15,7 @@ void PrintProblems(const Console& console, const std::vector<office::RecordProbl
 
 // Prints whose records they are, what will differ, and the warnings. `console` must outlive the result.
 app::PreviewChange ChangePreview(const Console& console);
+void PrintCauseSources(const Console& console, const std::vector<app::CauseSource>& sources);
 void PrintChange(const Console& console, const app::ChangeReply& reply);
 
 void PrintRecoveryTasks(const Console& console, const app::RecoveryTasks& tasks);

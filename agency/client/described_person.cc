@@ -115,7 +115,6 @@ class Said {
   std::array<std::string, identity::kSlotCount> texts_;
 };
 
-// Which attributes a look-up lacks, by its name.
 }  // namespace
 
 const RecordType& TypeOfPerson(const RecordType& type, const identity::LookupProfile* by) {

@@ -1,7 +1,7 @@
 symbolon_room(office COLD "^(connectors|national|notices|waiting|wallet)/"
               "^certificate/(drawing|emblem|fill|letterhead|master_page|open_fonts|p|render|s|t|.*words)"
               "^executor/(registrar_move|registrar_recovery|vault_watch)"
-              "^publish/(change_records|column_questions|format0|propose|reissue|remembered|renumbering|revived|undo)"
+              "^publish/(answer_case|change_records|column_questions|format0|propose|reissue|remembered|renumbering|revived|undo)"
               "^registry/record_reporter"
               "^vault/(activity|approvals|drafts|log_export|mapping_store|merge|migration|notice|rekey|.*backups|.*upgrade)"
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})

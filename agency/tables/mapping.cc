@@ -408,11 +408,14 @@ const FieldMapping* Mapping::Find(const identity::Slot& slot) const {
 absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string& file_name) {
   ASSIGN_OR_RETURN(const TomlTable file, TomlTable::Parse(toml, file_name));
   RETURN_IF_ERROR(file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet",
-                                  "csv", "placeholders", "fields", "status", "columns"}));
+                                  "csv", "placeholders", "fields", "status", "columns", "source"}));
   Mapping mapping;
   RETURN_IF_ERROR(ReadType(file, mapping));
   ASSIGN_OR_RETURN(const int64_t years, file.IntegerOr("keep_years", 1, 200, 0));
   mapping.keep_years = static_cast<uint64_t>(years);
+  ASSIGN_OR_RETURN(mapping.source, file.StringOr("source", ""));
+  if (mapping.source.size() > 200 || std::ranges::any_of(mapping.source, [](uint8_t c) { return c < ' '; }))
+    return file.Error("source", "must be one line of at most 200 bytes");
   ASSIGN_OR_RETURN(const TomlTable csv,
                    file.Has("csv") ? file.Table("csv") : TomlTable::Parse("", file_name));
   RETURN_IF_ERROR(ReadCsv(csv, mapping));

@@ -101,6 +101,7 @@ struct Mapping {
   std::vector<size_t> open_lines;  // with kRequiredQuestion
   KnownColumns known_columns{};    // of the table that it was made for
   bool lists_columns = false;      // no mapping of a release before 0.4.0 does
+  std::string source{};            // names the register or list that its tables come from; may be empty
 
   KnownColumn Known(const std::string& column) const;
   // InvalidArgument (`open_questions`) if it has open lines.

@@ -96,6 +96,15 @@ TEST(Review, AnApprovedPrintOutlastsAWrongPathButNoCorrection) {
   vault.Do(SetApprovalRule{.act = "print", .off = true});
 }
 
+TEST(Review, FinishesTheMendingOfARevocation) {
+  SharedVault& vault = SharedVault::Common();
+  const Entry birth = vault.Publish({});
+  const ChangeRequest it{{.words = {birth.number}}, true};
+  vault.Do(RevokeRecords{it});
+  AskApproveAndFinish("reinstate", ReissueRecord{it, "valid"});
+  EXPECT_EQ(vault.Do(ShowRecord{{.words = {birth.number}}}).status, "valid");
+}
+
 TEST(Review, FinishesTheEndOfARestrictionAndOfADuplicate) {
   SharedVault& vault = SharedVault::Common();
   const Entry survivor = vault.Publish({.restricted = true}), duplicate = vault.Publish(survivor.Twin());

@@ -108,7 +108,7 @@ class Scratch {
         [[agency]]
         id = "THA-DOPA"
         name = "Registry"
-        issues = ["birth", "death", "travel_document"]
+        issues = ["birth", "death", "marriage", "travel_document"]
         clients = ["registrar", "auditor", "operator"])",
                                    settings, name));
     AtEnd("symbolon network down " + name);

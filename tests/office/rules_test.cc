@@ -163,7 +163,7 @@ TEST_F(OfficeRules, DigitsThatASpreadsheetHasLostAreNoCorrection) {
   const GivenRecord rounded = Child("1", "Luu", {{"personal_number", "3201014102250010"}});
   identity::Record record = CheckGiven(nullptr, rounded)->record.value();
   const Comparison found = CompareWithVault(*vault_, record, "1").value();
-  EXPECT_EQ(Decide(record, {}, found, {.correct = true}).reason, "changed_number");
+  EXPECT_EQ(Admit(record, {}, found, {}, {.correct = true}).reason, "changed_number");
 }
 
 // Otherwise SQLite before 3.51.3 may lose a commit.

@@ -320,6 +320,52 @@ class Registry(WithRegistry):
     def must(self, *arguments):
         return self.net.must(*arguments, '--profile', self.registrar)
 
+    def test_a_seal_restricts_and_a_clerk_hears_if_look_ups_still_find_the_record(self):
+        self.without_triggers()
+        self.net.must('member', 'lookup-keys', '--steward', self.registrar.parents[1] / 'steward/steward.toml',
+                      '--budget', f'{ISSUER}:birth:no_place:registration:100', '--profile', self.registrar)
+        early = self.crvs.register('S1', BIRTH)
+        self.sync('--yes')
+        late = self.crvs.register('S2', {**BIRTH, 'child.dob': '2023-03-04'})
+        for event in (early, late):
+            self.crvs.custom(event, 'SEAL')
+        self.assertEqual(self.sync('--yes'), {'registered': 2, 'published': 1, 'restricted': 2})
+        self.assertEqual(self.net.records(ISSUER, 'restrict', 'S2').json['found_by'], [])
+        self.crvs.custom(late, 'UNSEAL')
+        self.sync('--yes')
+        cases = self.net.records(ISSUER, 'cases').json['cases']
+        self.assertEqual([(one['reason'], one['record']['number'], one['record']['restricted']) for one in cases],
+                         [('sealed_but_found', 'S1', True), ('unsealed', 'S2', True)])
+
+    def test_an_action_lifts_only_its_counterpart_and_an_unknown_one_is_a_problem(self):
+        self.without_triggers()
+        pairs = f'[opencrvs]\nsuspend_actions = ["{REVOKE}", "HOLD"]\nreinstate_actions = ["RELEASE", "{REINSTATE}"]\n'
+        self.config.write_text(self.config.read_text().replace('[opencrvs]\n', pairs))
+        event = self.crvs.register('P1', BIRTH)
+        self.sync('--yes')
+        for actions, status in (((REVOKE, 'HOLD', 'RELEASE'), 'suspended'), ((REINSTATE,), 'valid')):
+            for action in actions:
+                self.crvs.custom(event, action)
+            self.sync('--yes')
+            self.assertEqual(self.status('P1'), status)
+        actions = self.crvs.events[event['id']]['actions']
+        actions.append({**actions[-1], 'id': 'new', 'type': 'ANNUL'})
+        self.assertIn('ANNUL', self.sync('--yes', code=1)['problems'][0]['problem'])
+
+    def test_a_sync_leaves_a_second_correction_by_hand_and_holds_a_conflict(self):
+        self.without_triggers()
+        event = self.crvs.register('C1', BIRTH)
+        self.sync('--yes')
+        self.must('records', 'correct', 'C1', '--set', 'birth_date=2023-01-01', '--yes')
+        self.crvs.correct(event, {'child.dob': '2023-01-01'})
+        self.sync('--yes')
+        self.must('records', 'correct', 'C1', '--set', 'birth_date=2023-02-02', '--yes')
+        self.assertEqual(self.sync('--yes'), {'registered': 1})
+        self.crvs.correct(event, {'child.dob': '2023-03-03'})
+        self.assertIn('birth_date', self.sync('--yes', code=1)['problems'][0]['problem'])
+        self.must('records', 'decide', '1', 'dismiss')
+        self.assertEqual(self.sync('--yes'), {'registered': 1})
+
     def test_what_arrives_revoked_is_attested_once_that_is_confirmed(self):
         self.without_triggers()
         event = self.crvs.register('R1', BIRTH)

@@ -9,7 +9,7 @@ namespace symbolon::app {
 // Checks all that the profile's role depends on. For a registrar, that includes its keys, vault, backup and status lists.
 // It changes no record, and does not wait for the batch key. Without a profile, it checks only the snapshot of `trust`.
 struct RunCheckup {
-  static constexpr Policy kPolicy{"doctor", Right::kVerify, Audit::kNone};
+  static constexpr Policy kPolicy{"doctor", Right::kVerify, Audit::kNone, kIsUrgent};
   std::string trust{};                        // the trust bundle of an offline post
   std::optional<uint64_t> max_age_seconds{};  // of its snapshot; none: as the post's policy says
   bool reads_whole_vault = false;  // finds damage, but can take minutes; the desk asks too often for that

@@ -43,7 +43,7 @@ struct MergedOffice {
 
 // Takes over other offices' vaults, and tells what is left to do after this and all earlier merges.
 struct MergeVaults {
-  static constexpr Policy kPolicy{"records migrate", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"records migrate", Right::kAdminister, Audit::kChange, kAddsPeople};
   std::vector<std::string> merge{};       // CODE=PROFILE
   std::optional<uint64_t> local_types{};  // as in office::OfficePolicy
   bool yes = false;

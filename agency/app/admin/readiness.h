@@ -9,7 +9,7 @@ namespace symbolon::app {
 // Checks the nodes, the signing key, the database, and whether the vault is current.
 // A vault file that a passphrase locks is no fault, nor is that of a new office, which does not exist yet.
 struct CheckReadiness {
-  static constexpr Policy kPolicy{"periodic readiness", Right::kVerify, Audit::kNone};
+  static constexpr Policy kPolicy{"periodic readiness", Right::kVerify, Audit::kNone, kIsUrgent};
   bool probes_nodes_and_token = true;  // `doctor` has its own, slower checks of these
   struct Reply : Done {
     Checkup checkup{};         // the urgent faults stop acts

@@ -56,7 +56,7 @@ struct FollowedRegister : office::SyncSummary {
 
 // Makes the ledger follow the queued events that are due. The reply has only the problems that are new.
 struct FollowEvents {
-  static constexpr Policy kPolicy{"office events", Right::kFollowRegister, Audit::kChange};
+  static constexpr Policy kPolicy{"office events", Right::kFollowRegister, Audit::kChange, kAddsPeople};
   office::EventWorker& worker;
   using Reply = FollowedRegister;
   absl::StatusOr<Reply> Run(Context& context) const;
@@ -64,7 +64,7 @@ struct FollowEvents {
 
 // Compares the vault with OpenCRVS, and makes up for triggers that never came.
 struct SyncRegister {
-  static constexpr Policy kPolicy{"office sync", Right::kFollowRegister, Audit::kChange};
+  static constexpr Policy kPolicy{"office sync", Right::kFollowRegister, Audit::kChange, kAddsPeople};
   office::OpenCrvsSettings settings{};
   std::optional<absl::Time> since{};  // only events that have changed since then
   bool check = false;                 // only count what would be done
@@ -86,7 +86,7 @@ struct SignPaperStatuses {
 
 // Signs the code that OpenCRVS prints on a birth certificate. office/connectors/paper_credential.h lists the refusals.
 struct IssuePaperCredential {
-  static constexpr Policy kPolicy{"office paper", Right::kPrint, Audit::kChange};
+  static constexpr Policy kPolicy{"office paper", Right::kPrint, Audit::kChange, kIsFrequent};
   const documents::DocumentSigner& signer;
   const documents::Json& request;
   std::map<RecordId, int>& wrong_requests;
@@ -99,7 +99,7 @@ struct IssuePaperCredential {
 
 // Publishes the good rows of a file that the folder has given, and moves it to done/ or refused/.
 struct PublishWatchedFile {
-  static constexpr Policy kPolicy{"office watch", Right::kPublish, Audit::kChange};
+  static constexpr Policy kPolicy{"office watch", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   office::WatchedFolder& folder;
   std::string file;
   struct Reply {

@@ -66,8 +66,7 @@ absl::Status Context::OpenProfile() {
 absl::Status Context::OpenVault(VaultNeeds needs) {
   if (vault_) return absl::OkStatus();
   RETURN_IF_ERROR(OpenProfile());
-  const bool from_reserve = caller_.channel() == Channel::kBackground || policy_.right == Right::kVerify ||
-                            policy_.right == Right::kLookUp;
+  const bool from_reserve = caller_.channel() == Channel::kBackground || policy_.Has(kIsUrgent);
   // A publication with the wrong profile fails, and must leave no empty vault behind.
   if (policy_.right == Right::kPublish && profile().role != "registrar" && profile().batch_key_id == 0)
     needs.create = false;
@@ -156,8 +155,7 @@ absl::Status Context::Confirm(bool yes, const std::string& question) const {
 
 // A server leaves its frequent calls to the periodic watch. The ledger shows a lost registration anyway.
 absl::Status Context::RememberChange() {
-  const bool is_frequent = policy_.right == Right::kPublish || policy_.right == Right::kPrint ||
-                           caller_.channel() == Channel::kBackground;
+  const bool is_frequent = policy_.Has(kIsFrequent) || caller_.channel() == Channel::kBackground;
   if (!is_current_ || policy_.audit != Audit::kChange || (is_frequent && connections_.options().is_server))
     return absl::OkStatus();
   registrar_.reset();
@@ -199,9 +197,7 @@ absl::Status Context::Finish(absl::Status result) {
   if (policy_.audit == Audit::kSearch && vault_ && logged_.empty())
     RETURN_IF_ERROR(vault().log().NoteReading(office::Act::kSearch, {}));
   // A new record may show that somebody has fled whose notice lies in an outbox. A server leaves that to its periodic exchange.
-  const bool adds_records = policy_.right == Right::kPublish || policy_.right == Right::kCorrect ||
-                            policy_.right == Right::kFollowRegister;
-  if (adds_records && policy_.audit == Audit::kChange && vault_ && !connections_.options().is_server) {
+  if (policy_.Has(kAddsPeople) && vault_ && !connections_.options().is_server) {
     const absl::Status recalled = office::RecallProtectedNotices(profile(), vault());
     if (!recalled.ok())
       options_.warn("warning: run `symbolon notices exchange` before the outbox is carried away: " +

@@ -31,10 +31,21 @@ enum class Audit : uint8_t {
   kLookUp,  // A line names the issuer, the purpose and the count, never the person.
 };
 
+// What the application must know of an operation beside its right. These are bits.
+enum Trait : uint8_t {
+  kAddsPeople = 1,  // It may show that somebody has fled, so notices that lie in an outbox are checked again.
+  kIsFrequent = 2,  // A server leaves it to the periodic watch to remember how far its vault has come.
+  kIsUrgent =
+      4,  // It may use the connections that are reserved, so that clerks cannot keep a border waiting.
+};
+
 struct Policy {
   std::string_view name;
   Right right;
   Audit audit;
+  uint8_t traits = 0;
+
+  bool Has(Trait trait) const { return (traits & trait) != 0; }
 };
 
 // The reply of an operation that has nothing to say but that it has succeeded.

@@ -129,4 +129,17 @@ absl::StatusOr<std::map<RecordId, RecordView>> Context::ViewById(const std::vect
   return by_id;
 }
 
+Omittable<std::vector<CauseSource>> SourcesOf(const office::Causes& causes) {
+  Omittable<std::vector<CauseSource>> all{};
+  if (std::ranges::all_of(causes, [](const office::Cause& one) { return one.source.empty(); })) return all;
+  all.emplace();
+  const bool has_tables = std::ranges::count(causes, office::Cause::kTable, &office::Cause::kind) > 1;
+  for (const office::Cause& one : causes) {
+    if (has_tables && one == office::Cause::OfTable(""))
+      continue;  // A clerk lifts it together with another table's.
+    all->push_back({std::string(office::Cause::kNames[one.kind]), one.source});
+  }
+  return all;
+}
+
 }  // namespace symbolon::app

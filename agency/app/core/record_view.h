@@ -7,6 +7,7 @@
 
 #include "app/core/operation.h"
 #include "identity/record.h"
+#include "office/model/cause.h"
 #include "office/model/ids.h"
 
 namespace symbolon::app {
@@ -23,6 +24,14 @@ struct OfficeName {
   std::string name;
   SYMBOLON_FIELDS(code, name);
 };
+
+// A cause of a suspension with its table's source or its case's reference, which may be empty.
+struct CauseSource {
+  std::string cause, reference;
+  SYMBOLON_FIELDS(cause, reference);
+};
+// Lists them all, unless none has a source.
+Omittable<std::vector<CauseSource>> SourcesOf(const office::Causes& causes);
 
 // Only Context::View makes one, so each has passed the check of access and is in the log. It has no secret.
 class RecordView {

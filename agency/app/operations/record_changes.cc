@@ -75,6 +75,8 @@ absl::StatusOr<bool> IsRevokedInVault(Context& context, AttestationNumber attest
 ChangeReply ReplyToChange(Context& context, Act act, const office::ChangeOutcome& outcome) {
   ChangeReply reply{act, outcome.successor.value_or(outcome.attestations[0])};
   if (!outcome.causes.empty()) reply.causes = CauseNames(outcome.causes);
+  if (act != Act::kRevoke) reply.sources = SourcesOf(outcome.causes);
+  if (act == Act::kSuspend && outcome.changed_causes.empty()) reply.stood_already = true;
   if (outcome.successor) reply.replaces = outcome.attestations[0];
   if (const auto warnings = WarningsOfChange(outcome); !warnings.empty()) reply.warnings = warnings;
   if (act == Act::kRevoke || act == Act::kErase) {
@@ -99,10 +101,11 @@ ChangeReply ReplyToChange(Context& context, Act act, const office::ChangeOutcome
 // The executor finds the record itself, so this needs no further connection to the vault.
 absl::StatusOr<ChangeReply> ChangeRepeatably(Context& context, const ChangeRequest& request, Act act,
                                              const office::GivenAttributes& corrected = {},
-                                             const std::string& cause = "") {
+                                             const std::string& cause = "",
+                                             const std::string& reference = "") {
   if (request.attestation.size() != 1)
     return absl::InvalidArgumentError("a repeatable change takes one attestation");
-  office::GivenChange mutation(act, request.attestation[0], corrected, cause);
+  office::GivenChange mutation(act, request.attestation[0], corrected, cause, reference);
   RETURN_IF_ERROR(context.Submit(mutation));
   const office::RecordOutcome& changed = mutation.changed();
   ChangeReply reply{.act = act, .warnings = changed.warnings, .is_new = changed.is_new};
@@ -201,17 +204,17 @@ absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
 }
 
 absl::StatusOr<ChangeReply> ReissueRecord::Run(Context& context) const {
-  return ChangeSelected(context, *this, {Act::kReissue});
+  return ChangeSelected(context, *this, {.act = Act::kReissue, .is_decided_valid = decide == "valid"});
 }
 
 absl::StatusOr<ChangeReply> SuspendRecord::Run(Context& context) const {
-  if (repeatable) return ChangeRepeatably(context, *this, Act::kSuspend);
-  return ChangeSelected(context, *this, {Act::kSuspend});
+  if (repeatable) return ChangeRepeatably(context, *this, Act::kSuspend, {}, "", reference);
+  return ChangeSelected(context, *this, {.act = Act::kSuspend, .reference = reference});
 }
 
 absl::StatusOr<ChangeReply> ReinstateRecord::Run(Context& context) const {
-  if (repeatable) return ChangeRepeatably(context, *this, Act::kReinstate, {}, cause);
-  return ChangeSelected(context, *this, {.act = Act::kReinstate, .cause = cause});
+  if (repeatable) return ChangeRepeatably(context, *this, Act::kReinstate, {}, cause, reference);
+  return ChangeSelected(context, *this, {.act = Act::kReinstate, .cause = cause, .reference = reference});
 }
 
 absl::StatusOr<ChangeReply> RevokeRecords::Run(Context& context) const {

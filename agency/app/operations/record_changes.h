@@ -26,8 +26,10 @@ struct ChangeReply {
   bool is_new = true;                            // false: a repeatable change has found it so already
   // An erasure leaves look-up tags on the ledger, and copies in the log of a database server.
   bool has_lookup_tags = false, is_on_server = false, had_reason = false;
+  Omittable<std::vector<CauseSource>> sources{};  // of `causes`
+  Omittable<bool> stood_already{};                // the record had this very cause before the suspension
   SYMBOLON_FIELDS(attestation_number, replaces, status, warnings, erased, attestation_numbers, lists_due,
-                  causes);
+                  causes, sources, stood_already);
 };
 
 struct ChangeRequest : RecordSelector {
@@ -42,7 +44,7 @@ struct ChangeRequest : RecordSelector {
 
 // Replaces a record with a corrected version.
 struct CorrectRecord : ChangeRequest {
-  static constexpr Policy kPolicy{"records correct", Right::kCorrect, Audit::kChange};
+  static constexpr Policy kPolicy{"records correct", Right::kCorrect, Audit::kChange, kAddsPeople};
   std::vector<std::string> set{};        // ATTRIBUTE=VALUE
   office::GivenAttributes attributes{};  // instead, if it is repeatable
   bool unlinked = false;  // the old certificate is revoked without a successor, as after an adoption
@@ -54,19 +56,24 @@ struct CorrectRecord : ChangeRequest {
 // Gives a record a new certificate, and revokes the old one.
 struct ReissueRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records reissue", Right::kReissue, Audit::kChange};
+  std::string decide{};  // "valid" brings back a record that was revoked by mistake
+  SYMBOLON_MORE_FIELDS(ChangeRequest, decide);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
 struct SuspendRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records suspend", Right::kSuspend, Audit::kChange};
+  std::string reference{};  // tells this case from others with the same ground
+  SYMBOLON_MORE_FIELDS(ChangeRequest, reference);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
 // Lifts one cause of a suspension. The record is valid again if no other remains.
 struct ReinstateRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records reinstate", Right::kReinstate, Audit::kChange};
-  std::string cause{};  // by default that of the ground, or the only one
-  SYMBOLON_MORE_FIELDS(ChangeRequest, cause);
+  std::string cause{};      // by default that of the ground, or the only one
+  std::string reference{};  // of the case that has ended, or a table's source
+  SYMBOLON_MORE_FIELDS(ChangeRequest, cause, reference);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 

@@ -200,6 +200,7 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
   reply.may_print = reply.may_change || policy.prints_anywhere;
   ASSIGN_OR_RETURN(const office::Suspension suspension, office::SuspensionOf(context.vault(), selected));
   if (!suspension.causes.empty()) reply.causes = CauseNames(suspension.causes);
+  if (reply.may_change) reply.sources = SourcesOf(suspension.causes);
   reply.deceased = HasCause(suspension.causes, office::Cause::kDeath);
   ASSIGN_OR_RETURN(const auto requests, office::Approvals(context.vault(), NowMs()).Requests());
   for (const office::ApprovalRequest& request : requests) {
@@ -275,7 +276,7 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   }
   if (!check && !checked.outcome.refusals.empty() &&
       checked.outcome.refusals[0].reason == office::kNeedsDecision)
-    RETURN_IF_ERROR(office::KeepForClerk(context.vault(), given, years));
+    RETURN_IF_ERROR(office::KeepForClerk(context.vault(), given, years, checked.held));
   if (check || !checked.outcome.refusals.empty()) return ReplyToAdd(checked, years, period);
   if (years == 0)
     return absl::InvalidArgumentError(

@@ -67,8 +67,9 @@ struct ShowRecord : RecordSelector {
     bool deceased = false;
     std::vector<OpenRequest> requests{};
     Omittable<std::vector<LogEntry>> history{};
-    bool may_print = false;  // and export
-    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print);
+    bool may_print = false;                         // and export
+    Omittable<std::vector<CauseSource>> sources{};  // only for those who may change it
+    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources);
   };
   // If no node tells the status, this gets the rest of the reply before the call fails.
   std::function<void(const Reply&)> without_status{};
@@ -96,7 +97,7 @@ struct ExportRecord : RecordSelector {
 
 // Checks and publishes one new record. A record that breaks a rule is no error: the reply has the refusals.
 struct AddRecord {
-  static constexpr Policy kPolicy{"records add", Right::kPublish, Audit::kChange};
+  static constexpr Policy kPolicy{"records add", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   File file{};  // the attributes, as a JSON object
   std::string type{};
   std::optional<uint64_t> keep_years{};  // none: office::DefaultYears

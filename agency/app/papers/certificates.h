@@ -11,7 +11,7 @@ namespace symbolon::app {
 
 // Prints the named records that are not revoked, in the order of the request. NotFound if none is left.
 struct PrintCertificates {
-  static constexpr Policy kPolicy{"records certificate", Right::kPrint, Audit::kChange};
+  static constexpr Policy kPolicy{"records certificate", Right::kPrint, Audit::kChange, kIsFrequent};
   std::vector<std::string> words{};        // register numbers
   std::vector<std::string> attestation{};  // "158", or "20-158"
   std::string published{};                 // a day or a month, in UTC; not together with `words`

@@ -33,7 +33,7 @@ struct ListPublications {
 // Revokes what a publication has added, and attests anew what it has revoked or replaced. All other decisions stay, and
 // nothing erased returns. If it is interrupted, the same call goes on.
 struct UndoPublication {
-  static constexpr Policy kPolicy{"records undo", Right::kPublish, Audit::kChange};
+  static constexpr Policy kPolicy{"records undo", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   uint64_t publication = 0;
   File earlier{}, mapping{};  // a table with the values that the publication has replaced
   bool skip_missing =

@@ -104,7 +104,7 @@ struct CheckTable : TableRequest {
 
 // Publishes each row exactly once, however often it is interrupted and called again.
 struct PublishTable : TableRequest {
-  static constexpr Policy kPolicy{"publish", Right::kPublish, Audit::kChange};
+  static constexpr Policy kPolicy{"publish", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   using Reply = TableReport;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

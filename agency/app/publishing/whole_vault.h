@@ -12,7 +12,7 @@ namespace symbolon::app {
 
 // Takes credential files of format 0 into the vault, and attests them anew.
 struct ImportCredentials {
-  static constexpr Policy kPolicy{"records import", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"records import", Right::kAdminister, Audit::kChange, kAddsPeople};
   std::vector<std::string> paths{};     // of the files, or of their folders
   std::vector<std::string> statuses{};  // files with the output of the old `status get`
   uint64_t keep_years = 0;              // 0: until they are erased

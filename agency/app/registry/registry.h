@@ -13,7 +13,8 @@ namespace symbolon::app {
 
 // Publishes records as office::PublishMutation does. A refused record does not stop the others.
 struct PublishRecords {
-  static constexpr Policy kPolicy{"registry publish", Right::kPublish, Audit::kChange};
+  static constexpr Policy kPolicy{"registry publish", Right::kPublish, Audit::kChange,
+                                  kAddsPeople | kIsFrequent};
   std::vector<office::GivenRecord> records{};
   uint64_t keep_years = 0;  // 0: until they are erased
   struct Reply : Done {
@@ -47,7 +48,7 @@ struct ReportRecords {
 
 // The same with the certificates of the records that are not revoked.
 struct ReportWithCertificates {
-  static constexpr Policy kPolicy{"registry certificates", Right::kPrint, Audit::kChange};
+  static constexpr Policy kPolicy{"registry certificates", Right::kPrint, Audit::kChange, kIsFrequent};
   std::vector<office::AttestationNumber> attestations{};
   std::string language{};   // empty: English
   std::string templates{};  // the folder with the office's own

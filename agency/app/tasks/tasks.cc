@@ -16,6 +16,7 @@
 #include "office/publish/change_records.h"
 #include "office/publish/revived.h"
 #include "office/vault/approvals.h"
+#include "office/vault/cases.h"
 #include "office/vault/ended_records.h"
 #include "office/vault/mapping_store.h"
 #include "office/vault/recovery_notes.h"
@@ -212,6 +213,9 @@ absl::StatusOr<Tasks> CollectTasks(Context& context, const TaskChanges& changes,
   tasks.more_refused = CutWaiting(refused, kMostListedAsWaiting);
   for (const office::Unpublished& one : refused) tasks.refused.push_back(RefusedInputOf(one));
   RETURN_IF_ERROR(ListDuplicates(context, waiting, with_records, tasks));
+  ASSIGN_OR_RETURN(auto cases, office::Cases(vault).List(0, kMostListedAsWaiting + 1));
+  tasks.more_cases = CutWaiting(cases, kMostListedAsWaiting);
+  tasks.case_count = cases.size();
   RETURN_IF_ERROR(ListToPrint(waiting, tasks));
   ASSIGN_OR_RETURN(tasks.notices, CountNotices(context));
   RETURN_IF_ERROR(ListApprovalTasks(vault, tasks));

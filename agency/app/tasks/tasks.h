@@ -142,9 +142,12 @@ struct Tasks : RecoveryTasks {
   std::string backup_failure;
   std::optional<Expiring> expiring;
   std::vector<Column> columns;
+  uint64_t case_count = 0;
+  bool more_cases = false;
   SYMBOLON_MORE_FIELDS(RecoveryTasks, has_vault, on_server, unsent, refused, more_refused, duplicates,
                        duplicate_count, more_duplicates, to_print, notices, requests, lapsed, lists_due,
-                       merged_keys_valid, last_backup, backup_failure, expiring, columns);
+                       merged_keys_valid, last_backup, backup_failure, expiring, columns, case_count,
+                       more_cases);
 };
 
 // Gives the tasks with counts in the place of records. It logs no view, so pages can poll it.

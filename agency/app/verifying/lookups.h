@@ -29,7 +29,7 @@ struct LookUpRequest {
 };
 
 struct LookUpPerson : LookUpRequest {
-  static constexpr Policy kPolicy{"lookup", Right::kLookUp, Audit::kLookUp};
+  static constexpr Policy kPolicy{"lookup", Right::kLookUp, Audit::kLookUp, kIsUrgent};
   std::vector<std::string> words{};  // ATTRIBUTE=VALUE
   SYMBOLON_FIELDS(words, issuer, type, by, purpose);
   struct Reply : OwnJson {
@@ -48,7 +48,7 @@ inline constexpr char kBadLine[] = "bad_line";
 // Looks up many people at one issuer, as a visa desk does overnight. If the table leaves open how it is to be read,
 // InvalidArgument has the questions, and nobody is looked up.
 struct LookUpTable : LookUpRequest {
-  static constexpr Policy kPolicy{"lookup table", Right::kLookUp, Audit::kLookUp};
+  static constexpr Policy kPolicy{"lookup table", Right::kLookUp, Audit::kLookUp, kIsUrgent};
   std::string file{};  // CSV or xlsx
   // A CSV file of line, answer and attestation. What has an answer there is not asked again.
   std::string answers{};
@@ -95,7 +95,7 @@ struct LookUpTable : LookUpRequest {
 
 // Checks the passport numbers of a passenger or crew list.
 struct CheckTravellers : CheckRequest {
-  static constexpr Policy kPolicy{"travellers", Right::kVerify, Audit::kLookUp};
+  static constexpr Policy kPolicy{"travellers", Right::kVerify, Audit::kLookUp, kIsUrgent};
   std::vector<File> words{};                                      // the files of one list
   std::vector<std::string> answer{};                              // QUESTION=ANSWER
   std::function<absl::StatusOr<office::TravellerList>()> read{};  // if set, it replaces ReadList

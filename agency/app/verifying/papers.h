@@ -36,7 +36,7 @@ struct PaperRequest : CheckRequest {
 
 // Checks one paper. Without `file` and `text`, it checks the chip by itself.
 struct VerifyPaper : PaperRequest {
-  static constexpr Policy kPolicy{"verify", Right::kVerify, Audit::kLookUp};
+  static constexpr Policy kPolicy{"verify", Right::kVerify, Audit::kLookUp, kIsUrgent};
   File file{};                        // a paper, a DTC, or the folder of a chip
   std::optional<std::string> text{};  // what a scanner has read, instead of a file
   SYMBOLON_MORE_FIELDS(PaperRequest, file, text);
@@ -51,7 +51,7 @@ struct VerifyPaper : PaperRequest {
 
 // Checks many codes with one question to the node. Without codes, it only finds out whether checks are possible.
 struct VerifyCodes : PaperRequest {
-  static constexpr Policy kPolicy{"verify codes", Right::kVerify, Audit::kLookUp};
+  static constexpr Policy kPolicy{"verify codes", Right::kVerify, Audit::kLookUp, kIsUrgent};
   std::vector<std::string_view> codes{};
   struct Reply : Done {
     std::vector<absl::StatusOr<CheckedPaper>> papers{};  // in the order of the codes
@@ -62,7 +62,7 @@ struct VerifyCodes : PaperRequest {
 // Checks a file or a pipe of any length that has a code on each line. It emits the verdicts in the order of the lines, and all
 // of them before it waits for a pipe. The first error ends it, after the verdicts before that line.
 struct VerifyLines : PaperRequest {
-  static constexpr Policy kPolicy{"verify lines", Right::kVerify, Audit::kLookUp};
+  static constexpr Policy kPolicy{"verify lines", Right::kVerify, Audit::kLookUp, kIsUrgent};
   File file{};
   // If set, this takes the place of CallOptions::emit. Several threads call it at once with papers that are all OK. It returns
   // the step that prints them, and these steps run in order.
@@ -79,7 +79,7 @@ struct VerifyLines : PaperRequest {
 
 // Without a ticket, invites a wallet to show attributes. With the invitation's ticket, checks the answer if it has come.
 struct VerifyWallet : CheckRequest {
-  static constexpr Policy kPolicy{"verify wallet", Right::kVerify, Audit::kNone};
+  static constexpr Policy kPolicy{"verify wallet", Right::kVerify, Audit::kNone, kIsUrgent};
   std::string type{};
   std::vector<std::string> ask{};  // names of attributes; commas separate them, too
   std::optional<std::string> ticket{};

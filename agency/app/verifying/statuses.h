@@ -12,7 +12,7 @@ namespace symbolon::app {
 
 // Gives a node's word on the statuses, without a proof.
 struct GetStatuses {
-  static constexpr Policy kPolicy{"status", Right::kVerify, Audit::kNone};
+  static constexpr Policy kPolicy{"status", Right::kVerify, Audit::kNone, kIsUrgent};
   std::vector<office::AttestationNumber> words{};
   bool linearizable = false;
   SYMBOLON_FIELDS(words);

@@ -48,6 +48,9 @@ void PrintSync(const Console& console, const office::SyncSummary& s, const absl:
   remark(s.left_out, "not in the vault: left out (--no-new)");
   remark(s.records.different, "different in OpenCRVS, but not by a correction: left as published");
   remark(s.records.ended_here, "valid in OpenCRVS, but suspended, revoked or erased by this office: left so");
+  remark(s.records.restricted, "sealed in OpenCRVS, and so restricted here");
+  for (const auto& [reason, count] : s.records.warnings)
+    console.Doubtful(fmt::format("records with the warning {}: {}", reason, count));
   if (s.not_listed > 0) {
     console.Doubtful(
         fmt::format("{} of the vault's records were not listed, so not compared. Are they from a table? If "
@@ -84,6 +87,8 @@ void PrintSync(const Console& console, const office::SyncSummary& s, const absl:
                {"different", s.records.different},
                {"ended_here", s.records.ended_here},
                {"revoked_unconfirmed", s.records.revoked_unconfirmed},
+               {"restricted", s.records.restricted},
+               {"warnings", s.records.warnings},
                {"other_actions", s.other_actions},
                {"problems", problems}});
   if (!lists.ok()) {

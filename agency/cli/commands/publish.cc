@@ -137,7 +137,8 @@ absl::StatusOr<ExitCode> Check(const Console& console, const PublishArguments& o
   PrintStatuses(console, s);
   PrintWarnings(console, s);
   if (s.ended > 0)
-    console.Line(fmt::format("  {} revoked or erased before", Rows(s.ended, "row was", "rows were")));
+    console.Line(fmt::format("  {} revoked or erased before, or past the retention period",
+                             Rows(s.ended, "row was", "rows were")));
   if (o.publish.correct)
     console.Line(fmt::format("  {} would be replaced", Rows(s.corrected, "record", "records")));
   console.Good(Rows(s.rows, "row is good", "rows are good"));

@@ -33,6 +33,7 @@ void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& show
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, shown.published, shown.id));
   console.Line("kept until " + shown.keep_until.value_or("it is erased"));
   if (shown.causes) console.Line(fmt::format("suspended for: {}", fmt::join(*shown.causes, ", ")));
+  if (shown.sources) PrintCauseSources(console, *shown.sources);
   if (shown.deceased) console.Line("the person has died: certificates are printed with that mark");
   for (const auto& [request, clerk, act] : shown.requests)
     console.Doubtful(fmt::format("request {} of {} waits: {}", request, clerk, act));
@@ -179,6 +180,7 @@ struct ChangeArguments {
   std::optional<app::AttestationNumber> survivor;  // revoke
   bool all = false;                                // reissue
   std::string cause;                               // reinstate
+  std::string reference;                           // suspend and reinstate
 };
 
 absl::StatusOr<ExitCode> ChangeChosen(const Console& console, ChangeArguments o, office::Act act) {
@@ -189,9 +191,9 @@ absl::StatusOr<ExitCode> ChangeChosen(const Console& console, ChangeArguments o,
     return CallAndPrint(console, o.office, request, PrintChange);
   };
   if (act == Act::kCorrect) return call(app::CorrectRecord{o.request, o.settings, {}, o.unlinked, o.decide});
-  if (act == Act::kReissue) return call(app::ReissueRecord{o.request});
-  if (act == Act::kSuspend) return call(app::SuspendRecord{o.request});
-  if (act == Act::kReinstate) return call(app::ReinstateRecord{o.request, o.cause});
+  if (act == Act::kReissue) return call(app::ReissueRecord{o.request, o.decide});
+  if (act == Act::kSuspend) return call(app::SuspendRecord{o.request, o.reference});
+  if (act == Act::kReinstate) return call(app::ReinstateRecord{o.request, o.cause, o.reference});
   if (act == Act::kErase) return call(app::EraseRecords{o.request});
   return o.survivor ? call(app::RevokeDuplicates{o.request, o.survivor})
                     : call(app::RevokeRecords{o.request});
@@ -215,14 +217,21 @@ void AddRecordChanges(CLI::App& records, Context& context) {
   correct->add_option("--decide", o->decide, "If it waits for a decision (needs_decision)")
       ->check(CLI::IsMember({"valid"}));
   correct->add_option("--set", o->settings, "ATTRIBUTE=VALUE; may be repeated")->required();
-  change("reissue", "Replace a lost certificate", Act::kReissue)
-      ->add_flag("--all", o->all, "All records signed with a former batch key, after a key compromise")
+  CLI::App* const reissue = change("reissue", "Replace a lost certificate", Act::kReissue);
+  reissue->add_option("--decide", o->decide, "Bring back a record that was revoked by mistake")
+      ->check(CLI::IsMember({"valid"}));
+  reissue->add_flag("--all", o->all, "All records signed with a former batch key, after a key compromise")
       ->excludes("RECORD")
       ->excludes("--attestation")
       ->excludes("--id");
-  change("suspend", "Suspend a certificate until it is reinstated", Act::kSuspend);
-  change("reinstate", "Make a suspended certificate valid again", Act::kReinstate)
-      ->add_option("--cause", o->cause, "Which of several causes has ended, as `records show` names it");
+  change("suspend", "Suspend a certificate until it is reinstated", Act::kSuspend)
+      ->add_option("--reference", o->reference,
+                   "Number of the case, which tells it from others with the same ground");
+  CLI::App* const reinstate =
+      change("reinstate", "Make a suspended certificate valid again", Act::kReinstate);
+  reinstate->add_option("--reference", o->reference,
+                        "Which case or table's source has ended, as `records show` names it");
+  reinstate->add_option("--cause", o->cause, "Which of several causes has ended, as `records show` names it");
   change("revoke", "Revoke the certificates of one or several records permanently", Act::kRevoke)
       ->add_option("--survivor", o->survivor,
                    "Of a duplicate: the attestation that stays valid, in any office of the agency");

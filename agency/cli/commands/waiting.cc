@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "app/tasks/cases.h"
 #include "app/tasks/drafts.h"
 #include "app/tasks/tasks.h"
 #include "cli/commands/command.h"
@@ -53,6 +54,9 @@ void PrintTasks(const Console& console, const app::Tasks& tasks) {
     console.Line(
         fmt::format("not confirmed by the ledger: records: {}, changes: {}{}; --send sends them again",
                     unsent->count, unsent->changes, unsent->more ? " and more" : ""));
+  if (tasks.case_count > 0)
+    console.Doubtful(fmt::format("cases to decide: {}{}; see `symbolon records cases`", tasks.case_count,
+                                 tasks.more_cases ? " and more" : ""));
   for (const app::RefusedInput& one : tasks.refused)
     console.Line(fmt::format("{}  {}  {}{}, by {}: {}", one.item, one.time, one.name,
                              one.restricted ? " (restricted)" : "", one.by,
@@ -79,6 +83,55 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
   app::ListTasks request{static_cast<const app::TaskChanges&>(o)};
   request.checks_merged_keys = true;
   return CallAndPrint(console, o.office, request, PrintTasks);
+}
+
+void PrintHeldRow(const Console& console, const app::ShownCase& one) {
+  console.Line(fmt::format("  held row: {} {}", one.row->record_type, one.row->number));
+  app::Attributes before = one.record ? one.record->attributes : app::Attributes(),
+                  after = one.row->attributes;
+  for (const auto& [name, value] : before) after.emplace(name, "(none)");
+  for (const auto& [name, value] : after) {
+    if (before[name] != value)
+      console.Line(
+          fmt::format("    {}: {}{}{}", name, before[name], before[name].empty() ? "" : " → ", value));
+  }
+}
+
+void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
+  if (reply.cases.empty()) console.Good("no case waits");
+  for (const app::ShownCase& one : reply.cases) {
+    console.Doubtful(fmt::format("case {}  {}  {}", one.id, one.time, one.origin));
+    console.Line("  " + one.sentence);
+    if (!one.evidence.empty()) console.Line("  details: " + one.evidence);
+    if (one.record) console.Line("  record: " + one.record->Title());
+    if (one.against) console.Line("  contradicted by: " + one.against->Title());
+    if (one.row) PrintHeldRow(console, one);
+    console.Line(
+        one.can_accept
+            ? fmt::format("  next: symbolon records decide {} accept, or dismiss", one.id)
+            : fmt::format("  next: change the record, or symbolon records decide {} dismiss", one.id));
+  }
+  if (reply.next) console.Line(fmt::format("there are more: add --after {}", *reply.next));
+}
+
+void AddCases(CLI::App& records, Context& context) {
+  auto& list = AddOperation<app::ListCases>(
+      records, context, "cases", "List held rows, conflicts and other questions for a clerk", PrintCases);
+  list.command->add_option("--after", list.request.after, "Go on where the previous page has ended");
+  const auto print = [](const Console& console, const app::DecideCase::Reply& reply) {
+    console.Good(fmt::format("case {} is closed", reply.id));
+    if (reply.attestation_number)
+      console.Line(fmt::format("its row is published as attestation {}", *reply.attestation_number));
+  };
+  auto& decide = AddOperation<app::DecideCase>(records, context, "decide", "Answer one case", print);
+  decide.command->add_option("CASE", decide.request.id, "Its number in `records cases`")->required();
+  decide.command
+      ->add_option(
+          "ANSWER", decide.request.answer,
+          "accept publishes the held row, or says that two sources are the same; dismiss changes no record")
+      ->required()
+      ->check(CLI::IsMember({"accept", "dismiss"}));
+  AddReasonOptions(*decide.command, decide.office);
 }
 
 void PrintDrafts(const Console& console, const app::ListDrafts::Reply& reply) {
@@ -180,6 +233,7 @@ void AddWaiting(CLI::App& records, Context& context) {
   OnRun(command, context, [=](const Console& console) { return RunWaiting(console, *o); });
   AddMend(records, context);
   AddDrafts(records, context);
+  AddCases(records, context);
   AddOperation<app::ListRevived>(records, context, "revived",
                                  "List records that earlier releases may have made valid again",
                                  PrintRevived);

@@ -11,6 +11,7 @@
 namespace symbolon {
 namespace {
 
+// Which attributes a look-up lacks, by its name.
 absl::Status TooLittle(const LookupWish& wish) {
   std::vector<std::string> needs;
   for (const identity::LookupProfile* by : wish.profiles)

@@ -5,6 +5,7 @@
 #include "base/status_macros.h"
 #include "office/admission/known.h"
 #include "office/rules/filing.h"
+#include "office/rules/people.h"
 #include "office/vault/filings.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/recovery_notes.h"
@@ -38,25 +39,29 @@ absl::StatusOr<bool> MayBeErasedRecord(Vault& vault, const identity::Record& row
 }
 
 // Another year of birth means another person, unless a corrected year would get round a decision about the record.
-bool IsMereNamesake(const StoredVersion& stored, const identity::Record& row) {
+// So does another name, if the parts of the number are a guess: 12024 need not be 1/2024.
+bool IsMereNamesake(const StoredVersion& stored, const identity::Record& row, bool is_guess) {
   const auto one = stored.held->record.Get("birth_date"), other = row.Get("birth_date");
-  return !one.empty() && !other.empty() && one.substr(0, 4) != other.substr(0, 4) &&
-         stored.version.standing == Standing::kValid && !stored.suspended && !stored.held->by_hand &&
-         !stored.held->is_restricted;
+  const bool is_other = (!one.empty() && !other.empty() && one.substr(0, 4) != other.substr(0, 4)) ||
+                        (is_guess && ComparePeople({.names = SubjectsOf(stored.held->record)[0].names},
+                                                   SubjectsOf(row)[0]) < Likeness::kPossible);
+  return is_other && stored.version.standing == Standing::kValid && !stored.suspended &&
+         !stored.held->by_hand && !stored.held->is_restricted;
 }
 
 absl::Status TryFormerNumber(Vault& vault, const identity::Record& row, ByteView number, OfficeId office,
-                             Comparison& found) {
+                             Comparison& found, bool is_guess = false) {
   ASSIGN_OR_RETURN(const std::vector<Candidate> candidates,
                    CandidatesFor(vault, *row.type, number, {}, office));
   for (const Candidate& candidate : candidates) {
     if (found.returning && found.returning->version.id == candidate.stored.version.id) continue;
     if (ResemblanceTo(candidate, row) != Resemblance::kNone && HasHistory(candidate.stored) &&
-        !IsMereNamesake(candidate.stored, row))
+        !IsMereNamesake(candidate.stored, row, is_guess))
       found.with_shorter_number = candidate.stored.version.id;
     if (candidate.stored.held) continue;
     ASSIGN_OR_RETURN(const bool may_be, MayBeErasedRecord(vault, row, candidate.stored.version));
     if (may_be) found.known = Known::kUndecided;
+    found.may_be_erased |= may_be;
   }
   ASSIGN_OR_RETURN(const InRegister noted,
                    vault.register_notes().StandingInRegister(*row.type, number, office));
@@ -107,11 +112,14 @@ absl::StatusOr<Comparison> CompareWithFormerNumbers(Vault& vault, const identity
   std::ranges::move(NumbersWithYear(row, number, shapes), std::back_inserter(former));
   for (const OfficeId office : Filings(vault).Lineage(*row.type)) {
     if (office != vault.log().office()) RETURN_IF_ERROR(TryFormerNumber(vault, row, number, office, found));
-    for (const Bytes& one : former) RETURN_IF_ERROR(TryFormerNumber(vault, row, one, office, found));
+    for (const Bytes& one : former)
+      RETURN_IF_ERROR(TryFormerNumber(vault, row, one, office, found,
+                                      one.size() < number.size() && number.find('-') == ByteView::npos));
     if (!Filings(vault).is_used()) continue;
     ASSIGN_OR_RETURN(const bool is_doubtful,
                      RecoveryNotes(vault).IsDoubtful(vault.search().NumberKey(*row.type, number, office)));
     if (is_doubtful) found.known = Known::kUndecided;
+    found.may_be_erased |= is_doubtful;
   }
   return found;
 }

@@ -44,7 +44,7 @@ absl::Status AddCandidates(Vault& vault, uint64_t key, bool is_close, std::vecto
 absl::StatusOr<Comparison> CompareByNumber(Vault& vault, identity::Record& record, ByteView number) {
   ASSIGN_OR_RETURN(std::vector<Candidate> candidates, CandidatesFor(vault, *record.type, number));
   RETURN_IF_ERROR(FollowFilings(vault, record, number, candidates));
-  Comparison found = Match(record, number, std::move(candidates));
+  Comparison found = Match(record, number, std::move(candidates), vault.log().author().source);
   if (found.known != Known::kNew) return found;
   const std::vector<Bytes> erased = ErasedSpellings(vault, record, number);
   ASSIGN_OR_RETURN(const auto before_merge, vault.search().KeysBeforeMerge(record, number));
@@ -57,7 +57,7 @@ absl::StatusOr<Comparison> CompareByNumber(Vault& vault, identity::Record& recor
     // A doubt also counts while ended numbers are ignored.
     if (!is_close && candidates.size() == count) candidates.push_back({{}, false});
   }
-  return Match(record, number, std::move(candidates));
+  return Match(record, number, std::move(candidates), vault.log().author().source);
 }
 
 // A credential of format 0 has its number without the parts. What was not valid there, and is not in the vault, has ended.
@@ -162,7 +162,7 @@ absl::StatusOr<Comparison> CompareByNumbers(Vault& vault, identity::Record& reco
   if (!found.newest || found.known != Known::kEnded) return found;
   ASSIGN_OR_RETURN(const Version version, vault.records().Get(*found.newest));
   if (!version.erased) return found;
-  if (!MayHaveExistedAt(record, version.time_ms)) return Comparison{Known::kUndecided, {}, {}};
+  if (!MayHaveExistedAt(record, version.time_ms)) return DoubtOfErased();
   ASSIGN_OR_RETURN(const bool is_decided,
                    RecoveryNotes(vault).HasEnded(vault.search().NumberKey(*record.type, number)));
   found.is_erased = true;
@@ -183,7 +183,7 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
                      RecoveryNotes(vault).HasEnded(vault.search().NumberKey(*record.type, number)));
     if (owner == kWholeAgency) return Comparison{is_decided ? Known::kEnded : Known::kUndecided, {}, {}};
   }
-  if (access != Access::kChange) return Comparison{Known::kOtherOffice, {}, {}};
+  if (access != Access::kChange) return OfOtherOffice(found.before ? found.newest : std::nullopt);
   if (found.known != Known::kNew) return found;
   ASSIGN_OR_RETURN(const std::vector<RowHold> holds, RecoveryNotes(vault).Holds());
   for (const RowHold& hold : holds) {

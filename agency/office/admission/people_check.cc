@@ -6,7 +6,9 @@
 #include "identity/presentation.h"
 #include "office/admission/known.h"
 #include "office/model/by_hand.h"
+#include "office/rules/death.h"
 #include "office/vault/log_export.h"
+#include "office/vault/notice_matches.h"
 #include "office/vault/notice_store.h"
 #include "office/vault/publications.h"
 
@@ -49,7 +51,7 @@ absl::StatusOr<std::vector<DeathMark>> ConfirmationsOf(Vault& vault, RecordId de
 
 absl::StatusOr<bool> IsOnlyEndedBy(Vault& vault, uint64_t publication, const StoredVersion& stored) {
   if (publication == 0 || stored.ending == Ending::kByClerk ||
-      stored.causes.size() > stored.causes.count({Cause::kTable}))
+      std::ranges::any_of(stored.causes, [](const Cause& cause) { return cause.kind != Cause::kTable; }))
     return false;
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault).HistoryOf(stored.version.id));
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
@@ -68,14 +70,68 @@ bool LosesDecision(const HeldRecord& old, const identity::Record& record) {
   return old.is_restricted || LosesDissolution(old.record, record);
 }
 
-}  // namespace
-
-bool RemovesDissolution(const identity::Record& record, const Comparison& known) {
-  if (known.before) return LosesDissolution(known.before->record, record);
-  return known.returning && known.returning->held && LosesDissolution(known.returning->held->record, record);
+// The notice of an own death follows its record only at the next comparison.
+absl::StatusOr<bool> DeathStands(Vault& vault, uint64_t id) {
+  ASSIGN_OR_RETURN(const StoredNotice notice, NoticeStore(vault).Get(id));
+  if (!notice.record) return notice.Stands();
+  ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*notice.record));
+  ASSIGN_OR_RETURN(const StoredVersion death, ReadStored(vault, newest));
+  return death.version.standing == Standing::kValid && !death.suspended;
 }
 
-absl::StatusOr<PeopleFindings> PeopleCheck::Of(const identity::Record& record, const Comparison& known) {
+// If the confirmed registration of a death has ended, as a duplicate does, another one of that death takes its place.
+absl::StatusOr<bool> ReplacesEndedDeath(Vault& vault, const identity::Record& death, const Causes& causes) {
+  for (const Cause& cause : causes) {
+    ASSIGN_OR_RETURN(const bool stands, cause.notice == 0 ? true : DeathStands(vault, cause.notice));
+    if (stands) continue;
+    ASSIGN_OR_RETURN(const StoredNotice ended, NoticeStore(vault).Get(cause.notice));
+    ASSIGN_OR_RETURN(const Bytes date, DateOfDeathIn(vault, ended));
+    if (date.empty() || death.Get("death_date").starts_with(date.substr(0, 4))) return true;
+  }
+  return false;
+}
+
+// Returns the notices that another record of its person holds against `stored`.
+absl::StatusOr<std::vector<uint64_t>> DeathsShownBy(Vault& vault, const PersonMatch& match,
+                                                    const StoredVersion& stored) {
+  ASSIGN_OR_RETURN(const std::optional<StoredNotice> own, NoticeStore(vault).OfDeath(match.id));
+  ASSIGN_OR_RETURN(const bool replaces,
+                   own ? ReplacesEndedDeath(vault, match.held.record, stored.causes) : false);
+  if (replaces) return std::vector{own->id};
+  ASSIGN_OR_RETURN(const auto marks,
+                   own ? ConfirmationsOf(vault, match.id) : NoticeStore(vault).MarksOf(match.id));
+  std::vector<uint64_t> notices;
+  for (const DeathMark& mark : marks) {
+    ASSIGN_OR_RETURN(const bool is_other, NoticeMatches(vault).IsOtherPerson(mark.notice, stored.version.id));
+    if (mark.notice != 0 && !is_other) notices.push_back(mark.notice);
+  }
+  return notices;
+}
+
+}  // namespace
+
+absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, id));
+  const bool is_valid = stored.version.standing == Standing::kValid && !stored.suspended;
+  if (is_valid || !stored.held || !ProvesIdentity(*stored.held->record.type)) return stored;
+  ASSIGN_OR_RETURN(const bool has_deaths, NoticeMatches(vault).HasNotices(1));
+  if (!has_deaths) return stored;
+  const identity::Record& record = stored.held->record;
+  ASSIGN_OR_RETURN(const auto matches, PeopleIndex(vault).FindLinked(SubjectsOf(record)[0], &record));
+  for (const PersonMatch& match : matches) {
+    if (match.likeness != Likeness::kSame || !MaySee(vault.log().actor(), match.held)) continue;
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> notices, DeathsShownBy(vault, match, stored));
+    for (const uint64_t notice : notices) {
+      const Cause death{Cause::kDeath, notice};
+      ASSIGN_OR_RETURN(const bool stands, DeathStands(vault, notice));
+      if (stands && !stored.causes.contains(death) && !stored.lifted.contains(death))
+        stored.deaths.insert(death);
+    }
+  }
+  return stored;
+}
+
+absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, const Comparison& known) {
   const std::optional<RecordId> own = known.newest;
   ASSIGN_OR_RETURN(std::vector<Related> all,
                    RelatedTo(record, known.returning ? known.returning->version.id : own));
@@ -84,17 +140,19 @@ absl::StatusOr<PeopleFindings> PeopleCheck::Of(const identity::Record& record, c
     ASSIGN_OR_RETURN(const auto before, old.held ? RelatedTo(old.held->record, own) : std::vector<Related>());
     std::erase_if(all, [&](const Related& now) {
       if (now.bearing == Bearing::kAfterDeath && old.version.standing != Standing::kValid) return false;
-      const auto earlier = std::ranges::find(before, now.id, &Related::id);
-      return earlier != before.end() && earlier->bearing == now.bearing;
+      return std::ranges::any_of(
+          before, [&](const Related& then) { return then.id == now.id && then.bearing == now.bearing; });
     });
   }
   // It returns suspended. But if its addition was undone, it is a new document, and waits like one.
   if (known.returning && known.returning->ending != Ending::kUndone &&
       HasCause(known.returning->causes, Cause::kDeath))
     std::erase_if(all, [](const Related& one) { return one.bearing == Bearing::kAfterDeath; });
-  PeopleFindings found;
-  found.loses_dissolution = undone_ == 0 && RemovesDissolution(record, known);
-  if (found.loses_dissolution) found.held_by = known.returning ? known.returning->version.id : own;
+  return FactsOf(all);
+}
+
+absl::StatusOr<RecordFacts> PeopleCheck::FactsOf(const std::vector<Related>& all) {
+  RecordFacts found;
   for (const auto& [id, bearing, is_visible] : all) {
     if (bearing != Bearing::kDuplicate || (is_visible && found.duplicate)) continue;
     if (is_visible) found.duplicate = id;
@@ -104,31 +162,57 @@ absl::StatusOr<PeopleFindings> PeopleCheck::Of(const identity::Record& record, c
     // Unless the vault has the survivor of a duplicate, this record is it.
     const bool holds =
         bearing >= Bearing::kRepeats || (bearing == Bearing::kRepeatsDuplicate && found.duplicate);
-    if (holds && is_visible && !found.held_by) found.held_by = id;
+    std::optional<Evidence>* evidence = &found.ended;
+    if (bearing == Bearing::kAfterDeath) evidence = &found.death;
+    if (bearing == Bearing::kRestsOnFraud) evidence = &found.fraud;
+    if (holds && is_visible && !*evidence) {
+      ASSIGN_OR_RETURN(*evidence, EvidenceOf(id));
+    }
     if (holds && !is_visible) found.to_compare.push_back(id);
     found.resembles_ended |= is_visible && bearing != Bearing::kDuplicate && bearing != Bearing::kAfterDeath;
   }
   return found;
 }
 
-absl::Status PeopleCheck::CheckRow(uint64_t line, const identity::Record& record, const Comparison& known) {
+absl::StatusOr<RecordFacts> PeopleCheck::OfRow(const identity::Record& record, const Comparison& known) {
   if (!watched_ && rows_++ == next_try_) RETURN_IF_ERROR(WatchNotValid(*record.type));
-  if (watched_ && !MayBeWatched(record) && !RemovesDissolution(record, known)) return absl::OkStatus();
-  ASSIGN_OR_RETURN(PeopleFindings found, Of(record, known));
-  if (found.held_by || found.resembles_ended || !found.to_compare.empty()) lines_[line] = std::move(found);
-  return absl::OkStatus();
+  return watched_ && !MayBeWatched(record) ? RecordFacts() : Of(record, known);
 }
 
-absl::StatusOr<std::string> PeopleCheck::Explain(const PeopleFindings& held) {
-  if (held.loses_dissolution)
-    return "This would remove the dissolution of a marriage. If that is right, a clerk gives the record "
-           "again with --decide valid.";
-  ASSIGN_OR_RETURN(const Version other, vault_.records().Get(*held.held_by));
-  return fmt::format(
-      "This seems to be the person of attestation {}, which is revoked or suspended, or is a confirmed "
-      "death. "
-      "Compare the two. If this record is right, a clerk gives it again with --decide valid.",
-      AttestationText(other));
+absl::StatusOr<Evidence> PeopleCheck::EvidenceOf(RecordId id) {
+  ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, id));
+  if (stored.held && IsRestricted(*stored.held))
+    return Evidence{id};  // Other offices may read the request and the log.
+  ASSIGN_OR_RETURN(std::set<std::string> grounds, GroundsOf(stored));
+  grounds.erase("");
+  return Evidence{id, fmt::format("attestation {}{}{}", AttestationText(stored.version),
+                                  grounds.empty() ? "" : ": ", fmt::join(grounds, ", "))};
+}
+
+// Whoever was registered anew has a valid birth for the document to rest on.
+absl::Status PeopleCheck::AddFraudulentBirths(const NamedPerson& holder,
+                                              const std::vector<PersonMatch>& matches,
+                                              std::vector<Related>& all) {
+  std::vector<Related> births;
+  for (const PersonMatch& match : matches) {
+    if (!RestsOnBirth(holder, match.person, match.likeness)) continue;
+    ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, match.id));
+    const bool is_visible = MaySee(vault_.log().actor(), match.held);
+    const bool is_stated = holder.birth_number.empty() || holder.birth_number == match.person.birth_number;
+    if (is_visible && is_stated && stored.version.standing == Standing::kValid && !stored.suspended)
+      return absl::OkStatus();
+    ASSIGN_OR_RETURN(std::set<std::string> grounds, GroundsOf(stored));
+    if (HasCause(stored.causes, Cause::kTable)) {  // Only the log has the ground of a table.
+      ASSIGN_OR_RETURN(const auto suspensions, GroundsOfActs(vault_, Act::kSuspend, match.id));
+      ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(match.id));
+      const auto last = std::ranges::find_first_of(
+          suspensions, versions, [](const auto& one, RecordId id) { return one.first.Has(id); });
+      if (last != suspensions.end()) grounds.insert(last->second);
+    }
+    if (grounds.contains("fraud")) births.push_back({match.id, Bearing::kRestsOnFraud, is_visible});
+  }
+  all.insert(all.end(), births.begin(), births.end());
+  return absl::OkStatus();
 }
 
 // The same marriage has both parties, so one of them finds it.
@@ -151,6 +235,7 @@ absl::StatusOr<std::vector<PeopleCheck::Related>> PeopleCheck::RelatedTo(const i
     all.push_back(
         {is_visible ? cause.value_or(match.id) : match.id, cause ? Bearing::kRepeats : bearing, is_visible});
   }
+  if (IsDocument(*record.type)) RETURN_IF_ERROR(AddFraudulentBirths(person, matches, all));
   return all;
 }
 
@@ -194,7 +279,7 @@ absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(const StoredVersion
   if (stored.version.standing == Standing::kValid) return grounds;
   ASSIGN_OR_RETURN(const bool is_indexed, vault_.log().IsIndexed());
   if (is_indexed || !revocations_) {
-    ASSIGN_OR_RETURN(revocations_, GroundsOfRevocations(vault_, stored.version.id));
+    ASSIGN_OR_RETURN(revocations_, GroundsOfActs(vault_, Act::kRevoke, stored.version.id));
   }
   ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(stored.version.id));
   const auto last = std::ranges::find_first_of(
@@ -272,6 +357,8 @@ void PeopleCheck::Watch(const HeldRecord& held) {
     const std::optional<Bytes>& value = held.record.values[slot.number];
     if (slot.type == identity::ValueType::kNumber && value) add(*value);
   }
+  for (const uint64_t mark : held.former.marks) add(FormerIdentityKey(mark));
+  watches_former_ |= !held.former.marks.empty();
   if (!WasPersonCorrected(held)) return;
   watches_corrected_ = true;
   add(KeyBeforeCorrection(held.record, *held.by_hand));
@@ -285,6 +372,8 @@ bool PeopleCheck::MayBeWatched(const identity::Record& record) const {
     const std::optional<Bytes>& value = record.values[slot.number];
     if (slot.type == identity::ValueType::kNumber && value && has(*value)) return true;
   }
+  if (watches_former_ && std::ranges::any_of(IdentityMarks(SubjectsOf(record)[0]), has, FormerIdentityKey))
+    return true;
   if (watches_corrected_ && has(KeyBeforeCorrection(record))) return true;
   const std::vector<Bytes> periods = WatchedPeriods(FirstBirthDate(record), /*asks=*/true);
   return std::ranges::any_of(periods, has) &&

@@ -1,11 +1,12 @@
 #pragma once
-// Compares a record that is about to be attested with the other records of its person. All sources of records call it.
+// Compares a record that is about to be attested with the other records of its person.
 
 #include <map>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "office/rules/admit.h"
 #include "office/rules/hold.h"
 #include "office/rules/match.h"
 #include "office/vault/hash_filter.h"
@@ -14,18 +15,6 @@
 
 namespace symbolon::office {
 
-// What the other records of its person mean for an incoming record. Only `to_compare` may depend on a record that is hidden from the actor.
-struct PeopleFindings {
-  std::optional<RecordId> held_by{};    // The record waits for a clerk because of this one.
-  std::optional<RecordId> duplicate{};  // This valid record is of the same event.
-  bool resembles_ended = false;         // A revoked or suspended record is similar.
-  std::vector<RecordId> to_compare{};   // These go into HeldRecord::to_compare.
-  bool loses_dissolution = false;       // `held_by` is its own last version.
-};
-
-// Tells whether a source's record lacks the dissolution of the version that it would correct or bring back.
-bool RemovesDissolution(const identity::Record& record, const Comparison& known);
-
 // One object serves one request or one table. It is not thread-safe.
 class PeopleCheck {
  public:
@@ -33,20 +22,13 @@ class PeopleCheck {
   explicit PeopleCheck(Vault& vault, uint64_t undone = 0) : vault_(vault), undone_(undone) {}
 
   // `known` has the version that `record` corrects or brings back. A correction waits only for what did not concern that version.
-  absl::StatusOr<PeopleFindings> Of(const identity::Record& record, const Comparison& known = {});
+  absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known);
   // The same for the rows of a table. After the first hundred, it searches only for those who may have had a revoked or
   // suspended record by then. So other rows cost no statement, and get no `duplicate`.
-  absl::Status CheckRow(uint64_t line, const identity::Record& record, const Comparison& known);
-  // Notes that another row of the table holds this one.
-  void HoldLine(uint64_t line) { lines_[line].held_by = kNoRecord; }
-  // Returns what CheckRow has found, if anything.
-  PeopleFindings OfLine(uint64_t line) const {
-    return lines_.contains(line) ? lines_.at(line) : PeopleFindings();
-  }
+  absl::StatusOr<RecordFacts> OfRow(const identity::Record& record, const Comparison& known);
   // Tells whether `record` need not wait for `old`, which the same table revokes on the ground of the present act.
   absl::StatusOr<bool> MayReplace(const HeldRecord& old, const identity::Record& record);
-  // Tells a clerk why a single record waits, and what to do.
-  absl::StatusOr<std::string> Explain(const PeopleFindings& held);
+  absl::StatusOr<Evidence> EvidenceOf(RecordId id);
 
  private:
   enum class Bearing : uint8_t {
@@ -56,6 +38,7 @@ class PeopleCheck {
     kRepeatsCancelled,
     kRepeatsDuplicate,
     kRepeats,
+    kRestsOnFraud,
     kAfterDeath
   };
   struct Related {
@@ -65,6 +48,9 @@ class PeopleCheck {
   };
 
   absl::StatusOr<std::vector<Related>> RelatedTo(const identity::Record& record, std::optional<RecordId> own);
+  absl::Status AddFraudulentBirths(const NamedPerson& holder, const std::vector<PersonMatch>& matches,
+                                   std::vector<Related>& all);
+  absl::StatusOr<RecordFacts> FactsOf(const std::vector<Related>& all);
   absl::StatusOr<Bearing> BearingOf(const PersonMatch& match, const identity::Record& record);
   absl::StatusOr<bool> IsAfterDeath(const identity::Record& document, const PersonMatch& holder);
   absl::StatusOr<std::set<std::string>> GroundsOf(const StoredVersion& stored);
@@ -76,12 +62,15 @@ class PeopleCheck {
 
   Vault& vault_;
   uint64_t undone_;
-  std::map<uint64_t, PeopleFindings> lines_;
   uint64_t rows_ = 0, next_try_ = 100;
   std::optional<HashFilter> watched_;
-  bool watches_any_ = false, watches_corrected_ = false;
+  bool watches_any_ = false, watches_corrected_ = false, watches_former_ = false;
   std::optional<std::vector<std::pair<IdRanges, std::string>>>
       revocations_;  // with their grounds, the newest first
 };
+
+// Like ReadStored, for an act that may make the record valid again. It also finds StoredVersion::deaths: those that are confirmed
+// for its person's other records, unless a clerk has said that this record is somebody else's.
+absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id);
 
 }  // namespace symbolon::office

@@ -181,6 +181,66 @@ bool HasAction(const std::vector<std::string>& names, const std::string& action)
   return std::ranges::find(names, action) != names.end();
 }
 
+// Returns the actions that `reinstating` takes back: the one whose name is part of its own, or else the one at its place in the
+// settings. If the lists cannot be paired, it takes back those that no other action names.
+std::vector<std::string> CounterpartsOf(const std::string& reinstating, const CountrySettings& settings) {
+  const auto named_by = [&](const std::string& action) {
+    std::string longest;
+    for (const std::string& one : settings.suspend_actions) {
+      if (one.size() > longest.size() && action.find(one) != std::string::npos) longest = one;
+    }
+    return longest;
+  };
+  std::vector<std::string> suspending = settings.suspend_actions, others;
+  for (const std::string& one : settings.reinstate_actions) {
+    if (std::erase(suspending, named_by(one)) == 0 && named_by(one).empty()) others.push_back(one);
+  }
+  if (!named_by(reinstating).empty()) {
+    if (!others.empty()) suspending.clear();
+    suspending.push_back(named_by(reinstating));
+    return suspending;
+  }
+  if (suspending.size() == others.size())
+    return {suspending[std::ranges::find(others, reinstating) - others.begin()]};
+  return suspending.empty() ? settings.suspend_actions : suspending;
+}
+
+// `standing` has the suspending actions that nothing has taken back. Returns false for an action that the settings do not name.
+bool FollowCustomAction(const std::string& action, const CountrySettings& settings,
+                        std::set<std::string>& standing, RegisteredEvent& event) {
+  const bool seals = HasAction(settings.restrict_actions, action),
+             unseals = HasAction(settings.unrestrict_actions, action);
+  if (seals || (unseals && event.is_sealed)) event.is_sealed = seals;
+  if (HasAction(settings.suspend_actions, action)) {
+    standing.insert(action);
+  } else if (HasAction(settings.reinstate_actions, action)) {
+    for (const std::string& one : CounterpartsOf(action, settings)) standing.erase(one);
+  } else {
+    return seals || unseals;
+  }
+  return true;
+}
+
+bool IsKnownActionType(const std::string& type) {
+  static const std::vector<std::string> known = {"CREATE",
+                                                 "NOTIFY",
+                                                 "DECLARE",
+                                                 "EDIT",
+                                                 "VALIDATE",
+                                                 "REGISTER",
+                                                 "REJECT",
+                                                 "DUPLICATE_DETECTED",
+                                                 "MARK_AS_DUPLICATE",
+                                                 "MARK_AS_NOT_DUPLICATE",
+                                                 "ARCHIVE",
+                                                 "APPROVE_CORRECTION",
+                                                 "READ",
+                                                 "ASSIGN",
+                                                 "UNASSIGN",
+                                                 "CUSTOM"};
+  return HasAction(known, type);
+}
+
 // A registration in the evening has another date in UTC.
 std::string DateIn(const absl::TimeZone& zone, const std::string& time) {
   absl::Time at;
@@ -221,7 +281,7 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
   std::vector<EventCells> states;  // since the registration
   std::string number;
   std::string date;
-  bool revoked = false;
+  std::set<std::string> revocations;
   bool ended = false;
   for (const documents::Json* action : actions.Accepted()) {
     const std::string kind = TextOf(*action, "type");
@@ -237,12 +297,10 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
       date = DateIn(settings_.time_zone, TextOf(*action, "createdAt"));
     }
     const std::string custom = actions.CustomType(*action);
-    if (HasAction(settings_.suspend_actions, custom) || HasAction(settings_.reinstate_actions, custom)) {
-      revoked = HasAction(settings_.suspend_actions, custom);
-    } else if (!custom.empty() && !number.empty()) {
-      result.other_actions.insert(custom);
-    }
+    const bool is_named = FollowCustomAction(custom, settings_, revocations, result);
     if (number.empty()) continue;
+    if (!custom.empty() && !is_named) result.other_actions.insert(custom);
+    if (!IsKnownActionType(kind)) result.unknown_actions.insert(kind);
     ended |= kind == "ARCHIVE" || kind == "MARK_AS_DUPLICATE";
     EventCells cells = CellsOf(*form, records.mapping(), declaration, settings_);
     if (states.empty() || cells != states.back()) states.push_back(std::move(cells));
@@ -250,7 +308,7 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
   if (number.empty()) return result;
 
   using State = RegisteredEvent::State;
-  result.state = ended ? State::kEnded : revoked ? State::kRevoked : State::kRegistered;
+  result.state = ended ? State::kEnded : !revocations.empty() ? State::kRevoked : State::kRegistered;
   result.corrected = SlotsThatDiffer(records.mapping(), states);
   result.type = form->type;
   EventCells& cells = states.back();

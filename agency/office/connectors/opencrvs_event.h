@@ -28,6 +28,7 @@ struct CountrySettings {
   // OpenCRVS has no revocation of its own: a country makes custom actions. These are those of the reference country.
   std::vector<std::string> suspend_actions = {"REVOKE_REGISTRATION"};
   std::vector<std::string> reinstate_actions = {"REINSTATE_REVOKE_REGISTRATION"};
+  std::vector<std::string> restrict_actions = {"SEAL"}, unrestrict_actions = {"UNSEAL"};
 };
 
 // Thread-safe.

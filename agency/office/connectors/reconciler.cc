@@ -8,13 +8,14 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/admission/people_check.h"
+#include "office/admission/admitter.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/model/by_hand.h"
 #include "office/publish/change_records.h"
 #include "office/publish/tag_published.h"
 #include "office/registry/given_records.h"
+#include "office/vault/cases.h"
 #include "office/vault/filings.h"
 #include "office/vault/protected_people.h"
 #include "office/vault/register_reach.h"
@@ -23,6 +24,7 @@
 namespace symbolon::office {
 namespace {
 
+constexpr char kOpenCrvsSource[] = "OpenCRVS";
 constexpr char kNumberOfAnother[] =
     "its registration number is that of somebody else, in the vault or in another event: compare the two. "
     "If another office has the record, run `symbolon office sync` for that office";
@@ -70,7 +72,10 @@ std::string ProblemText(const RegistrationDecision& decision, const identity::Re
 void PlanOwnCause(RegisteredEvent::State state, const StoredVersion& stored, StatusDecisions& statuses) {
   const CauseChange own{stored.version.id, {Cause{Cause::kOpenCrvs}}};
   const bool has_cause = HasCause(stored.causes, Cause::kOpenCrvs);
-  if (state == RegisteredEvent::State::kRegistered && has_cause) statuses.to_reinstate.push_back(own);
+  if (state == RegisteredEvent::State::kRegistered && has_cause) {
+    if (!stored.deaths.empty()) statuses.to_suspend.push_back({own.id, stored.deaths});
+    statuses.to_reinstate.push_back(own);
+  }
   if (state == RegisteredEvent::State::kRevoked && !has_cause &&
       (stored.held || stored.version.standing == Standing::kValid))
     statuses.to_suspend.push_back(own);
@@ -86,11 +91,15 @@ absl::Status CheckReach(Vault& vault, RecordId id, RegistrationState& state) {
   return absl::OkStatus();
 }
 
-absl::Status ApplyFor(Vault& vault, std::optional<OfficeId> office, const ApplyStep& step, ChangePlan plan) {
+Author ConnectorFor(Vault& vault, std::optional<OfficeId> office) {
   Author author = vault.log().author();
   author.actor.office = office.value_or(author.actor.office);
   author.actor.is_visiting &= !office;
-  const OfficeLog::As as(vault.log(), std::move(author));
+  return author;
+}
+
+absl::Status ApplyFor(Vault& vault, std::optional<OfficeId> office, const ApplyStep& step, ChangePlan plan) {
+  const OfficeLog::As as(vault.log(), ConnectorFor(vault, office));
   return step(std::move(plan)).status();
 }
 
@@ -122,6 +131,7 @@ absl::Status Reconciler::Begin(bool attest_revoked) {
 
 // What was corrected by hand stays, also in `found`.
 absl::StatusOr<RegistrationState> Reconciler::ReadState(RegisteredEvent& found) {
+  const OfficeLog::As from_source(vault_.log(), AuthorFrom(vault_, kOpenCrvsSource));
   RegistrationState state;
   if (found.row.ok()) {
     identity::Record record = *found.row.record;
@@ -142,7 +152,7 @@ absl::StatusOr<RegistrationState> Reconciler::ReadState(RegisteredEvent& found) 
   ASSIGN_OR_RETURN(state.noted, vault_.register_notes().StandingInRegister(*found.type, found.row.key));
   if (!id) return state;
   RETURN_IF_ERROR(CheckReach(vault_, *id, state));
-  ASSIGN_OR_RETURN(state.stored, ReadStored(vault_, *id));
+  ASSIGN_OR_RETURN(state.stored, ReadToMakeValid(vault_, *id));
   const EventForm& form = *std::ranges::find(events_.settings().forms, found.type, &EventForm::type);
   for (const identity::Slot* const slot : found.corrected) {
     if (!form.added_attributes.contains(std::string(slot->name))) continue;
@@ -162,6 +172,14 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
       Decide(found, state, publish_new, registrar_ == nullptr ? NowMs() : registrar_->Now());
   if (decision.problem != RegistrationDecision::kNone) problems_[event] = ProblemText(decision, *found.type);
   if (decision.problem == RegistrationDecision::kNumberOfAnother) return absl::OkStatus();
+  if (!found.unknown_actions.empty())
+    problems_[event] = fmt::format(
+        "it has an action that this version does not know: {}. If that has ended the registration, suspend "
+        "the record by hand",
+        fmt::join(found.unknown_actions, ", "));
+  if (found.is_sealed && state.stored) RETURN_IF_ERROR(FollowSeal(*found.is_sealed, *state.stored));
+  if (const auto plan = PlanLastRow(state.found); plan && registrar_ != nullptr)
+    RETURN_IF_ERROR(Executor::ApplyLocal(vault_, *plan));
   if (decision.notes_revocation && registrar_ != nullptr && !state.acts_for)
     RETURN_IF_ERROR(NoteRevocation(vault_, *found.type, found.row.key));
   if (decision.forgets_revocation)
@@ -176,6 +194,8 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
   }
   switch (decision.action) {
     case RegistrationDecision::kNothing:
+      if (decision.problem == RegistrationDecision::kNeedsDecision)
+        Gather({event, std::move(found), std::move(state.found)}, work);
       break;
     case RegistrationDecision::kDiffers:
       ++done_.different;
@@ -191,6 +211,8 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
       work.to_suspend.push_back(*state.stored->version.attestation);
       break;
     case RegistrationDecision::kAttest:
+      if (state.found.known == Known::kOtherPerson)
+        MergeWithRecord(*std::move(state.stored->held), kOpenCrvsSource, *found.row.record, state.found);
       Gather({event, std::move(found), std::move(state.found)}, work);
       break;
     case RegistrationDecision::kAttestRevoked:
@@ -232,26 +254,52 @@ void Reconciler::Gather(Waiting waiting, Work& work) {
   }
 }
 
+// Unsealing publishes no tags by itself: they are permanent, and a clerk may have restricted the record for another reason.
+absl::Status Reconciler::FollowSeal(bool is_sealed, const StoredVersion& stored) {
+  if (!stored.held) return absl::OkStatus();
+  const bool restricts = is_sealed && !stored.held->is_restricted;
+  done_.restricted += restricts ? 1 : 0;
+  if (registrar_ == nullptr) return absl::OkStatus();
+  const RecordId id = stored.version.id;
+  if (!is_sealed)
+    return stored.held->is_restricted ? Cases(vault_).Open({kCaseUnsealed, id}) : absl::OkStatus();
+  const OfficeLog::As as_owner(vault_.log(), ConnectorFor(vault_, stored.held->office));
+  if (restricts) RETURN_IF_ERROR(RestrictRecord(vault_, id, true));
+  ASSIGN_OR_RETURN(const std::set<std::string> profiles, LookUpsThatFind(vault_, *registrar_, id));
+  if (profiles.empty()) return absl::OkStatus();
+  return Cases(vault_).Open({kCaseSealedButFound, id, kNoRecord, fmt::to_string(fmt::join(profiles, ", "))});
+}
+
 // Returns nothing if the record must wait for a clerk.
-absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& waiting) {
+absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& waiting, Reconciled& done) {
   const auto& [event, found, known] = waiting;
-  PeopleCheck check(vault_);
-  const bool is_valid = found.state == RegisteredEvent::State::kRegistered;
-  ASSIGN_OR_RETURN(const PeopleFindings people, check.Of(*found.row.record, known));
-  if (people.held_by && is_valid) {
-    ASSIGN_OR_RETURN(problems_[event], check.Explain(people));
-    if (registrar_ != nullptr && !known.newest)
-      RETURN_IF_ERROR(KeepForClerk(vault_, AsGiven(found.row), events_.settings().keep_years));
-    return std::nullopt;
+  const RowPolicy policy{.correct = true,
+                         .checks_digits = false,
+                         .may_wait = found.state == RegisteredEvent::State::kRegistered};
+  HeldRecord held{.number = found.row.key,
+                  .record = *found.row.record,
+                  .written = found.row.written,
+                  .is_restricted = found.is_sealed == true};
+  ASSIGN_OR_RETURN(const Admission admission,
+                   Admitter(vault_).Judge(held.record, held.number, known, policy));
+  if (admission.attests()) {
+    for (const RecordProblem& warning : admission.warnings) ++done.warnings[warning.reason];
+    done.restricted += held.is_restricted && !known.newest ? 1 : 0;
+    if (found.state == RegisteredEvent::State::kEnded) held.standing = Standing::kToRevoke;
+    held.is_revoked_in_register = found.state == RegisteredEvent::State::kRevoked;
+    CompleteVersion(known, admission, held);
+    return held;
   }
-  HeldRecord held{found.row.key, *found.row.record, {}, known.newest};
-  if (found.state == RegisteredEvent::State::kEnded) held.standing = Standing::kToRevoke;
-  held.is_revoked_in_register = found.state == RegisteredEvent::State::kRevoked;
-  held.written = found.row.written;
-  if (known.kept_by_hand) KeepNotesByHand(*known.before, held);
-  ContinueRecord(known, held);
-  held.to_compare = people.to_compare;
-  return held;
+  if (admission.waits()) problems_.emplace(event, admission.Explanation());
+  if (!admission.waits() || registrar_ == nullptr) return std::nullopt;
+  Case one = CaseOfRow(std::move(held), known, admission, policy);
+  one.origin = one.source = kOpenCrvsSource;
+  one.keep_years = events_.settings().keep_years;
+  RETURN_IF_ERROR(Cases(vault_).Open(one));
+  GivenRecord given = AsGiven(found.row);
+  given.is_restricted = one.row->is_restricted;
+  if (known.known == Known::kNew) RETURN_IF_ERROR(KeepForClerk(vault_, given, one.keep_years));
+  return std::nullopt;
 }
 
 // What ends a certificate goes first: it must not wait for a record that the ledger refuses.
@@ -284,7 +332,7 @@ absl::Status Reconciler::Publish(const std::vector<Waiting>& batch, std::optiona
   if (state == RegisteredEvent::State::kRevoked) plan.initial_status = InitialStatus::kSuspendedByOpenCrvs;
   Reconciled after = done_;
   for (const Waiting& waiting : batch) {
-    ASSIGN_OR_RETURN(std::optional<HeldRecord> held, VersionOf(waiting));
+    ASSIGN_OR_RETURN(std::optional<HeldRecord> held, VersionOf(waiting, after));
     if (!held) continue;
     ++(held->replaces ? after.corrected : after.published);
     if (state == RegisteredEvent::State::kRevoked) ++after.suspended;

@@ -61,7 +61,8 @@ class Reconciler {
   absl::StatusOr<uint64_t> SetStatus(const std::vector<AttestationNumber>& attestations,
                                      ledger::Status status, ChangePlan& plan);
   void Gather(Waiting waiting, Work& work);
-  absl::StatusOr<std::optional<HeldRecord>> VersionOf(const Waiting& waiting);
+  absl::StatusOr<std::optional<HeldRecord>> VersionOf(const Waiting& waiting, Reconciled& done);
+  absl::Status FollowSeal(bool is_sealed, const StoredVersion& stored);
   absl::Status Publish(const std::vector<Waiting>& batch, std::optional<OfficeId> office,
                        const ApplyStep& step);
 

@@ -24,7 +24,9 @@ absl::StatusOr<std::string> ReadUrl(const TomlTable& table, const char* key) {
 
 absl::Status ReadActions(const TomlTable& table, CountrySettings& settings) {
   for (const auto& [key, actions] : {std::pair("suspend_actions", &settings.suspend_actions),
-                                     {"reinstate_actions", &settings.reinstate_actions}}) {
+                                     {"reinstate_actions", &settings.reinstate_actions},
+                                     {"restrict_actions", &settings.restrict_actions},
+                                     {"unrestrict_actions", &settings.unrestrict_actions}}) {
     if (!table.Has(key)) continue;
     ASSIGN_OR_RETURN(*actions, table.Strings(key));
     if (std::ranges::find(*actions, "") != actions->end()) return table.Error(key, "has an empty name");
@@ -85,9 +87,10 @@ class SettingsReader {
 
   absl::StatusOr<OpenCrvsSettings> ReadOpenCrvs(const TomlTable& file) const {
     ASSIGN_OR_RETURN(const TomlTable table, file.Table("opencrvs"));
-    RETURN_IF_ERROR(table.OnlyThese({"auth", "events", "client_id", "client_secret_file", "public_key",
-                                     "keep_years", "time_zone", "suspend_actions", "reinstate_actions",
-                                     "compare_hours", "birth", "death"}));
+    RETURN_IF_ERROR(
+        table.OnlyThese({"auth", "events", "client_id", "client_secret_file", "public_key", "keep_years",
+                         "time_zone", "suspend_actions", "reinstate_actions", "restrict_actions",
+                         "unrestrict_actions", "compare_hours", "birth", "death"}));
     OpenCrvsSettings settings;
     ASSIGN_OR_RETURN(settings.auth, ReadUrl(table, "auth"));
     ASSIGN_OR_RETURN(settings.events, ReadUrl(table, "events"));

@@ -21,10 +21,12 @@ struct Reconciled {
   // These are left as they are.
   uint64_t different = 0;   // they differ from OpenCRVS without a correction there
   uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
-  uint64_t revoked_unconfirmed = 0;  // revoked before they were published, and not attested
+  uint64_t revoked_unconfirmed = 0;          // revoked before they were published, and not attested
+  uint64_t restricted = 0;                   // sealed in OpenCRVS
+  std::map<std::string, uint64_t> warnings;  // of the admission, by their reasons
   SYMBOLON_FIELDS(published, corrected, revoked, suspended, reinstated);
 
-  uint64_t changes() const { return published + corrected + suspended + reinstated + revoked; }
+  uint64_t changes() const { return published + corrected + suspended + reinstated + revoked + restricted; }
   std::string Text() const {
     return fmt::format("{} published, {} corrected, {} revoked, {} suspended, {} reinstated", published,
                        corrected, revoked, suspended, reinstated);

@@ -88,6 +88,10 @@ absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RestrictionPla
   return writer.Restrict(plan.id, plan.is_restricted);
 }
 
+absl::Status StoreLocal(Vault&, RecordWriter& writer, const LastRowPlan& plan) {
+  return writer.NoteLastRow(plan.id, plan.source, plan.row);
+}
+
 absl::Status StoreLocal(Vault&, RecordWriter& writer, const RegisterRevocationPlan& plan) {
   return writer.SetStandingInRegister(*plan.type, plan.number, InRegister::kRevoked);
 }

@@ -12,6 +12,7 @@
 #include "client/governance/renew_key.h"
 #include "client/status_change.h"
 #include "office/rules/hold.h"
+#include "office/vault/cases.h"
 #include "office/vault/ended_records.h"
 #include "office/vault/fallback.h"
 #include "office/vault/filings.h"
@@ -108,6 +109,7 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   std::vector<RecordId> traced = to_revoke;
   for (const CauseChange& change : to_suspend) traced.push_back(change.id);
   Fallback(vault_).NoteTraces(traced).IgnoreError();
+  if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, traced));
   for (const CauseChange& change : to_suspend)
     RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kSuspend, {change.id}));
   RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kRevoke, to_revoke));
@@ -123,6 +125,7 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
   auto& [statuses, to_erase, rows_to_end, format0, to_attest, ready, keep_until_ms, initial_status] = plan;
   RETURN_IF_ERROR(StoreStatuses(statuses));
   Fallback(vault_).NoteTraces(to_erase).IgnoreError();
+  if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, to_erase));
   RETURN_IF_ERROR(writer_.NoteErasures(to_erase));
   RETURN_IF_ERROR(writer_.Erase(to_erase));
   RETURN_IF_ERROR(writer_.EndNumbers(rows_to_end));
@@ -137,6 +140,8 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
   for (ReadyRecord& one : ready) {
     if (one.held->replaces) replaced.push_back(*one.held->replaces);
     RETURN_IF_ERROR(WarnOfLastingDispute(registrar_, vault_, *one.held));
+    if (!one.held->deaths.empty())
+      RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, {{*one.held->replaces, one.held->deaths}}));
     one.held->author = entry.author;
     if (!one.held->office) one.held->office = entry.author->actor.office;
     Batch& batch = batches_[{one.held->record.type->type, keep_until_ms / kKeptAlikeMs, initial_status}];
@@ -200,7 +205,7 @@ absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStat
   std::optional<Cause> cause;
   if (status == InitialStatus::kSuspended) cause = Cause{Cause::kUnknown};
   if (status == InitialStatus::kSuspendedByOpenCrvs) cause = Cause{Cause::kOpenCrvs};
-  if (status == InitialStatus::kSuspendedByTable) cause = Cause{Cause::kTable};
+  if (status == InitialStatus::kSuspendedByTable) cause = Cause::OfTable(vault_.log().author().source);
   ASSIGN_OR_RETURN(const PublishedBatch published,
                    registrar_.AttestReady(std::move(batch.records), batch.keep_until_ms, cause));
   RETURN_IF_ERROR(registrar_.FlushOutbox());

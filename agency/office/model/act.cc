@@ -20,8 +20,9 @@ constexpr auto kActNames = std::to_array<std::string_view>(
      "request", "approve",  "reject",      "set_letterhead", "lapse",          "hold",
      "release", "search",   "view",        "restrict",       "unrestrict",     "set_offices",
      "migrate", "merge",    "set_partner", "receive",        "settle",         "withhold",
-     "look_up", "renumber", "hand_over",   "undo",           "set_retention",  "move_clerk"});
-static_assert(kActNames.size() == static_cast<size_t>(Act::kMoveClerk) + 1);
+     "look_up", "renumber", "hand_over",   "undo",           "set_retention",  "move_clerk",
+     "override"});
+static_assert(kActNames.size() == static_cast<size_t>(Act::kOverride) + 1);
 
 }  // namespace
 

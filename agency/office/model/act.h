@@ -66,6 +66,7 @@ enum class Act : uint8_t {
   kUndo,  // A publication is undone.
   kSetRetention,
   kMoveClerk,
+  kOverride,  // A clerk has admitted records against an objection, which the detail names.
 };
 
 std::span<const std::string_view> ActNames();
@@ -121,6 +122,7 @@ struct Author {
   Why why{};
   std::string approver{};
   uint64_t publication = 0;  // The changes belong to this run of a table, unless it is 0 or kUndoing.
+  std::string source{};      // The records come from this export or connector, if from any.
   static constexpr uint64_t kUndoing = UINT64_MAX;
 
   bool operator==(const Author&) const = default;

@@ -16,6 +16,8 @@ using ApprovalRules = std::map<Act, uint64_t>;
 
 // A line of Intent::shown that begins with this has all values of a new record (office/publish/table_intent.h).
 inline constexpr std::string_view kValuesLine = "values: ";
+// A line that begins with this names an objection that the asker overrides.
+inline constexpr std::string_view kOverrideLine = "overrides: ";
 
 // Describes what somebody is about to do. An approval covers exactly this, for the same clerk and reason.
 struct Intent {

@@ -1,5 +1,5 @@
 #pragma once
-// What a clerk has corrected here stays, although the register still has the old version.
+// Merges a source's row with what a clerk has corrected, in three ways: the row, that source's last row, and the record.
 
 #include "office/model/held_record.h"
 
@@ -12,11 +12,24 @@ Digest HashOfValue(const identity::Record& record, uint8_t slot);
 // replaces.
 void NoteByHand(const HeldRecord& before, uint64_t now_ms, HeldRecord& after);
 
-// Whether the register's `record` still has the old values of what was corrected by hand. Then they become those of `held`.
-bool KeepByHand(const HeldRecord& held, identity::Record& record);
+struct RowMerge {
+  bool keeps_correction = false;  // The source has not changed a value that a clerk has corrected.
+  std::set<uint8_t>
+      conflicts{};    // Both have changed these slots. The merged row has the source's values there.
+  ValueHashes row{};  // This is the source's last row from now on.
+  std::optional<ByHand> notes{};  // A version with the merged values gets these.
+};
 
-// For the next version of a record whose correction was kept. That may have been one of its number.
-void KeepNotesByHand(const HeldRecord& held, HeldRecord& next);
+// Gives `row` the values of `held` wherever only a clerk has changed them. A form has an empty `source`, and no last row.
+RowMerge MergeRow(const HeldRecord& held, const std::string& source, identity::Record& row);
+// Does so for a row of no particular source, and returns whether it has changed.
+inline bool KeepByHand(const HeldRecord& held, identity::Record& row) {
+  return MergeRow(held, "", row).keeps_correction;
+}
+// Gives the next version of `held` the notes of a merge, and a number that was corrected by hand.
+void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next);
+// Forgets what the sources have said of a slot since it was corrected.
+void ForgetLastValues(ByHand& by_hand, uint8_t slot);
 
 // Tells whether a name, the date of birth or the sex of the record's first subject was corrected by hand.
 bool WasPersonCorrected(const HeldRecord& held);

@@ -37,12 +37,15 @@ struct Cause {
 
   Kind kind = kUnknown;
   uint64_t notice = 0;  // This notice has told of the death. It is 0 for all other causes.
+  // The table's source, or the reference of a clerk's case. It is empty if none was given, as in releases before 0.5.0.
+  std::string source{};
 
   // Returns the cause of a clerk's suspension with this Why::ground.
-  static Cause OfGround(std::string_view ground) {
+  static Cause OfGround(std::string_view ground, const std::string& reference = "") {
     const auto* const found = std::ranges::find(kNames, ground);
-    return {found == kNames.end() ? kNoGround : static_cast<Kind>(found - kNames.begin())};
+    return {found == kNames.end() ? kNoGround : static_cast<Kind>(found - kNames.begin()), 0, reference};
   }
+  static Cause OfTable(const std::string& source) { return {kTable, 0, source}; }
   auto operator<=>(const Cause&) const = default;  // NOLINT(modernize-use-nullptr): it has none
 };
 
@@ -61,6 +64,10 @@ inline std::vector<std::string> CauseNames(const Causes& causes) {
   }
   return names;
 }
+
+// The source of a mapping without a name is this prefix and a hash of what the mapping reads.
+inline constexpr std::string_view kUnnamedSource = "unnamed mapping ";
+inline constexpr size_t kMostReferenceBytes = 200;
 
 struct Suspension {
   Causes causes{};

@@ -69,6 +69,36 @@ std::vector<Bytes> UnsortedNameWords(const identity::Record& record) {
   return words;
 }
 
+void WriteValueHashes(const ValueHashes& hashes, Writer& out) {
+  out.U8(static_cast<uint8_t>(hashes.size()));
+  for (const auto& [slot, hash] : hashes) out.U8(slot).Fixed(hash);
+}
+
+ValueHashes ReadValueHashes(Reader& in) {
+  ValueHashes hashes;
+  for (uint8_t left = in.U8("count"); left > 0 && in.ok(); --left) {
+    const uint8_t slot = in.U8("slot");
+    if (slot >= identity::kSlotCount) in.Fail("slot", "there is no such slot");
+    hashes[slot] = in.Fixed32("hash");
+  }
+  return hashes;
+}
+
+void ReadRecordNotes(Reader& in, HeldRecord& held) {
+  ByHand by_hand{in.U64("time"), ReadValueHashes(in)};
+  if (in.ok() && in.remaining() > 0) {
+    for (uint32_t left = in.U32("sources"); left > 0 && in.ok(); --left) {
+      const std::string source(in.Vec16("source"));
+      by_hand.last_rows[source] = ReadValueHashes(in);
+    }
+    held.former.is_confidential = in.U8("confidential") != 0;
+    for (auto* const hashes : {&held.former.marks, &held.former.keys}) {
+      for (uint32_t left = in.U32("hashes"); left > 0 && in.ok(); --left) hashes->insert(in.U64("hash"));
+    }
+  }
+  if (!by_hand.before.empty()) held.by_hand = std::move(by_hand);
+}
+
 }  // namespace
 
 // A Writer would grow several times, and leave copies behind.
@@ -101,11 +131,20 @@ Bytes EncodeRecordWithSecret(const identity::Record& record, ByteView number,
 
 Bytes EncodeHeldRecord(const HeldRecord& held) {
   Bytes record = EncodeRecordWithSecret(held.record, held.number, held.secret);
-  if (!held.by_hand) return record;
+  if (!held.by_hand && !HasNewerNotes(held)) return record;
   const WipeOnExit wipe(record);
+  const ByHand by_hand = held.by_hand.value_or(ByHand());
   Writer out;
-  out.U64(held.by_hand->time_ms).U8(static_cast<uint8_t>(held.by_hand->before.size()));
-  for (const auto& [slot, hash] : held.by_hand->before) out.U8(slot).Fixed(hash);
+  out.U64(by_hand.time_ms);
+  WriteValueHashes(by_hand.before, out);
+  if (!HasNewerNotes(held)) return record + out.bytes();
+  out.U32(static_cast<uint32_t>(by_hand.last_rows.size()));
+  for (const auto& [source, row] : by_hand.last_rows) WriteValueHashes(row, out.Vec16(source));
+  out.U8(held.former.is_confidential ? 1 : 0);
+  for (const auto* const hashes : {&held.former.marks, &held.former.keys}) {
+    out.U32(static_cast<uint32_t>(hashes->size()));
+    for (const uint64_t hash : *hashes) out.U64(hash);
+  }
   return record + out.bytes();
 }
 
@@ -125,15 +164,7 @@ absl::StatusOr<HeldRecord> DecodeHeldRecord(ByteView bytes) {
   for (size_t slot = 0; slot < identity::kSlotCount; ++slot) {
     if ((present >> slot & 1) != 0) held.record.values[slot] = Bytes(in.Vec16("value"));
   }
-  if (in.ok() && in.remaining() > 0) {
-    ByHand& by_hand = held.by_hand.emplace();
-    by_hand.time_ms = in.U64("time");
-    for (uint8_t left = in.U8("count"); left > 0 && in.ok(); --left) {
-      const uint8_t slot = in.U8("slot");
-      if (slot >= identity::kSlotCount) in.Fail("slot", "there is no such slot");
-      by_hand.before[slot] = in.Fixed32("hash");
-    }
-  }
+  if (in.ok() && in.remaining() > 0) ReadRecordNotes(in, held);
   RETURN_IF_ERROR(in.ExpectEnd());
   return held;
 }

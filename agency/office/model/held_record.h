@@ -16,6 +16,7 @@
 #include "identity/record.h"
 #include "identity/salt.h"
 #include "office/model/act.h"
+#include "office/model/cause.h"
 
 namespace symbolon::office {
 
@@ -28,10 +29,20 @@ enum class Standing : uint8_t {
   kEnded = 4,      // revoked
 };
 
+using ValueHashes = std::map<uint8_t, Digest>;  // by slot
+
 // Somebody has corrected the record here, and not in the register (office/model/by_hand.h).
 struct ByHand {
   uint64_t time_ms = 0;
-  std::map<uint8_t, Digest> before;  // hashes of what the register said, by slot
+  ValueHashes before;                              // hashes of what the register said
+  std::map<std::string, ValueHashes> last_rows{};  // what each source has said of those slots since
+};
+
+// Hashes of the names and dates of birth that a record's person had before corrections. They link it to that person's other records.
+struct FormerIdentities {
+  std::set<uint64_t> marks{};    // These are IdentityMarks, which recognise such a record.
+  std::set<uint64_t> keys{};     // These are NameKeys, hashed with the vault's first key, which find it.
+  bool is_confidential = false;  // After an adoption, only the record's own office may follow them.
 };
 
 struct HeldRecord {
@@ -48,10 +59,19 @@ struct HeldRecord {
   bool is_unlinked = false;                // of a new version: the ledger is not told which one it replaces
   std::vector<RecordId> to_compare{};      // of a new version: its possible duplicates
   bool is_revoked_in_register =
-      false;  // of a new version: OpenCRVS has revoked it, so it is suspended at once
+      false;                  // of a new version: OpenCRVS has revoked it, so it is suspended at once
+  std::string overrides{};    // of a new version: the objections that a clerk has overridden
+  Causes deaths{};            // of a version that returns: it is suspended for these
+  FormerIdentities former{};  // the vault fills this in
 
   const Bytes& AsRegistered() const { return written.empty() ? number : written; }
 };
+
+// Tells whether the encoding has parts that releases before 0.5.0 cannot read.
+inline bool HasNewerNotes(const HeldRecord& held) {
+  return !held.former.marks.empty() || held.former.is_confidential ||
+         (held.by_hand && !held.by_hand->last_rows.empty());
+}
 
 // The bytes that are sealed, without `written` and what follows it: earlier releases could not read that. Wipe them.
 Bytes EncodeHeldRecord(const HeldRecord& held);

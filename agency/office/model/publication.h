@@ -38,6 +38,7 @@ struct RecordEvent {
   bool is_undone = false;
   uint64_t source = 0;                       // Publication::source
   std::map<uint8_t, ChangedValue> values{};  // by slot
+  std::string source_name{};  // Only events about a suspension have their Publication::source_name.
 };
 // The events of all versions of one record, the oldest first.
 using RecordHistory = std::vector<RecordEvent>;
@@ -52,6 +53,7 @@ struct Publication {
   uint64_t source = 0;       // is equal for runs of one table, and too short to tell what that says
   bool was_partial = false;  // `again` has left out some of the ended records
   std::string by{}, name{};
+  std::string source_name{};  // This is Cause::source for its suspensions.
 };
 
 }  // namespace symbolon::office

@@ -7,6 +7,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "office/admission/known.h"
+#include "office/admission/people_check.h"
 #include "office/executor/begin.h"
 #include "office/notices/comparer.h"
 #include "office/rules/people.h"
@@ -30,6 +31,30 @@ bool LooksSwapped(const ShownNotice& shown) {
   };
   return shown.notice.Stands() && has(true) && has(false);
 }
+
+// That a clerk has not named a record does not say that it is somebody else's. Only a dismissal does.
+absl::StatusOr<bool> LeavesSureMatch(Vault& vault, const ShownNotice& shown,
+                                     const std::vector<RecordId>& named) {
+  for (const ComparedRecord& one : shown.records) {
+    const RecordId id = one.stored.version.id;
+    if (!one.is_same || HasCause(one.stored.causes, Cause::kDeath) || std::ranges::count(named, id) > 0)
+      continue;
+    if (!HasWholeVault(vault.log().actor()) && one.stored.held->office != vault.log().office()) continue;
+    ASSIGN_OR_RETURN(const bool is_decided, NoticeMatches(vault).IsDecided(shown.notice.id, id));
+    if (!is_decided) return true;
+  }
+  return false;
+}
+
+// Dismissing a death that has ended, or a second notice of a death that is confirmed, says nothing about the person.
+absl::Status NoteDecidedMatch(Vault& vault, const StoredNotice& notice, RecordId id, bool is_dismissed) {
+  ASSIGN_OR_RETURN(const bool is_deceased, IsDeceased(vault, id));
+  NoticeMatches matches(vault);
+  return is_dismissed && notice.Stands() && !is_deceased ? matches.SetOtherPerson(notice.id, id)
+                                                         : matches.SetDecided(notice.id, id);
+}
+
+constexpr char kNoticeDismissed[] = "dismissed";
 
 }  // namespace
 
@@ -138,6 +163,7 @@ absl::Status NoticeDecisions::AddMatches(ShownNotice& shown) {
     const Likeness likeness = match.is_linked ? match.likeness : ComparePeople(deceased, match.person);
     record->is_similar = likeness <= Likeness::kSimilar;
     record->is_match = !record->is_similar;
+    record->is_same = likeness == Likeness::kSame;
     record->is_by_name_only = HaveOnlyNamesInCommon(deceased, match.person);
     record->sex_differs = SexesDiffer(deceased, match.person);
   }
@@ -178,7 +204,7 @@ absl::Status NoticeDecisions::CloseTask(const ShownNotice& shown, const std::vec
     for (const RecordId id : matches) {
       ASSIGN_OR_RETURN(const OfficeId owner, OfficeToAskAbout(vault_, id));
       if (!tasks.contains(owner) && vault_.records().CheckMayChange(id).ok())
-        RETURN_IF_ERROR(NoticeMatches(vault_).SetDecided(seen.id, id));
+        RETURN_IF_ERROR(NoteDecidedMatch(vault_, seen, id, std::string_view(how) == kNoticeDismissed));
     }
     if (!shown.has_hidden_match) RETURN_IF_ERROR(store_.SetTasks(seen.id, tasks));
   }
@@ -229,7 +255,9 @@ absl::Status NoticeDecisions::Confirm(Registrar& registrar, uint64_t id,
   const OfficeLog::As with_ground(vault_.log(),
                                   {vault_.log().actor(), {kGroundDeath, vault_.log().why().reason}});
   RETURN_IF_ERROR(Apply(registrar, std::move(decided)));
-  return CloseTask(shown, versions, by_hand ? "confirmed by hand" : "confirmed", LooksSwapped(shown));
+  ASSIGN_OR_RETURN(const bool leaves_match, LeavesSureMatch(vault_, shown, versions));
+  return CloseTask(shown, versions, by_hand ? "confirmed by hand" : "confirmed",
+                   leaves_match || LooksSwapped(shown));
 }
 
 absl::StatusOr<Undone> NoticeDecisions::Undo(Registrar& registrar, uint64_t id,
@@ -239,7 +267,7 @@ absl::StatusOr<Undone> NoticeDecisions::Undo(Registrar& registrar, uint64_t id,
   std::vector<StoredVersion> marked;
   ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, store_.MarksBy(id));
   for (const DeathMark& mark : marks) {
-    ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, mark.id));
+    ASSIGN_OR_RETURN(StoredVersion stored, ReadToMakeValid(vault_, mark.id));
     const bool is_own_revoked = stored.held && stored.version.standing == Standing::kEnded &&
                                 vault_.records().CheckMayChange(mark.id).ok();
     if (is_own_revoked || FindCompared(shown, mark.id) != nullptr) marked.push_back(std::move(stored));
@@ -261,7 +289,7 @@ absl::StatusOr<Undone> NoticeDecisions::Undo(Registrar& registrar, uint64_t id,
 
 absl::Status NoticeDecisions::Dismiss(uint64_t id) {
   ASSIGN_OR_RETURN(const ShownNotice shown, Read(id));
-  return shown.waits ? CloseTask(shown, {}, "dismissed") : absl::OkStatus();
+  return shown.waits ? CloseTask(shown, {}, kNoticeDismissed) : absl::OkStatus();
 }
 
 absl::Status NoticeDecisions::Erase(uint64_t id) {

@@ -18,13 +18,20 @@
 namespace symbolon::office {
 namespace {
 
-// A name alone is no link: among a state's namesakes, one always has a protected relative.
+// A name alone leads to the other names and numbers of those who bear it, but not to their relatives: among a state's namesakes,
+// one always has a protected relative.
 absl::Status AddLinkedPeople(Vault& vault, const NamedPerson& person, std::vector<NamedPerson>& all) {
-  if (HaveOnlyNamesInCommon(person, person)) return absl::OkStatus();
   ASSIGN_OR_RETURN(std::vector<PersonMatch> matches, PeopleIndex(vault).FindLinked(person));
   for (PersonMatch& match : matches) {
-    if (match.likeness < Likeness::kPossible || HaveOnlyNamesInCommon(person, match.person)) continue;
+    if (match.likeness < Likeness::kPossible) continue;
     if (match.likeness != Likeness::kSame && SexesDiffer(person, match.person)) continue;
+    if (HaveOnlyNamesInCommon(person, match.person)) {
+      all.push_back(StatesOtherName(match.person, person)
+                        ? match.person
+                        : NamedPerson{.personal_number = match.person.personal_number,
+                                      .documents = match.person.documents});
+      continue;
+    }
     if (person.role == NamedPerson::kSubject)
       std::ranges::move(PeopleNamedIn(match.held.record), std::back_inserter(all));
     else
@@ -65,6 +72,8 @@ absl::Status CheckIsOneIdentity(const std::vector<identity::Record>& found) {
 
 absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& record, ByteView passport) {
   if (ShowsFlight(record)) return true;
+  ASSIGN_OR_RETURN(const bool protects_any, ProtectedPeople(vault).HasAny());
+  if (!protects_any) return false;
   const OfficeLog::As whole_vault(vault.log(), {{Actor::Kind::kConnector, "notices"}});
   const std::vector<NamedPerson> named = PeopleNamedIn(record, passport);
   std::vector<NamedPerson> all = named;

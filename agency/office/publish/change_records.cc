@@ -8,9 +8,9 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/admission/admitter.h"
 #include "office/admission/expired.h"
 #include "office/admission/known.h"
-#include "office/admission/people_check.h"
 #include "office/rules/correct.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
@@ -25,12 +25,15 @@ namespace {
 
 absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& change) {
   ChangeState state;
+  const bool mends = change.act == Act::kReissue && change.is_decided_valid;
   for (const RecordId id : change.ids) {
     RETURN_IF_ERROR(vault.records().CheckMayChange(id));
-    ASSIGN_OR_RETURN(state.named.emplace_back(), ReadStored(vault, id));
+    ASSIGN_OR_RETURN(state.named.emplace_back(), mends || change.act == Act::kReinstate
+                                                     ? ReadToMakeValid(vault, id)
+                                                     : ReadStored(vault, id));
   }
-  if (change.act != Act::kCorrect || state.named.empty() || !state.named[0].held) return state;
-  HeldRecord next{{}, state.named[0].held->record};
+  if ((change.act != Act::kCorrect && !mends) || state.named.empty() || !state.named[0].held) return state;
+  HeldRecord next{mends ? state.named[0].held->number : "", state.named[0].held->record};
   if (!SetAttributes(change.settings, next).ok() || next.number.empty()) return state;
   ASSIGN_OR_RETURN(state.with_new_number,
                    CandidatesFor(vault, *next.record.type, next.number, {}, state.named[0].held->office));
@@ -41,19 +44,33 @@ absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& ch
   return state;
 }
 
-absl::Status CheckCorrectedPerson(Vault& vault, bool is_decided_valid, Decided& decided) {
+// A record that returns is judged as a new one, and a correction only by what is new about it.
+absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decided& decided) {
   HeldRecord& next = decided.plan.to_attest[0];
-  PeopleCheck check(vault);
-  ASSIGN_OR_RETURN(const PeopleFindings found, check.Of(next.record, {Known::kChanged, next.replaces, {}}));
-  next.to_compare = found.to_compare;
-  if (found.resembles_ended)
+  Comparison found{Known::kChanged, next.replaces, {}};
+  const bool returns = change.act == Act::kReissue;
+  if (returns) {
+    ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, *next.replaces));
+    found = {
+        .newest = {}, .before = {}, .returning = std::make_shared<const StoredVersion>(std::move(stored))};
+  }
+  RowPolicy policy{.correct = true, .checks_digits = false};
+  if (change.is_decided_valid) policy.decision = ledger::Status::kValid;
+  ASSIGN_OR_RETURN(Admission admission, Admitter(vault).Judge(next.record, next.number, found, policy));
+  if (admission.waits())
+    return WithReason(absl::FailedPreconditionError(admission.Explanation()), kNeedsDecision);
+  if (returns) {
+    ASSIGN_OR_RETURN(Evidence own, PeopleCheck(vault).EvidenceOf(*next.replaces));
+    admission.objections.push_back({"revoked", std::move(own)});
+  }
+  next.to_compare = admission.facts.to_compare;
+  next.overrides = admission.ObjectionsText();
+  if (admission.facts.resembles_ended)
     decided.outcome.warnings.push_back(
         {next.record.type->slots.data(), identity::RejectCode::kPersonWasRevoked});
-  if (!found.held_by) return absl::OkStatus();
-  decided.intent.counts[Act::kReinstate] = 1;
-  if (is_decided_valid) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::string why, check.Explain(found));
-  return WithReason(absl::FailedPreconditionError(why), kNeedsDecision);
+  if (!admission.objections.empty()) decided.intent.counts[Act::kReinstate] = 1;
+  if (!change.was_requested) ShowOverrides(admission, decided.intent);
+  return absl::OkStatus();
 }
 
 // What survivors take over from their duplicates.
@@ -121,6 +138,10 @@ std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome) {
     warnings.push_back({std::string(name), "latin_name_unchanged",
                         "The name changes, but its Latin form does not. Set that too, or the certificate "
                         "confirms both names."});
+  if (outcome.keeps_document_valid)
+    warnings.push_back(
+        {"", "document_stays_valid",
+         "The document itself stays valid at the border. If it is lost or stolen, suspend it."});
   if (HasCause(outcome.changed_causes, Cause::kDeath) && !HasCause(outcome.causes, Cause::kDeath))
     warnings.push_back({"status", "death_lifted",
                         "This record was suspended because its holder has died. If that is true, suspend it "
@@ -138,8 +159,9 @@ absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vau
     for (const Version& version : expired) registrar.profile().note("warning: " + ExpiredWarning(version));
   }
   ASSIGN_OR_RETURN(Decided decided, Decide(change_, std::move(state), registrar.Now()));
-  if (change_.act == Act::kCorrect)
-    RETURN_IF_ERROR(CheckCorrectedPerson(vault, change_.is_decided_valid, decided));
+  const bool returns = change_.act == Act::kReissue && change_.is_decided_valid &&
+                       decided.intent.counts.contains(Act::kReinstate);
+  if (change_.act == Act::kCorrect || returns) RETURN_IF_ERROR(AdmitClerksVersion(vault, change_, decided));
   const auto is_left_behind = [](AttestationNumber one) { return one.value() >= kOfPredecessor; };
   if (change_.act == Act::kRevoke && std::ranges::any_of(decided.outcome.attestations, is_left_behind))
     registrar.profile().note(
@@ -187,7 +209,8 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                      vault.records().ByAttestation(AttestationNumber(change.attestation_number)));
     if (!id) continue;
     RETURN_IF_ERROR(vault.records().CheckMayChange(*id));
-    ASSIGN_OR_RETURN(own.emplace_back(), ReadStored(vault, *id));
+    ASSIGN_OR_RETURN(own.emplace_back(), change.status == ledger::Status::kValid ? ReadToMakeValid(vault, *id)
+                                                                                 : ReadStored(vault, *id));
     if (change.successor && change.status == ledger::Status::kRevoked)
       RETURN_IF_ERROR(AddInheritance(vault, own.back(), AttestationNumber(*change.successor), inherited));
   }
@@ -262,13 +285,17 @@ absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, 
     as_asker.emplace(vault.log(), Author{asked.asker, asked.why});
     return absl::OkStatus();
   };
-  return ChangeRecords(
-      registrar, vault,
-      {asked.intent.act, asked.intent.records.First(SIZE_MAX), asked.intent.shown,
-
-       asked.intent.content, asked.why.ground, /*was_requested=*/true, asked.intent.content == "unlinked",
-       /*is_decided_valid=*/asked.intent.counts.contains(Act::kReinstate)},
-      approve);
+  const Intent& intent = asked.intent;
+  RecordChange change{.act = intent.act,
+                      .ids = intent.records.First(SIZE_MAX),
+                      .ground = asked.why.ground,
+                      .was_requested = true,
+                      .is_unlinked = intent.content == "unlinked",
+                      .is_decided_valid = intent.counts.contains(Act::kReinstate)};
+  std::tie(change.cause, change.reference) = CausesAndReferenceIn(intent.content);
+  for (const std::string& line : intent.shown)
+    (line.starts_with(kOverrideLine) ? change.overrides : change.settings).push_back(line);
+  return ChangeRecords(registrar, vault, change, approve);
 }
 
 absl::Status RestrictRecord(Vault& vault, RecordId id, bool is_restricted) {

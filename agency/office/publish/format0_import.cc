@@ -7,8 +7,8 @@
 #include "base/encoding.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
+#include "office/admission/admitter.h"
 #include "office/admission/known.h"
-#include "office/admission/people_check.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/publish/tag_published.h"
@@ -82,7 +82,7 @@ absl::Status ImportAlike(const ApplyStep& step, Vault& vault, std::span<const Fo
   std::vector<Bytes> numbers;
   std::vector<HeldRecord> fresh;
   std::vector<CauseChange> suspensions;
-  PeopleCheck people(vault);
+  Admitter admitter(vault);
   for (const Format0File& file : alike) {
     ASSIGN_OR_RETURN(identity::Format0Credential old, ReadAgain(file));
     RETURN_IF_ERROR(ProtectedPeople(vault).Add({{&old.record}}));
@@ -100,16 +100,19 @@ absl::Status ImportAlike(const ApplyStep& step, Vault& vault, std::span<const Fo
     } else if (here.known) {
       ++done.before;
     } else {
-      ASSIGN_OR_RETURN(const PeopleFindings found, people.Of(old.record));
-      if (found.held_by && *found.held_by < first_imported) {
+      ASSIGN_OR_RETURN(const Admission admission, admitter.Judge(old.record, file.number, {}, {}));
+      if (std::ranges::any_of(admission.objections,
+                              [&](const Objection& one) { return one.evidence.id < first_imported; })) {
         return WithReason(
             absl::FailedPreconditionError(
                 file.path + ": this person has a revoked or suspended record. Import the others "
                             "without this file, and decide about it with `symbolon records add`"),
             kNeedsDecision);
       }
-      fresh.push_back(
-          {.number = file.number, .record = std::move(old.record), .to_compare = found.to_compare});
+      fresh.push_back({.number = file.number,
+                       .record = std::move(old.record),
+                       .is_restricted = admission.facts.was_restricted,
+                       .to_compare = admission.facts.to_compare});
     }
   }
   const InitialStatus initial = is_suspended ? InitialStatus::kSuspended : InitialStatus::kValid;

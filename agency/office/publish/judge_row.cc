@@ -24,13 +24,10 @@ void NoteKept(const ImportedRow& row, const Comparison& found, PublishSummary& s
 }
 
 // Each pair is told once: with both numbers if the other record is published, and by the lines if both are new.
-absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, const PeopleFindings& people,
+absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, const RecordFacts& people,
                        PublishSummary& summary) {
   std::optional<Bytes> other;
   RecordId other_id{};
-  if (found.known == Known::kNew && MayBeErasedUnseen(vault, *row.record, row.key))
-    row.warnings.push_back({row.line, "", identity::RejectCode::kMayBeErased});
-  if (people.resembles_ended) row.warnings.push_back({row.line, "", identity::RejectCode::kPersonWasRevoked});
   if (people.duplicate) {
     other_id = *people.duplicate;
     ASSIGN_OR_RETURN(other, vault.search().NumberToShow(other_id));
@@ -52,35 +49,34 @@ RowPolicy PolicyOf(const PublishOptions& options, std::optional<RowStatus> statu
   return {options.correct, options.again, options.decision, status};
 }
 
-bool HasOtherNames(const Comparison& found) {
-  return found.may_be_another && !found.is_erased;
-}
-
-absl::StatusOr<RowDecision> JudgeRow(Vault* vault, RowStatuses* statuses, PeopleCheck* people,
-                                     const EndedRows& ended, const PublishOptions& options, ImportedRow& row,
-                                     const Comparison& found, PublishSummary& summary) {
-  RowDecision decision = Decide(*row.record, row.warnings, found, PolicyOf(options, row.status));
+absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
+                                   const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
+                                   const Comparison& found, PublishSummary& summary) {
+  const RowPolicy policy = PolicyOf(options, row.status);
+  RecordFacts facts;
+  if (NeedsFacts(found, policy)) {
+    ASSIGN_OR_RETURN(facts, vault != nullptr ? admitter->Gather(*row.record, row.key, found) : RecordFacts());
+    ASSIGN_OR_RETURN(facts.repeats_row, found.newest ? false : ended.Hold(row, vault));
+  }
+  Admission decision = Admit(*row.record, row.warnings, found, std::move(facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
-  ASSIGN_OR_RETURN(const bool repeats, decision.attests() && !found.newest ? ended.Hold(row, vault) : false);
-  if (vault == nullptr) return repeats ? DecideHeldRow(decision, options.decision) : decision;
-  if (decision.attests()) RETURN_IF_ERROR(people->CheckRow(row.line, *row.record, found));
-  if (repeats || (decision.attests() && HasOtherNames(found))) people->HoldLine(row.line);
-  const PeopleFindings findings = people->OfLine(row.line);
-  if (findings.held_by) decision = DecideHeldRow(decision, options.decision);
+  row.doubts = decision.warnings;
+  row.objections = decision.objections.empty() ? "" : decision.Explanation();
+  if (vault == nullptr) return decision;
   ASSIGN_OR_RETURN(const bool waits, statuses->WarnOfExpired(row, found, summary));
   const bool is_decided = row.status == RowStatus::kValid ? options.decision == ledger::Status::kValid
                                                           : options.decision.has_value();
-  if (waits && !is_decided) return RowDecision{RowDecision::kRefuse, kNeedsDecision};
+  if (waits && !is_decided) return Admission{{RowDecision::kRefuse, kNeedsDecision}};
   ASSIGN_OR_RETURN(const std::optional<Act> act,
                    statuses->ActFor(row, found, decision, options.changes_statuses));
-  if (act && !options.changes_statuses) return RowDecision{RowDecision::kRefuse, kStatusChanged};
+  if (act && !options.changes_statuses) return Admission{{RowDecision::kRefuse, kStatusChanged}};
   if (act) statuses->Add(*act, row, found, summary);
   if (row.status == RowStatus::kLeaveOut &&
       (found.known == Known::kUnchanged || found.known == Known::kChanged))
     row.warnings.push_back({row.line, "", identity::RejectCode::kLeftOutButValid});
   if (decision.action == RowDecision::kRefuse || row.IsLeftOut()) return decision;
   NoteKept(row, found, summary);
-  RETURN_IF_ERROR(NoteTwice(*vault, row, found, findings, summary));
+  RETURN_IF_ERROR(NoteTwice(*vault, row, found, decision.facts, summary));
   if (found.known == Known::kChanged) RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
   return decision;
 }

@@ -33,11 +33,13 @@
 #include "office/publish/row_statuses.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
+#include "office/publish/table_notes.h"
 #include "office/publish/table_numbering.h"
 #include "office/publish/table_run.h"
 #include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
 #include "office/vault/approvals.h"
+#include "office/vault/cases.h"
 #include "office/vault/filings.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
@@ -69,7 +71,7 @@ struct RowToPublish : RowInWork {
 
 class Publisher {
  public:
-  Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options, bool has_statuses)
+  Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options, const Mapping& mapping)
       : registrar_(registrar),
         vault_(vault),
         options_(options),
@@ -77,7 +79,9 @@ class Publisher {
         statuses_(vault),
         revoked_rows_(&vault, options),
         run_(vault, options),
-        meanwhile_(registrar, vault, options.correct || options.again || options.decision || has_statuses) {}
+        meanwhile_(registrar, vault,
+                   options.correct || options.again || options.decision || !mapping.statuses.empty()),
+        notes_(vault, mapping.keep_years) {}
 
   PublishSummary& summary() { return summary_; }
   const std::vector<uint64_t>& waiting() const { return waiting_; }
@@ -134,14 +138,16 @@ class Publisher {
     planned_ -= survey.unanswered.size();
     numbering.Finish(survey, summary_);
     RETURN_IF_ERROR(run_.EndSurvey(mapping, survey));
+    RETURN_IF_ERROR(notes_.TellOtherOffices());
     return survey;
   }
 
   // The survey's question about each good row: a reason to refuse it, or "".
-  absl::StatusOr<std::string> Check(ImportedRow& row, Comparison& found) {
-    ASSIGN_OR_RETURN(const RowDecision decision,
-                     JudgeRow(&vault_, &statuses_, &people_, ended_rows_, options_, row, found, summary_));
+  absl::StatusOr<std::string> Check(SurveyedRow& row, Comparison& found) {
+    ASSIGN_OR_RETURN(const Admission decision,
+                     JudgeRow(&vault_, &statuses_, &admitter_, ended_rows_, options_, row, found, summary_));
     RETURN_IF_ERROR(run_.Add(row, found, decision));
+    RETURN_IF_ERROR(notes_.Add(row, found, decision, PolicyOf(options_, row.status)));
     if (decision.action == RowDecision::kRefuse) return std::string(decision.reason);
     if (row.IsLeftOut()) {
       new_not_valid_[Act::kRevoke] += decision.action == RowDecision::kEnd;
@@ -150,8 +156,9 @@ class Publisher {
     // Earlier rows may yet make it a new version, and the second reading has no warnings.
     const auto bar = std::ranges::find_if(row.warnings, BarsNewVersion, &Refusal::reason);
     if (bar != row.warnings.end() && found.known != Known::kUnchanged) barred_[row.line] = *bar;
-    if (found.known == Known::kUndecided || found.is_other_twin || people_.OfLine(row.line).held_by)
-      decided_.push_back(row.line);
+    if (!decision.objections.empty()) decided_.push_back(row.line);
+    if (decided_.size() <= kMaxShown) ShowOverrides(decision, overrides_);
+    if (decision.facts.ShapeVersion()) facts_[row.line] = decision.facts;
     if (row.status == RowStatus::kSuspended && decision.attests() && !found.before)
       ++new_not_valid_[Act::kSuspend];
     if (!decision.attests()) return "";
@@ -202,6 +209,9 @@ class Publisher {
               ASSIGN_OR_RETURN(summary_.publication, run_.CarryOut(registrar_.Now(), step, steps));
               return absl::OkStatus();
             }));
+    RETURN_IF_ERROR(notes_.Store(run_.name()));
+    for (const Case& question : statuses_.source().Questions(run_.name()))
+      RETURN_IF_ERROR(Cases(vault_).Open(question));
     statuses_.WarnOfOtherCauses(summary_);
     revoked_rows_.Report(summary_);
     TagWhatIsDue(vault_, registrar_);
@@ -231,6 +241,7 @@ class Publisher {
     if (decided_.empty()) return intent;
     intent.counts[ActOf(*options_.decision)] += decided_.size();
     intent.shown.push_back(DecisionText());
+    intent.shown.insert(intent.shown.end(), overrides_.shown.begin(), overrides_.shown.end());
     return intent;
   }
 
@@ -287,7 +298,6 @@ class Publisher {
       RETURN_IF_ERROR(comparer_.Expect(expected));
       for (RowToPublish& row : rows) {
         if (is_stranger_[row.place]) row.ready->keys.not_before = first_unsurveyed_;
-        row.ready->held->to_compare = people_.OfLine(row.line).to_compare;
         const auto bar = barred_.find(row.line);
         RETURN_IF_ERROR(Take(
             row.line, *row.ready, PolicyAsConfirmed(row),
@@ -335,7 +345,6 @@ class Publisher {
     policy.again &= std::ranges::binary_search(run_.brought_back(), row.line);
     if (row.status != RowStatus::kRevoked && !std::ranges::binary_search(decided_, row.line))
       policy.decision.reset();
-    policy.is_held = people_.OfLine(row.line).held_by.has_value();
     return policy;
   }
 
@@ -345,8 +354,14 @@ class Publisher {
     ASSIGN_OR_RETURN(Comparison found,
                      comparer_.Compare(ready.held->record, ready.held->number, ready.keys, {}, status));
     if (found.is_erased && found.may_be_another && policy.decision && !meanwhile_.HasChanged(*found.newest))
-      found = {Known::kUndecided, {}, {}};
-    RowDecision decision = Decide(ready.held->record, warnings, found, policy);
+      found = DoubtOfErased();
+    Admission decision = Admit(ready.held->record, warnings, found,
+                               facts_.contains(line) ? facts_.at(line) : RecordFacts(), policy);
+    const auto take_in_next_batch = [&] {
+      RETURN_IF_ERROR(PublishGathered());
+      if (found.unmerged) ready.held->record = *found.unmerged;
+      return Take(line, ready, policy, warnings);
+    };
     ASSIGN_OR_RETURN(const bool supersedes, decision.attests() ? MatchesExpired(vault_, found) : false);
     if (supersedes) decision.version = found.newest;
     if (decision.reason == kNeedsDecision && status != RowStatus::kRevoked) {
@@ -360,26 +375,12 @@ class Publisher {
         found.newest >= first_unsurveyed_)
       return LeaveOut(std::move(*ready.held), found, {RowDecision::kRefuse, kStatusChanged});
     if (status == RowStatus::kRevoked &&
-        !gathered_numbers_.insert(WithoutSpelling(ready.held->number)).second) {
-      RETURN_IF_ERROR(PublishGathered());
-      return Take(line, ready, policy, warnings);
-    }
-    if (found.kept_by_hand && decision.attests()) {  // so it has other values now
-      KeepNotesByHand(*found.before, *ready.held);
-      ASSIGN_OR_RETURN(ready, MakeReady(vault_, std::move(ready.held)));
-    }
+        !gathered_numbers_.insert(WithoutSpelling(ready.held->number)).second)
+      return take_in_next_batch();
     if (!decision.attests())
       return LeaveOut(std::move(*ready.held), found, decision, status == RowStatus::kRevoked);
-    if (!FitsBatch(*ready.held, decision)) {
-      RETURN_IF_ERROR(PublishGathered());
-      return Take(line, ready, policy, warnings);
-    }
-    if (HasOtherNames(found)) {  // A needless restriction can be lifted, but a disclosure is final.
-      ASSIGN_OR_RETURN(const HeldRecord ended, vault_.records().Record(*found.newest));
-      ready.held->is_restricted |= ended.is_restricted;
-    }
-    ready.held->replaces = decision.version;
-    if (ContinueRecord(found, *ready.held)) {
+    if (!FitsBatch(*ready.held, decision)) return take_in_next_batch();
+    if (CompleteVersion(found, decision, *ready.held)) {
       ASSIGN_OR_RETURN(ready, MakeReady(vault_, std::move(ready.held)));
     }
     // Nobody else adds records before this batch is in the vault.
@@ -437,13 +438,16 @@ class Publisher {
   Registrar& registrar_;
   Vault& vault_;
   const PublishOptions& options_;
-  PeopleCheck people_{vault_};
+  Admitter admitter_{vault_, Admitter::kTable};
   EndedRows ended_rows_;
   RowComparer comparer_;
   RowStatuses statuses_;
   RevokedRows revoked_rows_;
   TableRun run_;
   Meanwhile meanwhile_;
+  TableNotes notes_;
+  std::map<uint64_t, RecordFacts> facts_;  // by line, where they matter for the new version
+  Intent overrides_;                       // only its lines
   std::map<Act, uint64_t> new_not_valid_;  // rows without a record that are suspended or revoked
   std::vector<bool> is_planned_;           // by the place of a row: whether it is read again
   std::vector<bool> is_stranger_;          // likewise: Comparison::is_stranger in the survey
@@ -488,7 +492,8 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, vault));
   PublishSummary summary;
   ASSIGN_OR_RETURN(const EndedRows ended, EndedRows::Read(options.file, mapping));
-  std::optional<PeopleCheck> people;
+  std::optional<OfficeLog::As> from_source;
+  std::optional<Admitter> admitter;
   std::optional<RowComparer> comparer;
   std::optional<RowStatuses> statuses;
   RevokedRows revoked_rows(vault, options);
@@ -497,7 +502,8 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   std::optional<TableRun> run;
   SurveyHooks hooks;
   if (vault != nullptr) {
-    people.emplace(*vault);
+    from_source.emplace(vault->log(), AuthorFrom(*vault, SourceOf(mapping)));
+    admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);
     statuses.emplace(*vault);
     numbering.emplace(*vault, options, mapping);
@@ -515,8 +521,8 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
         Comparison found,
         comparer ? comparer->Compare(*row.record, row.key, row.keys, row.stored, row.status) : Comparison());
     if (numbering) RETURN_IF_ERROR(numbering->Review(row, found));
-    ASSIGN_OR_RETURN(const RowDecision decision,
-                     JudgeRow(vault, statuses ? &*statuses : nullptr, people ? &*people : nullptr, ended,
+    ASSIGN_OR_RETURN(const Admission decision,
+                     JudgeRow(vault, statuses ? &*statuses : nullptr, admitter ? &*admitter : nullptr, ended,
                               options, row, found, summary));
     row.is_new = found.known == Known::kNew;
     if (run) RETURN_IF_ERROR(run->Add(row, found, decision));
@@ -532,6 +538,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   if (run) RETURN_IF_ERROR(run->EndSurvey(mapping, survey));
   RETURN_IF_ERROR(ApplyEarlierAnswer(vault, mapping, survey));
   RETURN_IF_ERROR(Report(vault, survey, mapping, lookups, summary));
+  if (statuses) statuses->WarnOfOtherCauses(summary);
   revoked_rows.Report(summary);
   return summary;
 }
@@ -544,7 +551,8 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
   if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
-  Publisher publisher(registrar, vault, options, !mapping.statuses.empty());
+  const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, SourceOf(mapping)));
+  Publisher publisher(registrar, vault, options, mapping);
   RETURN_IF_ERROR(publisher.Begin());
   ASSIGN_OR_RETURN(Survey survey, publisher.SurveyRows(mapping));
   RETURN_IF_ERROR(ApplyEarlierAnswer(&vault, mapping, survey));

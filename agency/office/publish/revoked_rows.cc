@@ -8,26 +8,13 @@
 #include "office/admission/known.h"
 #include "office/publish/file_source.h"
 #include "office/publish/row_pipeline.h"
+#include "office/publish/table_source.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/recovery_notes.h"
 #include "office/vault/tag_limits.h"
 
 namespace symbolon::office {
 namespace {
-
-// It covers which rows are revoked, and where their attributes come from. Comments and the retention may change.
-Digest MeaningOf(const Mapping& mapping) {
-  std::string text(mapping.type->name);
-  for (const FieldMapping& field : mapping.fields)
-    text +=
-        fmt::format("\n{}\t{}\t{}", field.slot->name, field.ReportedColumn(), field.constant.value_or(""));
-  for (const StatusMapping& status : mapping.statuses) {
-    for (const auto& [value, meaning] : status.values)
-      text +=
-          fmt::format("\n{}\t{}\t{}", status.column, value, kRowStatusNames[static_cast<size_t>(meaning)]);
-  }
-  return Sha256(text);
-}
 
 // A row that was left out has ended its own number, which would hide an erased record. So it is compared as if it had never been seen.
 absl::StatusOr<std::optional<HeldRecord>> RevokedVersionOf(Vault& vault, const ImportedRow& row,

@@ -16,7 +16,8 @@ constexpr size_t kMostWindows = 4;
 // In a shuffled table, windows are read in vain. So each one must be earned, by this many unchanged rows.
 constexpr uint64_t kPriceOfWindow = 1024, kMostCredit = 8 * kPriceOfWindow;
 
-constexpr size_t kSecretAt = 3;  // after type and version (docs/specification/formats.md section 14)
+constexpr size_t kSecretAt = 3;       // after type and version (docs/specification/formats.md section 14)
+constexpr size_t kCountByHandAt = 8;  // in the notes that follow the values
 
 }  // namespace
 
@@ -33,9 +34,11 @@ std::optional<RecordId> RowComparer::FindInWindows(uint64_t number_key, ByteView
     absl::StatusOr<Bytes> plain = vault_.key().Unseal(id.value(), ByteView(window.sealed).substr(at, size));
     if (!plain.ok()) continue;  // the full comparison reports it
     const WipeOnExit wipe(*plain);
-    if (plain->size() == stored.size() && plain->starts_with(stored.substr(0, kSecretAt)) &&
-        plain->ends_with(stored.substr(kAfterSecret)))
-      return id;
+    if (!plain->starts_with(stored.substr(0, kSecretAt)) ||
+        !ByteView(*plain).substr(kAfterSecret).starts_with(stored.substr(kAfterSecret)))
+      continue;
+    const ByteView notes = ByteView(*plain).substr(stored.size());
+    if (notes.empty() || notes[kCountByHandAt] == 0) return id;
   }
   return std::nullopt;
 }
@@ -101,8 +104,7 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
     credit_ = std::min(credit_ + 1, kMostCredit);
     ++in_windows_;
     ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*id));
-    return access == Access::kChange ? Comparison{Known::kUnchanged, id, {}}
-                                     : Comparison{Known::kOtherOffice, {}, {}};
+    return access == Access::kChange ? Comparison{Known::kUnchanged, id, {}} : OfOtherOffice(id);
   }
   ++not_in_windows_;
   RETURN_IF_ERROR(BeginReading(*record.type));

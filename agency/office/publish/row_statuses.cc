@@ -9,6 +9,7 @@
 #include "office/admission/expired.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
+#include "office/admission/people_check.h"
 #include "office/rules/suspension.h"
 #include "office/vault/causes.h"
 #include "office/vault/recovery_notes.h"
@@ -28,6 +29,24 @@ std::string LinesText(std::span<const uint64_t> lines) {
   return fmt::format("lines {}{}", fmt::join(lines.first(shown), ", "), shown < lines.size() ? ", ..." : "");
 }
 
+absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId id) {
+  if (!by_table_) {
+    ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SuspendedBy(vault_, {Cause::kTable}));
+    by_table_.emplace(ids.begin(), ids.end());
+  }
+  if (!by_table_->contains(id)) return Causes();
+  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, id));
+  ASSIGN_OR_RETURN(Causes own, source_.OwnAmong(suspension.causes));
+  if (row.status == RowStatus::kSuspended && !own.empty() && !own.contains(source_.cause()))
+    claimed_.push_back(id);
+  for (const Cause& cause : suspension.causes) {
+    if (row.status != RowStatus::kValid || cause.kind != Cause::kTable || own.contains(cause)) continue;
+    RETURN_IF_ERROR(source_.NoteNotLifted(cause, id));
+    if (not_lifted_.empty() || not_lifted_.back() != row.line) not_lifted_.push_back(row.line);
+  }
+  return own;
+}
+
 absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, const Comparison& found,
                                                        const RowDecision& decision, bool may_lift) {
   if (found.newest && found.known == Known::kEnded && decision.attests()) returning_.insert(*found.newest);
@@ -41,20 +60,18 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   const bool may_return = found.newest_is_undecided && decision.action == RowDecision::kLeaveOut &&
                           row.status == RowStatus::kSuspended;
   if (!is_published && !returns_valid && !is_held_back && !may_return) return std::nullopt;
-  if (!by_table_) {
-    ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SuspendedBy(vault_, {Cause::kTable}));
-    by_table_.emplace(ids.begin(), ids.end());
-  }
-  if (returns_valid && by_table_->contains(id)) returning_.insert(id);
-  if (row.status != RowStatus::kValid && by_table_->contains(id)) not_valid_.insert(id);
-  const std::optional<Act> act = ActOfRow(*row.status, decision, by_table_->contains(id));
+  ASSIGN_OR_RETURN(const Causes own, OwnCauses(row, id));
+  if (returns_valid && !own.empty()) returning_.insert(id);
+  if (row.status != RowStatus::kValid && !own.empty()) not_valid_.insert(id);
+  const std::optional<Act> act = ActOfRow(*row.status, decision, !own.empty());
   if (!act || (act == Act::kRevoke && !is_held_back) || (act == Act::kReinstate && !may_lift)) return act;
-  ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, id));
+  ASSIGN_OR_RETURN(StoredVersion stored,
+                   act == Act::kReinstate ? ReadToMakeValid(vault_, id) : ReadStored(vault_, id));
   // The row of a revoked or erased record is left out. A request that named the record would lapse at once.
   if (is_held_back && stored.version.standing != Standing::kValid) return std::nullopt;
   if (act == Act::kRevoke) return act;
-  stored.causes.erase(Cause{Cause::kTable});
-  if (stored.in_register != InRegister::kValid) stored.causes.insert(Cause{Cause::kOpenCrvs});
+  StatusDecisions unused;
+  stored.causes = PlanLifting(stored, own, unused);
   if (stored.causes.empty() && !is_held_back && !may_return) return act;
   beside_others_[*act].ids.push_back(id);
   beside_others_[*act].lines.push_back(row.line);
@@ -68,7 +85,8 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
   // Without its names, nothing tells whether a valid row is the suspended person's, or another's with the same number.
   if (row.status == RowStatus::kValid && found.is_erased) {
     ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, found.newest.value_or(kNoRecord)));
-    return IsExpired(stored.version) && HasCause(stored.causes, Cause::kTable);
+    ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(stored.causes));
+    return IsExpired(stored.version) && !own.empty();
   }
   if (!ends || found.known == Known::kNew) return false;
   ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault_.shapes().NumberShapes(*row.record->type));
@@ -127,6 +145,14 @@ void RowStatuses::AddTo(Intent& intent) const {
 }
 
 void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
+  if (!not_lifted_.empty())
+    summary.warnings.push_back(
+        {"", kCaseOtherSource,
+         std::string("These records stay suspended, because another source's table has suspended them.") +
+             (source_.Questions("").empty() ? ""
+                                            : " If that was this register with another mapping, say so in "
+                                              "`symbolon records cases`, and publish again."),
+         not_lifted_.size(), LinesText(not_lifted_).substr(sizeof "lines")});
   if (remaining_.empty()) return;
   summary.warnings.push_back(
       {"", "other_cause",
@@ -135,7 +161,7 @@ void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
 }
 
 std::vector<RecordId> RowStatuses::IdsFor(Act act) const {
-  std::vector<RecordId> ids;
+  std::vector<RecordId> ids = act == Act::kSuspend ? claimed_ : std::vector<RecordId>();
   for (const auto* const changes : {&changes_, &beside_others_}) {
     if (const auto found = changes->find(act); found != changes->end())
       ids.insert(ids.end(), found->second.ids.begin(), found->second.ids.end());
@@ -144,7 +170,7 @@ std::vector<RecordId> RowStatuses::IdsFor(Act act) const {
 }
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.
-absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile) const {
+absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile) {
   const std::vector<RecordId> all = IdsFor(act);
   for (size_t next = 0; next < all.size(); next += ledger::kMaxStatusChanges) {
     StatusDecisions statuses;
@@ -153,10 +179,11 @@ absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, Meanwhile& me
       ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
       const bool has_changed = meanwhile.HasChanged(id) || meanwhile.HasChanged(newest);
       if (act == Act::kRevoke) statuses.to_revoke.push_back(newest);
-      if (act == Act::kSuspend) statuses.to_suspend.push_back({newest, {Cause{Cause::kTable}}});
+      if (act == Act::kSuspend) statuses.to_suspend.push_back({newest, {source_.cause()}});
       if (act != Act::kReinstate || has_changed || not_valid_.contains(id)) continue;
-      ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, newest));
-      PlanLifting(stored, {Cause{Cause::kTable}}, statuses);
+      ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault_, newest));
+      ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(stored.causes));
+      PlanLifting(stored, own, statuses);
     }
     RETURN_IF_ERROR(step(ChangePlan{std::move(statuses)}).status());
     RETURN_IF_ERROR(meanwhile.LetOthersWork());

@@ -12,6 +12,7 @@
 #include "office/executor/executor.h"
 #include "office/publish/meanwhile.h"
 #include "office/publish/publisher.h"
+#include "office/publish/table_source.h"
 
 namespace symbolon::office {
 
@@ -33,17 +34,24 @@ class RowStatuses {
   std::string Question() const;
   void AddTo(Intent& intent) const;
   // Revoke and suspend before the table's rows are attested, and reinstate afterwards: no old version may be valid in between.
-  absl::Status CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile) const;
+  absl::Status CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile);
   void WarnOfOtherCauses(PublishSummary& summary) const;
+  const TableSource& source() const { return source_; }
 
  private:
   struct Changes {
     std::vector<RecordId> ids;
     std::vector<uint64_t> lines;
   };
+  // Returns the causes of the record that this table may lift, and notes what the row means for the others.
+  absl::StatusOr<Causes> OwnCauses(const ImportedRow& row, RecordId id);
   std::vector<RecordId> IdsFor(Act act) const;
 
   Vault& vault_;
+  TableSource source_{vault_};
+  std::vector<RecordId> claimed_;  // These stay suspended by a table, and only get this one's source.
+  std::vector<uint64_t>
+      not_lifted_;  // These lines are valid, but another source has suspended their records.
   std::optional<absl::flat_hash_set<RecordId>> by_table_;
   absl::flat_hash_set<RecordId> not_valid_;
   std::map<Act, Changes> changes_;

@@ -58,7 +58,8 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
   shown.push_back(std::move(refused));
 }
 
-void NoteBadRow(const RecordReader& records, const RowInWork& row, const std::string& other, Survey& survey) {
+void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::string& other,
+                Survey& survey) {
   ++survey.bad;
   if (row.ok() && (other == kNeedsDecision || other == kOtherTwin)) ++survey.held;
   BadRow bad{.line = row.line};
@@ -71,6 +72,8 @@ void NoteBadRow(const RecordReader& records, const RowInWork& row, const std::st
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
   if (!other.empty()) add({row.line, "", other, SentenceFor(other)});
+  if (other == kNeedsDecision && !row.objections.empty() && survey.refusals.back().line == row.line)
+    survey.refusals.back().why = row.objections;
   if (row.status > RowStatus::kValid && !row.ok()) {
     add(AsRefused({row.line, "", identity::RejectCode::kStatusNotApplied}));
     // The earlier row with its number would be published as valid.
@@ -95,6 +98,8 @@ void FindWhatItLacks(const Mapping& mapping, SurveyedRow& row) {
 
 void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRow& row, Survey& survey) {
   for (const Refusal& w : row.warnings) Note(records, &row, AsRefused(w), survey.warnings, survey.odd);
+  for (const RecordProblem& w : std::exchange(row.doubts, {}))
+    Note(records, &row, {row.line, "", w.reason, w.sentence}, survey.warnings, survey.odd);
   if (row.IsLeftOut()) {
     ++survey.left_out;
     return;

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/bytes.h"
+#include "office/model/given_record.h"
 #include "office/publish/publisher.h"
 #include "tables/importer.h"
 
@@ -55,7 +56,9 @@ struct SurveyedRow : RowInWork {
   // For SurveyHooks::prepare to fill.
   RecordKeys keys;
   Bytes stored;
-  bool is_new = false;  // for the RowCheck to set, if the vault lacks the record
+  bool is_new = false;                // for the RowCheck to set, if the vault lacks the record
+  std::vector<RecordProblem> doubts;  // likewise: the warnings of its admission
+  std::string objections;             // likewise: why it waits
 };
 
 struct SurveyHooks {

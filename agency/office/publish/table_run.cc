@@ -7,17 +7,15 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/admission/expired.h"
-#include "office/admission/people_check.h"
 #include "office/publish/row_statuses.h"
 #include "office/rules/undo.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/publications.h"
-#include "office/vault/renewals.h"
 
 namespace symbolon::office {
 
-absl::Status TableRun::Add(const ImportedRow& row, const Comparison& found, const RowDecision& decision) {
-  if ((decision.attests() || decision.reason == kNeedsDecision) && RemovesDissolution(*row.record, found))
+absl::Status TableRun::Add(const ImportedRow& row, const Comparison& found, const Admission& decision) {
+  if (std::ranges::count(decision.objections, kDissolutionRemoved, &Objection::reason) > 0)
     undissolved_.push_back(row.line);
   if (decision.action == RowDecision::kRefuse) return absl::OkStatus();
   if (found.known == Known::kEnded && decision.attests()) {
@@ -26,9 +24,6 @@ absl::Status TableRun::Add(const ImportedRow& row, const Comparison& found, cons
   }
   if (row.status == RowStatus::kSuspended) ++suspended_rows_;
   if (row.status == RowStatus::kSuspended && found.newest) suspended_.push_back(*found.newest);
-  ASSIGN_OR_RETURN(const bool renews,
-                   decision.attests() ? ReplacesValidDocument(vault_, *row.record) : false);
-  if (renews) renewed_.push_back(row.line);
   if (row.status != RowStatus::kRevoked) return absl::OkStatus();
   if (found.newest) revoked_.push_back(*found.newest);
   if (options_.again) revoked_numbers_.emplace(WithoutSpelling(row.key), row.key);
@@ -41,9 +36,6 @@ absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
   // The counts tell mappings apart that read the same file's statuses differently.
   publication_.source =
       (suspended_rows_ << 16 ^ survey.left_out) << 16 | uint64_t{survey.digest[0]} << 8 | survey.digest[1];
-  if (!renewed_.empty())
-    survey.warnings.push_back({"", kReplacedDocumentValid, kReplacedDocumentSentence, renewed_.size(),
-                               LinesText(renewed_).substr(sizeof "lines")});
   if (!undissolved_.empty())
     survey.warnings.push_back({"", "dissolution_removed",
                                "These rows empty dissolution_date or dissolution_kind of a dissolved "
@@ -122,7 +114,8 @@ absl::Status TableRun::NoteRepeated(RecordEvent::Kind kind, const std::vector<Re
   std::vector<RecordId> repeated;
   for (const RecordId id : ids) {
     ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
-    if (IsWorthRepeating(history, kind, publication_.source)) repeated.push_back(id);
+    if (IsWorthRepeating(history, kind, publication_.source, vault_.log().author().source))
+      repeated.push_back(id);
   }
   if (repeated.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Author author, AuthorOfRun());

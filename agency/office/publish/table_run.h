@@ -17,13 +17,14 @@ class TableRun {
   TableRun(Vault& vault, const PublishOptions& options) : vault_(vault), options_(options) {}
 
   // Takes each good row of the survey.
-  absl::Status Add(const ImportedRow& row, const Comparison& found, const RowDecision& decision);
+  absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& decision);
   // Chooses the rows that return: only those with the weakest Ending in the table. The others get a warning in `survey`.
   absl::Status EndSurvey(const Mapping& mapping, Survey& survey);
   // Returns their lines in ascending order.
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
   // Returns how many of them supersede an expired record.
   uint64_t superseded() const { return superseded_; }
+  const std::string& name() const { return publication_.name; }
   std::string Question() const;
 
   // Runs `steps` as one publication, and returns its number. That is 0 if there was nothing to do.
@@ -48,7 +49,6 @@ class TableRun {
   std::vector<RecordId> revoked_, suspended_;    // the records whose rows say so
   std::multimap<Bytes, Bytes> revoked_numbers_;  // likewise, by WithoutSpelling
   std::vector<uint64_t> brought_back_;
-  std::vector<uint64_t> renewed_;      // the lines of documents that replace a valid one
   std::vector<uint64_t> undissolved_;  // the lines that take a dissolution from a marriage
   uint64_t superseded_ = 0;
   uint64_t suspended_rows_ = 0;

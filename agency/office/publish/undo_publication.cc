@@ -6,9 +6,9 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/admission/admitter.h"
 #include "office/admission/expired.h"
 #include "office/admission/known.h"
-#include "office/admission/people_check.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/rules/suspension.h"
@@ -56,7 +56,8 @@ void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, Und
   if (is_valid || decision.next) {
     if (decision.table_cause == true || decision.suspends_in_doubt)
       add(preview.suspended, "suspend", Act::kSuspend);
-    if (decision.table_cause == false && stored.causes.size() == 1 && !decision.suspends_in_doubt)
+    if (decision.table_cause == false && stored.causes.size() == 1 && stored.deaths.empty() &&
+        !decision.suspends_in_doubt)
       add(preview.reinstated, "reinstate", Act::kReinstate);
   }
   if (decision.suspends_in_doubt && preview.in_doubt.size() < kMaxShown)
@@ -73,12 +74,12 @@ struct Undoing::Case {
 };
 
 // A publication may have changed two versions of one record. Only the first of them gives a case.
-absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, PeopleCheck& people) {
+absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitter& admitter) {
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
   const auto first = std::ranges::find(history, publication_.number, &RecordEvent::publication);
   if (first == history.end() || first->version != id) return std::nullopt;
   ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
-  ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault_, newest));
+  ASSIGN_OR_RETURN(StoredVersion stored, ReadToMakeValid(vault_, newest));
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(newest));
   if (access == Access::kHidden) {  // A refusal or a count would tell of it.
     has_hidden_ |= stored.held || IsExpired(stored.version);
@@ -94,16 +95,19 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, PeopleC
   RETURN_IF_ERROR(vault_.records().CheckMayShow(newest));
   const auto row = earlier_.find(history[0].version);
   UndoDecision decision =
-      DecideUndo(publication_.number, stored, history, row == earlier_.end() ? nullptr : &row->second);
+      DecideUndo(publication_.number, stored, history, row == earlier_.end() ? nullptr : &row->second,
+                 publication_.source_name);
   if (decision.next && stored.version.standing == Standing::kEnded) {
     ASSIGN_OR_RETURN(const bool is_superseded, HasNewerRecord(vault_, stored));
     if (is_superseded) return Case{std::move(stored), {}};
     Comparison known;
     known.returning = std::make_shared<const StoredVersion>(
         StoredVersion{.version = stored.version, .causes = stored.causes});
-    ASSIGN_OR_RETURN(const PeopleFindings found, people.Of(decision.next->record, known));
-    decision.next->to_compare = found.to_compare;
-    decision.is_held = found.held_by.has_value();
+    ASSIGN_OR_RETURN(const Admission admission,
+                     admitter.Judge(decision.next->record, decision.next->number, known, {}));
+    decision.next->to_compare = admission.facts.to_compare;
+    decision.next->deaths = admission.facts.deaths;
+    decision.is_held = admission.waits();
     if (decision.is_held) decision.next.reset();
   }
   return Case{std::move(stored), std::move(decision)};
@@ -137,9 +141,9 @@ absl::StatusOr<UndoPreview> Undoing::Preview() {
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids, Publications(vault_).VersionsOf(publication_.number));
   preview.intent.shown = {fmt::format("publication {}: {}", publication_.number, publication_.name)};
   std::vector<RecordId> records;
-  PeopleCheck people(vault_, publication_.number);
+  Admitter admitter(vault_, Admitter::kFewRecords, publication_.number);
   for (const RecordId id : ids) {
-    ASSIGN_OR_RETURN(const std::optional<Case> one, Judge(id, people));
+    ASSIGN_OR_RETURN(const std::optional<Case> one, Judge(id, admitter));
     if (!one) continue;
     AddToPreview(one->stored, one->decision, preview);
     if (one->stored.held || IsExpired(one->stored.version)) records.push_back(one->stored.version.id);
@@ -158,18 +162,20 @@ absl::StatusOr<UndoPreview> Undoing::Preview() {
 absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& step) {
   ChangePlan plan{.keep_until_ms = kKeptForEver};  // Each new version inherits a later date from its record.
   StatusDecisions last;
-  PeopleCheck people(vault_, publication_.number);
+  Admitter admitter(vault_, Admitter::kFewRecords, publication_.number);
   for (const RecordId id : ids) {
-    ASSIGN_OR_RETURN(std::optional<Case> one, Judge(id, people));
+    ASSIGN_OR_RETURN(std::optional<Case> one, Judge(id, admitter));
     if (!one) continue;
     auto& [stored, decision] = *one;
     is_complete_ &= !decision.lacks_values;
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
     if (decision.table_cause == true)
-      plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kTable}}});
+      plan.statuses.to_suspend.push_back({stored.version.id, {Cause::OfTable(publication_.source_name)}});
     if (decision.suspends_in_doubt)
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kUnknown}}});
-    if (decision.table_cause == false) PlanLifting(stored, {Cause{Cause::kTable}}, last);
+    if (!decision.other_tables.empty())
+      plan.statuses.to_suspend.push_back({stored.version.id, decision.other_tables});
+    if (decision.table_cause == false) PlanLifting(stored, {Cause::OfTable(publication_.source_name)}, last);
     plan.keep_until_ms = std::min(plan.keep_until_ms, decision.next ? stored.keep_until_ms : kKeptForEver);
     if (decision.next) plan.to_attest.push_back(*std::move(decision.next));
   }

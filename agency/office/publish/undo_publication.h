@@ -12,7 +12,7 @@
 
 namespace symbolon::office {
 
-class PeopleCheck;
+class Admitter;
 
 struct UndoPreview : UndoOutcome {
   struct Example {
@@ -41,7 +41,7 @@ class Undoing {
 
  private:
   struct Case;
-  absl::StatusOr<std::optional<Case>> Judge(RecordId id, PeopleCheck& people);
+  absl::StatusOr<std::optional<Case>> Judge(RecordId id, Admitter& admitter);
   absl::Status UndoSome(std::span<const RecordId> ids, const ApplyStep& step);
 
   Vault& vault_;

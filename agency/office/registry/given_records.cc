@@ -13,19 +13,19 @@
 #include "files/atomic_file.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
+#include "office/admission/admitter.h"
 #include "office/admission/known.h"
-#include "office/admission/people_check.h"
 #include "office/executor/executor.h"
 #include "office/publish/change_records.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/registry/json_records.h"
 #include "office/rules/correct.h"
+#include "office/vault/cases.h"
 #include "office/vault/number_shape.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/protected_people.h"
-#include "office/vault/renewals.h"
 #include "office/vault/retention.h"
 #include "office/waiting/waiting.h"
 
@@ -106,9 +106,11 @@ std::optional<RecordProblem> WhyNotAgain(Known known) {
       return RecordProblem{"", "other_person", "This number was published for somebody else."};
     case Known::kEnded:
     case Known::kRevokedInRegister:
-      return RecordProblem{"", "revoked",
-                           "This record was revoked or erased. Only `symbolon publish --again` brings it "
-                           "back, or `symbolon records undo` if a wrong table has revoked it."};
+      return RecordProblem{
+          "", "revoked",
+          "This record was revoked or erased. `symbolon records reissue --decide valid` mends a "
+          "mistaken revocation, and `publish --again` an erasure. Use `symbolon records undo` if a wrong "
+          "table has revoked it."};
     case Known::kOtherOffice:
     case Known::kUndecided:
     case Known::kNew:
@@ -118,54 +120,60 @@ std::optional<RecordProblem> WhyNotAgain(Known known) {
   return std::nullopt;
 }
 
-RowDecision DecideGiven(const GivenRecord& given, const ImportedRow& row, const identity::Record& record,
-                        const Comparison& found, RecordOutcome& outcome) {
-  RowPolicy policy;
-  if (given.is_decided_valid && !found.newest) policy.decision = ledger::Status::kValid;
-  const RowDecision decision = Decide(record, row.warnings, found, policy);
-  if (decision.attests() || decision.action == RowDecision::kKeep) return decision;
-  RecordProblem problem{"", std::string(decision.reason), std::string(RowSentence(decision.reason))};
+void ReportAdmission(const Admission& admission, const Comparison& found, RecordOutcome& outcome) {
+  if (found.kept_by_hand)
+    outcome.warnings.push_back(
+        {"", "corrected_since", "The record was corrected since, and keeps its new values."});
+  outcome.warnings.insert(outcome.warnings.end(), admission.warnings.begin(), admission.warnings.end());
+  if (admission.attests() || admission.action == RowDecision::kKeep) return;
+  RecordProblem problem{
+      "", std::string(admission.reason),
+      admission.waits() ? admission.Explanation() : std::string(RowSentence(admission.reason))};
   if (const auto same = std::ranges::find(outcome.warnings, problem.reason, &RecordProblem::reason);
       same != outcome.warnings.end()) {
     problem = *same;
     outcome.warnings.erase(same);
   }
   outcome.refusals.push_back(WhyNotAgain(found.known).value_or(problem));
-  return decision;
 }
 
-// Whether the record is new to the vault. Otherwise the outcome is final. `corrected` gets the stored record whose
-// corrections by hand `record` has taken over.
-absl::StatusOr<bool> CompareGiven(Vault& vault, const GivenRecord& given, ImportedRow& row,
-                                  identity::Record& record, RecordOutcome& outcome, Comparison& found,
-                                  PeopleFindings& people, RecordId* corrected = nullptr) {
-  ASSIGN_OR_RETURN(found, CompareWithVault(vault, record, row.key));
-  if (found.newest) {
-    ASSIGN_OR_RETURN(const Version version, vault.records().Get(*found.newest));
+struct AdmittedRecord {
+  HeldRecord next;
+  Comparison found{};
+  Admission admission{};
+  std::optional<Case> held{};
+};
+
+// Unless the record is to be attested, the outcome is final.
+absl::StatusOr<AdmittedRecord> AdmitGiven(Vault& vault, Admitter& admitter, const GivenRecord& given,
+                                          const ImportedRow& row, RecordOutcome& outcome) {
+  AdmittedRecord one{{.number = row.key,
+                      .record = *row.record,
+                      .written = row.written,
+                      .is_restricted = given.is_restricted}};
+  ASSIGN_OR_RETURN(one.found, CompareWithVault(vault, one.next.record, row.key));
+  RowPolicy policy;
+  if (one.found.newest) {
+    ASSIGN_OR_RETURN(const Version version, vault.records().Get(*one.found.newest));
     outcome.attestation = version.attestation;
-    if (found.kept_by_hand && corrected != nullptr) *corrected = version.id;
+  } else if (given.is_decided_valid) {
+    policy.decision = ledger::Status::kValid;
   }
-  const RowDecision decision = DecideGiven(given, row, record, found, outcome);
-  if (found.kept_by_hand)
-    outcome.warnings.push_back(
-        {"", "corrected_since", "The record was corrected since, and keeps its new values."});
-  if (!decision.attests()) return false;
-  PeopleCheck check(vault);
-  ASSIGN_OR_RETURN(people, check.Of(record, found));
-  if (people.held_by && !given.is_decided_valid) {
-    ASSIGN_OR_RETURN(const std::string why, check.Explain(people));
-    outcome.refusals.push_back({"", kNeedsDecision, why});
-    return false;
-  }
-  if (people.resembles_ended)
-    outcome.warnings.push_back(ProblemOf({0, "", identity::RejectCode::kPersonWasRevoked}));
-  ASSIGN_OR_RETURN(const bool renews, ReplacesValidDocument(vault, record));
-  if (renews)
-    outcome.warnings.push_back(
-        {"replaces_document_number", kReplacedDocumentValid, kReplacedDocumentSentence});
-  if (MayBeErasedUnseen(vault, record, row.key))
-    outcome.warnings.push_back(ProblemOf({0, "", identity::RejectCode::kMayBeErased}));
-  return true;
+  ASSIGN_OR_RETURN(one.admission, admitter.Judge(one.next.record, row.key, one.found, policy, row.warnings));
+  ReportAdmission(one.admission, one.found, outcome);
+  if (one.admission.waits())
+    one.held = CaseOfRow({.number = row.key,
+                          .record = *row.record,
+                          .written = row.written,
+                          .is_restricted = given.is_restricted},
+                         one.found, one.admission, policy);
+  return one;
+}
+
+absl::Status OpenCaseOfGiven(Vault& vault, Case held, uint64_t keep_years) {
+  held.keep_years = keep_years;
+  held.origin = vault.log().actor().name;
+  return Cases(vault).Open(held);
 }
 
 absl::Status NoteAttested(Vault& vault, const HeldRecord& held, RecordOutcome& outcome) {
@@ -255,7 +263,9 @@ absl::StatusOr<uint64_t> DefaultYears(Vault* vault, const std::string& profile_f
   return years.is_number_unsigned() && years.get<uint64_t>() <= kMostKeepYears ? years.get<uint64_t>() : 0;
 }
 
-absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_years) {
+absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_years,
+                          std::optional<Case> held) {
+  if (held) RETURN_IF_ERROR(OpenCaseOfGiven(vault, *std::move(held), keep_years));
   ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
   return KeepGiven(waiting, given, kNeedsDecision, keep_years);
 }
@@ -274,15 +284,19 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
   if (!row.record || !row.ok()) return checked;
   checked.record = *row.record;
   if (vault == nullptr) {
-    DecideGiven(given, row, *row.record, {}, checked.outcome);
+    ReportAdmission(Admit(*row.record, row.warnings, {}, {}, {}), {}, checked.outcome);
     return checked;
   }
-  Comparison found;
-  PeopleFindings people;
-  ASSIGN_OR_RETURN(const bool is_new, CompareGiven(*vault, given, row, *checked.record, checked.outcome,
-                                                   found, people, &checked.quoted));
+  Admitter admitter(*vault);
+  ASSIGN_OR_RETURN(AdmittedRecord one, AdmitGiven(*vault, admitter, given, row, checked.outcome));
+  checked.held = std::move(one.held);
   // The comparison also copies corrections from another office's record, which may be restricted.
-  if (checked.quoted == kNoRecord) checked.record = *row.record;
+  if (one.found.kept_by_hand) {
+    checked.quoted = *one.found.newest;
+    checked.record = std::move(one.next.record);
+  }
+  const bool is_new = one.admission.attests();
+  const RecordFacts& people = one.admission.facts;
   if (is_new && people.duplicate) {
     checked.quoted = *people.duplicate;
     ASSIGN_OR_RETURN(checked.same_person, vault->search().NumberToShow(checked.quoted));
@@ -294,13 +308,11 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
 }
 
 void PublishMutation::PrefetchPrepare(Vault& vault) const {
+  Admitter admitter(vault);
   for (const GivenRecord& given : records_) {
     RecordOutcome outcome;
-    ImportedRow row = ReadGiven(given, outcome);
-    Comparison found;
-    PeopleFindings people;
-    if (row.record && row.ok())
-      CompareGiven(vault, given, row, *row.record, outcome, found, people).IgnoreError();
+    const ImportedRow row = ReadGiven(given, outcome);
+    if (row.record && row.ok()) AdmitGiven(vault, admitter, given, row, outcome).IgnoreError();
   }
 }
 
@@ -317,23 +329,24 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
   const ledger::Agency* const agency = registrar.trust().registry().FindAgency(registrar.profile().agency);
   outcomes_.assign(records_.size(), {});
   new_.clear();
+  held_.clear();
+  Admitter admitter(vault);
+  Intent overrides;
   ChangePlan plan{.keep_until_ms = KeepUntilMs(registrar, keep_years_)};
   std::set<std::pair<uint16_t, Bytes>> numbers;
   TableIntent intent;
   for (size_t i = 0; i < records_.size(); ++i) {
     ImportedRow row = ReadGiven(records_[i], outcomes_[i]);
     if (!row.record || !row.ok()) continue;
-    identity::Record record = *std::move(row.record);
+    identity::Record& record = *row.record;
     if (agency != nullptr && !agency->MayIssue(record.type->type)) {
       outcomes_[i].refusals.push_back(
           {"", "record_type_not_allowed", "This agency may not issue such records."});
       continue;
     }
-    Comparison found;
-    PeopleFindings people;
-    ASSIGN_OR_RETURN(const bool is_new,
-                     CompareGiven(vault, records_[i], row, record, outcomes_[i], found, people));
-    if (!is_new) continue;
+    ASSIGN_OR_RETURN(AdmittedRecord admitted, AdmitGiven(vault, admitter, records_[i], row, outcomes_[i]));
+    if (admitted.held) held_.push_back(*std::move(admitted.held));
+    if (!admitted.admission.attests()) continue;
     const auto is_same = [&](const HeldRecord& earlier) {
       if (earlier.record.type != record.type || WithoutSpelling(earlier.number) != WithoutSpelling(row.key))
         return false;
@@ -349,18 +362,15 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
       continue;
     }
     intent.AddNew(record, row.written.empty() ? row.key : row.written);
-    new_.emplace_back(i, HeldRecord{row.key, record});
-    if (people.duplicate) new_.back().second.to_compare = {*people.duplicate};
-    plan.to_attest.push_back({.number = std::move(row.key),
-                              .record = std::move(record),
-                              .written = std::move(row.written),
-                              .is_restricted = records_[i].is_restricted,
-                              .to_compare = std::move(people.to_compare)});
-    if (ContinueRecord(found, plan.to_attest.back()))
-      new_.back().second.number = plan.to_attest.back().number;
-    new_.back().second.replaces = plan.to_attest.back().replaces;
+    ShowOverrides(admitted.admission, overrides);
+    HeldRecord& next = plan.to_attest.emplace_back(std::move(admitted.next));
+    CompleteVersion(admitted.found, admitted.admission, next);
+    new_.emplace_back(i, HeldRecord{next.number, record, {}, next.replaces});
+    if (const auto duplicate = admitted.admission.facts.duplicate)
+      new_.back().second.to_compare = {*duplicate};
   }
   Intent whole = intent.Finish(Digest{}, 0, keep_years_);
+  whole.shown.insert(whole.shown.end(), overrides.shown.begin(), overrides.shown.end());
   if (const auto decided = std::ranges::count(records_, true, &GivenRecord::is_decided_valid))
     whole.counts[Act::kReinstate] = decided;
   if (std::ranges::any_of(records_, &GivenRecord::is_restricted)) {
@@ -378,6 +388,7 @@ absl::Status PublishMutation::Finish(Vault& vault, absl::Status applied) {
   for (size_t i = 0; i < outcomes_.size(); ++i) {
     if (!outcomes_[i].is_new) RETURN_IF_ERROR(ProtectGiven(vault, records_[i]));
   }
+  for (const Case& held : held_) RETURN_IF_ERROR(OpenCaseOfGiven(vault, held, keep_years_));
   // Also one that was published before.
   for (size_t i = 0; i < records_.size() && applied.ok(); ++i) {
     if (!records_[i].is_restricted || !outcomes_[i].attestation || !outcomes_[i].refusals.empty()) continue;
@@ -390,8 +401,9 @@ absl::Status PublishMutation::Finish(Vault& vault, absl::Status applied) {
   return applied;
 }
 
-GivenChange::GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause)
-    : RecordMutation({.act = act, .cause = std::move(cause)}),
+GivenChange::GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause,
+                         std::string reference)
+    : RecordMutation({.act = act, .cause = std::move(cause), .reference = std::move(reference)}),
       attestation_(attestation),
       corrected_(std::move(corrected)) {
   for (const auto& [name, value] : corrected_) change_.settings.push_back(fmt::format("{}={}", name, value));

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "office/model/act.h"
+#include "office/model/case.h"
 #include "office/model/given_record.h"
 #include "office/publish/change_records.h"
 
@@ -23,6 +24,7 @@ struct CheckedRecord {
   std::optional<Bytes> same_person = {};        // the number of a valid record that seems to be this person's
   RecordId quoted =
       kNoRecord;  // the stored record that has given that number, or corrected values to `record`
+  std::optional<Case> held = {};  // if it waits for a clerk
 };
 // Checks a record as PublishMutation would, and changes nothing. `vault` is null if the office has none yet.
 absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given);
@@ -34,7 +36,8 @@ absl::StatusOr<uint64_t> DefaultYears(Vault* vault, const std::string& profile_f
                                       const identity::RecordType& type);
 
 // Puts a record that needs a decision on the office's task list. The vault must be in no transaction.
-absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_years);
+absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_years,
+                          std::optional<Case> held = {});
 
 // Publishes up to 4,096 records, and keeps their outcomes in order. A record is refused if it differs from the one with its
 // number, or if that has ended. The office's rules of approval hold. What is refused to a connector, or needs an approval, is
@@ -56,13 +59,15 @@ class PublishMutation final : public Mutation {
   const uint64_t keep_years_;
   std::vector<RecordOutcome> outcomes_;
   std::vector<std::pair<size_t, HeldRecord>> new_;  // each with its index in `records_`
+  std::vector<Case> held_;
 };
 
 // Corrects, suspends, reinstates or revokes the record with this attestation. Fails with NotFound if the vault lacks it, and
 // with the reason `replaced` if another version has taken its place.
 class GivenChange final : public RecordMutation {
  public:
-  GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause = "");
+  GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause = "",
+              std::string reference = "");
 
   absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) override;
   absl::Status Finish(Vault& vault, absl::Status applied) override;

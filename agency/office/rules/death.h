@@ -18,7 +18,8 @@ struct ComparedRecord {
   bool sex_differs = false;      // it matches, but has another sex
   bool is_similar = false;       // it does not match, but resembles the death or a record that was confirmed
   std::optional<HeldRecord>
-      expired{};  // what is left of it if it has expired, and the death states its number
+      expired{};         // what is left of it if it has expired, and the death states its number
+  bool is_same = false;  // it matches in the highest grade
 };
 
 // Refuses a notice that is no death. Fails with `death_not_valid` unless the death is valid here and on the ledger, and its

@@ -1,5 +1,6 @@
 #include "office/rules/decide.h"
 
+#include <absl/strings/ascii.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,6 +8,7 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "base/utf8.h"
 #include "office/model/by_hand.h"
 #include "office/rules/correct.h"
 #include "office/rules/hold.h"
@@ -57,16 +59,23 @@ absl::Status DecideSuspension(const RecordChange& change, const StoredVersion& o
   const std::string ground = change.ground.value_or("");
   if (!CountsThoughRevoked(change.act, ground, one)) RETURN_IF_ERROR(CheckMaySuspend(one));
   ChangeOutcome& outcome = decided.outcome;
+  const std::string& reference = change.reference;
+  if (reference.size() > kMostReferenceBytes || !IsUtf8(reference) ||
+      std::ranges::any_of(reference, absl::ascii_iscntrl))
+    return absl::InvalidArgumentError(
+        fmt::format("a reference is one line of at most {} bytes", kMostReferenceBytes));
+  if (!reference.empty()) decided.intent.content = "\n" + reference;
+  if (!reference.empty() && !change.was_requested) decided.intent.shown.push_back("reference: " + reference);
   if (change.act == Act::kSuspend) {
-    outcome.causes = PlanSuspension(one, ground, decided.plan.statuses);
-    if (outcome.causes != one.causes) outcome.changed_causes = {Cause::OfGround(ground)};
+    outcome.causes = PlanSuspension(one, ground, decided.plan.statuses, reference);
+    if (outcome.causes != one.causes) outcome.changed_causes = {Cause::OfGround(ground, reference)};
     return absl::OkStatus();
   }
-  ASSIGN_OR_RETURN(outcome.changed_causes, CausesToLift(one, ground, change.cause));
+  ASSIGN_OR_RETURN(outcome.changed_causes, CausesToLift(one, ground, change.cause, reference));
   outcome.causes = PlanLifting(one, outcome.changed_causes, decided.plan.statuses);
   // An approval lifts what was asked for, and no cause that has come since.
   const std::string lifted = CausesText(outcome.changed_causes);
-  decided.intent.content = change.was_requested || lifted.empty() ? change.cause : lifted;
+  decided.intent.content.insert(0, change.was_requested || lifted.empty() ? change.cause : lifted);
   if (change.was_requested) return absl::OkStatus();
   if (!lifted.empty()) decided.intent.shown.push_back("lifts: " + lifted);
   if (!outcome.causes.empty()) decided.intent.shown.push_back("remains: " + CausesText(outcome.causes));
@@ -109,17 +118,34 @@ absl::Status CheckNumberIsFree(const HeldRecord& next, std::vector<Candidate> ot
   return absl::OkStatus();
 }
 
+// Borders read a document's zone, which a new certificate does not change.
+absl::Status DecideReissue(const RecordChange& change, const StoredVersion& one, ChangeOutcome& outcome) {
+  outcome.keeps_document_valid = one.held->record.type->name.ends_with("_document") && !one.suspended &&
+                                 one.version.standing == Standing::kValid;
+  if (!outcome.keeps_document_valid || change.ground != "lost") return absl::OkStatus();
+  return NotAllowed(
+      "lost_document",
+      "nothing was changed: a lost document would stay valid at the border. Suspend it with `symbolon "
+      "records suspend --ground lost`. If only its certificate is lost, give no ground");
+}
+
+absl::Status CheckMayReplace(const RecordChange& change, const StoredVersion& one) {
+  const bool mends =
+      change.act == Act::kReissue && change.is_decided_valid && one.version.standing == Standing::kEnded;
+  if (one.version.standing != Standing::kValid && !one.version.undecided && !mends)
+    return NotAllowed("revoked",
+                      "this record was revoked. If that was a mistake, bring it back with `symbolon records "
+                      "reissue --decide valid`, or undo a wrong table with `symbolon records undo`");
+  if (!one.held) return absl::NotFoundError("this record was erased");
+  if (one.in_register == InRegister::kValid) return absl::OkStatus();
+  return NotAllowed("revoked_in_register",
+                    "OpenCRVS has revoked this registration: reinstate it there first");
+}
+
 absl::Status DecideReplacement(const RecordChange& change, ChangeState state, uint64_t now_ms,
                                Decided& decided) {
   const StoredVersion& one = state.named[0];
-  if (one.version.standing != Standing::kValid && !one.version.undecided)
-    return NotAllowed("revoked",
-                      "this record was revoked: publish its row with --again, or undo a wrong table with "
-                      "`symbolon records undo`");
-  if (!one.held) return absl::NotFoundError("this record was erased");
-  if (one.in_register != InRegister::kValid)
-    return NotAllowed("revoked_in_register",
-                      "OpenCRVS has revoked this registration: reinstate it there first");
+  RETURN_IF_ERROR(CheckMayReplace(change, one));
   const HeldRecord& held = *one.held;
   HeldRecord next = NextVersion(one);
   next.is_unlinked = change.is_unlinked;
@@ -143,63 +169,17 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
     });
     decided.outcome.stale_latin = StaleLatinNames(held.record, next.record, change.settings);
     NoteByHand(held, now_ms, next);
+  } else {
+    RETURN_IF_ERROR(CheckNumberIsFree(next, std::move(state.with_new_number)));
+    RETURN_IF_ERROR(DecideReissue(change, one, decided.outcome));
   }
   if (one.version.standing == Standing::kEnded) decided.intent.counts[Act::kReinstate] = 1;
   decided.outcome.causes = one.causes;
+  decided.outcome.causes.insert(one.deaths.begin(), one.deaths.end());
+  if (!one.deaths.empty()) decided.plan.statuses.to_suspend.push_back({one.version.id, one.deaths});
   decided.plan.keep_until_ms = one.keep_until_ms;
   decided.plan.to_attest.push_back(std::move(next));
   return absl::OkStatus();
-}
-
-bool HaveLostDigits(const identity::Record& before, const identity::Record& now) {
-  return std::ranges::any_of(now.type->slots, [&](const identity::Slot& slot) {
-    const std::optional<Bytes>&old_value = before.values[slot.number], &value = now.values[slot.number];
-    return slot.type == identity::ValueType::kNumber && old_value && value &&
-           HasLostDigits(*old_value, *value);
-  });
-}
-
-// A revoked row without a record leaves its number, so that an older export cannot publish it.
-RowDecision DecideRevoked(const Comparison& found, const RowPolicy& policy) {
-  if (found.known == Known::kOtherPerson) return {RowDecision::kRefuse, kReasonOtherPerson};
-  if (found.known == Known::kUndecided && found.newest_is_undecided)
-    return policy.decision ? RowDecision{RowDecision::kEnd, "", found.newest}
-                           : RowDecision{RowDecision::kRefuse, kNeedsDecision};
-  const bool ends = found.known == Known::kNew || found.known == Known::kUndecided;
-  return {ends ? RowDecision::kEnd : RowDecision::kLeaveOut};
-}
-
-RowDecision DecideByVault(const identity::Record& record, const Comparison& found, const RowPolicy& policy) {
-  const std::optional<RecordId> undecided = found.newest_is_undecided ? found.newest : std::nullopt;
-  switch (found.known) {
-    case Known::kNew:
-      return {RowDecision::kAttest};
-    case Known::kUnchanged:
-      return {RowDecision::kKeep};
-    case Known::kChanged: {
-      if (HaveLostDigits(found.before->record, record))
-        return {RowDecision::kRefuse, identity::ReasonName(identity::RejectCode::kChangedNumber)};
-      if (found.is_other_twin && policy.correct && policy.decision != ledger::Status::kValid)
-        return {RowDecision::kRefuse, kOtherTwin};
-      if (policy.correct) return {RowDecision::kAttest, "", found.newest};
-      const size_t key = record.type->key_slot;
-      return {RowDecision::kRefuse,
-              found.before->record.values[key] == record.values[key] ? kChangedSincePublished : kOtherZeros};
-    }
-    case Known::kEnded:
-      return {policy.again ? RowDecision::kAttest : RowDecision::kLeaveOut, "", undecided};
-    case Known::kOtherPerson:
-    case Known::kOtherOffice:
-      return {RowDecision::kRefuse, kReasonOtherPerson};
-    case Known::kRevokedInRegister:
-      return {RowDecision::kLeaveOut};
-    case Known::kUndecided:
-      break;
-  }
-  if (!policy.decision) return {RowDecision::kRefuse, kNeedsDecision};
-  if (policy.decision == ledger::Status::kRevoked) return {RowDecision::kEnd, "", undecided};
-  return {policy.decision == ledger::Status::kValid ? RowDecision::kAttest : RowDecision::kAttestSuspended,
-          "", undecided};
 }
 
 }  // namespace
@@ -210,6 +190,7 @@ absl::StatusOr<Decided> Decide(const RecordChange& change, ChangeState state, ui
     return absl::InvalidArgumentError("name one record");
   Decided decided{Intent::Of(change.act, change.ids)};
   decided.intent.shown = change.settings;
+  decided.intent.shown.insert(decided.intent.shown.end(), change.overrides.begin(), change.overrides.end());
   decided.intent.is_whole = true;
   if (change.is_unlinked) decided.intent.content = "unlinked";
   for (const StoredVersion& one : state.named) {
@@ -288,67 +269,6 @@ absl::Status CheckSurvivor(const StoredVersion& duplicate, const StoredVersion& 
   if (one.type->type == other.type->type && IsSamePerson(one, other)) return absl::OkStatus();
   return NotAllowed("survivor_is_other_person",
                     "the survivor is about somebody else: check its attestation number");
-}
-
-RowDecision Decide(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
-                   const RowPolicy& policy) {
-  if (policy.status == RowStatus::kLeaveOut) return {RowDecision::kLeaveOut};
-  if (found.known == Known::kOtherOffice) return {RowDecision::kRefuse, kReasonOtherOffice};
-  if (policy.status == RowStatus::kRevoked) return DecideRevoked(found, policy);
-  RowDecision decision = DecideByVault(record, found, policy);
-  if (decision.attests() && found.returning) decision.version = found.returning->version.id;
-  if (decision.attests() && policy.status == RowStatus::kSuspended)
-    decision.action = RowDecision::kAttestSuspended;
-  if (policy.is_held) decision = DecideHeldRow(decision, policy.decision);
-  const auto bar = std::ranges::find_if(warnings, BarsNewVersion, &Refusal::reason);
-  if (!decision.attests() || bar == warnings.end()) return decision;
-  return {RowDecision::kRefuse, identity::ReasonName(bar->reason)};
-}
-
-// A mistake elsewhere in the row keeps no record valid, and lifts no suspension.
-std::optional<Act> ActOfRow(RowStatus status, const RowDecision& decision, bool by_table) {
-  if (status == RowStatus::kRevoked) return Act::kRevoke;
-  if (status == RowStatus::kSuspended && !by_table) return Act::kSuspend;
-  const bool lifts = status == RowStatus::kValid && by_table && decision.action != RowDecision::kRefuse;
-  return lifts ? std::optional(Act::kReinstate) : std::nullopt;
-}
-
-std::string_view RowSentence(std::string_view reason) {
-  if (reason == kStatusChanged)
-    return "This status would revoke, suspend or reinstate a published record. A person must confirm that: "
-           "publish these rows "
-           "with the command or at the desk.";
-  if (reason == kReasonOtherPerson) {
-    return "This number already belongs to another person's record. Is a part of the number missing, such as "
-           "the year, the book or a former office's code? If an earlier table was wrong, undo it: symbolon "
-           "records publications.";
-  }
-  if (reason == kReasonOtherOffice)
-    return "Another office has a record with this number. This office cannot change it, unless it gets the "
-           "record by `symbolon records hand-over`.";
-  if (reason == kOtherTwin) {
-    return "This row names somebody who has another record. Were the numbers of twins swapped? A record "
-           "keeps its suspensions. If the row is right, publish it with --correct --decide valid.";
-  }
-  if (reason == kOtherZeros) {
-    return "The record was published before, and its number had other zeros in front. Spreadsheets remove "
-           "them: export the table again, and do not save it in a spreadsheet.";
-  }
-  if (reason == kChangedSincePublished) {
-    return "The record was published before and is different now. With --correct the file's version "
-           "replaces it.";
-  }
-  if (reason == kNeedsDecision) {
-    return "This may be a record that was revoked, suspended or corrected, and the vault cannot tell. "
-           "It may have had another number, or its holder may have died. Compare it with the register, and "
-           "publish it with --decide valid, suspended or revoked "
-           "(docs/guides/recovery.md).";
-  }
-  for (const auto code : {identity::RejectCode::kChangedNumber, identity::RejectCode::kAfterRegistration,
-                          identity::RejectCode::kNoLatinFamilyName}) {
-    if (reason == identity::ReasonName(code)) return identity::ReasonSentence(code);
-  }
-  return "";
 }
 
 }  // namespace symbolon::office

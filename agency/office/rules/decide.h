@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "identity/validate.h"
+#include "office/rules/admit.h"
 #include "office/rules/match.h"
 #include "office/rules/plan.h"
 #include "tables/importer.h"
@@ -25,7 +26,10 @@ struct RecordChange {
   bool was_requested =
       false;                 // `settings` and `cause` are the Intent::shown and Intent::content of a request
   bool is_unlinked = false;  // the old certificate does not lead to the new one
-  bool is_decided_valid = false;  // a clerk wants the correction, even if it is held (hold.h)
+  bool is_decided_valid =
+      false;                // a clerk wants the new version, even if it is held or its record is revoked
+  std::string reference{};  // names the clerk's case that suspends, or has ended
+  std::vector<std::string> overrides{};  // the lines of a request that begin with kOverrideLine
 };
 
 struct ChangeOutcome {
@@ -35,6 +39,7 @@ struct ChangeOutcome {
   Causes changed_causes{};  // those that the change adds or lifts
   std::vector<identity::Finding> warnings{};    // doubts that the correction has introduced
   std::vector<std::string_view> stale_latin{};  // Latin names that stay, although their originals change
+  bool keeps_document_valid = false;  // the reissued record is a document, which is read by its zone
 };
 
 struct Decided {
@@ -70,48 +75,10 @@ absl::StatusOr<IntendedPlan> Decide(const std::vector<ledger::StatusChange>& cha
 // Allows revoking `duplicate` in favour of `survivor` only if that is another, unrevoked record of the same person.
 absl::Status CheckSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor);
 
-// Says what a table or a registry may do with the records that it brings.
-struct RowPolicy {
-  bool correct = false;                      // a changed record replaces the published one
-  bool again = false;                        // a revoked or erased record is attested anew
-  std::optional<ledger::Status> decision{};  // a person's decision about rows that wait for one
-  std::optional<RowStatus> status{};         // the value of the row's status column, if any
-  bool is_held = false;                      // another record of its person makes the row wait (hold.h)
-};
-
-// The following are the reasons for refusing a row. This one: it was published before, and is different now.
-inline constexpr char kChangedSincePublished[] = "changed_since_published";
-// The row has changed, and so have the leading zeros of its number.
-inline constexpr char kOtherZeros[] = "other_zeros";
-// The row's number belongs to somebody else's record.
-inline constexpr char kReasonOtherPerson[] = "other_person";
-// The row would make its record that of somebody who has another one, as when twins swap their numbers.
-inline constexpr char kOtherTwin[] = "other_twin";
-inline constexpr char kNeedsDecision[] = "needs_decision";
-// The row's status would change a published record, and nobody is there to confirm that.
-inline constexpr char kStatusChanged[] = "status_changed";
-
-// Others have changed the row's record while the table was being published.
-inline constexpr char kChangedMeanwhile[] = "changed_meanwhile";
-
-struct RowDecision {
-  enum Action : uint8_t { kRefuse, kKeep, kLeaveOut, kEnd, kAttest, kAttestSuspended };
-  Action action = kRefuse;
-  std::string_view reason{};          // why the row is refused
-  std::optional<RecordId> version{};  // the version that the row replaces or ends
-
-  bool attests() const { return action >= kAttest; }
-};
-
-// Decides what happens to one row. `warnings` come from reading it, and `found` from comparing it with the vault.
-RowDecision Decide(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
-                   const RowPolicy& policy);
-
-// Returns what a row's status does to its valid or suspended record, if anything. `decision` is Decide's result for the row.
-// `by_table` tells whether a table is among the causes of the record's suspension.
-std::optional<Act> ActOfRow(RowStatus status, const RowDecision& decision, bool by_table);
-
-// Explains a RowDecision's reason to the person who has the table. Returns an empty text for any other reason.
-std::string_view RowSentence(std::string_view reason);
+// The Intent::content of a suspension or reinstatement has the causes that it lifts, and then the reference on a line of its own.
+inline std::pair<std::string, std::string> CausesAndReferenceIn(const Bytes& content) {
+  const size_t end = content.find('\n');
+  return {content.substr(0, end), end == Bytes::npos ? "" : content.substr(end + 1)};
+}
 
 }  // namespace symbolon::office

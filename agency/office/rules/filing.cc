@@ -47,6 +47,7 @@ bool AreNumbersRelated(ByteView a, ByteView b) {
 void AssumeNumber(const identity::Record& row, ByteView number, HeldRecord& held) {
   const uint8_t key = row.type->key_slot;
   const bool is_corrected = held.by_hand && held.by_hand->before.erase(key) > 0;
+  if (is_corrected) ForgetLastValues(*held.by_hand, key);
   HeldRecord registered{.number = Bytes(number), .record = held.record, .by_hand = held.by_hand};
   registered.record.values[key] = row.values[key];
   // A number that a clerk has corrected stays. The row's then counts as what the register said before.

@@ -63,12 +63,11 @@ bool LosesDissolution(const identity::Record& before, const identity::Record& ne
   return before.type->name == "marriage" && (loses("dissolution_date") || loses("dissolution_kind"));
 }
 
-RowDecision DecideHeldRow(RowDecision decision, std::optional<ledger::Status> by_clerk) {
-  if (!decision.attests()) return decision;
-  if (!by_clerk) return {RowDecision::kRefuse, kNeedsDecision};
-  if (by_clerk == ledger::Status::kRevoked) decision.action = RowDecision::kEnd;
-  if (by_clerk == ledger::Status::kSuspended) decision.action = RowDecision::kAttestSuspended;
-  return decision;
+bool RestsOnBirth(const NamedPerson& holder, const NamedPerson& newborn, Likeness likeness) {
+  const std::vector<Bytes> stated =
+      NumbersOf({.personal_number = holder.personal_number, .birth_number = holder.birth_number});
+  return newborn.is_newborn && likeness >= Likeness::kPossible &&
+         std::ranges::find_first_of(stated, NumbersOf(newborn)) != stated.end();
 }
 
 }  // namespace symbolon::office

@@ -26,7 +26,7 @@ bool MayBeIssuedAfter(const identity::Record& document, ByteView date);
 // Tells whether `next` lacks the date or the kind of the dissolution that the marriage `before` has.
 bool LosesDissolution(const identity::Record& before, const identity::Record& next);
 
-// Turns the decision to attest a row that has to wait into a refusal, or into what a clerk has decided.
-RowDecision DecideHeldRow(RowDecision decision, std::optional<ledger::Status> by_clerk);
+// Tells whether a document's holder is linked to this birth by a stated number. Names alone do not count.
+bool RestsOnBirth(const NamedPerson& holder, const NamedPerson& newborn, Likeness likeness);
 
 }  // namespace symbolon::office

@@ -114,13 +114,17 @@ bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
   return MayBeSamePerson(a, b) && ShareAName(a, b);
 }
 
-Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates) {
+Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates,
+                 const std::string& source) {
   Fit fit = Fit::kNone;
   StoredVersion *best = nullptr, *undone = nullptr;
   for (Candidate& candidate : candidates) {
     const std::optional<HeldRecord>& held = candidate.stored.held;
     std::optional<identity::Record> kept;
-    if (held && held->by_hand) KeepByHand(*held, kept.emplace(record));
+    if (held && held->by_hand) {
+      MergeRow(*held, source, kept.emplace(record));
+      KeepByHand(*held, *kept);
+    }
     const Fit own = FitOf(candidate, kept ? *kept : record, number);
     if (own == Fit::kUndone && undone == nullptr) undone = &candidate.stored;
     if (own <= fit) continue;
@@ -133,7 +137,11 @@ Comparison Match(identity::Record& record, ByteView number, std::vector<Candidat
   if (undone != nullptr && undone != best && (fit == Fit::kDoubtful || best->version.id == kNoRecord))
     overruled = std::make_shared<const StoredVersion>(std::move(*undone));
   if (fit == Fit::kDoubtful)
-    return {.known = Known::kUndecided, .newest = {}, .before = {}, .returning = overruled};
+    return {.known = Known::kUndecided,
+            .newest = {},
+            .before = {},
+            .returning = overruled,
+            .may_be_erased = !best->held};
   Comparison found{fit == Fit::kNumberTaken ? Known::kOtherPerson : Known::kEnded, {}, {}};
   if (best->version.id != kNoRecord) found.newest = best->version.id;
   found.newest_is_undecided = fit == Fit::kUndecided;
@@ -146,22 +154,50 @@ Comparison Match(identity::Record& record, ByteView number, std::vector<Candidat
   found.may_be_another = fit == Fit::kOtherNamesWithDecisions;
   if (found.may_be_another || fit == Fit::kOtherNames) return found;
   if (best->held && best->version.standing == Standing::kEnded) {
+    identity::Record merged = record;
+    found.source = source;
+    found.merge = MergeRow(*best->held, source, merged);
     found.returning = std::make_shared<const StoredVersion>(std::move(*best));
     return found;
   }
   if (fit < Fit::kValid) return found;
-  found.kept_by_hand = KeepByHand(*best->held, record);
-  found.known = HasSameValues(best->held->record, record) ? Known::kUnchanged : Known::kChanged;
-  found.before = std::move(best->held);
+  MergeWithRecord(*std::move(best->held), source, record, found);
   return found;
+}
+
+void MergeWithRecord(HeldRecord held, const std::string& source, identity::Record& record,
+                     Comparison& found) {
+  if (held.by_hand) {
+    auto unmerged = std::make_shared<const identity::Record>(record);
+    found.source = source;
+    found.merge = MergeRow(held, source, record);
+    found.kept_by_hand = found.merge.keeps_correction;
+    if (found.kept_by_hand) found.unmerged = std::move(unmerged);
+  }
+  found.known = HasSameValues(held.record, record) ? Known::kUnchanged : Known::kChanged;
+  found.before = std::move(held);
+}
+
+std::optional<LastRowPlan> PlanLastRow(const Comparison& found) {
+  if (!found.before || !found.before->by_hand || found.source.empty()) return std::nullopt;
+  const auto& rows = found.before->by_hand->last_rows;
+  const bool is_known = rows.contains(found.source);
+  if (!is_known && !found.merge.conflicts.empty()) return std::nullopt;
+  ValueHashes row = is_known ? rows.at(found.source) : ValueHashes();
+  // A value that has not taken effect must count as changed at the next run too.
+  for (const auto& [slot, hash] : found.merge.row) {
+    if (found.merge.notes && found.merge.notes->before.contains(slot)) row[slot] = hash;
+  }
+  if (is_known ? rows.at(found.source) == row : row.size() < found.merge.row.size()) return std::nullopt;
+  return LastRowPlan{*found.newest, found.source, row};
 }
 
 bool ContinueRecord(const Comparison& found, HeldRecord& next) {
   if (!found.returning) return false;
   next.replaces = found.returning->version.id;
-  const bool keeps = KeepByHand(*found.returning->held, next.record);
-  if (keeps) KeepNotesByHand(*found.returning->held, next);
-  return keeps;
+  const RowMerge merge = MergeRow(*found.returning->held, found.source, next.record);
+  KeepNotesByHand(*found.returning->held, merge, next);
+  return merge.notes.has_value();
 }
 
 }  // namespace symbolon::office

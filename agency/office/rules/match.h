@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "office/model/by_hand.h"
 #include "office/rules/plan.h"
 
 namespace symbolon::office {
@@ -35,7 +36,19 @@ struct Comparison {
   bool may_be_another =
       false;  // no clerk has said that this row, with an erased number or other names, is that person's
   std::optional<RecordId> with_shorter_number{};  // a similar record, whose number lacks parts of the row's
+  bool may_be_erased = false;                 // kUndecided: the doubt comes from an erased or ended number
+  std::optional<RecordId> of_other_office{};  // kOtherOffice: that office's valid record of this person
+  RowMerge merge{};                           // with `before` or `returning`
+  std::shared_ptr<const identity::Record> unmerged{};  // the row as it was given, if the merge has changed it
+  std::string source{};                                // of the row
 };
+
+inline Comparison DoubtOfErased() {
+  return {.known = Known::kUndecided, .newest = {}, .before = {}, .may_be_erased = true};
+}
+inline Comparison OfOtherOffice(std::optional<RecordId> id) {
+  return {.known = Known::kOtherOffice, .newest = {}, .before = {}, .of_other_office = id};
+}
 
 // The newest version of a record that has or had a number with the same letters and digits.
 struct Candidate {
@@ -50,9 +63,15 @@ bool IsSamePerson(const identity::Record& a, const identity::Record& b);
 
 // Compares `record`, whose number with its parts is `number`, with the candidates. Values that were corrected by hand since
 // the register was written are copied into `record`.
-Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates);
+Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates,
+                 const std::string& source = "");
 
-// Makes `next` the version after `found.returning`, if there is one. Returns true if a correction by hand has changed its values.
+// Completes `found` for a row that is known to be of the valid record `held`, and merges the two into `record`.
+void MergeWithRecord(HeldRecord held, const std::string& source, identity::Record& record, Comparison& found);
+// Returns the plan that remembers the row as its source's last one, unless the vault knows that or does not need it.
+std::optional<LastRowPlan> PlanLastRow(const Comparison& found);
+
+// Makes `next` the version after `found.returning`, if there is one. Returns true if it takes over a correction by hand.
 bool ContinueRecord(const Comparison& found, HeldRecord& next);
 
 }  // namespace symbolon::office

@@ -9,6 +9,8 @@
 #include "absl/strings/str_cat.h"
 #include "absl/strings/str_join.h"
 #include "absl/strings/str_replace.h"
+#include "base/encoding.h"
+#include "base/sha256.h"
 #include "identity/canonical/date.h"
 #include "identity/canonical/folded_name.h"
 #include "identity/canonical/heard_name.h"
@@ -383,6 +385,25 @@ std::vector<Bytes> NameKeys(const NamedPerson& person, const std::vector<Bytes>&
     for (const Bytes& period : periods) keys.emplace_back(pair).append(" ").append(period);
   }
   return keys;
+}
+
+std::set<uint64_t> IdentityMarks(const NamedPerson& person) {
+  std::set<uint64_t> marks;
+  if (PeriodsOf(person.birth_date).size() == 1) return marks;
+  for (const NameSpelling& name : person.names) {
+    NameParts words = Concatenated(name.family, name.given);
+    std::ranges::transform(words, words.begin(), WithoutUmlauts);
+    std::ranges::sort(words);
+    const Digest hash = Sha256(person.birth_date + JoinedName(words));
+    marks.insert(Reader(View(hash), "hash").U64("mark"));
+  }
+  return marks;
+}
+
+bool StatesOtherName(const NamedPerson& fuller, const NamedPerson& person) {
+  return std::ranges::any_of(fuller.names, [&](const NameSpelling& name) {
+    return !AnyNames(person, {.names = {name}}, IsSameSpelling);
+  });
 }
 
 std::vector<Bytes> PeriodsOf(ByteView date) {

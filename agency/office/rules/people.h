@@ -40,6 +40,8 @@ enum class Likeness : uint8_t {
 Likeness ComparePeople(const NamedPerson& a, const NamedPerson& b);
 // Compares `person` with `other`, given that `link` is `person` in a record which states another name or a number.
 Likeness CompareThrough(const NamedPerson& person, const NamedPerson& link, const NamedPerson& other);
+// Tells whether `fuller` has a name that fits none of the person's, such as a maiden name.
+bool StatesOtherName(const NamedPerson& fuller, const NamedPerson& person);
 // True if no number is shared and a year of birth is missing. Like differing sexes, that makes a match too weak to rely on.
 bool HaveOnlyNamesInCommon(const NamedPerson& a, const NamedPerson& b);
 bool SexesDiffer(const NamedPerson& a, const NamedPerson& b);
@@ -52,6 +54,8 @@ bool ShowsFlight(const identity::Record& record);
 
 // Returns the sounds of each pair of a family and a given name, once with each of `periods` (PeriodsOf).
 std::vector<Bytes> NameKeys(const NamedPerson& person, const std::vector<Bytes>& periods);
+// Returns a hash of each spelling together with the date of birth, or nothing without a year. These have no key: seal them.
+std::set<uint64_t> IdentityMarks(const NamedPerson& person);
 // Returns the known periods in which a date lies, the shortest first: its day, its year, and "" for all times. A day is the
 // same with day and month swapped.
 std::vector<Bytes> PeriodsOf(ByteView date);

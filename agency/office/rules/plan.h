@@ -30,6 +30,8 @@ struct StoredVersion {
   Ending ending = Ending::kUnknown;  // if it is revoked or erased
   Causes causes{}, lifted{};         // as in Suspension
   uint64_t keep_until_ms = 0;
+  Causes
+      deaths{};  // These stand against its person, but are none of its causes yet. Only ReadToMakeValid looks for them.
 };
 
 // All look-up tags of a record, computed before its batch. They count only if the agency still has the same keys then.
@@ -138,6 +140,13 @@ struct RegisterRevocationPlan {
   Bytes number;
 };
 
+// Remembers what a source has last said of the attributes that a clerk has corrected.
+struct LastRowPlan {
+  RecordId id{};
+  std::string source;
+  ValueHashes row;
+};
+
 // The number under which a record is to be filed.
 struct Filing {
   RecordId id{};
@@ -158,6 +167,6 @@ struct HandOverPlan {
 
 // A change that the ledger never hears of. It needs neither the network nor the batch key.
 using LocalPlan = std::variant<RenumberPlan, HandOverPlan, RestrictionPlan, RetentionPlan, PublicationPlan,
-                               RegisterRevocationPlan>;
+                               RegisterRevocationPlan, LastRowPlan>;
 
 }  // namespace symbolon::office

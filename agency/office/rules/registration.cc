@@ -38,7 +38,8 @@ RegistrationDecision DecideRegistered(const RegisteredEvent& event, const Regist
   const auto& [found, stored, noted, unread, acts_for] = state;
   const bool corrected = IsCorrection(event, state);
   RegistrationDecision decision{.forgets_revocation = noted != InRegister::kValid};
-  decision.reinstates = IsLive(stored) && stored->causes == Causes{Cause{Cause::kOpenCrvs}};
+  decision.reinstates =
+      IsLive(stored) && stored->deaths.empty() && stored->causes == Causes{Cause{Cause::kOpenCrvs}};
   if (!stored && !publish_new) return decision;
   if (found.known == Known::kUndecided) {
     decision.problem = RegistrationDecision::kNeedsDecision;

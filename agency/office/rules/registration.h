@@ -36,6 +36,8 @@ struct RegisteredEvent {
   // Unless the state is kNotRegistered, these two hold the record, or say why there is none.
   const identity::RecordType* type = nullptr;
   ImportedRow row;
+  std::optional<bool> is_sealed;          // none if it was never sealed
+  std::set<std::string> unknown_actions;  // types of OpenCRVS's own, since the registration
 };
 
 struct RegistrationState {

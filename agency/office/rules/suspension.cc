@@ -54,6 +54,40 @@ absl::StatusOr<CauseKinds> KindsMeantBy(Cause::Kind ground, const CauseKinds& pr
   return is_unrelated ? CauseKinds() : present;
 }
 
+absl::StatusOr<Causes> CausesWithReference(const StoredVersion& one, std::string_view ground,
+                                           const std::string& named, const std::string& reference) {
+  Causes known = one.causes;
+  known.insert(one.lifted.begin(), one.lifted.end());
+  ASSIGN_OR_RETURN(const CauseKinds kinds, named.empty() ? CauseKinds() : KindsNamed(named));
+  std::erase_if(known, [&](const Cause& cause) {
+    return cause.source != reference || (!kinds.empty() && !kinds.contains(cause.kind));
+  });
+  if (const Cause own = Cause::OfGround(ground, reference); known.contains(own)) known = {own};
+  if (known.empty() && !one.causes.empty())
+    return WithReason(absl::FailedPreconditionError("nothing was changed: no such cause has this reference. "
+                                                    "`symbolon records show` lists the references"),
+                      "no_such_reference");
+  std::erase_if(known, [&](const Cause& cause) { return !one.causes.contains(cause); });
+  if (HasCause(known, Cause::kTable) && one.causes.contains({Cause::kTable}))
+    known.insert(Cause{Cause::kTable});
+  return known;
+}
+
+// An older release did not note which table has suspended a record, so that cause counts as one with a named table's.
+absl::Status KeepOneSource(const StoredVersion& one, Cause::Kind kind, Causes& lifted) {
+  const auto is_named = [&](const Cause& cause) { return cause.kind == kind && !cause.source.empty(); };
+  const auto is_unnamed = [&](const Cause& cause) { return cause.kind == kind && cause.source.empty(); };
+  if (kind != Cause::kTable &&
+      (std::ranges::any_of(lifted, is_unnamed) || std::ranges::any_of(one.lifted, is_unnamed)))
+    std::erase_if(lifted, is_named);
+  if (std::ranges::count_if(lifted, is_named) <= 1) return absl::OkStatus();
+  return WithReason(absl::FailedPreconditionError(fmt::format(
+                        "nothing was changed: attestation {} has the cause {} from several sources, which "
+                        "`symbolon records show` lists. Name the one that has ended with --reference",
+                        AttestationText(one.version), Cause::kNames[kind])),
+                    "several_causes");
+}
+
 }  // namespace
 
 std::string CausesText(const Causes& causes) {
@@ -66,11 +100,13 @@ absl::Status CheckMaySuspend(const StoredVersion& one) {
   return absl::OkStatus();
 }
 
-Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses) {
+Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses,
+                      const std::string& reference) {
+  const bool says_nothing = ground.empty() && reference.empty();
   // Who undoes a thief's reinstatement means the causes that the record had.
-  const bool undoes = one.version.undecided && one.suspended && ground.empty();
-  Causes causes = undoes ? one.causes : Causes{Cause::OfGround(ground)};
-  if (!undoes && ground.empty() && HasOlderSuspensionWithoutGround(one)) causes = {Cause{Cause::kUnknown}};
+  const bool undoes = one.version.undecided && one.suspended && says_nothing;
+  Causes causes = undoes ? one.causes : Causes{Cause::OfGround(ground, reference)};
+  if (!undoes && says_nothing && HasOlderSuspensionWithoutGround(one)) causes = {Cause{Cause::kUnknown}};
   statuses.to_suspend.push_back({one.version.id, causes});
   causes.insert(one.causes.begin(), one.causes.end());
   return causes;
@@ -82,12 +118,17 @@ Causes PlanLifting(const StoredVersion& one, const Causes& lifted, StatusDecisio
   if (one.in_register != InRegister::kValid && remaining.insert(Cause{Cause::kOpenCrvs}).second)
     statuses.to_suspend.push_back({one.version.id, {Cause{Cause::kOpenCrvs}}});
   for (const Cause& cause : lifted) remaining.erase(cause);
+  if (remaining.empty() && !one.deaths.empty()) {
+    remaining = one.deaths;
+    statuses.to_suspend.push_back({one.version.id, remaining});
+  }
   statuses.to_reinstate.push_back({one.version.id, lifted});
   return remaining;
 }
 
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
-                                    const std::string& named) {
+                                    const std::string& named, const std::string& reference) {
+  if (!reference.empty()) return CausesWithReference(one, ground, named, reference);
   CauseKinds present;
   for (const Cause& cause : one.causes) present.insert(cause.kind);
   present.erase(Cause::kOpenCrvs);
@@ -104,6 +145,7 @@ absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view g
   if (means_all && std::ranges::includes(kinds, present)) kinds.insert(Cause::kRestore);
   Causes lifted = one.causes;
   std::erase_if(lifted, [&](const Cause& cause) { return !kinds.contains(cause.kind); });
+  for (const Cause::Kind kind : kinds) RETURN_IF_ERROR(KeepOneSource(one, kind, lifted));
   return lifted;
 }
 

@@ -17,14 +17,17 @@ std::string CausesText(const Causes& causes);
 absl::Status CheckMaySuspend(const StoredVersion& one);
 
 // Adds a clerk's suspension to `statuses`, and returns the causes that the record has afterwards.
-Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses);
-// Adds the lifting of these causes to `statuses`, and returns those that remain.
+Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses,
+                      const std::string& reference = "");
+// Adds the lifting of these causes to `statuses`, and returns those that remain. In place of its last cause, a record
+// gets its StoredVersion::deaths.
 Causes PlanLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);
 
 // Returns what a clerk's reinstatement lifts: the causes that are `named` as in CausesText, or else that of the ground, or else
-// the only one. A repeated act lifts nothing. Fails with `several_causes` if the clerk must choose.
+// the only one. Of each kind it lifts one source's: that of `reference`, or else the one without a source, or the only one.
+// A repeated act lifts nothing. Fails with `several_causes` if the clerk must choose.
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
-                                    const std::string& named);
+                                    const std::string& named, const std::string& reference = "");
 
 // Returns the causes that a record gets when its duplicate is revoked. Neither may be erased.
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor);

@@ -9,9 +9,10 @@
 namespace symbolon::office {
 namespace {
 
-std::optional<bool> TableCauseBy(const RecordHistory& history) {
+std::optional<bool> TableCauseBy(const RecordHistory& history, const std::string& source) {
   std::optional<bool> cause, last;
   for (const RecordEvent& event : history) {
+    if (event.source_name != source) continue;
     if (event.kind == RecordEvent::kStillSuspended && !event.is_undone) cause = true;
     if (event.kind != RecordEvent::kSuspended && event.kind != RecordEvent::kReinstated) continue;
     const bool suspends = event.kind == RecordEvent::kSuspended;
@@ -46,6 +47,7 @@ bool RestoreValue(const RecordHistory& history, uint8_t slot, const HeldRecord* 
     const ChangedValue* const change = FirstUndoneChange(history, slot, note->second);
     if (change != nullptr && change->in_register != HashOfValue(next.record, slot))
       note->second = change->in_register;
+    if (change != nullptr) ForgetLastValues(*next.by_hand, slot);
     return true;
   }
   const ChangedValue* const change = FirstUndoneChange(history, slot, HashOfValue(next.record, slot));
@@ -117,11 +119,15 @@ std::map<uint8_t, ChangedValue> ChangedValues(const HeldRecord& before, const id
   return values;
 }
 
-bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint64_t source) {
+bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint64_t source,
+                      const std::string& source_name) {
   constexpr size_t kMostTables = 3;  // A daily export repeats its statuses for ever.
   size_t tables = 0;
   for (auto event = history.rbegin(); event != history.rend(); ++event) {
     if (event->is_undone || event->kind == RecordEvent::kCorrected) continue;
+    const bool is_of_suspension =
+        event->kind >= RecordEvent::kSuspended && event->kind <= RecordEvent::kReinstated;
+    if (is_of_suspension && event->source_name != source_name) continue;
     const bool suspends =
         event->kind == RecordEvent::kSuspended || event->kind == RecordEvent::kStillSuspended;
     if (!suspends && event->kind != RecordEvent::kRevoked) break;
@@ -133,14 +139,14 @@ bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint
 }
 
 UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, RecordHistory history,
-                        const HeldRecord* earlier) {
+                        const HeldRecord* earlier, const std::string& source) {
   const bool is_valid = stored.version.standing == Standing::kValid;
   if (!stored.held && !is_valid) return {};
   const auto replay = [&](bool is_undone) {
     for (RecordEvent& event : history) {
       if (event.publication == publication) event.is_undone = is_undone;
     }
-    return std::pair(EndingBy(history), TableCauseBy(history));
+    return std::pair(EndingBy(history), TableCauseBy(history, source));
   };
   const auto [ending_with, cause_with] = replay(false);
   const auto [ending, cause] = replay(true);
@@ -159,12 +165,17 @@ UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, Recor
     decision = DecideRestoring(stored, history, earlier);
   }
   if (decision.lacks_values) return decision;
+  if (cause != cause_with) decision.table_cause = cause;
   // A table that calls a revoked record suspended has had no effect so far.
-  if (cause != cause_with || (returns && history.back().kind == RecordEvent::kStillSuspended))
-    decision.table_cause = cause;
+  for (auto event = history.rbegin(); returns && event->kind == RecordEvent::kStillSuspended; ++event) {
+    if (event->source_name == source)
+      decision.table_cause = cause;
+    else if (!event->is_undone)
+      decision.other_tables.insert(Cause::OfTable(event->source_name));
+  }
   // Another table's suspension stays.
   if (ending == Ending::kUndone && cause != true) decision.table_cause = false;
-  if (decision.table_cause == HasCause(stored.causes, Cause::kTable)) decision.table_cause.reset();
+  if (decision.table_cause == stored.causes.contains(Cause::OfTable(source))) decision.table_cause.reset();
   return decision;
 }
 

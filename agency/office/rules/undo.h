@@ -15,20 +15,22 @@ std::optional<Ending> EndingBy(const RecordHistory& history);
 std::map<uint8_t, ChangedValue> ChangedValues(const HeldRecord& before, const identity::Record& after);
 
 // Tells whether to note a row that repeats a suspension or revocation, so that this outlasts the undoing of the earlier table.
-bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint64_t source);
+bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint64_t source,
+                      const std::string& source_name = "");
 
 struct UndoDecision {
   bool revokes = false;
   std::optional<HeldRecord> next{};   // the version to attest
-  std::optional<bool> table_cause{};  // whether a table suspends the record afterwards, if that changes
+  std::optional<bool> table_cause{};  // whether its source suspends the record afterwards, if that changes
   bool lacks_values = false;          // it needs a row of an earlier table, and stays as it is without one
   bool is_held = false;               // it stays revoked because of another record of its person
   // It has expired, so nobody can tell whether its last version still has the wrong values. It gets the cause `unknown`.
   bool suspends_in_doubt = false;
+  Causes other_tables{};  // These have called it suspended while it was revoked.
 };
 // Decides what undoing `publication` still has to do to the record whose newest version is `stored`. `earlier` is its row in
 // an earlier table, or null. A value is taken from there only if it is the very one that was replaced.
 UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, RecordHistory history,
-                        const HeldRecord* earlier);
+                        const HeldRecord* earlier, const std::string& source = "");
 
 }  // namespace symbolon::office

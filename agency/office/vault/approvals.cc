@@ -9,6 +9,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/rules/decide.h"
 #include "office/vault/office_log.h"
 #include "office/vault/offices.h"
 #include "office/vault/publications.h"
@@ -57,7 +58,8 @@ Bytes EncodeAsked(const Actor& asker, const Why& why, const Intent& intent) {
 // A request of release 0.3.0 shows neither a retention period nor all values, and keeps the meaning that it had there.
 Intent AsReleased(Intent intent) {
   std::erase_if(intent.shown, [](const std::string& line) {
-    return line.starts_with("keep_years=") || line.starts_with(kValuesLine);
+    return line.starts_with("keep_years=") || line.starts_with(kValuesLine) ||
+           line.starts_with(kOverrideLine);
   });
   return intent;
 }
@@ -95,12 +97,14 @@ absl::StatusOr<bool> IsStale(Vault& vault, const ApprovalRequest& request) {
   const bool needs_valid = intent.is_whole || intent.act == Act::kPublish || intent.act == Act::kPrint ||
                            intent.act == Act::kExport;
   if (!needs_valid) return false;
+  const bool takes_ended =
+      intent.act == Act::kErase || (intent.act == Act::kReissue && intent.counts.contains(Act::kReinstate));
   for (const RecordId id : intent.records.First(kMostLookedAt)) {
     const absl::StatusOr<Version> version = vault.records().Get(id);
     if (absl::IsNotFound(version.status())) return true;
     RETURN_IF_ERROR(version.status());
     if (version->erased && version->standing != Standing::kValid) return true;
-    if (version->standing != Standing::kEnded || version->undecided || intent.act == Act::kErase) continue;
+    if (version->standing != Standing::kEnded || version->undecided || takes_ended) continue;
     ASSIGN_OR_RETURN(const Ending ending, Publications(vault).EndingOf(id));
     if (!outlasts_tables || ending == Ending::kByClerk) return true;
   }
@@ -450,7 +454,8 @@ absl::Status EndOutdatedRequests(Vault& vault, RecordId version, const Causes& a
     absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
     if (!request.ok()) continue;  // A damaged request permits nothing, and must not prevent a suspension.
     const bool is_done = request->intent.is_whole && request->intent.act == Act::kSuspend &&
-                         added.contains(Cause::OfGround(request->why.ground));
+                         added.contains(Cause::OfGround(
+                             request->why.ground, CausesAndReferenceIn(request->intent.content).second));
     if (is_done || request->intent.counts[Act::kReinstate] > 0)
       RETURN_IF_ERROR(vault.log().EndRequest(request->number, is_done ? "not_needed" : "causes_changed"));
   }

@@ -22,13 +22,17 @@ CREATE INDEX IF NOT EXISTS cause_kinds ON causes (kind, notice);
 
 // Returns the causes of the record that has this version. A revoked record keeps them.
 absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id);
-// Returns the newest version of each record with this cause.
+// Returns the newest version of each record with this cause, from any source.
 absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, Cause cause);
 // Returns the record's newest version that has an attestation, or its only one.
 absl::StatusOr<Version> LastAttestedVersion(Vault& vault, RecordId id);
 
 // The following are for the vault's own classes, and need a transaction. This one replaces the record's causes.
-absl::Status StoreCauses(Database& database, RecordIdentity record, const Suspension& suspension);
+absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& suspension);
+// Destroys the references of an erased record. An expired one keeps them, because its causes are still lifted one by one.
+absl::Status EraseCauseSources(Database& database, RecordIdentity record);
+// Copies them from a vault that is being merged, whose ids grow by `offset`.
+absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset);
 // Stores the status of an attestation, and queues it for the ledger.
 absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
 // Adds Cause::kRestore to every record that has a cause.

@@ -115,9 +115,9 @@ absl::StatusOr<bool> ConvertUnsentSuspensions(Vault& vault, Database& database, 
     for (uint64_t i = 0; i < (word == "to suspend" ? count.value_or(0) : 1); ++i) {
       ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault, RecordId(first + i)));
       RETURN_IF_ERROR(vault.outbox().MarkListDue(last.id));
-      RETURN_IF_ERROR(last.attestation ? QueueStatus(database, *last.attestation, true)
-                                       : StoreCauses(database, RecordIdentity(first + i),
-                                                     {Causes{Cause{Cause::kUnknown}}}));
+      RETURN_IF_ERROR(last.attestation
+                          ? QueueStatus(database, *last.attestation, true)
+                          : StoreCauses(vault, RecordIdentity(first + i), {Causes{Cause{Cause::kUnknown}}}));
     }
     RETURN_IF_ERROR(Settings(database).Remove(fmt::format("{} {}", word, name)));
   }
@@ -146,7 +146,7 @@ absl::Status ConvertFormerCauses(Vault& vault) {
   for (const auto& [id, in_log] : logged.causes) {
     ASSIGN_OR_RETURN(const Causes causes, WithFormerTables(vault, database, id, in_log));
     ASSIGN_OR_RETURN(const RecordIdentity record, vault.records().IdentityOf(id));
-    RETURN_IF_ERROR(StoreCauses(database, record, {causes}));
+    RETURN_IF_ERROR(StoreCauses(vault, record, {causes}));
   }
   if (had_batches || had_successors) RETURN_IF_ERROR(RetireFormerCauses(database));
   return transaction.Commit();

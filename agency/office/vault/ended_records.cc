@@ -32,7 +32,7 @@ absl::StatusOr<bool> SpeaksAgainstCopy(Vault& vault, const Version& ended, Recor
   suspension.causes.erase(Cause{Cause::kDuplicate});
   if (!suspension.causes.empty() || ended.standing == Standing::kValid) return !suspension.causes.empty();
   ASSIGN_OR_RETURN(const Ending ending, Publications(vault).EndingOf(ended.id));
-  ASSIGN_OR_RETURN(const auto grounds, GroundsOfRevocations(vault, ended.id));
+  ASSIGN_OR_RETURN(const auto grounds, GroundsOfActs(vault, Act::kRevoke, ended.id));
   const auto last = std::ranges::find_if(grounds, [&](const auto& one) { return one.first.Has(ended.id); });
   return ending != Ending::kUndone && (last == grounds.end() || last->second != "duplicate");
 }

@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
+#include "office/vault/causes.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -26,10 +27,11 @@ absl::StatusOr<VaultBatch> LedgerOutbox::PendingBatch(RecordId first) {
   batch.keep_until_ms = get.Integer(2);
   batch.signed_batch = Bytes(get.Blob(3));
   batch.body = Bytes(get.Blob(4));
-  ASSIGN_OR_RETURN(const auto kind,
-                   database_.Integer<Cause::Kind>("SELECT kind FROM causes WHERE record >= ? AND record < ?",
-                                                  first, first + get.Integer(0)));
-  if (kind) batch.to_suspend = Cause{*kind};
+  ASSIGN_OR_RETURN(const auto suspended,
+                   database_.Integer<RecordId>("SELECT record FROM causes WHERE record >= ? AND record < ?",
+                                               first, first + get.Integer(0)));
+  ASSIGN_OR_RETURN(const Suspension suspension, suspended ? SuspensionOf(vault_, *suspended) : Suspension());
+  if (!suspension.causes.empty()) batch.to_suspend = *suspension.causes.begin();
   for (uint64_t i = 0; i < get.Integer(0); ++i) {
     ASSIGN_OR_RETURN(HeldRecord held, vault_.records().Record(first + i));
     batch.records.push_back(std::move(held));

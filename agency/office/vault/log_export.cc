@@ -410,11 +410,11 @@ absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& que
   return found;
 }
 
-absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfRevocations(Vault& vault,
-                                                                                   RecordId id) {
+absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfActs(Vault& vault, Act act,
+                                                                            RecordId id) {
   std::vector<std::pair<IdRanges, std::string>> found;
   const auto take = [&](LogLine& line) {
-    if (line.act == ActName(Act::kRevoke) && !line.ground.empty())
+    if (line.act == ActName(act) && !line.ground.empty())
       found.emplace_back(RangesIn(line.records), line.ground);
     return true;
   };

@@ -24,9 +24,10 @@ absl::StatusOr<LogHead> ParseLogHead(const std::string& text);
 // of its merged vault, with today's ids. The number of a hidden record fails with the same NotFound as an unknown one.
 absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& query);
 
-// Returns the revocations that have a ground, the newest first: those of this record, or all if the log has no index. It checks
+// Returns such acts as have a ground, the newest first: those of this record, or all if the log has no index. It checks
 // no access.
-absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfRevocations(Vault& vault, RecordId id);
+absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfActs(Vault& vault, Act act,
+                                                                            RecordId id);
 
 // Returns the register numbers of a line's records, which the log itself never has. Erased records are left out, and a line
 // about more than ten records gives none.

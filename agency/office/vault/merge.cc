@@ -15,6 +15,7 @@
 #include "client/files.h"
 #include "identity/same_person.h"
 #include "office/rules/match.h"
+#include "office/vault/cases.h"
 #include "office/vault/causes.h"
 #include "office/vault/ended_records.h"
 #include "office/vault/log_export.h"
@@ -174,9 +175,6 @@ class Merger {
     RETURN_IF_ERROR(Copy(merged, "ties", "nnn", "SELECT line + ?2, first + ?1, last + ?1 FROM ties"));
     RETURN_IF_ERROR(Copy(merged, "retention", "nn", "SELECT id + ?1, until FROM retention"));
     RETURN_IF_ERROR(Retention(target_).TakePauseOf(*source_));
-    ASSIGN_OR_RETURN(const bool has_dates,
-                     into_.HasRow("SELECT 1 FROM retention WHERE id > ? LIMIT 1", merged.offset));
-    if (has_dates || merged.key.former() != nullptr) RETURN_IF_ERROR(RefuseOlderPrograms(into_));
     RETURN_IF_ERROR(TakePublications(merged));
     RETURN_IF_ERROR(TakeNumbers(merged));
     RETURN_IF_ERROR(NoticeStore(target_).TakeOver(permit_, *source_, merged));
@@ -191,6 +189,9 @@ class Merger {
     // It may have been merged before, and changed, in a database that was restored since.
     RETURN_IF_ERROR(RecoveryNotes(target_).BeginRestoring(RecordId(merged.offset)));
     RETURN_IF_ERROR(ProtectedPeople(target_).TakeOver(*source_, merged.offset));
+    RETURN_IF_ERROR(RefuseProgramsWithoutSources(into_));
+    RETURN_IF_ERROR(TakeOverCauseSources(target_, *source_, merged.offset));
+    RETURN_IF_ERROR(Cases(target_).TakeOver(*source_, merged));
     RETURN_IF_ERROR(IndexLog(merged));
     RETURN_IF_ERROR(TakeStaff(merged, result));
     RETURN_IF_ERROR(MappingStore(target_).TakeOver(*source_, merged.office));
@@ -265,7 +266,8 @@ class Merger {
         owners.Add(id).Add(merged.office).Add(uint64_t{0});
         continue;
       }
-      ASSIGN_OR_RETURN(const HeldRecord held, source_->records().Record(RecordId(get.Integer(0))));
+      ASSIGN_OR_RETURN(HeldRecord held, source_->records().Record(RecordId(get.Integer(0))));
+      ASSIGN_OR_RETURN(held.former.keys, PeopleIndex(*source_).FormerKeysFor(held, key));
       const RecordKeys& keys =
           indexed.emplace_back(IndexedRecord{id, target_.search().KeysOf(held, merged.office)}).keys;
       records.Add(id)

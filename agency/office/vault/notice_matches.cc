@@ -74,13 +74,27 @@ absl::StatusOr<bool> NoticeMatches::Add(uint64_t notice, RecordIdentity record, 
 absl::Status NoticeMatches::SetDecided(uint64_t notice, RecordId version) {
   ASSIGN_OR_RETURN(const RecordIdentity record, vault_.records().IdentityOf(version));
   return database_.Run(
-      "INSERT INTO notice_matches VALUES (?, ?, 1) ON CONFLICT (notice, record) DO UPDATE SET is_decided = 1",
+      "INSERT INTO notice_matches VALUES (?, ?, 1) ON CONFLICT (notice, record) DO UPDATE SET is_decided = 1 "
+      "WHERE notice_matches.is_decided = 0",
       notice, record);
 }
 
 absl::StatusOr<bool> NoticeMatches::IsDecided(uint64_t notice, RecordId version) {
   ASSIGN_OR_RETURN(const RecordIdentity record, vault_.records().IdentityOf(version));
-  return database_.HasRow("SELECT 1 FROM notice_matches WHERE notice = ? AND record = ? AND is_decided = 1",
+  return database_.HasRow("SELECT 1 FROM notice_matches WHERE notice = ? AND record = ? AND is_decided > 0",
+                          notice, record);
+}
+
+absl::Status NoticeMatches::SetOtherPerson(uint64_t notice, RecordId version) {
+  ASSIGN_OR_RETURN(const RecordIdentity record, vault_.records().IdentityOf(version));
+  return database_.Run(
+      "INSERT INTO notice_matches VALUES (?, ?, 2) ON CONFLICT (notice, record) DO UPDATE SET is_decided = 2",
+      notice, record);
+}
+
+absl::StatusOr<bool> NoticeMatches::IsOtherPerson(uint64_t notice, RecordId version) {
+  ASSIGN_OR_RETURN(const RecordIdentity record, vault_.records().IdentityOf(version));
+  return database_.HasRow("SELECT 1 FROM notice_matches WHERE notice = ? AND record = ? AND is_decided = 2",
                           notice, record);
 }
 

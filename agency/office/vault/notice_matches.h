@@ -11,7 +11,8 @@
 
 namespace symbolon::office {
 
-// `record` is a RecordIdentity. `dispatch_reissues` has the versions that repeat one of which a partner is told.
+// `record` is a RecordIdentity, and `is_decided` is 2 for another person.
+// `dispatch_reissues` has the versions that repeat one of which a partner is told.
 inline constexpr char kNoticeMatchSchema[] = R"(
 CREATE TABLE IF NOT EXISTS due_comparisons (notice INTEGER PRIMARY KEY, round INTEGER NOT NULL, is_unread INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS notice_matches (notice INTEGER, record INTEGER, is_decided INTEGER NOT NULL,
@@ -50,6 +51,9 @@ class NoticeMatches {
   // Notes that a clerk has dealt with this match, so that a later task of the same office is not taken to be about it.
   absl::Status SetDecided(uint64_t notice, RecordId version);
   absl::StatusOr<bool> IsDecided(uint64_t notice, RecordId version);
+  // These keep a clerk's decision that the record is not the deceased's. It is final until one of the two is corrected.
+  absl::Status SetOtherPerson(uint64_t notice, RecordId version);
+  absl::StatusOr<bool> IsOtherPerson(uint64_t notice, RecordId version);
   // Returns the newest versions of the records that were noted, or that the notice has suspended.
   absl::StatusOr<std::vector<RecordId>> Of(uint64_t notice);
 

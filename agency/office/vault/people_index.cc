@@ -11,6 +11,8 @@
 #include "identity/canonical/number.h"
 #include "office/model/by_hand.h"
 #include "office/model/cause.h"
+#include "office/rules/death.h"
+#include "office/vault/publications.h"
 #include "office/vault/read_scope.h"
 #include "office/vault/upgrade_progress.h"
 #include "office/vault/vault.h"
@@ -65,7 +67,52 @@ bool HasNewLinks(const NamedPerson& person, std::set<Bytes>& followed) {
   return followed.size() > before;
 }
 
+bool MayFollowFormerIdentity(const Actor& actor, const HeldRecord& held) {
+  return !held.former.is_confidential || HasWholeVault(actor) ||
+         (!actor.is_visiting && held.office == actor.office);
+}
+
+// Compares `person` with the record's subject as that was before its corrections.
+Likeness CompareWithFormerIdentity(const NamedPerson& person, const HeldRecord& held) {
+  const auto is_former = [&](uint64_t mark) { return held.former.marks.contains(mark); };
+  if (held.former.marks.empty() || std::ranges::none_of(IdentityMarks(person), is_former))
+    return Likeness::kNone;
+  NamedPerson then = SubjectsOf(held.record)[0];
+  then.names = person.names;
+  then.birth_date = person.birth_date;
+  return ComparePeople(person, then);
+}
+
+// If such a birth has the former identity of another, that one was misnamed, as twins often are.
+bool IsOwnValidBirth(const PersonMatch& match) {
+  return match.person.is_newborn && match.likeness == Likeness::kSame &&
+         match.held.standing == Standing::kValid;
+}
+
+void AddFirstKeyHashes(const VaultKey& key, const NamedPerson& person, std::set<uint64_t>& hashes) {
+  for (const Bytes& one : NameKeys(person, {PeriodsOf(person.birth_date)[0]}))
+    hashes.insert(key.first().WordHash(one));
+}
+
+PersonMatch CompareSubjects(const NamedPerson& person, const identity::Record* source, PersonMatch match) {
+  const bool was_corrected = source != nullptr && WasPersonCorrected(match.held);
+  for (NamedPerson& subject : SubjectsOf(match.held.record)) {
+    const Likeness likeness = std::max(
+        ComparePeople(person, subject),
+        was_corrected ? ComparePeople(SubjectsOf(WithPersonCorrected(*source, match.held))[0], subject)
+                      : Likeness::kNone);
+    if (likeness <= match.likeness) continue;
+    match.likeness = likeness;
+    match.person = std::move(subject);
+  }
+  return match;
+}
+
 }  // namespace
+
+Bytes FormerIdentityKey(uint64_t mark) {
+  return fmt::format("formerly {}", mark);
+}
 
 std::vector<Bytes> PeopleKeysOf(const HeldRecord& held) {
   std::vector<Bytes> keys;
@@ -77,6 +124,7 @@ std::vector<Bytes> PeopleKeysOf(const HeldRecord& held) {
     if (const ByteView number = held.record.Get(name); !number.empty())
       keys.push_back(kStatedNumber + identity::WithoutZerosInFront(number));
   }
+  for (const uint64_t mark : held.former.marks) keys.push_back(FormerIdentityKey(mark));
   if (WasPersonCorrected(held)) keys.push_back(KeyBeforeCorrection(held.record, *held.by_hand));
   return keys;
 }
@@ -92,6 +140,7 @@ absl::StatusOr<std::vector<RecordId>> PeopleIndex::Candidates(const NamedPerson&
   const std::vector<Bytes> periods = PeriodsToAsk(person);
   std::vector<Bytes> keys = NameKeys(person, periods);
   for (const Bytes& number : NumbersOf(person)) keys.insert(keys.end(), {number, kStatedNumber + number});
+  for (const uint64_t mark : IdentityMarks(person)) keys.push_back(FormerIdentityKey(mark));
   if (source != nullptr) keys.push_back(KeyBeforeCorrection(*source));
   RecordIndex& index = vault_.storage().index();
   ASSIGN_OR_RETURN(std::vector<RecordId> ids, index.FindAnyWord(hashed(keys)));
@@ -113,25 +162,81 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::Find(const NamedPerson& pe
     for (const RecordId id : ids) vault_.records().Record(id).IgnoreError();
   });
   std::vector<PersonMatch> matches;
+  std::set<RecordId> renamed_births;
+  bool has_own_birth = false;
   for (const RecordId id : ids) {
     absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
     if (absl::IsNotFound(held.status())) continue;
     RETURN_IF_ERROR(held.status());
     if (held->standing == Standing::kToReplace) continue;
-    PersonMatch match{id, *std::move(held)};
-    const bool was_corrected = source != nullptr && WasPersonCorrected(match.held);
-    for (NamedPerson& subject : SubjectsOf(match.held.record)) {
-      const Likeness likeness = std::max(
-          ComparePeople(person, subject),
-          was_corrected ? ComparePeople(SubjectsOf(WithPersonCorrected(*source, match.held))[0], subject)
-                        : Likeness::kNone);
-      if (likeness <= match.likeness) continue;
-      match.likeness = likeness;
-      match.person = std::move(subject);
+    const bool looks_back = MayFollowFormerIdentity(vault_.log().actor(), *held);
+    PersonMatch match = CompareSubjects(person, looks_back ? source : nullptr, {id, *std::move(held)});
+    has_own_birth |= IsOwnValidBirth(match);
+    if (const Likeness former = looks_back ? CompareWithFormerIdentity(person, match.held) : Likeness::kNone;
+        former > match.likeness) {
+      match.likeness = former;
+      match.person = SubjectsOf(match.held.record)[0];
+      if (match.person.is_newborn) renamed_births.insert(id);
     }
     if (match.likeness != Likeness::kNone) matches.push_back(std::move(match));
   }
+  for (PersonMatch& match : matches) {
+    if (has_own_birth && renamed_births.contains(match.id))
+      match.likeness = ComparePeople(person, match.person);
+  }
+  std::erase_if(matches, [](const PersonMatch& match) { return match.likeness == Likeness::kNone; });
   return matches;
+}
+
+absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindByFormerIdentity(const HeldRecord& held) {
+  std::vector<PersonMatch> matches;
+  if (held.former.keys.empty() || !MayFollowFormerIdentity(vault_.log().actor(), held)) return matches;
+  std::vector<uint64_t> hashes;
+  hashes.reserve(held.former.keys.size());
+  for (const uint64_t key : held.former.keys) hashes.push_back(vault_.key().FromFirstWordHash(key));
+  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, vault_.storage().index().FindAnyWord(hashes));
+  for (const RecordId id : std::set(ids.begin(), ids.end())) {
+    absl::StatusOr<HeldRecord> other = vault_.records().Record(id);
+    if (absl::IsNotFound(other.status())) continue;
+    RETURN_IF_ERROR(other.status());
+    const auto likeness = [&](const NamedPerson& subject) {
+      return CompareWithFormerIdentity(subject, held);
+    };
+    const NamedPerson best = std::ranges::max(SubjectsOf(other->record), {}, likeness);
+    if (likeness(best) != Likeness::kNone && other->standing != Standing::kToReplace)
+      matches.push_back({id, *std::move(other), best, likeness(best), /*is_linked=*/true});
+  }
+  if (held.record.type->name == "birth" && std::ranges::any_of(matches, IsOwnValidBirth)) matches.clear();
+  return matches;
+}
+
+// What a wrong table has said, or a death that named the wrong person, links nobody.
+absl::Status PeopleIndex::KeepFormerIdentity(HeldRecord& next) {
+  if (!next.replaces || !ProvesIdentity(*next.record.type)) return absl::OkStatus();
+  const absl::StatusOr<HeldRecord> old = vault_.records().Record(*next.replaces);
+  if (!old.ok()) return absl::IsNotFound(old.status()) ? absl::OkStatus() : old.status();
+  FormerIdentities& former = next.former;
+  former = {old->former.marks, old->former.keys,
+            old->former.is_confidential || former.is_confidential || next.is_unlinked};
+  const NamedPerson before = SubjectsOf(old->record)[0];
+  const std::set<uint64_t> then = IdentityMarks(before), now = IdentityMarks(SubjectsOf(next.record)[0]);
+  if (then == now) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Ending ending, old->standing == Standing::kEnded
+                                            ? Publications(vault_).EndingOf(*next.replaces)
+                                            : Ending::kUnknown);
+  if (vault_.log().author().publication != Author::kUndoing && ending != Ending::kUndone) {
+    former.marks.insert(then.begin(), then.end());
+    AddFirstKeyHashes(vault_.key(), before, former.keys);
+  }
+  for (const uint64_t mark : now) former.marks.erase(mark);
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::set<uint64_t>> PeopleIndex::FormerKeysFor(const HeldRecord& held, const VaultKey& other) {
+  ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, FindByFormerIdentity(held));
+  std::set<uint64_t> keys;
+  for (const PersonMatch& match : matches) AddFirstKeyHashes(other, match.person, keys);
+  return keys;
 }
 
 absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindLinked(const NamedPerson& person,
@@ -142,14 +247,18 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindLinked(const NamedPers
   HasNewLinks(person, followed);
   for (size_t i = 0; i < links.size(); ++i) {
     ASSIGN_OR_RETURN(std::vector<PersonMatch> found, Find(links[i], i == 0 ? source : nullptr));
-    for (PersonMatch& match : found) {
+    for (size_t j = 0; j < found.size(); ++j) {
+      PersonMatch match = std::move(found[j]);
       const RecordId id = match.id;
-      match.is_linked = i > 0;
-      if (match.is_linked) match.likeness = CompareThrough(person, links[i], match.person);
+      if (i > 0 && !std::exchange(match.is_linked, true))
+        match.likeness = CompareThrough(person, links[i], match.person);
       if (match.likeness <= (best.contains(id) ? best.at(id).likeness : Likeness::kNone)) continue;
       if (match.likeness == Likeness::kSame && match.held.standing == Standing::kValid &&
-          MaySee(vault_.log().actor(), match.held) && HasNewLinks(match.person, followed))
-        links.push_back(match.person);
+          MaySee(vault_.log().actor(), match.held)) {
+        if (HasNewLinks(match.person, followed)) links.push_back(match.person);
+        ASSIGN_OR_RETURN(std::vector<PersonMatch> older, FindByFormerIdentity(match.held));
+        std::ranges::move(older, std::back_inserter(found));
+      }
       best.insert_or_assign(id, std::move(match));
     }
   }

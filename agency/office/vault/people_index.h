@@ -13,6 +13,7 @@
 namespace symbolon::office {
 
 class Vault;
+class VaultKey;
 
 // `repeats` has the rows of `twins` whose older record was hidden and not valid.
 // The trigger of `unswept` also runs in older releases, which erase a version without the keys that they do not know.
@@ -34,6 +35,8 @@ struct PersonMatch {
   bool is_linked = false;  // It matches only through another record.
 };
 
+// Returns the key under which a version with this FormerIdentities::marks is found.
+Bytes FormerIdentityKey(uint64_t mark);
 // Returns the keys that a version has in addition to its SearchWords.
 std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
 
@@ -42,13 +45,18 @@ class PeopleIndex {
  public:
   explicit PeopleIndex(Vault& vault) : vault_(vault) {}
 
-  // Returns the records with a subject who is at least similar, the oldest first. If `person` is the first subject of `source`,
-  // pass that, too: it also finds records that had its names or date before a correction by hand.
+  // Returns the records with a subject who is at least similar, the oldest first. A former identity counts too. If `person` is
+  // the first subject of `source`, pass that: it finds records that an older release has corrected by hand.
   absl::StatusOr<std::vector<PersonMatch>> Find(const NamedPerson& person,
                                                 const identity::Record* source = nullptr);
-  // Like Find, and follows the numbers and other names that the same person's unrevoked records state, if the actor may see those.
+  // Like Find, and follows the numbers, other names and former identities of the person's unrevoked records that the actor may see.
   absl::StatusOr<std::vector<PersonMatch>> FindLinked(const NamedPerson& person,
                                                       const identity::Record* source = nullptr);
+  // Fills in HeldRecord::former of a new version, while the one that it replaces can still be read.
+  absl::Status KeepFormerIdentity(HeldRecord& next);
+  // Returns the FormerIdentities::keys with which `held` finds the same records in a vault with another key.
+  absl::StatusOr<std::set<uint64_t>> FormerKeysFor(const HeldRecord& held, const VaultKey& other);
+
   // Lists the versions that are revoked or suspended, and the confirmed deaths. It returns nothing if there are more than `most`.
   absl::StatusOr<std::optional<std::vector<RecordId>>> NotValid(uint64_t most);
 
@@ -63,6 +71,7 @@ class PeopleIndex {
 
  private:
   absl::StatusOr<std::vector<RecordId>> Candidates(const NamedPerson& person, const identity::Record* source);
+  absl::StatusOr<std::vector<PersonMatch>> FindByFormerIdentity(const HeldRecord& held);
   absl::Status Reindex(RecordId first, uint64_t count);
 
   Vault& vault_;

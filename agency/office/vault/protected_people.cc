@@ -179,6 +179,10 @@ absl::StatusOr<bool> ProtectedPeople::Has(const NamedPerson& person) {
   return !found.empty();
 }
 
+absl::StatusOr<bool> ProtectedPeople::HasAny() {
+  return database_.HasRow(kAnyProtected);
+}
+
 absl::Status ProtectedPeople::Erase(const identity::Record& kept) {
   const uint64_t mark = MarkOf(kept);
   for (const uint64_t hash : WideHashes(vault_.key(), ProtectedBy(kept)))

@@ -38,6 +38,7 @@ class ProtectedPeople {
   absl::Status KeepLinksOf(const std::vector<RecordId>& ids);
   // Tells whether this may be a protected person.
   absl::StatusOr<bool> Has(const NamedPerson& person);
+  absl::StatusOr<bool> HasAny();
 
   // Forgets what all versions of these records, and refused rows with their numbers, have said. It needs a transaction.
   absl::Status EraseWith(const std::vector<RecordId>& records);

@@ -32,6 +32,14 @@ Bytes EncodeChangedValues(const std::map<uint8_t, ChangedValue>& values) {
   return out.Take();
 }
 
+// Releases before 0.5.0 noted no source.
+void ReadPublicationTexts(ByteView plain, Publication& one) {
+  Reader in(plain, "publication");
+  for (std::string* const text : {&one.by, &one.name, &one.source_name}) {
+    if (in.remaining() > 0) *text = in.Vec32("text", 0, plain.size());
+  }
+}
+
 }  // namespace
 
 Publications::Publications(Vault& vault)
@@ -57,8 +65,7 @@ absl::StatusOr<Publication> Publications::Get(uint64_t number) {
       !MaySee(actor, {.number = {}, .record = identity::Record(*one.type), .office = one.office}))
     return unknown;
   ASSIGN_OR_RETURN(const Bytes plain, Unseal(number, get.Blob(4)));
-  Reader in(plain, "publication");
-  for (std::string* const text : {&one.by, &one.name}) *text = in.Vec32("text", 0, plain.size());
+  ReadPublicationTexts(plain, one);
   ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, HiddenVersionsOf(number));
   if (hidden.empty()) return one;
   ASSIGN_OR_RETURN(const auto counts, CountsOf(number));
@@ -190,9 +197,12 @@ absl::StatusOr<uint64_t> Publications::Begin(const Publication& publication) {
       database_.Integer("SELECT publication FROM publications WHERE publication < ? ORDER BY 1 DESC LIMIT 1",
                         kFirstMergedPublication));
   const uint64_t number = last.value_or(0) + 1;
-  const Bytes sealed =
-      vault_.key().Seal(VaultKey::Sealed::kPublication, number,
-                        Writer().Vec32(vault_.log().actor().name).Vec32(publication.name).Take());
+  const Bytes sealed = vault_.key().Seal(VaultKey::Sealed::kPublication, number,
+                                         Writer()
+                                             .Vec32(vault_.log().actor().name)
+                                             .Vec32(publication.name)
+                                             .Vec32(vault_.log().author().source)
+                                             .Take());
   RETURN_IF_ERROR(database_.Run("INSERT INTO publications VALUES (?, ?, ?, ?, 0, ?, ?, ?)", number,
                                 publication.time_ms, vault_.log().office(), uint64_t{publication.type->type},
                                 publication.source, uint64_t{publication.was_partial}, sealed));
@@ -288,15 +298,22 @@ absl::Status Publications::DestroyFormerValues(const IdRanges& versions) {
 absl::Status Publications::AddEvents(RecordId id, RecordHistory& history) {
   ASSIGN_OR_RETURN(
       Statement get,
-      database_.UseWith("SELECT kind, publication, state, source, former FROM publication_events LEFT JOIN "
-                        "publications USING (publication) "
-                        "WHERE id = ? ORDER BY kind > 2, publication = 0, publication < ?, publication, kind",
-                        id, kFirstMergedPublication));
+      database_.UseWith(
+          "SELECT kind, publication, state, source, former, sealed FROM publication_events LEFT JOIN "
+          "publications USING (publication) "
+          "WHERE id = ? ORDER BY kind > 2, publication = 0, publication < ?, publication, kind",
+          id, kFirstMergedPublication));
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return absl::OkStatus();
     history.push_back({id, static_cast<RecordEvent::Kind>(get.Integer(0)), get.Integer(1),
                        get.Integer(2) >= Publication::kUndoing, get.Integer(3)});
+    if (history.back().kind >= RecordEvent::kSuspended && history.back().kind <= RecordEvent::kReinstated) {
+      ASSIGN_OR_RETURN(const Bytes texts, Unseal(get.Integer(1), get.Blob(5)));
+      Publication publication;
+      ReadPublicationTexts(texts, publication);
+      history.back().source_name = std::move(publication.source_name);
+    }
     if (get.IsNull(4)) continue;
     ASSIGN_OR_RETURN(Bytes plain, Unseal(get.Integer(1), get.Blob(4)));
     const WipeOnExit wipe(plain);

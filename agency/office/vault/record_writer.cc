@@ -22,6 +22,7 @@
 #include "office/vault/retention.h"
 #include "office/vault/tag_limits.h"
 #include "office/vault/tag_notes.h"
+#include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -62,6 +63,8 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
   RETURN_IF_ERROR(NoteRenewals(vault_, batch));
   RETURN_IF_ERROR(AddInitialCauses(batch));
   if (!is_logged) RETURN_IF_ERROR(LogBatch(batch));
+  RETURN_IF_ERROR(LogOverrides(batch));
+  RETURN_IF_ERROR(NoteRestrictedNumbers(batch.records));
   ASSIGN_OR_RETURN(const std::vector<RecordId> born_revoked, TagLimits(vault_).Add(batch));
   for (const RecordId id : born_revoked) RETURN_IF_ERROR(UpdateStanding(id, Standing::kToRevoke).status());
   if (!is_logged && !born_revoked.empty())
@@ -133,12 +136,34 @@ absl::Status RecordWriter::Restrict(RecordId id, bool is_restricted) {
     // Others may see them, or the asker no longer can.
     RETURN_IF_ERROR(log_.EndRequestsAbout(IdRanges::Of(versions), "record_restricted"));
     RETURN_IF_ERROR(NoteRestriction(id));
+    held.is_restricted = true;
+    RETURN_IF_ERROR(NoteRestrictedNumbers({&held, 1}));
   } else {
     RETURN_IF_ERROR(TagLimits(vault_).Lift(id));
   }
   ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(id));
   if (death) RETURN_IF_ERROR(NoticeMatches(vault_).Demand(death->id));  // other offices may hear of it now
   RETURN_IF_ERROR(log_.Add({is_restricted ? Act::kRestrict : Act::kUnrestrict, IdRanges::Span(id, 1)}));
+  return transaction.Commit();
+}
+
+// Triggers take any change of `sealed` for an erasure, so this puts the written number back, and leaves undecided versions alone.
+absl::Status RecordWriter::NoteLastRow(RecordId id, const std::string& source, const ValueHashes& row) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  ASSIGN_OR_RETURN(const Version version, records_.Get(id));
+  if (version.standing != Standing::kValid || version.erased || version.undecided)
+    return transaction.Commit();
+  ASSIGN_OR_RETURN(HeldRecord held, records_.Record(id));
+  held.by_hand.value().last_rows[source] = row;
+  Bytes plain = EncodeHeldRecord(held);
+  const WipeOnExit wipe(plain);
+  RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
+  RETURN_IF_ERROR(
+      database_.Run("UPDATE records SET sealed = ? WHERE id = ?", vault_.key().Seal(id.value(), plain), id));
+  RETURN_IF_ERROR(
+      database_.Run("INSERT INTO written_numbers VALUES (?, ?)", id,
+                    vault_.key().Seal(VaultKey::Sealed::kWrittenNumber, id.value(), held.AsRegistered())));
+  RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE record = ? AND number IS NOT NULL", id));
   return transaction.Commit();
 }
 
@@ -202,9 +227,12 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
   std::vector<IndexedRecord> indexed;
   indexed.reserve(batch.records.size());
   for (size_t i = 0; i < batch.records.size(); ++i) {
-    const HeldRecord& held = batch.records[i];
+    HeldRecord& held = batch.records[i];
+    RETURN_IF_ERROR(PeopleIndex(vault_).KeepFormerIdentity(held));
+    if (HasNewerNotes(held)) RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
     indexed.push_back({batch.first + i, batch.keys.empty() ? vault_.search().KeysOf(held, held.office)
                                                            : std::move(batch.keys[i])});
+    if (!held.former.marks.empty()) indexed.back().keys.words = vault_.search().KeysOf(held).words;
     if (held.replaces && Filings(vault_).is_used()) {
       ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(*held.replaces, held.number));
       indexed.back().keys.number = vault_.search().NumberKey(*held.record.type, filed, held.office);
@@ -237,6 +265,8 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
   for (const char* const sql :
        {"DELETE FROM refused WHERE number IN (SELECT number FROM records WHERE id >= ? AND EXISTS (SELECT 1 "
         "FROM refused))",
+        "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id >= ? AND EXISTS (SELECT 1 "
+        "FROM cases))",
         "INSERT INTO unprinted SELECT id FROM records WHERE id >= ?"}) {
     RETURN_IF_ERROR(database_.Run(sql, batch.first));
   }
@@ -275,6 +305,19 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
       RETURN_IF_ERROR(
           log_.Add({Act::kCorrect, IdRanges::Of(corrected), fmt::to_string(fmt::join(fields, ", ")), ids}));
     if (!reissued.empty()) RETURN_IF_ERROR(log_.Add({Act::kReissue, IdRanges::Of(reissued), "", ids}));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status RecordWriter::LogOverrides(const VaultBatch& batch) {
+  std::map<std::pair<std::string, const Author*>, std::vector<RecordId>> lines;
+  for (size_t i = 0; i < batch.records.size(); ++i) {
+    const HeldRecord& held = batch.records[i];
+    if (!held.overrides.empty()) lines[{held.overrides, held.author.get()}].push_back(batch.first + i);
+  }
+  for (const auto& [what, ids] : lines) {
+    const OfficeLog::As as(log_, what.second == nullptr ? log_.author() : *what.second);
+    RETURN_IF_ERROR(log_.Add({Act::kOverride, IdRanges::Of(ids), what.first}));
   }
   return absl::OkStatus();
 }

@@ -34,6 +34,9 @@ class RecordWriter {
   // Sets or lifts the restriction of a record, which later versions inherit. Only the owning office may do so.
   absl::Status Restrict(RecordId id, bool is_restricted);
 
+  // Replaces one of a valid version's ByHand::last_rows.
+  absl::Status NoteLastRow(RecordId id, const std::string& source, const ValueHashes& row);
+
   // Queues the end of versions in the outbox, or withdraws that with kValid.
   absl::Status SetStanding(const std::vector<RecordId>& ids, Standing standing);
   // Queues the erasure of versions. Those that have ended already are destroyed at once, as by EraseEnded.
@@ -86,6 +89,7 @@ class RecordWriter {
   absl::Status InsertRecords(std::span<const HeldRecord> records, std::span<const IndexedRecord> indexed);
   absl::Status AddRecords(VaultBatch& batch);
   absl::Status LogBatch(const VaultBatch& batch);
+  absl::Status LogOverrides(const VaultBatch& batch);
   absl::Status LogWithdrawal(RecordId first, uint64_t count);
   absl::Status Remove(RecordId first);
   absl::Status DeleteRows(RecordId first, uint64_t count);
@@ -102,6 +106,8 @@ class RecordWriter {
   absl::Status AddInitialCauses(const VaultBatch& batch);
   absl::Status SuspendNewVersions(RecordId first, AttestationNumber first_attestation);
   absl::Status NoteRestriction(RecordId id);
+  absl::Status NoteRestrictedNumbers(std::span<const HeldRecord> records);
+  absl::Status EraseWhatOutlastsExpiry(const std::vector<RecordId>& ids);
   absl::Status EndNumber(uint64_t key);
   absl::Status WriteMoves(const NetworkMoves& moves);
 

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/vault/cases.h"
+#include "office/vault/causes.h"
 #include "office/vault/drafts.h"
 #include "office/vault/notice_store.h"
 #include "office/vault/protected_people.h"
@@ -52,7 +54,7 @@ absl::Status RecordWriter::EraseEnded(const std::vector<RecordId>& ids) {
   if (ids.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(log_.Add({Act::kErase, IdRanges::Of(ids)}));
-  RETURN_IF_ERROR(ProtectedPeople(vault_).EraseWith(ids));
+  RETURN_IF_ERROR(EraseWhatOutlastsExpiry(ids));
   RETURN_IF_ERROR(DestroyWithReasons(ids));
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();
@@ -72,7 +74,7 @@ absl::Status RecordWriter::SetDone(const std::vector<DueChange>& changes) {
   if (ids.contains(Standing::kValid))
     RETURN_IF_ERROR(log_.Add({Act::kRevoke, IdRanges::Of(ids[Standing::kValid])}));
   const bool erases = ids.contains(Standing::kToErase) || ids.contains(Standing::kToReplace);
-  RETURN_IF_ERROR(ProtectedPeople(vault_).EraseWith(ids[Standing::kToErase]));
+  RETURN_IF_ERROR(EraseWhatOutlastsExpiry(ids[Standing::kToErase]));
   RETURN_IF_ERROR(DestroyWithReasons(ids[Standing::kToErase]));
   // The next version has all that is still needed of a record that was replaced. Its reasons go with that one.
   RETURN_IF_ERROR(Destroy(ids[Standing::kToReplace]));
@@ -162,6 +164,14 @@ absl::Status RecordWriter::Destroy(const std::vector<RecordId>& ids) {
   return index_.Remove(erased);
 }
 
+absl::Status RecordWriter::EraseWhatOutlastsExpiry(const std::vector<RecordId>& ids) {
+  for (const RecordId id : ids) {
+    ASSIGN_OR_RETURN(const RecordIdentity record, records_.IdentityOf(id));
+    RETURN_IF_ERROR(EraseCauseSources(database_, record));
+  }
+  return ProtectedPeople(vault_).EraseWith(ids);
+}
+
 absl::Status RecordWriter::DestroyWithReasons(const std::vector<RecordId>& ids) {
   RETURN_IF_ERROR(Destroy(ids));
   std::vector<RecordId> all;
@@ -169,6 +179,7 @@ absl::Status RecordWriter::DestroyWithReasons(const std::vector<RecordId>& ids) 
     ASSIGN_OR_RETURN(const std::vector<RecordId> versions, records_.AllVersions(id));
     all.insert(all.end(), versions.begin(), versions.end());
   }
+  RETURN_IF_ERROR(Cases(vault_).Erase(IdRanges::Of(all)));
   RETURN_IF_ERROR(DestroyDraftsOf(database_, IdRanges::Of(all)));
   RETURN_IF_ERROR(Refiler(vault_, *this).Forget(all));
   RETURN_IF_ERROR(DestroyNoticeContents(all));

@@ -159,6 +159,7 @@ absl::Status Refiler::SetOwner(RecordId id, OfficeId from, OfficeId to) {
   for (const RecordId version : versions) {
     for (const char* const sql :
          {"INSERT INTO owners VALUES (?1, ?2, 0) ON CONFLICT (id) DO UPDATE SET office = excluded.office",
+          "UPDATE cases SET office = ?2 WHERE record = ?1",
           "UPDATE print_tasks SET office = ?2 WHERE id = ?1",
           "UPDATE dispatches SET office = ?2 WHERE record = ?1"})
       RETURN_IF_ERROR(database_.Run(sql, version, to));
@@ -189,6 +190,7 @@ absl::Status Refiler::MoveTasks(const HandOverPlan& plan) {
   for (const char* const sql :
        {"INSERT INTO assigned SELECT id, 0, ?2 FROM refusals LEFT JOIN assigned ON item = id AND kind = 0 "
         "WHERE coalesce(office, 0) = ?1 ON CONFLICT DO NOTHING",
+        "UPDATE cases SET office = ?2 WHERE office = ?1 AND record = 0 AND number IS NOT NULL",
         "UPDATE publications SET office = ?2 WHERE office = ?1",
         "INSERT INTO notice_tasks SELECT notice, ?2 FROM notice_tasks WHERE office = ?1 ON CONFLICT DO "
         "NOTHING"})

@@ -174,9 +174,20 @@ absl::Status RecordWriter::NoteRestriction(RecordId id) {
   return AddErasures(std::move(marks), vault_.erasures_file());
 }
 
+// A backup from before a record was published knows none of its attestations.
+absl::Status RecordWriter::NoteRestrictedNumbers(std::span<const HeldRecord> records) {
+  std::set<std::string> marks;
+  for (const HeldRecord& held : records) {
+    if (held.is_restricted)
+      marks.insert(RecoveryNotes(vault_).RestrictedNumberMark(held.record, held.number));
+  }
+  return marks.empty() ? absl::OkStatus() : AddErasures(std::move(marks), vault_.erasures_file());
+}
+
 absl::Status RecordWriter::EndNumber(uint64_t key) {
-  for (const char* const sql : {"INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING",
-                                "DELETE FROM refused WHERE number = ?"}) {
+  for (const char* const sql :
+       {"INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING", "DELETE FROM refused WHERE number = ?",
+        "DELETE FROM cases WHERE number = ?"}) {
     RETURN_IF_ERROR(database_.Run(sql, key));
   }
   return Publications(vault_).NoteEndedNumber(key);

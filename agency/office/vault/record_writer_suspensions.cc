@@ -33,7 +33,7 @@ constexpr char kSuccessorsWithCauses[] =
 // Older releases treat a single cause rightly if the log alone tells it.
 bool IsToldByLog(const Causes& causes, const Why& why, Act act) {
   if (causes.size() != 1) return causes.empty();
-  const Cause cause = *causes.begin();
+  const Cause& cause = *causes.begin();
   if (act == Act::kSuspend && cause != Cause::OfGround(why.ground)) return false;
   return cause.kind == Cause::kUnknown || (cause.kind >= Cause::kNoGround && cause.kind != Cause::kDeath);
 }
@@ -41,7 +41,11 @@ bool IsToldByLog(const Causes& causes, const Why& why, Act act) {
 // A death that was lifted on another ground may well be true, so its notice waits for a clerk again.
 absl::Status ReopenDeaths(Vault& vault, Database& database, const CauseChange& lifted) {
   for (const Cause& cause : lifted.causes) {
-    if (cause.notice == 0 || Cause::OfGround(vault.log().why().ground).kind == Cause::kDeath) continue;
+    if (cause.notice == 0) continue;
+    if (vault.log().why().ground == kGroundDeath) {
+      RETURN_IF_ERROR(NoticeMatches(vault).SetOtherPerson(cause.notice, lifted.id));
+      continue;
+    }
     ASSIGN_OR_RETURN(const StoredNotice notice, NoticeStore(vault).Get(cause.notice));
     const absl::StatusOr<HeldRecord> held = vault.records().Record(lifted.id);
     if (!notice.Stands() || !held.ok()) continue;
@@ -110,7 +114,7 @@ absl::Status RecordWriter::SetSuspended(AttestationNumber attestation, bool susp
       RETURN_IF_ERROR(
           RetireFormerCauses(database_));  // Otherwise the log, which lacks this cause, would replace it.
     }
-    RETURN_IF_ERROR(StoreCauses(database_, record, found));
+    RETURN_IF_ERROR(StoreCauses(vault_, record, found));
   }
   RETURN_IF_ERROR(log_.Add(event));
   return transaction.Commit();
@@ -148,7 +152,10 @@ absl::Status RecordWriter::MarkSuspended(AttestationNumber attestation, bool sus
 absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& change) {
   ASSIGN_OR_RETURN(Suspension suspension, SuspensionOf(vault_, change.id));
   auto& [causes, lifted] = suspension;
-  if (HasCause(change.causes, Cause::kTable) && HasCause(causes, Cause::kTable) != (act == Act::kSuspend))
+  const auto is_change_of_table = [&](const Cause& cause) {
+    return cause.kind == Cause::kTable && suspension.causes.contains(cause) != (act == Act::kSuspend);
+  };
+  if (std::ranges::any_of(change.causes, is_change_of_table))
     RETURN_IF_ERROR(Publications(vault_).Note(
         act == Act::kSuspend ? RecordEvent::kSuspended : RecordEvent::kReinstated, {change.id}));
   if (act == Act::kSuspend) causes.insert(change.causes.begin(), change.causes.end());
@@ -158,7 +165,7 @@ absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& ch
     if (act == Act::kReinstate) lifted.insert(causes.extract(cause));
   }
   ASSIGN_OR_RETURN(const RecordIdentity record, records_.IdentityOf(change.id));
-  RETURN_IF_ERROR(StoreCauses(database_, record, suspension));
+  RETURN_IF_ERROR(StoreCauses(vault_, record, suspension));
   if (act == Act::kReinstate) RETURN_IF_ERROR(ReopenDeaths(vault_, database_, change));
   ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault_, change.id));
   if (!last.attestation) return causes;

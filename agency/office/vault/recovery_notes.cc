@@ -10,11 +10,14 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "office/vault/number_shape.h"
 #include "office/vault/publications.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
+
+constexpr char kRestrictedNumber[] = "restricted_number:";
 
 absl::StatusOr<std::set<std::string>> ReadErasures(const std::string& file) {
   constexpr size_t kMostBytes = 1 << 30;
@@ -179,6 +182,23 @@ std::string RecoveryNotes::ErasureMark(AttestationNumber attestation) const {
   const std::string name = fmt::format("erased {}", attestation.value() % kOfPredecessor);
   return fmt::format("{:016x}", vault_.key().first().NumberHash(
                                     network == 0 ? name : fmt::format("{} in {}", name, network)));
+}
+
+// Numbers repeat between offices, but a restore may have lost the offices too. So the date of birth tells their people apart.
+std::string RecoveryNotes::RestrictedNumberMark(const identity::Record& record, ByteView number) const {
+  const std::string text = fmt::format("restricted {} {} {}", record.type->name, WithoutSpelling(number),
+                                       record.Get("birth_date"));
+  return fmt::format("{}{:016x}", kRestrictedNumber, vault_.key().first().NumberHash(text));
+}
+
+absl::StatusOr<std::set<std::string>> RecoveryNotes::LostRestrictions() {
+  ASSIGN_OR_RETURN(const bool has_lost,
+                   files::FileExists(vault_.erasures_file())
+                       ? database_.HasRow("SELECT 1 FROM batches WHERE length(receipt) = 0 LIMIT 1")
+                       : false);
+  ASSIGN_OR_RETURN(std::set<std::string> lines, has_lost ? Erasures() : std::set<std::string>());
+  std::erase_if(lines, [](const std::string& line) { return !line.starts_with(kRestrictedNumber); });
+  return lines;
 }
 
 absl::StatusOr<std::set<std::string>> RecoveryNotes::Erasures() {

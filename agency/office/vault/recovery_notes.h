@@ -76,6 +76,10 @@ class RecoveryNotes {
     return "restricted " + ErasureMark(attestation);
   }
 
+  std::string RestrictedNumberMark(const identity::Record& record, ByteView number) const;
+  // Returns all marks of that kind if the vault has lost a batch, and otherwise none.
+  absl::StatusOr<std::set<std::string>> LostRestrictions();
+
   // Returns the first id and the signed header of each lost batch that an earlier release has revoked.
   absl::StatusOr<std::vector<VaultBatch>> LostWithoutHolds();
 

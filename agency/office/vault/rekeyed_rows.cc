@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "office/vault/cases.h"
 #include "office/vault/vault_columns.h"
 #include "office/vault/vault_storage.h"
 
@@ -163,12 +164,16 @@ absl::StatusOr<bool> RekeyPiece(Vault& vault, RekeyingPlace& place, const OnMovi
   const std::vector<KeyedTable>& tables = KeyedTables();
   if (place.stage > tables.size() + 1) return false;
   ASSIGN_OR_RETURN(const RecordId end, vault.records().NextId());
-  const bool is_table = place.stage<tables.size(), is_index = place.stage> tables.size();
-  const std::string name = is_table ? tables[place.stage].name : is_index ? "index" : "settings";
+  // Newer tables come last, because 0.4.0 may have begun the re-keying, and stored its stage.
+  constexpr uint64_t kSettingsStage = 27, kIndexStage = 28;
+  const bool is_index = place.stage == kIndexStage, is_table = !is_index && place.stage != kSettingsStage;
+  const uint64_t table = place.stage > kIndexStage ? place.stage - 2 : place.stage;
+  if (place.stage > kIndexStage) RETURN_IF_ERROR(AddCaseTable(vault.storage().database()));
+  const std::string name = is_table ? tables[table].name : is_index ? "index" : "settings";
   on_progress(fmt::format("re-keying {} ({} of {})", name, place.stage + 1, tables.size() + 2).c_str(),
               place.rows, is_index || name == "records" ? end - kFirstRecord : 0);
   PieceRekeyer piece(vault, place);
-  ASSIGN_OR_RETURN(const bool more, is_table   ? piece.OfTable(tables[place.stage])
+  ASSIGN_OR_RETURN(const bool more, is_table   ? piece.OfTable(tables[table])
                                     : is_index ? piece.OfIndex(end)
                                                : piece.OfSettings());
   if (!more) place = {.stage = place.stage + 1, .damaged = place.damaged};

@@ -8,8 +8,8 @@
 namespace symbolon::office {
 namespace {
 
-absl::StatusOr<std::optional<HeldRecord>> FindReplacedDocument(Vault& vault, const identity::Record& record,
-                                                               std::optional<OfficeId> office = {}) {
+absl::StatusOr<std::optional<std::pair<RecordId, HeldRecord>>> FindReplacedDocument(
+    Vault& vault, const identity::Record& record, std::optional<OfficeId> office = {}) {
   const identity::RecordType& type = *record.type;
   const ByteView number = type.name.ends_with("_document") ? record.Get("replaces_document_number") : "";
   if (number.empty() || record.values[type.key_slot] == number) return std::nullopt;
@@ -26,7 +26,8 @@ absl::StatusOr<std::optional<HeldRecord>> FindReplacedDocument(Vault& vault, con
       if (absl::IsNotFound(old.status())) continue;
       RETURN_IF_ERROR(old.status());
       const ByteView expiry = old->record.Get("expiry_date");
-      if (old->standing == Standing::kValid && (expiry.empty() || expiry >= today)) return *std::move(old);
+      if (old->standing == Standing::kValid && (expiry.empty() || expiry >= today))
+        return std::pair(id, *std::move(old));
     }
   }
   return std::nullopt;
@@ -36,18 +37,20 @@ absl::StatusOr<std::optional<HeldRecord>> FindReplacedDocument(Vault& vault, con
 
 absl::Status NoteRenewals(Vault& vault, const VaultBatch& batch) {
   for (const HeldRecord& held : batch.records) {
-    ASSIGN_OR_RETURN(const std::optional<HeldRecord> old,
-                     FindReplacedDocument(vault, held.record, held.office));
+    ASSIGN_OR_RETURN(const auto old, FindReplacedDocument(vault, held.record, held.office));
     if (!old || held.standing != Standing::kValid) continue;
     RETURN_IF_ERROR(vault.storage().NoteTwins(
-        vault.search().NumberKey(*held.record.type, held.number, held.office), *held.office, *old));
+        vault.search().NumberKey(*held.record.type, held.number, held.office), *held.office, old->second));
   }
   return absl::OkStatus();
 }
 
 absl::StatusOr<bool> ReplacesValidDocument(Vault& vault, const identity::Record& record) {
-  ASSIGN_OR_RETURN(const std::optional<HeldRecord> old, FindReplacedDocument(vault, record));
-  return old && MaySee(vault.log().actor(), *old);
+  ASSIGN_OR_RETURN(const auto old, FindReplacedDocument(vault, record));
+  if (!old || !MaySee(vault.log().actor(), old->second)) return false;
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(old->first));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
+  return !is_suspended;
 }
 
 }  // namespace symbolon::office

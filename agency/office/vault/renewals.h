@@ -7,13 +7,7 @@
 
 namespace symbolon::office {
 
-// The warning about such a document.
-inline constexpr char kReplacedDocumentValid[] = "replaced_document_valid";
-inline constexpr char kReplacedDocumentSentence[] =
-    "The document that this one replaces is still valid. `symbolon records waiting` lists both: revoke the "
-    "old one.";
-
-// Tells whether `record` replaces a document that the actor may see, and that is neither revoked nor expired.
+// Tells whether `record` replaces a document that the actor may see, and that is valid today.
 absl::StatusOr<bool> ReplacesValidDocument(Vault& vault, const identity::Record& record);
 // Puts each such pair of a stored batch among the possible duplicates, within the caller's transaction.
 absl::Status NoteRenewals(Vault& vault, const VaultBatch& batch);

@@ -9,6 +9,7 @@
 #include "client/files.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
+#include "office/vault/cases.h"
 #include "office/vault/notice_keys.h"
 #include "office/vault/offices.h"
 #include "office/vault/postgres.h"
@@ -132,6 +133,7 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& place, con
   UpgradeProgress progress(*vault->database_, is_new ? nullptr : opener.on_upgrade);
   ASSIGN_OR_RETURN(const bool lacks_additions, LacksAdditions(*vault->database_));
   RETURN_IF_ERROR(vault->Upgrade(progress, lacks_additions));
+  RETURN_IF_ERROR(AddCaseTable(*vault->database_));
   RETURN_IF_ERROR(vault->shapes_.ReadShapeless());
   RETURN_IF_ERROR(vault->CheckNotRestored());
   RETURN_IF_ERROR(vault->database_->CheckKey());  // A re-keying may have begun since it was unlocked.

@@ -114,6 +114,8 @@ const std::vector<KeyedTable>& KeyedTables() {
           {"sealed", kSealed, As::kPublication}}},
       {"publication_events", {{"id"}, {"kind"}, {"publication"}, {"former", kSealed, As::kPublication, 2}}},
       {"publication_numbers", {{"number", kNumberHash}, {"publication"}}},
+      {"cases", {{"id"}, {"mark", kNumberHash}, {"number", kNumberHash}, {"record"}, {"against"}, {"office"}, {"state"}, {"until"},
+          {"sealed", kSealed, As::kCase}}},
   };
   // clang-format on
   return tables;

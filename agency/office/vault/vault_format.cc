@@ -4,6 +4,7 @@
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
+#include "office/vault/cases.h"
 #include "office/vault/causes.h"
 #include "office/vault/drafts.h"
 #include "office/vault/fence.h"
@@ -180,17 +181,21 @@ const Digest& SchemaStamp() {
 // Older releases refuse a format that they do not know. The setting carries the mark through a migration.
 constexpr uint64_t kNewProgramsOnly = 100;
 constexpr char kRefusesOlderPrograms[] = "refuses older programs";
+// This second mark adds the same again, and also keeps 0.4.0 out.
+constexpr char kKnowsSources[] = "knows sources";
 
 }  // namespace
 
 absl::StatusOr<uint64_t> Database::Format() {
   ASSIGN_OR_RETURN(const uint64_t number, StoredFormat());
-  return number > kNewProgramsOnly && number < kFormatUnfinished ? number - kNewProgramsOnly : number;
+  return number < 3 * kNewProgramsOnly && number % kNewProgramsOnly > 0 ? number % kNewProgramsOnly : number;
 }
 
 absl::Status Database::SetFormat(uint64_t format) {
   ASSIGN_OR_RETURN(const bool refuses, Settings(*this).Has(kRefusesOlderPrograms));
-  return StoreFormat(refuses && format < kFormatUnfinished ? format + kNewProgramsOnly : format);
+  ASSIGN_OR_RETURN(const bool knows_sources, Settings(*this).Has(kKnowsSources));
+  const uint64_t marks = uint64_t{refuses} + uint64_t{knows_sources};
+  return StoreFormat(format < kFormatUnfinished ? format + marks * kNewProgramsOnly : format);
 }
 
 absl::Status RefuseOlderPrograms(Database& database) {
@@ -198,6 +203,15 @@ absl::Status RefuseOlderPrograms(Database& database) {
   if (refuses) return absl::OkStatus();
   RETURN_IF_ERROR(Settings(database).Set(kRefusesOlderPrograms, ""));
   RETURN_IF_ERROR(FenceActs(database));
+  ASSIGN_OR_RETURN(const uint64_t format, database.Format());
+  return database.SetFormat(format);
+}
+
+absl::Status RefuseProgramsWithoutSources(Database& database) {
+  ASSIGN_OR_RETURN(const bool refuses, Settings(database).Has(kKnowsSources));
+  if (refuses) return absl::OkStatus();
+  RETURN_IF_ERROR(RefuseOlderPrograms(database));
+  RETURN_IF_ERROR(Settings(database).Set(kKnowsSources, ""));
   ASSIGN_OR_RETURN(const uint64_t format, database.Format());
   return database.SetFormat(format);
 }
@@ -225,6 +239,7 @@ absl::Status MakeFirstTables(Database& database) {
 
 absl::Status AddTables(Database& database) {
   for (const char* const schema : kAddedSchemas) RETURN_IF_ERROR(database.Execute(schema));
+  RETURN_IF_ERROR(AddCaseTable(database));
   return Settings(database).Set("schema", View(SchemaStamp()));
 }
 

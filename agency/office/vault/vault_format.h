@@ -34,6 +34,8 @@ absl::Status RaiseFormat(Database& database, uint64_t format);
 // Keeps releases before 0.4.0 from opening the vault, and running ones from acting. Call it in the transaction that stores something
 // which they would misread.
 absl::Status RefuseOlderPrograms(Database& database);
+// Also keeps 0.4.0 from opening it, which knows no sources, former identities or cases.
+absl::Status RefuseProgramsWithoutSources(Database& database);
 // Adds what 0.4.0 did not make, but can work with: the fence (fence.h), and an index. A vault on a server always gets the fence, because
 // programs there do not notice what an older release writes meanwhile. This needs a transaction.
 absl::Status MakeAdditions(Database& database);
@@ -51,6 +53,7 @@ inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM twins WHERE time <= ? - 7776000000",
     "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90",
     kForgetDecidedNotices,
+    "DELETE FROM cases WHERE until <= ?",
     "DELETE FROM drafts WHERE until <= ?"};
 // The earliest time at which one of those statements finds work, a request lapses, or a record may expire.
 inline constexpr char kNextExpiry[] =
@@ -63,6 +66,7 @@ inline constexpr char kNextExpiry[] =
     "FROM notice_tasks) "
     "UNION ALL SELECT min(until) FROM requests "
     "UNION ALL SELECT min(until) FROM drafts "
+    "UNION ALL SELECT min(until) FROM cases "
     "UNION ALL SELECT min(keep_until) FROM batches "
     "UNION ALL SELECT min(until) FROM retention) AS times";
 

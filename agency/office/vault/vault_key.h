@@ -87,6 +87,8 @@ class VaultKey {
     kMappings = 66,
     kKeptList = 73,
     kDraft = 74,
+    kCauseSources = 75,
+    kCase = 76,
     kProtected = 40
   };
   Bytes Seal(Sealed what, uint64_t number, ByteView plain) const;
@@ -114,6 +116,9 @@ class VaultKey {
     return former_ ? WrapNumberHash(former_->FromFirstHash(hash)) : hash;
   }
 
+  uint64_t FromFirstWordHash(uint64_t hash) const {
+    return former_ ? WrapWordHash(former_->FromFirstWordHash(hash)) : hash;
+  }
   // For the positions in status lists.
   Secret<32> StatusListSecret() const { return first().Derived(kStatusLists); }
   // Of the key that signs exports of the log.

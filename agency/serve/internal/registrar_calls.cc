@@ -187,12 +187,13 @@ absl::Status RegistrarCalls::Correct(Call& call, const pb::CorrectRequest& reque
 }
 
 absl::Status RegistrarCalls::Suspend(Call& call, const pb::ChangeRequest& request, pb::RecordReply& reply) {
-  RETURN_IF_ERROR(ChangeOnce(call, "suspend", app::SuspendRecord(), request, reply));
+  RETURN_IF_ERROR(ChangeOnce(call, "suspend", app::SuspendRecord{{}, request.reference()}, request, reply));
   return AddReports(call, {&reply});
 }
 
 absl::Status RegistrarCalls::Reinstate(Call& call, const pb::ChangeRequest& request, pb::RecordReply& reply) {
-  RETURN_IF_ERROR(ChangeOnce(call, "reinstate", app::ReinstateRecord{{}, request.cause()}, request, reply));
+  RETURN_IF_ERROR(ChangeOnce(call, "reinstate",
+                             app::ReinstateRecord{{}, request.cause(), request.reference()}, request, reply));
   return AddReports(call, {&reply});
 }
 

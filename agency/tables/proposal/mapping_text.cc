@@ -123,6 +123,7 @@ std::string KnownColumnsTable(const Proposal& proposal) {
 std::string MappingText(const Proposal& proposal) {
   const TableSettings& table = proposal.table.settings;
   std::string top = proposal.ef_sod.empty() ? "" : fmt::format("ef_sod = {}\n", TomlString(proposal.ef_sod));
+  if (!proposal.source.empty()) top += fmt::format("source = {}\n", TomlString(proposal.source));
   if (!table.sheet.empty())
     top +=
         fmt::format("sheet = {}{}\n", TomlString(table.sheet), CommentFor(proposal, Question::Kind::kSheet));

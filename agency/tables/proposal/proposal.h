@@ -41,6 +41,7 @@ struct Proposal {
   TableSample table;  // has personal data
   const identity::RecordType* type = nullptr;
   uint64_t keep_years = 0;  // always a guess: the law of the country decides
+  std::string source{};     // as the last mapping has named it
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order
   std::string ef_sod;                 // the column with the chip's security object; empty for none

@@ -36,10 +36,10 @@ FAULTS = {
         'status list differs',
     ),
     'a status in a table is passed over': (
-        'rules/decide.cc', r'status == RowStatus::kRevoked\) return Act', 'false) return Act', 'against its status',
+        'rules/admit.cc', r'status == RowStatus::kRevoked\) return Act', 'false) return Act', 'against its status',
     ),
     "a table lifts the office's suspension": (
-        'publish/row_statuses.cc', r'PlanLifting\(stored, [^,]*', 'PlanLifting(stored, stored.causes',
+        'publish/row_statuses.cc', r'own, statuses\)', 'stored.causes, statuses)',
         'valid again after a suspension',
     ),
     'lost rows are published as new': ('admission/known.cc', r'found.known = Known::kUndecided', '', 'valid again'),

@@ -91,6 +91,7 @@ void Suspend(World& world, Entry& entry) {
 
 // A clerk lifts the named cause. A record's only cause may go, too, unless the clerk has merely found a lost paper.
 void NoteLifting(World& world, Entry& entry, Effect effect, const std::string& cause) {
+  if (world.judge.Possibly(entry, &Fate::IsDeceased)) world.disowned.insert(entry.id);
   world.judge.Note(entry, std::min(effect, Effect::kMaybe), [&](Fate& fate) {
     if (cause == "no ground") fate.causes.erase("restore");
     // Without a ground, a clerk answers for all that the vault has lost.
@@ -131,7 +132,7 @@ void Revoke(World& world, Entry& entry) {
   // It also counts for a record that a table or an undoing has ended.
   world.judge.Note(entry, effect, [](Fate& fate) {
     if (fate.life != Life::kErased) fate.life = Life::kRevoked;
-    fate.is_ended_by_clerk = true;
+    fate.is_ended_by_clerk = fate.was_fraud = true;
   });
 }
 

@@ -31,6 +31,7 @@ struct Fate {
   bool is_in_doubt = false;    // a restore has lost decisions about it, so it may be red without a cause
   bool was_revoked = false;    // at any time
   bool was_deceased = false;   // when it was erased, which does not undo the death
+  bool was_fraud = false;      // as a clerk has found at any time
 
   bool IsLive() const { return life == Life::kLive; }
   bool IsGood() const { return IsLive() && causes.empty(); }

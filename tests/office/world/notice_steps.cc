@@ -223,11 +223,13 @@ void Undo(World& world) {
   if (one.notice == 0) return;
   const auto result = world.Do(About(*one.record, one.death->Title()),
                                app::UndoDeath{one.notice, {world.AttestationOf(*one.record)}});
+  world.disowned.insert(one.record->id);
   world.judge.Note(*one.record, result.effect, [&](Fate& fate) { fate.causes.erase(CauseOf(*one.death)); });
 }
 
 void Dismiss(World& world) {
   const Case one = OpenCase(world, DrawMortal(world));
+  world.disowned.insert(world.given.begin(), world.given.end());
   if (one.notice != 0) world.Do(About(*one.record, one.death->Title()), app::DismissNotice{one.notice});
 }
 

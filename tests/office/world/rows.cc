@@ -39,6 +39,8 @@ bool MayWait(World& world, const Entry& entry) {
   return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
     return world.judge.Possibly(*other, [&](const Fate& fate) {
       if ((fate.IsDeceased() || fate.was_deceased) && is_document) return true;
+      const bool states_its_number = entry.has_personal_number && other->has_personal_number;
+      if (is_document && states_its_number && other->Type() == "birth" && fate.was_fraud) return true;
       const bool is_lost =
           other->IsDocument() && fate.IsLive() && fate.causes == std::set<std::string>{"lost"};
       return other->Type() == entry.Type() && !fate.IsGood() && !is_lost;

@@ -8,6 +8,7 @@
 #include "app/publishing/tables.h"
 #include "app/publishing/whole_vault.h"
 #include "app/registry/registry.h"
+#include "app/tasks/cases.h"
 #include "base/text_encoding.h"
 #include "identity/record_tree.h"
 #include "office/connectors/event_worker.h"
@@ -205,6 +206,22 @@ void AddAtDesk(World& world) {
        .decides_valid = world.OneIn(6)});
 }
 
+// Accepting a held form is the same as giving it again with a decision. Dismissing changes no paper.
+void AnswerCase(World& world) {
+  Entry& drawn = DrawAny(world);
+  Register(world, drawn);
+  for (const app::ShownCase& one : Must(world.sites[drawn.site].Ask(app::ListCases(), drawn.office)).cases) {
+    const Mark mark = one.row ? MarkIn({one.row->attributes.begin(), one.row->attributes.end()}) : Mark{-1};
+    if (mark.entry != drawn.id || mark.edition != drawn.edition || one.record ||
+        one.origin.starts_with("table.csv")) {
+      world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"});
+      continue;
+    }
+    const ExpectedRow row(world, drawn, "valid", {.decides_valid = true});
+    row.Settle(world.Do(About(drawn, "accept " + one.reason), app::DecideCase{one.id, "accept"}).effect, "");
+  }
+}
+
 void AddByService(World& world) {
   Entry& entry = DrawAny(world);
   const ExpectedRow row(world, entry, "valid", {});
@@ -396,6 +413,7 @@ std::vector<Step> SourceSteps() {
           {{}, 1, SwapTwins},
           {{"records undo"}, 5, UndoExport},
           {{"records add"}, 6, AddAtDesk},
+          {{"records decide"}, 3, AnswerCase},
           {{"registry publish"}, 2, AddByService},
           {{"office watch"}, 2, DropIntoFolder},
           {{"office events"}, 2, [](World& world) { FollowOpenCrvs(world, true); }},

@@ -159,6 +159,33 @@ void World::Collect(uint64_t number, Attestation& attestation) {
          "attested anew without a reason; " + entry.Title());
 }
 
+// A death concerns a person. So a suspended paper must not turn green while its holder's death is confirmed for another record,
+// unless a clerk has said that it is somebody else's.
+void World::PassOnDeaths(const Entry& entry) {
+  const std::optional<Verdict> before = last_codes_[entry.id];
+  if (before.value_or(Verdict::kGreen) == Verdict::kGreen || entry.IsDeath()) return;
+  const auto is_plain = [](const Fate& fate) {
+    return fate.IsLive() && !fate.is_in_doubt && !fate.is_restricted && fate.by_hand.empty();
+  };
+  const Entries own = Where([&](const Entry& one) { return one.person == entry.person; });
+  for (const Entry* const death : own) {
+    const std::string cause = fmt::format("death {}", death->id);
+    const auto has_it = [&](const Fate& fate) { return fate.causes.contains(cause); };
+    for (const Entry* const other : own) {
+      if (!death->IsDeath() || other == &entry || other->site != entry.site ||
+          !judge.Possibly(*other, [&](const Fate& fate) { return has_it(fate) || fate.was_deceased; }))
+        continue;
+      const bool is_sure =
+          judge.Surely(*other, has_it) && judge.Surely(*other, is_plain) && judge.Surely(entry, is_plain) &&
+          death->site == entry.site && judge.Surely(*death, &Fate::IsGood) && !disowned.contains(entry.id) &&
+          !sites[entry.site].was_restored && before == Verdict::kSuspended && entry.kind != Kind::kMarriage;
+      judge.Note(entry, is_sure ? Effect::kYes : Effect::kMaybe, [&](Fate& fate) {
+        if (fate.IsGood()) fate.causes.insert(cause);
+      });
+    }
+  }
+}
+
 void World::Check() {
   const ledger::State& state = federation->ledger().state();
   attestations_.resize(state.attestation_count());
@@ -171,8 +198,12 @@ void World::Check() {
     if (one.entry) to_judge_.insert(*one.entry);
   }
   may_be_replaced.clear();
-  for (const int id : std::exchange(to_judge_, {}))
-    judge.See(entries[id], border.Inspect(entries[id], sites[entries[id].site]));
+  for (const int id : std::exchange(to_judge_, {})) {
+    PassOnDeaths(entries[id]);
+    const Sighting seen = border.Inspect(entries[id], sites[entries[id].site]);
+    judge.See(entries[id], seen);
+    if (seen.code) last_codes_[id] = seen.code;
+  }
 }
 
 void World::CheckAll() {

@@ -118,6 +118,7 @@ class World {
   std::set<int> may_be_replaced;  // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
+  std::set<int> disowned;  // A clerk may have said that these entries are not the deceased's.
   std::set<int> released;  // the entries of which the home state may be told
   std::string last_operation;
 
@@ -133,6 +134,7 @@ class World {
                   bool may_fail);
   Outcome WithApproval(const Scene& scene, std::string_view name, const std::function<absl::Status()>& work);
   void Count(const Scene& scene, const std::string& name, Effect effect);
+  void PassOnDeaths(const Entry& entry);
   void Collect(uint64_t number, Attestation& attestation);
 
   std::mt19937_64 random_;
@@ -142,6 +144,7 @@ class World {
   int generation_ = 0;
   std::vector<Attestation> attestations_;
   std::set<int> to_judge_;
+  std::map<int, std::optional<Verdict>> last_codes_;
   std::array<std::map<std::string, bool>, kPeople>
       tried_;  // operations, and whether they have ever succeeded
 };

@@ -13,6 +13,7 @@ import { Trouble } from '../parts/trouble';
 import { settingsIn } from '../parts/unfinished';
 import { causeNames, MOST_CHARACTERS, optionsOf, SayWhy } from '../parts/why';
 import { type Key, number, readableName, t, time, word } from '../words';
+import { objectionsIn } from '../parts/cases';
 
 /** A text that changes when a request comes, goes or is approved. */
 const stateOf = (requests: Pick<RequestView, 'request' | 'approver'>[] = []) => requests.map(({ request, approver }) => `${request} ${approver}`).join();
@@ -44,7 +45,11 @@ function NewRecord({ record: { record_type: type, attributes } }: { record: Requ
   );
 }
 
-function What({ asked: { act, carries_out, records, more_records, shown, new_records, unlinked } }: { asked: RequestView }) {
+const OVERRIDES = 'overrides: ';
+
+function What({ asked: { act, carries_out, records, more_records, shown: lines, new_records, unlinked } }: { asked: RequestView }) {
+  const shown = lines.filter((line) => !line.startsWith(OVERRIDES));
+  const overrides = [...new Set(lines.filter((line) => line.startsWith(OVERRIDES)))];
   const corrected = act === 'correct' && carries_out && records[0];
   return (
     <>
@@ -68,6 +73,11 @@ function What({ asked: { act, carries_out, records, more_records, shown, new_rec
       {new_records.length === 1 && <NewRecord record={new_records[0]} />}
       {new_records.length > 1 && <Folded summary={t('approvals.all_values')} content={() => new_records.map((record, i) => <Folded key={i} summary={<bdi>{whose(record.attributes)}</bdi>} content={() => <NewRecord record={record} />} />)} />}
       {corrected && <Differences type={corrected.record_type} before={corrected.attributes} after={{ ...corrected.attributes, ...settingsIn(shown) }} />}
+      {overrides.map((line) => (
+        <p key={line} class="notice">
+          <strong>{t('act.override')}:</strong> {objectionsIn(line.slice(OVERRIDES.length))}
+        </p>
+      ))}
       {unlinked && <p class="notice">{t('records.unlinked')}</p>}
     </>
   );

@@ -14,7 +14,7 @@ interface Shown {
   more: boolean;
 }
 
-const ACTS = ['publish', 'correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'print', 'export', 'search', 'view', 'look_up', 'restrict', 'unrestrict', 'request', 'approve', 'reject', 'log_in', 'add_clerk', 'move_clerk', 'remove_clerk', 'set_passphrase'];
+const ACTS = ['publish', 'correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'override', 'print', 'export', 'search', 'view', 'look_up', 'restrict', 'unrestrict', 'request', 'approve', 'reject', 'log_in', 'add_clerk', 'move_clerk', 'remove_clerk', 'set_passphrase'];
 
 /** `query` is what the shown lines were filtered by. */
 function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolean; onSearch: (query: Shown['query']) => void }) {

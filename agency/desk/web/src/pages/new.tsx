@@ -16,10 +16,12 @@ import { contentOf, discardDraft, kindOf, loadDrafts, saveDraft } from '../parts
 import { subjectOfNew } from '../parts/unfinished';
 import { callWithVault, Passphrase, runWithVault } from '../parts/vault';
 import { number, t, word } from '../words';
+import { evidenceIn } from '../parts/cases';
 
 interface Problem {
   attribute: string;
   reason: string;
+  sentence: string;
 }
 /** As `records add` gives it. */
 interface Added {
@@ -113,6 +115,7 @@ function Confirm({ type, typedNumber, checked, busy, mayRestrict, chosen, onChoo
       {isHeld(checked) && (
         <div class="notice">
           <p>{t('why.needs_decision')}</p>
+          <p>{evidenceIn(checked.refusals[0].sentence)}</p>
           <Tick label={t('held.checked')} checked={isDecided} onTick={setDecided} />
         </div>
       )}

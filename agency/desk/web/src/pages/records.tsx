@@ -8,7 +8,7 @@ import { CorrectForm } from '../parts/correct_form';
 import { Differences } from '../parts/differences';
 import { contentOf, discardDraft, type Draft, kindOf, loadDrafts, saveDraft } from '../parts/drafts';
 import { sendTo } from '../parts/page_request';
-import { ChoiceEntry, Tick, whyOfField } from '../parts/form';
+import { ChoiceEntry, TextEntry, Tick, whyOfField } from '../parts/form';
 import { Print } from '../parts/print';
 import { Heading } from '../parts/heading';
 import { History } from '../parts/history';
@@ -58,6 +58,9 @@ function PrintDay() {
   );
 }
 
+/** Each cause is its name, and then its reference on a second line. */
+const causesOf = ({ causes = [], sources }: Found) => (sources ? [...new Set(sources.map(({ cause, reference }) => `${cause}\n${reference}`.trim()))] : causes);
+
 /** A reinstatement lifts one cause of several. */
 function ChooseCause({ causes, cause, onCause }: { causes: string[]; cause: string; onCause: (cause: string) => void }) {
   const remaining = causes.filter((other) => other !== cause);
@@ -87,11 +90,13 @@ interface ConfirmProps {
 /** Whose record it is, and what will happen. */
 function Confirm({ record, change, corrected, busy, asksWhy, why, onWhy, unlinked, onUnlinked, isHeld, onYes, onBack }: ConfirmProps) {
   const [survivor, setSurvivor] = useState('');
-  const { record_type: type, attributes, causes = [] } = record;
+  const [reference, setReference] = useState('');
+  const { record_type: type, attributes } = record;
+  const causes = causesOf(record);
   const [cause, setCause] = useState(change === 'reinstate' && causes.length === 1 ? causes[0] : '');
   const [isDecided, setDecided] = useState(false);
   const choosesCause = change === 'reinstate' && causes.length > 1;
-  const chosen = { ...optionsOf(why), survivor: plainDigits(survivor.trim()), cause, unlinked, decide: isDecided && 'valid' };
+  const chosen = { ...optionsOf(why), survivor: plainDigits(survivor.trim()), cause: cause.split('\n')[0], reference: cause.split('\n')[1] ?? reference.trim(), unlinked, decide: isDecided && 'valid' };
   const confirm = () => onYes(Object.fromEntries(Object.entries(chosen).filter(([, value]) => value)));
   return (
     <section>
@@ -115,6 +120,9 @@ function Confirm({ record, change, corrected, busy, asksWhy, why, onWhy, unlinke
         </div>
       )}
       {(asksWhy || change === 'suspend') && <AskWhy why={why} onChange={onWhy} />}
+      {change === 'suspend' && <TextEntry id="reference" label={t('cause.reference')} value={reference} onValue={setReference} />}
+      {change === 'suspend' && causes.includes(`${why.ground || 'no_ground'}\n${reference.trim()}`.trim()) && <p class="notice">{t('cause.stands')}</p>}
+      {change === 'reissue' && type.endsWith('_document') && <p class="notice">{t('why.document_stays_valid')}</p>}
       <div class="choices">
         <button type="button" class={FINAL.includes(change) ? 'danger' : undefined} disabled={busy || (choosesCause && !cause)} onClick={confirm}>
           {t(choosesCause ? 'cause.lift' : (`records.${change}_yes` as Key))}
@@ -169,7 +177,7 @@ function Details({ about, record, onAsk, onSave, onOffer, onExtended, done }: De
             {t('records.office')}: <bdi>{record.office.name}</bdi> (<bdi dir="ltr">{record.office.code}</bdi>)
           </p>
         )}
-        {valid && record.causes && <p class="notice">{t('cause.all', { causes: causeNames(record.causes) })}</p>}
+        {valid && record.causes && <p class="notice">{t('cause.all', { causes: causeNames(causesOf(record)) })}</p>}
         {record.filed_as && <p>{t('records.filed_as', { number: `\u2066${record.filed_as}\u2069` })}</p>}
         {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
         {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}

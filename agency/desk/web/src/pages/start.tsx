@@ -6,6 +6,7 @@ import type { RefusedInput, TaskChanges, Tasks } from '../operations';
 import { AlarmList } from '../parts/alarms';
 import { useAttempt } from '../parts/attempt';
 import { Busy } from '../parts/busy';
+import { Cases } from '../parts/cases';
 import { shown, whose } from '../parts/catalogue';
 import { contentOf, discardDraft, type Draft, loadDrafts } from '../parts/drafts';
 import { type Finished, finishRequest, SayFinished } from '../parts/finish';
@@ -291,6 +292,11 @@ export function Start({ about }: { about: About }) {
             </Task>
           )}
           {waiting.undecided_count > 0 && <Undecided records={waiting.undecided} toggle={recordsToggle} onDecided={() => list()} />}
+          {waiting.case_count > 0 && (
+            <Task title={t('case.title')} tag={amount(waiting.case_count, waiting.more_cases)}>
+              <Cases onDecided={() => list()} />
+            </Task>
+          )}
           {waiting.columns.length > 0 && <ColumnQuestions columns={waiting.columns} onDismiss={dismiss} />}
           {waiting.unsent && <Unsent unsent={waiting.unsent} busy={busy} toggle={recordsToggle} onSend={() => list({ send: true })} />}
           {waiting.expiring && (

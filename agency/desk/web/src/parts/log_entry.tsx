@@ -2,6 +2,7 @@
 import { hasWords, number, t, time, word } from '../words';
 import { labelOf } from './catalogue';
 import { causeNames, SayWhy } from './why';
+import { objectionsIn } from './cases';
 
 /** As `log show` gives it. A damaged one has only its number. */
 export interface Line {
@@ -42,6 +43,7 @@ function detailOf({ act, detail }: Line): string {
   if (act === 'request' || act === 'submit') return detail.replace(/(\w+) (\d+)/g, (_, one, count) => `${word('act', one)}: ${number(Number(count))}`);
   if (act === 'set_rule' && first === 'attest') return t('log.attests_revoked');
   if (act === 'correct') return detail && detail.split(', ').map(labelOf).join(' · ');
+  if (act === 'override') return objectionsIn(detail);
   if (act === 'undo') return detail.replace('publication', t('act.publish'));
   if (act === 'hand_over') return detail.replace(/^from (.*?)( \(closed\))? to (.*)/, (_, from, closed, to) => t(closed ? 'log.closed' : 'log.handed_over', { from, to }));
   if (act === 'set_rule') return t(above ? 'log.rule' : 'log.no_rule', { act: word('act', first), count: number(Number(above)) });

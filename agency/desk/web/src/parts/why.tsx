@@ -11,7 +11,10 @@ const GROUNDS = ['error', 'duplicate', 'fraud', 'lost', 'court_order', 'holder_r
 export const MOST_CHARACTERS = 600; // 2,000 bytes in every script
 
 /** Why a record is suspended: for a clerk's ground, or for another cause. */
-export const causeName = (cause: string) => word(GROUNDS.includes(cause) ? 'ground' : 'cause', cause);
+export function causeName(text: string): string {
+  const [cause, reference] = text.split('\n');
+  return word(GROUNDS.includes(cause) ? 'ground' : 'cause', cause) + (reference ? ` (\u2068${reference.replace('unnamed mapping ', '#')}\u2069)` : '');
+}
 export const causeNames = (causes: string[]) => causes.map(causeName).join(' · ');
 
 /** As options of a command. */

@@ -1,0 +1,52 @@
+#include "office/admission/admitter.h"
+
+#include <utility>
+
+#include "base/status_macros.h"
+#include "office/admission/known.h"
+#include "office/vault/recovery_notes.h"
+#include "office/vault/renewals.h"
+
+namespace symbolon::office {
+
+absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, ByteView number,
+                                             const Comparison& found) {
+  ASSIGN_OR_RETURN(RecordFacts facts,
+                   size_ == kTable ? people_.OfRow(record, found) : people_.Of(record, found));
+  ASSIGN_OR_RETURN(facts.replaces_valid_document, ReplacesValidDocument(vault_, record));
+  ASSIGN_OR_RETURN(facts.was_restricted, WasRestricted(record, number, found));
+  facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);
+  if (found.returning && !facts.death) {
+    ASSIGN_OR_RETURN(StoredVersion returning, ReadToMakeValid(vault_, found.returning->version.id));
+    facts.deaths = std::move(returning.deaths);
+  }
+  const std::optional<RecordId> like = found.newest ? found.newest : found.with_shorter_number;
+  if (!like || (found.known != Known::kUndecided && !HasOtherNames(found))) return facts;
+  ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*like));
+  ASSIGN_OR_RETURN(facts.like_number, access == Access::kHidden ? Evidence() : people_.EvidenceOf(*like));
+  return facts;
+}
+
+absl::StatusOr<Admission> Admitter::Judge(const identity::Record& record, ByteView number,
+                                          const Comparison& found, const RowPolicy& policy,
+                                          std::span<const Refusal> warnings) {
+  ASSIGN_OR_RETURN(RecordFacts facts,
+                   NeedsFacts(found, policy) ? Gather(record, number, found) : RecordFacts());
+  return Admit(record, warnings, found, std::move(facts), policy);
+}
+
+absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, ByteView number,
+                                             const Comparison& found) {
+  if (HasOtherNames(found)) {
+    ASSIGN_OR_RETURN(const HeldRecord ended, vault_.records().Record(*found.newest));
+    return ended.is_restricted;
+  }
+  if (found.newest || found.returning) return false;
+  if (!lost_restrictions_) {
+    ASSIGN_OR_RETURN(lost_restrictions_, RecoveryNotes(vault_).LostRestrictions());
+  }
+  return !lost_restrictions_->empty() &&
+         lost_restrictions_->contains(RecoveryNotes(vault_).RestrictedNumberMark(record, number));
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,55 @@
+#include "office/publish/table_notes.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "base/status_macros.h"
+#include "office/executor/executor.h"
+#include "office/vault/cases.h"
+#include "office/vault/offices.h"
+
+namespace symbolon::office {
+
+absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
+                             const RowPolicy& policy) {
+  if (auto plan = PlanLastRow(found); plan && !row.IsLeftOut()) last_rows_.push_back(*std::move(plan));
+  const bool is_held = admission.waits() && !admission.objections.empty();
+  const bool ends_others =
+      found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
+  if ((!is_held && !ends_others) || held_.size() + for_others_.size() == kMostCasesOfTable)
+    return absl::OkStatus();
+  Case one;
+  if (is_held) {
+    one = CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found, admission,
+                    policy);
+    one.origin = fmt::format(", line {}", row.line);
+    one.source = vault_.log().author().source;
+    one.keep_years = keep_years_;
+  } else {
+    ASSIGN_OR_RETURN(const OfficeEntry office, vault_.log().office() == kWholeAgency
+                                                   ? OfficeEntry()
+                                                   : Offices(vault_).Get(vault_.log().office()));
+    one = {kCaseEndedElsewhere, *found.of_other_office, kNoRecord,
+           std::string(kRowStatusNames[static_cast<size_t>(*row.status)]), office.name};
+  }
+  ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(one));
+  if (known.value_or(Case::kOpen) == Case::kOpen) (is_held ? held_ : for_others_).push_back(std::move(one));
+  return absl::OkStatus();
+}
+
+absl::Status TableNotes::Store(const std::string& table) {
+  for (const LastRowPlan& plan : last_rows_) RETURN_IF_ERROR(Executor::ApplyLocal(vault_, plan));
+  for (Case& one : held_) {
+    one.origin.insert(0, table);
+    RETURN_IF_ERROR(Cases(vault_).Open(one));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status TableNotes::TellOtherOffices() {
+  for (const Case& one : for_others_) RETURN_IF_ERROR(Cases(vault_).Open(one));
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::office

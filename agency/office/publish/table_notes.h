@@ -1,0 +1,33 @@
+#pragma once
+// Gathers what a table leaves in the vault beside records and statuses: its cases, and its source's last rows.
+
+#include <string>
+#include <vector>
+
+#include "office/publish/survey.h"
+#include "office/rules/admit.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// Not thread-safe.
+class TableNotes {
+ public:
+  TableNotes(Vault& vault, uint64_t keep_years) : vault_(vault), keep_years_(keep_years) {}
+
+  // Takes each good row of the survey.
+  absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
+                   const RowPolicy& policy);
+  // Call this once the table has taken effect, with the turn to sign.
+  absl::Status Store(const std::string& table);
+  // Tells other offices of the rows that end their records. Call it even if the table is refused.
+  absl::Status TellOtherOffices();
+
+ private:
+  Vault& vault_;
+  const uint64_t keep_years_;
+  std::vector<Case> held_, for_others_;
+  std::vector<LastRowPlan> last_rows_;
+};
+
+}  // namespace symbolon::office

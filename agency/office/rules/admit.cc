@@ -1,0 +1,293 @@
+#include "office/rules/admit.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "office/rules/hold.h"
+#include "office/rules/jurisdiction.h"
+#include "tables/record_rules.h"
+
+namespace symbolon::office {
+namespace {
+
+bool HaveLostDigits(const identity::Record& before, const identity::Record& now) {
+  return std::ranges::any_of(now.type->slots, [&](const identity::Slot& slot) {
+    const std::optional<Bytes>&old_value = before.values[slot.number], &value = now.values[slot.number];
+    return slot.type == identity::ValueType::kNumber && old_value && value &&
+           HasLostDigits(*old_value, *value);
+  });
+}
+
+// A revoked row without a record leaves its number, so that an older export cannot publish it.
+RowDecision DecideRevoked(const Comparison& found, const RowPolicy& policy) {
+  if (found.known == Known::kOtherPerson) return {RowDecision::kRefuse, kReasonOtherPerson};
+  if (found.known == Known::kUndecided && found.newest_is_undecided)
+    return policy.decision ? RowDecision{RowDecision::kEnd, "", found.newest}
+                           : RowDecision{RowDecision::kRefuse, kNeedsDecision};
+  const bool ends = found.known == Known::kNew || found.known == Known::kUndecided;
+  return {ends ? RowDecision::kEnd : RowDecision::kLeaveOut};
+}
+
+RowDecision DecideByNumber(const identity::Record& record, const Comparison& found, const RowPolicy& policy) {
+  const std::optional<RecordId> undecided = found.newest_is_undecided ? found.newest : std::nullopt;
+  switch (found.known) {
+    case Known::kNew:
+      return {RowDecision::kAttest};
+    case Known::kUnchanged:
+      return {RowDecision::kKeep};
+    case Known::kChanged: {
+      if (policy.checks_digits && HaveLostDigits(found.before->record, record))
+        return {RowDecision::kRefuse, identity::ReasonName(identity::RejectCode::kChangedNumber)};
+      if (policy.correct) return {RowDecision::kAttest, "", found.newest};
+      const size_t key = record.type->key_slot;
+      return {RowDecision::kRefuse,
+              found.before->record.values[key] == record.values[key] ? kChangedSincePublished : kOtherZeros};
+    }
+    case Known::kEnded:
+      return {policy.again ? RowDecision::kAttest : RowDecision::kLeaveOut, "", undecided};
+    case Known::kOtherPerson:
+    case Known::kOtherOffice:
+      return {RowDecision::kRefuse, kReasonOtherPerson};
+    case Known::kRevokedInRegister:
+      return {RowDecision::kLeaveOut};
+    case Known::kUndecided:
+      break;
+  }
+  return {RowDecision::kAttest, "", undecided};
+}
+
+struct Applicant {
+  const identity::Record& record;
+  const Comparison& found;
+  const RecordFacts& facts;
+};
+
+std::optional<Evidence> EvidenceIf(bool applies, const Evidence& evidence = {}) {
+  return applies ? std::optional(evidence) : std::nullopt;
+}
+
+std::optional<Evidence> ConflictingAttributes(const Applicant& row) {
+  std::string names;
+  for (const uint8_t slot : row.found.merge.conflicts)
+    names.append(names.empty() ? "" : ", ").append(row.record.type->slots[slot].name);
+  return EvidenceIf(!names.empty(), {kNoRecord, names});
+}
+
+std::optional<Evidence> RemovedDissolution(const Applicant& row) {
+  const auto& before =
+      row.found.before || !row.found.returning ? row.found.before : row.found.returning->held;
+  return EvidenceIf(before && LosesDissolution(before->record, row.record));
+}
+
+struct AdmissionCheck {
+  std::string_view reason, sentence;
+  std::optional<Evidence> (*find)(const Applicant&);
+};
+
+// A row waits for a clerk if any of these checks finds something.
+constexpr AdmissionCheck kAdmissionChecks[] = {
+    {kOtherTwin, "The row names somebody who has another record, as when the numbers of twins are swapped",
+     [](const Applicant& row) { return EvidenceIf(row.found.is_other_twin); }},
+    {kConflict, "The source has changed values that a clerk has corrected in another way",
+     ConflictingAttributes},
+    {"erased_number",
+     "This may be the number of a record that was erased, or that ended before it was published",
+     [](const Applicant& row) {
+       return EvidenceIf(row.found.known == Known::kUndecided && row.found.may_be_erased);
+     }},
+    {"uncertain_number",
+     "This may be a record that had another number, or that was changed while the vault was lost",
+     [](const Applicant& row) {
+       return EvidenceIf(row.found.known == Known::kUndecided && !row.found.may_be_erased,
+                         row.facts.like_number);
+     }},
+    {"other_names", "A revoked record has this number and date of birth, but other names",
+     [](const Applicant& row) { return EvidenceIf(HasOtherNames(row.found), row.facts.like_number); }},
+    {kDissolutionRemoved, "This would remove the dissolution of a marriage", RemovedDissolution},
+    {"after_death", "The document seems to have been issued after its holder's confirmed death",
+     [](const Applicant& row) { return row.facts.death; }},
+    {"rests_on_fraud", "The holder's birth record was revoked or suspended for fraud",
+     [](const Applicant& row) { return row.facts.fraud; }},
+    {"repeats_ended",
+     "This seems to be the person of a record that is revoked or suspended, or of a confirmed death",
+     [](const Applicant& row) { return row.facts.ended; }},
+    {"repeats_row", "This seems to be the person of a revoked or suspended row in the same table",
+     [](const Applicant& row) { return EvidenceIf(row.facts.repeats_row); }}};
+
+std::vector<RecordProblem> WarningsOfFacts(const RecordFacts& facts) {
+  std::vector<RecordProblem> warnings;
+  const auto add = [&](identity::RejectCode code) {
+    warnings.push_back(
+        {"", std::string(identity::ReasonName(code)), std::string(identity::ReasonSentence(code))});
+  };
+  if (facts.resembles_ended) add(identity::RejectCode::kPersonWasRevoked);
+  if (facts.replaces_valid_document)
+    warnings.push_back({"replaces_document_number", "replaced_document_valid",
+                        "The document that this one replaces is still valid. `symbolon records waiting` "
+                        "lists both: revoke the old one."});
+  if (facts.may_be_erased) add(identity::RejectCode::kMayBeErased);
+  if (facts.was_restricted)
+    warnings.push_back({"", "restricted_again",
+                        "A former record with this number was restricted, so this one is restricted too."});
+  return warnings;
+}
+
+// A doubt about a published record's values is no reason to end it, so only `valid` settles that.
+RowDecision DecideDespite(std::string_view objection, RowDecision decision,
+                          std::optional<ledger::Status> by_clerk) {
+  if (by_clerk == ledger::Status::kValid) return decision;
+  if (objection == kOtherTwin) return {RowDecision::kRefuse, kOtherTwin};
+  if (!by_clerk || objection == kConflict) return {RowDecision::kRefuse, kNeedsDecision};
+  decision.action = by_clerk == ledger::Status::kRevoked ? RowDecision::kEnd : RowDecision::kAttestSuspended;
+  return decision;
+}
+
+}  // namespace
+
+std::string Objection::Text() const {
+  return evidence.text.empty() ? std::string(reason) : fmt::format("{} ({})", reason, evidence.text);
+}
+
+std::string Admission::ObjectionsText() const {
+  std::string text;
+  for (const Objection& one : objections) text += (text.empty() ? "" : "; ") + one.Text();
+  return text;
+}
+
+std::string Admission::Explanation() const {
+  std::string text;
+  for (const Objection& one : objections)
+    text += Objection{CaseSentence(one.reason), one.evidence}.Text() + ". ";
+  return text +
+         "If this record is right, a clerk accepts it in `symbolon records cases`, or gives it again with "
+         "--decide valid.";
+}
+
+bool NeedsFacts(const Comparison& found, const RowPolicy& policy) {
+  if (policy.status == RowStatus::kLeaveOut || policy.status == RowStatus::kRevoked) return false;
+  return found.known == Known::kNew || found.known == Known::kUndecided ||
+         (found.known == Known::kChanged && policy.correct) || (found.known == Known::kEnded && policy.again);
+}
+
+Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
+                RecordFacts facts, const RowPolicy& policy) {
+  if (policy.status == RowStatus::kLeaveOut) return {{RowDecision::kLeaveOut}};
+  if (found.known == Known::kOtherOffice) return {{RowDecision::kRefuse, kReasonOtherOffice}};
+  if (policy.status == RowStatus::kRevoked) return {DecideRevoked(found, policy)};
+  RowDecision decision = DecideByNumber(record, found, policy);
+  if (!decision.attests()) return {decision};
+  if (policy.status == RowStatus::kSuspended) decision.action = RowDecision::kAttestSuspended;
+  std::vector<Objection> objections;
+  for (const AdmissionCheck& check : kAdmissionChecks) {
+    std::optional<Evidence> evidence = check.find({record, found, facts});
+    if (evidence && policy.may_wait) objections.push_back({check.reason, *std::move(evidence)});
+  }
+  if (!objections.empty()) decision = DecideDespite(objections[0].reason, decision, policy.decision);
+  // A clerk who ends a doubtful row ends its number, and not the record that it might have continued.
+  if (found.returning &&
+      (decision.attests() || (decision.action == RowDecision::kEnd && found.known != Known::kUndecided)))
+    decision.version = found.returning->version.id;
+  if (!decision.attests()) return {decision, std::move(objections), {}, std::move(facts)};
+  if (const auto bar = std::ranges::find_if(warnings, BarsNewVersion, &Refusal::reason);
+      bar != warnings.end())
+    return {{RowDecision::kRefuse, identity::ReasonName(bar->reason)}};
+  return {decision, std::move(objections), WarningsOfFacts(facts), std::move(facts)};
+}
+
+// A needless restriction can be lifted, but a disclosure is final.
+bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next) {
+  next.replaces = admission.version;
+  next.to_compare = admission.facts.to_compare;
+  next.deaths = admission.facts.deaths;
+  next.overrides = admission.ObjectionsText();
+  next.is_restricted |= admission.facts.was_restricted;
+  if (found.before) KeepNotesByHand(*found.before, found.merge, next);
+  ContinueRecord(found, next);
+  return next.by_hand || admission.facts.was_restricted;
+}
+
+void ShowOverrides(const Admission& admission, Intent& intent) {
+  for (const Objection& one : admission.objections)
+    intent.shown.push_back(std::string(kOverrideLine) + one.Text());
+}
+
+Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admission, const RowPolicy& policy) {
+  if (found.unmerged) row.record = *found.unmerged;
+  row.is_restricted |= admission.facts.was_restricted;
+  const auto with_record = std::ranges::find_if(
+      admission.objections, [](const Objection& one) { return one.evidence.id != kNoRecord; });
+  return {.reason = std::string(admission.objections.at(0).reason),
+          .record = found.newest.value_or(kNoRecord),
+          .against = with_record == admission.objections.end() ? kNoRecord : with_record->evidence.id,
+          .evidence = admission.ObjectionsText(),
+          .row = std::make_shared<const HeldRecord>(std::move(row)),
+          .is_suspended = policy.status == RowStatus::kSuspended,
+          .may_return = policy.again && found.known == Known::kEnded};
+}
+
+std::string_view CaseSentence(std::string_view reason) {
+  if (reason == kCaseOtherSource)
+    return "A table calls records valid that a table with another mapping has suspended. Accept if both come "
+           "from the same register";
+  if (reason == kCaseFraudulentBirth)
+    return "This document is valid, but its holder's birth record was revoked or suspended for fraud";
+  if (reason == kCaseEndedElsewhere) return "Another office's table calls this record revoked or suspended";
+  if (reason == kCaseSealedButFound)
+    return "OpenCRVS has sealed this record. It is restricted now, but other agencies' look-ups still find "
+           "it";
+  if (reason == kCaseUnsealed)
+    return "OpenCRVS has unsealed this record. It stays restricted until a clerk lifts that";
+  const auto* const check = std::ranges::find(kAdmissionChecks, reason, &AdmissionCheck::reason);
+  return check == std::end(kAdmissionChecks) ? reason : check->sentence;
+}
+
+// A mistake elsewhere in the row keeps no record valid, and lifts no suspension.
+std::optional<Act> ActOfRow(RowStatus status, const RowDecision& decision, bool by_table) {
+  if (status == RowStatus::kRevoked) return Act::kRevoke;
+  if (status == RowStatus::kSuspended && !by_table) return Act::kSuspend;
+  const bool lifts = status == RowStatus::kValid && by_table && decision.action != RowDecision::kRefuse;
+  return lifts ? std::optional(Act::kReinstate) : std::nullopt;
+}
+
+std::string_view RowSentence(std::string_view reason) {
+  if (reason == kStatusChanged)
+    return "This status would revoke, suspend or reinstate a published record. A person must confirm that: "
+           "publish these rows "
+           "with the command or at the desk.";
+  if (reason == kReasonOtherPerson) {
+    return "This number already belongs to another person's record. Is a part of the number missing, such as "
+           "the year, the book or a former office's code? If an earlier table was wrong, undo it: symbolon "
+           "records publications.";
+  }
+  if (reason == kReasonOtherOffice)
+    return "Another office has a record with this number. This office cannot change it, unless it gets the "
+           "record by `symbolon records hand-over`.";
+  if (reason == kOtherTwin) {
+    return "This row names somebody who has another record. Were the numbers of twins swapped? A record "
+           "keeps its suspensions. If the row is right, publish it with --correct --decide valid.";
+  }
+  if (reason == kOtherZeros) {
+    return "The record was published before, and its number had other zeros in front. Spreadsheets remove "
+           "them: export the table again, and do not save it in a spreadsheet.";
+  }
+  if (reason == kChangedSincePublished) {
+    return "The record was published before and is different now. With --correct the file's version "
+           "replaces it.";
+  }
+  if (reason == kNeedsDecision) {
+    return "This may be a record that was revoked, suspended or corrected, and the vault cannot tell. "
+           "It may have had another number, or its holder may have died. `symbolon records cases` has the "
+           "reasons. Decide there, or "
+           "publish it with --decide valid, suspended or revoked "
+           "(docs/guides/recovery.md).";
+  }
+  for (const auto code : {identity::RejectCode::kChangedNumber, identity::RejectCode::kAfterRegistration,
+                          identity::RejectCode::kNoLatinFamilyName}) {
+    if (reason == identity::ReasonName(code)) return identity::ReasonSentence(code);
+  }
+  return "";
+}
+
+}  // namespace symbolon::office

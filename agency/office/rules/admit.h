@@ -1,0 +1,125 @@
+#pragma once
+// The one admission. This pure rule decides about each record that a table, a form, the service or a connector brings.
+
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "office/model/approval.h"
+#include "office/model/case.h"
+#include "office/model/given_record.h"
+#include "office/rules/match.h"
+#include "tables/importer.h"
+
+namespace symbolon::office {
+
+// Says what an entrance may do with the records that it brings. Entrances differ in nothing else.
+struct RowPolicy {
+  bool correct = false;                      // a changed record replaces the published one
+  bool again = false;                        // a revoked or erased record is attested anew
+  std::optional<ledger::Status> decision{};  // a person's decision about rows that wait for one
+  std::optional<RowStatus> status{};         // the value of the row's status column, if any
+  bool checks_digits = true;                 // a spreadsheet may have rounded its numbers
+  bool may_wait =
+      true;  // false for a registration that OpenCRVS has revoked, which must become red in any case
+};
+
+// The following are the reasons for refusing a row. This one: it was published before, and is different now.
+inline constexpr char kChangedSincePublished[] = "changed_since_published";
+// The row has changed, and so have the leading zeros of its number.
+inline constexpr char kOtherZeros[] = "other_zeros";
+// The row's number belongs to somebody else's record.
+inline constexpr char kReasonOtherPerson[] = "other_person";
+// The row would make its record that of somebody who has another one, as when twins swap their numbers.
+inline constexpr char kOtherTwin[] = "other_twin";
+inline constexpr char kNeedsDecision[] = "needs_decision";
+// The row's status would change a published record, and nobody is there to confirm that.
+inline constexpr char kStatusChanged[] = "status_changed";
+
+// Others have changed the row's record while the table was being published.
+inline constexpr char kChangedMeanwhile[] = "changed_meanwhile";
+
+struct RowDecision {
+  enum Action : uint8_t { kRefuse, kKeep, kLeaveOut, kEnd, kAttest, kAttestSuspended };
+  Action action = kRefuse;
+  std::string_view reason{};          // why the row is refused
+  std::optional<RecordId> version{};  // the version that the row replaces or ends
+
+  bool attests() const { return action >= kAttest; }
+};
+
+// A stored record that speaks against a row. The text names its attestation and grounds, and nothing personal.
+struct Evidence {
+  RecordId id{};
+  std::string text{};
+};
+
+// What the vault knows of a row, beside the Comparison of its number. Only `to_compare` may depend on a hidden record.
+struct RecordFacts {
+  std::optional<Evidence> death{};  // The document was issued after its holder's confirmed death.
+  std::optional<Evidence> fraud{};  // The document rests on a birth that was ended for fraud.
+  std::optional<Evidence> ended{};  // The row repeats a revoked or suspended record of its person.
+  Evidence like_number{};           // The Comparison has doubts about this record.
+  Causes deaths{};                  // These were confirmed while the returning record was revoked.
+  bool repeats_row = false;         // The row repeats a revoked or suspended row of its own table.
+  bool was_restricted = false;      // A lost or ended record with its number was restricted.
+  bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false;
+  std::optional<RecordId> duplicate{};  // This valid record is of the same event.
+  std::vector<RecordId> to_compare{};   // These go into HeldRecord::to_compare.
+
+  // Tells whether these facts lead to more than warnings.
+  bool ShapeVersion() const {
+    return death || fraud || ended || like_number.id != kNoRecord || repeats_row || was_restricted ||
+           !deaths.empty() || !to_compare.empty();
+  }
+};
+
+inline constexpr char kConflict[] = "conflict", kDissolutionRemoved[] = "dissolution_removed";
+
+// A reason why a row must wait for a clerk.
+struct Objection {
+  std::string_view reason;
+  Evidence evidence;
+  std::string Text() const;  // An example is "repeats_ended (attestation 12: fraud)".
+};
+
+struct Admission : RowDecision {
+  std::vector<Objection> objections{};  // Unless the row is refused, a clerk has overridden these.
+  std::vector<RecordProblem> warnings{};
+  RecordFacts facts{};
+
+  bool waits() const { return reason == kNeedsDecision || reason == kOtherTwin; }
+  std::string ObjectionsText() const;
+  // Tells a clerk in sentences why the row waits, and what to do.
+  std::string Explanation() const;
+};
+
+// Tells whether the row could get a new version. Admit needs the facts of no other row.
+bool NeedsFacts(const Comparison& found, const RowPolicy& policy);
+// Decides what happens to one row. `warnings` come from reading it, and `found` from comparing its number with the vault.
+Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
+                RecordFacts facts, const RowPolicy& policy);
+// Gives an admitted row all that its new version inherits. Returns true if it must be hashed again.
+bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next);
+// Shows the approver which objections the asker overrides.
+void ShowOverrides(const Admission& admission, Intent& intent);
+// Describes a waiting row for a clerk. `row` has the merged values.
+Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admission, const RowPolicy& policy);
+// Explains the reason of an objection or a case in a sentence.
+std::string_view CaseSentence(std::string_view reason);
+
+// Tells whether the ended record with the row's number and birthday has other names. It may be a stranger's.
+inline bool HasOtherNames(const Comparison& found) {
+  return found.may_be_another && !found.is_erased;
+}
+
+// Returns what a row's status does to its valid or suspended record, if anything. `decision` is Admit's result for the row.
+// `by_table` tells whether the row's source is among the causes of the record's suspension.
+std::optional<Act> ActOfRow(RowStatus status, const RowDecision& decision, bool by_table);
+
+// Explains a RowDecision's reason to the person who has the table. Returns an empty text for any other reason.
+std::string_view RowSentence(std::string_view reason);
+
+}  // namespace symbolon::office
