@@ -14,6 +14,7 @@ namespace {
 // Which attributes a look-up lacks, by its name.
 absl::Status TooLittle(const LookupWish& wish) {
   std::vector<std::string> needs;
+  needs.reserve(wish.profiles.size());
   for (const identity::LookupProfile* by : wish.profiles)
     needs.push_back(fmt::format("{} needs {}", by->name, fmt::join(AttributesAsked(*wish.type, *by), ", ")));
   return absl::InvalidArgumentError(

@@ -58,7 +58,7 @@ absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id) {
   return suspension;
 }
 
-absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, Cause cause) {
+absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cause) {
   ASSIGN_OR_RETURN(
       std::vector<RecordId> ids,
       vault.storage().database().Integers<RecordId>(

@@ -23,7 +23,7 @@ CREATE INDEX IF NOT EXISTS cause_kinds ON causes (kind, notice);
 // Returns the causes of the record that has this version. A revoked record keeps them.
 absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id);
 // Returns the newest version of each record with this cause, from any source.
-absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, Cause cause);
+absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cause);
 // Returns the record's newest version that has an attestation, or its only one.
 absl::StatusOr<Version> LastAttestedVersion(Vault& vault, RecordId id);
 
