@@ -9,6 +9,7 @@
 #include "api/internal/connection.h"
 #include "api/internal/consensus_conversion.h"
 #include "api/internal/status_conversion.h"
+#include "api/refusal.h"
 #include "base/status_macros.h"
 #include "ledger/entries/configuration.h"
 #include "ledger/proofs/trust.h"
@@ -33,6 +34,15 @@ void SetDeadline(grpc::ClientContext* context) {
 
 bool SameEnd(const std::optional<End>& a, const std::optional<End>& b) {
   return a && b && a->last == b->last;
+}
+
+// A node asks a member that it hears but cannot reach for an introduction (LV-29). Returns whether one was wanted and accepted.
+bool IntroduceIfAsked(const std::shared_ptr<grpc::Channel>& channel, const absl::Status& refusal) {
+  if (refusal.ToString().find(api::kUnknownClient) == std::string::npos) return false;
+  grpc::ClientContext context;
+  SetDeadline(&context);
+  v1::IntroduceReply reply;
+  return v1::ConsensusTransport::NewStub(channel)->Introduce(&context, {}, &reply).ok();
 }
 
 }  // namespace
@@ -76,6 +86,7 @@ absl::Status Liar::Tell(consensus::NodeId to, const Next& next) const {
   }
   stream->WritesDone();
   const grpc::Status end = stream->Finish();
+  if (!let_in && IntroduceIfAsked(channels_.at(to), api::internal::FromGrpc(end))) return Tell(to, next);
   return let_in ? absl::OkStatus()
                 : Annotate(api::internal::FromGrpc(end), fmt::format("node {} does not listen", to));
 }
@@ -106,7 +117,9 @@ absl::StatusOr<std::vector<ledger::EntryHeader>> Liar::Fetch(consensus::NodeId o
   for (v1::LedgerEntry entry; stream->Read(&entry);) {
     ASSIGN_OR_RETURN(out.emplace_back(), ledger::DecodeEntryHeader(entry.header()));
   }
-  RETURN_IF_ERROR(api::internal::FromGrpc(stream->Finish()));
+  const absl::Status read = api::internal::FromGrpc(stream->Finish());
+  if (IntroduceIfAsked(channels_.at(of), read)) return Fetch(of, first, last);
+  RETURN_IF_ERROR(read);
   return out;
 }
 
@@ -115,7 +128,9 @@ absl::StatusOr<std::optional<End>> Liar::EndAt(consensus::NodeId node) const {
   SetDeadline(&context);
   v1::GetHeadReply reply;
   const auto stub = v1::LedgerReading::NewStub(channels_.at(node));
-  RETURN_IF_ERROR(api::internal::FromGrpc(stub->GetHead(&context, {}, &reply)));
+  const absl::Status read = api::internal::FromGrpc(stub->GetHead(&context, {}, &reply));
+  if (IntroduceIfAsked(channels_.at(node), read)) return EndAt(node);
+  RETURN_IF_ERROR(read);
   End end;
   end.network = files_.network;
   ASSIGN_OR_RETURN(end.head, ledger::DecodeSignedHead(reply.head(), files_.network));
