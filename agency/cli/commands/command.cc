@@ -78,6 +78,7 @@ void GroupLongLists(CLI::App& app) {
   group("changing records",
         {"correct", "reissue", "suspend", "reinstate", "revoke", "erase", "restrict", "unrestrict"});
   group("adding records", {"add", "drafts", "save-draft", "mend", "publications", "undo"});
+  group("cases that wait for a clerk", {"cases", "decide"});
   group("numbers, offices and retention", {"renumber", "hand-over", "mappings", "retention", "keep"});
   group("the whole vault",
         {"revived", "backup", "restore", "passphrase", "rekey", "migrate", "tag", "reattest", "import"});
