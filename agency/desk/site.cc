@@ -165,7 +165,7 @@ absl::StatusOr<offline::Synced> WriteSite(const Site& site, const SitePolicy& po
   const auto mark = [&] {
     return files::WriteFileAtomically((Path(site.folder) / kSiteWorker).string(), BuiltFile(kSiteWorker));
   };
-  ASSIGN_OR_RETURN(const offline::Synced synced, RenewSiteData(site, sync, mark));
+  ASSIGN_OR_RETURN(offline::Synced synced, RenewSiteData(site, sync, mark));
   const absl::StatusOr<ClientProfile> profile = LoadProfile(site.profile);
   RETURN_IF_ERROR(
       WriteSitePage(site.folder, {{"network", ToHex(synced.network)},
