@@ -8,8 +8,8 @@
 #include "app/table.h"
 #include "base/error_reason.h"
 #include "client/files.h"
-#include "office/vault/approvals.h"
-#include "office/vault/offices.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::app {
 

@@ -125,6 +125,8 @@ void PrintRevived(const Console& console, const app::ListRevived::Reply& reply) 
     if (one.earlier)
       why = fmt::format("it may repeat attestation {}, which has ended, or was suspended or corrected ({})",
                         *one.earlier, one.why);
+    if (one.why == "after_death" || one.why == "holder_died") why = "its holder's death is confirmed";
+    if (one.why == "rests_on_fraud") why = "its holder's birth record was ended for fraud";
     PrintNumbers(console, one, why);
   }
   if (reply.records.empty()) return console.Good("no record seems to have been revived");

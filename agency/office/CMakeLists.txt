@@ -1,11 +1,11 @@
 symbolon_room(office COLD "^(connectors|national|notices|waiting|wallet)/"
               "^certificate/(drawing|emblem|fill|letterhead|master_page|open_fonts|p|render|s|t|.*words)"
               "^executor/(registrar_move|registrar_recovery|vault_watch)"
-              "^publish/(answer_case|change_records|column_questions|format0|propose|reissue|remembered|renumbering|revived|undo)"
+              "^publish/(answer_case|change_records|column_questions|format0|propose|reissue|remembered|renumbering|undo)"
               "^registry/record_reporter"
-              "^vault/(activity|approvals|drafts|log_export|mapping_store|merge|migration|notice|rekey|.*backups|.*upgrade)"
+              "^vault/.*/(activity|approvals|drafts|log_export|mapping_store|merge|migration|notice|rekey|.*backups|.*upgrade)"
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
-# These are loaded when they are needed (certificate/drawing_libraries.h, vault/postgres_link.h).
+# These are loaded when they are needed (certificate/drawing_libraries.h, vault/database/postgres_link.h).
 target_include_directories(symbolon_office SYSTEM PUBLIC ${rsvg_INCLUDE_DIRS} ${pangocairo_INCLUDE_DIRS} ${libpq_INCLUDE_DIRS})
 if(IPSEC_MB)
   target_link_libraries(symbolon_office PRIVATE ${IPSEC_MB})

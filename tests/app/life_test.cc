@@ -1,131 +1,11 @@
 // Histories of single people through exports, forms, deaths and clerks' cases.
-#include "base/error_reason.h"
-#include "identity/canonical/mrz.h"
-#include "office/notices/protection.h"
-#include "office/registry/given_records.h"
-#include "tests/app/walk.h"
+
+#include "tests/app/life.h"
+
+#include "office/admission/vault_check.h"
 
 namespace symbolon::app::walk {
 namespace {
-
-// A record as a register or a form has it.
-struct Paper {
-  std::string type = "birth";
-  office::GivenAttributes values = Entry().Values();
-
-  std::string number() const {
-    return values.at(type == "travel_document" ? "document_number" : "registration_number");
-  }
-  Paper With(office::GivenAttributes changes) const {
-    changes.insert(values.begin(), values.end());
-    return {type, changes};
-  }
-  Paper Again() const { return With({{"registration_number", NewNumber()}}); }
-  Paper Death() const { return {"death", Again().With({{"death_date", "2024-08-19"}}).values}; }
-  Paper Passport(const std::string& issued = "2024-08-10") const {
-    Paper passport = With({{"document_number", "P" + NewNumber().substr(3)},
-                           {"document_code", "P"},
-                           {"issuing_state", "THA"},
-                           {"mrz_format", "td3"},
-                           {"issue_date", issued},
-                           {"expiry_date", "2034" + issued.substr(4)}});
-    std::erase_if(passport.values, [](const auto& one) { return one.first.starts_with("registration_"); });
-    const auto checked = [](const std::string& text) { return text + identity::MrzCheckDigit(text); };
-    const std::string own = checked(passport.values["document_number"]), born = checked("240802"),
-                      rest = checked("34" + issued.substr(5, 2) + issued.substr(8)) +
-                             checked(std::string(14, '<'));
-    passport.values["mrz"] =
-        fmt::format("P<THA{:<<39}{}THA{}F{}{}",
-                    absl::AsciiStrToUpper(values.at("family_name") + "<<" + values.at("given_name")), own,
-                    born, rest, identity::MrzCheckDigit(own + born + rest));
-    return {"travel_document", passport.values};
-  }
-};
-
-class Life : public testing::Test {
- protected:
-  static SharedVault& Shared() {
-    static SharedVault vault;
-    return vault;
-  }
-  void SetUp() override {
-    for (const ShownCase& one : vault_->Do(ListCases()).cases) vault_->Do(DecideCase{one.id, "dismiss"});
-  }
-
-  template <typename Operation>
-  auto Try(const Operation& request, const std::string& ground = "") {
-    return vault_->command().Call(Principal::SystemUser(Channel::kTerminal).ForOffice(office_), request,
-                                  {.why = {ground}});
-  }
-  template <typename Operation>
-  auto Do(const Operation& request, const std::string& ground = "") {
-    return Try(request, ground).value();
-  }
-
-  static ChangeRequest The(const Paper& paper) {
-    return {{.words = {paper.number()}, .type = paper.type}, true};
-  }
-  ShowRecord::Reply Show(const Paper& paper) {
-    return Do(ShowRecord{{.words = {paper.number()}, .type = paper.type}});
-  }
-  std::string Status(const Paper& paper) { return Show(paper).status.value(); }
-  std::string Value(const Paper& paper, const std::string& name) { return Show(paper).attributes[name]; }
-
-  static AddRecord Form(const Paper& paper) {
-    return {.type = paper.type, .keep_years = 100, .yes = true, .attributes = Json(paper.values).dump()};
-  }
-  Paper Add(const Paper& paper) {
-    const auto reply = Do(Form(paper));
-    EXPECT_TRUE(reply.ok) << Encode(reply.refusals);
-    return paper;
-  }
-
-  // Mappings differ by the heading of their status column.
-  TableRequest Table(const std::vector<Paper>& papers, const std::string& status = "valid",
-                     const std::string& heading = "status", const std::string& source = "") {
-    std::string rows = heading,
-                mapping = fmt::format(
-                    "version = 1\nrecord_type = '{}'\nkeep_years = 100\nsource = '{}'\n[status.{}]\nvalid = "
-                    "'valid'\nsuspended = 'suspended'\nrevoked = 'revoked'\n[fields]\n",
-                    papers[0].type, source, heading);
-    for (const auto& [name, value] : papers[0].values) {
-      rows += "," + name;
-      mapping += fmt::format("{0} = {{ column = '{0}' }}\n", name);
-    }
-    for (const Paper& paper : papers) {
-      rows += "\n" + status;
-      for (const auto& [name, value] : paper.values) rows += "," + value;
-    }
-    return {.file = vault_->Write(heading + ".csv", rows + "\n"),
-            .mapping = vault_->Write("map.toml", mapping),
-            .correct = true,
-            .yes = true};
-  }
-  PublishTable::Reply Export(const Paper& paper, const auto&... how) {
-    return Do(PublishTable{Table({paper}, how...)});
-  }
-
-  ShownCase OnlyCase(const std::string& reason) {
-    const std::vector<ShownCase> all = Do(ListCases()).cases;
-    EXPECT_EQ(all.size(), 1U);
-    EXPECT_EQ(all.at(0).reason, reason);
-    return all[0];
-  }
-
-  uint64_t NoticeOf(const Paper& death) {
-    for (const auto& one : Do(ListNotices{.all = true, .catches_up = true}).notices) {
-      if (one.attributes && one.attributes->at("registration_number") == death.number()) return one.notice;
-    }
-    throw std::runtime_error("the death reaches no clerk");
-  }
-  void Confirm(uint64_t notice, const Paper& paper) {
-    Do(ConfirmDeath{notice, {Show(paper).attestation_number.value()}, false, true});
-  }
-
-  SharedVault* vault_ = &Shared();
-  std::string office_ = kNorth;
-  const Paper birth_;
-};
 
 TEST_F(Life, AnUnchangedExportLeavesACourtsCorrection) {
   Export(birth_);
@@ -165,6 +45,94 @@ TEST_F(Life, ARespeltBirthMotherReversesNoAdoption) {
   office_ = kSouth;
   EXPECT_TRUE(Do(Form(born.Again())).warnings.empty())
       << "the former name must lead no other office to the child";
+}
+
+TEST_F(Life, ASourceThatHasNotChangedLeavesAnotherSourcesCorrection) {
+  const auto place_after = [&](const char* source, const char* place) {
+    Export(birth_.With({{"birth_place", place}}), "valid", "status", source);
+    return absl::AsciiStrToLower(Value(birth_, "birth_place"));
+  };
+  place_after("Town", "Nan");
+  EXPECT_EQ(place_after("Court", "Tak"), "tak");
+  Do(ReissueRecord{The(birth_)});
+  EXPECT_EQ(place_after("Town", "Nan"), "tak");
+  EXPECT_EQ(place_after("Town", "Loei"), "tak");
+  Do(DecideCase{OnlyCase("conflict").id, "dismiss"});
+  EXPECT_EQ(place_after("Town", "Loei"), "tak");
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+  place_after("Town", "Tak");
+  EXPECT_EQ(place_after("Town", "Nan"), "nan") << "it had caught up, so this is its own change";
+  EXPECT_EQ(place_after("Court", "Tak"), "nan");
+}
+
+TEST_F(Life, APassportIsKeptUntilItExpiresSoThatADeathReachesIt) {
+  const Paper passport = birth_.Passport();
+  AddRecord form = Form(passport);
+  form.keep_years = 1;
+  Do(form);
+  EXPECT_EQ(Show(passport).keep_until.value().substr(0, 10), "2034-08-12");
+  Sql(fmt::format(
+      "UPDATE retention SET until = 1 WHERE id = {}; DELETE FROM settings WHERE name = 'expiry paused until'",
+      Show(passport).id));
+  Confirm(NoticeOf(Add(birth_.Death())), passport);
+  EXPECT_EQ(Status(passport), "suspended");
+}
+
+TEST_F(Life, ADuplicateIsACase) {
+  const auto kept = Show(Add(birth_)).attestation_number;
+  const Paper second = Add(birth_.Again());
+  const uint64_t id = OnlyCase("duplicate").id;
+  EXPECT_FALSE(Try(DecideCase{id, "accept"}).ok());
+  Do(DecideCase{id, "accept", kept});
+  EXPECT_EQ(Status(second), "revoked");
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+}
+
+TEST_F(Life, ADecisionCountsAmongManyNamesakes) {
+  std::vector<Paper> all(40);
+  for (Paper& one : all)
+    one = birth_.Again().With({{"mother_given_name", NewName()}, {"mother_family_name", "Common"}});
+  Do(PublishTable{Table(all)});
+  Do(SuspendRecord{The(all[0])});
+  Do(RevokeRecords{The(all[1])}, "fraud");
+  EXPECT_FALSE(Do(Form(all[0].Again())).ok);
+  EXPECT_FALSE(Do(Form(all[1].Again())).ok);
+  EXPECT_TRUE(Do(Form(all[2].Again())).same_person.has_value());
+}
+
+TEST_F(Life, TheWholeCheckOpensEachUndecidedCaseOnceAndChangesNoStatus) {
+  vault_->Do(CheckRecords());
+  SetUp();
+  const Paper copy = Add(Add(birth_).Again()), deceased = Add({}), passport = Add(deceased.Passport());
+  Do(RevokeRecords{The(birth_)}, "fraud");
+  AddRecord decided = Form(birth_.Again());
+  decided.decide = "valid";
+  Do(decided);
+  // Release 0.4.0 closed a notice together with the matches that the clerk had not ticked.
+  Confirm(NoticeOf(Add(deceased.Death())), deceased);
+  Sql(fmt::format("UPDATE notice_matches SET is_decided = 1 WHERE record = {}", Show(passport).id));
+  SetUp();
+
+  EXPECT_EQ(vault_->Do(CheckRecords()).opened, 2U);
+  std::map<std::string, std::string> found;
+  for (const ShownCase& one : Do(ListCases()).cases) found[one.reason] = one.record.value().number;
+  EXPECT_EQ(found, (decltype(found){{"repeats_ended", copy.number()}, {"holder_died", passport.number()}}));
+  EXPECT_EQ(Status(copy) + Status(passport), "validvalid");
+  SetUp();
+  EXPECT_EQ(vault_->Do(CheckRecords()).opened, 0U);
+}
+
+TEST_F(Life, AnInterruptedCheckContinues) {
+  Add(birth_);
+  {
+    const auto vault = vault_->Open();
+    const office::OfficeLog::As as(vault->log(), {office::SystemUser()});
+    EXPECT_TRUE(absl::IsCancelled(
+        office::CheckVault(*vault, [](uint64_t, uint64_t) { return absl::CancelledError(); }).status()));
+  }
+  Add({});
+  EXPECT_EQ(vault_->Do(CheckRecords()).checked, 1U);
+  EXPECT_FALSE(vault_->Do(CheckRecords()).resumed);
 }
 
 TEST_F(Life, ARefugeeIsProtectedUnderHerOtherNames) {
@@ -386,45 +354,29 @@ TEST_F(Life, ANumberThatEndsInTheYearIsNobodyElses) {
   EXPECT_EQ(Do(PublishTable{table}).attested, 2U);
 }
 
-TEST_F(Life, TablesFormsTheServiceAndTheirPreviewsAgree) {
-  const auto reasons = [](const auto& reply) {
-    std::string all;
-    for (const auto& one : reply.refusals) all += "refused: " + one.reason;
-    for (const auto& one : reply.warnings) all += "warned: " + one.reason;
-    return all;
-  };
-  for (const auto& [ground, expected] :
-       {std::pair("fraud", "refused: needs_decision"), {"error", "warned: person_was_revoked"}}) {
-    const auto next = [this, ground = ground] {
-      const Paper first = Add({});
-      Do(RevokeRecords{The(first)}, ground);
-      return first.Again();
-    };
-    AddRecord preview = Form(next());
-    preview.check = true;
-    const std::vector<std::string> said = {
-        reasons(Do(preview)), reasons(Do(Form(next()))), reasons(Do(CheckTable{Table({next()})})),
-        reasons(Export(next())), reasons(Do(PublishRecords{{{"birth", next().values}}, 100}).outcomes.at(0))};
-    EXPECT_EQ(said, std::vector<std::string>(said.size(), expected));
-  }
-}
-
 // Gives North a held form that repeats the step's record, and returns its case.
 uint64_t HoldTwin(Step& step) {
   return step.Once([&] {
     step.vault.Do(SuspendRecord{{step.Selector(), true}});
     step.vault.Do(PublishRecords{{{"birth", step.record().Twin().Values()}}, 100}, kNorth);
-    return step.vault.Do(ListCases(), kNorth).cases.back().id;
+    uint64_t last = 0;
+    for (const ShownCase& one : step.vault.Do(ListCases(), kNorth).cases) last = one.row ? one.id : last;
+    return last;
   });
 }
 
-WALK(ListCases, kManageOffice, Reach::kAll) {
+WALK(ListCases, kDecideCases, Reach::kAll) {
   const auto* const reply = step.Call({HoldTwin(step) - 1});
   if (!reply) return;
-  EXPECT_EQ(!reply->cases.empty(), step.owns() && step.caller.principal.actor().name != "chief");
+  EXPECT_EQ(!reply->cases.empty() && reply->cases[0].row,
+            step.owns() && step.caller.principal.actor().name != "chief");
 }
 
-WALK(DecideCase, kManageOffice, Reach::kAll, kUsesUp) {
+WALK(CheckRecords, kAdminister, Reach::kWholeVault, kOwnVault) {
+  if (step.Call({})) step.Expect({{"resumed", false}});
+}
+
+WALK(DecideCase, kDecideCases, Reach::kAll, kUsesUp) {
   const uint64_t id = HoldTwin(step);
   step.RefusedIf(!step.owns() || step.caller.principal.actor().name == "chief", "waits_no_more");
   if (step.Call({id, "accept"})) step.Expect({{"id", id}});

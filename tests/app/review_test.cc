@@ -1,7 +1,7 @@
 // The operations on drafts, and the review of a new or corrected record.
 #include "base/error_reason.h"
 #include "client/files.h"
-#include "office/vault/drafts.h"
+#include "office/vault/staff/drafts.h"
 #include "tests/app/at_desk.h"
 #include "tests/app/walk.h"
 

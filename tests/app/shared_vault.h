@@ -18,7 +18,7 @@
 #include "app/all_operations.h"
 #include "app/core/connections.h"
 #include "files/atomic_file.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app::walk {
 

@@ -48,6 +48,7 @@ inline constexpr Holders kDeduplicate{Right::kDeduplicate, Holders::kStaff, "ded
 inline constexpr Holders kErase{Right::kErase, Holders::kStaff, "erase"};
 inline constexpr Holders kRestrict{Right::kRestrict, Holders::kLoggedIn, "restrict"};
 inline constexpr Holders kDecideDeaths{Right::kDecideDeaths, Holders::kStaff, "deaths"};
+inline constexpr Holders kDecideCases{Right::kDecideCases, Holders::kStaff, "cases"};
 inline constexpr Holders kApprove{Right::kApprove, Holders::kLoggedIn, "approve"};
 inline constexpr Holders kManageOffice{Right::kManageOffice, Holders::kStaff};
 inline constexpr Holders kManageLookUps{Right::kManageLookUps, Holders::kWholeState};

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/error_reason.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::app::walk {
 namespace {

@@ -1,5 +1,5 @@
 // The cases of the operations on a vault as a whole: upkeep, backups and migrations.
-#include "office/vault/kept_lists.h"
+#include "office/vault/outbox/kept_lists.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {

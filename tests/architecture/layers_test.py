@@ -38,8 +38,9 @@ def shortest_paths(graph: Graph, start: str) -> Iterator[list[str]]:
 
 
 def cycles(root: pathlib.Path, includes: Graph) -> Iterator[str]:
-    """A folder counts apart from its subfolders."""
+    """A folder counts apart from its subfolders. Only those of the vault count as one, because they are parts of one class."""
     folder = {file: file.rpartition('/')[0] for file in includes if (root / 'agency' / file).exists()}
+    folder.update({file: 'office/vault' for file in folder if file.startswith('office/vault/')})
     edges: dict[str, dict[str, str]] = collections.defaultdict(dict)
     for file, own in folder.items():
         for header in includes[file]:

@@ -79,8 +79,8 @@ def violations(root):
                 yield f'{path.relative_to(root)}: searches the text of an error; decide by its code or reason'
             if parent.name == 'agency' and not file.startswith(MAY_CHANGE_RECORDS) and CHANGES_RECORDS.search(code):
                 yield f'{path.relative_to(root)}: changes records; make a plan for the executor'
-            if file != 'office/vault/sqlite.cc' and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
-                yield f'{path.relative_to(root)}: knows SQLite; use office/vault/database.h'
+            if file != 'office/vault/database/sqlite.cc' and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
+                yield f'{path.relative_to(root)}: knows SQLite; use office/vault/database/database.h'
             if file.startswith(('office/model/', 'office/rules/')) and re.search(r'\b(Vault|Registrar)[&*]', code):
                 yield f'{path.relative_to(root)}: rules get what is stored as an argument'
             for quote, name in INCLUDE.findall(text):

@@ -227,10 +227,15 @@ absl::StatusOr<std::unique_ptr<Served>> ServeAnOffice(const Path& profile, const
   return served;
 }
 
-absl::StatusOr<std::string> RegisterBirth(Served& served) {
+absl::StatusOr<std::string> RegisterBirth(Served& served, bool is_namesake) {
   static std::atomic<uint64_t> count = 0;
   const uint64_t number = ++count;
-  const auto birth = DrawBirth(number);
+  auto birth = DrawBirth(number);
+  if (is_namesake) {
+    birth["family_name"] = "Khatun";
+    birth["given_name"] = "Fatema";
+    birth["birth_date"] = "1990-01-01";
+  }
   service::v1::PublishRequest request;
   request.set_idempotency_key(fmt::format("registration-{}", number));
   request.mutable_certificate()->set_without_pdf(true);

@@ -17,7 +17,7 @@ class Served;
 absl::StatusOr<std::unique_ptr<Served>> ServeAnOffice(const std::filesystem::path& profile,
                                                       const std::string& programs = "");
 // Registers a new birth, and returns the code of its certificate.
-absl::StatusOr<std::string> RegisterBirth(Served& served);
+absl::StatusOr<std::string> RegisterBirth(Served& served, bool is_namesake = false);
 
 absl::Status MeasureNational(const Options& options, const std::string& folder, Report& report);
 

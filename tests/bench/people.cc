@@ -11,8 +11,11 @@
 #include "files/atomic_file.h"
 #include "provision/process.h"
 #include "tests/bench/load.h"
+#include "tests/bench/national.h"
 #include "tests/bench/office_table.h"
+#include "tests/bench/postgres_server.h"
 #include "tests/bench/program.h"
+#include "tests/bench/served.h"
 #include "tests/bench/symbolon_network.h"
 #include "tests/bench/turns.h"
 
@@ -207,6 +210,57 @@ absl::Status MeasureDeaths(const Options& options, const std::string& folder, Re
   return absl::OkStatus();
 }
 
+// Runs `measure` for an office with a file, and for one on PostgreSQL.
+absl::Status OnBothDatabases(const Path& folder,
+                             const std::function<absl::Status(PeopleOffice, std::string_view)>& measure) {
+  std::filesystem::create_directories(folder);
+  ASSIGN_OR_RETURN(const auto server, PostgresServer::Start(folder));
+  ASSIGN_OR_RETURN(const auto network, StartPeopleNetwork(folder / "net"));
+  ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolon"));
+  const std::vector<std::string> agencies = network->agencies();
+  RETURN_IF_ERROR(measure({program, network->folder(), agencies[0]}, "SQLite"));
+  RETURN_IF_ERROR(server->MoveIn(cli::Profile(network->folder(), agencies[1], "registrar"), "people", ""));
+  return measure({program, network->folder(), agencies[1]}, "PostgreSQL");
+}
+
+absl::Status MeasureCheck(const Options& options, Report& report, PeopleOffice office,
+                          std::string_view database) {
+  RETURN_IF_ERROR(PublishPopulation(office, options.rows, options.rows / 100).status());
+  const double publishing = office.seconds;
+  const Row row{.what = fmt::format("checking {} records on {}", options.rows, database),
+                .against = "publishing the valid ones",
+                .unit = "s",
+                .lower_is_better = true,
+                .at_least = 1,
+                .aim = 0.5};
+  Compare(options.turns, {row}, report, [&](Side side, uint64_t) -> absl::StatusOr<Figures> {
+    if (side == kReference) return Figures{publishing};
+    RETURN_IF_ERROR(office.Run({"records", "check"}).status());
+    return Figures{office.seconds};
+  });
+  return absl::OkStatus();
+}
+
+absl::Status MeasureNamesakes(const Options& options, Report& report, const PeopleOffice& office,
+                              std::string_view database) {
+  ASSIGN_OR_RETURN(const auto service,
+                   ServeAnOffice(cli::Profile(office.folder, office.agency, "registrar"), ""));
+  const auto rate = [&](bool is_namesake, uint64_t each) -> absl::StatusOr<Figures> {
+    const Client caller = [&](uint64_t) { return RegisterBirth(*service, is_namesake).status(); };
+    ASSIGN_OR_RETURN(const Load load, RunCount(std::vector<Client>(options.clients, caller), each));
+    return Figures{load.per_second()};
+  };
+  const int namesakes = options.tiny ? 40 : 1000;
+  RETURN_IF_ERROR(rate(true, namesakes / options.clients + 1).status());
+  const Row row{.what = fmt::format("registrations among {} namesakes on {}", namesakes, database),
+                .against = "of other people",
+                .unit = "/s",
+                .at_least = 0.5,
+                .aim = 0.8};
+  Compare(options.turns, {row}, report, [&](Side side, uint64_t) { return rate(side == kMeasured, 2); });
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 absl::Status MeasurePeople(const Options& options, const std::string& folder, Report& report) {
@@ -214,6 +268,14 @@ absl::Status MeasurePeople(const Options& options, const std::string& folder, Re
           [&] { return MeasurePopulation(options, folder + "/publishing", report); });
   RunPart(options, "people.deaths", report,
           [&] { return MeasureDeaths(options, folder + "/deaths", report); });
+  RunPart(options, "people.check", report, [&] {
+    return OnBothDatabases(folder + "/check",
+                           std::bind_front(MeasureCheck, std::cref(options), std::ref(report)));
+  });
+  RunPart(options, "people.namesakes", report, [&] {
+    return OnBothDatabases(folder + "/namesakes",
+                           std::bind_front(MeasureNamesakes, std::cref(options), std::ref(report)));
+  });
   RunPart(options, "people.holds", report, [&] { return MeasureHolds(options, folder + "/holds", report); });
   return absl::OkStatus();
 }

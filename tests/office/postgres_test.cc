@@ -1,12 +1,12 @@
 // The queue of writes and the kept answers of a connection to PostgreSQL. Run it with `scripts/postgres run`.
 
-#include "office/vault/postgres.h"
+#include "office/vault/database/postgres.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdlib>
 
-#include "office/vault/read_scope.h"
+#include "office/vault/database/read_scope.h"
 #include "office/vault/vault_format.h"
 
 namespace symbolon::office {
@@ -95,21 +95,20 @@ TEST_F(PostgresPipeline, AQueuedWriteThatFailsEndsTheWholeTransaction) {
   EXPECT_TRUE(own_->HasRow("SELECT 12").value());
 }
 
-TEST_F(PostgresPipeline, ADryRunFollowsDependentReadsAndWritesNothing) {
-  const auto after = [&](uint64_t id) {
-    return own_->Integer("SELECT id FROM unprinted WHERE id > ? ORDER BY id", id)
-        .value_or(std::nullopt)
-        .value_or(0);
-  };
-  for (const uint64_t id : {2, 4, 6}) Must(Add(*other_, id));
+TEST_F(PostgresPipeline, AnExpectedQueryGoesWithTheNextRoundTrip) {
+  static constexpr char kHas[] = "SELECT 1 FROM unprinted WHERE id = ?";
   const ReadScope reads(*own_);
-  reads.Prefetch([&] {
-    after(after(after(0)));
-    EXPECT_FALSE(Add(*own_, 9).ok());
-  });
-  Must(other_->Run("DELETE FROM unprinted WHERE id < 9"));
-  EXPECT_EQ(after(after(after(0))), 6U);
+  own_->Expect(kHas, uint64_t{1});
   EXPECT_EQ(All(), Ids{});
+  for (const uint64_t id : {1, 2}) Must(Add(*other_, id));
+  EXPECT_FALSE(own_->HasRow(kHas, uint64_t{1}).value());
+  EXPECT_TRUE(own_->HasRow(kHas, uint64_t{2}).value());
+}
+
+TEST_F(PostgresPipeline, NoViewOrForeignKeyCanChangeAnAnswerUnnoticed) {
+  EXPECT_FALSE(own_->HasRow("SELECT 1 FROM pg_views WHERE schemaname = current_schema() UNION ALL SELECT 1 "
+                            "FROM pg_constraint WHERE contype = 'f'")
+                   .value());
 }
 
 }  // namespace

@@ -21,10 +21,10 @@
 #include "office/executor/write_queue.h"
 #include "office/model/by_hand.h"
 #include "office/rules/correct.h"
-#include "office/vault/kept_lists.h"
-#include "office/vault/office_log.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/outbox/kept_lists.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/recovery_notes.h"
 #include "tests/client/test_node.h"
 #include "tests/identity/records.h"
 #include "tests/office/sqlite_work.h"
@@ -104,6 +104,7 @@ class RegistrarTest : public testing::Test {
     return Attest(std::move(records));
   }
   absl::Status Attest(std::vector<HeldRecord> records) {
+    for (HeldRecord& one : records) TestPermit::Admit(one.admitted);
     return Executor(*registrar_)
         .Apply({{}, ChangePlan{.to_attest = std::move(records), .keep_until_ms = UINT32_MAX}})
         .status();
@@ -145,6 +146,15 @@ class RegistrarTest : public testing::Test {
   StubbornNode* node_ = nullptr;
   std::unique_ptr<Registrar> registrar_;
 };
+
+TEST_F(RegistrarTest, TheExecutorMakesNothingValidWithoutAdmission) {
+  ASSERT_TRUE(Attest().ok());
+  ChangePlan attests, lifts;
+  attests.to_attest.push_back({"2", identity::RecordWith("birth", {{"given_name", "Malee"}})});
+  lifts.statuses.to_reinstate.push_back({{kFirstRecord}});
+  for (ChangePlan* const plan : {&attests, &lifts})
+    EXPECT_TRUE(absl::IsInternal(Executor(*registrar_).Apply({{}, std::move(*plan)}).status()));
+}
 
 TEST_F(RegistrarTest, KeptListsTakeOnlyOwnChangesAndEndWithALostBatch) {
   using enum ledger::Status;
@@ -397,6 +407,7 @@ TEST_F(RegistrarTest, ARoundKeepsTheInitialStatusAndOutlastsAnException) {
   ScriptedMutation suspended([](Registrar&) {
     ChangePlan plan{.initial_status = InitialStatus::kSuspended};
     plan.to_attest.push_back(Held("1", "Luu", "2023-06-01"));
+    TestPermit::Admit(plan.to_attest[0].admitted);
     return plan;
   });
   Executor(*registrar_).ApplyTogether(std::array<Mutation*, 2>{&throws, &suspended});

@@ -1,4 +1,4 @@
-#include "office/vault/rekeying.h"
+#include "office/vault/maintenance/rekeying.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -7,13 +7,13 @@
 
 #include "base/error_reason.h"
 #include "office/connectors/event_queue.h"
-#include "office/vault/drafts.h"
-#include "office/vault/filings.h"
-#include "office/vault/notice_keys.h"
-#include "office/vault/notice_store.h"
-#include "office/vault/protected_people.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/staff.h"
+#include "office/vault/notices/notice_keys.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/notices/protected_people.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/drafts.h"
+#include "office/vault/staff/staff.h"
 #include "tests/identity/records.h"
 
 namespace symbolon::office {

@@ -11,17 +11,17 @@
 #include "client/files.h"
 #include "files/file_descriptor.h"
 #include "office/admission/known.h"
-#include "office/publish/revived.h"
+#include "office/admission/vault_check.h"
 #include "office/registry/given_records.h"
 #include "office/rules/death.h"
 #include "office/rules/decide.h"
 #include "office/rules/recovery.h"
 #include "office/rules/suspension.h"
-#include "office/vault/publications.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/scheduled_backups.h"
-#include "office/vault/sqlite.h"
+#include "office/vault/database/sqlite.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/recovery/scheduled_backups.h"
+#include "office/vault/sources/publications.h"
 #include "office/waiting/waiting.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"
@@ -110,7 +110,8 @@ TEST_F(OfficeRules, ANumberInAnotherSpellingBringsNothingBackAlsoInAReleasedVaul
 
   const RecordId revived = Keep(Child("Z-9200001", "Luu"));
   EXPECT_THAT(*FindRevived(*vault_),
-              testing::ElementsAre(testing::FieldsAre(revived, AttestationNumber(1), "same_number")));
+              testing::ElementsAre(testing::FieldsAre(
+                  revived, vault_->records().ByAttestation(AttestationNumber(1))->value(), "same_number")));
 }
 
 TEST_F(OfficeRules, WhatAnEarlierReleaseMayHaveRevivedIsListed) {
@@ -132,9 +133,9 @@ TEST_F(OfficeRules, WhatAnEarlierReleaseMayHaveRevivedIsListed) {
   ASSERT_TRUE(
       (*OpenSqlite(vault_->file(), false))->Execute("DELETE FROM settings WHERE name = 'schema'").ok());
   Reopen();
-  const std::vector<Revived> all = FindRevived(*vault_).value();
+  const std::vector<Doubt> all = FindRevived(*vault_).value();
   std::string listed;
-  for (const Revived& one : all) listed += fmt::format("{} {};", one.id, one.why);
+  for (const Doubt& one : all) listed += fmt::format("{} {};", one.id, one.why);
   EXPECT_EQ(listed, "4 new_number;5 new_number;6 same_number;8 lifted;");
 }
 

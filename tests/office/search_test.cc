@@ -5,10 +5,10 @@
 #include <filesystem>
 
 #include "office/rules/people.h"
-#include "office/vault/offices.h"
-#include "office/vault/record_finder.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/search_index.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/search/record_finder.h"
+#include "office/vault/search/search_index.h"
+#include "office/vault/staff/offices.h"
 #include "office/vault/vault_storage.h"
 #include "office/waiting/waiting.h"
 #include "tests/identity/records.h"

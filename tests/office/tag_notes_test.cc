@@ -1,11 +1,11 @@
-#include "office/vault/tag_notes.h"
+#include "office/vault/outbox/tag_notes.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 
 #include "office/publish/tag_published.h"
-#include "office/vault/record_writer.h"
+#include "office/vault/records/record_writer.h"
 #include "office/vault/vault_storage.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"

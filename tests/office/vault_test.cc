@@ -6,11 +6,11 @@
 
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
-#include "office/vault/mapping_store.h"
-#include "office/vault/migration.h"
-#include "office/vault/notice_keys.h"
-#include "office/vault/offices.h"
-#include "office/vault/record_writer.h"
+#include "office/vault/maintenance/migration.h"
+#include "office/vault/notices/notice_keys.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/sources/mapping_store.h"
+#include "office/vault/staff/offices.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"
 

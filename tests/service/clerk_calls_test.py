@@ -10,7 +10,7 @@ from served import TOKEN, Served
 ROUTES = {
     'read': ['search', 'show'], 'export': ['export'], 'reissue': ['reissue'], 'erase': ['erase'],
     'deduplicate': ['revoke-duplicate'], 'restrict': ['restrict', 'unrestrict'],
-    'approve': ['list-approvals', 'approve', 'reject'],
+    'approve': ['list-approvals', 'approve', 'reject'], 'cases': ['list-cases', 'decide-case'],
     'deaths': ['list-notices', 'show-notice', 'confirm-death', 'undo-death', 'dismiss-notice', 'release-notice',
                'withhold-notice', 'withdraw-notice']}
 BASIC = 'verify,find,publish,print,correct,suspend,reinstate,revoke,notice,offer'
@@ -44,6 +44,17 @@ class ClerkCalls(notices_test.Offices):
 
     def status(self, attestation):
         return self.must(THA, 'status', attestation, '--linearizable')['statuses'][0]['status']
+
+    def test_a_token_decides_a_held_record(self):
+        self.serve()
+        self.call('revoke', attestationNumber=self.birth, ground='fraud')
+        shown = self.call('show', attestationNumber=self.birth)['attributes']
+        again = {name: shown[name] for name in ('family_name', 'given_name', 'birth_date', 'sex', 'registration_date')}
+        record = {'type': 'birth', 'attributes': again | {'registration_number': 'B2'}}
+        self.assertEqual(self.error('publish', record=record)[1], 'needs_decision')
+        case, = self.call('list-cases')['cases']
+        self.assertEqual((case['row']['number'], case['against']['attestationNumber']), ('B2', self.birth))
+        self.assertEqual(self.status(self.change('decide-case', id=case['id'], answer='accept')['attestationNumber']), 'valid')
 
     def test_each_call_needs_its_own_right(self):
         tokens = {right: self.token(f'Only {right}', right) for right in ROUTES}

@@ -249,7 +249,7 @@ class Moving(State):
         self.assertIn('two offices disagree', self.run_('publish', *table, '--office=N1', '--again').err)
         self.assertEqual(self.status('AA1'), 'valid')
 
-    def test_the_next_change_finishes_the_suspensions_of_an_interrupted_merge(self):
+    def test_no_merge_takes_effect_without_its_suspensions(self):
         hill = self.add_office()
         self.add(birth('A-1'))
         self.add(birth('A-2'), profile=hill)
@@ -259,9 +259,8 @@ class Moving(State):
         self.server.sql(f'ALTER TABLE {table} ADD CONSTRAINT interrupts CHECK (false)')
         self.refusal('records', 'migrate', '--yes', '--merge', f'N1={hill}')
         self.server.sql(f'ALTER TABLE {table} DROP CONSTRAINT interrupts')
-        self.assertEqual([one['why'] for one in self.run_('records', 'revived').json['records']], ['other_office'])
-        self.assertEqual(self.must('records', 'waiting')['unsent']['changes'], 1)
-        self.assertEqual(self.add(birth('S-1', 'Sara'), '--office=S1').code, 0)
+        self.assertEqual(self.found('A-2'), [])
+        self.migrate('--merge', f'N1={hill}')
         self.assertEqual(self.status('A-1'), 'suspended')
 
     def test_a_copy_that_goes_on_publishing_is_reported(self):
@@ -434,9 +433,9 @@ class Offices(State):
             self.assertTrue(served.call('publish', request, token=token)['code'])
         # The first calls open connections, and the proxy also counts the service's periodic tasks.
         for year in range(1920, 1960):
-            if len(alone := proxy.during(lambda: register(year))) <= 25:
+            if len(alone := proxy.during(lambda: register(year))) <= 22:
                 break
-        self.assertLessEqual(len(alone), 25, alone)
+        self.assertLessEqual(len(alone), 22, alone)
 
         proxy.delay = 0.005
         with concurrent.futures.ThreadPoolExecutor(32) as pool:

@@ -10,6 +10,7 @@ import struct
 import subprocess
 import time
 import unittest
+import unittest.mock
 
 from leak_test import forms
 from mirror_test import WALL_CLOCK
@@ -351,6 +352,17 @@ class Registry(WithRegistry):
         actions = self.crvs.events[event['id']]['actions']
         actions.append({**actions[-1], 'id': 'new', 'type': 'ANNUL'})
         self.assertIn('ANNUL', self.sync('--yes', code=1)['problems'][0]['problem'])
+        with unittest.mock.patch.dict('opencrvs.STATUS_AFTER', ANNUL='ANNULLED'):
+            self.assertIn('ANNULLED', self.sync('--yes', code=1)['problems'][0]['problem'])
+
+    def test_the_first_sync_after_an_upgrade_reads_earlier_seals(self):
+        self.without_triggers()
+        event = self.crvs.register('S1', BIRTH)
+        self.sync('--yes')
+        self.crvs.custom(event, 'SEAL')
+        with sqlite3.connect(self.registrar.with_name('records.vault')) as vault:
+            vault.execute("DELETE FROM settings WHERE name LIKE 'seals read %'")
+        self.assertEqual(self.sync('--yes', '--since', '2099-01-01'), {'restricted': 1})
 
     def test_a_sync_leaves_a_second_correction_by_hand_and_holds_a_conflict(self):
         self.without_triggers()

@@ -9,8 +9,8 @@
 #include "office/national/supervision.h"
 #include "office/publish/publisher.h"
 #include "office/publish/table_intent.h"
-#include "office/vault/approvals.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

@@ -16,10 +16,10 @@
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/notices/partners.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/rekeying.h"
-#include "office/vault/scheduled_backups.h"
-#include "office/vault/staff.h"
+#include "office/vault/maintenance/rekeying.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/recovery/scheduled_backups.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

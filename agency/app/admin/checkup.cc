@@ -24,13 +24,13 @@
 #include "ledger/members/offices.h"
 #include "office/executor/lookup_tags.h"
 #include "office/signer.h"
-#include "office/vault/mapping_store.h"
-#include "office/vault/notice_keys.h"
-#include "office/vault/publications.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/rekeying.h"
-#include "office/vault/retention.h"
-#include "office/vault/sqlite.h"
+#include "office/vault/database/sqlite.h"
+#include "office/vault/maintenance/rekeying.h"
+#include "office/vault/notices/notice_keys.h"
+#include "office/vault/records/retention.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/sources/mapping_store.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::app {
 namespace {

@@ -8,11 +8,11 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
-#include "office/vault/activity.h"
-#include "office/vault/log_export.h"
-#include "office/vault/offices.h"
-#include "office/vault/staff.h"
-#include "office/vault/upgrade.h"
+#include "office/vault/log/activity.h"
+#include "office/vault/log/log_export.h"
+#include "office/vault/maintenance/upgrade.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

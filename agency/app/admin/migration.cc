@@ -7,8 +7,8 @@
 #include "files/atomic_file.h"
 #include "office/national/hand_over.h"
 #include "office/national/moving.h"
-#include "office/vault/offices.h"
-#include "office/vault/postgres.h"
+#include "office/vault/database/postgres.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::app {
 namespace {

@@ -15,8 +15,8 @@
 #include "office/notices/courier.h"
 #include "office/notices/inbox.h"
 #include "office/publish/tag_published.h"
-#include "office/vault/scheduled_backups.h"
-#include "office/vault/search_index.h"
+#include "office/vault/recovery/scheduled_backups.h"
+#include "office/vault/search/search_index.h"
 
 namespace symbolon::app {
 namespace {

@@ -10,7 +10,7 @@
 #include "client/connect.h"
 #include "client/files.h"
 #include "files/token.h"
-#include "office/vault/postgres.h"
+#include "office/vault/database/postgres.h"
 
 namespace symbolon::app {
 namespace {

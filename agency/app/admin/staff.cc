@@ -9,8 +9,8 @@
 #include "client/files.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/national/lists.h"
-#include "office/vault/approvals.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

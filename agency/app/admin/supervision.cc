@@ -10,10 +10,10 @@
 #include "base/error_reason.h"
 #include "client/files.h"
 #include "office/national/supervision.h"
-#include "office/vault/activity.h"
-#include "office/vault/notice_store.h"
-#include "office/vault/offices.h"
-#include "office/vault/staff.h"
+#include "office/vault/log/activity.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

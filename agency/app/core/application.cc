@@ -8,7 +8,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/national/sessions.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

@@ -12,10 +12,10 @@
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "office/notices/courier.h"
-#include "office/vault/approvals.h"
-#include "office/vault/offices.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/staff.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

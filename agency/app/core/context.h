@@ -10,7 +10,7 @@
 
 #include "app/core/connections.h"
 #include "app/core/record_view.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::app {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/core/operation.h"
-#include "office/vault/drafts.h"
+#include "office/vault/staff/drafts.h"
 
 namespace symbolon::app {
 

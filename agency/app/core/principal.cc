@@ -7,7 +7,7 @@
 #include "base/error_reason.h"
 #include "office/rules/authorize.h"
 #include "office/rules/jurisdiction.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::app {
 namespace {
@@ -49,6 +49,7 @@ const std::vector<RightRule>& RightRules() {
       {Right::kRestrict, "restrict", kIfGranted, kClerk},
       {Right::kDecideDeaths, "deaths", kIfGranted},
       {Right::kApprove, "approve", kIfGranted, kClerk},
+      {Right::kDecideCases, "cases", kIfGranted},
       {Right::kManageOffice, "manage_office", kNever},
       {Right::kManageLookUps, "manage_lookups", kNever, kStateStaff},
       {Right::kFollowRegister, "follow_register", kNever, kNobody},

@@ -36,6 +36,8 @@ enum class Right : uint8_t {
   kDeliverNotice,  // as a partner state
   kDecideDeaths,   // read, confirm and release notices of deaths
   kApprove,
+  kDecideCases,  // read and answer the cases that wait for a clerk
+
   kManageOffice,    // the letterhead, and the list of what waits
   kManageLookUps,   // tags and look-up keys, which concern all offices
   kFollowRegister,  // publish, correct and end records as OpenCRVS says

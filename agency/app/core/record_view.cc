@@ -8,10 +8,11 @@
 #include "client/files.h"
 #include "office/model/retention.h"
 #include "office/rules/correct.h"
-#include "office/vault/filings.h"
-#include "office/vault/offices.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::app {
 namespace {
@@ -20,20 +21,6 @@ const char* StandingName(const office::Version& version) {
   if (version.standing == office::Standing::kEnded) return "revoked";
   if (version.standing != office::Standing::kValid) return "about to be revoked";
   return version.attestation ? "published" : "on its way";
-}
-
-// Asks at once for what a view needs.
-void ReadAhead(office::Vault& vault, RecordId id) {
-  vault.records().Get(id).IgnoreError();
-  vault.records().KeepUntil(id).IgnoreError();
-  vault.records().AccessTo(id).IgnoreError();
-  vault.records().NewestVersionOf(id).IgnoreError();
-  office::Filings(vault).NumbersOf(id).IgnoreError();
-  office::RecoveryNotes(vault).IsRestoring().IgnoreError();
-  const absl::StatusOr<office::HeldRecord> held = vault.records().Record(id);
-  if (!held.ok()) return;
-  office::Offices(vault).Get(*held->office).IgnoreError();
-  office::Offices(vault).IsWithin(*held->office, vault.log().office()).IgnoreError();
 }
 
 // Fills in all but what the record says about people.
@@ -85,9 +72,7 @@ absl::StatusOr<std::vector<RecordView>> Context::View(const std::vector<RecordId
         fmt::format("the audit rule of `{}` allows it to show no record", policy_.name));
   RETURN_IF_ERROR(OpenVault());
   const office::ReadScope reads(vault());
-  reads.Prefetch([&] {
-    for (const RecordId id : ids) ReadAhead(vault(), id);
-  });
+  office::ReadAhead(vault()).Views(ids);
   std::vector<RecordView> views;
   std::vector<RecordId> unlogged;
   for (const RecordId id : ids) {

@@ -17,8 +17,8 @@
 #include "office/admission/expired.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
-#include "office/vault/approvals.h"
-#include "office/vault/offices.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::app {
 namespace {

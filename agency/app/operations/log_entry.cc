@@ -1,9 +1,9 @@
 #include "app/operations/log_entry.h"
 
 #include "app/core/context.h"
-#include "office/vault/log_export.h"
-#include "office/vault/offices.h"
-#include "office/vault/staff.h"
+#include "office/vault/log/log_export.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 

@@ -11,7 +11,7 @@
 #include "office/publish/unsearchable.h"
 #include "office/registry/given_records.h"
 #include "office/rules/suspension.h"
-#include "office/vault/offices.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::app {
 namespace {

@@ -11,8 +11,8 @@
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/expired.h"
-#include "office/vault/filings.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/records/filings.h"
 
 namespace symbolon::app {
 namespace {

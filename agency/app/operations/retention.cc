@@ -6,7 +6,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/executor/executor.h"
-#include "office/vault/retention.h"
+#include "office/vault/records/retention.h"
 
 namespace symbolon::app {
 namespace {

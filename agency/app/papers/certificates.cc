@@ -16,7 +16,7 @@
 #include "files/atomic_file.h"
 #include "office/certificate/emblem.h"
 #include "office/certificate/printer.h"
-#include "office/vault/notice_store.h"
+#include "office/vault/notices/notice_store.h"
 
 namespace symbolon::app {
 namespace {

@@ -7,7 +7,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/undo_publication.h"
-#include "office/vault/publications.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::app {
 

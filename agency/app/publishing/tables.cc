@@ -16,9 +16,9 @@
 #include "office/publish/survey.h"
 #include "office/publish/unsearchable.h"
 #include "office/rules/jurisdiction.h"
-#include "office/vault/mapping_store.h"
-#include "office/vault/offices.h"
-#include "office/vault/retention.h"
+#include "office/vault/records/retention.h"
+#include "office/vault/sources/mapping_store.h"
+#include "office/vault/staff/offices.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::app {

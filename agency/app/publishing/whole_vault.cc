@@ -12,7 +12,7 @@
 #include "office/publish/reissue.h"
 #include "office/publish/tag_published.h"
 #include "office/rules/jurisdiction.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/recovery/recovery_notes.h"
 
 namespace symbolon::app {
 

@@ -10,7 +10,7 @@
 #include "office/connectors/reconciler.h"
 #include "office/registry/given_records.h"
 #include "office/registry/record_reporter.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

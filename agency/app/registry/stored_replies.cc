@@ -11,12 +11,13 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/sqlite.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/database/sqlite.h"
 
 namespace symbolon::app {
 namespace {
 
+constexpr char kReadReply[] = "SELECT sealed, until FROM replies WHERE key = ?";
 constexpr size_t kNonceBytes = crypto_secretbox_NONCEBYTES;
 constexpr size_t kSealBytes = kNonceBytes + crypto_secretbox_MACBYTES;
 
@@ -121,8 +122,7 @@ absl::Status StoredReplies::Read(Job& job) {
   job.salt = salts_.front();
   for (const Bytes& salt : salts_) {
     const Digest row = RowOfReply(salt, job.request);
-    ASSIGN_OR_RETURN(office::Statement get,
-                     database_->UseWith("SELECT sealed, until FROM replies WHERE key = ?", View(row)));
+    ASSIGN_OR_RETURN(office::Statement get, database_->UseWith(kReadReply, View(row)));
     ASSIGN_OR_RETURN(const bool found, get.Step());
     if (!found || get.Integer(1) < NowMs()) continue;
     job.salt = salt;
@@ -151,12 +151,10 @@ void StoredReplies::Serve(const Gatherer<Job>::Take& take) {
   for (Job* const job : to_write) job->status = written;
   if (to_read.empty()) return;
   const office::ReadScope reads(*database_);
-  reads.Prefetch([&] {
-    for (const Job* const job : to_read) {
-      Job dry{job->request};
-      Read(dry).IgnoreError();
-    }
-  });
+  for (const Job* const job : to_read) {
+    for (const Bytes& salt : salts_)
+      database_->Expect(kReadReply, Bytes(View(RowOfReply(salt, job->request))));
+  }
   const absl::Status has_key = office::CatchingExceptions([this] { return FollowKey(); });
   for (Job* const job : to_read) job->status = has_key.ok() ? Read(*job) : has_key;
 }

@@ -3,10 +3,12 @@
 #include "app/core/context.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/admission/vault_check.h"
 #include "office/executor/begin.h"
 #include "office/publish/answer_case.h"
 #include "office/rules/admit.h"
-#include "office/vault/cases.h"
+#include "office/vault/staff/cases.h"
+#include "office/waiting/duplicate_cases.h"
 
 namespace symbolon::app {
 namespace {
@@ -37,6 +39,8 @@ absl::StatusOr<ListCases::Reply> ListCases::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(std::vector<office::Case> all,
                    office::Cases(context.vault()).List(after, kCasesOnPage + 1));
+  if (all.size() <= kCasesOnPage)
+    RETURN_IF_ERROR(office::AddDuplicateCases(context.vault(), after, kCasesOnPage + 1, all));
   Reply reply;
   if (all.size() > kCasesOnPage) {
     all.pop_back();
@@ -55,13 +59,33 @@ absl::StatusOr<ListCases::Reply> ListCases::Run(Context& context) const {
 absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
   if (answer != "accept" && answer != "dismiss")
     return absl::InvalidArgumentError("the answer is accept or dismiss");
+  if (survivor.has_value() != (answer == "accept" && office::IsDuplicateCase(id)))
+    return absl::InvalidArgumentError(
+        "to accept a duplicate, name the attestation that stays with --survivor. No other answer has a "
+        "survivor");
   context.KeepIfAsked(*this);
   RETURN_IF_ERROR(context.OpenRegistrar());
   RETURN_IF_ERROR(office::BeginPublishing(context.registrar(), context.vault()).status());
+  if (office::IsDuplicateCase(id)) {
+    if (survivor) RETURN_IF_ERROR(context.caller().CheckRight(Right::kDeduplicate));
+    RETURN_IF_ERROR(office::AnswerDuplicateCase(context.registrar(), context.vault(), id, survivor));
+    return Reply{id, survivor};
+  }
   ASSIGN_OR_RETURN(const auto attested, office::AnswerCase(context.registrar(), context.vault(), id,
                                                            answer == "accept" ? office::Case::kAccepted
                                                                               : office::Case::kDismissed));
   return Reply{id, attested};
+}
+
+absl::StatusOr<CheckRecords::Reply> CheckRecords::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenVault());
+  const auto report = [&](uint64_t done, uint64_t total) {
+    context.options().progress("checking", done, total);
+    return absl::OkStatus();
+  };
+  ASSIGN_OR_RETURN(const office::VaultChecked done, office::CheckVault(context.vault(), report));
+  context.options().progress("", 0, 0);
+  return Reply{done.records, done.opened, done.resumed};
 }
 
 }  // namespace symbolon::app

@@ -24,9 +24,9 @@ struct ShownCase {
   SYMBOLON_FIELDS(id, time, reason, sentence, evidence, origin, can_accept, row, record, against);
 };
 
-// Lists up to 50 open cases, the oldest first.
+// Lists up to 50 open cases, the oldest first, and then the possible duplicates, the newest first.
 struct ListCases {
-  static constexpr Policy kPolicy{"records cases", Right::kManageOffice, Audit::kView};
+  static constexpr Policy kPolicy{"records cases", Right::kDecideCases, Audit::kView};
   uint64_t after = 0;
   SYMBOLON_FIELDS(after);
   struct Reply {
@@ -39,14 +39,27 @@ struct ListCases {
 
 // Answers one case. office::AnswerCase says what follows.
 struct DecideCase {
-  static constexpr Policy kPolicy{"records decide", Right::kManageOffice, Audit::kChange, kAddsPeople};
+  static constexpr Policy kPolicy{"records decide", Right::kDecideCases, Audit::kChange, kAddsPeople};
   uint64_t id = 0;
   std::string answer{};  // This is "accept" or "dismiss".
-  SYMBOLON_FIELDS(id, answer);
+  std::optional<AttestationNumber>
+      survivor{};  // Accepting a duplicate keeps this record, and revokes the other.
+  SYMBOLON_FIELDS(id, answer, survivor);
   struct Reply {
     uint64_t id = 0;
     std::optional<AttestationNumber> attestation_number;  // An accepted row has got this one.
     SYMBOLON_FIELDS(id, attestation_number);
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+// Opens a case for each valid record that admission would stop today. office::CheckVault has the details.
+struct CheckRecords {
+  static constexpr Policy kPolicy{"records check", Right::kAdminister, Audit::kNone};
+  struct Reply {
+    uint64_t checked = 0, opened = 0;
+    bool resumed = false;
+    SYMBOLON_FIELDS(checked, opened, resumed);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -5,7 +5,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/registry/given_records.h"
-#include "office/vault/drafts.h"
+#include "office/vault/staff/drafts.h"
 
 namespace symbolon::app {
 

@@ -1,5 +1,5 @@
 #pragma once
-// Operations on the caller's unfinished forms, which the vault keeps for seven days (office/vault/drafts.h).
+// Operations on the caller's unfinished forms, which the vault keeps for seven days (office/vault/staff/drafts.h).
 
 #include <optional>
 #include <string>

@@ -10,17 +10,17 @@
 #include "app/core/kept_call.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/admission/vault_check.h"
 #include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 #include "office/national/moving.h"
 #include "office/publish/change_records.h"
-#include "office/publish/revived.h"
-#include "office/vault/approvals.h"
-#include "office/vault/cases.h"
-#include "office/vault/ended_records.h"
-#include "office/vault/mapping_store.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/retention.h"
+#include "office/vault/records/ended_records.h"
+#include "office/vault/records/retention.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/sources/mapping_store.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/cases.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::app {
@@ -271,11 +271,15 @@ absl::Status ListRecoveryTasks(Context& context, RecoveryTasks& tasks, bool with
 
 absl::StatusOr<ListRevived::Reply> ListRevived::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault());
-  ASSIGN_OR_RETURN(const std::vector<office::Revived> all, office::FindRevived(context.vault()));
+  ASSIGN_OR_RETURN(const std::vector<office::Doubt> all, office::FindRevived(context.vault()));
   ASSIGN_OR_RETURN(const auto views, context.ViewById(IdsIn(all), IfWithheld::kNumberOnly));
   Reply reply;
-  for (const auto& [id, earlier, why] : all) {
-    if (views.contains(id)) reply.records.push_back({NumbersOfView(views.at(id)), earlier, std::string(why)});
+  for (const auto& [id, against, why] : all) {
+    if (!views.contains(id)) continue;
+    ASSIGN_OR_RETURN(const office::Version earlier, against == office::kNoRecord
+                                                        ? office::Version()
+                                                        : context.vault().records().Get(against));
+    reply.records.push_back({NumbersOfView(views.at(id)), earlier.attestation, std::string(why)});
   }
   return reply;
 }

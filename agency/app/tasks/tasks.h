@@ -54,7 +54,7 @@ absl::Status RevokeWhatIsLost(Context& context, bool yes);
 struct ListRevived {
   static constexpr Policy kPolicy{"records revived", Right::kRead, Audit::kView};
   struct Record : RecordNumbers {
-    std::optional<AttestationNumber> earlier;  // office::Revived explains these two
+    std::optional<AttestationNumber> earlier;  // office::Doubt explains these two.
     std::string why;
     SYMBOLON_MORE_FIELDS(RecordNumbers, earlier, why);
   };

@@ -10,7 +10,7 @@
 #include "base/error_reason.h"
 #include "client/patience.h"
 #include "files/atomic_file.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
 namespace {

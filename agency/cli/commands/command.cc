@@ -80,8 +80,8 @@ void GroupLongLists(CLI::App& app) {
   group("adding records", {"add", "drafts", "save-draft", "mend", "publications", "undo"});
   group("cases that wait for a clerk", {"cases", "decide"});
   group("numbers, offices and retention", {"renumber", "hand-over", "mappings", "retention", "keep"});
-  group("the whole vault",
-        {"revived", "backup", "restore", "passphrase", "rekey", "migrate", "tag", "reattest", "import"});
+  group("the whole vault", {"check", "revived", "backup", "restore", "passphrase", "rekey", "migrate", "tag",
+                            "reattest", "import"});
 
   parent = "clerk";
   group("administrators",

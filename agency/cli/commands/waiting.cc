@@ -108,10 +108,18 @@ void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
     if (one.row) PrintHeldRow(console, one);
     console.Line(
         one.can_accept
-            ? fmt::format("  next: symbolon records decide {} accept, or dismiss", one.id)
+            ? fmt::format("  next: symbolon records decide {} accept{}, or dismiss", one.id,
+                          one.reason == "duplicate" ? " --survivor ATTESTATION" : "")
             : fmt::format("  next: change the record, or symbolon records decide {} dismiss", one.id));
   }
   if (reply.next) console.Line(fmt::format("there are more: add --after {}", *reply.next));
+}
+
+void PrintVaultChecked(const Console& console, const app::CheckRecords::Reply& reply) {
+  if (reply.resumed) console.Line("continued a check that was interrupted");
+  console.Good(fmt::format("records checked: {}; new cases: {}", reply.checked, reply.opened));
+  if (reply.opened > 0)
+    console.Line("no status was changed: each office decides its own with `symbolon records cases`");
 }
 
 void AddCases(CLI::App& records, Context& context) {
@@ -121,17 +129,23 @@ void AddCases(CLI::App& records, Context& context) {
   const auto print = [](const Console& console, const app::DecideCase::Reply& reply) {
     console.Good(fmt::format("case {} is closed", reply.id));
     if (reply.attestation_number)
-      console.Line(fmt::format("its row is published as attestation {}", *reply.attestation_number));
+      console.Line(fmt::format("the record has attestation {}", *reply.attestation_number));
   };
   auto& decide = AddOperation<app::DecideCase>(records, context, "decide", "Answer one case", print);
   decide.command->add_option("CASE", decide.request.id, "Its number in `records cases`")->required();
   decide.command
-      ->add_option(
-          "ANSWER", decide.request.answer,
-          "accept publishes the held row, or says that two sources are the same; dismiss changes no record")
+      ->add_option("ANSWER", decide.request.answer,
+                   "accept publishes the held row, or says that two sources or records are the same; dismiss "
+                   "changes no record")
       ->required()
       ->check(CLI::IsMember({"accept", "dismiss"}));
+  decide.command->add_option_function<uint64_t>(
+      "--survivor", [&decide](uint64_t number) { decide.request.survivor = app::AttestationNumber(number); },
+      "Of two duplicates, keep this attestation and revoke the other");
   AddReasonOptions(*decide.command, decide.office);
+  AddOperation<app::CheckRecords>(records, context, "check",
+                                  "Open a case for each valid record that would not be admitted today",
+                                  PrintVaultChecked);
 }
 
 void PrintDrafts(const Console& console, const app::ListDrafts::Reply& reply) {

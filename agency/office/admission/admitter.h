@@ -19,6 +19,8 @@ class Admitter {
   explicit Admitter(Vault& vault, Size size = kFewRecords, uint64_t undone = 0)
       : vault_(vault), size_(size), people_(vault, undone) {}
 
+  // Names the keys of a record's number and person, so that a server is asked for them together (ReadAhead).
+  absl::Status Expect(const identity::Record& record, ByteView number);
   // `found` is the comparison of `number` with the vault.
   absl::StatusOr<RecordFacts> Gather(const identity::Record& record, ByteView number,
                                      const Comparison& found);

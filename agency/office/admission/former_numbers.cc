@@ -6,9 +6,9 @@
 #include "office/admission/known.h"
 #include "office/rules/filing.h"
 #include "office/rules/people.h"
-#include "office/vault/filings.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/search/number_shape.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -124,11 +124,17 @@ absl::StatusOr<Comparison> CompareWithFormerNumbers(Vault& vault, const identity
   return found;
 }
 
-std::vector<uint64_t> OtherNumberKeys(Vault& vault, const identity::Record& row, ByteView number,
-                                      const std::vector<Bytes>& shapes) {
+std::vector<Bytes> RelatedNumbers(const identity::Record& row, ByteView number,
+                                  const std::vector<Bytes>& shapes) {
   std::vector<Bytes> others = OtherSpellings(number, shapes);
   std::ranges::move(ShorterNumbers(row, number, shapes), std::back_inserter(others));
   std::ranges::move(NumbersWithYear(row, number, shapes), std::back_inserter(others));
+  return others;
+}
+
+std::vector<uint64_t> OtherNumberKeys(Vault& vault, const identity::Record& row, ByteView number,
+                                      const std::vector<Bytes>& shapes) {
+  const std::vector<Bytes> others = RelatedNumbers(row, number, shapes);
   std::vector<uint64_t> keys;
   if (others.empty() && !vault.search().HasLocalNumbers(*row.type)) return keys;
   for (const OfficeId office : Filings(vault).Lineage(*row.type)) {

@@ -18,6 +18,9 @@ absl::Status FollowFilings(Vault& vault, const identity::Record& row, ByteView n
 absl::StatusOr<Comparison> CompareWithFormerNumbers(Vault& vault, const identity::Record& row,
                                                     ByteView number, const Comparison& by_number);
 
+// Returns the number's other spellings, and the numbers with fewer parts or with a year that its record may have had.
+std::vector<Bytes> RelatedNumbers(const identity::Record& row, ByteView number,
+                                  const std::vector<Bytes>& shapes);
 // Returns the keys that comparisons try beside the number's own. `shapes` are the vault's.
 std::vector<uint64_t> OtherNumberKeys(Vault& vault, const identity::Record& row, ByteView number,
                                       const std::vector<Bytes>& shapes);

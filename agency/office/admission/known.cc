@@ -4,13 +4,13 @@
 
 #include "base/status_macros.h"
 #include "office/admission/former_numbers.h"
-#include "office/vault/causes.h"
-#include "office/vault/fallback.h"
-#include "office/vault/filings.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/people_index.h"
-#include "office/vault/publications.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/records/causes.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/recovery/fallback.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/search/number_shape.h"
+#include "office/vault/search/people_index.h"
+#include "office/vault/sources/publications.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {

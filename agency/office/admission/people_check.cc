@@ -7,18 +7,18 @@
 #include "office/admission/known.h"
 #include "office/model/by_hand.h"
 #include "office/rules/death.h"
-#include "office/vault/log_export.h"
-#include "office/vault/notice_matches.h"
-#include "office/vault/notice_store.h"
-#include "office/vault/publications.h"
+#include "office/vault/log/log_export.h"
+#include "office/vault/notices/notice_matches.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 namespace {
 
-// Nobody has decided anything about such a record, so it holds no other.
-bool WasOnlyUndone(const StoredVersion& stored) {
-  return stored.ending == Ending::kUndone && stored.causes.empty() && stored.held && !stored.held->by_hand &&
-         !stored.held->is_restricted;
+NamedPerson SoughtSubject(const identity::Record& record) {
+  NamedPerson person = SubjectsOf(record)[0];
+  if (person.is_newborn) person.birth_number.clear();  // Thousands of other births may have it.
+  return person;
 }
 
 // It is empty if the death's content is gone.
@@ -112,10 +112,17 @@ absl::StatusOr<std::vector<uint64_t>> DeathsShownBy(Vault& vault, const PersonMa
 
 absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, id));
-  const bool is_valid = stored.version.standing == Standing::kValid && !stored.suspended;
-  if (is_valid || !stored.held || !ProvesIdentity(*stored.held->record.type)) return stored;
+  stored.knows_deaths = true;
+  if (stored.version.standing == Standing::kValid && !stored.suspended) return stored;
+  ASSIGN_OR_RETURN(stored.deaths, DeathsAgainst(vault, stored));
+  return stored;
+}
+
+absl::StatusOr<Causes> DeathsAgainst(Vault& vault, const StoredVersion& stored) {
+  Causes deaths;
+  if (!stored.held || !ProvesIdentity(*stored.held->record.type)) return deaths;
   ASSIGN_OR_RETURN(const bool has_deaths, NoticeMatches(vault).HasNotices(1));
-  if (!has_deaths) return stored;
+  if (!has_deaths) return deaths;
   const identity::Record& record = stored.held->record;
   ASSIGN_OR_RETURN(const auto matches, PeopleIndex(vault).FindLinked(SubjectsOf(record)[0], &record));
   for (const PersonMatch& match : matches) {
@@ -124,11 +131,14 @@ absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id) {
     for (const uint64_t notice : notices) {
       const Cause death{Cause::kDeath, notice};
       ASSIGN_OR_RETURN(const bool stands, DeathStands(vault, notice));
-      if (stands && !stored.causes.contains(death) && !stored.lifted.contains(death))
-        stored.deaths.insert(death);
+      if (stands && !stored.causes.contains(death) && !stored.lifted.contains(death)) deaths.insert(death);
     }
   }
-  return stored;
+  return deaths;
+}
+
+void PeopleCheck::Expect(const identity::Record& record) {
+  PeopleIndex(vault_).Expect(SoughtSubject(record), &record);
 }
 
 absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, const Comparison& known) {
@@ -176,7 +186,7 @@ absl::StatusOr<RecordFacts> PeopleCheck::FactsOf(const std::vector<Related>& all
 
 absl::StatusOr<RecordFacts> PeopleCheck::OfRow(const identity::Record& record, const Comparison& known) {
   if (!watched_ && rows_++ == next_try_) RETURN_IF_ERROR(WatchNotValid(*record.type));
-  return watched_ && !MayBeWatched(record) ? RecordFacts() : Of(record, known);
+  return watched_ && !watched_->MayHave(record) ? RecordFacts() : Of(record, known);
 }
 
 absl::StatusOr<Evidence> PeopleCheck::EvidenceOf(RecordId id) {
@@ -203,11 +213,8 @@ absl::Status PeopleCheck::AddFraudulentBirths(const NamedPerson& holder,
       return absl::OkStatus();
     ASSIGN_OR_RETURN(std::set<std::string> grounds, GroundsOf(stored));
     if (HasCause(stored.causes, Cause::kTable)) {  // Only the log has the ground of a table.
-      ASSIGN_OR_RETURN(const auto suspensions, GroundsOfActs(vault_, Act::kSuspend, match.id));
-      ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(match.id));
-      const auto last = std::ranges::find_first_of(
-          suspensions, versions, [](const auto& one, RecordId id) { return one.first.Has(id); });
-      if (last != suspensions.end()) grounds.insert(last->second);
+      ASSIGN_OR_RETURN(const auto suspensions, suspensions_.About(match.id));
+      if (!suspensions.empty()) grounds.insert(suspensions[0].second);
     }
     if (grounds.contains("fraud")) births.push_back({match.id, Bearing::kRestsOnFraud, is_visible});
   }
@@ -218,9 +225,8 @@ absl::Status PeopleCheck::AddFraudulentBirths(const NamedPerson& holder,
 // The same marriage has both parties, so one of them finds it.
 absl::StatusOr<std::vector<PeopleCheck::Related>> PeopleCheck::RelatedTo(const identity::Record& record,
                                                                          std::optional<RecordId> own) {
-  NamedPerson person = SubjectsOf(record)[0];
-  if (person.is_newborn) person.birth_number.clear();  // Thousands of other births may have it.
-  PeopleIndex index(vault_);
+  const NamedPerson person = SoughtSubject(record);
+  PeopleIndex index(vault_, PeopleIndex::kWithHistory);
   ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, IsDocument(*record.type)
                                                                ? index.FindLinked(person, &record)
                                                                : index.Find(person, &record));
@@ -254,8 +260,8 @@ absl::StatusOr<PeopleCheck::Bearing> PeopleCheck::BearingOf(const PersonMatch& m
   ASSIGN_OR_RETURN(const std::set<std::string> grounds, GroundsOf(stored));
   if (is_document && !RepeatsDocument(record, match.held.record, grounds)) return Bearing::kNone;
   if (!is_same) return Bearing::kResembles;
-  if (!LosesDecision(match.held, record) && WasOnlyCancelled(stored, grounds))
-    return Bearing::kRepeatsCancelled;
+  ASSIGN_OR_RETURN(const bool is_cancelled, WasOnlyCancelled(stored, grounds));
+  if (is_cancelled && !LosesDecision(match.held, record)) return Bearing::kRepeatsCancelled;
   return grounds == std::set<std::string>{"duplicate"} ? Bearing::kRepeatsDuplicate : Bearing::kRepeats;
 }
 
@@ -272,28 +278,25 @@ absl::StatusOr<bool> PeopleCheck::IsAfterDeath(const identity::Record& document,
   return false;
 }
 
-// Only the log has the ground of a revocation. If it has no index, it is read once for all rows.
+// Only the log has the ground of a revocation.
 absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(const StoredVersion& stored) {
   const std::vector<std::string> causes = CauseNames(stored.causes);
   std::set<std::string> grounds(causes.begin(), causes.end());
   if (stored.version.standing == Standing::kValid) return grounds;
-  ASSIGN_OR_RETURN(const bool is_indexed, vault_.log().IsIndexed());
-  if (is_indexed || !revocations_) {
-    ASSIGN_OR_RETURN(revocations_, GroundsOfActs(vault_, Act::kRevoke, stored.version.id));
-  }
-  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(stored.version.id));
-  const auto last = std::ranges::find_first_of(
-      *revocations_, versions, [](const auto& one, RecordId id) { return one.first.Has(id); });
-  if (last != revocations_->end()) grounds.insert(last->second);
+  ASSIGN_OR_RETURN(const auto revocations, revocations_.About(stored.version.id));
+  if (!revocations.empty()) grounds.insert(revocations[0].second);
   return grounds;
 }
 
 // The ground of an earlier version does not explain why this one was revoked.
-bool PeopleCheck::WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds) const {
-  const auto names_it = [&](const auto& revocation) { return revocation.first.Has(stored.version.id); };
-  if (stored.version.standing == Standing::kValid || std::ranges::none_of(*revocations_, names_it))
+absl::StatusOr<bool> PeopleCheck::WasOnlyCancelled(const StoredVersion& stored,
+                                                   const std::set<std::string>& grounds) {
+  if (stored.version.standing == Standing::kValid || grounds.empty() ||
+      !std::ranges::all_of(grounds, IsHarmlessGround))
     return false;
-  return std::ranges::all_of(grounds, IsHarmlessGround);
+  ASSIGN_OR_RETURN(const auto revocations, revocations_.About(stored.version.id));
+  return std::ranges::any_of(revocations,
+                             [&](const auto& line) { return line.first.Has(stored.version.id); });
 }
 
 // Looks at the person's records of all types. A hidden one must leave no trace.
@@ -324,60 +327,13 @@ absl::StatusOr<bool> PeopleCheck::MayReplace(const HeldRecord& old, const identi
 
 // Reading all those records pays only once the rows so far have cost about as much.
 absl::Status PeopleCheck::WatchNotValid(const identity::RecordType& type) {
-  constexpr uint64_t kKeysPerRecord = 24;
   const uint64_t records_per_row = vault_.is_on_server() ? 4 : 256;
   next_try_ *= 2;
   PeopleIndex index(vault_);
   ASSIGN_OR_RETURN(const auto ids, index.NotValid(rows_ * records_per_row));
   if (!ids) return absl::OkStatus();
-  watched_.emplace(ids->size() * kKeysPerRecord);
-  ASSIGN_OR_RETURN(const bool has_undone, Publications(vault_).HasUndone());
-  for (const RecordId id : *ids) {
-    ASSIGN_OR_RETURN(const StoredVersion stored, has_undone ? ReadStored(vault_, id) : StoredVersion());
-    if (WasOnlyUndone(stored)) continue;
-    const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
-    if (absl::IsNotFound(held.status())) continue;
-    RETURN_IF_ERROR(held.status());
-    if (IsDocument(type) || held->record.type->type == type.type) Watch(*held);
-    if (!IsDocument(type)) continue;
-    ASSIGN_OR_RETURN(const auto linked, index.FindLinked(SubjectsOf(held->record)[0]));
-    for (const PersonMatch& one : linked) Watch(one.held);
-  }
-  return absl::OkStatus();
-}
-
-void PeopleCheck::Watch(const HeldRecord& held) {
-  const auto add = [&](const Bytes& key) { watched_->Add(std::hash<Bytes>()(key)); };
-  watches_any_ = true;
-  for (const NamedPerson& person : SubjectsOf(held.record)) {
-    const std::vector<Bytes> periods = WatchedPeriods(person.birth_date, /*asks=*/false);
-    for (const auto& keys : {periods, NameKeys(person, periods)}) std::ranges::for_each(keys, add);
-  }
-  for (const identity::Slot& slot : held.record.type->slots) {
-    const std::optional<Bytes>& value = held.record.values[slot.number];
-    if (slot.type == identity::ValueType::kNumber && value) add(*value);
-  }
-  for (const uint64_t mark : held.former.marks) add(FormerIdentityKey(mark));
-  watches_former_ |= !held.former.marks.empty();
-  if (!WasPersonCorrected(held)) return;
-  watches_corrected_ = true;
-  add(KeyBeforeCorrection(held.record, *held.by_hand));
-}
-
-// Names cost the most, so they come last.
-bool PeopleCheck::MayBeWatched(const identity::Record& record) const {
-  if (!watches_any_) return false;
-  const auto has = [&](const Bytes& key) { return watched_->MayHave(std::hash<Bytes>()(key)); };
-  for (const identity::Slot& slot : record.type->slots) {
-    const std::optional<Bytes>& value = record.values[slot.number];
-    if (slot.type == identity::ValueType::kNumber && value && has(*value)) return true;
-  }
-  if (watches_former_ && std::ranges::any_of(IdentityMarks(SubjectsOf(record)[0]), has, FormerIdentityKey))
-    return true;
-  if (watches_corrected_ && has(KeyBeforeCorrection(record))) return true;
-  const std::vector<Bytes> periods = WatchedPeriods(FirstBirthDate(record), /*asks=*/true);
-  return std::ranges::any_of(periods, has) &&
-         std::ranges::any_of(NameKeys(SubjectsOf(record)[0], periods), has);
+  watched_.emplace(ids->size());
+  return watched_->AddRecords(vault_, *ids, &type);
 }
 
 }  // namespace symbolon::office

@@ -6,11 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "office/admission/logged_acts.h"
+#include "office/admission/people_filter.h"
 #include "office/rules/admit.h"
 #include "office/rules/hold.h"
 #include "office/rules/match.h"
-#include "office/vault/hash_filter.h"
-#include "office/vault/people_index.h"
+#include "office/vault/search/people_index.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
@@ -21,6 +22,8 @@ class PeopleCheck {
   // What only the publication `undone` has revoked or suspended holds no record.
   explicit PeopleCheck(Vault& vault, uint64_t undone = 0) : vault_(vault), undone_(undone) {}
 
+  // Names the keys that Of will read (Database::Expect).
+  void Expect(const identity::Record& record);
   // `known` has the version that `record` corrects or brings back. A correction waits only for what did not concern that version.
   absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known);
   // The same for the rows of a table. After the first hundred, it searches only for those who may have had a revoked or
@@ -54,23 +57,21 @@ class PeopleCheck {
   absl::StatusOr<Bearing> BearingOf(const PersonMatch& match, const identity::Record& record);
   absl::StatusOr<bool> IsAfterDeath(const identity::Record& document, const PersonMatch& holder);
   absl::StatusOr<std::set<std::string>> GroundsOf(const StoredVersion& stored);
-  bool WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds) const;
+  absl::StatusOr<bool> WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds);
   absl::StatusOr<std::optional<RecordId>> CauseAgainst(const identity::Record& record);
   absl::Status WatchNotValid(const identity::RecordType& type);
-  void Watch(const HeldRecord& held);
-  bool MayBeWatched(const identity::Record& record) const;
 
   Vault& vault_;
   uint64_t undone_;
   uint64_t rows_ = 0, next_try_ = 100;
-  std::optional<HashFilter> watched_;
-  bool watches_any_ = false, watches_corrected_ = false, watches_former_ = false;
-  std::optional<std::vector<std::pair<IdRanges, std::string>>>
-      revocations_;  // with their grounds, the newest first
+  std::optional<PeopleFilter> watched_;
+
+  LoggedActs revocations_{vault_, Act::kRevoke}, suspensions_{vault_, Act::kSuspend};
 };
 
-// Like ReadStored, for an act that may make the record valid again. It also finds StoredVersion::deaths: those that are confirmed
-// for its person's other records, unless a clerk has said that this record is somebody else's.
+// Returns the deaths that are confirmed for the person's other records, unless a clerk has said that this one is somebody else's.
+absl::StatusOr<Causes> DeathsAgainst(Vault& vault, const StoredVersion& stored);
+// Works like ReadStored, for an act that may make the record valid again. It also fills in StoredVersion::deaths.
 absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id);
 
 }  // namespace symbolon::office

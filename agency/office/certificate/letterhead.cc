@@ -9,8 +9,8 @@
 #include "base/status_macros.h"
 #include "identity/canonical/text.h"
 #include "office/certificate/emblem.h"
-#include "office/vault/office_log.h"
-#include "office/vault/offices.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/staff/offices.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {

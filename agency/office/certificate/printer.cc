@@ -12,8 +12,8 @@
 #include "office/certificate/code_text.h"
 #include "office/certificate/fill.h"
 #include "office/certificate/words.h"
-#include "office/vault/approvals.h"
-#include "office/vault/notice_store.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {

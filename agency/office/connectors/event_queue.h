@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "office/vault/database.h"
+#include "office/vault/database/database.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {

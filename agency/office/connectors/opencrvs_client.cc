@@ -45,7 +45,7 @@ documents::Json FromThenOn(absl::Time time) {
 // OpenCRVS's index refuses offsets past 10,000. So each page begins at the time where the last one ended.
 std::string QueryFor(const EventSearch& search) {
   documents::Json clause = {{"eventType", search.event},
-                            {"status", {{"type", "exact"}, {"term", "REGISTERED"}}},
+
                             {"createdAt", FromThenOn(search.created)}};
   if (search.changed_since) clause["updatedAt"] = FromThenOn(*search.changed_since);
   const auto by = [](const char* field) { return documents::Json{{"field", field}, {"direction", "asc"}}; };
@@ -64,7 +64,9 @@ ListedEvent ReadListed(const documents::Json& result, const std::string& id) {
       registered != nullptr ? documents::FindString(*registered, "registrationNumber") : nullptr;
   const std::optional<absl::Time> accepted = TimeIn(registered, "acceptedAt");
   const std::optional<absl::Time> updated = TimeIn(&result, "updatedAt");
-  return {id, number != nullptr ? *number : "", !accepted || !updated || *updated > *accepted};
+  const std::string* status = documents::FindString(result, "status");
+  return {id, number != nullptr ? *number : "", !accepted || !updated || *updated > *accepted,
+          status != nullptr ? *status : "REGISTERED"};
 }
 
 }  // namespace

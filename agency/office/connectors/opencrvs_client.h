@@ -18,9 +18,10 @@ struct ListedEvent {
   std::string id;
   std::string registration_number;
   bool changed_after_registration = true;  // also by printing a certificate
+  std::string status = "REGISTERED";
 };
 
-// A walk through the registered events of one type, in the order in which they were created.
+// A walk through the events of one type, in the order in which they were created.
 struct EventSearch {
   std::string event;
   std::optional<absl::Time> changed_since = {};

@@ -14,7 +14,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/canonical/value.h"
 #include "office/executor/publish_lists.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
 namespace {

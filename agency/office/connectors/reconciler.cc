@@ -9,17 +9,19 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/admission/admitter.h"
+#include "office/connectors/opencrvs_form.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/model/by_hand.h"
 #include "office/publish/change_records.h"
+#include "office/publish/table_source.h"
 #include "office/publish/tag_published.h"
 #include "office/registry/given_records.h"
-#include "office/vault/cases.h"
-#include "office/vault/filings.h"
-#include "office/vault/protected_people.h"
-#include "office/vault/register_reach.h"
-#include "office/vault/tag_limits.h"
+#include "office/vault/notices/protected_people.h"
+#include "office/vault/outbox/tag_limits.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/sources/register_reach.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -73,8 +75,12 @@ void PlanOwnCause(RegisteredEvent::State state, const StoredVersion& stored, Sta
   const CauseChange own{stored.version.id, {Cause{Cause::kOpenCrvs}}};
   const bool has_cause = HasCause(stored.causes, Cause::kOpenCrvs);
   if (state == RegisteredEvent::State::kRegistered && has_cause) {
-    if (!stored.deaths.empty()) statuses.to_suspend.push_back({own.id, stored.deaths});
-    statuses.to_reinstate.push_back(own);
+    // OpenCRVS itself has ended the revocation that the vault has noted.
+    AdmitLifting({.version = stored.version,
+                  .causes = stored.causes,
+                  .deaths = stored.deaths,
+                  .knows_deaths = stored.knows_deaths},
+                 own.causes, statuses);
   }
   if (state == RegisteredEvent::State::kRevoked && !has_cause &&
       (stored.held || stored.version.standing == Standing::kValid))
@@ -92,7 +98,7 @@ absl::Status CheckReach(Vault& vault, RecordId id, RegistrationState& state) {
 }
 
 Author ConnectorFor(Vault& vault, std::optional<OfficeId> office) {
-  Author author = vault.log().author();
+  Author author = AuthorFrom(vault, kOpenCrvsSource);
   author.actor.office = office.value_or(author.actor.office);
   author.actor.is_visiting &= !office;
   return author;
@@ -123,6 +129,8 @@ absl::Status Reconciler::Begin(bool attest_revoked) {
   RETURN_IF_ERROR(BeginPublishing(*registrar_, vault_).status());
   if (attest_revoked) RETURN_IF_ERROR(TagLimits(vault_).Confirm(mapping));
   for (const EventForm& form : events_.settings().forms) {
+    ASSIGN_OR_RETURN(const Mapping read, MappingOf(form, events_.settings().keep_years));
+    RETURN_IF_ERROR(NoteSourceOfRows(vault_, kOpenCrvsSource, read));
     for (const std::string& attribute : form.added_attributes)
       RETURN_IF_ERROR(vault_.register_notes().NoteAttributeIsRead(*form.type, attribute));
   }
@@ -185,8 +193,11 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
   if (decision.forgets_revocation)
     work_[std::nullopt].plan.statuses.register_notes.push_back({found.type, found.row.key});
   Work& work = work_[state.acts_for];
-  const StoredVersion* const own = state.stored ? &*state.stored : state.found.returning.get();
-  if (own != nullptr) PlanOwnCause(found.state, *own, work.plan.statuses);
+  if (!state.stored && state.found.returning) {
+    ASSIGN_OR_RETURN(const StoredVersion undone, ReadToMakeValid(vault_, state.found.returning->version.id));
+    PlanOwnCause(found.state, undone, work.plan.statuses);
+  }
+  if (state.stored) PlanOwnCause(found.state, *state.stored, work.plan.statuses);
   if (decision.reinstates) {
     ASSIGN_OR_RETURN(const uint64_t changed,
                      SetStatus({*state.stored->version.attestation}, ledger::Status::kValid, work.plan));

@@ -9,7 +9,8 @@
 #include "client/files.h"
 #include "client/patience.h"
 #include "identity/canonical/register_number.h"
-#include "office/vault/filings.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -29,8 +30,13 @@ auto AskWhileBusy(const F& ask) {
 class RegisterSync {
  public:
   RegisterSync(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client, const SyncOptions& options,
-               SyncSummary& summary)
-      : vault_(vault), events_(events), client_(client), options_(options), summary_(summary) {}
+               SyncSummary& summary, bool only_seals = false)
+      : vault_(vault),
+        events_(events),
+        client_(client),
+        options_(options),
+        summary_(summary),
+        only_seals_(only_seals) {}
 
   absl::Status Run() {
     ASSIGN_OR_RETURN(const RecordId next_id, vault_.records().NextId());
@@ -43,7 +49,7 @@ class RegisterSync {
     for (const EventForm& form : events_.settings().forms) RETURN_IF_ERROR(Compare(form));
     // What the service could not do may be done by now.
     if (queue_) RETURN_IF_ERROR(queue_->RetryProblems());
-    return options_.since ? absl::OkStatus() : CountNotListed();
+    return options_.since || only_seals_ ? absl::OkStatus() : CountNotListed();
   }
 
  private:
@@ -73,11 +79,18 @@ class RegisterSync {
       if (page.empty()) return absl::OkStatus();
       std::vector<std::string> to_read;
       for (const ListedEvent& event : page) {
+        if (event.status != "REGISTERED" && event.registration_number.empty()) continue;
+        ++summary_.registered;
+        if (event.status != "REGISTERED" && event.status != "ARCHIVED")
+          summary_.problems[event.id] = fmt::format(
+              "it has a status that this version does not know: {}. If that has ended the registration, "
+              "suspend the record by hand",
+              event.status);
         ASSIGN_OR_RETURN(const bool read, MustRead(*form.type, event));
         if (read) to_read.push_back(event.id);
       }
       if (!to_read.empty()) RETURN_IF_ERROR(Follow(to_read));
-      summary_.registered += page.size();
+
       options_.on_progress(summary_.registered, summary_.registered + search.left);
     }
   }
@@ -114,6 +127,7 @@ class RegisterSync {
         problems[id] = std::string(found.status().message());
         continue;
       }
+      if (only_seals_ && found->is_sealed != true) continue;
       for (const std::string& action : found->other_actions) ++summary_.other_actions[action];
       if (found->undecided && queue_) RETURN_IF_ERROR(queue_->Add(id, NowMs()));
       RETURN_IF_ERROR(reconciler.Take(id, *std::move(found), options_.publish_new));
@@ -149,6 +163,7 @@ class RegisterSync {
   OpenCrvsClient& client_;
   const SyncOptions& options_;
   SyncSummary& summary_;
+  const bool only_seals_;
   std::unique_ptr<EventQueue> queue_;  // null when nothing is changed
   std::vector<bool> listed_;           // by id, of the versions that were there at the start
 };
@@ -157,7 +172,22 @@ class RegisterSync {
 
 absl::Status SyncWithOpenCrvs(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client,
                               const SyncOptions& options, SyncSummary& summary) {
-  return RegisterSync(vault, events, client, options, summary).Run();
+  Settings settings(vault.storage().database());
+  const std::string mark = fmt::format("seals read {}", vault.log().office());
+  ASSIGN_OR_RETURN(const bool knows_seals, settings.Has(mark));
+  ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
+  RETURN_IF_ERROR(RegisterSync(vault, events, client, options, summary).Run());
+  if (knows_seals || !options.open_registrar) return absl::OkStatus();
+  // Releases before 0.5.0 passed over seals, and a search for recent changes would never find those again.
+  if (options.since && next != kFirstRecord) {
+    SyncOptions all = options;
+    all.since.reset();
+    all.publish_new = false;
+    SyncSummary sealed;
+    RETURN_IF_ERROR(RegisterSync(vault, events, client, all, sealed, /*only_seals=*/true).Run());
+    summary.records.restricted += sealed.records.restricted;
+  }
+  return settings.Set(mark, "");
 }
 
 }  // namespace symbolon::office

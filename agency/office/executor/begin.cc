@@ -12,8 +12,8 @@
 #include "client/files.h"
 #include "client/governance/renew_key.h"
 #include "office/rules/recovery.h"
-#include "office/vault/fallback.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/recovery/fallback.h"
 
 namespace symbolon::office {
 namespace {

@@ -12,15 +12,16 @@
 #include "ledger/entries/batch_limits.h"
 #include "office/executor/begin.h"
 #include "office/executor/round.h"
-#include "office/vault/approvals.h"
-#include "office/vault/ended_records.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/office_log.h"
-#include "office/vault/publications.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/record_writer_filings.h"
-#include "office/vault/staff.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/records/ended_records.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/records/record_writer_filings.h"
+#include "office/vault/search/number_shape.h"
+#include "office/vault/sources/publications.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
 namespace {
@@ -54,16 +55,14 @@ struct RoundClaims {
   size_t records = 0;
 };
 
-void PrefetchAll(Vault& vault, std::span<Mutation* const> mutations, void (Mutation::*read)(Vault&) const) {
-  ReadScope(vault).Prefetch([&] {
-    for (const Mutation* const mutation : mutations) {
-      const OfficeLog::As as(vault.log(), mutation->author);
-      CatchingExceptions([&] {
-        (mutation->*read)(vault);
-        return Staff(vault).CheckLogIn(mutation->author.actor);
-      }).IgnoreError();
-    }
-  });
+// Mutation::Prepare meets any error again, and reports it.
+void ExpectRound(Vault& vault, std::span<Mutation* const> mutations) {
+  if (!vault.is_on_server()) return;
+  for (const Mutation* const mutation : mutations) {
+    const OfficeLog::As as(vault.log(), mutation->author);
+    ReadAhead(vault).Permission(mutation->author.actor);
+    CatchingExceptions([&] { return mutation->ExpectPrepare(vault); }).IgnoreError();
+  }
 }
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RenumberPlan& plan) {
@@ -89,7 +88,7 @@ absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RestrictionPla
 }
 
 absl::Status StoreLocal(Vault&, RecordWriter& writer, const LastRowPlan& plan) {
-  return writer.NoteLastRow(plan.id, plan.source, plan.row);
+  return writer.NoteLastRow(plan.id, plan.source, plan.row, plan.behind);
 }
 
 absl::Status StoreLocal(Vault&, RecordWriter& writer, const RegisterRevocationPlan& plan) {
@@ -132,9 +131,9 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
   RoundClaims claims;
   std::vector<Mutation*> taken, later;
   const ReadScope reads(vault_);
-  PrefetchAll(vault_, mutations, &Mutation::PrefetchPrepare);
+  ExpectRound(vault_, mutations);
   for (Mutation* const mutation : mutations) {
-    if (reads.has_written()) PrefetchAll(vault_, {&mutation, 1}, &Mutation::PrefetchPrepare);
+    if (reads.has_written()) ExpectRound(vault_, {&mutation, 1});
     const OfficeLog::As as(vault_.log(), mutation->author);
     absl::StatusOr<Decided> decided;
     mutation->status =
@@ -149,7 +148,10 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
     }
   }
   const std::vector<Round::Entry> entries = std::move(round).Send();
-  PrefetchAll(vault_, taken, &Mutation::PrefetchFinish);
+  for (const Mutation* const mutation : taken) {
+    const OfficeLog::As as(vault_.log(), mutation->author);
+    if (vault_.is_on_server()) mutation->ExpectFinish(vault_);
+  }
   for (size_t i = 0; i < taken.size(); ++i) {
     const OfficeLog::As as(vault_.log(), *entries[i].author);
     taken[i]->status = CatchingExceptions([&] { return taken[i]->Finish(vault_, entries[i].status); });
@@ -181,8 +183,15 @@ absl::Status Executor::ApplyLocal(Vault& vault, const LocalPlan& plan) {
   return std::visit([&](const auto& kind) { return StoreLocal(vault, writer, kind); }, plan);
 }
 
-absl::StatusOr<MergeResult> Executor::Merge(const VaultToMerge& source, const OnMoving& on_progress) {
-  ASSIGN_OR_RETURN(MergeResult result, MergeVault(vault_, WritePermit(), source, on_progress));
+absl::StatusOr<MergeResult> Executor::Merge(const VaultToMerge& source, const OnMoving& on_progress,
+                                            const BeforeMergeCommit& admit) {
+  const auto before_commit = [&](MergeResult& merge) {
+    RETURN_IF_ERROR(admit(merge));
+    RETURN_IF_ERROR(QueueCopiesOfEnded(vault_, merge));
+    return SuspendCopies().status();
+  };
+  ASSIGN_OR_RETURN(MergeResult result, MergeVault(vault_, WritePermit(), source, on_progress, before_commit));
+  RETURN_IF_ERROR(registrar_.FlushOutbox());
   RETURN_IF_ERROR(registrar_.LetOthersWork());
   RETURN_IF_ERROR(FinishPending().status());
   return result;
@@ -191,6 +200,13 @@ absl::StatusOr<MergeResult> Executor::Merge(const VaultToMerge& source, const On
 absl::StatusOr<std::vector<PublishedBatch>> Executor::FinishPending() {
   ASSIGN_OR_RETURN(std::vector<PublishedBatch> finished, registrar_.Finish());
   if (vault_.merged().empty()) return finished;
+  // Release 0.4.0 suspended the copies after its commit, and may have been interrupted.
+  ASSIGN_OR_RETURN(const bool has_suspended, SuspendCopies());
+  if (has_suspended) RETURN_IF_ERROR(registrar_.Finish().status());
+  return finished;
+}
+
+absl::StatusOr<bool> Executor::SuspendCopies() {
   const auto has_successor = [&](AttestationNumber ended) -> absl::StatusOr<bool> {
     if (ended.value() >= kOfPredecessor) return false;
     ASSIGN_OR_RETURN(const NewestVersion newest,
@@ -198,10 +214,7 @@ absl::StatusOr<std::vector<PublishedBatch>> Executor::FinishPending() {
                                       ended.value(), {api::Freshness::Mode::kLinearizable, 0}));
     return newest.first_successor && newest.status == ledger::Status::kValid;
   };
-  ASSIGN_OR_RETURN(const bool has_suspended,
-                   SuspendCopiesOfEnded(vault_, vault_.writer(WritePermit()), has_successor));
-  if (has_suspended) RETURN_IF_ERROR(registrar_.Finish().status());
-  return finished;
+  return SuspendCopiesOfEnded(vault_, vault_.writer(WritePermit()), has_successor);
 }
 
 absl::Status ApplyAlone(Registrar& registrar, Vault& vault, Mutation& mutation) {

@@ -11,7 +11,7 @@
 #include "office/executor/registrar.h"
 #include "office/rules/decide.h"
 #include "office/rules/plan.h"
-#include "office/vault/merge.h"
+#include "office/vault/maintenance/merge.h"
 
 namespace symbolon::office {
 
@@ -34,9 +34,9 @@ class Mutation {
   virtual absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) = 0;
   // Runs once if there was a plan. `applied` says whether that was permitted and carried out. Returns the final status.
   virtual absl::Status Finish(Vault& vault, absl::Status applied) = 0;
-  // These are dry runs of what the two will read (ReadScope::Prefetch), so that a round's callers share their round trips.
-  virtual void PrefetchPrepare(Vault& /*vault*/) const {}
-  virtual void PrefetchFinish(Vault& /*vault*/) const {}
+  // These name the keys that the two will read (ReadAhead), so that a round's callers share their round trips.
+  virtual absl::Status ExpectPrepare(Vault& /*vault*/) const { return absl::OkStatus(); }
+  virtual void ExpectFinish(Vault& /*vault*/) const {}
 
   Author author;
   Note warn = NoNote;  // gets the registrar's warnings in a WriteQueue, possibly on another caller's thread
@@ -57,8 +57,10 @@ class Executor {
   void ApplyTogether(std::span<Mutation* const> mutations);
   // Carries out a plan that needs no registrar, if the vault's author may change the records that it names.
   static absl::Status ApplyLocal(Vault& vault, const LocalPlan& plan);
-  // Takes another office's vault over (MergeVault), and compares its records with the ledger.
-  absl::StatusOr<MergeResult> Merge(const VaultToMerge& source, const OnMoving& on_progress);
+  // Takes another office's vault over (MergeVault), and compares its records with the ledger. The same commit suspends
+  // the valid copies of ended records, including those that `admit` adds to the conflicts.
+  absl::StatusOr<MergeResult> Merge(const VaultToMerge& source, const OnMoving& on_progress,
+                                    const BeforeMergeCommit& admit);
 
   // Sends what earlier programs had begun: batches without a receipt, which it returns, the outbox, and a merge's suspensions.
   absl::StatusOr<std::vector<PublishedBatch>> FinishPending();
@@ -73,6 +75,7 @@ class Executor {
 
  private:
   class Round;
+  absl::StatusOr<bool> SuspendCopies();
 
   std::vector<Mutation*> ApplyRound(std::span<Mutation* const> mutations);
 

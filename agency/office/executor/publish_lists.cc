@@ -16,7 +16,7 @@
 #include "files/atomic_file.h"
 #include "ledger/snapshot/parts.h"
 #include "office/executor/begin.h"
-#include "office/vault/kept_lists.h"
+#include "office/vault/outbox/kept_lists.h"
 
 namespace symbolon::office {
 namespace {

@@ -28,10 +28,11 @@
 #include "office/executor/commitment.h"
 #include "office/executor/lookup_tags.h"
 #include "office/executor/publish_lists.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/tag_limits.h"
-#include "office/vault/tag_notes.h"
+#include "office/vault/outbox/tag_limits.h"
+#include "office/vault/outbox/tag_notes.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -122,6 +123,7 @@ absl::StatusOr<std::unique_ptr<Registrar>> Registrar::Open(const ClientProfile& 
 }
 
 absl::Status Registrar::LockKey(bool quietly) {
+  ReadAhead(vault_).Turn();
   RETURN_IF_ERROR(WaitForKey(quietly));
   has_key_ = true;
   ++turns_;
@@ -291,7 +293,10 @@ absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> r
   batch.keep_until_ms = keep_until_ms;
   batch.to_suspend = to_suspend;
   RETURN_IF_ERROR(writer_->Add(batch));
-  return SendAndConfirm(batch);
+  ASSIGN_OR_RETURN(const PublishedBatch published, SendAndConfirm(batch));
+  // The callers of a server read their new versions next. A table has no ReadScope, so this costs it nothing.
+  for (size_t i = 0; i < batch.records.size(); ++i) ReadAhead(vault_).Version(batch.first + i);
+  return published;
 }
 
 // The node may lie, and bring the first batch into the ledger as well. Without its secrets nobody can show its records, not

@@ -11,7 +11,7 @@
 #include "client/ledger_clock.h"
 #include "client/patience.h"
 #include "office/executor/registrar.h"
-#include "office/vault/record_writer.h"
+#include "office/vault/records/record_writer.h"
 
 namespace symbolon::office {
 

@@ -14,8 +14,8 @@
 #include "client/ownership.h"
 #include "ledger/entries/entry_header.h"
 #include "office/executor/registrar.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {

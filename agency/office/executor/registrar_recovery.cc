@@ -15,12 +15,12 @@
 #include "ledger/entries/entry_header.h"
 #include "ledger/entries/status_change.h"
 #include "office/executor/registrar.h"
-#include "office/vault/ended_records.h"
-#include "office/vault/fallback.h"
-#include "office/vault/office_log.h"
-#include "office/vault/offices.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/records/ended_records.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/fallback.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
 namespace {

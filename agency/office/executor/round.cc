@@ -12,12 +12,12 @@
 #include "client/governance/renew_key.h"
 #include "client/status_change.h"
 #include "office/rules/hold.h"
-#include "office/vault/cases.h"
-#include "office/vault/ended_records.h"
-#include "office/vault/fallback.h"
-#include "office/vault/filings.h"
-#include "office/vault/office_log.h"
-#include "office/vault/record_writer.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/records/ended_records.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/fallback.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -38,10 +38,27 @@ absl::Status KeepThoseOnLedger(Registrar& registrar, Vault& vault, TransactionPl
                      vault.records().ByAttestation(AttestationNumber(numbers[i])));
     if (!id || now[i] == static_cast<api::AttestationStatus>(plan.changes[i].status)) continue;
     std::erase(own.to_revoke, *id);
-    for (auto* const changes : {&own.to_suspend, &own.to_reinstate})
-      std::erase_if(*changes, [&](const CauseChange& change) { return change.id == id; });
+    const auto is_missing = [&](const CauseChange& change) { return change.id == id; };
+    std::erase_if(own.to_suspend, is_missing);
+    std::erase_if(own.to_reinstate, is_missing);
   }
   return absl::OkStatus();
+}
+
+bool IsAdmitted(const Plan& plan) {
+  const auto may_lift = [](const StatusDecisions& statuses) {
+    return std::ranges::all_of(statuses.to_reinstate,
+                               [](const Lifting& one) { return static_cast<bool>(one.admitted); });
+  };
+  const auto may_attest = [](const HeldRecord& held) {
+    return held.admitted || held.standing == Standing::kToRevoke;
+  };
+  if (const auto* const transaction = std::get_if<TransactionPlan>(&plan))
+    return may_lift(transaction->statuses);
+  const auto* const change = std::get_if<ChangePlan>(&plan);
+  return change == nullptr ||
+         (may_lift(change->statuses) && std::ranges::all_of(change->to_attest, may_attest) &&
+          std::ranges::all_of(change->ready, [&](const ReadyRecord& one) { return may_attest(*one.held); }));
 }
 
 // This looks at the plan itself, because an intent may name fewer records than its plan changes.
@@ -55,9 +72,8 @@ absl::Status CheckJurisdiction(Vault& vault, const Intent& intent, const Plan& p
                         : transaction != nullptr && transaction->changes.size() <= intent.records.count();
   if (!has_only_stored_records) return CheckIsStateWide(actor);
   const StatusDecisions& statuses = change != nullptr ? change->statuses : transaction->statuses;
-  for (const auto* const changes : {&statuses.to_suspend, &statuses.to_reinstate}) {
-    for (const CauseChange& one : *changes) RETURN_IF_ERROR(vault.records().CheckMayChange(one.id));
-  }
+  for (const CauseChange& one : statuses.to_suspend) RETURN_IF_ERROR(vault.records().CheckMayChange(one.id));
+  for (const Lifting& one : statuses.to_reinstate) RETURN_IF_ERROR(vault.records().CheckMayChange(one.id));
   for (const RecordId id : statuses.to_revoke) RETURN_IF_ERROR(vault.records().CheckMayChange(id));
   if (change == nullptr) return absl::OkStatus();
   const bool registers =
@@ -100,6 +116,9 @@ void Executor::Round::Add(const Intent& intent, Plan plan, absl::Status permitte
   entries_.push_back({same == entries_.end() ? std::make_shared<const Author>(author) : same->author});
   absl::Status& status = entries_.back().status = std::move(permitted);
   if (status.ok()) status = CheckJurisdiction(vault_, intent, plan);
+  if (status.ok() && !IsAdmitted(plan))
+    status = absl::InternalError(
+        "nothing was changed: this plan has not passed admission. Please report this error");
   if (status.ok()) status = std::visit([&](auto& kind) { return Store(intent, kind); }, plan);
 }
 
@@ -114,7 +133,7 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
     RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kSuspend, {change.id}));
   RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kRevoke, to_revoke));
   RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, to_suspend));
-  RETURN_IF_ERROR(writer_.ChangeCauses(Act::kReinstate, to_reinstate));
+  RETURN_IF_ERROR(writer_.ChangeCauses(Act::kReinstate, {to_reinstate.begin(), to_reinstate.end()}));
   for (const RegisterNote& note : register_notes)
     RETURN_IF_ERROR(writer_.SetStandingInRegister(*note.type, note.number, InRegister::kValid));
   return writer_.SetStanding(to_revoke, Standing::kToRevoke);

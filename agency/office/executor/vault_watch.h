@@ -1,5 +1,5 @@
 #pragma once
-// Decides whether a program may use a vault on a database server, which may have fallen back (office/vault/fallback.h).
+// Decides whether a program may use a vault on a database server, which may have fallen back (office/vault/recovery/fallback.h).
 
 #include <atomic>
 #include <chrono>
@@ -9,7 +9,7 @@
 
 #include "api/client.h"
 #include "client/profile.h"
-#include "office/vault/fallback.h"
+#include "office/vault/recovery/fallback.h"
 
 namespace symbolon::office {
 

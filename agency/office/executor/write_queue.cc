@@ -6,8 +6,8 @@
 #include "client/connect.h"
 #include "client/patience.h"
 #include "office/executor/begin.h"
-#include "office/vault/office_log.h"
-#include "office/vault/staff.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
 
@@ -23,7 +23,7 @@ absl::Status WriteQueue::Lock() {
   const auto now = std::chrono::steady_clock::now();
   // A restore replaces the file, and a change in the former one would be lost.
   if (registrar_ && now < opened_ + kConnectionsLast && IsStillUsable(*vault_)) {
-    reads_.emplace(*vault_, Here());
+    reads_.emplace(*vault_);
     return registrar_->Relock();
   }
   const std::string former_url =
@@ -43,7 +43,7 @@ absl::Status WriteQueue::Lock() {
   if (former_url.empty() || former_url != profile.vault_url || !is_as_new()) {
     ASSIGN_OR_RETURN(vault_, open_vault_());
   }
-  reads_.emplace(*vault_, Here());
+  reads_.emplace(*vault_);
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, dial_ ? dial_(profile) : Connect(profile));
   ASSIGN_OR_RETURN(registrar_, Registrar::Open(profile, *vault_, std::move(client), options_));
   return absl::OkStatus();

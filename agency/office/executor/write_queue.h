@@ -13,7 +13,7 @@
 
 #include "base/gatherer.h"
 #include "office/executor/executor.h"
-#include "office/vault/read_scope.h"
+#include "office/vault/database/read_scope.h"
 
 namespace symbolon::office {
 

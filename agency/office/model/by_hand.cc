@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/encoding.h"
 #include "base/sha256.h"
 #include "identity/derive.h"
 
@@ -10,7 +11,9 @@ namespace symbolon::office {
 // Every type begins with four names, the date of birth and the sex.
 constexpr uint8_t kBirthDateSlot = 4, kSexSlot = 5;
 
-enum class Changed : uint8_t { kByClerk, kBySource, kByBoth };
+namespace {
+
+enum class Changed : uint8_t { kByOthers, kBySource, kByBoth };
 
 // Explains why a row's value differs from the record's.
 Changed WhoHasChanged(const HeldRecord& held, const std::string& source, uint8_t slot, const Digest& value) {
@@ -22,7 +25,7 @@ Changed WhoHasChanged(const HeldRecord& held, const std::string& source, uint8_t
   for (const auto& [name, row] : rows) {
     if ((is_new || name == source) && row.contains(slot) && row.at(slot) != first) last = row.at(slot);
   }
-  if (value == last) return Changed::kByClerk;
+  if (value == last) return Changed::kByOthers;
   // An old export must not undo an adoption unasked.
   const bool may_be_stale = (is_new || held.former.is_confidential) && value == first;
   return last == HashOfValue(held.record, slot) && !may_be_stale ? Changed::kBySource : Changed::kByBoth;
@@ -33,6 +36,44 @@ bool GoesWith(const identity::Slot& slot, const identity::Slot& taken) {
   return taken.name == "mrz" ||
          (slot.type == identity::ValueType::kLatinName && slot.number == taken.number + 2);
 }
+
+struct SlotsOfMerge {
+  std::vector<uint8_t> kept, taken;
+};
+
+// Sorts the slots that others have changed, and in which the row differs, by whose value the merged row gets.
+SlotsOfMerge CompareChangedValues(const HeldRecord& held, const std::string& source,
+                                  const identity::Record& row, RowMerge& merge) {
+  if (held.behind.contains(merge.source)) merge.behind = held.behind.at(merge.source);
+  SlotsOfMerge slots;
+  for (const identity::Slot& slot : row.type->slots) {
+    const uint8_t at = slot.number;
+    const bool is_corrected = held.by_hand && held.by_hand->before.contains(at),
+               is_behind = merge.behind.contains(at);
+    if (slot.presence == identity::Presence::kDerived || (!is_corrected && !is_behind)) continue;
+    const Digest value = HashOfValue(row, at);
+    if (is_corrected) merge.row[at] = value;
+    if (row.values[at] == held.record.values[at]) {
+      merge.behind.erase(at);
+      continue;
+    }
+    Changed changed = is_corrected ? WhoHasChanged(held, source, at, value) : Changed::kByBoth;
+    if (is_behind && merge.behind[at] == value) changed = Changed::kByOthers;
+    (changed == Changed::kByOthers ? slots.kept : slots.taken).push_back(at);
+    if (changed == Changed::kByBoth) merge.conflicts.insert(at);
+  }
+  return slots;
+}
+
+Digest LastValueOf(const HeldRecord& held, SourceId source, uint8_t slot) {
+  if (!held.by_hand || !held.by_hand->before.contains(slot)) return HashOfValue(held.record, slot);
+  for (const auto& [name, row] : held.by_hand->last_rows) {
+    if (IdOfSource(name) == source && row.contains(slot)) return row.at(slot);
+  }
+  return held.by_hand->before.at(slot);
+}
+
+}  // namespace
 
 // The old value itself must not stay: somebody may have had it corrected for a reason.
 Digest HashOfValue(const identity::Record& record, uint8_t slot) {
@@ -63,18 +104,10 @@ void NoteByHand(const HeldRecord& before, uint64_t now_ms, HeldRecord& after) {
 }
 
 RowMerge MergeRow(const HeldRecord& held, const std::string& source, identity::Record& row) {
-  if (!held.by_hand) return {};
-  RowMerge merge{.notes = held.by_hand};
+  if (!held.by_hand && held.behind.empty()) return {};
+  RowMerge merge{.notes = held.by_hand, .source = IdOfSource(source)};
+  auto [kept, taken] = CompareChangedValues(held, source, row, merge);
   const auto& slots = row.type->slots;
-  std::vector<uint8_t> kept, taken;
-  for (const auto& [slot, first] : held.by_hand->before) {
-    if (slots[slot].presence == identity::Presence::kDerived) continue;
-    const Digest& value = merge.row[slot] = HashOfValue(row, slot);
-    if (row.values[slot] == held.record.values[slot]) continue;
-    const Changed changed = WhoHasChanged(held, source, slot, value);
-    (changed == Changed::kByClerk ? kept : taken).push_back(slot);
-    if (changed == Changed::kByBoth) merge.conflicts.insert(slot);
-  }
   for (const uint8_t slot : kept) {
     const auto other =
         std::ranges::find_if(taken, [&](uint8_t one) { return GoesWith(slots[slot], slots[one]); });
@@ -83,21 +116,51 @@ RowMerge MergeRow(const HeldRecord& held, const std::string& source, identity::R
       taken.push_back(slot);
     } else {
       row.values[slot] = held.record.values[slot];
-      merge.keeps_correction = true;
+      (merge.row.contains(slot) ? merge.keeps_correction : merge.keeps_others) = true;
     }
   }
-  if (merge.keeps_correction) identity::Derive(row);
+  if (merge.keeps_correction || merge.keeps_others) identity::Derive(row);
+  if (!merge.notes) return merge;
   if (!source.empty()) merge.notes->last_rows[source] = merge.row;
+  size_t left = merge.row.size();
   for (const uint8_t slot : taken) {
-    merge.notes->before.erase(slot);
+    left -= merge.notes->before.erase(slot);
     ForgetLastValues(*merge.notes, slot);
   }
-  if (taken.size() == merge.row.size()) merge.notes.reset();
+  if (left == 0) merge.notes.reset();
   return merge;
+}
+
+SourceId IdOfSource(std::string_view source) {
+  const Digest hash = Sha256(source);
+  return Reader(View(hash), "hash").U64("source");
+}
+
+void SetBehind(HeldRecord& held, SourceId source, const ValueHashes& values) {
+  held.behind.erase(source);
+  if (!values.empty()) held.behind[source] = values;
+}
+
+void LeaveBehind(const HeldRecord& old, uint32_t slots, const std::set<SourceId>& others, HeldRecord& next) {
+  for (const identity::Slot& slot : old.record.type->slots) {
+    const uint8_t at = slot.number;
+    const bool lacks_column = (slots >> at & 1) == 0 && !next.record.values[at];
+    if (lacks_column || slot.presence == identity::Presence::kDerived || at == old.record.type->key_slot ||
+        old.record.values[at] == next.record.values[at])
+      continue;
+    for (const SourceId source : others) next.behind[source].emplace(at, LastValueOf(old, source, at));
+  }
+  for (auto& [source, values] : next.behind)
+    std::erase_if(values, [&](const auto& one) { return one.second == HashOfValue(next.record, one.first); });
+  std::erase_if(next.behind, [](const auto& one) { return one.second.empty(); });
 }
 
 void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next) {
   next.by_hand = merge.notes;
+  next.behind = held.behind;
+  ValueHashes own = merge.behind;
+  for (const uint8_t slot : merge.conflicts) own.erase(slot);
+  SetBehind(next, merge.source, own);
   if (!merge.notes || !merge.notes->before.contains(held.record.type->key_slot)) return;
   next.number = held.number;
   next.written = held.written;

@@ -1,5 +1,5 @@
 #pragma once
-// Merges a source's row with what a clerk has corrected, in three ways: the row, that source's last row, and the record.
+// Merges a source's row with what a clerk or another source has changed, in three ways: the row, that source's last row, and the record.
 
 #include "office/model/held_record.h"
 
@@ -18,9 +18,12 @@ struct RowMerge {
       conflicts{};    // Both have changed these slots. The merged row has the source's values there.
   ValueHashes row{};  // This is the source's last row from now on.
   std::optional<ByHand> notes{};  // A version with the merged values gets these.
+  bool keeps_others = false;      // The source has not changed a value that another source has changed.
+  SourceId source = 0;
+  ValueHashes behind{};  // This is its HeldRecord::behind from now on, unless its conflicts are accepted.
 };
 
-// Gives `row` the values of `held` wherever only a clerk has changed them. A form has an empty `source`, and no last row.
+// Gives `row` the values of `held` wherever only others have changed them. A form has an empty `source`, and no last row.
 RowMerge MergeRow(const HeldRecord& held, const std::string& source, identity::Record& row);
 // Does so for a row of no particular source, and returns whether it has changed.
 inline bool KeepByHand(const HeldRecord& held, identity::Record& row) {
@@ -28,6 +31,12 @@ inline bool KeepByHand(const HeldRecord& held, identity::Record& row) {
 }
 // Gives the next version of `held` the notes of a merge, and a number that was corrected by hand.
 void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next);
+SourceId IdOfSource(std::string_view source);
+// Replaces one source's entry in HeldRecord::behind.
+void SetBehind(HeldRecord& held, SourceId source, const ValueHashes& values);
+// Notes in `next` that `others` still have the values of `old`, where these differ. `slots` has a bit for each value that
+// the changing source has a column for. What it removes for lack of a column, the others may bring back.
+void LeaveBehind(const HeldRecord& old, uint32_t slots, const std::set<SourceId>& others, HeldRecord& next);
 // Forgets what the sources have said of a slot since it was corrected.
 void ForgetLastValues(ByHand& by_hand, uint8_t slot);
 

@@ -12,7 +12,9 @@ namespace symbolon::office {
 // A held row has the reason of its first objection (office/rules/admit.h). These are the other reasons.
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
-                      kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed";
+                      kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",
+                      kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
+                      kCaseDuplicate[] = "duplicate";
 
 // A held row is destroyed after this time. The next export then opens its case again.
 inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;

@@ -96,6 +96,10 @@ void ReadRecordNotes(Reader& in, HeldRecord& held) {
       for (uint32_t left = in.U32("hashes"); left > 0 && in.ok(); --left) hashes->insert(in.U64("hash"));
     }
   }
+  while (in.ok() && in.remaining() > 0) {
+    const SourceId source = in.U64("source");
+    held.behind[source] = ReadValueHashes(in);
+  }
   if (!by_hand.before.empty()) held.by_hand = std::move(by_hand);
 }
 
@@ -145,6 +149,7 @@ Bytes EncodeHeldRecord(const HeldRecord& held) {
     out.U32(static_cast<uint32_t>(hashes->size()));
     for (const uint64_t hash : *hashes) out.U64(hash);
   }
+  for (const auto& [source, values] : held.behind) WriteValueHashes(values, out.U64(source));
   return record + out.bytes();
 }
 

@@ -16,6 +16,7 @@
 #include "identity/record.h"
 #include "identity/salt.h"
 #include "office/model/act.h"
+#include "office/model/admitted.h"
 #include "office/model/cause.h"
 
 namespace symbolon::office {
@@ -30,6 +31,8 @@ enum class Standing : uint8_t {
 };
 
 using ValueHashes = std::map<uint8_t, Digest>;  // by slot
+
+using SourceId = uint64_t;  // This is a hash of the source's name.
 
 // Somebody has corrected the record here, and not in the register (office/model/by_hand.h).
 struct ByHand {
@@ -52,24 +55,29 @@ struct HeldRecord {
   std::optional<RecordId> replaces{};  // the version before it, by its id in the vault
   Standing standing = Standing::kValid;
   std::optional<ByHand> by_hand{};
-  Bytes written{};                         // the number as the register writes it, if that differs: D-9/2026
-  std::optional<OfficeId> office{};        // that owns it; none: that of the vault's actor
-  bool is_restricted = false;              // by a clerk's mark
-  std::shared_ptr<const Author> author{};  // of a new version; null: the vault's actor
-  bool is_unlinked = false;                // of a new version: the ledger is not told which one it replaces
-  std::vector<RecordId> to_compare{};      // of a new version: its possible duplicates
-  bool is_revoked_in_register =
-      false;                  // of a new version: OpenCRVS has revoked it, so it is suspended at once
-  std::string overrides{};    // of a new version: the objections that a clerk has overridden
-  Causes deaths{};            // of a version that returns: it is suspended for these
-  FormerIdentities former{};  // the vault fills this in
+  Bytes written{};                   // the number as the register writes it, if that differs: D-9/2026
+  std::optional<OfficeId> office{};  // that owns it; none: that of the vault's actor
+  bool is_restricted = false;        // by a clerk's mark
+  // The following members describe a version that is about to be stored.
+  std::shared_ptr<const Author> author{};  // If this is null, the vault's actor is the author.
+  bool is_unlinked = false;                // The ledger is not told which version it replaces.
+  std::vector<RecordId> to_compare{};      // These are its possible duplicates.
+  bool is_revoked_in_register = false;     // OpenCRVS has revoked it, so it is suspended at once.
+  std::string overrides{};                 // A clerk has overridden these objections.
+  Causes deaths{};                         // It returns suspended for these deaths.
+  Admitted admitted{};
+
+  // The vault keeps these two from version to version.
+  FormerIdentities former{};
+  std::map<SourceId, ValueHashes>
+      behind{};  // Each source still has these values, which another source has changed.
 
   const Bytes& AsRegistered() const { return written.empty() ? number : written; }
 };
 
 // Tells whether the encoding has parts that releases before 0.5.0 cannot read.
 inline bool HasNewerNotes(const HeldRecord& held) {
-  return !held.former.marks.empty() || held.former.is_confidential ||
+  return !held.behind.empty() || !held.former.marks.empty() || held.former.is_confidential ||
          (held.by_hand && !held.by_hand->last_rows.empty());
 }
 

@@ -10,9 +10,9 @@
 #include "client/files.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/known.h"
-#include "office/vault/approvals.h"
-#include "office/vault/filings.h"
-#include "office/vault/offices.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
 namespace {

@@ -11,7 +11,7 @@
 #include "base/status_macros.h"
 #include "client/visible.h"
 #include "files/atomic_file.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/staff.h"
 #include "tables/proposal/staff_tables.h"
 #include "tables/table/spreadsheet_text.h"
 

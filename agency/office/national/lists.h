@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "office/vault/offices.h"
+#include "office/vault/staff/offices.h"
 #include "tables/proposal/column_reader.h"
 
 namespace symbolon::office {

@@ -16,12 +16,13 @@
 #include "client/ownership.h"
 #include "files/atomic_file.h"
 #include "office/admission/known.h"
+#include "office/admission/vault_check.h"
 #include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 #include "office/publish/remembered.h"
-#include "office/vault/mapping_store.h"
-#include "office/vault/offices.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/sources/mapping_store.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
 namespace {
@@ -123,7 +124,8 @@ absl::StatusOr<MergeResult> MergeOffice(Registrar& registrar, Vault& vault, cons
     }
   }
   return Executor(registrar).Merge(
-      {other.vault_file, opener, office.id, OfficeOf(other), other.status_lists_url}, on_progress);
+      {other.vault_file, opener, office.id, OfficeOf(other), other.status_lists_url}, on_progress,
+      std::bind_front(CheckMerged, std::ref(vault)));
 }
 
 bool AreKeysStopped(const ledger::Trust& trust, const std::string& agency, const MergedVault& merged) {

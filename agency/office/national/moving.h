@@ -1,5 +1,5 @@
 #pragma once
-// Handles profiles and keys when a state moves to one shared vault. vault/migration.h and vault/merge.h move the data.
+// Handles profiles and keys when a state moves to one shared vault. vault/maintenance/migration.h and vault/maintenance/merge.h move the data.
 
 #include <absl/status/statusor.h>
 
@@ -8,7 +8,7 @@
 
 #include "client/profile.h"
 #include "office/executor/registrar.h"
-#include "office/vault/merge.h"
+#include "office/vault/maintenance/merge.h"
 
 namespace symbolon::office {
 

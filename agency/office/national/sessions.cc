@@ -14,10 +14,12 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/profile.h"
-#include "office/vault/office_log.h"
-#include "office/vault/offices.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/staff.h"
+#include "office/vault/database/queries.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
+#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -130,7 +132,7 @@ absl::Status Sessions::Write(Vault& vault, std::string_view token, const Session
 absl::Status Sessions::Change(Vault& vault, std::string_view token, uint64_t now_ms,
                               const std::function<void(Session&)>& change) {
   const ReadScope reads(vault);
-  reads.PrefetchAtBegin([&] { Staff(vault).ReadSession(token).IgnoreError(); });
+  Staff(vault).ExpectSession(token);
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   ASSIGN_OR_RETURN(Session session, Read(vault, token, now_ms));
   change(session);
@@ -254,11 +256,8 @@ absl::StatusOr<std::optional<Actor>> Sessions::UserOf(std::string_view token, ui
   if (token.empty()) return LogInNeeded("log in first");
   ASSIGN_OR_RETURN(const auto vault, open_vault_());
   const ReadScope reads(*vault);
-  reads.Prefetch([&] {
-    Staff(*vault).ReadSession(token).IgnoreError();
-    Staff(*vault).CheckLogIn(expected).IgnoreError();
-    Offices(*vault).Get(expected.office).IgnoreError();
-  });
+  Staff(*vault).ExpectLogIn(expected);
+  vault->storage().database().Expect(sql::kOffice, expected.office);
   ASSIGN_OR_RETURN(const Session session, Read(*vault, token, now_ms));
   RETURN_IF_ERROR(Staff(*vault).CheckLogIn(session.actor));
   if (its_office != nullptr) {

@@ -8,10 +8,10 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/vault/approvals.h"
-#include "office/vault/filings.h"
-#include "office/vault/offices.h"
-#include "office/vault/staff.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
 namespace {

@@ -7,8 +7,8 @@
 #include "identity/presentation.h"
 #include "office/admission/expired.h"
 #include "office/rules/death.h"
-#include "office/vault/filings.h"
-#include "office/vault/number_shape.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/search/number_shape.h"
 
 namespace symbolon::office {
 namespace {

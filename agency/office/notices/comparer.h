@@ -8,9 +8,9 @@
 #include <set>
 #include <vector>
 
-#include "office/vault/notice_matches.h"
-#include "office/vault/notice_store.h"
-#include "office/vault/people_index.h"
+#include "office/vault/notices/notice_matches.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/search/people_index.h"
 
 namespace symbolon::office {
 

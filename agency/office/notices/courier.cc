@@ -23,7 +23,7 @@
 #include "office/executor/publish_lists.h"
 #include "office/notices/inbox.h"
 #include "office/notices/protection.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
 namespace {

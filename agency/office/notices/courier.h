@@ -13,7 +13,7 @@
 #include "client/documents/signer.h"
 #include "client/profile.h"
 #include "office/notices/outbox.h"
-#include "office/vault/notice_keys.h"
+#include "office/vault/notices/notice_keys.h"
 
 namespace symbolon::office {
 

@@ -11,7 +11,7 @@
 #include "office/executor/begin.h"
 #include "office/notices/comparer.h"
 #include "office/rules/people.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
 namespace {

@@ -9,7 +9,7 @@
 #include "client/revocation.h"
 #include "office/notices/comparer.h"
 #include "office/notices/walk.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
 namespace {

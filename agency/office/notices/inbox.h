@@ -12,7 +12,7 @@
 #include "api/client.h"
 #include "ledger/proofs/trust.h"
 #include "office/notices/partners.h"
-#include "office/vault/notice_store.h"
+#include "office/vault/notices/notice_store.h"
 
 namespace symbolon::office {
 

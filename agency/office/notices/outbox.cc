@@ -11,9 +11,9 @@
 #include "office/notices/protection.h"
 #include "office/publish/change_records.h"
 #include "office/rules/people.h"
-#include "office/vault/approvals.h"
-#include "office/vault/notice_matches.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/notices/notice_matches.h"
+#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {

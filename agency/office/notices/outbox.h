@@ -12,7 +12,7 @@
 #include "office/notices/page.h"
 #include "office/notices/partners.h"
 #include "office/notices/walk.h"
-#include "office/vault/notice_store.h"
+#include "office/vault/notices/notice_store.h"
 
 namespace symbolon::office {
 

@@ -13,9 +13,9 @@
 #include "identity/canonical/country.h"
 #include "identity/canonical/text.h"
 #include "office/rules/people.h"
-#include "office/vault/notice_keys.h"
-#include "office/vault/notice_store.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/notices/notice_keys.h"
+#include "office/vault/notices/notice_store.h"
 
 namespace symbolon::office {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "office/vault/notice_store.h"
+#include "office/vault/notices/notice_store.h"
 
 namespace symbolon::office {
 

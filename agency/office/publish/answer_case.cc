@@ -10,7 +10,7 @@
 #include "office/admission/known.h"
 #include "office/executor/executor.h"
 #include "office/publish/table_intent.h"
-#include "office/vault/cases.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -86,14 +86,17 @@ absl::StatusOr<AttestationNumber> PublishCase(Registrar& registrar, Vault& vault
 // What only the source has changed must still count as changed at its next run.
 absl::Status KeepRecordOfCase(Vault& vault, const Case& one) {
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, one.record));
-  if (!stored.held || !stored.held->by_hand) return absl::OkStatus();
+  if (!stored.held) return absl::OkStatus();
   identity::Record row = one.row->record;
   RowMerge merge = MergeRow(*stored.held, one.source, row);
   for (auto& [slot, hash] : merge.row) {
     if (row.values[slot] != stored.held->record.values[slot] && !merge.conflicts.contains(slot))
       hash = HashOfValue(stored.held->record, slot);
   }
-  return Executor::ApplyLocal(vault, LastRowPlan{one.record, one.source, merge.row});
+  for (auto& [slot, hash] : merge.behind) hash = HashOfValue(one.row->record, slot);
+  return Executor::ApplyLocal(
+      vault, LastRowPlan{one.record, one.source,
+                         stored.held->by_hand ? std::optional(merge.row) : std::nullopt, merge.behind});
 }
 
 }  // namespace

@@ -8,7 +8,7 @@ namespace symbolon::office {
 
 // Tells whether the case has something that accepting would do. The others ask the clerk to look at a record.
 inline bool CanAccept(const Case& one) {
-  return one.row || one.reason == kCaseOtherSource;
+  return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate;
 }
 
 // Accepting publishes a held row, under the approval rules, or declares two sources the same. Dismissing a conflict keeps the

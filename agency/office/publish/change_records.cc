@@ -16,9 +16,9 @@
 #include "office/rules/jurisdiction.h"
 #include "office/rules/recovery.h"
 #include "office/rules/suspension.h"
-#include "office/vault/approvals.h"
-#include "office/vault/office_log.h"
-#include "office/vault/retention.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/records/retention.h"
+#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {
@@ -28,9 +28,12 @@ absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& ch
   const bool mends = change.act == Act::kReissue && change.is_decided_valid;
   for (const RecordId id : change.ids) {
     RETURN_IF_ERROR(vault.records().CheckMayChange(id));
-    ASSIGN_OR_RETURN(state.named.emplace_back(), mends || change.act == Act::kReinstate
-                                                     ? ReadToMakeValid(vault, id)
-                                                     : ReadStored(vault, id));
+    ASSIGN_OR_RETURN(state.named.emplace_back(), ReadStored(vault, id));
+    const bool attests = change.act == Act::kReissue || change.act == Act::kCorrect;
+    if (change.act != Act::kReinstate &&
+        !(attests && state.named.back().version.standing == Standing::kEnded))
+      continue;
+    ASSIGN_OR_RETURN(state.named.back(), ReadToMakeValid(vault, id));
   }
   if ((change.act != Act::kCorrect && !mends) || state.named.empty() || !state.named[0].held) return state;
   HeldRecord next{mends ? state.named[0].held->number : "", state.named[0].held->record};
@@ -48,7 +51,7 @@ absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& ch
 absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decided& decided) {
   HeldRecord& next = decided.plan.to_attest[0];
   Comparison found{Known::kChanged, next.replaces, {}};
-  const bool returns = change.act == Act::kReissue;
+  const bool returns = change.act == Act::kReissue && change.is_decided_valid;
   if (returns) {
     ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, *next.replaces));
     found = {
@@ -59,12 +62,14 @@ absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decide
   ASSIGN_OR_RETURN(Admission admission, Admitter(vault).Judge(next.record, next.number, found, policy));
   if (admission.waits())
     return WithReason(absl::FailedPreconditionError(admission.Explanation()), kNeedsDecision);
+  for (const Objection& one : admission.objections)
+    decided.outcome.overridden.push_back(Objection{CaseSentence(one.reason), one.evidence}.Text() + ".");
   if (returns) {
     ASSIGN_OR_RETURN(Evidence own, PeopleCheck(vault).EvidenceOf(*next.replaces));
     admission.objections.push_back({"revoked", std::move(own)});
   }
-  next.to_compare = admission.facts.to_compare;
-  next.overrides = admission.ObjectionsText();
+  admission.facts.deaths.clear();  // The plan has them already.
+  MarkAdmitted(admission, next);
   if (admission.facts.resembles_ended)
     decided.outcome.warnings.push_back(
         {next.record.type->slots.data(), identity::RejectCode::kPersonWasRevoked});
@@ -138,6 +143,8 @@ std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome) {
     warnings.push_back({std::string(name), "latin_name_unchanged",
                         "The name changes, but its Latin form does not. Set that too, or the certificate "
                         "confirms both names."});
+  for (const std::string& sentence : outcome.overridden)
+    warnings.push_back({"", "objection_overridden", sentence});
   if (outcome.keeps_document_valid)
     warnings.push_back(
         {"", "document_stays_valid",
@@ -159,9 +166,8 @@ absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vau
     for (const Version& version : expired) registrar.profile().note("warning: " + ExpiredWarning(version));
   }
   ASSIGN_OR_RETURN(Decided decided, Decide(change_, std::move(state), registrar.Now()));
-  const bool returns = change_.act == Act::kReissue && change_.is_decided_valid &&
-                       decided.intent.counts.contains(Act::kReinstate);
-  if (change_.act == Act::kCorrect || returns) RETURN_IF_ERROR(AdmitClerksVersion(vault, change_, decided));
+  if (attests() && !decided.plan.to_attest[0].admitted)
+    RETURN_IF_ERROR(AdmitClerksVersion(vault, change_, decided));
   const auto is_left_behind = [](AttestationNumber one) { return one.value() >= kOfPredecessor; };
   if (change_.act == Act::kRevoke && std::ranges::any_of(decided.outcome.attestations, is_left_behind))
     registrar.profile().note(

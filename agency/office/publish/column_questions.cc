@@ -7,7 +7,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/remembered.h"
-#include "office/vault/mapping_store.h"
+#include "office/vault/sources/mapping_store.h"
 #include "tables/proposal/column_changes.h"
 #include "tables/proposal/status_shape.h"
 #include "tables/text/column_meaning.h"

@@ -14,7 +14,7 @@
 #include "client/statements.h"
 #include "files/atomic_file.h"
 #include "office/publish/format0_files.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
 namespace {

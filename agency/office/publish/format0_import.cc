@@ -12,10 +12,10 @@
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/publish/tag_published.h"
-#include "office/vault/approvals.h"
-#include "office/vault/protected_people.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/tag_limits.h"
+#include "office/vault/notices/protected_people.h"
+#include "office/vault/outbox/tag_limits.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {
@@ -100,7 +100,9 @@ absl::Status ImportAlike(const ApplyStep& step, Vault& vault, std::span<const Fo
     } else if (here.known) {
       ++done.before;
     } else {
-      ASSIGN_OR_RETURN(const Admission admission, admitter.Judge(old.record, file.number, {}, {}));
+      ASSIGN_OR_RETURN(const Admission admission,
+                       admitter.Judge(old.record, file.number, {}, {.decision = ledger::Status::kValid}));
+      // What the old network had side by side is imported as it was.
       if (std::ranges::any_of(admission.objections,
                               [&](const Objection& one) { return one.evidence.id < first_imported; })) {
         return WithReason(
@@ -109,10 +111,8 @@ absl::Status ImportAlike(const ApplyStep& step, Vault& vault, std::span<const Fo
                             "without this file, and decide about it with `symbolon records add`"),
             kNeedsDecision);
       }
-      fresh.push_back({.number = file.number,
-                       .record = std::move(old.record),
-                       .is_restricted = admission.facts.was_restricted,
-                       .to_compare = admission.facts.to_compare});
+      fresh.push_back({.number = file.number, .record = std::move(old.record)});
+      MarkAdmitted(admission, fresh.back());
     }
   }
   const InitialStatus initial = is_suspended ? InitialStatus::kSuspended : InitialStatus::kValid;

@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "office/vault/sqlite.h"
+#include "office/vault/database/sqlite.h"
 
 namespace symbolon::office {
 namespace {

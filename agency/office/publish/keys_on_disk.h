@@ -4,7 +4,7 @@
 #include <memory>
 #include <optional>
 
-#include "office/vault/hash_runs.h"
+#include "office/vault/search/hash_runs.h"
 #include "tables/key_index.h"
 
 namespace symbolon::office {

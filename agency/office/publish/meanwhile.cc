@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "base/status_macros.h"
-#include "office/vault/office_log.h"
+#include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
 

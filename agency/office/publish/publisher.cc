@@ -38,13 +38,13 @@
 #include "office/publish/table_run.h"
 #include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
-#include "office/vault/approvals.h"
-#include "office/vault/cases.h"
-#include "office/vault/filings.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/office_log.h"
-#include "office/vault/protected_people.h"
-#include "office/vault/tag_notes.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/notices/protected_people.h"
+#include "office/vault/outbox/tag_notes.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/search/number_shape.h"
+#include "office/vault/staff/approvals.h"
+#include "office/vault/staff/cases.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -192,6 +192,7 @@ class Publisher {
     summary_.unchanged = unchanged_;
     const auto steps = [&](const ApplyStep& step) -> absl::Status {
       step_ = step;
+      RETURN_IF_ERROR(NoteSourceOfRows(vault_, SourceOf(mapping), mapping));
       for (const Act act : {Act::kRevoke, Act::kSuspend})
         RETURN_IF_ERROR(statuses_.CarryOut(act, step, meanwhile_));
       if (planned_ > 0) RETURN_IF_ERROR(PublishPlanned(mapping, survey));

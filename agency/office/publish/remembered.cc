@@ -13,7 +13,7 @@
 #include "office/publish/column_questions.h"
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
-#include "office/vault/mapping_store.h"
+#include "office/vault/sources/mapping_store.h"
 
 namespace symbolon::office {
 namespace {

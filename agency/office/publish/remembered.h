@@ -1,5 +1,5 @@
 #pragma once
-// The mappings with which an office has published (vault/mapping_store.h). Its next table with the same columns is understood
+// The mappings with which an office has published (vault/sources/mapping_store.h). Its next table with the same columns is understood
 // in the same way.
 
 #include <absl/status/statusor.h>

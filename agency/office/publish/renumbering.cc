@@ -8,7 +8,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/known.h"
-#include "office/vault/filings.h"
+#include "office/vault/records/filings.h"
 
 namespace symbolon::office {
 namespace {

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
-#include "office/vault/retention.h"
+#include "office/vault/records/retention.h"
 
 namespace symbolon::office {
 

@@ -9,9 +9,9 @@
 #include "office/publish/file_source.h"
 #include "office/publish/row_pipeline.h"
 #include "office/publish/table_source.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/tag_limits.h"
+#include "office/vault/outbox/tag_limits.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/search/number_shape.h"
 
 namespace symbolon::office {
 namespace {

@@ -6,7 +6,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "office/admission/former_numbers.h"
-#include "office/vault/number_shape.h"
+#include "office/vault/search/number_shape.h"
 
 namespace symbolon::office {
 namespace {
@@ -16,8 +16,7 @@ constexpr size_t kMostWindows = 4;
 // In a shuffled table, windows are read in vain. So each one must be earned, by this many unchanged rows.
 constexpr uint64_t kPriceOfWindow = 1024, kMostCredit = 8 * kPriceOfWindow;
 
-constexpr size_t kSecretAt = 3;       // after type and version (docs/specification/formats.md section 14)
-constexpr size_t kCountByHandAt = 8;  // in the notes that follow the values
+constexpr size_t kSecretAt = 3;  // after type and version (docs/specification/formats.md section 14)
 
 }  // namespace
 
@@ -37,8 +36,9 @@ std::optional<RecordId> RowComparer::FindInWindows(uint64_t number_key, ByteView
     if (!plain->starts_with(stored.substr(0, kSecretAt)) ||
         !ByteView(*plain).substr(kAfterSecret).starts_with(stored.substr(kAfterSecret)))
       continue;
-    const ByteView notes = ByteView(*plain).substr(stored.size());
-    if (notes.empty() || notes[kCountByHandAt] == 0) return id;
+    if (plain->size() == stored.size()) return id;
+    const absl::StatusOr<HeldRecord> held = DecodeHeldRecord(*plain);
+    if (held.ok() && !held->by_hand && held->behind.empty()) return id;
   }
   return std::nullopt;
 }

@@ -10,9 +10,10 @@
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
+#include "office/rules/admit.h"
 #include "office/rules/suspension.h"
-#include "office/vault/causes.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/records/causes.h"
+#include "office/vault/recovery/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -71,7 +72,7 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   if (is_held_back && stored.version.standing != Standing::kValid) return std::nullopt;
   if (act == Act::kRevoke) return act;
   StatusDecisions unused;
-  stored.causes = PlanLifting(stored, own, unused);
+  stored.causes = AdmitLifting(stored, own, unused);
   if (stored.causes.empty() && !is_held_back && !may_return) return act;
   beside_others_[*act].ids.push_back(id);
   beside_others_[*act].lines.push_back(row.line);
@@ -183,7 +184,7 @@ absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, Meanwhile& me
       if (act != Act::kReinstate || has_changed || not_valid_.contains(id)) continue;
       ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault_, newest));
       ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(stored.causes));
-      PlanLifting(stored, own, statuses);
+      AdmitLifting(stored, own, statuses);
     }
     RETURN_IF_ERROR(step(ChangePlan{std::move(statuses)}).status());
     RETURN_IF_ERROR(meanwhile.LetOthersWork());

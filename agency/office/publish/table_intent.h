@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 #include "identity/record.h"
 #include "office/model/given_record.h"
-#include "office/vault/approvals.h"
+#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 

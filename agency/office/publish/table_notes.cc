@@ -6,8 +6,8 @@
 
 #include "base/status_macros.h"
 #include "office/executor/executor.h"
-#include "office/vault/cases.h"
-#include "office/vault/offices.h"
+#include "office/vault/staff/cases.h"
+#include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
 

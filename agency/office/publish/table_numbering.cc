@@ -9,8 +9,8 @@
 #include "office/admission/known.h"
 #include "office/publish/file_source.h"
 #include "office/publish/row_statuses.h"
-#include "office/vault/filings.h"
-#include "office/vault/people_index.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/search/people_index.h"
 
 namespace symbolon::office {
 namespace {

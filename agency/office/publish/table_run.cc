@@ -9,8 +9,8 @@
 #include "office/admission/expired.h"
 #include "office/publish/row_statuses.h"
 #include "office/rules/undo.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/publications.h"
+#include "office/vault/search/number_shape.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 

@@ -7,8 +7,10 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "office/vault/cases.h"
-#include "office/vault/publications.h"
+#include "office/model/by_hand.h"
+#include "office/vault/sources/publications.h"
+#include "office/vault/sources/row_sources.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 
@@ -73,6 +75,25 @@ std::vector<Case> TableSource::Questions(const std::string& table) const {
   for (const auto& [source, name] : tables_)
     all.emplace_back(QuestionAbout(source)).origin = fmt::format("{}, {}", table, name);
   return all;
+}
+
+absl::Status NoteSourceOfRows(Vault& vault, const std::string& source, const Mapping& mapping) {
+  std::string layout;
+  uint32_t slots = 0;
+  for (const FieldMapping& field : mapping.fields) {
+    slots |= 1U << field.slot->number;
+    if (field.slot->number == mapping.type->key_slot) layout = field.ReportedColumn();
+  }
+  for (const identity::Slot& slot : mapping.type->slots) {
+    // A Latin name follows from its original.
+    const bool follows = slot.type == identity::ValueType::kLatinName && slot.number >= 2 &&
+                         (slots >> (slot.number - 2) & 1) != 0;
+    if (follows) slots |= 1U << slot.number;
+  }
+  for (const StatusMapping& status : mapping.statuses) layout += "\n" + status.column;
+  return RowSources(vault).Note(
+      *mapping.type,
+      {IdOfSource(source), IdOfSource(source.starts_with(kUnnamedSource) ? layout : source), slots});
 }
 
 }  // namespace symbolon::office

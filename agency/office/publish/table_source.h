@@ -37,4 +37,7 @@ class TableSource {
   std::map<std::string, std::string> tables_;  // It has the name of a table of each source in question.
 };
 
+// Tells RowSources that this source is about to give rows.
+absl::Status NoteSourceOfRows(Vault& vault, const std::string& source, const Mapping& mapping);
+
 }  // namespace symbolon::office

@@ -15,8 +15,8 @@
 #include "ledger/entries/tag_transaction.h"
 #include "office/admission/known.h"
 #include "office/executor/lookup_tags.h"
-#include "office/vault/tag_limits.h"
-#include "office/vault/tag_notes.h"
+#include "office/vault/outbox/tag_limits.h"
+#include "office/vault/outbox/tag_notes.h"
 
 namespace symbolon::office {
 namespace {

@@ -11,10 +11,11 @@
 #include "office/admission/known.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
+#include "office/rules/admit.h"
 #include "office/rules/suspension.h"
-#include "office/vault/filings.h"
-#include "office/vault/publications.h"
-#include "office/vault/recovery_notes.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 namespace {
@@ -97,6 +98,7 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitte
   UndoDecision decision =
       DecideUndo(publication_.number, stored, history, row == earlier_.end() ? nullptr : &row->second,
                  publication_.source_name);
+  if (decision.next) AdmitRenewal(stored, *decision.next);
   if (decision.next && stored.version.standing == Standing::kEnded) {
     ASSIGN_OR_RETURN(const bool is_superseded, HasNewerRecord(vault_, stored));
     if (is_superseded) return Case{std::move(stored), {}};
@@ -105,8 +107,7 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitte
         StoredVersion{.version = stored.version, .causes = stored.causes});
     ASSIGN_OR_RETURN(const Admission admission,
                      admitter.Judge(decision.next->record, decision.next->number, known, {}));
-    decision.next->to_compare = admission.facts.to_compare;
-    decision.next->deaths = admission.facts.deaths;
+    MarkAdmitted(admission, *decision.next);
     decision.is_held = admission.waits();
     if (decision.is_held) decision.next.reset();
   }
@@ -175,7 +176,7 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kUnknown}}});
     if (!decision.other_tables.empty())
       plan.statuses.to_suspend.push_back({stored.version.id, decision.other_tables});
-    if (decision.table_cause == false) PlanLifting(stored, {Cause::OfTable(publication_.source_name)}, last);
+    if (decision.table_cause == false) AdmitLifting(stored, {Cause::OfTable(publication_.source_name)}, last);
     plan.keep_until_ms = std::min(plan.keep_until_ms, decision.next ? stored.keep_until_ms : kKeptForEver);
     if (decision.next) plan.to_attest.push_back(*std::move(decision.next));
   }

@@ -21,12 +21,13 @@
 #include "office/publish/table_intent.h"
 #include "office/registry/json_records.h"
 #include "office/rules/correct.h"
-#include "office/vault/cases.h"
-#include "office/vault/number_shape.h"
-#include "office/vault/office_log.h"
-#include "office/vault/offices.h"
-#include "office/vault/protected_people.h"
-#include "office/vault/retention.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/notices/protected_people.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/records/retention.h"
+#include "office/vault/search/number_shape.h"
+#include "office/vault/staff/cases.h"
+#include "office/vault/staff/offices.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::office {
@@ -288,6 +289,8 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
     return checked;
   }
   Admitter admitter(*vault);
+  const ReadScope reads(*vault);
+  RETURN_IF_ERROR(admitter.Expect(*row.record, row.key));
   ASSIGN_OR_RETURN(AdmittedRecord one, AdmitGiven(*vault, admitter, given, row, checked.outcome));
   checked.held = std::move(one.held);
   // The comparison also copies corrections from another office's record, which may be restricted.
@@ -307,21 +310,20 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
   return checked;
 }
 
-void PublishMutation::PrefetchPrepare(Vault& vault) const {
+absl::Status PublishMutation::ExpectPrepare(Vault& vault) const {
   Admitter admitter(vault);
   for (const GivenRecord& given : records_) {
     RecordOutcome outcome;
     const ImportedRow row = ReadGiven(given, outcome);
-    if (row.record && row.ok()) AdmitGiven(vault, admitter, given, row, outcome).IgnoreError();
+    if (row.record && row.ok()) RETURN_IF_ERROR(admitter.Expect(*row.record, row.key));
   }
+  return absl::OkStatus();
 }
 
-void PublishMutation::PrefetchFinish(Vault& vault) const {
+void PublishMutation::ExpectFinish(Vault& vault) const {
   for (const auto& [place, held] : new_) {
-    const RecordId id =
-        vault.search().Newest(*held.record.type, held.number).value_or(std::nullopt).value_or(kNoRecord);
-    if (id != kNoRecord) vault.records().Get(id).IgnoreError();
-    vault.search().SamePerson(held.record, held.number).IgnoreError();
+    ReadAhead(vault).Number(vault.search().NumberKey(*held.record.type, held.number));
+    ReadAhead(vault).Person(held.record);
   }
 }
 

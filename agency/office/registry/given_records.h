@@ -50,8 +50,8 @@ class PublishMutation final : public Mutation {
   bool attests() const override { return true; }
   absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) override;
   absl::Status Finish(Vault& vault, absl::Status applied) override;
-  void PrefetchPrepare(Vault& vault) const override;
-  void PrefetchFinish(Vault& vault) const override;
+  absl::Status ExpectPrepare(Vault& vault) const override;
+  void ExpectFinish(Vault& vault) const override;
   std::vector<RecordOutcome>& outcomes() { return outcomes_; }
 
  private:

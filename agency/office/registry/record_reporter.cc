@@ -5,10 +5,13 @@
 
 #include "base/status_macros.h"
 #include "office/registry/given_records.h"
-#include "office/vault/office_log.h"
-#include "office/vault/offices.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/staff.h"
+#include "office/vault/database/queries.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/staff/offices.h"
+#include "office/vault/staff/staff.h"
+#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 
@@ -23,12 +26,16 @@ void RecordReporter::Serve(const Gatherer<Job>::Take& take) {
   const std::vector<Job*> jobs = take();
   if (is_stale_.exchange(false)) vault_.reset();
   std::optional<ReadScope> reads;
-  if (vault_) reads.emplace(*vault_, Here()).Prefetch([&] { Prefetch(jobs); });
+  if (vault_) {
+    reads.emplace(*vault_);
+    ExpectReports(jobs);
+  }
   // The file from before a restore would still have records that were erased or restricted since.
   if (vault_ && !IsStillUsable(*vault_)) {
     reads.reset();
     vault_.reset();
   }
+  if (vault_ && vault_->is_on_server()) ExpectVersions(jobs);
   std::vector<Job*> to_print;
   for (Job* const job : jobs) {
     job->status = CatchingExceptions([&] { return Read(*job); });
@@ -63,21 +70,23 @@ absl::StatusOr<Actor> RecordReporter::ActFor(const Actor& actor, const std::stri
   return job.actor;
 }
 
-// This is a dry run of what Read, Print and Draw ask for.
-void RecordReporter::Prefetch(const std::vector<Job*>& jobs) {
-  VersionReader& records = vault_->records();
+void RecordReporter::ExpectReports(const std::vector<Job*>& jobs) {
   for (const Job* const job : jobs) {
-    const OfficeLog::As acting(vault_->log(), {job->actor});
-    Staff(*vault_).CheckLogIn(job->actor).IgnoreError();
-    Offices(*vault_).ActFor(job->actor, job->office_code).IgnoreError();
+    Staff(*vault_).ExpectLogIn(job->actor);
+    for (const RecordReport& report : job->reports) ReadAhead(*vault_).Attestation(report.attestation);
+    if (job->office_code.empty()) continue;
+    vault_->storage().database().Expect(sql::kOfficeByCode, job->office_code);
+    ReadAhead(*vault_).VaultState();
+  }
+}
+
+void RecordReporter::ExpectVersions(const std::vector<Job*>& jobs) {
+  for (const Job* const job : jobs) {
     for (const RecordReport& report : job->reports) {
-      records.IsSuspended(report.attestation).IgnoreError();
-      const std::optional<RecordId> id = records.ByAttestation(report.attestation).value_or(std::nullopt);
-      if (!id) continue;
-      records.AccessTo(*id).IgnoreError();
-      records.Get(*id).IgnoreError();
-      records.Receipt(*id).IgnoreError();
-      if (!job->ids.empty()) records.Credential(*id).IgnoreError();
+      const auto id = vault_->records().ByAttestation(report.attestation);
+      if (!id.ok()) return;  // Read reports the error.
+      for (const char* const query : {sql::kVersion, sql::kOwner, sql::kReceipt})
+        vault_->storage().database().Expect(query, *id);
     }
   }
 }
@@ -118,7 +127,13 @@ absl::Status RecordReporter::Print(const std::vector<Job*>& jobs) {
   }
   const auto statements = voters_->Get(numbers);
   const ReadScope reads(*vault_);
-  reads.PrefetchAtBegin([&] { Prefetch(jobs); });
+  ReadAhead ahead(*vault_);
+  ahead.LogHead();
+  ExpectReports(jobs);
+  for (const Job* const job : jobs) {
+    ahead.Permission(job->actor);
+    ahead.Certificates(job->ids);
+  }
   return vault_->InOneCommit([&] {
     ptrdiff_t first = 0;
     for (Job* const job : jobs) {

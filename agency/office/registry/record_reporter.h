@@ -48,7 +48,8 @@ class RecordReporter {
 
   absl::Status Run(Job& job);
   void Serve(const Gatherer<Job>::Take& take);
-  void Prefetch(const std::vector<Job*>& jobs);
+  void ExpectReports(const std::vector<Job*>& jobs);
+  void ExpectVersions(const std::vector<Job*>& jobs);
   absl::Status Read(Job& job);
   absl::Status Print(const std::vector<Job*>& jobs);
   static absl::Status Draw(Job& job);

@@ -90,7 +90,7 @@ struct AdmissionCheck {
 constexpr AdmissionCheck kAdmissionChecks[] = {
     {kOtherTwin, "The row names somebody who has another record, as when the numbers of twins are swapped",
      [](const Applicant& row) { return EvidenceIf(row.found.is_other_twin); }},
-    {kConflict, "The source has changed values that a clerk has corrected in another way",
+    {kConflict, "The source has changed values that a clerk or another source has changed in another way",
      ConflictingAttributes},
     {"erased_number",
      "This may be the number of a record that was erased, or that ended before it was published",
@@ -116,7 +116,7 @@ constexpr AdmissionCheck kAdmissionChecks[] = {
     {"repeats_row", "This seems to be the person of a revoked or suspended row in the same table",
      [](const Applicant& row) { return EvidenceIf(row.facts.repeats_row); }}};
 
-std::vector<RecordProblem> WarningsOfFacts(const RecordFacts& facts) {
+std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const RecordFacts& facts) {
   std::vector<RecordProblem> warnings;
   const auto add = [&](identity::RejectCode code) {
     warnings.push_back(
@@ -127,6 +127,10 @@ std::vector<RecordProblem> WarningsOfFacts(const RecordFacts& facts) {
     warnings.push_back({"replaces_document_number", "replaced_document_valid",
                         "The document that this one replaces is still valid. `symbolon records waiting` "
                         "lists both: revoke the old one."});
+  if (found.merge.keeps_others)
+    warnings.push_back({"", "changed_by_other_source",
+                        "Another source has changed this record since, and its values stay. If that table "
+                        "was wrong, undo it: symbolon records publications."});
   if (facts.may_be_erased) add(identity::RejectCode::kMayBeErased);
   if (facts.was_restricted)
     warnings.push_back({"", "restricted_again",
@@ -145,6 +149,14 @@ RowDecision DecideDespite(std::string_view objection, RowDecision decision,
 }
 
 }  // namespace
+
+struct AdmissionStamp {
+  static Admitted If(bool is_admitted) {
+    Admitted mark;
+    mark.is_set_ = is_admitted;
+    return mark;
+  }
+};
 
 std::string Objection::Text() const {
   return evidence.text.empty() ? std::string(reason) : fmt::format("{} ({})", reason, evidence.text);
@@ -177,6 +189,7 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
   if (found.known == Known::kOtherOffice) return {{RowDecision::kRefuse, kReasonOtherOffice}};
   if (policy.status == RowStatus::kRevoked) return {DecideRevoked(found, policy)};
   RowDecision decision = DecideByNumber(record, found, policy);
+  if (decision.action == RowDecision::kKeep) return {decision, {}, WarningsOfFacts(found, {})};
   if (!decision.attests()) return {decision};
   if (policy.status == RowStatus::kSuspended) decision.action = RowDecision::kAttestSuspended;
   std::vector<Objection> objections;
@@ -193,19 +206,44 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
   if (const auto bar = std::ranges::find_if(warnings, BarsNewVersion, &Refusal::reason);
       bar != warnings.end())
     return {{RowDecision::kRefuse, identity::ReasonName(bar->reason)}};
-  return {decision, std::move(objections), WarningsOfFacts(facts), std::move(facts)};
+  return {decision, std::move(objections), WarningsOfFacts(found, facts), std::move(facts)};
 }
 
 // A needless restriction can be lifted, but a disclosure is final.
-bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next) {
-  next.replaces = admission.version;
+void MarkAdmitted(const Admission& admission, HeldRecord& next) {
+  next.admitted = AdmissionStamp::If(admission.attests());
   next.to_compare = admission.facts.to_compare;
   next.deaths = admission.facts.deaths;
   next.overrides = admission.ObjectionsText();
   next.is_restricted |= admission.facts.was_restricted;
+}
+
+bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next) {
+  next.replaces = admission.version;
+  MarkAdmitted(admission, next);
+  if (found.known == Known::kEnded && !found.returning && next.overrides.empty())
+    next.overrides = "erased_number";
   if (found.before) KeepNotesByHand(*found.before, found.merge, next);
-  ContinueRecord(found, next);
-  return next.by_hand || admission.facts.was_restricted;
+  const bool is_merged = ContinueRecord(found, next);
+  return is_merged || found.unmerged || next.by_hand || admission.facts.was_restricted;
+}
+
+void AdmitRenewal(const StoredVersion& old, HeldRecord& next) {
+  next.admitted = AdmissionStamp::If(old.version.standing == Standing::kValid);
+}
+
+Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses) {
+  Causes remaining = one.causes;
+  // A revocation in OpenCRVS is noted before the connector gets its turn to suspend.
+  if (one.in_register != InRegister::kValid && remaining.insert(Cause{Cause::kOpenCrvs}).second)
+    statuses.to_suspend.push_back({one.version.id, {Cause{Cause::kOpenCrvs}}});
+  for (const Cause& cause : lifted) remaining.erase(cause);
+  if (remaining.empty() && !one.deaths.empty()) {
+    remaining = one.deaths;
+    statuses.to_suspend.push_back({one.version.id, remaining});
+  }
+  statuses.to_reinstate.push_back({{one.version.id, lifted}, AdmissionStamp::If(one.knows_deaths)});
+  return remaining;
 }
 
 void ShowOverrides(const Admission& admission, Intent& intent) {
@@ -228,6 +266,15 @@ Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admissi
 }
 
 std::string_view CaseSentence(std::string_view reason) {
+  if (reason == kCaseDuplicate) return "These two records seem to be about one person";
+  if (reason == kCaseHolderDied)
+    return "This record is valid, but a clerk has confirmed its holder's death for another record";
+  if (reason == kCaseRevived)
+    return "This record seems to repeat one that was revoked, suspended, erased or corrected";
+  if (reason == "recovery")
+    return "This record was published after a restore, and may have ended in the lost vault";
+  if (reason == "lifted")
+    return "An earlier release has reinstated this record, although a death or a loss may still hold";
   if (reason == kCaseOtherSource)
     return "A table calls records valid that a table with another mapping has suspended. Accept if both come "
            "from the same register";

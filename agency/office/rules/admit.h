@@ -101,8 +101,15 @@ bool NeedsFacts(const Comparison& found, const RowPolicy& policy);
 // Decides what happens to one row. `warnings` come from reading it, and `found` from comparing its number with the vault.
 Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
                 RecordFacts facts, const RowPolicy& policy);
-// Gives an admitted row all that its new version inherits. Returns true if it must be hashed again.
+// Gives a new version what its admission has found, and the mark that the executor demands.
+void MarkAdmitted(const Admission& admission, HeldRecord& next);
+// Does so for a row, and adds all that its new version inherits. Returns true if it must be hashed again.
 bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next);
+// Admits a version that continues `old` with values which it has had before. This admits nothing if `old` is revoked.
+void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
+// Adds the lifting of these causes to `statuses`, and returns those that remain. In place of its last cause, a record
+// gets its StoredVersion::deaths. This admits nothing unless `one` comes from ReadToMakeValid.
+Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);
 // Shows the approver which objections the asker overrides.
 void ShowOverrides(const Admission& admission, Intent& intent);
 // Describes a waiting row for a clerk. `row` has the merged values.

@@ -8,6 +8,7 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/rules/admit.h"
 #include "office/rules/suspension.h"
 
 namespace symbolon::office {
@@ -83,7 +84,7 @@ absl::StatusOr<UnmarkDecision> DecideUndo(uint64_t notice, const std::vector<Sto
   auto& [reinstated, staying, causes] = decision.undone;
   for (const StoredVersion& one : marked) {
     if (!named.empty() && std::ranges::count(named, one.version.id) == 0) continue;
-    Causes remaining = PlanLifting(one, {Cause{Cause::kDeath, notice}}, statuses);
+    Causes remaining = AdmitLifting(one, {Cause{Cause::kDeath, notice}}, statuses);
     if (one.version.standing != Standing::kValid) continue;  // it loses the cause, in case it returns
     (remaining.empty() ? reinstated : staying).push_back(one.version.id);
     causes.merge(remaining);

@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "base/utf8.h"
 #include "office/model/by_hand.h"
+#include "office/rules/admit.h"
 #include "office/rules/correct.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
@@ -72,7 +73,7 @@ absl::Status DecideSuspension(const RecordChange& change, const StoredVersion& o
     return absl::OkStatus();
   }
   ASSIGN_OR_RETURN(outcome.changed_causes, CausesToLift(one, ground, change.cause, reference));
-  outcome.causes = PlanLifting(one, outcome.changed_causes, decided.plan.statuses);
+  outcome.causes = AdmitLifting(one, outcome.changed_causes, decided.plan.statuses);
   // An approval lifts what was asked for, and no cause that has come since.
   const std::string lifted = CausesText(outcome.changed_causes);
   decided.intent.content.insert(0, change.was_requested || lifted.empty() ? change.cause : lifted);
@@ -91,7 +92,7 @@ absl::Status PlanValidStatus(const StoredVersion& one, std::string_view ground, 
         fmt::format("OpenCRVS has revoked the registration of attestation {}: reinstate it there",
                     AttestationText(one.version)));
   ASSIGN_OR_RETURN(const Causes lifted, CausesToLift(one, ground, ""));
-  const Causes remaining = PlanLifting(one, lifted, statuses);
+  const Causes remaining = AdmitLifting(one, lifted, statuses);
   if (remaining.empty()) return absl::OkStatus();
   return NotAllowed("other_cause",
                     fmt::format("nothing was changed: attestation {} would stay suspended for: {}. Lift "
@@ -172,6 +173,7 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
   } else {
     RETURN_IF_ERROR(CheckNumberIsFree(next, std::move(state.with_new_number)));
     RETURN_IF_ERROR(DecideReissue(change, one, decided.outcome));
+    AdmitRenewal(one, next);
   }
   if (one.version.standing == Standing::kEnded) decided.intent.counts[Act::kReinstate] = 1;
   decided.outcome.causes = one.causes;
@@ -218,7 +220,9 @@ std::optional<HeldRecord> DecideRenewal(const StoredVersion& old, bool is_move) 
   if (old.version.standing != Standing::kValid || !old.held) return std::nullopt;
   const bool is_in_doubt = old.version.undecided || old.in_register != InRegister::kValid;
   if (is_in_doubt && !is_move) return std::nullopt;
-  return NextVersion(old);
+  HeldRecord next = NextVersion(old);
+  AdmitRenewal(old, next);
+  return next;
 }
 
 absl::Status CheckMayOffer(const StoredVersion& stored, bool is_valid_on_ledger) {

@@ -39,7 +39,8 @@ struct ChangeOutcome {
   Causes changed_causes{};  // those that the change adds or lifts
   std::vector<identity::Finding> warnings{};    // doubts that the correction has introduced
   std::vector<std::string_view> stale_latin{};  // Latin names that stay, although their originals change
-  bool keeps_document_valid = false;  // the reissued record is a document, which is read by its zone
+  bool keeps_document_valid = false;      // The reissued record is a document, which is read by its zone.
+  std::vector<std::string> overridden{};  // Each sentence names an objection that the clerk overrides.
 };
 
 struct Decided {

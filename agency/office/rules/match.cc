@@ -101,6 +101,21 @@ Fit FitOf(const Candidate& candidate, const identity::Record& record, ByteView n
   return stored.version.undecided ? Fit::kUndecided : Fit::kEnded;
 }
 
+// Returns the source's new entry in ByHand::last_rows, or nothing if that stays.
+std::optional<ValueHashes> NewLastRow(const Comparison& found) {
+  if (!found.before->by_hand) return std::nullopt;
+  const auto& rows = found.before->by_hand->last_rows;
+  const bool is_known = rows.contains(found.source);
+  if (!is_known && !found.merge.conflicts.empty()) return std::nullopt;
+  ValueHashes row = is_known ? rows.at(found.source) : ValueHashes();
+  // A value that has not taken effect must count as changed at the next run too.
+  for (const auto& [slot, hash] : found.merge.row) {
+    if (found.merge.notes && found.merge.notes->before.contains(slot)) row[slot] = hash;
+  }
+  if (is_known ? rows.at(found.source) == row : row.size() < found.merge.row.size()) return std::nullopt;
+  return row;
+}
+
 }  // namespace
 
 // Where dates of birth are unknown, those of the registration tell.
@@ -121,7 +136,7 @@ Comparison Match(identity::Record& record, ByteView number, std::vector<Candidat
   for (Candidate& candidate : candidates) {
     const std::optional<HeldRecord>& held = candidate.stored.held;
     std::optional<identity::Record> kept;
-    if (held && held->by_hand) {
+    if (held && (held->by_hand || !held->behind.empty())) {
       MergeRow(*held, source, kept.emplace(record));
       KeepByHand(*held, *kept);
     }
@@ -167,29 +182,23 @@ Comparison Match(identity::Record& record, ByteView number, std::vector<Candidat
 
 void MergeWithRecord(HeldRecord held, const std::string& source, identity::Record& record,
                      Comparison& found) {
-  if (held.by_hand) {
+  if (held.by_hand || !held.behind.empty()) {
     auto unmerged = std::make_shared<const identity::Record>(record);
     found.source = source;
     found.merge = MergeRow(held, source, record);
     found.kept_by_hand = found.merge.keeps_correction;
-    if (found.kept_by_hand) found.unmerged = std::move(unmerged);
+    if (found.kept_by_hand || found.merge.keeps_others) found.unmerged = std::move(unmerged);
   }
   found.known = HasSameValues(held.record, record) ? Known::kUnchanged : Known::kChanged;
   found.before = std::move(held);
 }
 
 std::optional<LastRowPlan> PlanLastRow(const Comparison& found) {
-  if (!found.before || !found.before->by_hand || found.source.empty()) return std::nullopt;
-  const auto& rows = found.before->by_hand->last_rows;
-  const bool is_known = rows.contains(found.source);
-  if (!is_known && !found.merge.conflicts.empty()) return std::nullopt;
-  ValueHashes row = is_known ? rows.at(found.source) : ValueHashes();
-  // A value that has not taken effect must count as changed at the next run too.
-  for (const auto& [slot, hash] : found.merge.row) {
-    if (found.merge.notes && found.merge.notes->before.contains(slot)) row[slot] = hash;
-  }
-  if (is_known ? rows.at(found.source) == row : row.size() < found.merge.row.size()) return std::nullopt;
-  return LastRowPlan{*found.newest, found.source, row};
+  if (!found.before || found.source.empty()) return std::nullopt;
+  LastRowPlan plan{*found.newest, found.source, NewLastRow(found), found.merge.behind};
+  const auto behind = found.before->behind.find(found.merge.source);
+  const bool has_caught_up = behind != found.before->behind.end() && behind->second != plan.behind;
+  return plan.row || has_caught_up ? std::optional(std::move(plan)) : std::nullopt;
 }
 
 bool ContinueRecord(const Comparison& found, HeldRecord& next) {
@@ -197,7 +206,7 @@ bool ContinueRecord(const Comparison& found, HeldRecord& next) {
   next.replaces = found.returning->version.id;
   const RowMerge merge = MergeRow(*found.returning->held, found.source, next.record);
   KeepNotesByHand(*found.returning->held, merge, next);
-  return merge.notes.has_value();
+  return merge.notes || merge.keeps_others;
 }
 
 }  // namespace symbolon::office

@@ -40,7 +40,7 @@ struct Comparison {
   std::optional<RecordId> of_other_office{};  // kOtherOffice: that office's valid record of this person
   RowMerge merge{};                           // with `before` or `returning`
   std::shared_ptr<const identity::Record> unmerged{};  // the row as it was given, if the merge has changed it
-  std::string source{};                                // of the row
+  std::string source{};                                // The row comes from this source.
 };
 
 inline Comparison DoubtOfErased() {

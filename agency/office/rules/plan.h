@@ -30,8 +30,9 @@ struct StoredVersion {
   Ending ending = Ending::kUnknown;  // if it is revoked or erased
   Causes causes{}, lifted{};         // as in Suspension
   uint64_t keep_until_ms = 0;
-  Causes
-      deaths{};  // These stand against its person, but are none of its causes yet. Only ReadToMakeValid looks for them.
+  // These stand against its person, but are none of its causes yet. Only ReadToMakeValid looks for them.
+  Causes deaths{};
+  bool knows_deaths = false;
 };
 
 // All look-up tags of a record, computed before its batch. They count only if the agency still has the same keys then.
@@ -61,9 +62,15 @@ struct Format0Note {
   ledger::Status status = ledger::Status::kValid;
 };
 
+// The causes that an act lifts. AdmitLifting makes these.
+struct Lifting : CauseChange {
+  Admitted admitted{};
+};
+
 // New statuses for versions that the vault has.
 struct StatusDecisions {
-  std::vector<CauseChange> to_suspend{}, to_reinstate{};  // causes to add, and to lift
+  std::vector<CauseChange> to_suspend{};
+  std::vector<Lifting> to_reinstate{};
   std::vector<RecordId> to_revoke{};
   std::vector<RegisterNote> register_notes{};
 };
@@ -140,11 +147,12 @@ struct RegisterRevocationPlan {
   Bytes number;
 };
 
-// Remembers what a source has last said of the attributes that a clerk has corrected.
+// Remembers what a source has last said of the attributes that a clerk or another source has changed.
 struct LastRowPlan {
   RecordId id{};
   std::string source;
-  ValueHashes row;
+  std::optional<ValueHashes> row{};  // If set, it goes into ByHand::last_rows.
+  ValueHashes behind{};              // It goes into HeldRecord::behind.
 };
 
 // The number under which a record is to be filed.

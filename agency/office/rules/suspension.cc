@@ -112,20 +112,6 @@ Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusD
   return causes;
 }
 
-Causes PlanLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses) {
-  Causes remaining = one.causes;
-  // A revocation in OpenCRVS is noted before the connector gets its turn to suspend.
-  if (one.in_register != InRegister::kValid && remaining.insert(Cause{Cause::kOpenCrvs}).second)
-    statuses.to_suspend.push_back({one.version.id, {Cause{Cause::kOpenCrvs}}});
-  for (const Cause& cause : lifted) remaining.erase(cause);
-  if (remaining.empty() && !one.deaths.empty()) {
-    remaining = one.deaths;
-    statuses.to_suspend.push_back({one.version.id, remaining});
-  }
-  statuses.to_reinstate.push_back({one.version.id, lifted});
-  return remaining;
-}
-
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
                                     const std::string& named, const std::string& reference) {
   if (!reference.empty()) return CausesWithReference(one, ground, named, reference);

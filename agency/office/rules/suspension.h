@@ -19,9 +19,6 @@ absl::Status CheckMaySuspend(const StoredVersion& one);
 // Adds a clerk's suspension to `statuses`, and returns the causes that the record has afterwards.
 Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses,
                       const std::string& reference = "");
-// Adds the lifting of these causes to `statuses`, and returns those that remain. In place of its last cause, a record
-// gets its StoredVersion::deaths.
-Causes PlanLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);
 
 // Returns what a clerk's reinstatement lifts: the causes that are `named` as in CausesText, or else that of the ground, or else
 // the only one. Of each kind it lifts one source's: that of `reference`, or else the one without a source, or the only one.

@@ -9,16 +9,18 @@
 #include "client/files.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
-#include "office/vault/cases.h"
-#include "office/vault/notice_keys.h"
-#include "office/vault/offices.h"
-#include "office/vault/postgres.h"
-#include "office/vault/read_scope.h"
-#include "office/vault/record_writer.h"
-#include "office/vault/recovery_notes.h"
-#include "office/vault/sqlite.h"
-#include "office/vault/upgrade.h"
-#include "office/vault/upgrade_progress.h"
+#include "office/vault/database/postgres.h"
+#include "office/vault/database/queries.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/database/sqlite.h"
+#include "office/vault/maintenance/upgrade.h"
+#include "office/vault/maintenance/upgrade_progress.h"
+#include "office/vault/notices/notice_keys.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/records/record_writer.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/cases.h"
+#include "office/vault/staff/offices.h"
 #include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
 
@@ -145,6 +147,9 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& place, con
 absl::Status Vault::Refresh() {
   if (database_->WasReplaced()) return absl::AbortedError(file() + " was moved or replaced: open it again");
   const ReadScope reads(*database_);
+  ReadAhead(*this).VaultState();
+  database_->Expect(sql::kFormat);
+  database_->Expect(sql::kSignsOfRestore);
   RETURN_IF_ERROR(IsNew(*database_).status());
   RETURN_IF_ERROR(CheckNotRestored());
   UpgradeProgress progress(*database_, nullptr);
@@ -162,11 +167,7 @@ bool IsStillUsable(Vault& vault) {
 
 // A server restores its database in place. That shows in a log that has become shorter, or in these settings.
 absl::Status Vault::CheckNotRestored() {
-  ASSIGN_OR_RETURN(Statement get,
-                   database_->Use("SELECT (SELECT max(line) FROM log), (SELECT value FROM settings WHERE "
-                                  "name = 'key'), (SELECT value FROM settings WHERE name = 'restored "
-                                  "below'), (SELECT value FROM settings WHERE name = 'moves'), (SELECT value "
-                                  "FROM settings WHERE name = 'recovery ended')"));
+  ASSIGN_OR_RETURN(Statement get, database_->Use(sql::kSignsOfRestore));
   RETURN_IF_ERROR(get.Step().status());
   Bytes identity = fmt::format("{} {} {} {}", get.Blob(1), get.Blob(2), get.Blob(3), get.Blob(4));
   if (get.Integer(0) < last_line_ || (!identity_.empty() && identity != identity_))

@@ -12,17 +12,17 @@
 #include <vector>
 
 #include "office/model/write_permit.h"
-#include "office/vault/database.h"
-#include "office/vault/known_shapes.h"
-#include "office/vault/ledger_outbox.h"
-#include "office/vault/merged_vault.h"
-#include "office/vault/office_log.h"
-#include "office/vault/record_search.h"
-#include "office/vault/register_notes.h"
-#include "office/vault/vault_backups.h"
+#include "office/vault/database/database.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/maintenance/merged_vault.h"
+#include "office/vault/outbox/ledger_outbox.h"
+#include "office/vault/outbox/vault_network.h"
+#include "office/vault/records/version_reader.h"
+#include "office/vault/recovery/vault_backups.h"
+#include "office/vault/search/known_shapes.h"
+#include "office/vault/search/record_search.h"
+#include "office/vault/sources/register_notes.h"
 #include "office/vault/vault_key.h"
-#include "office/vault/vault_network.h"
-#include "office/vault/version_reader.h"
 
 namespace symbolon::office {
 
@@ -66,9 +66,7 @@ class Vault {
   absl::Status Reload();
 
   // Begins a transaction, so that several changes reach the disk together. They must erase nothing.
-  absl::StatusOr<Transaction> Begin(CodePlace place = Here()) {
-    return Transaction::Begin(*database_, place);
-  }
+  absl::StatusOr<Transaction> Begin() { return Transaction::Begin(*database_); }
   absl::Status InOneCommit(const std::function<void()>& work);
   // Opens another connection, for the tables that others keep beside the records.
   absl::StatusOr<std::unique_ptr<Database>> Connect() const;
@@ -80,6 +78,10 @@ class Vault {
   // These return the vaults that were merged into this one, and the read-only log of one of them.
   const std::vector<MergedVault>& merged() const { return merged_; }
   OfficeLog MergedLog(const MergedVault& merged);
+  // Call this after a merge was rolled back. Reload reads those again that were committed.
+  void ForgetMergesAfter(size_t count) {
+    while (merged_.size() > count) merged_.pop_back();
+  }
   bool is_on_server() const { return database_->is_server(); }
   const std::string& erasures_file() const { return erasures_file_; }
   const VaultKey& key() const { return key_; }

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 
-#include "office/vault/database.h"
+#include "office/vault/database/database.h"
 
 namespace symbolon::office {
 

@@ -6,9 +6,9 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/vault/people_index.h"
-#include "office/vault/staff.h"
-#include "office/vault/upgrade.h"
+#include "office/vault/maintenance/upgrade.h"
+#include "office/vault/search/people_index.h"
+#include "office/vault/staff/staff.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_format.h"
 

@@ -8,9 +8,9 @@
 #include <set>
 #include <string>
 
-#include "office/vault/database.h"
-#include "office/vault/filings.h"
-#include "office/vault/record_index.h"
+#include "office/vault/database/database.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/search/record_index.h"
 #include "office/vault/vault_key.h"
 
 namespace symbolon::office {

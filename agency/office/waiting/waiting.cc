@@ -16,10 +16,11 @@
 #include "office/publish/survey.h"
 #include "office/publish/table_numbering.h"
 #include "office/rules/people.h"
-#include "office/vault/drafts.h"
-#include "office/vault/mapping_store.h"
-#include "office/vault/office_log.h"
-#include "office/vault/read_scope.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/sources/mapping_store.h"
+#include "office/vault/staff/drafts.h"
 #include "office/vault/vault_format.h"
 #include "tables/proposal/proposal.h"
 #include "tables/table/spreadsheet_text.h"
@@ -29,11 +30,35 @@ namespace {
 
 constexpr size_t kMostClosedAtOnce = 500;
 constexpr char kDeleteRefusal[] = "DELETE FROM refused WHERE refusal = ?";
+constexpr char kReadPair[] =
+    "SELECT one, other, time, pair FROM twins LEFT JOIN repeats ON pair = id WHERE id = ?";
 constexpr char kDeletePair[] = "DELETE FROM twins WHERE id = ?";
 
 bool AreStillAlike(const identity::Record& a, const identity::Record& b) {
   return identity::PersonMark(a) == identity::PersonMark(b) ||
          ComparePeople(SubjectsOf(a)[0], SubjectsOf(b)[0]) == Likeness::kSame;
+}
+
+// Each loop takes one round trip, and names the keys of the next.
+absl::Status ExpectPairs(Vault& vault, Database& database, std::span<const uint64_t> pairs) {
+  ReadAhead ahead(vault);
+  std::vector<uint64_t> numbers;
+  std::vector<RecordId> ids;
+  for (const uint64_t pair : pairs) database.Expect(kReadPair, pair);
+  for (const uint64_t pair : pairs) {
+    ASSIGN_OR_RETURN(Statement get, database.UseWith(kReadPair, pair));
+    RETURN_IF_ERROR(get.Step().status());
+    for (const int column : {0, 1}) ahead.Number(numbers.emplace_back(get.Integer(column)));
+  }
+  for (const uint64_t number : numbers) {
+    ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.search().WithNumberKey(number));
+    for (const RecordId id : versions) ahead.Version(ids.emplace_back(id));
+  }
+  for (const RecordId id : ids) {
+    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+    if (version.attestation) ahead.Attestation(*version.attestation);
+  }
+  return absl::OkStatus();
 }
 
 absl::Status WaitsNoMore() {
@@ -77,7 +102,8 @@ uint64_t Waiting::MarkOf(const std::string& text) const {
 }
 
 // Given `office = ?`, a server may walk through all offices' rows by id. A range and this order leave it only the office's index.
-absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std::optional<uint64_t> only) {
+absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std::optional<uint64_t> only,
+                                                   uint64_t last_id) {
   const Actor& actor = vault_->log().actor();
   const std::string assigned = fmt::format("FROM assigned WHERE kind = {}", int{kind});
   const std::string is_own =
@@ -92,7 +118,7 @@ absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std
                                     "ORDER BY office DESC, kind DESC,",
                                     assigned);
   const char* const sql = LastingSql(fmt::format("SELECT {} 1 DESC LIMIT ?3", ids));
-  return database_->Integers(sql, only.value_or(0), only.value_or(INT64_MAX), most, actor.office);
+  return database_->Integers(sql, only.value_or(0), only.value_or(last_id), most, actor.office);
 }
 
 // `print_tasks` is filled here and in bounded steps, so that publishing pays nothing for it. What it lacks yet is searched.
@@ -280,10 +306,7 @@ absl::StatusOr<Unpublished> Waiting::RefusedInFull(uint64_t id) {
 
 // With fewer than two records if it is settled.
 absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
-  ASSIGN_OR_RETURN(
-      Statement get,
-      database_->UseWith(
-          "SELECT one, other, time, pair FROM twins LEFT JOIN repeats ON pair = id WHERE id = ?", id));
+  ASSIGN_OR_RETURN(Statement get, database_->UseWith(kReadPair, id));
   ASSIGN_OR_RETURN(const bool found, get.Step());
   if (!found) return PossibleDuplicate{id};
   std::set<RecordId> ids;
@@ -294,8 +317,11 @@ absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
   PossibleDuplicate pair{id, get.Integer(2)};
   const bool is_repeat = !get.IsNull(3);
   for (const RecordId one : ids) {
-    ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(*vault_, one));
-    if (!stored.held) continue;
+    StoredVersion stored;
+    ASSIGN_OR_RETURN(stored.version, vault_->records().Get(one));
+    if (stored.version.erased) continue;
+    ASSIGN_OR_RETURN(stored.held, vault_->records().Record(one));
+    ASSIGN_OR_RETURN(stored.suspended, vault_->records().IsSuspended(stored.version.attestation));
     const bool is_valid = stored.version.standing == Standing::kValid && !stored.suspended;
     const bool stays = is_repeat
                            ? is_valid || IsRestricted(*stored.held)
@@ -306,15 +332,14 @@ absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
   return pair;
 }
 
-absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most) {
-  ASSIGN_OR_RETURN(const auto ids, Own(kTwins, most + kMostClosedAtOnce));
+absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most, uint64_t last_id) {
+  ASSIGN_OR_RETURN(const auto ids, Own(kTwins, most + kMostClosedAtOnce, {}, last_id));
   std::vector<PossibleDuplicate> all;
   std::vector<uint64_t> settled;
-  std::optional<ReadScope> reads(std::in_place, *vault_, Here());
+  std::optional<ReadScope> reads(std::in_place, *vault_);
   const ReadScope own_reads(*database_);
-  reads->Prefetch([&] {
-    for (const uint64_t id : std::span(ids).first(std::min(most, ids.size()))) Pair(id).IgnoreError();
-  });
+  if (vault_->is_on_server())
+    RETURN_IF_ERROR(ExpectPairs(*vault_, *database_, std::span(ids).first(std::min(most, ids.size()))));
   for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
     ASSIGN_OR_RETURN(PossibleDuplicate pair, Pair(ids[i]));
     if (pair.records.size() < 2) {

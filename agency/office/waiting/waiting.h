@@ -67,7 +67,7 @@ class Waiting {
   absl::StatusOr<std::vector<Unpublished>> Refused(size_t most);
   // Returns one refusal with its content, or NotFound (`waits_no_more`).
   absl::StatusOr<Unpublished> RefusedInFull(uint64_t id);
-  absl::StatusOr<std::vector<PossibleDuplicate>> Duplicates(size_t most);
+  absl::StatusOr<std::vector<PossibleDuplicate>> Duplicates(size_t most, uint64_t last_id = INT64_MAX);
   // Lists the valid versions that were never printed or exported. Each has only its id, attestation and time.
   absl::StatusOr<std::vector<Version>> ToPrint(size_t most);
   absl::StatusOr<std::optional<uint64_t>> LastBackUpMs();
@@ -81,7 +81,8 @@ class Waiting {
 
   enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
   // The newest items of the actor's office, or `only` if that is one of them.
-  absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {});
+  absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {},
+                                            uint64_t last_id = INT64_MAX);
   // Returns a query for the ids of the office ?1, the newest ?3 of them. `print_tasks` is complete for those below ?2.
   absl::StatusOr<std::string> OwnUnprinted(RecordId& below);
   uint64_t MarkOf(const std::string& text) const;

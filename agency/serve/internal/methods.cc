@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "app/all_operations.h"
+#include "app/tasks/cases.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
@@ -157,6 +158,8 @@ void Methods::AddAll() {
   Add<app::ListRequests>("ListApprovals");
   Add<app::ApproveRequest>("Approve");
   Add<app::RejectRequest>("Reject");
+  Add<app::ListCases>("ListCases");
+  Add<app::DecideCase>("DecideCase");
 }
 
 Methods::Methods(const ServiceOptions& options, pb::State fixed, app::Application& application)

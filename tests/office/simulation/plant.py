@@ -9,7 +9,7 @@ OFFICE = pathlib.Path(__file__).resolve().parents[3] / 'agency/office'
 # The file, a pattern, what takes its place, and the violation.
 FAULTS = {
     'a number with a space is a new record': (
-        'vault/number_shape.cc',
+        'vault/search/number_shape.cc',
         r'shape == own \|\|',
         'true ||',
         'valid again after a revocation',
@@ -32,7 +32,7 @@ FAULTS = {
         'executor/registrar.cc', r'PublishDueLists\(\*this, vault_\)', 'absl::OkStatus()', 'status list',
     ),
     'a suspension does not reach the status list': (
-        'vault/record_writer_suspensions.cc', r'vault_.outbox\(\).MarkListDue\(last.id\)', 'absl::OkStatus()',
+        'vault/records/record_writer_suspensions.cc', r'vault_.outbox\(\).MarkListDue\(last.id\)', 'absl::OkStatus()',
         'status list differs',
     ),
     'a status in a table is passed over': (
@@ -62,9 +62,9 @@ FAULTS = {
         'destroyed without',
     ),
     "the office's clock dates a batch": ('executor/registrar.cc', r'\bNow\(\)', 'NowMs()', 'send it again later'),
-    'a reissue drops a request': ('vault/approvals.cc', r'!request.intent.is_whole', 'true', 'request was dropped'),
+    'a reissue drops a request': ('vault/staff/approvals.cc', r'!request.intent.is_whole', 'true', 'request was dropped'),
     'the end of a request is not logged': (
-        'vault/office_log.cc',
+        'vault/log/office_log.cc',
         r'return Append\(\{Act::kLapse[^;]*',
         'return absl::OkStatus()',
         'end of a request',

@@ -87,12 +87,18 @@ Sighting Border::Inspect(const Entry& entry, const Site& issuer) {
   }
   if (entry.kind != Kind::kStatus) seen.lookup = LookUp(entry, issuer.state, seen.values);
   seen.is_disputed =
-      entry.is_merged && entry.IsDocument() && last_reason_ == ledger::Verdict::kOfficesDisagree;
-  // A birth that arrived revoked has the number of that time.
+      entry.IsDocument() &&
+      std::ranges::any_of(papers_[entry.id],
+                          [&](const Paper& paper) {
+                            return issuer.warnings.find(fmt::format(
+                                       "revoked attestation {} comes from an office that was merged",
+                                       paper.attestation)) != std::string::npos;
+                          }) &&
+      last_reason_ == ledger::Verdict::kOfficesDisagree;
   for (const bool has_year : {false, true}) {
-    if ((!seen.code || entry.has_arrived_revoked) && seen.lookup == Verdict::kAmber &&
-        issuer.was_renumbered && seen.code != Verdict::kGreen)
-      seen.lookup = LookUp(entry, issuer.state, entry.Row(has_year));
+    if (issuer.was_renumbered && entry.Type() == "birth" &&
+        seen.code.value_or(Verdict::kRevoked) == Verdict::kRevoked)
+      seen.of_register[has_year] = LookUp(entry, issuer.state, entry.Row(has_year));
   }
   return seen;
 }

@@ -96,11 +96,18 @@ void NoteLifting(World& world, Entry& entry, Effect effect, const std::string& c
     if (cause == "no ground") fate.causes.erase("restore");
     // Without a ground, a clerk answers for all that the vault has lost.
     if (cause == "no ground" && fate.is_in_doubt) fate.causes.clear();
+    const auto is_order = [](const std::string& one) { return one.starts_with("court_order"); };
+    // A clerk need not give the reference of a record's only court order.
+    if (cause == "court_order" && std::ranges::count_if(fate.causes, is_order) == 1) {
+      std::erase_if(fate.causes, is_order);
+      return;
+    }
     const bool is_doubted = fate.causes.erase("restore") > 0;
     const bool is_only = fate.causes.size() == 1 || std::ranges::all_of(fate.causes, [](const auto& one) {
                            return one.starts_with("death");
                          });
-    const bool is_unrelated = cause == "lost" && (fate.IsDeceased() || fate.causes.contains("court_order"));
+    const bool is_unrelated =
+        cause == "lost" && (fate.IsDeceased() || std::ranges::any_of(fate.causes, is_order));
     if (is_only && !fate.causes.contains("opencrvs") && !is_unrelated) fate.causes.clear();
     if (is_doubted) fate.causes.insert("restore");
   });

@@ -83,7 +83,7 @@ void AddEvent(const Entry& entry, bool with_year, Values& row) {
         {{"marriage_date", "2015-04-04"}, {"party_1_family_name_after", kPersons[kHusband].family[0]}});
   } else {
     if (with_year && !entry.is_in_opencrvs) row["registration_number"].insert(0, "2024 ");
-    row["mother_family_name"] = is_child ? kPersons[kWife].family[0] : "";
+    row["mother_family_name"] = is_child ? kPersons[entry.has_married_name ? kHusband : kWife].family[0] : "";
     row["mother_given_name"] = is_child ? kPersons[kWife].given : "";
   }
 }
@@ -112,7 +112,8 @@ std::vector<Who> Entry::Named() const {
 Values Entry::Row(bool with_year) const {
   const Who twin = person == kWife ? kTwin : kWife;
   Values row = {{Key(), NumberOf(has_twins_number ? twin : person, kind)}};
-  if (has_married_name) row["family_name"] = kPersons[kHusband].family[0];
+  row.insert(adopted.begin(), adopted.end());
+  if (has_married_name && IsDeath()) row["family_name"] = kPersons[kHusband].family[0];
   const std::string mark = fmt::format("Desk {} {}", id, edition);
   if (kind == Kind::kMarriage) {
     Describe(kWife, edition, "party_1_", row);

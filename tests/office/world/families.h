@@ -36,9 +36,10 @@ struct Entry {
   int times_given = 0;   // to its vault
   bool has_personal_number = false;
   bool is_in_opencrvs = false;
-  bool is_merged = false;            // It has come with another office's vault.
-  bool has_arrived_revoked = false;  // while it had no record, or only an undone one
-  bool has_married_name = false;
+  bool is_merged = false;  // It has come with another office's vault.
+
+  bool has_married_name = false;  // It names the wife, or the mother, by her husband's family name.
+  Values adopted{};               // The register has taken these values over from a clerk or a court.
   bool has_twins_number = false;  // by mistake
 
   std::string Type() const;
@@ -52,7 +53,7 @@ struct Entry {
   std::vector<Who> Named() const;
   // All rows of a type have the same columns. `with_year`: the numbers of births begin with their year.
   Values Row(bool with_year) const;
-  // What a clerk may correct by hand. The register never learns of it.
+  // What a clerk may correct by hand.
   std::vector<std::pair<std::string, std::string>> Corrections() const;
 };
 

@@ -16,7 +16,7 @@ constexpr int kSteps = 24;
 const std::vector<Step>& AllSteps() {
   static const auto steps = [] {
     std::vector<Step> all;
-    for (const auto& some : {SourceSteps(), ClerkSteps(), NoticeSteps(), VaultSteps()})
+    for (const auto& some : {SourceSteps(), ClerkSteps(), NoticeSteps(), VaultSteps(), RivalSteps()})
       all.insert(all.end(), some.begin(), some.end());
     return all;
   }();

@@ -35,12 +35,13 @@ std::string ObjectionToCode(const Fate& fate, const Sighting& seen) {
   return ObjectionToValues(fate, seen.values);
 }
 
-std::string ObjectionToLookup(const Fate& fate, const Sighting& seen) {
+std::string ObjectionToLookup(const Fate& fate, Sighting seen) {
   if (!seen.lookup) return "";
+  if (fate.life == Life::kRevoked && fate.paper_has_year && !seen.of_register.empty())
+    seen.lookup = seen.of_register.at(*fate.paper_has_year);
   if (seen.lookup != Verdict::kAmber)
     return fate.IsGood() && seen.lookup != Verdict::kGreen ? "false red look-up" : "";
-  // No verifier can know that an office has the right to overrule the revocation of another.
-  if (seen.is_disputed && fate.was_revoked) return "";
+  if (seen.is_disputed) return "";
   if (seen.tags_are_due || fate.may_lack_tags || (!fate.IsLive() && fate.life != Life::kRevoked)) return "";
   return fate.IsGood() ? "a look-up misses a good paper" : "a look-up is not red: it " + WhyRed(fate);
 }
@@ -79,9 +80,10 @@ void Judge::Note(const Entry& entry, Effect effect, const Decision& decision) {
   std::set<Fate> next;
   for (Fate fate : fates_[entry.id]) {
     if (effect == Effect::kMaybe) next.insert(fate);
-    const bool was_revoked = fate.was_revoked || fate.life == Life::kRevoked || fate.life == Life::kErased;
+    const bool was_erased = fate.was_erased || fate.life == Life::kErased;
     decision(fate);
-    fate.was_revoked = was_revoked;
+    fate.was_erased = was_erased;
+    if (fate.IsLive()) fate.paper_has_year.reset();
     next.insert(std::move(fate));
   }
   fates_[entry.id] = std::move(next);
@@ -130,13 +132,13 @@ void Judge::See(const Entry& entry, const Sighting& sighting) {
                                      is_in_doubt ? " (restored)" : "", entry.Title()));
 }
 
-void Judge::Restore(const Entry& entry, const Judge& backup) {
+bool Judge::Restore(const Entry& entry, const Judge& backup) {
   const bool has_lost_nothing = decisions_[entry.id] == backup.decisions_[entry.id];
   // The vault cannot know whether it has lost a second cause, so it may leave the end of a suspension to a clerk.
   Note(entry, Effect::kMaybe, [](Fate& fate) {
     if (!fate.causes.empty()) fate.causes.insert("restore");
   });
-  if (has_lost_nothing) return;
+  if (has_lost_nothing) return false;
   std::set<Fate> next;
   for (const Fate& then : backup.fates_[entry.id]) {
     for (Fate fate : fates_[entry.id]) {
@@ -149,6 +151,7 @@ void Judge::Restore(const Entry& entry, const Judge& backup) {
     }
   }
   fates_[entry.id] = std::move(next);
+  return true;
 }
 
 }  // namespace symbolon::world

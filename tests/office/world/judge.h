@@ -29,13 +29,18 @@ struct Fate {
   bool may_lack_tags = false;  // because it was restricted
   bool protects = false;       // the vault has seen it with a sign of flight
   bool is_in_doubt = false;    // a restore has lost decisions about it, so it may be red without a cause
-  bool was_revoked = false;    // at any time
-  bool was_deceased = false;   // when it was erased, which does not undo the death
-  bool was_fraud = false;      // as a clerk has found at any time
+  bool was_erased = false;     // Its record, if it has one, has begun anew.
+  std::optional<bool>
+      paper_has_year{};  // This is set if it was attested as revoked, so that only the register has made its paper.
+  bool was_deceased = false;  // when it was erased, which does not undo the death
+  bool was_fraud = false;     // as a clerk has found at any time
 
   bool IsLive() const { return life == Life::kLive; }
   bool IsGood() const { return IsLive() && causes.empty(); }
   bool IsDeceased() const;
+  bool IsRenamed() const {
+    return by_hand.size() > by_hand.count("birth_place") + by_hand.count("marriage_place");
+  }
   auto operator<=>(const Fate&) const = default;
 };
 
@@ -47,7 +52,10 @@ struct Sighting {
   Values values{};                  // in that code
   std::optional<Verdict> lookup{};  // by its zone, or by the lines of its certificate
   bool tags_are_due = false;
-  bool is_disputed = false;  // The look-up says that two offices disagree, and two have attested the entry.
+  bool is_disputed =
+      false;  // Two offices disagree, as the clerk who brought the record back was told they would.
+  std::map<bool, Verdict>
+      of_register{};  // These are look-ups of the register's own paper, with and without a year.
 };
 
 // Whether a decision has taken effect. After a power cut, nobody knows.
@@ -71,7 +79,8 @@ class Judge {
   const std::set<Fate>& FatesOf(const Entry& entry) const { return fates_[entry.id]; }
   void See(const Entry& entry, const Sighting& sighting);
   // The entry's vault is put back to the time of `backup`. What is red must stay red.
-  void Restore(const Entry& entry, const Judge& backup);
+  // Returns whether it has lost a decision.
+  bool Restore(const Entry& entry, const Judge& backup);
 
  private:
   std::vector<std::set<Fate>> fates_;

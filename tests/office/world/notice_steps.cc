@@ -31,6 +31,10 @@ bool IsProtected(World& world, const Entry& entry) {
     if (other.kind == Kind::kBirthAbroad && entry.IsDeath() && entry.person == kChild)
       return world.IsLive(other) && !world.sites[kHost].settings.numbers_have_year &&
              IsProtected(world, other);
+    const Entry& marriage = *std::ranges::find(world.entries, Kind::kMarriage, &Entry::kind);
+    if (entry.has_married_name && other.person == kWife &&
+        !(marriage.site == kHost && world.IsLive(marriage)))
+      return false;
     return std::ranges::count(entry.Named(), other.person) > 0 && world.judge.Surely(other, &Fate::protects);
   });
 }
@@ -49,6 +53,8 @@ Entry* DrawEventAbroad(World& world) {
     return one.site == kHost && (one.kind == Kind::kDeathAbroad || one.kind == Kind::kBirthAbroad);
   });
   if (entry != nullptr && !world.given.contains(entry->id)) Register(world, *entry);
+  Entry& marriage = *std::ranges::find(world.entries, Kind::kMarriage, &Entry::kind);
+  if (marriage.site == kHost && !world.given.contains(marriage.id)) Register(world, marriage);
   return entry == nullptr || world.border.Newest(*entry) == nullptr ? nullptr : entry;
 }
 
@@ -137,10 +143,18 @@ struct Case {
   bool is_due = false;  // It is certain that the record waits for a clerk because of this death.
 };
 
-// A married name leads to the name at birth by a personal number, or by the marriage.
+Entry& BirthOf(World& world, Who person) {
+  return *std::ranges::find(world.entries, person, &Entry::person);
+}
+
+// A new name leads to the former one by a personal number, by the corrected birth, or by the marriage.
 bool AreLinked(World& world, const Case& one) {
-  if (!one.death->has_married_name || (one.death->has_personal_number && one.record->has_personal_number))
-    return true;
+  if (!world.AreLinked(*one.record, *one.death)) return false;
+  if (one.death->has_personal_number && one.record->has_personal_number) return true;
+  if (const Entry& birth = BirthOf(world, one.record->person); !one.death->adopted.empty())
+    return world.IsLive(birth) && world.judge.Surely(birth, &Fate::IsRenamed) &&
+           world.AreLinked(*one.record, birth);
+  if (!one.death->has_married_name) return true;
   const Entry& marriage = world.entries[one.death->id - 1];
   return marriage.site == one.death->site && world.IsLive(marriage) &&
          !world.judge.Possibly(marriage, &Fate::is_restricted);
@@ -149,19 +163,22 @@ bool AreLinked(World& world, const Case& one) {
 // A record and a death of one person in one vault must come before a clerk, whichever was first.
 void DemandOffer(World& world, Case& one) {
   Site& site = world.sites[one.record->site];
-  const auto is_plain = [](const Fate& fate) {
-    return !fate.IsDeceased() && !fate.is_restricted && !fate.by_hand.contains("given_name");
-  };
+
   one.is_due = AreLinked(world, one) && world.IsLive(*one.record) && world.IsLive(*one.death) &&
                one.death->site == one.record->site && world.judge.Surely(*one.death, &Fate::IsGood) &&
-               world.judge.Surely(*one.record, is_plain) && world.judge.Surely(*one.death, is_plain) &&
+               !world.judge.Possibly(*one.record, &Fate::IsDeceased) &&
                !world.compared.contains({one.death->id, one.record->id});
   Demand(!one.is_due || one.notice != 0, "a death reaches no clerk; " + one.record->Title());
-  // A partner's death that has ended may concern the office no more.
-  if (one.notice == 0 ||
-      (one.death->site != one.record->site && !world.judge.Surely(*one.death, &Fate::IsGood)))
+  if (one.notice == 0) return;
+  const auto reply = site.Ask(app::ShowNotice{.notice = one.notice}, one.record->office);
+  // Whatever has become of a death, the clerk must be able to see and undo what it has suspended.
+  const bool has_suspended =
+      world.IsLive(*one.record) && world.judge.Surely(*one.record, [&](const Fate& fate) {
+        return fate.causes.contains(CauseOf(*one.death));
+      });
+  if (absl::IsNotFound(reply.status()) && !has_suspended && !world.judge.Surely(*one.death, &Fate::IsGood))
     return;
-  const auto shown = Must(site.Ask(app::ShowNotice{.notice = one.notice}, one.record->office));
+  const auto shown = Must(reply);
   bool is_offered = false;
   for (const app::DeathCandidate& candidate : shown.records) {
     const Entry& entry =
@@ -170,6 +187,7 @@ void DemandOffer(World& world, Case& one) {
            "a twin or a namesake matches a death; " + entry.Title());
     is_offered |= entry.id == one.record->id;
   }
+  Demand(is_offered || !has_suspended, "a notice hides what it has suspended; " + one.record->Title());
   Demand(!one.is_due || (is_offered && shown.waits), "a death reaches no clerk; " + one.record->Title());
 }
 
@@ -181,7 +199,13 @@ Case OpenCase(World& world, Entry* record) {
     return entry.person == record->person &&
            (entry.kind == own || (entry.IsDeath() && world.released.contains(entry.id)));
   }));
-  if (!world.given.contains(death->id)) Register(world, *death);
+  if (!world.given.contains(death->id)) {
+    const Entry& birth = BirthOf(world, record->person);
+    if (birth.site == death->site && !death->has_married_name &&
+        world.judge.Surely(birth, &Fate::IsRenamed) && !world.OneIn(3))
+      death->adopted.insert(birth.Corrections().back());
+    Register(world, *death);
+  }
   Case one{record, death};
   world.last_operation = "notices list";
   for (const auto& notice : NoticesAt(world, record->site, record->office)) {
@@ -209,8 +233,11 @@ void Confirm(World& world) {
         return fate.causes.contains(CauseOf(*one.death));
       }))
     return;
-  const auto result = world.Do(About(*one.record, one.death->Title()),
-                               app::ConfirmDeath{one.notice, {world.AttestationOf(*one.record)}});
+  const auto result = world.Do(
+      About(*one.record, one.death->Title()),
+      app::ConfirmDeath{one.notice,
+                        {world.AttestationOf(*one.record)},
+                        /*by_hand=*/one.is_due && world.judge.Possibly(*one.record, &Fate::IsRenamed)});
   Demand(result.effect != Effect::kNo || !one.is_due,
          "a death cannot be confirmed; " + result.status.ToString());
   world.judge.Note(*one.record, result.effect, [&](Fate& fate) { fate.causes.insert(CauseOf(*one.death)); });
@@ -229,8 +256,11 @@ void Undo(World& world) {
 
 void Dismiss(World& world) {
   const Case one = OpenCase(world, DrawMortal(world));
-  world.disowned.insert(world.given.begin(), world.given.end());
-  if (one.notice != 0) world.Do(About(*one.record, one.death->Title()), app::DismissNotice{one.notice});
+  if (one.notice == 0) return;
+  for (const int id : world.given) {
+    if (world.entries[id].person == one.record->person) world.disowned.insert(id);
+  }
+  world.Do(About(*one.record, one.death->Title()), app::DismissNotice{one.notice});
 }
 
 void EraseReceived(World& world) {

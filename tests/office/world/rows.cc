@@ -17,13 +17,11 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       entry_(entry),
       status_(std::move(status)),
       wish_(wish),
-      must_wait_(MustWait()),
+      must_wait_(!wish.decides_valid && status_ == "valid" && MustWait(world, entry)),
       may_wait_(MayWait(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
-  entry.has_arrived_revoked |= status_ == "revoked" && world.judge.Possibly(entry, [](const Fate& fate) {
-    return fate.life == Life::kAbsent;
-  });
+
   const auto is_current = [&](const Fate& fate) { return fate.edition == entry.edition || !wish.corrects; };
   if (!world.IsLive(entry) || !world.judge.Surely(entry, is_current)) world.may_be_replaced.insert(entry.id);
 }
@@ -33,7 +31,7 @@ bool MayWait(World& world, const Entry& entry) {
   const Site& site = world.sites[entry.site];
   const auto is_erased = [](const Fate& fate) { return fate.life == Life::kErased; };
   if (entry.kind == Kind::kLatePassport && world.judge.Possibly(entry, &Fate::IsDeceased)) return true;
-  if (site.was_restored || world.judge.Possibly(entry, is_erased)) return true;
+  if (site.lost_types.contains(entry.Type()) || world.judge.Possibly(entry, is_erased)) return true;
   // A protection status is a document, too. If a death's record is gone, nobody knows whether it was granted later.
   const bool is_document = entry.IsDocument() || entry.kind == Kind::kStatus;
   return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
@@ -48,19 +46,16 @@ bool MayWait(World& world, const Entry& entry) {
   });
 }
 
-bool ExpectedRow::MustWait() const {
-  if (wish_.decides_valid || status_ != "valid") return false;
-  return std::ranges::any_of(OthersOfPerson(world_, entry_), [&](const Entry* other) {
-    return world_.judge.Surely(*other, [&](const Fate& fate) {
-      if (fate.is_in_doubt || fate.by_hand.contains("given_name") ||
-          (fate.is_restricted && other->office != entry_.office))
-        return false;
-      if (entry_.kind == Kind::kLatePassport) return fate.IsLive() && fate.IsDeceased();
+bool MustWait(World& world, const Entry& entry) {
+  return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
+    return world.judge.Surely(*other, [&](const Fate& fate) {
+      if (fate.is_in_doubt || !world.AreLinked(entry, *other)) return false;
+      if (entry.kind == Kind::kLatePassport) return fate.IsLive() && fate.IsDeceased();
       // A mere duplicate does not hold the record that a clerk has chosen as its survivor.
-      if (fate.is_ended_by_clerk && fate.causes.empty() && world_.compared.contains({other->id, entry_.id}))
+      if (fate.is_ended_by_clerk && fate.causes.empty() && world.compared.contains({other->id, entry.id}))
         return false;
       const bool has_ended = fate.life == Life::kRevoked || (fate.IsLive() && !fate.IsGood());
-      return entry_.Type() == "birth" && other->Type() == "birth" && has_ended;
+      return entry.Type() == "birth" && other->Type() == "birth" && has_ended;
     });
   });
 }
@@ -94,17 +89,19 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
     if (status_ == "suspended") fate.causes.insert("table");
     if (status_ == "valid" && !is_refused) fate.causes.erase("table");
   });
-  // The row of a revoked record is left out, but its suspension may count once the revocation is undone.
+  // The row of a revoked record is left out, but its suspension counts once the revocation is undone.
   if (status_ == "suspended") {
-    world_.judge.Note(entry_, std::min(effect, Effect::kMaybe), [](Fate& fate) {
+    world_.judge.Note(entry_, effect, [](Fate& fate) {
       if (fate.life == Life::kRevoked) fate.causes.insert("table");
     });
   }
   if (status_ != "revoked") return;
   // The agreement to attest such rows is remembered, and after a restore any of them may have been erased.
   const bool is_sure = wish_.attests_revoked && !world_.sites[entry_.site].was_restored;
-  world_.judge.Note(entry_, is_sure ? effect : std::min(effect, Effect::kMaybe), [](Fate& fate) {
-    if (fate.life == Life::kBarred) fate.life = Life::kRevoked;
+  world_.judge.Note(entry_, is_sure ? effect : std::min(effect, Effect::kMaybe), [&](Fate& fate) {
+    if (fate.life != Life::kBarred) return;
+    fate.life = Life::kRevoked;
+    fate.paper_has_year = world_.sites[entry_.site].settings.numbers_have_year;
   });
 }
 

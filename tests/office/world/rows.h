@@ -14,6 +14,8 @@ struct Wish {
 
 // Whether the vault may have a reason to keep this entry back until a clerk has decided.
 bool MayWait(World& world, const Entry& entry);
+// Tells whether it must do so.
+bool MustWait(World& world, const Entry& entry);
 
 class ExpectedRow {
  public:
@@ -24,7 +26,6 @@ class ExpectedRow {
   void Settle(Effect effect, const std::string& refusal) const;
 
  private:
-  bool MustWait() const;
   void Admit(Fate& fate) const;
   void Return(Fate& fate) const;
   void NoteStatus(Effect effect, bool is_refused) const;

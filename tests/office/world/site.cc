@@ -6,7 +6,7 @@
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "files/seed_file.h"
-#include "office/vault/staff.h"
+#include "office/vault/staff/staff.h"
 #include "tests/office/world/violation.h"
 
 namespace symbolon::world {
@@ -64,9 +64,10 @@ void Site::Join(Federation& federation) {
 }
 
 app::Application& Site::application() {
-  if (!application_)
-    application_ = std::make_unique<app::Application>(
-        app::ApplicationOptions{.profile_file = profile(), .retry_for_ms = 0});
+  if (application_) return *application_;
+  app::ApplicationOptions options{.profile_file = profile(), .retry_for_ms = 0};
+  options.note = [this](const std::string& text) { warnings += text; };
+  application_ = std::make_unique<app::Application>(std::move(options));
   return *application_;
 }
 

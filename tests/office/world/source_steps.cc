@@ -33,8 +33,8 @@ Values FilledIn(Values row) {
   return row;
 }
 
-void Publish(World& world, const Entries& entries, const std::vector<std::string>& statuses,
-             const Wish& wish) {
+Effect Publish(World& world, const Entries& entries, const std::vector<std::string>& statuses,
+               const Wish& wish) {
   Site& site = world.sites[entries[0]->site];
   app::PublishTable request{{.file = WriteTable(world, entries, statuses),
                              .mapping = WriteMapping(world, *entries[0], site.settings.numbers_have_year),
@@ -60,7 +60,8 @@ void Publish(World& world, const Entries& entries, const std::vector<std::string
   const auto result = world.Do(scene, request);
   if (result.reply && !result.reply->ok) {
     Demand(world.is_renumbering, "a whole table is refused with " + result.reply->sums.at(0).reason);
-    return world.Check();
+    world.Check();
+    return Effect::kNo;
   }
   if (result.effect == Effect::kNo) Must(result.status);
   site.tags_are_due |= result.effect == Effect::kMaybe;
@@ -75,10 +76,11 @@ void Publish(World& world, const Entries& entries, const std::vector<std::string
     }
   }
   world.Check();
-  if (!result.reply || !result.reply->publication) return;
+  if (!result.reply || !result.reply->publication) return result.effect;
   world.Trace(fmt::format("    publication {}", *result.reply->publication));
   world.publications.push_back({scene.site, *result.reply->publication, {}, before, world.judge});
   for (const Entry* const entry : entries) world.publications.back().rows.push_back(*entry);
+  return result.effect;
 }
 
 void PublishExport(World& world) {
@@ -129,16 +131,24 @@ void SwapTwins(World& world) {
 }
 
 // A record that would wait as a new row does not return by an undoing either, and the reply must name it.
-void NoteHeld(World& world, const Entries& entries, const app::UndoPublication::Reply& reply) {
-  for (const auto& [number, attestation, act] : reply.records) {
-    world.Trace(fmt::format("    {} {}", act, number));
-    for (const Entry* const entry : entries) {
-      if (act != "held" || !number.ends_with(entry->Row(false).at(entry->Key()))) continue;
-      Demand(MayWait(world, *entry), "a record is held without a reason; " + entry->Title());
-      world.judge.Note(*entry, Effect::kYes, [](Fate& fate) { fate.life = Life::kRevoked; });
-      // From now on it is a clerk's case, so `--again` need not bring it back together with a table's revocations.
-      world.judge.Note(*entry, Effect::kMaybe, [](Fate& fate) { fate.is_ended_by_clerk = true; });
-    }
+void NoteHeld(World& world, const Entries& returning, const app::UndoPublication::Reply& reply) {
+  Entries sure;
+  std::vector<Effect> holds;
+  for (Entry* const entry : returning) {
+    if (world.IsLive(*entry)) sure.push_back(entry);
+    const bool must_wait = MustWait(world, *entry) && !world.judge.Possibly(*entry, &Fate::IsDeceased);
+    holds.push_back(must_wait ? Effect::kYes : MayWait(world, *entry) ? Effect::kMaybe : Effect::kNo);
+  }
+  for (size_t i = 0; i < returning.size(); ++i)
+    world.judge.Note(*returning[i], holds[i], [](Fate& fate) {
+      if (fate.IsLive()) fate.life = Life::kRevoked;
+    });
+  world.Check();
+  for (const Entry* const entry : sure) {
+    const bool is_named = std::ranges::any_of(reply.records, [&](const auto& one) {
+      return one.act == "held" && one.number.ends_with(entry->Row(false).at(entry->Key()));
+    });
+    Demand(is_named != world.IsLive(*entry), "an undoing misreports what it holds; " + entry->Title());
   }
 }
 
@@ -171,6 +181,8 @@ void UndoExport(World& world) {
   if (!result.reply) return;
   Demand(result.reply->ok || site.was_renumbered || site.was_restored, "the earlier table does not suffice");
   if (!result.reply->ok) return;
+  std::erase_if(scene.entries,
+                [&](const Entry* entry) { return world.judge.Possibly(*entry, &Fate::IsLive); });
   for (const Entry& row : undone.rows) {
     // A later row may have said the same again.
     const bool is_last = world.entries[row.id].times_given++ == row.times_given;
@@ -395,6 +407,14 @@ std::string WriteTable(World& world, const Entries& entries, const std::vector<s
 
 void PublishRow(World& world, Entry& entry, const std::string& status) {
   Publish(world, {&entry}, {status}, {.has_statuses = true});
+}
+
+void ExportToTheEnd(World& world, Entry& entry) {
+  const size_t publications = world.publications.size();
+  do {
+    world.may_be_replaced.insert(entry.id);
+  } while (Publish(world, {&entry}, {"valid"}, {.has_statuses = true, .corrects = true}) == Effect::kMaybe);
+  if (world.publications.size() > publications) world.publications.pop_back();
 }
 
 void Register(World& world, Entry& entry) {

@@ -28,4 +28,9 @@ void PublishRegisters(World& world, const Entries& entries, bool corrects = fals
 std::string WriteTable(World& world, const Entries& entries, const std::vector<std::string>& statuses = {});
 std::string WriteMapping(World& world, const Entry& example, bool with_year);
 
+// Publishes the entry's present row with --correct, and again after each power cut. Nobody undoes this.
+void ExportToTheEnd(World& world, Entry& entry);
+// Returns the steps in which two sources, or a source and a clerk, decide about the same thing.
+std::vector<Step> RivalSteps();
+
 }  // namespace symbolon::world

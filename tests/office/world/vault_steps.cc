@@ -11,7 +11,7 @@
 #include "client/audit/export.h"
 #include "client/offline/predecessors.h"
 #include "office/rules/jurisdiction.h"
-#include "office/vault/postgres.h"
+#include "office/vault/database/postgres.h"
 #include "tests/office/world/steps.h"
 
 namespace symbolon::world {
@@ -175,7 +175,7 @@ void Restore(World& world) {
   const Entries own = world.Where([&](const Entry& entry) { return entry.site == scene.site; });
   for (Entry* const entry : own) {
     entry->office = backup.entries[entry->id].office;
-    world.judge.Restore(*entry, backup.judge);
+    if (world.judge.Restore(*entry, backup.judge)) site.lost_types.insert(entry->Type());
   }
   app::PublishTable request{{.file = WriteTable(world, {own[0]}, {"leave_out"}),
                              .mapping = WriteMapping(world, *own[0], site.settings.numbers_have_year),
@@ -241,8 +241,19 @@ void NoteCopiesOfEnded(World& world) {
              world.judge.Possibly(other, has_ended);
     });
   });
+  // The second birth follows the first in the list. Both fates are read before either changes.
+  std::set<const Entry*> must_end;
   for (const Entry* const copy : copies) {
-    world.judge.Note(*copy, Effect::kMaybe, [](Fate& fate) {
+    if (copy->kind > Kind::kSecondBirth) continue;
+    const Entry& other = world.entries[copy->id + (copy->kind == Kind::kBirth ? 1 : -1)];
+    const bool has_decision = world.judge.Surely(other, [](const Fate& fate) {
+      return !fate.is_in_doubt && (fate.life == Life::kRevoked || (fate.IsLive() && !fate.IsGood()));
+    });
+    if (has_decision && world.judge.Surely(*copy, &Fate::IsGood) && world.AreLinked(*copy, other))
+      must_end.insert(copy);
+  }
+  for (const Entry* const copy : copies) {
+    world.judge.Note(*copy, must_end.contains(copy) ? Effect::kYes : Effect::kMaybe, [](Fate& fate) {
       if (fate.IsLive()) fate.causes.insert("duplicate");
     });
   }
@@ -292,11 +303,13 @@ void LetTimePass(World& world, uint64_t hours) {
 void OutliveRetention(World& world) {
   LetTimePass(world, uint64_t{370} * 24);
   // Whatever signs first destroys the records whose time is over. Their papers keep their status.
+  // A passport is kept until it expires.
   for (int site = 0; site < std::ssize(world.sites); ++site)
     world.Do(world.WholeVault(site, /*must_finish=*/true), app::TagRecords());
   world.Check();
   for (const Entry& entry : world.entries)
-    world.judge.Note(entry, Effect::kYes, [](Fate& fate) { fate.is_in_doubt |= !fate.is_kept_longer; });
+    world.judge.Note(entry, Effect::kYes,
+                     [&](Fate& fate) { fate.is_in_doubt |= !fate.is_kept_longer && !entry.IsDocument(); });
 }
 
 std::vector<Step> VaultSteps() {
@@ -308,6 +321,11 @@ std::vector<Step> VaultSteps() {
           {{"records reissue all"}, 1, RenewKey},
           {{"records backup"}, 2, [](World& world) { BackUp(world, DrawSite(world)); }},
           {{"records place-backup", "records restore"}, 2, Restore},
+          {{},
+           2,
+           [](World& world) {
+             world.Do(world.WholeVault(DrawSite(world), /*must_finish=*/true), app::CheckRecords());
+           }},
           {{"records rekey"}, 2, Rekey},
           {{"records reattest"}, 1, FoundSuccessor},
           {{"records move"}, 3, MoveToServer},

@@ -32,9 +32,12 @@ World::World(uint64_t seed, const std::filesystem::path& place, std::string data
     Must(site.application().Unlock(Passphrase, /*create=*/true));
   }
   const bool has_numbers = OneIn(2);
+  const bool married_abroad = OneIn(3);
   for (Entry& entry : entries) {
     entry.has_personal_number = has_numbers && !OneIn(4);
     entry.has_married_name = entry.person == kWife && entry.kind == Kind::kDeath && OneIn(3);
+    entry.has_married_name |= married_abroad && entry.kind == Kind::kBirthAbroad;
+    if (married_abroad && entry.kind == Kind::kMarriage) entry.site = kHost;
     entry.is_in_opencrvs = entry.kind == Kind::kBirth && OneIn(2);
     if (!database.empty() && entry.site == main_state && OneIn(3)) entry.site = kOutpost;
   }
@@ -67,6 +70,18 @@ Scene World::WholeVault(int site, bool must_finish) {
 
 bool World::IsLive(const Entry& entry) const {
   return judge.Surely(entry, [](const Fate& fate) { return fate.IsLive() && !fate.is_in_doubt; });
+}
+
+// A name that two births of one family have had may be a twin's, so after a renaming only a personal number is sure to link those.
+bool World::AreLinked(const Entry& entry, const Entry& other) {
+  if (other.office != entry.office && (other.ShowsFlight() || judge.Possibly(other, &Fate::is_restricted)))
+    return false;
+  if (entry.has_personal_number && other.has_personal_number) return true;
+  if (!judge.Possibly(entry, &Fate::IsRenamed) && !judge.Possibly(other, &Fate::IsRenamed)) return true;
+  return Where([&](const Entry& one) {
+           return one.person == entry.person && one.Type() == "birth" && given.contains(one.id);
+         }).size() == 1 &&
+         entry.kind != Kind::kStatus && other.kind != Kind::kStatus && !entry.is_merged && !other.is_merged;
 }
 
 void World::Count(const Scene& scene, const std::string& name, Effect effect) {
@@ -164,9 +179,7 @@ void World::Collect(uint64_t number, Attestation& attestation) {
 void World::PassOnDeaths(const Entry& entry) {
   const std::optional<Verdict> before = last_codes_[entry.id];
   if (before.value_or(Verdict::kGreen) == Verdict::kGreen || entry.IsDeath()) return;
-  const auto is_plain = [](const Fate& fate) {
-    return fate.IsLive() && !fate.is_in_doubt && !fate.is_restricted && fate.by_hand.empty();
-  };
+
   const Entries own = Where([&](const Entry& one) { return one.person == entry.person; });
   for (const Entry* const death : own) {
     const std::string cause = fmt::format("death {}", death->id);
@@ -175,10 +188,10 @@ void World::PassOnDeaths(const Entry& entry) {
       if (!death->IsDeath() || other == &entry || other->site != entry.site ||
           !judge.Possibly(*other, [&](const Fate& fate) { return has_it(fate) || fate.was_deceased; }))
         continue;
-      const bool is_sure =
-          judge.Surely(*other, has_it) && judge.Surely(*other, is_plain) && judge.Surely(entry, is_plain) &&
-          death->site == entry.site && judge.Surely(*death, &Fate::IsGood) && !disowned.contains(entry.id) &&
-          !sites[entry.site].was_restored && before == Verdict::kSuspended && entry.kind != Kind::kMarriage;
+      const bool is_sure = judge.Surely(*other, has_it) && IsLive(*other) && IsLive(*death) &&
+                           AreLinked(entry, *other) && death->site == entry.site &&
+                           judge.Surely(*death, &Fate::IsGood) && !disowned.contains(entry.id) &&
+                           entry.kind != Kind::kMarriage && !judge.Possibly(entry, &Fate::was_erased);
       judge.Note(entry, is_sure ? Effect::kYes : Effect::kMaybe, [&](Fate& fate) {
         if (fate.IsGood()) fate.causes.insert(cause);
       });

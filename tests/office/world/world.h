@@ -77,6 +77,8 @@ class World {
   }
   // Whether it is certain that the vault has the entry, and that it has not ended.
   bool IsLive(const Entry& entry) const;
+  // Tells whether the office of `entry` can know that another entry of its person in that vault is that person's.
+  bool AreLinked(const Entry& entry, const Entry& other);
   void Trace(const std::string& line) { trace_ += line + "\n"; }
 
   // Calls an operation, during which the power may fail. If it needs an approval, a second clerk gives it.

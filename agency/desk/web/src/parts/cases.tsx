@@ -10,7 +10,10 @@ import { Trouble } from './trouble';
 import { callWithVault } from './vault';
 import { causeNames } from './why';
 
-const SAID_AS: Record<string, string> = { repeats_row: 'repeats_ended', revoked: 'repeats_ended', birth_was_fraud: 'rests_on_fraud', other_names: 'uncertain_number' };
+const SAID_AS: Record<string, string> = {
+  repeats_row: 'repeats_ended', revoked: 'repeats_ended', birth_was_fraud: 'rests_on_fraud', other_names: 'uncertain_number',
+  revived: 'uncertain_number', recovery: 'uncertain_number', lifted: 'uncertain_number',
+};
 const sentenceOf = (reason: string) => word(['other_twin', 'dissolution_removed', 'other_source'].includes(reason) ? 'why' : 'case', SAID_AS[reason] ?? reason);
 
 /** Translates the attestations and grounds that a text names, as in "(attestation 12: fraud)". */
@@ -55,7 +58,7 @@ function CaseItem({ one, busy, onAnswer }: { one: ShownCase; busy: boolean; onAn
           </button>
         )}
         <button type="button" class="quiet" disabled={busy} onClick={() => onAnswer('dismiss')}>
-          {t('case.dismiss')}
+          {t(one.reason === 'other_source' ? 'case.other_register' : 'case.dismiss')}
         </button>
       </div>
     </li>
@@ -65,7 +68,12 @@ function CaseItem({ one, busy, onAnswer }: { one: ShownCase; busy: boolean; onAn
 export function Cases({ onDecided }: { onDecided: () => void }) {
   const [page, setPage] = useState<{ cases: ShownCase[]; next?: number }>();
   const { busy, error, attempt } = useAttempt();
-  const load = async (after = 0) => setPage(await callWithVault('records cases', { after }));
+  const load = async (after = 0) => {
+    const { cases, next } = await callWithVault('records cases', { after });
+    // Duplicates come last, and the start page has a card of its own for them.
+    const others = cases.filter((one) => one.reason !== 'duplicate');
+    setPage({ cases: others, next: others.length < cases.length ? undefined : next });
+  };
   const decide = (id: number, answer: string) => attempt(() => callWithVault('records decide', { id, answer }).then(onDecided).finally(load));
   return (
     <>

@@ -1,0 +1,338 @@
+#include "office/admission/vault_check.h"
+
+#include <absl/container/flat_hash_set.h>
+
+#include "base/status_macros.h"
+#include "office/admission/known.h"
+#include "office/admission/people_check.h"
+#include "office/rules/hold.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/notices/notice_matches.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/search/people_index.h"
+#include "office/vault/staff/cases.h"
+#include "office/vault/vault_storage.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr uint64_t kCheckedAtOnce = 4096;
+constexpr char kCheckPosition[] = "records checked below";
+
+Author OwnerOfChecked(const HeldRecord& held) {
+  return {{Actor::Kind::kConnector, "check", "", *held.office}};
+}
+
+// Tells whether the doubt comes from FindOriginal.
+bool IsRepetition(const Doubt& doubt) {
+  return doubt.why == "same_number" || doubt.why == "new_number" || doubt.why == "other_office";
+}
+
+// Judges stored records as if they arrived today.
+class Readmission {
+ public:
+  explicit Readmission(Vault& vault) : vault_(vault), people_(vault) {}
+
+  // Returns the objections that no clerk has overridden, and none for a record that is not valid.
+  absl::StatusOr<std::vector<Doubt>> Objections(const StoredVersion& stored) {
+    std::vector<Doubt> all;
+    if (!stored.held || stored.suspended || stored.version.standing != Standing::kValid) return all;
+    const RecordId id = stored.version.id;
+    Comparison found;
+    found.returning = std::make_shared<const StoredVersion>(StoredVersion{stored.version});
+    ASSIGN_OR_RETURN(RecordFacts facts, people_.Of(stored.held->record, found));
+    const Admission admission = Admit(stored.held->record, {}, found, std::move(facts), {});
+    for (const Objection& one : admission.objections) {
+      const Doubt doubt{id, one.evidence.id, one.reason};
+      ASSIGN_OR_RETURN(const bool is_overridden, WasOverridden(doubt));
+      ASSIGN_OR_RETURN(const bool is_other, IsOtherThanDeceased(doubt));
+      if (!is_overridden && !is_other) all.push_back(doubt);
+    }
+    if (admission.facts.death) return all;
+    ASSIGN_OR_RETURN(const Causes deaths, DeathsAgainst(vault_, stored));
+    for (const Cause& death : deaths) {
+      // An undecided match comes before a clerk with its notice.
+      ASSIGN_OR_RETURN(const bool is_closed, NoticeMatches(vault_).IsDecided(death.notice, id));
+      ASSIGN_OR_RETURN(const std::set<OfficeId> tasks, NoticeStore(vault_).Tasks(death.notice));
+      ASSIGN_OR_RETURN(const StoredNotice notice, NoticeStore(vault_).Get(death.notice));
+      if (is_closed || !tasks.contains(*stored.held->office))
+        all.push_back({id, notice.record.value_or(kNoRecord), kCaseHolderDied});
+    }
+    return all;
+  }
+
+  // An override settles the attestation that it names. One that names none settles what the vault had at that time.
+  absl::StatusOr<bool> WasOverridden(const Doubt& doubt) {
+    ASSIGN_OR_RETURN(const auto lines, overrides_.About(doubt.id));
+    if (lines.empty() || doubt.why == "lifted") return false;
+    ASSIGN_OR_RETURN(const auto versions, doubt.against == kNoRecord
+                                              ? std::vector<RecordId>()
+                                              : vault_.records().AllVersions(doubt.against));
+    std::set<std::string> settling;
+    for (const RecordId id : versions) {
+      ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
+      for (const char after : {':', ')'})
+        settling.insert(fmt::format("(attestation {}{}", AttestationText(version), after));
+    }
+    settling.insert(fmt::format("{};", doubt.why));
+    if (doubt.why != "after_death" && doubt.why != "rests_on_fraud")
+      settling.insert({"erased_number;", "uncertain_number;", "repeats_row;", "repeats_ended;"});
+    const auto has = [](const auto& line, const std::string& text) {
+      return (line.second + ";").find(text) != std::string::npos;
+    };
+    return std::ranges::find_first_of(lines, settling, has) != lines.end();
+  }
+
+ private:
+  absl::StatusOr<bool> IsOtherThanDeceased(const Doubt& doubt) {
+    NoticeStore store(vault_);
+    ASSIGN_OR_RETURN(std::vector<DeathMark> marks, store.MarksOf(doubt.against));
+    ASSIGN_OR_RETURN(const std::optional<StoredNotice> own, store.OfDeath(doubt.against));
+    if (!own && marks.empty()) return false;
+    return NoticeMatches(vault_).IsOtherPerson(own ? own->id : marks[0].notice, doubt.id);
+  }
+
+  Vault& vault_;
+  PeopleCheck people_;
+  LoggedActs overrides_{vault_, Act::kOverride, &LogLine::detail};
+};
+
+// Reads each record once, and asks the database only about those that share a person or a number with a record that has a history.
+class VaultScan {
+ public:
+  explicit VaultScan(Vault& vault) : vault_(vault), readmission_(vault) {}
+
+  Readmission& readmission() { return readmission_; }
+  uint64_t records() const { return records_; }
+
+  // Gathers the records with a history, and returns the id at which the scan ends.
+  absl::StatusOr<RecordId> Begin() {
+    ASSIGN_OR_RETURN(const RecordId end, vault_.records().FirstUnsettled());
+    ASSIGN_OR_RETURN(lost_, RecoveryNotes(vault_).LostWithoutHolds());
+    ASSIGN_OR_RETURN(lifted_, LiftedUnasked(vault_));
+    for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+      ASSIGN_OR_RETURN(shapes_[type->type], vault_.shapes().NumberShapes(*type));
+    }
+    ASSIGN_OR_RETURN(const auto not_valid, PeopleIndex(vault_).NotValid(INT64_MAX - 1));
+    with_history_.insert(not_valid->begin(), not_valid->end());
+    for (RecordId first = kFirstRecord; first < end; first += kCheckedAtOnce)
+      RETURN_IF_ERROR(AddHistory(first));
+    RETURN_IF_ERROR(people_.emplace(with_history_.size())
+                        .AddRecords(vault_, {with_history_.begin(), with_history_.end()}, nullptr));
+    return end;
+  }
+
+  // Returns the doubts about one step of versions. With `as_owners`, each is judged by what its own office may see.
+  absl::StatusOr<std::vector<Doubt>> Step(RecordId first, RecordId end, bool as_owners) {
+    ASSIGN_OR_RETURN(const auto records,
+                     vault_.records().RecordsOf(first, std::min(kCheckedAtOnce, end - first)));
+    std::vector<Doubt> all;
+    for (size_t i = 0; i < records.size(); ++i) {
+      const std::optional<HeldRecord>& held = records[i];
+      if (!held || held->standing != Standing::kValid) continue;
+      ++records_;
+      const OfficeLog::As as(vault_.log(), as_owners ? OwnerOfChecked(*held) : vault_.log().author());
+      ASSIGN_OR_RETURN(const auto keys, KeysOfOriginals(vault_, *held, shapes_[held->record.type->type]));
+      if (std::ranges::any_of(keys, [&](uint64_t key) { return numbers_.contains(key); }) ||
+          people_->MayHave(held->record) || lifted_.contains(first + i) ||
+          MayBeOfLostBatch(lost_, first + i, held->record))
+        RETURN_IF_ERROR(AddDoubts(first + i, all));
+    }
+    return all;
+  }
+
+ private:
+  // A replaced version counts only if its record has had another number since.
+  absl::Status AddHistory(RecordId first) {
+    ASSIGN_OR_RETURN(
+        Statement get,
+        vault_.storage().database().UseWith(
+            "SELECT id, number, CASE WHEN standing = 0 THEN 0 ELSE coalesce((SELECT 0 FROM records WHERE "
+            "replaces = old.id AND number + 0 = old.number LIMIT 1), 1) END, CASE WHEN replaces IS NOT NULL "
+            "THEN sealed END FROM records AS old WHERE id >= ?1 AND id < ?2",
+            first, first + kCheckedAtOnce));
+    while (true) {
+      ASSIGN_OR_RETURN(const bool more, get.Step());
+      if (!more) return absl::OkStatus();
+      const RecordId id(get.Integer(0));
+      if (!get.IsNull(3)) {
+        ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Unsealed(id, get.Blob(3)));
+        if (held.by_hand) with_history_.insert(id);
+      }
+      if (get.Integer(2) == 0 && !with_history_.contains(id)) continue;
+      numbers_.insert(get.Integer(1));
+      RETURN_IF_ERROR(AddFormerNumbers(id));
+    }
+  }
+
+  absl::Status AddFormerNumbers(RecordId id) {
+    ASSIGN_OR_RETURN(const auto versions,
+                     Filings(vault_).is_used() ? vault_.records().AllVersions(id) : std::vector<RecordId>());
+    for (const RecordId version : versions) {
+      ASSIGN_OR_RETURN(const auto keys, vault_.storage().database().Integers(
+                                            "SELECT number FROM former_numbers WHERE id = ?", version));
+      numbers_.insert(keys.begin(), keys.end());
+    }
+    return absl::OkStatus();
+  }
+
+  absl::Status AddDoubts(RecordId id, std::vector<Doubt>& all) {
+    const ReadScope reads(vault_);
+    ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
+    ASSIGN_OR_RETURN(const bool is_suspended, vault_.records().IsSuspended(version.attestation));
+    if (version.erased || is_suspended) return absl::OkStatus();
+    StoredVersion stored{version};
+    ASSIGN_OR_RETURN(stored.held, vault_.records().Record(id));
+    ASSIGN_OR_RETURN(Doubt revived, FindOriginal(vault_, id, *stored.held));
+    ASSIGN_OR_RETURN(const RecordIdentity record, vault_.records().IdentityOf(id));
+    if (revived.why.empty() && lifted_.contains(id)) revived.why = "lifted";
+    if (revived.why.empty() && MayBeOfLostBatch(lost_, RecordId(record.value()), stored.held->record))
+      revived.why = "recovery";
+    if (!revived.why.empty()) all.push_back(revived);
+    ASSIGN_OR_RETURN(const std::vector<Doubt> objections, readmission_.Objections(stored));
+    all.insert(all.end(), objections.begin(), objections.end());
+    return absl::OkStatus();
+  }
+
+  Vault& vault_;
+  Readmission readmission_;
+  std::vector<VaultBatch> lost_;
+  std::set<RecordId> lifted_;
+  std::map<uint16_t, std::vector<Bytes>> shapes_;
+  absl::flat_hash_set<RecordId> with_history_;
+  absl::flat_hash_set<uint64_t> numbers_;
+  std::optional<PeopleFilter> people_;
+  uint64_t records_ = 0;
+};
+
+// Returns whether the case is new. Its evidence is that of OpenCasesForFraud, so that one answer settles both.
+absl::StatusOr<bool> OpenCaseOfDoubt(Vault& vault, const Doubt& doubt) {
+  Case one{doubt.why == "rests_on_fraud" ? kCaseFraudulentBirth : std::string(doubt.why), doubt.id,
+           doubt.against};
+  if (IsRepetition(doubt)) one.reason = kCaseRevived;
+  if (doubt.against != kNoRecord) {
+    ASSIGN_OR_RETURN(const StoredVersion other, ReadStored(vault, doubt.against));
+    ASSIGN_OR_RETURN(const OfficeId owner, Filings(vault).OwnerOf(doubt.id));
+    if (other.held && other.held->office != owner &&
+        (IsRestricted(*other.held) || other.held->former.is_confidential))
+      return false;
+    one.evidence = "attestation " + AttestationText(other.version);
+  }
+  ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));
+  if (!known) RETURN_IF_ERROR(Cases(vault).Open(one));
+  return !known;
+}
+
+// `records revived` lists more than admission stops: a record whose duplicate was revoked, or that was registered anew after an error.
+absl::StatusOr<bool> NeedsCase(Vault& vault, Readmission& readmission, const Doubt& doubt) {
+  if (IsRepetition(doubt)) {
+    ASSIGN_OR_RETURN(const StoredVersion other, ReadStored(vault, doubt.against));
+    ASSIGN_OR_RETURN(const HeldRecord own, vault.records().Record(doubt.id));
+    const bool has_ended = other.version.standing != Standing::kValid || other.suspended;
+    // Admission has compared the two people, and objects by itself if it must.
+    if (other.held && has_ended &&
+        ComparePeople(SubjectsOf(own.record)[0], SubjectsOf(other.held->record)[0]) == Likeness::kSame &&
+        (doubt.why != "same_number" || !IsDocument(*own.record.type)))
+      return false;
+  }
+  ASSIGN_OR_RETURN(const bool is_overridden, readmission.WasOverridden(doubt));
+  return !is_overridden;
+}
+
+// Adds the versions that may conflict across the merge because of this merged one.
+absl::Status AddSuspects(Vault& vault, PeopleCheck& people, RecordId id, const HeldRecord& held,
+                         bool has_causes, std::set<RecordId>& suspects) {
+  if (held.standing != Standing::kValid || has_causes) {
+    ASSIGN_OR_RETURN(const auto matches, PeopleIndex(vault).FindLinked(SubjectsOf(held.record)[0]));
+    ASSIGN_OR_RETURN(const auto by_former_name, PeopleIndex(vault).FindByFormerIdentity(held));
+    for (const auto* const some : {&matches, &by_former_name}) {
+      for (const PersonMatch& match : *some) suspects.insert(match.id);
+    }
+    return absl::OkStatus();
+  }
+  ASSIGN_OR_RETURN(const RecordFacts facts, people.OfRow(held.record, {}));
+  if (facts.ended || facts.death || facts.fraud) suspects.insert(id);
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progress) {
+  RETURN_IF_ERROR(CheckIsStateWide(vault.log().actor()));
+  Settings settings(vault.storage().database());
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> position, settings.Number(kCheckPosition));
+  VaultScan scan(vault);
+  ASSIGN_OR_RETURN(const RecordId end, scan.Begin());
+  uint64_t opened = 0;
+  for (RecordId first = RecordId::From(position).value_or(kFirstRecord); first < end;
+       first += kCheckedAtOnce) {
+    ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, scan.Step(first, end, /*as_owners=*/true));
+    for (const Doubt& doubt : doubts) {
+      ASSIGN_OR_RETURN(const bool is_needed, NeedsCase(vault, scan.readmission(), doubt));
+      ASSIGN_OR_RETURN(const bool is_new, is_needed ? OpenCaseOfDoubt(vault, doubt) : false);
+      opened += is_new ? 1 : 0;
+    }
+    const RecordId next = std::min(first + kCheckedAtOnce, end);
+    RETURN_IF_ERROR(settings.Set(kCheckPosition, next.value()));
+    RETURN_IF_ERROR(on_progress(next - kFirstRecord, end - kFirstRecord));
+  }
+  RETURN_IF_ERROR(settings.Remove(kCheckPosition));
+  return VaultChecked{scan.records(), opened, position.has_value()};
+}
+
+absl::StatusOr<std::vector<Doubt>> FindRevived(Vault& vault) {
+  VaultScan scan(vault);
+  ASSIGN_OR_RETURN(const RecordId end, scan.Begin());
+  std::vector<Doubt> all;
+  for (RecordId first = kFirstRecord; first < end; first += kCheckedAtOnce) {
+    ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, scan.Step(first, end, /*as_owners=*/false));
+    for (const Doubt& doubt : doubts) {
+      ASSIGN_OR_RETURN(const RecordIdentity record, vault.records().IdentityOf(doubt.id));
+      const bool is_original = doubt.why == "repeats_ended" && record.value() < doubt.against.value();
+      if (!is_original && (all.empty() || all.back().id != doubt.id)) all.push_back(doubt);
+    }
+  }
+  return all;
+}
+
+absl::Status CheckMerged(Vault& vault, MergeResult& result) {
+  const MergedVault& merged = vault.merged().at(result.number - 1);
+  ASSIGN_OR_RETURN(const auto with_causes, vault.storage().database().Integers<RecordId>(
+                                               "SELECT record FROM causes WHERE record > ?", merged.offset));
+  std::set<RecordId> suspended, suspects;
+  for (const RecordId id : with_causes) {
+    ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
+    suspended.insert(newest);
+  }
+  std::map<uint16_t, PeopleCheck> by_type;
+  for (RecordId first = kFirstRecord + merged.offset; merged.Has(first); first += kCheckedAtOnce) {
+    ASSIGN_OR_RETURN(const auto records, vault.records().RecordsOf(first, kCheckedAtOnce));
+    for (size_t i = 0; i < records.size(); ++i) {
+      if (!records[i]) continue;
+      PeopleCheck& people = by_type.try_emplace(records[i]->record.type->type, vault).first->second;
+      RETURN_IF_ERROR(
+          AddSuspects(vault, people, first + i, *records[i], suspended.contains(first + i), suspects));
+    }
+  }
+  Readmission readmission(vault);
+  for (const RecordId id : suspects) {
+    ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, id));
+    ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, readmission.Objections(stored));
+    for (const Doubt& doubt : doubts) {
+      if (merged.Has(id) == merged.Has(doubt.against) || doubt.why == kCaseHolderDied) continue;
+      // The merged vault's ids are the larger ones.
+      const MergeConflict pair{MergeConflict::kEnded, std::max(id, doubt.against),
+                               std::min(id, doubt.against)};
+      if (doubt.why != "repeats_ended" || IsDocument(*stored.held->record.type)) {
+        RETURN_IF_ERROR(OpenCaseOfDoubt(vault, doubt).status());
+      } else if (std::ranges::count(result.conflicts, pair) == 0) {
+        result.conflicts.push_back(pair);
+      }
+    }
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::office

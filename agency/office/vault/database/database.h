@@ -1,0 +1,261 @@
+#pragma once
+// The SQL interface that sqlite.h and postgres.h implement. Statements are written once, in the SQL that both know. Tables
+// and triggers are written for SQLite.
+
+#include <absl/functional/function_ref.h>
+#include <absl/status/status.h>
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "base/bytes.h"
+#include "base/status_macros.h"
+#include "office/model/ids.h"
+
+namespace symbolon::office {
+
+// One use of a statement. Parameters and columns count from 0. Binding copies nothing: what is bound must live until the
+// statement has run. Not thread-safe.
+class Statement {
+ public:
+  // Each database implements this. The connection owns it.
+  class Prepared {
+   public:
+    virtual ~Prepared() = default;
+    virtual void Restart() = 0;
+    virtual void Unbind() = 0;  // This sets all parameters to NULL.
+    virtual void Bind(int parameter, uint64_t value) = 0;
+    virtual void Bind(int parameter, ByteView value) = 0;
+    virtual absl::StatusOr<bool> Step() = 0;
+    virtual bool IsNull(int column) const = 0;
+    virtual uint64_t Integer(int column) const = 0;
+    virtual ByteView Blob(int column) const = 0;
+  };
+  explicit Statement(Prepared& prepared) : prepared_(&prepared) {}
+
+  // Rewinds the statement, and keeps its parameters.
+  Statement& Restart() { return prepared_->Restart(), *this; }
+  Statement& Bind(int parameter, uint64_t value) { return prepared_->Bind(parameter, value), *this; }
+  Statement& Bind(int parameter, ByteView value) { return prepared_->Bind(parameter, value), *this; }
+  template <typename Tag>
+  Statement& Bind(int parameter, TypedId<Tag> id) {
+    return Bind(parameter, id.value());
+  }
+  template <typename T>
+  Statement& Bind(int parameter, const std::optional<T>& value) {
+    return value ? Bind(parameter, *value) : *this;
+  }
+
+  // Returns true if there is a row to read, and false at the end.
+  absl::StatusOr<bool> Step() { return prepared_->Step(); }
+  // Runs a statement that gives no rows.
+  absl::Status Run() { return Step().status(); }
+  // Returns the first column of all rows.
+  template <typename T = uint64_t>
+  absl::StatusOr<std::vector<T>> Integers() {
+    for (std::vector<T> all;; all.emplace_back(Integer(0))) {
+      const absl::StatusOr<bool> more = Step();
+      if (!more.ok()) return more.status();
+      if (!*more) return all;
+    }
+  }
+
+  bool IsNull(int column) const { return prepared_->IsNull(column); }
+  uint64_t Integer(int column) const { return prepared_->Integer(column); }
+  std::optional<uint64_t> MaybeInteger(int column) const;              // NULL becomes std::nullopt.
+  ByteView Blob(int column) const { return prepared_->Blob(column); }  // It is valid until the next step.
+
+ private:
+  struct EndUse {
+    void operator()(Prepared* prepared) const {
+      prepared->Restart();
+      prepared->Unbind();
+    }
+  };
+  std::unique_ptr<Prepared, EndUse> prepared_;
+};
+
+// Holds whole rows of a table, one value after the other.
+struct Rows {
+  using Value = std::variant<std::monostate, uint64_t, Bytes>;
+  size_t columns = 0;
+  std::vector<Value> values{};
+
+  Rows& Add(uint64_t value) { return values.emplace_back(value), *this; }
+  Rows& Add(Bytes value) { return values.emplace_back(std::move(value)), *this; }
+  template <typename Tag>
+  Rows& Add(TypedId<Tag> id) {
+    return Add(id.value());
+  }
+  template <typename T>
+  Rows& Add(const std::optional<T>& value) {
+    return value ? Add(*value) : AddNull();
+  }
+  Rows& AddNull() { return values.emplace_back(), *this; }
+};
+
+// Returns a copy of a composed statement at an address that never changes, as Database::Use needs. It is thread-safe.
+const char* LastingSql(std::string sql);
+
+// The first setting has the VaultKey::Mark with which a connection may write. The second exists while the vault is being re-keyed.
+inline constexpr char kKeyMark[] = "key mark", kRekeying[] = "rekeying";
+// Returns Unavailable with the reason `rekeying`.
+absl::Status KeyIsReplaced();
+
+// One connection, which is not thread-safe. Several processes may have one each, and writers wait for each other. A commit is
+// durable when it returns. A server gets a write that returns no rows only with the next read or the commit, which then reports
+// its error. After an error there, the whole transaction fails.
+class Database {
+ public:
+  class Transaction;
+
+  virtual ~Database() = default;
+
+  // Returns the path or address, in a form that messages may show.
+  virtual const std::string& file() const = 0;
+  // Tells whether other machines may use the database, too.
+  virtual bool is_server() const = 0;
+  // Tells whether the path no longer leads to the file that this connection has open.
+  virtual bool WasReplaced() const { return false; }
+  // Opens another connection to the same database.
+  virtual absl::StatusOr<std::unique_ptr<Database>> Connect() const = 0;
+
+  // Prepares the statement at its first use. One use must end before the next one of the same text begins.
+  virtual absl::StatusOr<Statement> Use(const char* sql) = 0;
+  // The same with its parameters bound. Bytes are not copied, so they must outlive the statement.
+  absl::StatusOr<Statement> UseWith(const char* sql, const auto&... parameters) {
+    ASSIGN_OR_RETURN(Statement statement, Use(sql));
+    [[maybe_unused]] int next = 0;
+    (statement.Bind(next++, parameters), ...);
+    return statement;
+  }
+
+  // These run a statement with the given parameters. Integers returns the first column of all rows.
+  template <typename T = uint64_t, class... Parameters>
+  absl::StatusOr<std::vector<T>> Integers(const char* sql, const Parameters&... parameters) {
+    ASSIGN_OR_RETURN(Statement statement, UseWith(sql, parameters...));
+    return statement.Integers<T>();
+  }
+  // Returns the first column of the first row, if there is one.
+  template <typename T = uint64_t, class... Parameters>
+  absl::StatusOr<std::optional<T>> Integer(const char* sql, const Parameters&... parameters) {
+    ASSIGN_OR_RETURN(Statement statement, UseWith(sql, parameters...));
+    ASSIGN_OR_RETURN(const bool found, statement.Step());
+    return found ? std::optional(T(statement.Integer(0))) : std::nullopt;
+  }
+  absl::StatusOr<bool> HasRow(const char* sql, const auto&... parameters) {
+    ASSIGN_OR_RETURN(Statement statement, UseWith(sql, parameters...));
+    return statement.Step();
+  }
+  absl::Status Run(const char* sql, const auto&... parameters) {
+    return Integers(sql, parameters...).status();
+  }
+  // Runs statements that give no rows and have no parameters.
+  virtual absl::Status Execute(const std::string& sql) = 0;
+
+  // Inserts many rows, within the caller's transaction.
+  virtual absl::Status Insert(const char* table, const Rows& rows) = 0;
+
+  // Returns when all that this connection has read would survive a failover, and it still has its turn (below).
+  virtual absl::Status AwaitStandby() { return absl::OkStatus(); }
+  // Takes a server's lock for signing, which connections get in the order of asking. Returns false if another has it and
+  // `waits` is not set. If the connection breaks, the lock is lost, and all calls fail until EndTurn.
+  virtual absl::StatusOr<bool> TakeTurn(bool /*waits*/) { return true; }
+  virtual void EndTurn() {}
+  // Without deadlines, statements and the wait for other writers may take as long as the server answers probes. Commits keep theirs.
+  virtual void SetDeadlines(bool /*has_deadlines*/) {}
+
+  // Returns the vault's format (vault_format.h), which is 0 in an empty database.
+  absl::StatusOr<uint64_t> Format();
+  absl::Status SetFormat(uint64_t format);
+
+  // From now on, CheckKey and all writes fail with KeyIsReplaced unless the vault has this kKeyMark.
+  void BindKey(uint64_t mark) { key_mark_ = mark; }
+  bool FitsKey(uint64_t mark) const { return key_mark_.value_or(mark) == mark; }
+  absl::Status CheckKey();
+
+  // Overwrites the copies of deleted rows in the database's own log. Call it outside a transaction.
+  virtual absl::Status PurgeDeleted() = 0;
+
+  // Names a query that will follow within the present ReadScope or transaction, so that a server gets it with the next round trip.
+  // Naming too few or too many queries costs time, but changes no result.
+  void Expect(const char* sql, const auto&... parameters) {
+    if (!is_server()) return;
+    Rows values;
+    (values.Add(parameters), ...);
+    ExpectQuery(sql, std::move(values.values));
+  }
+  // ReadScope calls and describes these two.
+  virtual void BeginScope() {}
+  virtual void EndScope() {}
+  bool is_writing() const { return writing_ > 0; }
+  // It changes with each write transaction, and with each rollback of a part.
+  uint64_t write_id() const { return write_id_; }
+
+ protected:
+  // Each statement has one of `counts` rows. These must descend to 1.
+  absl::Status InsertInParts(const char* verb, const char* table, const Rows& rows,
+                             std::initializer_list<size_t> counts);
+
+ private:
+  // The stored number also tells whether releases before 0.4.0 may open the vault.
+  virtual absl::StatusOr<uint64_t> StoredFormat() = 0;
+  virtual absl::Status StoreFormat(uint64_t number) = 0;
+  virtual void ExpectQuery(const char* /*sql*/, std::vector<Rows::Value>&& /*parameters*/) {}
+  virtual absl::Status Begin(bool writes) = 0;
+  virtual absl::Status End(bool commits) = 0;
+  virtual bool IsInTransaction() const = 0;
+
+  std::optional<uint64_t> key_mark_;
+  int writing_ = 0;  // So many write transactions are nested.
+  uint64_t write_id_ = 0;
+};
+
+// Reads and writes the table `settings`. A value is bytes or a number.
+class Settings {
+ public:
+  explicit Settings(Database& database) : database_(database) {}
+
+  absl::StatusOr<std::optional<Bytes>> Get(std::string_view name);
+  absl::StatusOr<std::optional<uint64_t>> Number(std::string_view name);
+  absl::StatusOr<bool> Has(std::string_view name);
+  // Names settings that Get, Number or Has will read (Database::Expect).
+  void Expect(std::initializer_list<std::string_view> names);
+  // Finds the settings whose names begin with `word` and a space. Returns the rest of each name, and the value.
+  absl::StatusOr<std::vector<std::pair<std::string, uint64_t>>> Numbers(std::string_view word,
+                                                                        uint64_t most = INT64_MAX);
+  absl::Status Set(std::string_view name, ByteView value);
+  absl::Status Set(std::string_view name, uint64_t value);
+  absl::Status Remove(std::string_view name);
+
+ private:
+  Database& database_;
+};
+
+// Rolls back all changes when it is destroyed, unless they were committed.
+class Database::Transaction {
+ public:
+  // Begins to write. If transactions are nested, only the outermost commit reaches the disk.
+  static absl::StatusOr<Transaction> Begin(Database& database);
+  // Sees one state of the database, and keeps no writer waiting. Within another transaction it does nothing.
+  static absl::StatusOr<Transaction> BeginReading(Database& database);
+  Transaction(Transaction&& other) noexcept
+      : database_(std::exchange(other.database_, nullptr)), depth_(other.depth_) {}
+  Transaction& operator=(Transaction&&) = delete;
+  ~Transaction();
+  absl::Status Commit();
+
+ private:
+  Transaction(Database* database, int depth) : database_(database), depth_(depth) {}
+  Database* database_;
+  int depth_;  // The depth is 0 if it only reads.
+};
+using Transaction = Database::Transaction;
+
+}  // namespace symbolon::office

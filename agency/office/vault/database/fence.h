@@ -1,0 +1,19 @@
+#pragma once
+// Stops the writes of releases before 0.4.0 that have the vault open already. They check neither its format nor its key again, but
+// they lack what these triggers ask for. Add them within a transaction.
+
+#include <string>
+#include <vector>
+
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+// Stops every new act. In a file, no trigger can stop them from sending tags, or what is stored already.
+absl::Status FenceActs(Database& database);
+absl::StatusOr<bool> AreActsFenced(Database& database);
+
+// Stops every change of these tables. In a file, this also stops a newer program that has a replaced key.
+absl::Status FenceTables(Database& database, const std::vector<std::string>& tables);
+
+}  // namespace symbolon::office

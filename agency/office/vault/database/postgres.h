@@ -1,0 +1,31 @@
+#pragma once
+// A Database on a PostgreSQL server, version 14 or later, through libpq (docs/operating/national.md).
+//
+// A commit counts only when the server's synchronous standbys have it. A connection that breaks is made anew, but never within
+// a transaction or a turn. Errors of the link are Unavailable, with the reason `database_unavailable`.
+
+#include <absl/status/statusor.h>
+
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+// Refuses an address with a password. Passwords come from libpq's password file or environment.
+absl::StatusOr<std::unique_ptr<Database>> OpenPostgres(const std::string& url);
+
+// Returns the database's present faults within seconds, each with cause and remedy. Their reasons are `database_away`,
+// `standby_away`, `transaction_pooler`, `turn_held`, and two that alone stop no act: `two_primaries` and `no_synchronous_standby`.
+// If it finds a newer primary, all connections of this process move there.
+std::vector<absl::Status> DiagnosePostgres(const std::string& url);
+// Returns HOST:PORT of the primary that was found last, or nothing. It does not wait.
+std::string PostgresPrimary(const std::string& url);
+
+// Encodes a value for a parameter or column of the type BIGINT[].
+Bytes BigintArray(std::span<const uint64_t> numbers);
+
+}  // namespace symbolon::office

@@ -1,0 +1,49 @@
+#pragma once
+// Keeps the answers that one connection has got, and lists the reads that should go with its next round trip (read_scope.h).
+
+#include <absl/container/flat_hash_map.h>
+
+#include <map>
+#include <set>
+#include <vector>
+
+#include "office/vault/database/postgres_link.h"
+
+namespace symbolon::office {
+
+// The texts of all statements must outlive it. Not thread-safe.
+class PostgresReads {
+ public:
+  using Request = PostgresLink::Request;
+
+  // Returns the kept answer, or null.
+  PostgresLink::Result Find(const Request& read);
+  void Keep(const Request& read, const PostgresLink::Result& answer);
+
+  // Drops the answers that this statement or its triggers may change.
+  void NoteWrite(const Request& write);
+  void DropAnswers();
+  bool is_full() const;
+
+  void Want(const Request& read);
+  // Returns the wanted reads that have no answer yet.
+  std::set<Request> TakeWanted();
+  void DropWanted() { wanted_.clear(); }
+
+ private:
+  struct Known {
+    std::set<std::string_view> words, written_tables;
+    bool names_its_settings = false;
+    std::map<std::vector<Rows::Value>, PostgresLink::Result> answers;
+  };
+
+  Known& Of(std::string_view sql);
+
+  absl::flat_hash_map<std::string_view, std::unique_ptr<Known>> known_;
+  std::map<Known*, std::string_view> answered_;
+  size_t bytes_ = 0;
+
+  std::set<Request> wanted_;
+};
+
+}  // namespace symbolon::office

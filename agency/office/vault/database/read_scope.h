@@ -1,0 +1,34 @@
+#pragma once
+// Saves round trips to a database server. On SQLite it does nothing.
+
+#include <absl/functional/function_ref.h>
+
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+// While it lives, the connection answers a repeated read from memory, as it does within any transaction. Queries that
+// were named with Database::Expect share the next round trip.
+//
+// Answers always reflect the connection's own writes. They may lack what others have committed since the outermost scope began,
+// so never wait for others within one. Each transaction and each turn reads afresh. With the turn,
+// nobody else adds a version, and Transaction::BeginReading does nothing within a scope.
+class ReadScope {
+ public:
+  explicit ReadScope(Database& database) : database_(database) { database_.BeginScope(); }
+  explicit ReadScope(Vault& vault);
+  ~ReadScope() { database_.EndScope(); }
+  ReadScope(const ReadScope&) = delete;
+  ReadScope& operator=(const ReadScope&) = delete;
+
+  // Tells whether a write transaction has dropped the answers since this scope began.
+  bool has_written() const { return database_.write_id() != write_id_; }
+
+ private:
+  Database& database_;
+  const uint64_t write_id_ = database_.write_id();
+};
+
+}  // namespace symbolon::office

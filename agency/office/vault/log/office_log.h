@@ -1,0 +1,109 @@
+#pragma once
+// The log in a vault: who has done what with which records, when and why (docs/guides/clerks.md). Its lines are a hash chain, and
+// are sealed with the vault's key. Reasons in free text lie beside it, so that they can be destroyed.
+
+#include <absl/status/statusor.h>
+
+#include <atomic>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/bytes.h"
+#include "base/ed25519.h"
+#include "office/model/act.h"
+#include "office/model/audit.h"
+#include "office/rules/authorize.h"
+#include "office/vault/database/database.h"
+#include "office/vault/vault_key.h"
+
+namespace symbolon::office {
+
+// These compute the hash before the first line, and the hash after each line.
+Digest ChainStart(const PublicKey& key);
+Digest ChainNext(const Digest& before, const LogLine& line);
+Bytes ReasonCommitment(ByteView salt, std::string_view reason);
+
+// Returns the user of the operating system who runs this program.
+Actor SystemUser();
+
+// A Vault owns its log, which is not thread-safe.
+class OfficeLog {
+ public:
+  // Sets the author of all events for as long as it lives. Without one, the vault acts for nobody.
+  class As {
+   public:
+    As(OfficeLog& log, Author author) : log_(log), other_(std::move(author)) { Swap(); }
+    ~As() { Swap(); }
+    As(const As&) = delete;
+    As& operator=(const As&) = delete;
+
+   private:
+    void Swap() {
+      std::swap(log_.author_, other_);
+      log_.office_ = log_.author_.actor.office;
+    }
+    OfficeLog& log_;
+    Author other_;
+  };
+
+  // With a `base`, this is the read-only log of a merged vault, whose line numbers are stored with that offset.
+  OfficeLog(Database& database, const VaultKey& key, uint64_t base = 0)
+      : database_(database), key_(key), base_(base) {}
+
+  // Names the second clerk in the lines that the present author writes from now on.
+  void SetApprover(std::string name) { author_.approver = std::move(name); }
+  const Author& author() const { return author_; }
+  const Actor& actor() const { return author_.actor; }
+  const Why& why() const { return author_.why; }
+  // Returns the actor's office, and is thread-safe.
+  OfficeId office() const { return office_; }
+  // Fails with `auditor_only_reads` if the actor is an auditor.
+  absl::Status CheckMayChange() const { return office::CheckMayChange(actor()); }
+
+  // These log an event within the transaction that makes the change. Append also returns the line's number. Very scattered
+  // records take several lines.
+  absl::StatusOr<uint64_t> Append(const AuditEvent& event);
+  absl::Status Add(const AuditEvent& event) { return Append(event).status(); }
+  // Logs an event that changes nothing in the vault, in a transaction of its own. Call it before acting.
+  absl::Status Note(const AuditEvent& event);
+
+  // Logs a search or a view likewise, but only in a shared vault (vault_format.h).
+  absl::Status NoteReading(Act act, const std::vector<RecordId>& ids);
+
+  // Notes that the reason or request in this line is about these records. This group of functions needs a transaction.
+  absl::Status Tie(uint64_t line, const IdRanges& records);
+  // Destroys the reasons, the requests and their drafts that are about any of these records.
+  absl::Status DestroyTexts(const IdRanges& records);
+  // These destroy requests, and log the code `why` for each (LapsedRequest::why).
+  absl::Status EndRequestsAbout(const IdRanges& records, std::string_view why);
+  absl::Status EndRequests(Statement& numbers, std::string_view why);
+  absl::Status EndOldRequests(uint64_t now_ms);
+  absl::Status EndRequest(uint64_t number, std::string_view why);
+
+  absl::StatusOr<LogHead> Head();
+  // Returns the lines from `first` to `last`, which must not be past the head. Altered lines are marked as damaged.
+  absl::StatusOr<std::vector<LogLine>> Read(uint64_t first, uint64_t last);
+  // Tells whether the vault is shared. Then every release indexes the lines by their records.
+  absl::StatusOr<bool> IsIndexed();
+
+  // Returns the key that signs exports. Re-keying replaces it.
+  SigningKey Signer() const { return SigningKey::FromSeed(key_.LogSeed()); }
+  const VaultKey& key() const { return key_; }
+
+ private:
+  absl::Status Write(LogLine& line, LogHead& head);
+  absl::Status KeepReason(const LogLine& line, const IdRanges& records);
+
+  Database& database_;
+  const VaultKey& key_;
+  const uint64_t base_;
+  Author author_;
+  std::atomic<OfficeId> office_ = kWholeAgency;
+  bool is_indexed_ = false;  // A log never loses its index, so true can be cached.
+  LogHead appended_head_{};  // It holds while Database::write_id is `appended_in_`.
+  std::optional<uint64_t> appended_in_;
+};
+
+}  // namespace symbolon::office

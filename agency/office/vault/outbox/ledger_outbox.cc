@@ -1,0 +1,102 @@
+#include "office/vault/outbox/ledger_outbox.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/documents/status_list.h"
+#include "office/vault/database/queries.h"
+#include "office/vault/records/causes.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+absl::StatusOr<std::vector<RecordId>> LedgerOutbox::Pending() {
+  return database_.Integers<RecordId>(sql::kPendingBatches);
+}
+
+absl::StatusOr<VaultBatch> LedgerOutbox::PendingBatch(RecordId first) {
+  VaultBatch batch;
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_.Use("SELECT count, time, keep_until, signed, body FROM batches WHERE first = ?"));
+  ASSIGN_OR_RETURN(const bool found, get.Bind(0, first).Step());
+  if (!found) return absl::NotFoundError(fmt::format("{} has no batch {}", database_.file(), first));
+  batch.first = first;
+  batch.time_ms = get.Integer(1);
+  batch.keep_until_ms = get.Integer(2);
+  batch.signed_batch = Bytes(get.Blob(3));
+  batch.body = Bytes(get.Blob(4));
+  ASSIGN_OR_RETURN(const auto suspended,
+                   database_.Integer<RecordId>("SELECT record FROM causes WHERE record >= ? AND record < ?",
+                                               first, first + get.Integer(0)));
+  ASSIGN_OR_RETURN(const Suspension suspension, suspended ? SuspensionOf(vault_, *suspended) : Suspension());
+  if (!suspension.causes.empty()) batch.to_suspend = *suspension.causes.begin();
+  for (uint64_t i = 0; i < get.Integer(0); ++i) {
+    ASSIGN_OR_RETURN(HeldRecord held, vault_.records().Record(first + i));
+    batch.records.push_back(std::move(held));
+  }
+  return batch;
+}
+
+absl::StatusOr<std::vector<DueChange>> LedgerOutbox::Due(size_t most) {
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kDueEndings));
+  std::vector<DueChange> due;
+  while (due.size() < most) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) break;
+    DueChange change{RecordId(get.Integer(0)), {}, {}};
+    ASSIGN_OR_RETURN(const Version version, vault_.records().Get(change.id));
+    if (!version.attestation) continue;  // on its way
+    change.attestation = *version.attestation;
+    if (version.standing == Standing::kToReplace) {
+      ASSIGN_OR_RETURN(const Version next, vault_.records().Get(RecordId(get.Integer(2))));
+      if (!next.attestation) continue;
+      if (get.IsNull(3)) change.successor = next.attestation;
+    }
+    due.push_back(change);
+  }
+  return due;
+}
+
+absl::StatusOr<std::vector<AttestationNumber>> LedgerOutbox::DueSuspensions(uint64_t most,
+                                                                            AttestationNumber from) {
+  return database_.Integers<AttestationNumber>(sql::kDueSuspensions, from, most);
+}
+
+absl::StatusOr<bool> LedgerOutbox::IsSuspensionDue(AttestationNumber attestation) {
+  ASSIGN_OR_RETURN(const bool is_due,
+                   database_.HasRow("SELECT 1 FROM due_suspensions WHERE attestation = ?", attestation));
+  return is_due ? vault_.records().IsSuspended(attestation) : false;
+}
+
+absl::Status LedgerOutbox::MarkListDue(RecordId id, uint64_t unless_signed_after_ms) {
+  ASSIGN_OR_RETURN(Statement set,
+                   database_.Use("INSERT INTO status_lists VALUES (?, 0) ON CONFLICT (list) DO UPDATE SET "
+                                 "time = 0 WHERE status_lists.time BETWEEN 1 AND ?"));
+  const auto [merged, place] = PlaceOfId(vault_.merged(), id);
+  const uint64_t list = place / documents::kRecordsPerList;
+  return set.Bind(0, merged == nullptr ? list : merged->List(list)).Bind(1, unless_signed_after_ms).Run();
+}
+
+absl::StatusOr<std::vector<uint64_t>> LedgerOutbox::DueLists() {
+  return database_.Integers(sql::kDueLists);
+}
+
+absl::Status LedgerOutbox::MarkListSigned(uint64_t list, uint64_t now_ms) {
+  return database_.Run(
+      "INSERT INTO status_lists VALUES (?, ?) ON CONFLICT (list) DO UPDATE SET time = excluded.time", list,
+      now_ms);
+}
+
+absl::StatusOr<std::map<uint64_t, uint64_t>> LedgerOutbox::SignedLists() {
+  ASSIGN_OR_RETURN(Statement get, database_.Use("SELECT list, time FROM status_lists"));
+  for (std::map<uint64_t, uint64_t> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    all[get.Integer(0)] = get.Integer(1);
+  }
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,45 @@
+#pragma once
+// Lists the changes that a vault has stored, but that the ledger or the signed status lists do not have yet. Each change is
+// stored before it is sent, so any later process can finish it after a crash.
+
+#include <absl/status/statusor.h>
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "office/model/version.h"
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+class LedgerOutbox {
+ public:
+  LedgerOutbox(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+
+  // Returns the first id of each batch that has no receipt, the oldest first.
+  absl::StatusOr<std::vector<RecordId>> Pending();
+  absl::StatusOr<VaultBatch> PendingBatch(RecordId first);
+  // Returns the revocations, replacements and erasures that can be sent now.
+  absl::StatusOr<std::vector<DueChange>> Due(size_t most);
+  // Returns the attestations whose suspension or reinstatement is to be sent.
+  absl::StatusOr<std::vector<AttestationNumber>> DueSuspensions(uint64_t most = INT64_MAX,
+                                                                AttestationNumber from = {});
+  // Tells whether the attestation is suspended, and the ledger may not know that yet.
+  absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
+
+  // Notes that the status list with this version must be signed again. Every change of a status does so.
+  absl::Status MarkListDue(RecordId id, uint64_t unless_signed_after_ms = INT64_MAX);
+  absl::StatusOr<std::vector<uint64_t>> DueLists();
+  absl::Status MarkListSigned(uint64_t list, uint64_t now_ms);
+  // Returns when each list was last signed. A list that is due has the time 0.
+  absl::StatusOr<std::map<uint64_t, uint64_t>> SignedLists();
+
+ private:
+  Vault& vault_;
+  Database& database_;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,55 @@
+#pragma once
+// Tells which network a vault belongs to, and how much of that ledger it has accounted for.
+
+#include <absl/status/statusor.h>
+
+#include <optional>
+#include <vector>
+
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+// How often a vault has moved to a successor network, and the state of its last move.
+struct NetworkMoves {
+  uint64_t count = 0;
+  std::optional<Digest> network{};
+  uint64_t merged_before = 0;  // So many vaults had been merged before the move.
+  bool is_under_way = false;
+};
+
+class VaultNetwork {
+ public:
+  explicit VaultNetwork(Database& database) : database_(database) {}
+
+  // Returns the network that has the vault's attestations, or nothing while there are none.
+  absl::StatusOr<std::optional<Digest>> Network();
+  // Fails with `other_network` if the vault belongs to another network, or has not finished its move to this one.
+  absl::Status CheckNetwork(const Digest& network);
+  // Loads the state that the next three functions return.
+  absl::Status ReadMoves();
+  bool is_moving() const { return moves_.is_under_way; }
+  uint64_t moves() const { return moves_.count; }
+  const NetworkMoves& last_move() const { return moves_; }
+
+  // Returns how many transactions of the office's keys the vault knows. If the ledger has more, this is an old copy of the
+  // vault, or somebody else has a key.
+  absl::StatusOr<uint64_t> KnownSequence();
+  // Adds one to that count.
+  absl::Status CountTransaction();
+  // Returns the ledger entry up to which the vault knows all those transactions.
+  absl::StatusOr<uint64_t> CheckedEntry();
+  // Returns the last ledger entry that holds a batch of this vault.
+  absl::StatusOr<uint64_t> LastEntry();
+  // Tells whether the vault has the batch in this entry, or knows that it was lost.
+  absl::StatusOr<bool> KnowsBatchIn(uint64_t entry_index);
+
+  // Lists the newest versions that were revoked on the last predecessor, are not erased, and wait for no decision.
+  absl::StatusOr<std::vector<RecordId>> RevokedOnPredecessor();
+
+ private:
+  Database& database_;
+  NetworkMoves moves_;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,46 @@
+#pragma once
+// Keeps the causes of suspensions by RecordIdentity. The status of a record's newest attestation (VersionReader::IsSuspended)
+// is derived from them in the same transaction.
+
+#include <absl/status/statusor.h>
+
+#include <vector>
+
+#include "office/model/cause.h"
+#include "office/model/version.h"
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+inline constexpr char kCauseSchema[] = R"(
+CREATE TABLE IF NOT EXISTS causes (record INTEGER, kind INTEGER, notice INTEGER, is_lifted INTEGER NOT NULL,
+                                   PRIMARY KEY (record, kind, notice)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS cause_kinds ON causes (kind, notice);
+)";
+
+// Returns the causes of the record that has this version. A revoked record keeps them.
+absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id);
+// Returns the newest version of each record with this cause, from any source.
+absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cause);
+// Returns the record's newest version that has an attestation, or its only one.
+absl::StatusOr<Version> LastAttestedVersion(Vault& vault, RecordId id);
+
+// The following are for the vault's own classes, and need a transaction. This one replaces the record's causes.
+absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& suspension);
+// Destroys the references of an erased record. An expired one keeps them, because its causes are still lifted one by one.
+absl::Status EraseCauseSources(Database& database, RecordIdentity record);
+// Copies them from a vault that is being merged, whose ids grow by `offset`.
+absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset);
+// Stores the status of an attestation, and queues it for the ledger.
+absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
+// Adds Cause::kRestore to every record that has a cause.
+absl::Status DoubtCauses(Database& database);
+// Deletes what releases before 0.4.0 knew of causes, and refuses those releases. Call it with any change that they would misread.
+absl::Status RetireFormerCauses(Database& database);
+
+// Derives the causes from the tables and the log of those releases, in one transaction, unless they are retired.
+absl::Status ConvertFormerCauses(Vault& vault);
+
+}  // namespace symbolon::office

@@ -1,0 +1,76 @@
+// Tells under which numbers and offices a vault files its records. HeldRecord::number is the attested and printed number. A
+// renumbering files the record under another one, and its former numbers go on finding it. Refiler makes such changes.
+#pragma once
+
+#include <absl/status/statusor.h>
+
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "office/model/version.h"
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+// `filings` has all numbers of a renumbered record by its identity, and `former_numbers` the keys that a version had before the
+// one in `records`. An office has got records from its `predecessors`.
+inline constexpr char kFilingSchema[] = R"(
+CREATE TABLE IF NOT EXISTS filings (record INTEGER, place INTEGER, word INTEGER NOT NULL, sealed BLOB NOT NULL,
+                                    PRIMARY KEY (record, place)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS filing_words ON filings (word);
+CREATE TABLE IF NOT EXISTS former_numbers (id INTEGER, number INTEGER, PRIMARY KEY (id, number)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS former_keys ON former_numbers (number);
+CREATE TABLE IF NOT EXISTS predecessors (office INTEGER, former INTEGER, PRIMARY KEY (office, former)) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS closed_offices (id INTEGER PRIMARY KEY);
+)";
+// This setting counts the changes of those tables.
+inline constexpr char kRefilings[] = "refilings";
+
+// Among the ended numbers, this key says that a row waits for a decision, because a renumbering could not place it.
+inline uint64_t DoubtKey(uint64_t number_key) {
+  return number_key ^ 1;
+}
+
+// The class is cheap to make, and not thread-safe. It checks no access.
+class Filings {
+ public:
+  // What a connection remembers, so that a vault without such changes pays nothing for them.
+  struct Cache {
+    uint64_t changes = 0;
+    std::map<OfficeId, std::set<OfficeId>> predecessors{};
+    std::vector<OfficeId> closed{};
+  };
+
+  explicit Filings(Vault& vault);
+  absl::Status Reload();
+  // False if no record was ever renumbered or handed over.
+  bool is_used() const { return cache_.changes > 0; }
+
+  // Returns all numbers of a version's record, the latest last. There are none unless it was renumbered.
+  absl::StatusOr<std::vector<Bytes>> NumbersOf(RecordId id);
+  // Returns the number under which the record of this version is filed, given the printed one.
+  absl::StatusOr<Bytes> FiledNumber(RecordId id, ByteView printed);
+  // Returns the newest versions of the renumbered records that have or had this number, in any spelling, type and office.
+  absl::StatusOr<std::vector<RecordId>> Find(ByteView number);
+
+  // This also works for an erased version.
+  absl::StatusOr<OfficeId> OwnerOf(RecordId id);
+  // Lists the newest versions of an office's own records after an id, including revoked and erased ones.
+  absl::StatusOr<std::vector<RecordId>> OwnedBy(OfficeId office, RecordId after, uint64_t most);
+  // Returns the office, by default the actor's. If offices count this type for themselves, those follow whose numbers it may have inherited:
+  // its predecessors, and the agency. The hash of an erased number cannot be moved to another office.
+  std::vector<OfficeId> Lineage(const identity::RecordType& type, std::optional<OfficeId> office = {}) const;
+  // Fails with `office_closed` if the office takes no registrations.
+  absl::Status CheckIsOpen(OfficeId office) const;
+
+ private:
+  Vault& vault_;
+  Database& database_;
+  Cache& cache_;
+};
+
+}  // namespace symbolon::office

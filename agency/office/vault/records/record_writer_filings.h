@@ -1,0 +1,41 @@
+// Files records under other numbers and offices (filings.h). Each change is one transaction, together with its audit event.
+#pragma once
+
+#include <vector>
+
+#include "office/rules/plan.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/records/record_writer.h"
+
+namespace symbolon::office {
+
+// The class is cheap to make. It needs the vault's writer, so only the executor can use it.
+class Refiler {
+ public:
+  Refiler(Vault& vault, RecordWriter& writer);
+
+  absl::Status Renumber(const RenumberPlan& plan);
+  absl::Status HandOver(const HandOverPlan& plan);
+
+  // These two run within the caller's transaction. Forget destroys the numbers of erased versions, except for their keyed hashes.
+  absl::Status Forget(const std::vector<RecordId>& versions);
+  // Repeats the renumberings of a merged vault, after its records were copied.
+  absl::Status TakeOver(Vault& source, const MergedVault& merged);
+
+ private:
+  absl::Status CountChange();
+  absl::Status Commit(Transaction& transaction, const AuditEvent& event);
+  absl::Status File(const Filing& filing, std::optional<OfficeId> office);
+  absl::Status AddNumber(RecordId id, ByteView number);
+  absl::Status SetKey(RecordId id, uint64_t key);
+  absl::Status SetOwner(RecordId id, OfficeId from, OfficeId to);
+  absl::Status MoveTasks(const HandOverPlan& plan);
+
+  Vault& vault_;
+  RecordWriter& writer_;
+  Database& database_;
+  Filings filings_;
+  std::vector<IndexedRecord> new_keys_;
+};
+
+}  // namespace symbolon::office

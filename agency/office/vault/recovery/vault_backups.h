@@ -1,0 +1,43 @@
+#pragma once
+// Writes backups of a vault, adopts a restored one, and changes what unlocks it.
+
+#include <absl/status/statusor.h>
+
+#include <string>
+
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+class VaultBackups {
+ public:
+  VaultBackups(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+
+  // Fails with FailedPrecondition for a vault on a database server, which makes its own backups.
+  absl::Status CheckIsFile() const;
+  // Writes a copy that opens with the passphrase. Fails with AlreadyExists rather than overwrite a file.
+  absl::Status BackUp(const std::string& file, ByteView passphrase);
+  // Returns when the last backup was written, or 0 if there was none.
+  absl::StatusOr<uint64_t> LastBackupMs();
+  // Returns why the last scheduled backup failed, or an empty text if it succeeded.
+  absl::StatusOr<Bytes> BackupFailure();
+  absl::Status SetBackupFailure(ByteView why);
+  // Marks the vault as restored, so that it shows no record until it is compared with the ledger. Sessions end, and so do
+  // requests, because an approval may have been used since the backup.
+  absl::Status NoteRestored();
+  // Makes the vault open with this passphrase, or with the key file if the passphrase is empty. A key file that loses its
+  // use is retired, and a retired one is never used again.
+  absl::Status ChangeLock(ByteView passphrase, const std::string& key_file);
+  // Keeps a copy of the key file, if there is one, for earlier backups of the database. It needs a transaction.
+  absl::Status RetireKeyFile(const std::string& key_file);
+  // Returns those copies that still lie beside the key file.
+  absl::StatusOr<std::vector<std::string>> RetiredKeyFiles(const std::string& key_file);
+
+ private:
+  Vault& vault_;
+  Database& database_;
+};
+
+}  // namespace symbolon::office

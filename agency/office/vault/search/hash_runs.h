@@ -1,0 +1,82 @@
+#pragma once
+// An index in SQLite from random hashes to numbers, which does not slow down as it grows. A hash may have many numbers.
+//
+// A B-tree writes a page for each random key. Here each addition is written in order, as a run, and eight runs of a size are
+// merged into one. A run that is asked often gets a filter in memory. docs/specification/formats.md section 14 has the tables.
+
+#include <absl/functional/function_ref.h>
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "office/vault/database/database.h"
+#include "office/vault/search/hash_filter.h"
+
+namespace symbolon::office {
+
+// The class is not thread-safe. If others use the database, call it only in transactions that begin with Refresh().
+class HashRuns {
+ public:
+  struct Entry {
+    uint64_t hash = 0;  // The upper 48 bits must be random.
+    uint64_t value = 0;
+    auto operator<=>(const Entry&) const = default;  // NOLINT(modernize-use-nullptr): it has none
+  };
+  struct Shape {
+    uint64_t kind = 0;  // This tells several indexes in one database apart.
+    size_t value_bytes = 8;
+    uint64_t merges_below = 0;  // Runs with at least so many entries are not merged.
+  };
+  // A visitor returns true to end the search.
+  using Visitor = absl::FunctionRef<absl::StatusOr<bool>(uint64_t value)>;
+
+  static absl::Status MakeTables(Database& database);
+  HashRuns(Database& database, Shape shape) : database_(database), shape_(shape) {}
+
+  // Drops the cached list of runs, because the database may have changed.
+  void Refresh() { is_loaded_ = false; }
+
+  absl::Status Add(std::span<const Entry> entries);
+  absl::Status Remove(std::vector<Entry> entries);
+  // Removes these ascending values, whatever their hashes. It reads the whole runs that may have them.
+  absl::Status RemoveValues(std::span<const uint64_t> values);
+  // Shows the values of the hash, in no order. Returns whether the visitor has ended the search. Values below `least` may be
+  // left out.
+  absl::StatusOr<bool> Find(uint64_t hash, Visitor visit, uint64_t least = 0);
+  // Prefetches what Find will need for this hash.
+  void Expect(uint64_t hash, uint64_t least = 0) const;
+
+ private:
+  struct Run {
+    uint64_t first = 0;  // Bucket 0 is in this row.
+    uint64_t stamp = 0;  // This is random, because a later run may get the same rows.
+    uint64_t bits = 0;   // So many upper bits of a hash select its bucket.
+    uint64_t count = 0;
+    uint64_t least = UINT64_MAX, most = 0;  // All values lie between these.
+    uint64_t asked = 0;
+    std::optional<HashFilter> filter;
+
+    uint64_t RowOf(uint64_t hash) const { return first + (bits == 0 ? 0 : hash >> (64 - bits)); }
+  };
+
+  absl::Status Load();
+  absl::StatusOr<Run> Begin(uint64_t count);
+  absl::Status Write(Run& run, std::span<const Entry> entries, uint64_t from_hash, uint64_t to_hash);
+  absl::Status End(Run run);
+  absl::Status Read(const Run& run, uint64_t from_hash, uint64_t to_hash,
+                    absl::FunctionRef<void(const Entry&)> take);
+  absl::Status MergeAlike();
+  absl::Status Merge(std::span<const Run> runs);
+  absl::Status RemoveFromBucket(const Run& run, std::span<const Entry> sorted);
+  absl::Status SetBucket(uint64_t row, std::span<const Entry> entries);
+
+  Database& database_;
+  const Shape shape_;
+  bool is_loaded_ = false;
+  std::vector<Run> runs_;  // The smallest comes first.
+};
+
+}  // namespace symbolon::office

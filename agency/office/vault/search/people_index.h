@@ -1,0 +1,93 @@
+#pragma once
+// Finds all records of a person, in any ordinary spelling. It hides none of them, and logs nothing.
+//
+// The keys of a record's subjects are stored among its search words (record_index.h), so they are added, moved and erased with
+// those. Relatives are not indexed.
+
+#include <vector>
+
+#include "absl/status/statusor.h"
+#include "office/model/version.h"
+#include "office/rules/people.h"
+
+namespace symbolon::office {
+
+class Vault;
+class VaultKey;
+
+// `repeats` has the rows of `twins` whose older record was hidden and not valid.
+// The trigger of `unswept` also runs in older releases, which erase a version without the keys that they do not know.
+inline constexpr char kPeopleSchema[] = R"(
+CREATE INDEX IF NOT EXISTS revoked_records ON records (id) WHERE standing <> 0 AND sealed IS NOT NULL;
+CREATE TABLE IF NOT EXISTS unswept (id INTEGER PRIMARY KEY);
+CREATE TRIGGER IF NOT EXISTS to_sweep AFTER UPDATE OF sealed ON records WHEN new.sealed IS NULL
+  BEGIN INSERT INTO unswept VALUES (new.id) ON CONFLICT DO NOTHING; END;
+CREATE TABLE IF NOT EXISTS repeats (pair INTEGER PRIMARY KEY);
+CREATE TRIGGER IF NOT EXISTS no_repeat AFTER DELETE ON twins BEGIN DELETE FROM repeats WHERE pair = old.id; END;
+)";
+
+// The newest version of a record of any type and office. It may be revoked or restricted.
+struct PersonMatch {
+  RecordId id{};
+  HeldRecord held;
+  NamedPerson person{};  // the subject who matches
+  Likeness likeness = Likeness::kNone;
+  bool is_linked = false;  // It matches only through another record.
+};
+
+// Returns the key under which a version with this FormerIdentities::marks is found.
+Bytes FormerIdentityKey(uint64_t mark);
+// Returns the keys that a version has in addition to its SearchWords.
+std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
+
+// The class is cheap to make, and not thread-safe.
+class PeopleIndex {
+ public:
+  // If more than kManyNamesakes records have like names and birthdays, kWithHistory leaves out those that share no number with the
+  // person, unless they were ended, suspended or corrected, or are confirmed deaths.
+  enum Namesakes : uint8_t { kAll, kWithHistory };
+  static constexpr size_t kManyNamesakes = 32;
+  explicit PeopleIndex(Vault& vault, Namesakes namesakes = kAll) : vault_(vault), namesakes_(namesakes) {}
+
+  // Names the keys that Find will read (Database::Expect).
+  void Expect(const NamedPerson& person, const identity::Record* source);
+
+  // Returns the records with a subject who is at least similar, the oldest first. A former identity counts too. If `person` is
+  // the first subject of `source`, pass that: it finds records that an older release has corrected by hand.
+  absl::StatusOr<std::vector<PersonMatch>> Find(const NamedPerson& person,
+                                                const identity::Record* source = nullptr);
+  // Like Find, and follows the numbers, other names and former identities of the person's unrevoked records that the actor may see.
+  absl::StatusOr<std::vector<PersonMatch>> FindLinked(const NamedPerson& person,
+                                                      const identity::Record* source = nullptr);
+  // Returns the records that still have a name and birthday which `held` had before a correction.
+  absl::StatusOr<std::vector<PersonMatch>> FindByFormerIdentity(const HeldRecord& held);
+  // Fills in HeldRecord::former of a new version, while the one that it replaces can still be read.
+  absl::Status KeepFormerIdentity(HeldRecord& next);
+  // Returns the FormerIdentities::keys with which `held` finds the same records in a vault with another key.
+  absl::StatusOr<std::set<uint64_t>> FormerKeysFor(const HeldRecord& held, const VaultKey& other);
+
+  // Lists the versions that are revoked or suspended, and the confirmed deaths. It returns nothing if there are more than `most`.
+  absl::StatusOr<std::optional<std::vector<RecordId>>> NotValid(uint64_t most);
+
+  // Lists a new version with each of HeldRecord::to_compare, within the transaction that adds it.
+  absl::Status NotePairs(const HeldRecord& held, uint64_t number_key);
+  // Indexes what older releases have added, and removes the keys of what they have erased. It commits in steps.
+  absl::Status CatchUp(class UpgradeProgress* progress = nullptr);
+  // Does only the latter. Releases before 0.3.0 leave no other trace of an erasure.
+  absl::Status SweepErased();
+  // Notes that all versions have their keys. Call CatchUp before adding versions, and this afterwards.
+  absl::Status NoteIndexedBelow(RecordId end);
+
+ private:
+  absl::StatusOr<std::vector<RecordId>> Candidates(const NamedPerson& person, const identity::Record* source,
+                                                   bool by_name);
+  absl::StatusOr<std::vector<PersonMatch>> Matches(const NamedPerson& person, const identity::Record* source,
+                                                   bool by_name);
+
+  absl::Status Reindex(RecordId first, uint64_t count);
+
+  Vault& vault_;
+  const Namesakes namesakes_;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,45 @@
+#pragma once
+// Implements RecordIndex on PostgreSQL, with B-trees for numbers and persons, and an inverted index (GIN) for words.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "office/vault/database/database.h"
+#include "office/vault/search/record_index.h"
+
+namespace symbolon::office {
+
+// The class is not thread-safe.
+class PostgresIndex {
+ public:
+  explicit PostgresIndex(Database& database) : database_(database) {}
+
+  absl::Status MakeTables();
+
+  // Returns the hash and the id of each version that has one of these numbers or persons.
+  absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> Find(RecordIndex::By by,
+                                                                  std::span<const uint64_t> hashes);
+  // Returns the newest versions that have all these words.
+  absl::StatusOr<std::vector<RecordId>> FindWords(std::span<const uint64_t> words, size_t most,
+                                                  RecordId below, std::optional<OfficeId> office);
+  absl::StatusOr<std::vector<RecordId>> FindAnyWord(std::span<const uint64_t> words);
+  // Returns those numbers that a version has, or that have ended without a record.
+  absl::StatusOr<std::vector<uint64_t>> KnownNumbers(std::span<const uint64_t> numbers);
+
+  absl::Status Add(std::span<const IndexedRecord> records);
+  absl::Status Remove(std::span<const IndexedRecord> records);
+  absl::Status RemoveBetween(uint64_t first, uint64_t last);
+
+  // Names what FindWords will read (Database::Expect).
+  void ExpectWords(std::span<const uint64_t> words, size_t most, RecordId below,
+                   std::optional<OfficeId> office);
+
+ private:
+  Database& database_;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,79 @@
+#pragma once
+// Finds the versions of a vault by the keyed hashes of their numbers, persons and words.
+//
+// A small vault has B-trees, which release 0.1.0 can use, too. A large one has runs (hash_runs.h). PostgreSQL has
+// indexes of its own (postgres_index.h).
+
+#include <absl/status/statusor.h>
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <unordered_map>
+#include <vector>
+
+#include "office/model/version.h"
+#include "office/vault/database/database.h"
+#include "office/vault/search/hash_runs.h"
+
+namespace symbolon::office {
+
+struct IndexedRecord {
+  RecordId id{};
+  RecordKeys keys;
+};
+
+// The class is not thread-safe.
+class RecordIndex {
+ public:
+  // The numbers are part of the format.
+  enum By : uint8_t { kNumber = 0, kPerson = 1, kWord = 2 };
+
+  struct Release {
+    void operator()(RecordIndex* index) const;
+  };
+  // While it lives, the connection sees one state of the vault, and questions are cheaper. Nothing may be written meanwhile,
+  // unless a transaction was begun before it.
+  using Hold = std::unique_ptr<RecordIndex, Release>;
+
+  explicit RecordIndex(Database& database);
+
+  absl::StatusOr<Hold> HoldStill();
+
+  // Shows the ids in no order, until the visitor returns true. Returns whether it did. Ids below `least` may be left out.
+  absl::StatusOr<bool> Visit(By by, uint64_t hash, HashRuns::Visitor visit, RecordId least = kNoRecord);
+  // Returns the versions with this hash, the newest first.
+  absl::StatusOr<std::vector<RecordId>> Find(By by, uint64_t hash);
+
+  // Returns the newest versions that have all these words. They may be limited to smaller ids, and to one office.
+  absl::StatusOr<std::vector<RecordId>> FindWords(const std::vector<uint64_t>& words, size_t most,
+                                                  RecordId below = RecordId(INT64_MAX),
+                                                  std::optional<OfficeId> office = {});
+  // Returns all versions that have any of these words, in no order, and perhaps more than once.
+  absl::StatusOr<std::vector<RecordId>> FindAnyWord(const std::vector<uint64_t>& words);
+  // Fetches these numbers or persons from a server in one query, for the duration of the present Hold.
+  absl::Status Expect(By by, const std::vector<uint64_t>& hashes);
+
+  // The following functions need a transaction. Add and remove a number together with its row in `records`.
+  absl::Status Add(std::span<const IndexedRecord> records) { return Change(records, true); }
+  absl::Status Remove(std::span<const IndexedRecord> records) { return Change(records, false); }
+  // Removes what words are left of the versions with these ascending ids. This is slow.
+  absl::Status RemoveWordsOf(const std::vector<uint64_t>& ids);
+  // Replaces the B-trees by empty runs. Returns false if there are runs already.
+  absl::StatusOr<bool> BeginRuns();
+
+ private:
+  absl::StatusOr<bool> VisitOnServer(By by, uint64_t hash, HashRuns::Visitor visit);
+  absl::Status Change(std::span<const IndexedRecord> records, bool adds);
+
+  Database& database_;
+  std::array<HashRuns, 3> runs_;  // The enum By is the subscript of both arrays.
+  int holds_ = 0;
+  std::optional<Transaction> reading_;
+  std::array<std::unordered_map<uint64_t, std::vector<uint64_t>>, 2> expected_;
+  bool has_runs_ = false;  // This is valid only during a Hold.
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,107 @@
+#pragma once
+// Finds the versions in a vault by words, register numbers and persons. Where numbers repeat between offices, a number
+// belongs to the office of the log's current actor, unless an argument names another.
+
+#include <absl/status/statusor.h>
+
+#include <atomic>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "office/model/version.h"
+#include "office/rules/jurisdiction.h"
+#include "office/vault/database/database.h"
+#include "office/vault/search/record_index.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+class RecordSearch {
+ public:
+  RecordSearch(Vault& vault, Database& database, RecordIndex& index)
+      : vault_(vault), database_(database), index_(index) {}
+
+  // Returns the versions that match all words and that the actor may see, the newest first. A word is a part of a person's
+  // name, or the record's number. "CODE:WORDS" searches the records of one office.
+  absl::StatusOr<std::vector<RecordId>> Find(std::string_view words, size_t most);
+  // Works like Find for words that are meant to name one record. Fails with `ambiguous_number` if the actor has no office and
+  // several offices have the number.
+  absl::StatusOr<std::vector<RecordId>> FindMeant(std::string_view words, size_t most);
+  // Returns the one valid version that matches, or nothing if there are several or none.
+  absl::StatusOr<std::optional<RecordId>> FindValid(std::string_view words);
+  // Returns the newest version of each record with this number, the newest first. Leading zeros are ignored.
+  absl::StatusOr<std::vector<RecordId>> WithNumber(const identity::RecordType& type, ByteView number);
+  // Returns one result of WithNumber, and prefers the record whose number has the same leading zeros.
+  absl::StatusOr<std::optional<RecordId>> Newest(const identity::RecordType& type, ByteView number);
+  // Returns all versions with this NumberKey, the newest first.
+  absl::StatusOr<std::vector<RecordId>> WithNumberKey(uint64_t key);
+  // Tells whether any version with this number was erased.
+  absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
+  // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that has this standing and that
+  // the actor may see. Another office's number has the form "CODE:NUMBER".
+  absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number,
+                                                  Standing standing = Standing::kValid,
+                                                  RecordId* its_id = nullptr);
+  // Returns the number of a version in that form.
+  absl::StatusOr<Bytes> NumberToShow(RecordId id);
+  // Returns such a record itself, a hidden one only without `as_actor`. It also compares the version `not_indexed`.
+  absl::StatusOr<std::optional<HeldRecord>> FindTwin(const identity::Record& record, ByteView number,
+                                                     const RecordKeys& keys,
+                                                     std::optional<RecordId> not_indexed, Standing standing,
+                                                     bool as_actor, RecordId* its_id = nullptr);
+
+  // These compute the keyed hashes by which a record is found. They are thread-safe.
+  RecordKeys KeysOf(const HeldRecord& held, std::optional<OfficeId> office = {}) const;
+  RecordKeys KeysWithoutWords(const identity::Record& record, ByteView number,
+                              std::optional<OfficeId> office = {}) const;
+  uint64_t NumberKey(const identity::RecordType& type, ByteView number,
+                     std::optional<OfficeId> office = {}) const;
+  // Returns the text whose hash is the NumberKey.
+  std::string NumberText(const identity::RecordType& type, ByteView number,
+                         std::optional<OfficeId> office) const;
+  std::optional<uint64_t> PersonKey(const identity::Record& record) const;
+  // Names the scope in which a number is unique: "birth", or "birth@12" for office 12 if such numbers repeat.
+  std::string NumberRange(const identity::RecordType& type, std::optional<OfficeId> office) const;
+  // Computes the keys of a range of stored versions, by default with KeysOf.
+  absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(
+      RecordId first, uint64_t count, const std::function<RecordKeys(const HeldRecord&)>& keys_of = {});
+  // Returns the hashes by which merged vaults knew this number without a record, and for each whether its separators agree.
+  absl::StatusOr<std::map<uint64_t, bool>> KeysBeforeMerge(const identity::Record& record, ByteView number);
+  // Tells whether different offices may use the same numbers for this type (OfficePolicy::local_types).
+  bool HasLocalNumbers(const identity::RecordType& type) const { return (local_types_ & TypeBit(type)) != 0; }
+  void set_local_types(uint64_t types) { local_types_ = types; }
+
+  // A snapshot for many searches in a row. The vault must not be changed through this connection while it lives.
+  class Reading {
+   public:
+    Reading(RecordIndex::Hold hold, bool has_other_numbers)
+        : hold_(std::move(hold)), has_other_numbers_(has_other_numbers) {}
+    // Returns false if the vault surely knows neither the number nor the person.
+    absl::StatusOr<bool> MayKnow(const RecordKeys& keys) const;
+    bool has_other_numbers() const { return has_other_numbers_; }
+    // Fetches the answers for these keys in advance.
+    absl::Status Expect(const std::vector<uint64_t>& numbers, const std::vector<uint64_t>& persons) const;
+
+   private:
+    RecordIndex::Hold hold_;
+    bool has_other_numbers_;  // The vault knows numbers without a record, which the index lacks.
+  };
+  absl::StatusOr<Reading> BeginReading();
+
+  // Prepares for `count` new records. A vault that becomes large has its indexes rebuilt once (record_index.h), and
+  // `on_rebuilding` is then told the number of its versions.
+  absl::Status ExpectRecords(uint64_t count, const std::function<void(uint64_t)>& on_rebuilding);
+
+ private:
+  Vault& vault_;
+  Database& database_;
+  RecordIndex& index_;
+  std::atomic<uint64_t> local_types_ = 0;
+};
+
+}  // namespace symbolon::office

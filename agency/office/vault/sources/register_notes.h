@@ -1,0 +1,49 @@
+#pragma once
+// Tells what the civil register, or a ledger of format 0, has said about a number, whether or not the vault has its record.
+
+#include <absl/status/statusor.h>
+
+#include <optional>
+#include <string>
+
+#include "office/model/version.h"
+#include "office/vault/database/database.h"
+
+namespace symbolon::office {
+
+class Vault;
+
+class RegisterNotes {
+ public:
+  RegisterNotes(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+
+  // Tells whether the register has revoked the registration. `number` includes its separators.
+  absl::StatusOr<InRegister> StandingInRegister(const identity::RecordType& type, ByteView number,
+                                                std::optional<OfficeId> office = {});
+  // Returns the status that `records import` has seen for this canonical number, if any.
+  absl::StatusOr<std::optional<ledger::Status>> StatusInFormat0(const identity::RecordType& type,
+                                                                ByteView number,
+                                                                std::optional<OfficeId> office = {});
+  // These return the keyed hashes under which the two kinds of notes are stored.
+  absl::StatusOr<uint64_t> RevokedHash(const identity::RecordType& type, ByteView number,
+                                       std::optional<OfficeId> office);
+  uint64_t Format0Hash(const identity::RecordType& type, ByteView number,
+                       std::optional<OfficeId> office = {}) const;
+
+  // Notes that new records get this attribute from the register. Only the first call has an effect.
+  absl::Status NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute);
+  // Returns the id of the first version after that call.
+  absl::StatusOr<RecordId> FirstIdWithAttribute(const identity::RecordType& type, std::string_view attribute);
+
+  // Names the notes about one spelling of a number (Database::Expect).
+  void Expect(const identity::RecordType& type, ByteView number, OfficeId office);
+
+ private:
+  uint64_t HashOfSpelling(const identity::RecordType& type, ByteView spelling,
+                          std::optional<OfficeId> office) const;
+
+  Vault& vault_;
+  Database& database_;
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,68 @@
+#include "office/vault/sources/row_sources.h"
+
+#include <sstream>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "office/model/by_hand.h"
+#include "office/vault/vault_storage.h"
+
+namespace symbolon::office {
+namespace {
+
+// Each source has a setting with this prefix, its id, its layout and its slots. The value is the day of its last run.
+std::string PrefixOfSources(const identity::RecordType& type, OfficeId office) {
+  return fmt::format("rows of {} {}", type.name, office);
+}
+
+}  // namespace
+
+absl::Status RowSources::Note(const identity::RecordType& type, const KnownSource& source) {
+  Settings settings(vault_.storage().database());
+  const std::string name = fmt::format("{} {} {} {}", PrefixOfSources(type, vault_.log().office()), source.id,
+                                       source.layout, source.slots);
+  const uint64_t today = NowMs() / 86'400'000;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> last, settings.Number(name));
+  return last == today ? absl::OkStatus() : settings.Set(name, today);
+}
+
+absl::StatusOr<std::vector<KnownSource>> RowSources::Recent(const identity::RecordType& type,
+                                                            OfficeId office) {
+  constexpr size_t kMostSources = 16;
+  const std::string prefix = PrefixOfSources(type, office);
+  if (read_.contains(prefix)) return read_[prefix];
+  ASSIGN_OR_RETURN(auto noted, Settings(vault_.storage().database()).Numbers(prefix));
+  std::ranges::sort(noted, std::greater(), [](const auto& one) { return one.second; });
+  std::vector<KnownSource>& all = read_[prefix];
+  all.resize(std::min(noted.size(), kMostSources));
+  for (size_t i = 0; i < all.size(); ++i)
+    std::istringstream(noted[i].first) >> all[i].id >> all[i].layout >> all[i].slots;
+  return all;
+}
+
+absl::Status RowSources::KeepLastRows(HeldRecord& next) {
+  if (!next.replaces || !next.author)
+    return absl::OkStatus();  // A pending batch that is signed anew has them already.
+  const absl::StatusOr<HeldRecord> old = vault_.records().Record(*next.replaces);
+  if (!old.ok()) return absl::IsNotFound(old.status()) ? absl::OkStatus() : old.status();
+  if (next.author->source.empty()) {
+    next.behind = old->behind;
+    LeaveBehind(*old, 0, {}, next);
+    return absl::OkStatus();
+  }
+  std::vector<KnownSource> all;
+  for (const OfficeId office : std::set{*old->office, next.author->actor.office, kWholeAgency}) {
+    ASSIGN_OR_RETURN(const std::vector<KnownSource> some, Recent(*old->record.type, office));
+    all.insert(all.end(), some.begin(), some.end());
+  }
+  const auto own = std::ranges::find(all, IdOfSource(next.author->source), &KnownSource::id);
+  if (own == all.end()) return absl::OkStatus();
+  std::set<SourceId> others;
+  for (const KnownSource& one : all) {
+    if (one.id != own->id && one.layout != own->layout) others.insert(one.id);
+  }
+  LeaveBehind(*old, own->slots, others, next);
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::office

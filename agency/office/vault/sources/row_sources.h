@@ -1,0 +1,35 @@
+#pragma once
+// Knows which sources give an office its rows. A source's last row counts as equal to the record until another source changes
+// that, so a register with one source stores nothing for its rows.
+
+#include <map>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+struct KnownSource {
+  SourceId id = 0;
+  uint64_t layout =
+      0;  // Sources with an equal layout are edits of one mapping, and never lag behind each other.
+  uint32_t slots = 0;  // It gives the values whose bits are set.
+};
+
+// One object serves one batch. It is not thread-safe.
+class RowSources {
+ public:
+  explicit RowSources(Vault& vault) : vault_(vault) {}
+
+  // Notes that a source of the actor's office runs today.
+  absl::Status Note(const identity::RecordType& type, const KnownSource& source);
+  // Completes HeldRecord::behind of a new version, while the one that it replaces can still be read.
+  absl::Status KeepLastRows(HeldRecord& next);
+
+ private:
+  absl::StatusOr<std::vector<KnownSource>> Recent(const identity::RecordType& type, OfficeId office);
+
+  Vault& vault_;
+  std::map<std::string, std::vector<KnownSource>> read_;
+};
+
+}  // namespace symbolon::office

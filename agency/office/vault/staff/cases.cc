@@ -1,0 +1,281 @@
+#include "office/vault/staff/cases.h"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "office/rules/hold.h"
+#include "office/rules/jurisdiction.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/search/people_index.h"
+#include "office/vault/vault_format.h"
+#include "office/vault/vault_storage.h"
+
+namespace symbolon::office {
+namespace {
+
+// `mark` is equal for equal cases. Only a held row has a `number`, and a case with one ends when that is published.
+constexpr char kCaseSchema[] = R"(
+CREATE TABLE IF NOT EXISTS cases (id INTEGER PRIMARY KEY, mark INTEGER NOT NULL, number INTEGER, record INTEGER NOT NULL,
+  against INTEGER NOT NULL, office INTEGER NOT NULL, state INTEGER NOT NULL, until INTEGER NOT NULL, sealed BLOB NOT NULL);
+CREATE INDEX IF NOT EXISTS case_marks ON cases (mark);
+CREATE INDEX IF NOT EXISTS case_numbers ON cases (number);
+CREATE INDEX IF NOT EXISTS case_records ON cases (record);
+CREATE INDEX IF NOT EXISTS case_evidence ON cases (against);
+CREATE INDEX IF NOT EXISTS case_ends ON cases (until);
+CREATE INDEX IF NOT EXISTS open_cases ON cases (state, office, id);
+)";
+// An id is never used again, so a late answer cannot reach another case.
+constexpr char kLastCase[] = "last case";
+
+Bytes EncodeCaseRow(const Case& one) {
+  if (!one.row) return "";
+  Writer out;
+  out.Vec32(EncodeHeldRecord(*one.row)).Vec32(one.row->written).U64(one.keep_years);
+  for (const bool flag : {one.row->is_restricted, one.is_suspended, one.may_return}) out.U8(flag ? 1 : 0);
+  return out.Take();
+}
+
+Bytes SealCase(const VaultKey& key, const Case& one) {
+  Writer out;
+  out.U64(one.time_ms).Vec32(one.reason).Vec32(one.evidence).Vec32(one.origin).Vec32(one.source);
+  Bytes plain = out.Raw(EncodeCaseRow(one)).Take();
+  const WipeOnExit wipe(plain);
+  return key.Seal(VaultKey::Sealed::kCase, one.id, plain);
+}
+
+absl::Status DecodeCase(ByteView plain, Case& one) {
+  Reader in(plain, "case");
+  one.time_ms = in.U64("time");
+  for (std::string* const text : {&one.reason, &one.evidence, &one.origin, &one.source})
+    *text = in.Vec32("text", 0, plain.size());
+  if (!in.ok() || in.remaining() == 0) return in.ExpectEnd();
+  ASSIGN_OR_RETURN(HeldRecord row, DecodeHeldRecord(in.Vec32("row", 0, plain.size())));
+  row.written = in.Vec32("number", 0, plain.size());
+  row.office = one.office;
+  one.keep_years = in.U64("years");
+  for (bool* const flag : {&row.is_restricted, &one.is_suspended, &one.may_return})
+    *flag = in.U8("flag") != 0;
+  one.row = std::make_shared<const HeldRecord>(std::move(row));
+  return in.ExpectEnd();
+}
+
+absl::StatusOr<bool> IsInForce(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
+  return version.standing == Standing::kValid && !is_suspended;
+}
+
+}  // namespace
+
+absl::Status AddCaseTable(Database& database) {
+  ASSIGN_OR_RETURN(
+      const bool exists,
+      database.HasRow(database.is_server() ? "SELECT 1 WHERE to_regclass('cases') IS NOT NULL"
+                                           : "SELECT 1 FROM sqlite_master WHERE name = 'cases'"));
+  if (exists) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
+  RETURN_IF_ERROR(database.Execute(kCaseSchema));
+  return transaction.Commit();
+}
+
+Cases::Cases(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+
+absl::StatusOr<uint64_t> Cases::MarkOf(const Case& one) {
+  ASSIGN_OR_RETURN(const RecordIdentity record,
+                   one.record == kNoRecord ? RecordIdentity() : vault_.records().IdentityOf(one.record));
+  const OfficeId office = one.record == kNoRecord ? vault_.log().office() : kWholeAgency;
+  return vault_.key().NumberHash(
+      fmt::format("case {} {} {} {}\n{}\n", office, record, one.reason, one.evidence, one.source) +
+      EncodeCaseRow(one));
+}
+
+absl::StatusOr<std::optional<Case::State>> Cases::StateOf(const Case& one) {
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  return database_.Integer<Case::State>("SELECT state FROM cases WHERE mark = ?", mark);
+}
+
+absl::Status Cases::Open(const Case& one) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  ASSIGN_OR_RETURN(const std::optional<Case::State> known, StateOf(one));
+  if (known) return transaction.Commit();
+  RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
+  Case stored = one;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> last, Settings(database_).Number(kLastCase));
+  stored.id = last.value_or(0) + 1;
+  stored.time_ms = NowMs();
+  RETURN_IF_ERROR(Settings(database_).Set(kLastCase, stored.id));
+  ASSIGN_OR_RETURN(stored.office,
+                   one.record == kNoRecord ? vault_.log().office() : Filings(vault_).OwnerOf(one.record));
+  std::optional<uint64_t> number;
+  if (one.row) number = vault_.search().NumberKey(*one.row->record.type, one.row->number, stored.office);
+  ASSIGN_OR_RETURN(const auto earlier,
+                   database_.Integers("SELECT id FROM cases WHERE number = ? AND office = ? AND until > ?",
+                                      number, stored.office, stored.time_ms));
+  for (const uint64_t id : earlier) {
+    // Only its own source lifts a suspension, also while the row waits.
+    const absl::StatusOr<Case> old = Read(id);
+    if (old.ok() && old->is_suspended && old->source != one.source && one.record == kNoRecord)
+      return transaction.Commit();
+  }
+  RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE number = ? AND office = ?", number, stored.office));
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  RETURN_IF_ERROR(database_.Run("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", stored.id, mark,
+                                number, one.record, one.against, stored.office, uint64_t{one.state},
+                                one.row ? stored.time_ms + kHeldRowLastsMs : uint64_t{INT64_MAX},
+                                SealCase(vault_.key(), stored)));
+  return transaction.Commit();
+}
+
+absl::StatusOr<Case> Cases::Read(uint64_t id) {
+  ASSIGN_OR_RETURN(
+      Statement get,
+      database_.UseWith("SELECT record, against, office, state, sealed FROM cases WHERE id = ? AND until > ?",
+                        id, NowMs()));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return NoOpenCase(id);
+  Case one{.record = RecordId(get.Integer(0)),
+           .against = RecordId(get.Integer(1)),
+           .id = id,
+           .office = OfficeId(get.Integer(2)),
+           .state = static_cast<Case::State>(get.Integer(3))};
+  std::optional<Bytes> plain = vault_.key().Unseal(VaultKey::Sealed::kCase, id, get.Blob(4));
+  if (!plain) return absl::DataLossError(fmt::format("case {} was damaged or changed: restore a backup", id));
+  const WipeOnExit wipe(*plain);
+  RETURN_IF_ERROR(DecodeCase(*plain, one));
+  return one;
+}
+
+// It also brings the case's records up to their newest versions.
+absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
+  const Actor& actor = vault_.log().actor();
+  if (one.state != Case::kOpen || (!HasWholeVault(actor) && one.office != actor.office) ||
+      (one.row && !MaySee(actor, *one.row)))
+    return false;
+  for (RecordId* const id : {&one.record, &one.against}) {
+    if (*id == kNoRecord) continue;
+    ASSIGN_OR_RETURN(*id, vault_.records().NewestVersionOf(*id));
+    ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*id));
+    if (access != Access::kHidden) continue;
+    if (one.row || id == &one.record) return false;
+    *id = kNoRecord;  // The office's own record still needs an answer.
+  }
+  if (one.row || one.record == kNoRecord || one.reason == kCaseSealedButFound) return true;
+  // A clerk answers the other cases by acting on the record.
+  const absl::StatusOr<HeldRecord> held = vault_.records().Record(one.record);
+  if (absl::IsNotFound(held.status())) return false;
+  RETURN_IF_ERROR(held.status());
+  if (one.reason == kCaseUnsealed) return held->is_restricted;
+  if ((one.reason == kCaseFraudulentBirth || one.reason == "repeats_ended") && one.against != kNoRecord) {
+    ASSIGN_OR_RETURN(const bool is_cleared, IsInForce(vault_, one.against));
+    if (is_cleared) return false;
+  }
+  return IsInForce(vault_, one.record);
+}
+
+absl::StatusOr<Case> Cases::Get(uint64_t id) {
+  ASSIGN_OR_RETURN(Case one, Read(id));
+  ASSIGN_OR_RETURN(const bool waits, WaitsForActor(one));
+  if (!waits) return NoOpenCase(id);
+  return one;
+}
+
+absl::StatusOr<std::vector<Case>> Cases::List(uint64_t after, size_t most) {
+  const Actor& actor = vault_.log().actor();
+  ASSIGN_OR_RETURN(
+      const std::vector<uint64_t> ids,
+      database_.Integers(
+          "SELECT id FROM cases WHERE state = 0 AND office BETWEEN ? AND ? AND id + 0 > ? ORDER BY id + 0",
+          actor.office, HasWholeVault(actor) ? uint64_t{INT64_MAX} : actor.office.value(), after));
+  std::vector<Case> all;
+  for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
+    absl::StatusOr<Case> one = Get(ids[i]);
+    if (absl::IsNotFound(one.status())) continue;
+    ASSIGN_OR_RETURN(all.emplace_back(), std::move(one));
+  }
+  return all;
+}
+
+absl::Status Cases::Close(Case one, Case::State answer) {
+  RETURN_IF_ERROR(vault_.log().CheckMayChange());
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  RETURN_IF_ERROR(
+      database_.Run("DELETE FROM refused WHERE number = (SELECT number FROM cases WHERE id = ?)", one.id));
+  one.row.reset();
+  RETURN_IF_ERROR(database_.Run("UPDATE cases SET state = ?, sealed = ? WHERE id = ?", uint64_t{answer},
+                                SealCase(vault_.key(), one), one.id));
+  RETURN_IF_ERROR(
+      vault_.log()
+          .Append({Act::kSettle, IdRanges::Span(one.record, one.record == kNoRecord ? 0 : 1),
+                   fmt::format("case {}: {}", one.id, answer == Case::kAccepted ? "accepted" : "dismissed")})
+          .status());
+  RETURN_IF_ERROR(transaction.Commit());
+  return database_.PurgeDeleted();
+}
+
+absl::Status Cases::Erase(const IdRanges& versions) {
+  // The documents of a forged birth must still come before a clerk when that is erased.
+  for (const char* const sql :
+       {"UPDATE cases SET against = 0 WHERE against BETWEEN ?1 AND ?2 AND number IS NULL",
+        "DELETE FROM cases WHERE record BETWEEN ?1 AND ?2 OR against BETWEEN ?1 AND ?2",
+        "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id BETWEEN ?1 AND ?2)"}) {
+    for (const auto& [first, last] : versions.ranges()) RETURN_IF_ERROR(database_.Run(sql, first, last));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Cases::TakeOver(Vault& source, const MergedVault& merged) {
+  Cases other(source);
+  RETURN_IF_ERROR(AddCaseTable(other.database_));
+  ASSIGN_OR_RETURN(const auto ids, other.database_.Integers(
+                                       "SELECT id FROM cases WHERE state = 0 OR number IS NULL ORDER BY id"));
+  const OfficeLog::As as(vault_.log(), {{.kind = Actor::Kind::kConnector, .office = merged.office}});
+  for (const uint64_t id : ids) {
+    absl::StatusOr<Case> one = other.Read(id);
+    if (absl::IsNotFound(one.status())) continue;
+    RETURN_IF_ERROR(one.status());
+    for (RecordId* const record : {&one->record, &one->against}) {
+      if (*record != kNoRecord) *record += merged.offset;
+    }
+    RETURN_IF_ERROR(Open(*one));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids) {
+  for (const RecordId id : ids) {
+    const absl::StatusOr<HeldRecord> birth = vault.records().Record(id);
+    if (!absl::IsNotFound(birth.status())) RETURN_IF_ERROR(birth.status());
+    if (!birth.ok() || birth->record.type->name != "birth") continue;
+    const NamedPerson person = SubjectsOf(birth->record)[0];
+    ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, PeopleIndex(vault).FindLinked(person));
+    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+    // An answer to an earlier suspicion, which was cleared, does not answer a new one.
+    ASSIGN_OR_RETURN(const bool is_new, IsInForce(vault, id));
+    if (is_new)
+      RETURN_IF_ERROR(vault.storage().database().Run(
+          "DELETE FROM cases WHERE against = ? AND number IS NULL AND state = ?", id,
+          uint64_t{Case::kDismissed}));
+    for (const PersonMatch& match : matches) {
+      const bool would_reveal =
+          (IsRestricted(*birth) || birth->former.is_confidential) && birth->office != match.held.office;
+      if (!would_reveal && IsDocument(*match.held.record.type) &&
+          RestsOnBirth(match.person, person, match.likeness))
+        RETURN_IF_ERROR(Cases(vault).Open(
+            {kCaseFraudulentBirth, match.id, id, "attestation " + AttestationText(version)}));
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::Status NoOpenCase(uint64_t id) {
+  return WithReason(absl::NotFoundError(fmt::format(
+                        "this office has no open case {}: `symbolon records cases` lists them", id)),
+                    "waits_no_more");
+}
+
+}  // namespace symbolon::office

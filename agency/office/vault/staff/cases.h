@@ -1,0 +1,52 @@
+#pragma once
+// Keeps the cases that wait for each office's clerks, and remembers their answers.
+
+#include <optional>
+#include <vector>
+
+#include "office/model/case.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// Creates the table if it is missing. Unlike AddTables, this makes no conversion of the vault due.
+absl::Status AddCaseTable(Database& database);
+
+// The class is cheap to make, and not thread-safe. It works within the caller's transaction, if there is one.
+class Cases {
+ public:
+  explicit Cases(Vault& vault);
+
+  // Opens a case for the office of its record, or else for the actor's, unless the same case is open or was answered.
+  // A held row replaces the case of an earlier row with its number.
+  absl::Status Open(const Case& one);
+  // Returns the state of the same case, if there is one.
+  absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
+  // Lists the open cases of the actor's office after the id `after`, the oldest first.
+  absl::StatusOr<std::vector<Case>> List(uint64_t after, size_t most);
+  // Returns such a case, or NotFound (`waits_no_more`).
+  absl::StatusOr<Case> Get(uint64_t id);
+  // Stores and logs the answer, and destroys the held row.
+  absl::Status Close(Case one, Case::State answer);
+
+  // Destroys the cases that name these versions or their numbers.
+  absl::Status Erase(const IdRanges& versions);
+  // Copies the cases of a vault that is being merged.
+  absl::Status TakeOver(Vault& source, const MergedVault& merged);
+
+ private:
+  absl::StatusOr<uint64_t> MarkOf(const Case& one);
+  absl::StatusOr<Case> Read(uint64_t id);
+  absl::StatusOr<bool> WaitsForActor(Case& one);
+
+  Vault& vault_;
+  Database& database_;
+};
+
+// Opens a case for each valid document that states the number or the personal number of one of these records, if that is a birth.
+absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
+
+// Returns NotFound with the reason `waits_no_more`.
+absl::Status NoOpenCase(uint64_t id);
+
+}  // namespace symbolon::office

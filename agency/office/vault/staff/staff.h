@@ -1,0 +1,115 @@
+#pragma once
+// The clerks and auditors of a vault, and the services with named tokens. The vault keeps them, and logs each change.
+
+#include <absl/status/statusor.h>
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "office/model/act.h"
+#include "office/model/organization.h"
+#include "office/rules/authorize.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+struct StaffMember {
+  Actor actor{};
+  std::string hash{};              // This is the hash of the passphrase or the token.
+  std::string subject{};           // An OpenID provider knows the person by this, unless it is empty.
+  std::set<std::string> rights{};  // Only a service has rights.
+  bool is_removed = false;         // A removed person with a subject is kept, to refuse further log-ins.
+  uint32_t tries = 0;              // This counts the attempts since the last successful log-in.
+  uint64_t tried_ms = 0;
+};
+
+// Returns almost 100 bits, in groups of letters that nobody confuses.
+std::string RandomPassphrase();
+// Refuses a token, and a person whose passphrase and office are a provider's affair (`no_passphrase`).
+absl::Status CheckHasPassphrase(const StaffMember& member);
+
+// Tells, without the key, whether the vault's desk asks for a log-in. Returns false if there is no such vault.
+absl::StatusOr<bool> HasClerks(const std::string& place);
+// Whether the vault is a shared one, which logs searches, views and look-ups. Needs no key either.
+absl::StatusOr<bool> IsShared(const std::string& place);
+
+// Names that differ only in the case of Latin letters are the same. An auditor has no office.
+class Staff {
+ public:
+  explicit Staff(Vault& vault);
+
+  // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. A supervisor makes it a shared vault,
+  // which releases before 0.4.0 refuse.
+  absl::Status Add(const Actor& person, std::string_view passphrase);
+  // Refuses a name that is malformed, or taken (`name_taken`).
+  absl::Status CheckNewName(const std::string& name);
+  // Adds all people or none, with random passphrases. `keep` receives those before the commit.
+  absl::Status AddMany(const std::vector<Actor>& people,
+                       const std::function<absl::Status(const std::vector<std::string>&)>& keep);
+  // Returns the token, of which only a hash is kept.
+  absl::StatusOr<std::string> AddService(Actor service, std::set<std::string> rights);
+  // These three end the person's sessions, requests and approvals. Drafts outlast only a new passphrase. A move stays within
+  // the actor's jurisdiction.
+  absl::Status Move(const std::string& name, OfficeId to);
+  absl::Status Remove(const std::string& name);
+  absl::Status SetPassphrase(const std::string& name, std::string_view passphrase);
+  // Undoes Remove for a person who logs in through a provider, and frees the name.
+  absl::Status Readmit(const std::string& name);
+  // Makes the vault a shared one whose desk always asks for a log-in. It needs a transaction.
+  absl::Status RequireLogIn();
+
+  absl::StatusOr<std::vector<StaffMember>> Members(bool only_services = false);
+  absl::StatusOr<std::optional<StaffMember>> Find(const std::string& name);
+  // Fails with NotFound if nobody has the name.
+  absl::StatusOr<StaffMember> Get(const std::string& name);
+  // Lists the members who are not removed.
+  absl::StatusOr<std::vector<Actor>> List();
+  absl::StatusOr<bool> NeedsLogIn() { return Settings(database_).Has("staff"); }
+
+  // Authenticates a person. Fails with `wrong_login`, or with `shut_out` after too many attempts.
+  absl::StatusOr<Actor> LogIn(const std::string& name, std::string_view passphrase, uint64_t now_ms);
+  // Logs in a person for whom a provider vouches, with the role and office that it names.
+  absl::StatusOr<Actor> Admit(Actor person, const std::string& subject);
+  // Returns the code of the person's present office, or an empty text.
+  absl::StatusOr<std::string> OfficeCodeOf(const std::string& name);
+  // Fails with `login_needed` after a removal or a new passphrase. An actor without a log-in always passes.
+  absl::Status CheckLogIn(const Actor& actor);
+  absl::StatusOr<bool> IsHere(const Actor& actor);
+
+  // Merges and migrations use these in their transactions, to take over a member and to convert the staff to kSharedFormat.
+  absl::Status Insert(StaffMember member);
+  absl::Status MoveToTable();
+
+  // These keep encrypted sessions under a keyed hash of their token. An unknown session reads as empty.
+  absl::StatusOr<Bytes> ReadSession(std::string_view token);
+  absl::Status StoreSession(std::string_view token, ByteView session, uint64_t until_ms);
+  absl::Status RemoveSession(std::string_view token);
+  absl::Status RemoveOldSessions(uint64_t now_ms);
+
+  // These name what CheckLogIn and ReadSession will read (Database::Expect).
+  void ExpectLogIn(const Actor& actor);
+  void ExpectSession(std::string_view token);
+
+ private:
+  // Until it is shared, a vault has all of them in one setting, as releases expect.
+  absl::StatusOr<bool> HasTable();
+  absl::StatusOr<std::vector<StaffMember>> ReadSetting();
+  uint64_t RowOf(const std::string& name) const;
+  absl::StatusOr<std::optional<StaffMember>> ReadRow(std::optional<uint64_t> row);
+  // This needs a transaction. A member with neither a hash nor a subject is deleted.
+  absl::Status Store(const StaffMember& member);
+  absl::Status CheckRoom(bool for_service, size_t more);
+  // Changes a member in one transaction. Fails with NotFound if nobody has the name.
+  absl::Status Change(const std::string& name, const std::function<absl::Status(StaffMember&)>& change);
+
+  Vault& vault_;
+  Database& database_;
+};
+
+}  // namespace symbolon::office

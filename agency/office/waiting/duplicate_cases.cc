@@ -1,0 +1,50 @@
+#include "office/waiting/duplicate_cases.h"
+
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "office/publish/change_records.h"
+#include "office/vault/staff/cases.h"
+#include "office/waiting/waiting.h"
+
+namespace symbolon::office {
+
+absl::Status AddDuplicateCases(Vault& vault, uint64_t after, size_t most, std::vector<Case>& cases) {
+  ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
+  ASSIGN_OR_RETURN(const auto pairs,
+                   waiting.Duplicates(most - cases.size(),
+                                      IsDuplicateCase(after) ? after - kDuplicateCases - 1 : INT64_MAX));
+  for (const PossibleDuplicate& pair : pairs) {
+    const Version &older = pair.records[0].first, &newer = pair.records[1].first;
+    cases.push_back(
+        {.reason = kCaseDuplicate,
+         .record = newer.id,
+         .against = older.id,
+         .evidence = fmt::format("attestations {} and {}", AttestationText(newer), AttestationText(older)),
+         .id = kDuplicateCases + pair.id,
+         .time_ms = pair.time_ms});
+  }
+  return absl::OkStatus();
+}
+
+absl::Status AnswerDuplicateCase(Registrar& registrar, Vault& vault, uint64_t id,
+                                 std::optional<AttestationNumber> survivor) {
+  std::vector<Case> found;
+  RETURN_IF_ERROR(AddDuplicateCases(vault, id + 1, 1, found));
+  if (found.empty() || found[0].id != id) return NoOpenCase(id);
+  const Case& one = found[0];
+  if (survivor) {
+    ASSIGN_OR_RETURN(const std::optional<RecordId> kept, vault.records().ByAttestation(*survivor));
+    if (kept != one.record && kept != one.against)
+      return absl::InvalidArgumentError("the survivor must be one of the " + one.evidence);
+    const auto is_confirmed = [](const ChangeOutcome&, const identity::Record*) { return absl::OkStatus(); };
+    RETURN_IF_ERROR(EndDuplicates(registrar, vault, {kept == one.record ? one.against : one.record},
+                                  *survivor, is_confirmed)
+                        .status());
+  }
+  RETURN_IF_ERROR(vault.log().Note({Act::kSettle, IdRanges::Span(one.record, 1),
+                                    fmt::format("case {}: {}", id, survivor ? "accepted" : "dismissed")}));
+  ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
+  return waiting.Dismiss(fmt::format("duplicate-{}", id - kDuplicateCases));
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,134 @@
+#pragma once
+// Gives tests the papers of one person, and the ways in which an office publishes them.
+
+#include "base/error_reason.h"
+#include "identity/canonical/mrz.h"
+#include "office/notices/protection.h"
+#include "office/registry/given_records.h"
+#include "tests/app/walk.h"
+
+namespace symbolon::app::walk {
+
+// A record as a register or a form has it.
+struct Paper {
+  std::string type = "birth";
+  office::GivenAttributes values = Entry().Values();
+
+  std::string number() const {
+    return values.at(type == "travel_document" ? "document_number" : "registration_number");
+  }
+  Paper With(office::GivenAttributes changes) const {
+    changes.insert(values.begin(), values.end());
+    return {type, changes};
+  }
+  Paper Again() const { return With({{"registration_number", NewNumber()}}); }
+  Paper Death() const { return {"death", Again().With({{"death_date", "2024-08-19"}}).values}; }
+  Paper Passport(const std::string& issued = "2024-08-10") const {
+    Paper passport = With({{"document_number", "P" + NewNumber().substr(3)},
+                           {"document_code", "P"},
+                           {"issuing_state", "THA"},
+                           {"mrz_format", "td3"},
+                           {"issue_date", issued},
+                           {"expiry_date", "2034" + issued.substr(4)}});
+    std::erase_if(passport.values, [](const auto& one) { return one.first.starts_with("registration_"); });
+    const auto checked = [](const std::string& text) { return text + identity::MrzCheckDigit(text); };
+    const std::string own = checked(passport.values["document_number"]), born = checked("240802"),
+                      rest = checked("34" + issued.substr(5, 2) + issued.substr(8)) +
+                             checked(std::string(14, '<'));
+    passport.values["mrz"] =
+        fmt::format("P<THA{:<<39}{}THA{}F{}{}",
+                    absl::AsciiStrToUpper(values.at("family_name") + "<<" + values.at("given_name")), own,
+                    born, rest, identity::MrzCheckDigit(own + born + rest));
+    return {"travel_document", passport.values};
+  }
+};
+
+class Life : public testing::Test {
+ protected:
+  static SharedVault& Shared() {
+    static SharedVault vault;
+    return vault;
+  }
+  void SetUp() override {
+    for (const ShownCase& one : vault_->Do(ListCases()).cases) vault_->Do(DecideCase{one.id, "dismiss"});
+  }
+
+  template <typename Operation>
+  auto Try(const Operation& request, const std::string& ground = "") {
+    return vault_->command().Call(Principal::SystemUser(Channel::kTerminal).ForOffice(office_), request,
+                                  {.why = {ground}});
+  }
+  template <typename Operation>
+  auto Do(const Operation& request, const std::string& ground = "") {
+    return Try(request, ground).value();
+  }
+
+  static ChangeRequest The(const Paper& paper) {
+    return {{.words = {paper.number()}, .type = paper.type}, true};
+  }
+  ShowRecord::Reply Show(const Paper& paper) {
+    return Do(ShowRecord{{.words = {paper.number()}, .type = paper.type}});
+  }
+  std::string Status(const Paper& paper) { return Show(paper).status.value(); }
+  std::string Value(const Paper& paper, const std::string& name) { return Show(paper).attributes[name]; }
+
+  static AddRecord Form(const Paper& paper) {
+    return {.type = paper.type, .keep_years = 100, .yes = true, .attributes = Json(paper.values).dump()};
+  }
+  Paper Add(const Paper& paper) {
+    const auto reply = Do(Form(paper));
+    EXPECT_TRUE(reply.ok) << Encode(reply.refusals);
+    return paper;
+  }
+
+  // Mappings differ by the heading of their status column.
+  TableRequest Table(const std::vector<Paper>& papers, const std::string& status = "valid",
+                     const std::string& heading = "status", const std::string& source = "") {
+    std::string rows = heading,
+                mapping = fmt::format(
+                    "version = 1\nrecord_type = '{}'\nkeep_years = 100\nsource = '{}'\n[status.{}]\nvalid = "
+                    "'valid'\nsuspended = 'suspended'\nrevoked = 'revoked'\n[fields]\n",
+                    papers[0].type, source, heading);
+    for (const auto& [name, value] : papers[0].values) {
+      rows += "," + name;
+      mapping += fmt::format("{0} = {{ column = '{0}' }}\n", name);
+    }
+    for (const Paper& paper : papers) {
+      rows += "\n" + status;
+      for (const auto& [name, value] : paper.values) rows += "," + value;
+    }
+    return {.file = vault_->Write(heading + ".csv", rows + "\n"),
+            .mapping = vault_->Write("map.toml", mapping),
+            .correct = true,
+            .yes = true};
+  }
+  PublishTable::Reply Export(const Paper& paper, const auto&... how) {
+    return Do(PublishTable{Table({paper}, how...)});
+  }
+
+  ShownCase OnlyCase(const std::string& reason) {
+    const std::vector<ShownCase> all = Do(ListCases()).cases;
+    EXPECT_EQ(all.size(), 1U);
+    EXPECT_EQ(all.at(0).reason, reason);
+    return all[0];
+  }
+
+  uint64_t NoticeOf(const Paper& death) {
+    for (const auto& one : Do(ListNotices{.all = true, .catches_up = true}).notices) {
+      if (one.attributes && one.attributes->at("registration_number") == death.number()) return one.notice;
+    }
+    throw std::runtime_error("the death reaches no clerk");
+  }
+  void Confirm(uint64_t notice, const Paper& paper) {
+    Do(ConfirmDeath{notice, {Show(paper).attestation_number.value()}, false, true});
+  }
+
+  // Puts the vault into a state that an earlier release has left.
+  void Sql(const std::string& sql) { ASSERT_TRUE(vault_->Open()->Connect().value()->Execute(sql).ok()); }
+
+  SharedVault* vault_ = &Shared();
+  std::string office_ = kNorth;
+  const Paper birth_;
+};
+
+}  // namespace symbolon::app::walk
