@@ -78,6 +78,16 @@ TEST_F(Life, APassportIsKeptUntilItExpiresSoThatADeathReachesIt) {
   EXPECT_EQ(Status(passport), "suspended");
 }
 
+TEST_F(Life, AStaleSourceThatRunsForTheFirstTimeDoesNotHaveTheLastWord) {
+  const Paper stale = birth_.With({{"birth_place", "Nan"}}), right = birth_.With({{"birth_place", "Tak"}});
+  Export(stale);
+  for (int month = 0; month < 2; ++month) {
+    Export(right);
+    Export(stale, "valid", "status", "Archive");
+  }
+  EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
+}
+
 TEST_F(Life, ADuplicateIsACase) {
   const auto kept = Show(Add(birth_)).attestation_number;
   const Paper second = Add(birth_.Again());

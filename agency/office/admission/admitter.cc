@@ -30,6 +30,8 @@ absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
       vault_.register_notes().Expect(type, one, office);
     }
   }
+  database.Expect(sql::kHolds);
+  database.Expect(sql::kHasLostBatch);
   people_.Expect(record);
   return absl::OkStatus();
 }

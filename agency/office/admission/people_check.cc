@@ -141,7 +141,8 @@ void PeopleCheck::Expect(const identity::Record& record) {
   PeopleIndex(vault_).Expect(SoughtSubject(record), &record);
 }
 
-absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, const Comparison& known) {
+absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, const Comparison& known,
+                                            const std::set<RecordId>& settled) {
   const std::optional<RecordId> own = known.newest;
   ASSIGN_OR_RETURN(std::vector<Related> all,
                    RelatedTo(record, known.returning ? known.returning->version.id : own));
@@ -158,6 +159,7 @@ absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, cons
   if (known.returning && known.returning->ending != Ending::kUndone &&
       HasCause(known.returning->causes, Cause::kDeath))
     std::erase_if(all, [](const Related& one) { return one.bearing == Bearing::kAfterDeath; });
+  std::erase_if(all, [&](const Related& one) { return settled.contains(one.id); });
   return FactsOf(all);
 }
 

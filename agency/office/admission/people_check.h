@@ -25,7 +25,9 @@ class PeopleCheck {
   // Names the keys that Of will read (Database::Expect).
   void Expect(const identity::Record& record);
   // `known` has the version that `record` corrects or brings back. A correction waits only for what did not concern that version.
-  absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known);
+  // The `settled` records do not count.
+  absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known,
+                                 const std::set<RecordId>& settled = {});
   // The same for the rows of a table. After the first hundred, it searches only for those who may have had a revoked or
   // suspended record by then. So other rows cost no statement, and get no `duplicate`.
   absl::StatusOr<RecordFacts> OfRow(const identity::Record& record, const Comparison& known);

@@ -42,28 +42,26 @@ class Readmission {
     const RecordId id = stored.version.id;
     Comparison found;
     found.returning = std::make_shared<const StoredVersion>(StoredVersion{stored.version});
-    ASSIGN_OR_RETURN(RecordFacts facts, people_.Of(stored.held->record, found));
-    const Admission admission = Admit(stored.held->record, {}, found, std::move(facts), {});
-    for (const Objection& one : admission.objections) {
-      const Doubt doubt{id, one.evidence.id, one.reason};
-      ASSIGN_OR_RETURN(const bool is_overridden, WasOverridden(doubt));
-      ASSIGN_OR_RETURN(const bool is_other, IsOtherThanDeceased(doubt));
-      if (!is_overridden && !is_other) all.push_back(doubt);
+    // Admission names one record for each objection, so it is asked again without those that a clerk has settled.
+    std::set<RecordId> settled;
+    for (bool asks_again = true; std::exchange(asks_again, false);) {
+      all.clear();
+      ASSIGN_OR_RETURN(RecordFacts facts, people_.Of(stored.held->record, found, settled));
+      const Admission admission = Admit(stored.held->record, {}, found, std::move(facts), {});
+      for (const Objection& one : admission.objections) {
+        all.push_back({id, one.evidence.id, one.reason});
+        ASSIGN_OR_RETURN(const bool is_overridden, WasOverridden(all.back()));
+        ASSIGN_OR_RETURN(const bool is_other, IsOtherThanDeceased(all.back()));
+        if (is_overridden || is_other) asks_again |= settled.insert(one.evidence.id).second;
+      }
     }
-    if (admission.facts.death) return all;
-    ASSIGN_OR_RETURN(const Causes deaths, DeathsAgainst(vault_, stored));
-    for (const Cause& death : deaths) {
-      // An undecided match comes before a clerk with its notice.
-      ASSIGN_OR_RETURN(const bool is_closed, NoticeMatches(vault_).IsDecided(death.notice, id));
-      ASSIGN_OR_RETURN(const std::set<OfficeId> tasks, NoticeStore(vault_).Tasks(death.notice));
-      ASSIGN_OR_RETURN(const StoredNotice notice, NoticeStore(vault_).Get(death.notice));
-      if (is_closed || !tasks.contains(*stored.held->office))
-        all.push_back({id, notice.record.value_or(kNoRecord), kCaseHolderDied});
-    }
+    if (std::ranges::count(all, "after_death", &Doubt::why) == 0)
+      RETURN_IF_ERROR(AddDeaths(stored, settled, all));
     return all;
   }
 
-  // An override settles the attestation that it names. One that names none settles what the vault had at that time.
+  // An override settles the attestation that it names. One that names none settles doubts of its kind. A person dies once,
+  // however many records show it.
   absl::StatusOr<bool> WasOverridden(const Doubt& doubt) {
     ASSIGN_OR_RETURN(const auto lines, overrides_.About(doubt.id));
     if (lines.empty() || doubt.why == "lifted") return false;
@@ -77,8 +75,10 @@ class Readmission {
         settling.insert(fmt::format("(attestation {}{}", AttestationText(version), after));
     }
     settling.insert(fmt::format("{};", doubt.why));
-    if (doubt.why != "after_death" && doubt.why != "rests_on_fraud")
-      settling.insert({"erased_number;", "uncertain_number;", "repeats_row;", "repeats_ended;"});
+    if (doubt.why == "after_death") settling.insert("after_death");
+    if (doubt.why == "repeats_ended") settling.insert("repeats_row;");
+    if (IsRepetition(doubt) || doubt.why == "recovery")
+      settling.insert({"erased_number;", "uncertain_number;"});
     const auto has = [](const auto& line, const std::string& text) {
       return (line.second + ";").find(text) != std::string::npos;
     };
@@ -86,6 +86,27 @@ class Readmission {
   }
 
  private:
+  absl::Status AddDeaths(const StoredVersion& stored, const std::set<RecordId>& settled,
+                         std::vector<Doubt>& all) {
+    ASSIGN_OR_RETURN(const Causes deaths, DeathsAgainst(vault_, stored));
+    for (const Cause& death : deaths) {
+      ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, NoticeStore(vault_).MarksBy(death.notice));
+      if (std::ranges::any_of(marks, [&](const DeathMark& mark) { return settled.contains(mark.id); }))
+        continue;
+      // An undecided match comes before a clerk with its notice.
+      ASSIGN_OR_RETURN(const bool is_closed,
+                       NoticeMatches(vault_).IsDecided(death.notice, stored.version.id));
+      ASSIGN_OR_RETURN(const std::set<OfficeId> tasks, NoticeStore(vault_).Tasks(death.notice));
+      if (!is_closed && tasks.contains(*stored.held->office)) continue;
+      ASSIGN_OR_RETURN(const StoredNotice notice, NoticeStore(vault_).Get(death.notice));
+      ASSIGN_OR_RETURN(const Access access,
+                       notice.record ? vault_.records().AccessTo(*notice.record) : Access::kHidden);
+      all.push_back(
+          {stored.version.id, access == Access::kHidden ? kNoRecord : *notice.record, kCaseHolderDied});
+    }
+    return absl::OkStatus();
+  }
+
   absl::StatusOr<bool> IsOtherThanDeceased(const Doubt& doubt) {
     NoticeStore store(vault_);
     ASSIGN_OR_RETURN(std::vector<DeathMark> marks, store.MarksOf(doubt.against));
@@ -319,6 +340,7 @@ absl::Status CheckMerged(Vault& vault, MergeResult& result) {
   Readmission readmission(vault);
   for (const RecordId id : suspects) {
     ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, id));
+    const OfficeLog::As as(vault.log(), OwnerOfChecked(*stored.held));
     ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, readmission.Objections(stored));
     for (const Doubt& doubt : doubts) {
       if (merged.Has(id) == merged.Has(doubt.against) || doubt.why == kCaseHolderDied) continue;

@@ -186,6 +186,8 @@ absl::Status SyncWithOpenCrvs(Vault& vault, const OpenCrvsEvents& events, OpenCr
     SyncSummary sealed;
     RETURN_IF_ERROR(RegisterSync(vault, events, client, all, sealed, /*only_seals=*/true).Run());
     summary.records.restricted += sealed.records.restricted;
+    summary.problems.insert(sealed.problems.begin(), sealed.problems.end());
+    if (!sealed.problems.empty()) return absl::OkStatus();
   }
   return settings.Set(mark, "");
 }

@@ -58,6 +58,7 @@ struct RoundClaims {
 // Mutation::Prepare meets any error again, and reports it.
 void ExpectRound(Vault& vault, std::span<Mutation* const> mutations) {
   if (!vault.is_on_server()) return;
+  ReadAhead(vault).Outbox();
   for (const Mutation* const mutation : mutations) {
     const OfficeLog::As as(vault.log(), mutation->author);
     ReadAhead(vault).Permission(mutation->author.actor);

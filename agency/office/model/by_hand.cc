@@ -23,6 +23,8 @@ Changed WhoHasChanged(const HeldRecord& held, const std::string& source, uint8_t
   // A source without a last row may be a known one under a new mapping, so it starts from what the others have come to say.
   const bool is_new = !source.empty() && !rows.contains(source);
   for (const auto& [name, row] : rows) {
+    const auto behind = held.behind.find(IdOfSource(name));
+    if (name != source && behind != held.behind.end() && behind->second.contains(slot)) continue;
     if ((is_new || name == source) && row.contains(slot) && row.at(slot) != first) last = row.at(slot);
   }
   if (value == last) return Changed::kByOthers;

@@ -113,6 +113,7 @@ absl::Status ImportAlike(const ApplyStep& step, Vault& vault, std::span<const Fo
       }
       fresh.push_back({.number = file.number, .record = std::move(old.record)});
       MarkAdmitted(admission, fresh.back());
+      fresh.back().overrides.clear();  // No clerk has decided that, so `records check` asks one.
     }
   }
   const InitialStatus initial = is_suspended ? InitialStatus::kSuspended : InitialStatus::kValid;

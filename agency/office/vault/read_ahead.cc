@@ -21,8 +21,7 @@ void ReadAhead::Turn() {
   VaultState();
   Outbox();
   settings_.Expect({kKeyMark, "restoring", "sequence"});
-  for (const char* const query : {sql::kPendingBatches, sql::kFirstBatch, sql::kHolds, sql::kHasLostBatch})
-    database_.Expect(query);
+  for (const char* const query : {sql::kPendingBatches, sql::kFirstBatch}) database_.Expect(query);
   database_.Expect(kNextExpiry);
   database_.Expect(sql::kNextBatch, kNoRecord, kOfPredecessor);
 }

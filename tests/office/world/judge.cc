@@ -80,9 +80,10 @@ void Judge::Note(const Entry& entry, Effect effect, const Decision& decision) {
   std::set<Fate> next;
   for (Fate fate : fates_[entry.id]) {
     if (effect == Effect::kMaybe) next.insert(fate);
-    const bool was_erased = fate.was_erased || fate.life == Life::kErased;
+    const bool begins_anew = fate.begins_anew || fate.life == Life::kErased,
+               was_there = fate.life != Life::kAbsent;
     decision(fate);
-    fate.was_erased = was_erased;
+    fate.begins_anew = begins_anew || (was_there && fate.life == Life::kAbsent);
     if (fate.IsLive()) fate.paper_has_year.reset();
     next.insert(std::move(fate));
   }

@@ -29,7 +29,7 @@ struct Fate {
   bool may_lack_tags = false;  // because it was restricted
   bool protects = false;       // the vault has seen it with a sign of flight
   bool is_in_doubt = false;    // a restore has lost decisions about it, so it may be red without a cause
-  bool was_erased = false;     // Its record, if it has one, has begun anew.
+  bool begins_anew = false;    // It was erased or undone, so its next record is a new one.
   std::optional<bool>
       paper_has_year{};  // This is set if it was attested as revoked, so that only the register has made its paper.
   bool was_deceased = false;  // when it was erased, which does not undo the death

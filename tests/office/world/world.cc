@@ -191,7 +191,7 @@ void World::PassOnDeaths(const Entry& entry) {
       const bool is_sure = judge.Surely(*other, has_it) && IsLive(*other) && IsLive(*death) &&
                            AreLinked(entry, *other) && death->site == entry.site &&
                            judge.Surely(*death, &Fate::IsGood) && !disowned.contains(entry.id) &&
-                           entry.kind != Kind::kMarriage && !judge.Possibly(entry, &Fate::was_erased);
+                           entry.kind != Kind::kMarriage && !judge.Possibly(entry, &Fate::begins_anew);
       judge.Note(entry, is_sure ? Effect::kYes : Effect::kMaybe, [&](Fate& fate) {
         if (fate.IsGood()) fate.causes.insert(cause);
       });

@@ -69,7 +69,7 @@ export interface Operations {
   'records cases': { request: { after: number }; reply: { cases: Array<ShownCase>; next?: number } };
   'records certificate': { request: { words: Array<string>; attestation: Array<string>; published: string; withhold_suspended: boolean; out: string; language: string; check_at: string }; reply: { pages: number; offline: boolean; file: string } };
   'records correct': { request: ChangeRequest & { set: Array<string>; unlinked: boolean; decide: string }; reply: ChangeReply };
-  'records decide': { request: { id: number; answer: string }; reply: { id: number; attestation_number: number | null } };
+  'records decide': { request: { id: number; answer: string; survivor: number | null }; reply: { id: number; attestation_number: number | null } };
   'records deduplicate': { request: ChangeRequest & { survivor: number | null }; reply: ChangeReply };
   'records drafts': { request: Record<string, never>; reply: { drafts: Array<{ form: string; time: string; text: string; attestation: number | null; request: number | null }> } };
   'records erase': { request: RecordSelector & { yes: boolean }; reply: ChangeReply };

@@ -140,16 +140,21 @@ std::vector<Bytes> KeysByName(const NamedPerson& person, const identity::Record*
 
 // This decrypts nothing, so that a thousand namesakes cost one statement. Causes are stored under a record's first version.
 absl::StatusOr<std::vector<RecordId>> ThoseWithHistory(Database& database, const std::vector<RecordId>& ids) {
-  const std::string asked =
-      database.is_server() ? "unnest(CAST(?1 AS BIGINT[])) AS asked (value)" : "json_each(CAST(?1 AS TEXT))";
+  const std::string asked = database.is_server() ? "unnest(CAST(?1 AS BIGINT[])) AS asked (value)"
+                                                 : "json_each(CAST(?1 AS TEXT)) AS asked";
   const Bytes list =
       database.is_server() ? BigintArray(Untyped(ids)) : fmt::format("[{}]", fmt::join(Untyped(ids), ","));
+  // An older release may have suspended a record in a file, and stored no cause.
+  const char* const suspended =
+      database.is_server() ? "causes WHERE record = asked.value"
+                           : "settings WHERE name = 'suspended ' || (SELECT attestation + asked.value - "
+                             "first FROM batches WHERE first <= asked.value ORDER BY first DESC LIMIT 1)";
   return database.Integers<RecordId>(
-      LastingSql(fmt::format("SELECT value FROM {} WHERE (SELECT standing <> 0 OR replaces IS NOT NULL FROM "
-                             "records WHERE records.id = value) OR (SELECT 1 FROM causes WHERE record = "
-                             "value LIMIT 1) = 1 OR (SELECT 1 FROM notices JOIN causes ON kind = ?2 AND "
-                             "notice = notices.id WHERE notices.record = value LIMIT 1) = 1",
-                             asked)),
+      LastingSql(fmt::format(
+          "SELECT value FROM {} WHERE (SELECT standing <> 0 OR replaces IS NOT NULL FROM records WHERE "
+          "records.id = value) OR (SELECT 1 FROM {} LIMIT 1) = 1 OR (SELECT (SELECT 1 FROM causes WHERE kind "
+          "= ?2 AND notice = notices.id LIMIT 1) FROM notices WHERE record = value LIMIT 1) = 1",
+          asked, suspended)),
       list, uint64_t{Cause::kDeath});
 }
 
@@ -312,7 +317,9 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindLinked(const NamedPers
     for (size_t j = 0; j < found.size(); ++j) {
       PersonMatch match = std::move(found[j]);
       const RecordId id = match.id;
-      if (i > 0 && !std::exchange(match.is_linked, true))
+      const bool is_by_former_name =
+          i > 0 && by_name && ComparePeople(links[i], match.person) < match.likeness;
+      if (i > 0 && !std::exchange(match.is_linked, true) && !is_by_former_name)
         match.likeness = CompareThrough(person, links[i], match.person);
       if (match.likeness <= (best.contains(id) ? best.at(id).likeness : Likeness::kNone)) continue;
       if (match.likeness == Likeness::kSame && match.held.standing == Standing::kValid &&

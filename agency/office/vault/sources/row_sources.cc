@@ -5,14 +5,28 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/model/by_hand.h"
+#include "office/vault/sources/publications.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
 
-// Each source has a setting with this prefix, its id, its layout and its slots. The value is the day of its last run.
+// Each source has a setting with this prefix, its id, its layout and its slots. The value is the day of its last run times
+// kSourceDay, plus KnownSource::since.
+constexpr uint64_t kSourceDay = uint64_t{1} << 40;
 std::string PrefixOfSources(const identity::RecordType& type, OfficeId office) {
   return fmt::format("rows of {} {}", type.name, office);
+}
+
+absl::StatusOr<bool> ReversesCorrection(Vault& vault, const HeldRecord& old, const HeldRecord& next) {
+  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault).HistoryOf(*next.replaces));
+  for (const RecordEvent& event : history) {
+    for (const auto& [slot, change] : event.values) {
+      if (change.after == HashOfValue(old.record, slot) && change.before == HashOfValue(next.record, slot))
+        return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -23,7 +37,9 @@ absl::Status RowSources::Note(const identity::RecordType& type, const KnownSourc
                                        source.layout, source.slots);
   const uint64_t today = NowMs() / 86'400'000;
   ASSIGN_OR_RETURN(const std::optional<uint64_t> last, settings.Number(name));
-  return last == today ? absl::OkStatus() : settings.Set(name, today);
+  if (last && *last / kSourceDay == today) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const RecordId since, last ? RecordId(*last % kSourceDay) : vault_.records().NextId());
+  return settings.Set(name, today * kSourceDay + since.value());
 }
 
 absl::StatusOr<std::vector<KnownSource>> RowSources::Recent(const identity::RecordType& type,
@@ -35,8 +51,10 @@ absl::StatusOr<std::vector<KnownSource>> RowSources::Recent(const identity::Reco
   std::ranges::sort(noted, std::greater(), [](const auto& one) { return one.second; });
   std::vector<KnownSource>& all = read_[prefix];
   all.resize(std::min(noted.size(), kMostSources));
-  for (size_t i = 0; i < all.size(); ++i)
+  for (size_t i = 0; i < all.size(); ++i) {
     std::istringstream(noted[i].first) >> all[i].id >> all[i].layout >> all[i].slots;
+    all[i].since = RecordId(noted[i].second % kSourceDay);
+  }
   return all;
 }
 
@@ -61,6 +79,11 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
   for (const KnownSource& one : all) {
     if (one.id != own->id && one.layout != own->layout) others.insert(one.id);
   }
+  // A new source that brings a former value back may be the stale one. The next run of the other source then corrects it again.
+  ASSIGN_OR_RETURN(const bool may_be_stale, !others.empty() && own->since > *next.replaces
+                                                ? ReversesCorrection(vault_, *old, next)
+                                                : false);
+  if (may_be_stale) others.clear();
   LeaveBehind(*old, own->slots, others, next);
   return absl::OkStatus();
 }

@@ -13,6 +13,7 @@ struct KnownSource {
   uint64_t layout =
       0;  // Sources with an equal layout are edits of one mapping, and never lag behind each other.
   uint32_t slots = 0;  // It gives the values whose bits are set.
+  RecordId since{};    // It ran for the first time before this version. The vault fills this in.
 };
 
 // One object serves one batch. It is not thread-safe.

@@ -10,6 +10,7 @@
 #include "client/files.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
+#include "office/vault/notices/notice_store.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/vault_format.h"
@@ -172,7 +173,8 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
   if (one.reason == kCaseUnsealed) return held->is_restricted;
   if ((one.reason == kCaseFraudulentBirth || one.reason == "repeats_ended") && one.against != kNoRecord) {
     ASSIGN_OR_RETURN(const bool is_cleared, IsInForce(vault_, one.against));
-    if (is_cleared) return false;
+    ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(one.against));
+    if (is_cleared && (!death || held->record.type->name == "death")) return false;
   }
   return IsInForce(vault_, one.record);
 }
