@@ -64,7 +64,7 @@ const char kUsage[] =
     "  (all by default), mirrors, desk and versions. --only also takes these parts of a group:\n"
     "  aged.{make,restart,pages,upkeep,audit,operations,starts}, bulk.{echo,etcd}, "
     "tagging.{background,tags},\n"
-    "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds},\n"
+    "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds,check,namesakes},\n"
     "  versions.{ledger,office}.\n";
 
 bool Options::Wants(const std::string& group) const {
