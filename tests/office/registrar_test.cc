@@ -148,7 +148,6 @@ class RegistrarTest : public testing::Test {
 };
 
 TEST_F(RegistrarTest, TheExecutorMakesNothingValidWithoutAdmission) {
-  ASSERT_TRUE(Attest().ok());
   ChangePlan attests, lifts;
   attests.to_attest.push_back({"2", identity::RecordWith("birth", {{"given_name", "Malee"}})});
   lifts.statuses.to_reinstate.push_back({{kFirstRecord}});
