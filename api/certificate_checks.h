@@ -1,7 +1,7 @@
 #pragma once
-// Checks of certificates that any authority may have issued: a root or an intermediate one, with a key of any kind. All texts
-// are PEM. A chain begins with the certificate itself; those of its authorities may follow. Times are seconds since 1970.
-// Pure and thread-safe. Errors are InvalidArgument, and name the cause.
+// Checks of certificates that any authority may have issued: a root or an intermediate one, with a key of any kind. All
+// texts are PEM. A chain begins with the certificate itself; those of its authorities may follow. Times are seconds since
+// 1970. Pure and thread-safe. Errors are InvalidArgument, and name the cause.
 
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
@@ -15,15 +15,16 @@
 
 namespace symbolon::api {
 
-// The reason (base/error_reason.h) of a connection that this side has refused for its certificate, or that the other side has
-// ended. TLS does not say whether that was for a certificate, too.
+// The reason (base/error_reason.h) of a connection that this side has refused for its certificate, or that the other side
+// has ended. TLS does not say whether that was for a certificate, too.
 inline constexpr char kHandshakeFailed[] = "handshake_failed";
 
-// The authority that an agency registers, in DER. Of a file with a whole chain, in any order, it is the lowest one. Refused:
-// what is no authority, has expired, is too weak for TLS, or may not issue certificates for servers and clients.
+// Returns the authority that an agency registers, in DER. Of a file with a whole chain, in any order, it is the lowest one.
+// It refuses a certificate that is not a CA, has expired, is too weak for TLS, or may not issue certificates for servers and
+// clients.
 absl::StatusOr<Bytes> AuthorityIn(const std::string& pem, int64_t now_s);
 
-// Each certificate of the text, in DER, as far as they can be read.
+// Returns each certificate of the text, in DER, as far as they can be read.
 std::vector<Bytes> CertificatesIn(const std::string& pem);
 
 // Whether the authority (DER) has itself signed the first certificate. Dates, names and uses are not looked at.

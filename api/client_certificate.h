@@ -1,5 +1,5 @@
 #pragma once
-// Reads and checks thousands of client certificates. Parsing is most of the work, so it parses each once, and the authority once for all.
+// Checks client certificates in bulk. Parsing is most of the work, so each certificate and the CA are parsed only once.
 
 #include <absl/status/statusor.h>
 
@@ -21,11 +21,11 @@ struct IssuedClient {
 // Thread-safe.
 class ClientIssuer {
  public:
-  // PEM: one authority or several. They need not be roots.
+  // `authorities` holds one or more CA certificates in PEM. They need not be roots.
   static absl::StatusOr<ClientIssuer> Of(const std::string& authorities);
 
-  // Of the first certificate in the text. InvalidArgument unless one of the authorities itself has issued it, for a client, and it
-  // is valid at `now_s`, if that is given.
+  // Checks and describes the first certificate in the text. Fails with InvalidArgument unless one of the authorities itself
+  // has issued it, for a client, and it is valid at `now_s`, if that is given.
   absl::StatusOr<IssuedClient> Check(const std::string& certificate, std::optional<int64_t> now_s) const;
 
  private:

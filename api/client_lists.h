@@ -16,13 +16,13 @@ class ClientLists {
  public:
   virtual ~ClientLists() = default;
 
-  // The holder of a certificate (PEM) with this key. `registered`: whom the ledger takes it for. Does not wait.
-  // NOT_FOUND: nobody that this node knows. PERMISSION_DENIED: it was admitted, and is no longer. UNAVAILABLE: this node has just
-  // started, and may not know of a revocation.
+  // Returns the holder of a certificate (PEM) with this key. `registered` is its holder according to the ledger. Does not
+  // wait. NOT_FOUND: nobody that this node knows. PERMISSION_DENIED: it was admitted, and is no longer. UNAVAILABLE: this
+  // node has just started, and may not know of a revocation.
   virtual absl::StatusOr<Caller> Identify(const Digest& key, std::string_view certificate,
                                           const std::optional<Caller>& registered) const = 0;
 
-  // As proto/clients.proto says. Put may wait for the disk.
+  // proto/clients.proto describes these two calls. Put may wait for the disk.
   virtual absl::StatusOr<Bytes> Read(ByteView digest) const = 0;
   virtual absl::Status Put(Bytes list) = 0;
 };

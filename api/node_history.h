@@ -18,11 +18,11 @@ struct NodeSpan {
   bool operator==(const NodeSpan&) const = default;
 };
 
-// A Backend that keeps a history is also this, and so is a Client of one node.
+// This interface is implemented by a Backend that keeps a history, and by a Client of one node.
 class NodeHistory {
  public:
   virtual ~NodeHistory() = default;
-  // Node by node, the oldest first. Empty: the node's version keeps none.
+  // Returns the spans grouped by node, the oldest first. The result is empty if the node's version keeps none.
   virtual absl::StatusOr<std::vector<NodeSpan>> NodeSpans() = 0;
 };
 

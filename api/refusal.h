@@ -12,7 +12,7 @@ namespace symbolon::api {
 inline constexpr std::string_view kUnknownClient = "is not registered in the ledger (key digest";
 inline constexpr std::string_view kUnknownCall = "this node offers no such method";
 
-// A node's error as it came over the wire, with the reason that its mark (api/backend.h) stands for.
+// Returns a node's error as it came over the wire, with the reason that its mark (api/backend.h) stands for.
 absl::Status WithRefusalReason(const absl::Status& received);
 
 // Whether it is the ledger's verdict, and not only a refusal of the node.
@@ -22,7 +22,7 @@ bool IsRejectedAs(const absl::Status& status, ledger::Verdict verdict);
 bool IsMirror(const absl::Status& status);
 // Whether the node has never heard of the client. Another may have the list that names it.
 bool IsUnknownClient(const absl::Status& status);
-// Whether the node is older than the call.
+// Whether the node's version is too old to know the method.
 bool IsUnknownCall(const absl::Status& status);
 
 }  // namespace symbolon::api

@@ -1,5 +1,6 @@
 #pragma once
-// Certificates of another authority for the keys that an agency has (docs/operating/authorities.md). All texts are PEM.
+// Reissues the certificates for an agency's existing keys under another CA (docs/operating/authorities.md). All texts are
+// PEM.
 
 #include <absl/status/statusor.h>
 
@@ -11,11 +12,11 @@
 
 namespace symbolon::api {
 
-// A signing request (PKCS #10) for the certificate's key, with its subject, names and uses, and with `dns_name` if that is not
-// empty. InvalidArgument: the private key is another, or the certificate is an authority's.
+// Returns a signing request (PKCS #10) for the certificate's key, with its subject, names and uses, and with `dns_name` if
+// that is not empty. InvalidArgument: the private key does not match, or the certificate is an authority's.
 absl::StatusOr<std::string> RequestAgain(const std::string& certificate, const std::string& private_key,
                                          const std::string& dns_name);
-// The same with a key on a token. `sign` returns an ECDSA signature with SHA-256, in DER.
+// The next overload uses a key on a token. `sign` returns an ECDSA signature with SHA-256, in DER.
 using SignRequest = std::function<absl::StatusOr<Bytes>(ByteView message)>;
 absl::StatusOr<std::string> RequestAgain(const std::string& certificate, const SignRequest& sign,
                                          const std::string& dns_name);

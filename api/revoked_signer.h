@@ -17,7 +17,7 @@ namespace symbolon::api {
 
 // Nodes keep the entries as status lists with numbers from this one on. The upper half of a number stands for the agency.
 inline constexpr uint64_t kFirstRevokedSigner = uint64_t{1} << 62;
-inline constexpr size_t kMostRevokedSigners = 500;  // of an agency
+inline constexpr size_t kMostRevokedSigners = 500;  // the limit for each agency
 inline constexpr size_t kMaxRevokedSignerBytes = 2048;
 
 // It names the key, because a renewed certificate has the same one.
@@ -34,9 +34,9 @@ absl::StatusOr<std::string> SignRevokedSigner(const GeneratedAuthority& authorit
 
 // Whether a text begins as an entry does.
 bool IsRevokedSigner(ByteView entry);
-// Of a node's page /statuslists/revoked. They are not verified.
+// Returns the entries on a node's page /statuslists/revoked, unverified.
 std::vector<Bytes> RevokedSignersIn(ByteView page);
-// InvalidArgument unless an authority has signed it that the agency has, or had and has not withdrawn.
+// Fails with InvalidArgument unless the agency's current CA, or a former one that was not withdrawn, has signed the entry.
 absl::StatusOr<RevokedSigner> ReadRevokedSigner(ByteView entry, const AgencyAuthorities& authorities);
 
 }  // namespace symbolon::api

@@ -23,10 +23,10 @@ struct SigningRequest {
   std::string common_name;  // UTF-8; empty: none
   Digest spki_digest{};
 };
-// InvalidArgument unless it is a request that its own key has signed.
+// Fails with InvalidArgument unless it is a request that its own key has signed.
 absl::StatusOr<SigningRequest> ReadSigningRequest(const std::string& request);
 
-// A certificate for the request's key. Names and uses are those of `wanted`, whatever the request asks for.
+// Issues a certificate for the request's key. Names and uses are those of `wanted`, whatever the request asks for.
 absl::StatusOr<std::string> IssueForRequest(const GeneratedAuthority& authority, const std::string& request,
                                             const CertificateRequest& wanted);
 

@@ -18,18 +18,18 @@ inline constexpr uint64_t kListNumbersPerOffice = 4096;
 constexpr uint64_t FirstListOf(uint32_t office) {
   return office * kListNumbersPerOffice;
 }
-// How many of its numbers it may use. With 255 offices, a node keeps at most 2.5 GiB of lists.
+// Returns how many list numbers the office may use. With 255 offices, a node keeps at most 2.5 GiB of lists.
 constexpr uint64_t MaxListsOf(uint32_t office) {
   return office == 0 ? kListNumbersPerOffice : 64;
 }
 
-// Stands for a list that the caller of GetSnapshot has already.
+// A fingerprint stands for a list that the caller of GetSnapshot has already.
 inline constexpr size_t kListFingerprintBytes = 8;
 inline Bytes ListFingerprint(ByteView token) {
   return Bytes(View(Sha256(token)).substr(0, kListFingerprintBytes));
 }
 
-// In a node's data folder: what a registrar has handed to it (proto/publishing.proto).
+// Names the files in a node's data folder that hold the status lists from registrars (proto/publishing.proto).
 inline constexpr std::string_view kStatusListFilePrefix = "STATUS_LIST-";
 inline std::string StatusListFile(uint64_t list) {
   return std::string(kStatusListFilePrefix) + std::to_string(list);

@@ -23,32 +23,32 @@ namespace symbolon::node {
 // Thread-safe. It knows the genesis until Follow is called.
 class Authorities {
  public:
-  // Those that may have issued this node's own certificate.
+  // The CAs that may have issued this node's own certificate.
   struct Own {
     std::string present;           // PEM
     std::string counting;          // PEM: the present one, and former ones that still count
-    uint64_t former_until_ms = 0;  // the last of the former ones counts so long; 0: none does
+    uint64_t former_until_ms = 0;  // when the last former CA stops counting; 0: none counts
     bool operator==(const Own&) const = default;
   };
 
-  // All must outlive it.
+  // `config`, `files` and `runtime` must outlive it.
   Authorities(const Config* config, const NodeFiles* files, Runtime* runtime);
 
-  // Takes the members as this node has applied them, with the headers of their history. Cheap when there is nothing new. Call it
-  // again and again, so that former authorities end.
+  // Takes the members as this node has applied them, with the headers of their history. Cheap when there is nothing new.
+  // Call it periodically, so that former authorities expire.
   void Follow(const ledger::Membership& applied, std::span<const Bytes> headers);
 
-  // A node that lags behind cannot be called by one whose authority it does not know, which may be the leader. So it asks that
-  // node for the entries behind AskAfter. The authorities in decisions that the stewards have signed are let in until this node
-  // has applied as many itself. InvalidArgument: the entries do not follow.
+  // A node that lags behind cannot be called by one whose authority it does not know, which may be the leader. So it asks
+  // that node for the entries after AskAfter(). The authorities in decisions that the stewards have signed are let in until
+  // this node has applied as many itself. InvalidArgument: the entries do not follow.
   uint64_t AskAfter(uint64_t node) const;
   absl::Status Learn(uint64_t node, std::span<const Bytes> headers);
 
-  // As applied. Another pointer than before means that something has changed, or that a former authority has ended.
+  // Returns the CAs as this node has applied them. A new pointer means a change, or that a former CA has expired.
   std::shared_ptr<const api::AgencyAuthorities> known() const { return known_.Get(); }
-  // Likewise.
+  // Returns the CAs of this node's agency. As with known(), a new pointer means a change.
   std::shared_ptr<const Own> own() const { return own_.Get(); }
-  // For the gRPC port.
+  // Returns the CAs by which the gRPC port verifies its callers.
   const LiveAuthorities& of_callers() const { return of_callers_; }
   // Whether a web port that shows this chain (PEM) is a member's: it has a node's key, or a certificate of an agency.
   bool IsMembersServer(const std::string& chain) const;
@@ -56,7 +56,7 @@ class Authorities {
  private:
   struct Shown {
     ledger::Membership membership;
-    std::vector<Bytes> headers;  // that are not applied here
+    std::vector<Bytes> headers;  // the headers that this node has not applied yet
   };
 
   Shown ShownBy(uint64_t node) const ABSL_LOCKS_EXCLUDED(mutex_);

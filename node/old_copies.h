@@ -1,5 +1,6 @@
 #pragma once
-// Which nodes seem to run on an old copy of their data. One refused message may be a late one, so only refusals that go on count.
+// Detects nodes that seem to run on an old copy of their data. One refused message may just be late, so only persistent
+// refusals count.
 
 #include <absl/base/thread_annotations.h>
 
@@ -23,7 +24,7 @@ class OldCopies {
     signs.last = now;
   }
 
-  // By number, ascending.
+  // Returns the numbers of the suspected nodes, in ascending order.
   std::vector<uint64_t> At(MonotonicTime now) const {
     const std::lock_guard lock(mutex_);
     std::vector<uint64_t> nodes;

@@ -14,10 +14,10 @@
 
 namespace symbolon::node {
 
-// Belongs to one thread.
+// Only one thread may use it.
 class PeerWatch {
  public:
-  // So long a link may fail before the log names it. A node that starts or stops looks the same for a moment.
+  // How long a link may fail before the log names it. A node that starts or stops looks the same for a moment.
   static constexpr std::chrono::seconds kPatience{10};
 
   struct Callbacks {
@@ -25,10 +25,11 @@ class PeerWatch {
     std::function<bool(uint64_t node)> is_called_by;
   };
 
-  // `context` must outlive it, and the peers.
+  // `context` must outlive this object and the peers.
   PeerWatch(Context* context, Callbacks callbacks) : context_(context), callbacks_(std::move(callbacks)) {}
 
-  // Does not block. It logs cannot_connect, keeps Context::troubled_peers, and asks for new authorities (Authorities::Learn).
+  // Does not block. It logs cannot_connect, keeps Context::troubled_peers, and asks for new authorities
+  // (Authorities::Learn).
   void Turn(const ledger::Registry& registry, bool has_leader, MonotonicTime now);
 
  private:
@@ -38,7 +39,7 @@ class PeerWatch {
     bool is_logged = false;
   };
 
-  // Whether the trouble has lasted.
+  // Records a failing link, and returns whether the failure has lasted.
   bool Note(const ledger::Node& node, bool is_one_way, const std::string& reason, MonotonicTime now);
   void AskForMembers(uint64_t node, api::Peer& peer);
 

@@ -18,7 +18,7 @@ struct JsonOperation {
   absl::StatusOr<DecodedCall> (*decode)(const Json& request, const ResolveFile& resolve);
 };
 
-// Null if there is no such operation, or if its request has no field list.
+// Returns null if there is no such operation, or if its request has no field list.
 const JsonOperation* FindJsonOperation(std::string_view name);
 
 }  // namespace symbolon::app

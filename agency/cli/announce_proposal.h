@@ -1,5 +1,5 @@
 #pragma once
-// A proposal for the stewards, and what to do with it.
+// Writes a proposal for the stewards, and tells the user what to do with it.
 
 #include <absl/status/statusor.h>
 
@@ -10,15 +10,15 @@
 
 namespace symbolon::cli {
 
-// Propose, and says what the proposal does and who must sign. Returns the same for scripts.
+// Calls Propose, and prints what the proposal does and who must sign. Returns these facts as JSON.
 absl::StatusOr<Json> AnnounceProposal(const Console& console, const MembersNow& now, ledger::Action action,
                                       const std::string& out);
 
-// The same for the admission of the state with this .founder file. `threshold` as in ProposeAdmission.
+// Like AnnounceProposal, for admitting the state with this .founder file. ProposeAdmission explains `threshold`.
 absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string& founder_file,
                                        const std::string& profile, size_t threshold, const std::string& out);
 
-// What DescribeProposal or DescribeAdmission says is changed: a line for each decision.
+// Prints one line for each decision in `shown`, which comes from DescribeProposal or DescribeAdmission.
 void SayProposal(const Console& console, const Json& shown);
 
 }  // namespace symbolon::cli

@@ -10,7 +10,7 @@
 
 namespace symbolon::cli {
 
-// For a command that makes several calls, with one log-in. The arguments must outlive it.
+// Lets a command make several calls with one log-in. The arguments must outlive it.
 class Session {
  public:
   Session(const Console& console, const OfficeOptions& options);
@@ -34,7 +34,7 @@ class Session {
   std::optional<app::Principal> caller_;
 };
 
-// The whole of most commands: calls the operation, and prints its reply as JSON or by `print(console, reply)`.
+// Implements most commands: calls the operation, and prints its reply as JSON or by `print(console, reply)`.
 template <typename Operation, typename Print>
 absl::StatusOr<ExitCode> CallAndPrint(const Console& console, const OfficeOptions& options,
                                       const Operation& request, const Print& print) {

@@ -1,5 +1,5 @@
 #pragma once
-// Lets other threads put results into words, while one thread prints them in order.
+// Lets other threads format results, while one thread prints them in order.
 
 #include <functional>
 #include <vector>

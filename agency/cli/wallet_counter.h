@@ -19,11 +19,11 @@ struct CounterOptions {
   bool returns_at_once = false;
   std::string ticket;
 };
-// --qr, --no-wait and --ticket, which each need `needed` unless that is null.
+// Adds --qr, --no-wait and --ticket, which each need `needed` unless that is null.
 void AddCounterOptions(CLI::App& command, CounterOptions& options, CLI::Option* needed = nullptr);
 
-// Shows what `invite` gives, unless the options have a ticket. Then it calls `step` until that gives an exit code. kNotChecked: the
-// options allow no waiting, and the wallet has not come yet.
+// Shows what `invite` gives, unless the options have a ticket. Then it calls `step` until that gives an exit code.
+// kNotChecked: the options allow no waiting, and the wallet has not come yet.
 absl::StatusOr<ExitCode> ServeWallet(
     const Console& console, const CounterOptions& options,
     const std::function<absl::StatusOr<wallet::Invitation>()>& invite,

@@ -1,5 +1,5 @@
 #pragma once
-// Calls to nodes that run in a thread of their own, and that nobody has to wait out.
+// Runs calls to nodes in a background thread, where they can be cancelled.
 
 #include <chrono>
 #include <future>

@@ -10,7 +10,7 @@
 
 namespace symbolon {
 
-// One on each line, but for empty lines and comments. None without a file name. A file that does not exist is made.
+// Reads one token per line, skipping empty lines and comments. Creates a missing file. Returns none if `file` is empty.
 absl::StatusOr<std::vector<std::string>> ReadTokens(const std::string& file, const Note& note);
 
 }  // namespace symbolon

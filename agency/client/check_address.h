@@ -8,17 +8,17 @@
 
 namespace symbolon {
 
-// InvalidArgument, with words that may follow the setting's name, unless it is an http or https address that a certificate can
-// print: also `as_code`, if that is asked for.
+// Fails with InvalidArgument unless this is an http or https address that a certificate can print, with `as_code` also as a
+// QR code. The message is worded to follow the setting's name.
 absl::Status ValidateCheckAddress(std::string_view address, bool as_code);
 
 // Whether a scanned line is a web address. No paper is one.
 bool IsWebAddress(std::string_view line);
 
-// What a reader has found on one sheet, without the lines that are web addresses. Unchanged if nothing else is there.
+// Removes the lines that are web addresses from the scan of one sheet, unless it has no other lines.
 std::string WithoutWebAddresses(std::string_view scanned);
 
-// Why a web address alone gets no verdict.
+// Returns the error for a scan that holds only a web address.
 absl::Status WebAddressIsNoPaper();
 
 }  // namespace symbolon

@@ -33,7 +33,7 @@ struct NoFields {};
 
 // Goes into a struct, and lists the members that appear in its JSON, in their order.
 #define SYMBOLON_FIELDS(...) SYMBOLON_MORE_FIELDS(::symbolon::NoFields, __VA_ARGS__)
-// The same for a struct whose JSON begins with the fields of its base class.
+// Like SYMBOLON_FIELDS, for a struct whose JSON begins with the fields of its base class.
 #define SYMBOLON_MORE_FIELDS(Base, ...)                                           \
   void VisitOwnFields(auto& visit) {                                              \
     ::symbolon::VisitNamedFields(visit, #__VA_ARGS__ __VA_OPT__(, ) __VA_ARGS__); \

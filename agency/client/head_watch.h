@@ -1,9 +1,9 @@
 #pragma once
-// Knows how far the ledger has come, by the heads that nodes have shown to this process.
+// Tracks the ledger's progress by the heads that nodes have shown to this process.
 //
 // Voters sign a head every ten seconds, also while nothing is published. As long as a recent one is known, nobody is asked.
-// Otherwise a survey asks all voters for their heads, which tells them nothing about any paper. A head counts only with the
-// signatures of a majority, so no single node can make another one look stalled.
+// Otherwise a poll ("survey") asks all voters for their heads, which tells them nothing about any paper. A head counts only
+// with the signatures of a majority, so no single node can make another one look stalled.
 
 #include <absl/status/status.h>
 #include <absl/synchronization/mutex.h>
@@ -38,8 +38,8 @@ class HeadWatch {
   static std::shared_ptr<HeadWatch> Of(const ClientProfile& profile);
   explicit HeadWatch(ClientProfile profile) : profile_(std::move(profile)) {}
 
-  // Takes the verified head that the node has just shown, if any. Returns Unavailable with kNodeStalled if it has fallen behind a
-  // node that is in reach.
+  // Takes the verified head that the node has just shown, if any. Returns Unavailable with kNodeStalled if it has fallen
+  // behind a node that is in reach.
   absl::Status Check(api::Client& node, const std::optional<ledger::TrustDate>& head);
   std::optional<ledger::TrustDate> ShownBy(const std::string& node) const;
   // Returns what the last Check of this node has found.
@@ -49,7 +49,7 @@ class HeadWatch {
     uint64_t size = 0, time_ms = 0;  // Both are 0 if no node has shown a head.
     bool is_cut_off = false;         // The head is old, and no majority of the voters answers.
   };
-  // Waits up to three seconds for a survey, if one is needed.
+  // Returns the newest known head. It waits up to three seconds for a survey, if one is needed.
   Newest Look();
   // Whether a recent head is known. It asks nobody.
   bool IsCurrent() const;
@@ -57,12 +57,12 @@ class HeadWatch {
   std::vector<std::string> NodesAhead(uint64_t time_ms, bool asks_all);
   // Surveys the voters until one answers.
   bool ReachesAnyVoter();
-  // Unavailable if this process is cut off, and reaches other voters, but none of this agency's.
+  // Fails with Unavailable if this process is cut off, and reaches other voters, but none of this agency's.
   absl::Status CheckInReach(const ledger::Agency& agency);
 
   enum class Needs : uint8_t { kAnyVoter, kMajority, kAnswer };
-  // Waits for a call, and surveys the voters meanwhile if it is slow. Returns false as soon as it has taken about three seconds,
-  // unless what it needs is in reach. `ends_within` waits for the call.
+  // Waits for a call, and surveys the voters meanwhile if it is slow. Returns false as soon as it has taken about three
+  // seconds, unless what it needs is in reach. `ends_within` waits for the call.
   bool Await(const std::function<bool(std::chrono::milliseconds)>& ends_within, Needs needs);
 
  private:
@@ -84,8 +84,8 @@ class HeadWatch {
   mutable absl::Mutex mutex_;
   std::map<std::string, Shown> shown_ ABSL_GUARDED_BY(mutex_);
   std::map<std::string, absl::Status> stalls_ ABSL_GUARDED_BY(mutex_);
-  std::shared_ptr<Survey> survey_
-      ABSL_GUARDED_BY(mutex_);  // It stands last, because its threads use the others.
+  // Declared last: its threads use the other members.
+  std::shared_ptr<Survey> survey_ ABSL_GUARDED_BY(mutex_);
 };
 
 }  // namespace symbolon

@@ -12,7 +12,7 @@ namespace symbolon {
 
 struct LedgerClock {
   uint64_t head_ms = 0;  // a time that the voters have signed just now
-  int64_t error_ms = 0;  // by which this computer's clock is ahead. 0 within ledger::kClocksDifferMs
+  int64_t error_ms = 0;  // how far this computer's clock is ahead; 0 within ledger::kClocksDifferMs
 };
 
 // Brings `trust` up to date. If the clocks differ, it needs a network that has a leader.

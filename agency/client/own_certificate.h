@@ -1,5 +1,5 @@
 #pragma once
-// A client's own TLS certificate: when it ends, and how it is renewed without a visit (docs/operating/authorities.md).
+// A client's own TLS certificate: when it expires, and how it is renewed remotely (docs/operating/authorities.md).
 
 #include <absl/status/status.h>
 
@@ -11,15 +11,15 @@
 
 namespace symbolon {
 
-// Whole days until the certificate in the file ends; below 0 after that. Nothing if it cannot be read.
+// Returns the whole days until the certificate expires, negative afterwards, or nullopt if the file cannot be read.
 std::optional<int64_t> DaysLeft(const std::string& certificate_file);
 
 inline constexpr char kCertificateExpired[] = "certificate_expired";
-// Unavailable, with that reason, when no node would take the profile's certificate for its date.
+// Fails with Unavailable (kCertificateExpired) if every node would reject the profile's certificate because of its date.
 absl::Status CheckOwnCertificate(const ClientProfile& profile);
 
-// If the certificate is due, fetches its renewal from the node into the profile's file, or leaves a request there. The profile's
-// note hears of a renewal, and once a day of a certificate in its last 60 days.
+// If the certificate is due, fetches its renewal from the node into the profile's file, or leaves a request there. The
+// profile's `note` is told of a renewal, and once a day of a certificate in its last 60 days.
 void RenewOwnCertificate(const ClientProfile& profile, const ledger::Registry& registry, api::Client& node);
 
 }  // namespace symbolon

@@ -17,25 +17,27 @@ inline uint32_t OfficeOf(const ClientProfile& profile) {
   return ledger::OfficeOfKey(profile.batch_key_id);
 }
 
-// Whether it has, or had, an office besides its first.
+// Whether the agency has, or had, an office besides its first.
 bool HasOffices(const ledger::Agency& agency);
-// Ascending by id, ended ones included.
+// Returns the office's batch keys, including ended ones, in ascending order of id.
 std::vector<ledger::BatchKey> KeysOfOffice(const ledger::Agency& agency, uint32_t office);
-// In the terms of a decision: these are the office's only keys. Other offices keep theirs.
+// Makes `keys` the office's only keys in the `terms` of a decision. Other offices keep theirs.
 void SetKeysOfOffice(uint32_t office, const std::vector<ledger::BatchKey>& keys, ledger::Agency& terms);
 
-// FailedPrecondition when another office of the profile's agency has published one of these attestations, or may yet do so.
-// Merged offices count as the profile's own. Those of other agencies pass, because the ledger guards them. Asks nothing for an agency without offices.
+// Fails with FailedPrecondition when another office of the profile's agency has published one of these attestations, or may
+// yet do so. Merged offices count as the profile's own. Those of other agencies pass, because the ledger guards them. Asks
+// nothing for an agency without offices.
 absl::Status CheckOwnAttestations(const ClientProfile& profile, api::Client& client,
                                   const ledger::Registry& registry, std::vector<uint64_t> numbers);
 
-// FailedPrecondition unless this office has published the attestation, which stands for the records of a vault.
+// Fails with FailedPrecondition unless this office has published the attestation, which stands for the records of a vault.
 absl::Status CheckPublishedBy(api::Client& client, uint64_t number, const std::string& agency,
                               uint32_t office);
 
 // The most batch keys that an agency can ever have, ended ones included.
 inline constexpr size_t kMaxBatchKeys = 255;
-// FailedPrecondition when the agency cannot have `more` new keys. Else a warning if few are left afterwards, or nothing.
+// Fails with FailedPrecondition when the agency cannot have `more` new keys. Otherwise returns a warning if few would be
+// left, or an empty string.
 absl::StatusOr<std::string> CheckRoomForKeys(const ledger::Agency& agency, size_t more);
 
 }  // namespace symbolon

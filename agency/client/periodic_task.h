@@ -18,7 +18,7 @@ class PeriodicTask {
   // Long work should return soon after `ends` was notified.
   using Work = std::function<absl::Status(const absl::Notification& ends)>;
 
-  // It begins at once. `note` gets each new error, as "warning: WHAT has failed: ...".
+  // The task starts at once. `note` gets each new error, as "warning: WHAT has failed: ...".
   PeriodicTask(std::string what, absl::Duration pause, absl::Duration pause_after_error, Work work,
                Note note);
   ~PeriodicTask() { ends_.Notify(); }  // waits for the work under way

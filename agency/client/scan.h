@@ -1,13 +1,13 @@
 #pragma once
-// What a scanner sends that acts as a keyboard (docs/specification/formats.md section 10.4). Pure.
+// Reads the input of a scanner that emulates a keyboard (docs/specification/formats.md section 10.4). Pure.
 
 #include <string>
 #include <string_view>
 
 namespace symbolon {
 
-// The text as it stands on the paper: each line without framing, suffix and AIM prefix (ISO/IEC 15424), and with Caps Lock undone.
-// No character is guessed. A second call changes nothing, and only an empty text gives an empty one.
+// Returns the text as it stands on the paper: each line without framing, suffix and AIM prefix (ISO/IEC 15424), and with
+// Caps Lock undone. No character is guessed. A second call changes nothing, and only an empty text gives an empty one.
 std::string ReadScan(std::string_view typed);
 
 // Whether an unreadable text has the shape of a code or a zone that went through another keyboard layout.

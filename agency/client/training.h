@@ -12,10 +12,10 @@ namespace symbolon {
 // Writes a file beside the genesis, which names this network and so means nothing for another.
 absl::Status MarkAsTraining(const std::string& genesis_file, ByteView genesis);
 
-// True if it has that mark, or was founded as training.symbolon.example with all nodes on 127.0.0.1. In doubt it is false:
-// version 0.1.0 made real networks with `network init`, too.
+// True if the network has the mark of MarkAsTraining, or was founded as training.symbolon.example with all nodes on
+// 127.0.0.1. In doubt it is false: version 0.1.0 made real networks with `network init`, too.
 bool IsTrainingNetwork(const std::string& genesis_file);
-// The same without a mark, for those who have only a trust bundle.
+// Like IsTrainingNetwork, but ignores the mark, for callers that have only a trust bundle.
 bool IsTrainingGenesis(const ledger::Genesis& genesis);
 
 }  // namespace symbolon

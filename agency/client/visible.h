@@ -1,5 +1,5 @@
 #pragma once
-// Text of others, for a person's eyes: of a node, a ledger, a file.
+// Escapes untrusted text, such as that from a node, a ledger or a file, for display.
 
 #include <string>
 #include <string_view>

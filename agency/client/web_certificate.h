@@ -14,8 +14,8 @@ namespace symbolon {
 // Returns InvalidArgument unless the two PEM files belong together, and an empty identity if no certificate is named.
 absl::StatusOr<TlsIdentity> ReadWebCertificate(const std::string& file, const std::string& key_file);
 
-// Reads the files into `identity` now, and every second while the result lives. If they become unusable, `identity` stays as it
-// is, and `note` gets the cause.
+// Reads the files into `identity` now, and every second while the result lives. If they become unusable, `identity` stays as
+// it is, and `note` gets the cause.
 absl::StatusOr<std::unique_ptr<PeriodicTask>> FollowWebCertificate(const std::string& file,
                                                                    const std::string& key_file,
                                                                    LiveIdentity identity, const Note& note);

@@ -9,7 +9,7 @@
 
 namespace symbolon::passports {
 
-// What a zone says. Personal data, and proved by nothing.
+// The fields of an MRZ. They are personal data, and unverified.
 struct Zone {
   std::string mrz;            // the lines, joined by LF
   std::string_view format;    // "td1", "td2", "td3", "mrva" or "mrvb"
@@ -22,22 +22,23 @@ struct Zone {
   std::string nationality;
   std::string birth_date;   // "1974-08-12", with XX for unknown parts. Empty: the zone has no such date.
   std::string sex;          // "F", "M" or "X"
-  std::string expiry_date;  // complete
+  std::string expiry_date;  // always a complete date
 };
 
 // Whether the text is meant to be a zone, though perhaps cut or misread. No other paper's text is.
 bool LooksLikeZone(std::string_view text);
 
-// Takes lines that are joined by LF, CR, CR LF, spaces or nothing, in either letter case. `this_year` settles the century of the
-// birth. InvalidArgument says what is wrong, such as the field whose check digit fails, and never quotes the zone.
+// Takes lines that are joined by LF, CR, CR LF, spaces or nothing, in either letter case. `this_year` settles the century of
+// the birth. InvalidArgument says what is wrong, such as the field whose check digit fails, and never quotes the zone.
 absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year);
 
-// Joins the lines of zones in a stream that has a paper on each other line. A zone that lacks a line does not spoil the next one.
+// Joins the lines of zones in a stream where all other papers take one line each. A zone that lacks a line does not spoil
+// the next one.
 class ZoneJoiner {
  public:
-  // The papers that are complete with this line: none, one, or a broken zone and the next paper.
+  // Returns the papers that are complete with this line: none, one, or a broken zone and the next paper.
   std::vector<std::string> Add(std::string line);
-  // At the end: the broken zone that was still waiting for a line, if any.
+  // Call it at the end of the stream. Returns the incomplete zone that was still waiting for a line, if any.
   std::vector<std::string> Finish();
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// The log-ins that the vault has confirmed to this desk. While the database is away, they still count for verifying papers.
+// The log-ins that the vault has confirmed to this desk. While the database is down, they still count for verifying papers.
 
 #include <cstdint>
 #include <map>

@@ -1,6 +1,6 @@
 #pragma once
-// The public check page as a folder for any web server (docs/guides/check-page.md). The folder holds only what everybody may read,
-// and is its own memory: like a post, it keeps its network and never goes back to an older state.
+// The public check page as a folder for any web server (docs/guides/check-page.md). The folder holds only what everybody may
+// read, and no state is kept elsewhere: like a post, it keeps its network and never goes back to an older state.
 
 #include <absl/status/statusor.h>
 
@@ -28,8 +28,8 @@ struct SitePolicy {
 // Whether WriteSite has written to this folder.
 bool IsSite(const std::string& folder);
 
-// Writes the page, the trust bundle and the snapshot, or renews all of them. FailedPrecondition: the folder is no site, and has
-// other files than hidden ones and a post's.
+// Writes the page, the trust bundle and the snapshot, or renews all of them. FailedPrecondition: the folder is no site, and
+// has other files than hidden ones and a post's.
 absl::StatusOr<offline::Synced> WriteSite(const Site& site, const SitePolicy& policy, const PostSync& sync);
 
 // Renews the bundle and the snapshot. If `sync` fails, they stay as they are.

@@ -7,7 +7,8 @@
 
 namespace symbolon::desk {
 
-// The rows of each record type, and the words for labels, tokens and places. `language` is one that certificates have.
+// Returns the rows of each record type, and the words for labels, tokens and places. `language` is one that certificates
+// have.
 Json CertificateWords(const std::string& language);
 
 }  // namespace symbolon::desk

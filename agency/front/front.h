@@ -1,6 +1,6 @@
 #pragma once
-// The wallet front: an agency's one public server for wallets (docs/specification/wallets.md). Offices and posts connect to it.
-// It has no vault and no signing key, and keeps its sessions in memory.
+// The wallet front: an agency's one public server for wallets (docs/specification/wallets.md). Offices and posts connect to
+// it. It has no vault and no signing key, and keeps its sessions in memory.
 
 #include <absl/status/statusor.h>
 
@@ -16,12 +16,12 @@ namespace symbolon::front {
 
 struct FrontOptions {
   std::string listen;
-  std::string url;  // under which wallets reach it, without a path; empty: where it listens, without TLS
+  std::string url;  // the public URL for wallets, without a path; empty: `listen`, without TLS
   LiveIdentity tls = {};
-  std::vector<std::string> tokens;  // of offices and posts
-  std::string name;                 // of the agency, as wallets show it
+  std::vector<std::string> tokens;  // the bearer tokens of offices and posts
+  std::string name;                 // the agency's name, as wallets show it
   std::vector<std::string> languages = {"en"};
-  uint32_t requests_per_second = 50;  // of one address without a token
+  uint32_t requests_per_second = 50;  // the limit for each address without a token
   size_t sessions_of_token = 1000;
 };
 

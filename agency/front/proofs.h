@@ -17,7 +17,7 @@ namespace symbolon::front {
 class Proofs {
  public:
   std::string NewNonce() const;
-  // The key as documents::Issuance takes it. Errors are those of refusal.h.
+  // Verifies the proof, and returns its key as documents::Issuance takes it. Errors are those of refusal.h.
   absl::StatusOr<std::string> KeyIn(const std::string& proof, const std::string& issuer);
 
  private:
@@ -26,7 +26,7 @@ class Proofs {
 
   const Secret<32> key_ = Secret<32>::Random();
   absl::Mutex mutex_;
-  std::map<std::string, uint64_t> used_ ABSL_GUARDED_BY(mutex_);  // and until when they would count
+  std::map<std::string, uint64_t> used_ ABSL_GUARDED_BY(mutex_);  // used nonces, with their expiry
 };
 
 }  // namespace symbolon::front

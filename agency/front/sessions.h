@@ -16,14 +16,14 @@ namespace symbolon::front {
 inline constexpr size_t kMostSessions = 10'000;
 inline constexpr int kMostWaitingWallets = 48;
 
-// Thread-safe. `owner` is the place of a counter's token in the front's file.
+// Thread-safe. `owner` identifies an office or post by the index of its token in the front's token file.
 class Sessions {
  public:
   explicit Sessions(size_t most_of_owner) : most_of_owner_(most_of_owner) {}
 
-  // For counters.
+  // Offices and posts call the methods from here to Close.
   absl::Status OpenOffer(size_t owner, const std::string& id, std::string type, std::string tx_code);
-  // `request` is the signed one, or empty.
+  // `request` is the signed request, or empty.
   absl::Status OpenRequest(size_t owner, const std::string& id, std::string request);
   struct News {
     const char* name = nullptr;  // "holder_key" or "response"; null: the wallet has brought nothing yet
@@ -37,17 +37,17 @@ class Sessions {
     std::string text{};
     uint64_t lasts_s = 0;
   };
-  // For wallets. This one gives an access token. Three wrong codes end the offer.
+  // Wallets call the methods from here to Respond. Redeem returns an access token. Three wrong codes end the offer.
   absl::StatusOr<AccessToken> Redeem(const std::string& id, const std::string& tx_code);
-  // The record type that an access token is good for.
+  // Returns the record type that an access token is good for.
   absl::StatusOr<std::string> TypeOf(const std::string& access_token);
-  // Waits 20 seconds for the office.
+  // Waits up to 20 seconds for the office to supply the credential.
   absl::StatusOr<std::string> AwaitCredential(const std::string& access_token, std::string holder_key);
   absl::StatusOr<std::string> RequestOf(const std::string& id);
   absl::Status Respond(const std::string& id, std::string response);
 
   void ForgetExpired();
-  // Ends all, so that no wallet waits any more.
+  // Ends all sessions, so that no wallet waits any more.
   void Stop();
 
  private:

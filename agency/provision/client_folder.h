@@ -17,12 +17,12 @@ struct ClientWish {
   std::string name;
 };
 
-// Makes `folder` with tls.key, NAME.csr, client.toml and copies of the genesis and of the trust bundle beside it. It lacks only
-// tls.crt. Returns the request's file. AlreadyExists: keys are never overwritten.
+// Makes `folder` with tls.key, NAME.csr, client.toml and copies of the genesis and of the trust bundle beside it. It lacks
+// only tls.crt. Returns the request's file. AlreadyExists: keys are never overwritten.
 absl::StatusOr<Path> MakeClientRequest(const Path& folder, const Path& genesis, const ClientWish& wish);
 
-// Files, or folders with *.csr, *.crt and *.pem. InvalidArgument: a request says that it is for another network, agency or role.
-// The wish's name, if it has one, is for a single file.
+// Reads files, or folders with *.csr, *.crt and *.pem. InvalidArgument: a request says that it is for another network,
+// agency or role. `wish.name`, if set, is for a single file.
 absl::StatusOr<std::vector<NewClient>> ReadNewClients(const std::vector<std::string>& paths,
                                                       const Path& genesis, const ClientWish& wish);
 

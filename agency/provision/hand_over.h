@@ -1,5 +1,5 @@
 #pragma once
-// What a node that is replaced leaves to the new one: settings, the seed for look-ups and status lists. Its journal is archived.
+// Passes to a replacement node the old node's settings, look-up seed and status lists. The old journal is archived.
 
 #include <absl/status/statusor.h>
 
@@ -22,21 +22,22 @@ struct NodePlace {
 NodePlace PlaceOfNode(std::string name, const Path& folder);
 bool HasWebPort(const NodePlace& node);
 
-// Gives the new node's configuration all settings of the old one that do not say who a node is, and copies the files that they name.
+// Gives the new node's configuration all settings of the old one except its identity, and copies the files that they name.
 // It may be repeated. With `leaves_web_port` the web port stays with the old node.
 absl::Status CarrySettings(const NodePlace& old, const NodePlace& next, bool leaves_web_port);
-// The first of these files that exists becomes the new node's seed. False: none does.
+// The first of these files that exists becomes the new node's seed. Returns false if none does.
 absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePlace& next);
 
-// From the old node's data folder, or else from the node itself. A newer list of the new node stays. Returns how many it has taken.
+// Copies the status lists from the old node's data folder, or else from the node itself. A newer list of the new node stays.
+// Returns how many it has taken.
 absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& next,
                                         const ClientProfile& own_operator);
 
-// From all other nodes.
+// Copies the revoked document signers from all other nodes.
 absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own_operator,
                                  const ledger::Trust& trust);
 
-// As the status lists, as an export in `out`. NotFound: the node had none.
+// Exports the old node's journal to `out`, from its data folder or else from the node. Fails with NotFound if it had none.
 absl::Status ArchiveJournal(const NodePlace& old, const ledger::Genesis& genesis, const Path& auditor_profile,
                             const Path& out);
 

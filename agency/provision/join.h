@@ -1,5 +1,5 @@
 #pragma once
-// A prepared state takes a genesis: as one of its founders, or by the proposal that admits it later (docs/operating/founding.md).
+// Joins a prepared state to a network, as a founder or by a later admission (docs/operating/founding.md).
 
 #include <absl/status/statusor.h>
 
@@ -14,9 +14,9 @@
 namespace symbolon::cli {
 
 struct JoinOptions {
-  std::string genesis;   // file
-  std::string proposal;  // file; empty: the genesis names the state
-  std::string digest;    // that the genesis must have; empty: any
+  std::string genesis;   // the genesis file
+  std::string proposal;  // the proposal file; empty: the genesis names the state
+  std::string digest;    // the digest that the genesis must have; empty: any
   std::string listen;    // empty: the node's registered address
   bool service = false;  // the node becomes the service of this machine; needs root
 };
@@ -28,17 +28,18 @@ struct Joining {
   Founder own;
   Bytes genesis_bytes;
   ledger::Genesis genesis;
-  ledger::Registry members;       // with the state
+  ledger::Registry members;       // including the joining state
   std::vector<Bytes> membership;  // the entry headers that lead to the members before it; none for a founder
-  std::string who_must_sign;      // the proposal
-  Path first_proposal;  // that one voter may lie; empty unless four or more states found the network
+  std::string who_must_sign;      // who must sign the proposal
+  Path first_proposal;  // proposes to tolerate one Byzantine voter; empty with fewer than four founders
 };
 
-// Checks the genesis, the proposal and the state's certificates, and changes nothing. AlreadyExists when the state has joined: a node
-// that lost its store must not get an empty one.
+// Checks the genesis, the proposal and the state's certificates, and changes nothing. Fails with AlreadyExists when the
+// state has joined: a node that lost its store must not get an empty one.
 absl::StatusOr<Joining> CheckJoining(const Path& network, const JoinOptions& options, int64_t now_s);
 
-// Writes the genesis, the first proposal, the node's configuration and its store; returns the node's folder. A failure takes all that back.
+// Writes the genesis, the first proposal, the node's configuration and its store; returns the node's folder. A failure
+// undoes all that.
 absl::StatusOr<Path> JoinNetwork(const Joining& joining);
 
 }  // namespace symbolon::cli

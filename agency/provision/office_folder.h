@@ -28,7 +28,7 @@ class OfficeFolder {
   std::string request_file() const { return folder_ / (folder_.filename().string() + ".request"); }
   std::string profile_file() const { return folder_ / "client.toml"; }
 
-  // With the request, unless it has them. `token`: for the batch key; empty: none.
+  // Makes the keys and the request, unless they exist. `token` is the PKCS #11 token for the batch key, or empty.
   absl::Status MakeKeys(const std::string& token);
   // Asks the network with this certificate for the id of the office's key. FailedPrecondition while it has none.
   absl::StatusOr<uint32_t> AskKeyId(const std::string& certificate_file) const;

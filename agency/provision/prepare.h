@@ -1,5 +1,6 @@
 #pragma once
-// One state's keys, made on its own machine, and the public file with which it founds or joins a network (docs/operating/founding.md).
+// One state's keys, made on its own machine, and the public file with which it founds or joins a network
+// (docs/operating/founding.md).
 
 #include <absl/status/statusor.h>
 
@@ -17,11 +18,11 @@ namespace symbolon::cli {
 absl::StatusOr<Founder> MakeFounderFolder(const Path& network, const AgencyPlan& plan, uint64_t now_ms,
                                           int days);
 
-// The same for the one state of DIR, with DIR/<agency>.founder. AlreadyExists when DIR has this agency, or was prepared for another. A
-// failure leaves nothing in DIR.
+// Calls MakeFounderFolder for the one state of DIR, and writes DIR/<agency>.founder. Fails with AlreadyExists when DIR has
+// this agency, or was prepared for another. A failure leaves nothing in DIR.
 absl::StatusOr<Founder> PrepareState(const Path& network, AgencyPlan plan, uint64_t now_ms, int days);
 
-// What PrepareState has made in DIR. NotFound: nothing.
+// Returns the founder that PrepareState has made in DIR, or NotFound.
 absl::StatusOr<Founder> PreparedIn(const Path& network);
 
 // The folders of the founder's node and clients, each with a TLS key.

@@ -1,6 +1,6 @@
 #pragma once
-// Renews all certificates of an agency that are due: those in its folder, and those that its nodes, mirrors and clients have asked
-// for (api/renewals.h). Only keys that are admitted get one.
+// Renews all certificates of an agency that are due: those in its folder, and those that its nodes, mirrors and clients have
+// asked for (api/renewals.h). Only keys that are admitted get one.
 
 #include <absl/status/statusor.h>
 
@@ -19,14 +19,14 @@ struct RenewedCertificate {
 
 struct RenewalRound {
   std::vector<RenewedCertificate> renewed;
-  std::vector<std::string>
-      requests;  // files for an authority elsewhere. Its answer goes beside each, with .crt
+  // Signing requests for an external CA; each answer goes beside its file, as .crt.
+  std::vector<std::string> requests;
   std::vector<std::string> problems;  // what was not renewed, and why
 };
 
-// `authority`: folder with ca.crt, and with ca.key unless the authority is elsewhere; empty: the agency's. Nothing changes unless
-// a node confirms this machine's clock.
-// A process of root becomes, for good, one of the user who owns the agency's folder.
+// `authority` is the folder with ca.crt, and with ca.key unless the CA is external; empty means the agency's. Nothing
+// changes unless a node confirms this machine's clock. If run as root, it drops privileges permanently to the user who owns
+// the agency's folder.
 absl::StatusOr<RenewalRound> RenewAll(const Path& network, const std::string& agency, const Path& authority,
                                       const Note& note);
 

@@ -1,5 +1,5 @@
 #pragma once
-// Replaces a node, as far as that can be done now. DIR/AGENCY/replacement.json says where a later call goes on.
+// Replaces a node, as far as that can be done now. DIR/AGENCY/replacement.json says where a later call resumes.
 
 #include <absl/status/statusor.h>
 
@@ -17,8 +17,8 @@ struct Replacing {
   NewNode wanted;
   std::string old_node = {};             // its name or number; empty: the agency's voter, or its only node
   Path old_folder = {}, old_data = {};   // if they are not where the network's folder and node.toml say
-  Path seed = {};                        // likewise
-  std::vector<std::string> copies = {};  // of the proposal, which other stewards have signed
+  Path seed = {};                        // the look-up seed, if it is not in its usual place
+  std::vector<std::string> copies = {};  // copies of the proposal that other stewards have signed
   int timeout_s = 120;
 };
 

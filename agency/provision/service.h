@@ -1,5 +1,5 @@
 #pragma once
-// A node as the service of this machine: in the folders of the Debian package symbolon-node (layout.h).
+// Installs a node as this machine's system service, in the folders of the Debian package symbolon-node (layout.h).
 
 #include <absl/status/status.h>
 
@@ -10,13 +10,13 @@
 
 namespace symbolon::cli {
 
-// An error unless this is root, the package is installed, and the machine has no node.
+// Fails unless the process runs as root, the package is installed, and the machine has no node.
 absl::Status CheckServiceIsFree();
 // Writes the genesis, and points the plan to the service's folders.
 absl::Status BeginService(ByteView genesis, NodePlan& plan, Undo& undo);
-// The keys and the certificate of a node that has never run.
+// Copies the keys and the certificate of a node that has never run.
 absl::Status CopyKeysToService(const Path& node_dir);
-// The service does not run as root: its keys and data belong to whom the package gave the data folder.
+// Makes the owner of the package's data folder own the keys and data, because the service does not run as root.
 absl::Status GiveToService();
 
 // Starts a new node if it is the service; else says how to. Returns a line for its operator.

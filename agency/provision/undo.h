@@ -1,5 +1,5 @@
 #pragma once
-// Takes back the files of a command that fails half way.
+// Removes the files of a command that fails half way.
 
 #include <set>
 #include <utility>
@@ -17,15 +17,15 @@ class Undo {
   Undo(const Undo&) = delete;
   Undo& operator=(const Undo&) = delete;
 
-  // Before a file or folder is made. Returns the path.
+  // Call it before a file or folder is made. Returns the path.
   Path WillMake(Path path);
-  // Before files with unknown names are made in a folder to which nobody else writes.
+  // Call it before files with unknown names are made in a folder to which nobody else writes.
   void WillFill(const Path& folder);
   void Keep();
 
  private:
   std::vector<Path> made_;
-  std::vector<std::pair<Path, std::set<Path>>> filled_;  // with what they held
+  std::vector<std::pair<Path, std::set<Path>>> filled_;  // each folder with its earlier contents
 };
 
 }  // namespace symbolon::cli

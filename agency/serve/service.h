@@ -11,20 +11,20 @@
 
 namespace symbolon::serve {
 
-// What Start refuses before it makes any file.
+// Checks the options as Start does, without creating any file.
 absl::Status CheckServiceOptions(const ServiceOptions& options);
 
 // Thread-safe.
 class Service {
  public:
-  // `application` must outlive it, and be unlocked if it has a registrar's profile.
-  // InvalidArgument: the options. Unavailable: an address is in use.
+  // `application` must outlive it, and be unlocked if it has a registrar's profile. Fails with InvalidArgument for bad
+  // options, and with Unavailable if an address is in use.
   static absl::StatusOr<std::unique_ptr<Service>> Start(const ServiceOptions& options,
                                                         app::Application& application);
   // Gives calls a few seconds, and then waits for those that are at work.
   virtual ~Service() = default;
 
-  // host:port, with the port that was chosen for 0. Empty: not served.
+  // These return host:port, with the chosen port if 0 was requested. The result is empty if that protocol is not served.
   virtual std::string grpc_address() const = 0;
   virtual std::string http_address() const = 0;
 };

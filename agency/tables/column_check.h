@@ -1,6 +1,6 @@
 #pragma once
-// What only a whole column shows: that it is written in another way than the mapping says. Its refused rows are then the
-// lesser harm, because the rows that seem good are misread.
+// Detects that a whole column is written in another format than the mapping says. Its refused rows are then the lesser harm,
+// because the rows that seem good are misread.
 
 #include <array>
 #include <map>
@@ -28,7 +28,7 @@ class ColumnCheck {
 
   struct Doubt {
     identity::RejectCode reason;  // kOtherDateOrder, kDatesPartlyConverted or kOtherSexCodes
-    uint64_t line;                // the first that shows it
+    uint64_t line;                // the first line that shows it
   };
   std::optional<Doubt> doubt() const;
   // Whether the column has only two codes, and the mapping reads them as the same sex. That is worth a warning.

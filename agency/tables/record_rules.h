@@ -9,25 +9,25 @@
 
 namespace symbolon::office {
 
-// The date where days begin first, as "2026-12-31".
+// Returns the date in the time zone that is furthest ahead, as "2026-12-31".
 std::string LatestDay(uint64_t time_ms);
 
-// The dates of events after `today`.
+// Returns the dates of events after `today`.
 std::vector<const identity::Slot*> FutureDates(const identity::Record& record, const std::string& today);
 
-// Dates and parties that do not fit together. Those for which BarsNewVersion is false are warnings.
+// Returns dates and parties that do not fit together. Those for which BarsNewVersion is false are warnings.
 std::vector<identity::Finding> Implausibilities(const identity::Record& record);
 
-// The same, and what identity::Validate and the machine-readable zone warn of.
+// Returns the Implausibilities, and what identity::Validate and the machine-readable zone warn of.
 std::vector<identity::Finding> DoubtsAbout(const identity::Record& record);
 
-// Whether this warning keeps a record from being attested. One that is attested already stays, so that its table is still read.
+// Whether this warning keeps a record from being attested. An attested record stays, so that its table is still read.
 bool BarsNewVersion(identity::RejectCode warning);
 
-// Why a record that identity::Validate accepts is not attested. Empty: it may be.
+// Returns why a record that identity::Validate accepts must not be attested. The result is empty if it may be.
 std::vector<identity::Finding> FaultsOfNewVersion(const identity::Record& record, uint64_t now_ms);
 
-// False if it was registered or issued after this time.
+// Returns false if the record was registered or issued after this time.
 bool MayHaveExistedAt(const identity::Record& record, uint64_t time_ms);
 
 }  // namespace symbolon::office

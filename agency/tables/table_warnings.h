@@ -1,6 +1,6 @@
 #pragma once
-// What a table has beside the values that a mapping reads, and what only its other rows show. Rows with such a warning are
-// published as they stand.
+// Warns of what a table holds besides the mapped values, and of what shows only when rows are compared. Rows with such a
+// warning are published as they stand.
 
 #include <string>
 #include <unordered_map>
@@ -12,7 +12,7 @@
 
 namespace symbolon::office {
 
-// "-do-", "idem", a quotation mark. `among_names`: other cells of the row begin with a capital letter.
+// Recognises "-do-", "idem", a quotation mark. `among_names`: other cells of the row begin with a capital letter.
 bool IsDittoMark(std::string_view text, bool among_names);
 
 class TableWarnings {
@@ -23,9 +23,9 @@ class TableWarnings {
   // Thread-safe. Appends warnings without lines.
   void OfRow(const TableRow& row, std::vector<Refusal>& warnings) const;
 
-  // Gets all rows without a problem, in order.
+  // Call it for each row without a problem, in order.
   void Count(const TableRow& row);
-  // After the last row.
+  // Returns the warnings about the whole table. Call it after the last row.
   std::vector<Refusal> OfTable(const Table& table, const std::vector<ColumnGroup>& groups) const;
 
  private:
@@ -33,8 +33,8 @@ class TableWarnings {
     std::string name;
     size_t position = 0;
     const identity::Slot* slot = nullptr;
-    bool is_alone = false;   // its field has no other
-    bool is_needed = false;  // the name of whom the record is about, and no cell has one so far
+    bool is_alone = false;   // its field reads no other column
+    bool is_needed = false;  // it is for the holder's name, and no cell has had one so far
     bool may_be_shifted = false;
     ShiftedMidnights midnights{};
     uint64_t long_numbers = 0, rounded = 0;

@@ -14,16 +14,16 @@ struct ZoneDifferences {
   std::vector<const identity::Slot*> doubtful;
 };
 
-// With line ends between its lines, also if a cell has spaces there, or nothing.
+// Returns the MRZ with line breaks, even if the cell joins its lines with spaces or with nothing.
 Bytes ZoneInLines(ByteView cell);
 
-// What a canonical zone says about document_code, issuing_state, document_number, nationality or mrz_format. Empty for
-// any other attribute.
+// Returns what a canonical zone says about document_code, issuing_state, document_number, nationality or mrz_format. Empty
+// for any other attribute.
 Bytes ValueInZone(const Bytes& mrz, std::string_view attribute);
 inline constexpr std::string_view kAttributesInZone[] = {"nationality", "document_code", "issuing_state",
                                                          "document_number", "mrz_format"};
 
-// Nothing for a record without a zone. What either side leaves unknown is no difference.
+// A record without a zone has no differences. What either side leaves unknown is no difference.
 ZoneDifferences CompareWithZone(const identity::Record& record);
 
 }  // namespace symbolon::office

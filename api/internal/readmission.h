@@ -1,5 +1,5 @@
 #pragma once
-// A stream may run for hours, and its caller may be revoked meanwhile.
+// Authenticates a stream's caller repeatedly: a stream may run for hours, and its caller may be revoked meanwhile.
 
 #include <chrono>
 
@@ -7,13 +7,13 @@
 
 namespace symbolon::api::internal {
 
-// Not thread-safe. Both must outlive it.
+// Not thread-safe. `runtime` and `context` must outlive it.
 class Readmission {
  public:
   Readmission(const Runtime* runtime, const grpc::CallbackServerContext* context)
       : runtime_(runtime), context_(context) {}
 
-  // Before each message: why the stream must end. Looks the first time, and then once a second.
+  // Call it before each message, and end the stream on an error. It checks the first time, and then once a second.
   absl::Status Check() {
     const auto now = std::chrono::steady_clock::now();
     if (now - checked_ < std::chrono::seconds(1)) return absl::OkStatus();

@@ -11,10 +11,10 @@
 
 namespace symbolon::api::internal {
 
-// Some services and their files, and nothing else that the program has. Thread-safe.
+// Describes the given services and their files, and nothing else that the program has. Thread-safe.
 class Schema {
  public:
-  // It keeps copies of their files.
+  // It keeps copies of the services' file descriptors.
   explicit Schema(const std::vector<const google::protobuf::ServiceDescriptor*>& services);
 
   reflection::Reply ReplyTo(const reflection::Request& request) const;

@@ -1,9 +1,9 @@
 #pragma once
-// Threads that do gRPC's work while its own do not get to it.
+// Threads that do gRPC's work while its own threads are busy.
 //
 // gRPC 1.51 reads a connection for as long as it finds more there, and has two threads for all of them on a machine with few
-// processors. So two clients that send without a pause would keep it from everybody else. But threads that always wait beside
-// these two take turns with them, and each message then wakes several.
+// processors. So two clients that send without a pause would keep it from everybody else. But threads that always wait
+// beside these two take turns with them, and each message then wakes several.
 
 #include <absl/base/thread_annotations.h>
 #include <grpc/grpc.h>

@@ -1,8 +1,9 @@
 #pragma once
 // Small transactions that a follower forwards on its stream to the leader, until each has its answer.
 //
-// A message costs more than a transaction in it. So a transaction goes at once only if no other waits for its answer. Otherwise the
-// leader is in a round and would hold it back (node/proposing/proposal_gate.h), and it travels with the next message.
+// A message costs more than a transaction in it. So a transaction goes at once only if no other waits for its answer.
+// Otherwise the leader is in a round and would hold it back (node/proposing/proposal_gate.h), and it travels with the next
+// message.
 
 #include <chrono>
 #include <cstdint>
@@ -16,7 +17,7 @@
 
 namespace symbolon::api::internal {
 
-// Of one stream, without an answer.
+// The maximum number of unanswered transactions on one stream.
 inline constexpr int kMaxStreamForwards = 256;
 
 // Not thread-safe.
@@ -41,16 +42,16 @@ class StreamForwards {
   }
 
   bool empty() const { return waiting_.empty(); }
-  // Whether those that are not sent yet should have a message of their own.
+  // Whether the unsent transactions should have a message of their own.
   bool IsDue() const { return !unsent_.empty() && (hurried_ || waiting_.size() <= unsent_.size()); }
-  // They have waited long enough for another message.
+  // Makes the unsent transactions due. Call it when they have waited long enough for another message.
   void Hurry() { hurried_ = !unsent_.empty(); }
   std::vector<v1::ForwardRequest> TakeUnsent() {
     hurried_ = false;
     return std::exchange(unsent_, {});
   }
 
-  // Whom to give the answer with this id; nullopt if nobody waits for it.
+  // Removes and returns the callback for the answer with this id, or nullopt if nobody waits for it.
   std::optional<Done<Forwarded>> TakeAnswered(uint64_t id) {
     auto found = waiting_.extract(id);
     if (found.empty()) return std::nullopt;
@@ -58,7 +59,7 @@ class StreamForwards {
     return std::move(found.mapped().done);
   }
 
-  // Those whose deadline is not after `now`. They are not sent any more.
+  // Removes the transactions whose deadline is not after `now`, so that they are not sent, and returns their callbacks.
   std::vector<Done<Forwarded>> TakeLate(Clock::time_point now) {
     std::vector<Done<Forwarded>> late;
     while (!waiting_.empty() && waiting_.begin()->second.deadline <= now) {
@@ -82,7 +83,7 @@ class StreamForwards {
 
   std::map<uint64_t, Waiting> waiting_;  // by id, sent or not
   std::vector<v1::ForwardRequest> unsent_;
-  size_t bytes_ = 0;  // of waiting_
+  size_t bytes_ = 0;  // the total size of the transactions in waiting_
   uint64_t last_id_ = 0;
   bool hurried_ = false;
 };

@@ -1,5 +1,5 @@
 #pragma once
-// What voters sign where some of them may lie (docs/specification/consensus.md, "Certificates and locks").
+// What voters sign where some of them may be Byzantine (docs/specification/consensus.md, "Certificates and locks").
 
 #include <absl/status/statusor.h>
 
@@ -19,7 +19,7 @@
 
 namespace symbolon::consensus {
 
-// An entry, and by the root all entries before it. Zeros: none.
+// Identifies an entry, and through the Merkle root all entries before it. All zeros means no entry.
 struct Position {
   Index index = Index();
   Term term = Term();
@@ -30,7 +30,7 @@ struct Position {
   friend bool operator==(const Position&, const Position&) = default;
 };
 
-// By term, then by index.
+// Compares by term, then by index.
 inline bool IsAbove(const Position& a, const Position& b) {
   return !IsUpToDate(b.in_log(), a.in_log());
 }
@@ -47,7 +47,7 @@ struct Claim {
   friend bool operator==(const Claim&, const Claim&) = default;
 };
 
-// A quorum's signatures. One of LOCKs is a commit proof.
+// A quorum's signatures. A certificate of LOCK claims is a commit proof.
 struct Certificate {
   Claim claim;
   std::vector<SignedBallot> signatures;  // strictly ascending by voter
@@ -56,7 +56,7 @@ struct Certificate {
 };
 using CertificatePtr = std::shared_ptr<const Certificate>;
 
-// Empty for null.
+// Returns an empty position for null.
 inline Position PositionOf(const CertificatePtr& certificate) {
   return certificate != nullptr ? certificate->position() : Position();
 }
@@ -64,8 +64,8 @@ inline Position PositionOf(const CertificatePtr& certificate) {
 // What binds a node beside its term and vote. Both positions only rise, and must survive the loss of the log's end.
 struct Locks {
   Position lock;
-  Position end;  // the highest that the log has had: all that the node has signed in that term leads there
-  CertificatePtr certificate;  // of `lock`; null if that is a proof, or the disk has lost it
+  Position end;  // the log's highest position ever: all that the node signed in that term leads there
+  CertificatePtr certificate;  // certifies `lock`; null if that is a proof, or the disk has lost it
   CertificatePtr proof;        // the highest commit proof; may be null
 };
 
@@ -75,18 +75,19 @@ struct Certifying {
   std::function<Signing::Check(NodeId voter, const Claim&, const Signature&)> check;
   // The configurations that the driver knows to be decided, and that the log may not have yet.
   std::function<std::vector<Configuration>()> configurations_ahead;
-  // Of the log up to `last`, followed by `more`. nullopt: it cannot be read.
+  // Returns the Merkle root of the log up to `last`, followed by `more`, or nullopt if the log cannot be read.
   std::function<std::optional<Digest>(Index last, std::span<const Entry> more)> root;
-  // What shows that the log up to `from` begins the log up to `to`, and its check.
+  // These make and verify a consistency proof, which shows that the log up to `from` is a prefix of the log up to `to`.
   std::function<std::optional<std::vector<Digest>>(Index from, Index to)> path;
   std::function<bool(const Position& from, const Position& to, std::span<const Digest> path)> is_path;
 };
 
-// OK if a quorum of the claim's voters has signed it. Whether those voters count is the caller's question.
-// InvalidArgument: it is false. FailedPrecondition: a signer's key is not known here.
+// OK if a quorum of the claim's voters has signed it. Whether those voters count is for the caller to check.
+// InvalidArgument: the certificate is invalid. FailedPrecondition: a signer's key is not known here.
 absl::Status CheckSignatures(const Certificate& certificate, const Certifying& certifying);
 
-// Their bytes, wherever they stand or are signed (docs/specification/formats.md section 9.7). Failures go to the reader.
+// These encode and decode the types above, also for signing (docs/specification/formats.md section 9.7). Decoding errors are
+// recorded in the Reader.
 void Write(const Position& position, Writer& out);
 void Write(const Claim& claim, Writer& out);
 void Write(const CertificatePtr& certificate, Writer& out);

@@ -11,7 +11,7 @@ namespace symbolon::consensus {
 // The sizes of a log's entries that no commit proof covers.
 class Window {
  public:
-  // It replaces what stood at its index and after.
+  // Adds an entry, which replaces any entries at its index and after.
   void Append(const Entry& entry) {
     for (; !sizes_.empty() && sizes_.back().first >= entry.index; sizes_.pop_back())
       bytes_ -= sizes_.back().second;
@@ -19,7 +19,7 @@ class Window {
     bytes_ += entry.bytes();
   }
 
-  // Of the entries after `proved`, which never falls, and before `end`.
+  // Returns the total size of the entries after `proved` and before `end`. `proved` must never decrease.
   size_t BytesBetween(Index proved, Index end) {
     for (; !sizes_.empty() && sizes_.front().first <= proved; sizes_.pop_front())
       bytes_ -= sizes_.front().second;

@@ -9,9 +9,9 @@
 
 namespace symbolon {
 
-// OK stays OK.
+// Attaches the reason to an error. An OK status is unchanged.
 absl::Status WithReason(absl::Status status, std::string_view reason);
-// Empty: it has none.
+// Returns the status's reason, or an empty string if it has none.
 std::string ReasonOf(const absl::Status& status);
 
 }  // namespace symbolon

@@ -1,5 +1,5 @@
 #pragma once
-// Lets the jobs of callers who arrive together be done in one go, on the thread of one of them.
+// Batches the jobs of concurrent callers, and runs each batch on the thread of one of them (as in group commit).
 
 #include <absl/base/thread_annotations.h>
 #include <absl/synchronization/mutex.h>
@@ -18,12 +18,12 @@ class Gatherer {
  public:
   // Gives all jobs that wait by now. So `Work` calls it once, when it is ready for them.
   using Take = std::function<std::vector<Job*>()>;
-  // One runs at a time.
+  // Processes one batch. Only one call runs at a time.
   using Work = std::function<void(const Take&)>;
 
   Gatherer(Work work, absl::Duration patience) : work_(std::move(work)), patience_(patience) {}
 
-  // Returns when the job is done. False: it was not begun in time.
+  // Returns true when the job is done, or false if it was not started within `patience`.
   bool Run(Job& job) {
     Waiter me{&job};
     const auto may_go_on = [&]() ABSL_SHARED_LOCKS_REQUIRED(mutex_) { return me.is_done || !is_working_; };

@@ -5,8 +5,8 @@
 
 namespace symbolon {
 
-// Starts libsodium, and tries it on the cases in which its versions differ (docs/specification/formats.md#11-ed25519). FailedPrecondition,
-// with the case and the remedy, if it fails one. Thread-safe.
+// Starts libsodium, and tries it on the cases in which its versions differ (docs/specification/formats.md#11-ed25519). Fails
+// with FailedPrecondition, with the case and the remedy, if it fails one. Thread-safe.
 absl::Status CheckLibsodium();
 
 }  // namespace symbolon

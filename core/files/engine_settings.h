@@ -1,5 +1,6 @@
 #pragma once
-// Reads what openssl.cnf says about OpenSSL's engine for PKCS #11. Releases before 0.4.0 opened document signers with that engine.
+// Reads what openssl.cnf says about OpenSSL's engine for PKCS #11. Releases before 0.4.0 opened document signers with that
+// engine.
 
 #include <string>
 

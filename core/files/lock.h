@@ -1,5 +1,6 @@
 #pragma once
-// Exclusive locks between processes (flock). Both functions wait. A lock ends with its descriptor, and so with a kill.
+// Exclusive locks between processes (flock). Both functions wait. A lock ends with its descriptor, also if the process is
+// killed.
 
 #include <absl/status/statusor.h>
 
@@ -9,7 +10,7 @@
 
 namespace symbolon::files {
 
-// `path` is for the error.
+// `path` is used only in the error message.
 absl::Status WaitForLock(int fd, const std::string& path);
 
 // The folder must exist.

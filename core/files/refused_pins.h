@@ -1,5 +1,5 @@
 #pragma once
-// PINs that a token has refused. Cards lock after three, and services start again and again, so the note outlasts the program.
+// Remembers on disk the PINs that a token has refused, because cards lock after three attempts and services restart.
 
 #include <absl/status/status.h>
 
@@ -13,10 +13,11 @@ namespace symbolon::files {
 // One PIN for one token. Thread-safe.
 class RefusedPin {
  public:
-  // The note lies beside `pin_file`, if there is one and that can be written, or else in the user's directory for state.
+  // The record is stored beside `pin_file`, if there is one and that can be written, or else in the user's directory for
+  // state.
   RefusedPin(ByteView token, ByteView pin, const std::string& pin_file);
 
-  // FailedPrecondition if it was refused before.
+  // Fails with FailedPrecondition if this PIN was refused before.
   absl::Status Check() const;
   void Note() const;
 

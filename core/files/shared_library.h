@@ -11,7 +11,7 @@ class SharedLibrary {
   // `file` has the library's major version, as in "libzbar.so.0".
   SharedLibrary(const char* file, const char* package);
 
-  // FailedPrecondition, with the package to install, if the library could not be loaded.
+  // Fails with FailedPrecondition, with the package to install, if the library could not be loaded.
   const absl::Status& status() const { return status_; }
 
   // Returns the address of a function that this major version has. status() must be OK.

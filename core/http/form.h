@@ -10,7 +10,7 @@
 
 namespace symbolon::http {
 
-// Whether it has https, or stays on this machine.
+// Whether the URL uses https, or points to this machine.
 bool IsProtected(const std::string& url);
 
 // All but letters, digits, "-._~" and what is in `plain` becomes %XX.
@@ -18,7 +18,7 @@ std::string PercentEncoded(std::string_view text, std::string_view plain = "");
 std::string FormOf(std::initializer_list<std::pair<const char*, std::string_view>> fields,
                    std::string_view plain = "");
 
-// Nothing if an escape is broken, or a name is there twice.
+// Parses a form. Returns nullopt if an escape is malformed, or a name occurs twice.
 std::optional<std::map<std::string, std::string>> ReadForm(std::string_view text);
 
 }  // namespace symbolon::http

@@ -1,5 +1,5 @@
 #pragma once
-// How the nodes of this network sign ACK and LOCK (docs/specification/formats.md section 9.7), and where their roots come from.
+// Signs ACK and LOCK claims (docs/specification/formats.md section 9.7), and supplies their Merkle roots.
 
 #include <functional>
 
@@ -13,7 +13,7 @@ namespace symbolon::node {
 
 Signature SignClaim(const Digest& network, const consensus::Claim& claim, const SigningKey& log_key);
 
-// For the turns of consensus. All pointers must outlive it. `known` is called for each check.
+// Makes the callbacks for the consensus loop. All pointers must outlive them. `known` is called for each check.
 consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* log_key,
                                      const std::function<KnownMembers()>& known, const LogTail* tail,
                                      const storage::LedgerStore* store);

@@ -1,6 +1,7 @@
 #pragma once
-// All that a rolling upgrade from 0.1.0 needs. Among four voters or more, a follower of that release tells the other followers the root
-// of its log. It signs only when enough of them answer that they keep the same log. This node keeps what is committed.
+// All that a rolling upgrade from 0.1.0 needs. Among four voters or more, a follower of that release tells the other
+// followers the root of its log. It signs only when enough of them answer that they keep the same log. This node keeps what
+// is committed.
 
 #include <algorithm>
 #include <functional>
@@ -11,7 +12,7 @@
 
 namespace symbolon::node {
 
-// Belongs to the event loop.
+// Only the event loop may use it.
 class ReleasedFollowers {
  public:
   using RootAt = std::function<std::optional<Digest>(consensus::Index)>;

@@ -19,14 +19,14 @@ class SpanKeeper {
  public:
   static constexpr uint64_t kKeptMs = 86'400'000;
   static constexpr size_t kMostOfNode = 200;  // beyond that, a node's oldest spans are forgotten
-  // After a longer pause between two looks, this node did not run. It knows nothing of that time.
+  // A longer gap between two calls of Note means that this node was not running. No span covers that time.
   static constexpr uint64_t kLongestPauseMs = 5'000;
 
-  // What one look has shown: the condition of each node, by its name.
+  // Records the current condition of each node, by its name.
   void Note(const std::map<std::string, std::string>& conditions, uint64_t now_ms) {
     const std::lock_guard lock(mutex_);
     for (auto& [name, spans] : by_node_) {
-      // The second: the clock was set back.
+      // A span begins after `now_ms` only if the clock was set back.
       std::erase_if(
           spans, [&](const api::NodeSpan& s) { return s.until_ms + kKeptMs < now_ms || s.from_ms > now_ms; });
       if (!spans.empty()) spans.back().until_ms = std::min(spans.back().until_ms, now_ms);
@@ -40,7 +40,7 @@ class SpanKeeper {
     }
   }
 
-  // Node by node, the oldest first.
+  // Returns the spans grouped by node, the oldest first.
   std::vector<api::NodeSpan> All() const {
     const std::lock_guard lock(mutex_);
     std::vector<api::NodeSpan> all;

@@ -1,6 +1,6 @@
 #pragma once
-// Finds out whether an office has changed a status on the ledger since it last gave this node a status list. That happens if the
-// node was away at the time, or if the office cannot sign.
+// Finds out whether an office has changed a status on the ledger since it last gave this node a status list. That happens if
+// the node was away at the time, or if the office cannot sign.
 
 #include <absl/status/statusor.h>
 
@@ -14,7 +14,7 @@ namespace symbolon::node {
 
 class OutdatedLists {
  public:
-  // Both must outlive it.
+  // `context` and `applying` must outlive it.
   OutdatedLists(const Context* context, Applying* applying) : context_(context), applying_(applying) {}
 
   // Notes that the agency's office has just given this list. It is thread-safe.

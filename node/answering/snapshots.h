@@ -1,6 +1,6 @@
 #pragma once
-// The status snapshot as a node or mirror serves it (docs/specification/formats.md section 8.1). It is made at the first request, and then
-// kept up by the same updates that clients get.
+// The status snapshot as a node or mirror serves it (docs/specification/formats.md section 8.1). It is made at the first
+// request, and then kept up by the same updates that clients get.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -18,14 +18,14 @@
 
 namespace symbolon::node {
 
-// An update covers no more.
+// The limits of one update.
 inline constexpr uint64_t kMaxUpdateEntries = 200'000;
 inline constexpr size_t kMaxUpdateChanges = 100'000;
 
 // Thread-safe. May wait for the disk. Errors are those of api::Backend::ReadSnapshot.
 class Snapshots {
  public:
-  // All must outlive it.
+  // `state`, `store` and `runtime` must outlive it.
   Snapshots(const SharedState* state, const storage::LedgerStore* store, Runtime* runtime,
             const Digest& network)
       : state_(state), store_(store), runtime_(runtime), network_(network) {}
@@ -47,7 +47,7 @@ class Snapshots {
   std::mutex mutex_;
   std::optional<ledger::StatusSnapshot> snapshot_ ABSL_GUARDED_BY(mutex_);
   MonotonicTime renew_from_ ABSL_GUARDED_BY(mutex_) = kAtOnce;
-  // Of the entries behind `scanned_after_` up to `scanned_to_`, those that change statuses.
+  // The entries that change statuses, after `scanned_after_` and up to `scanned_to_`.
   std::set<uint64_t> changing_ ABSL_GUARDED_BY(mutex_);
   uint64_t scanned_after_ ABSL_GUARDED_BY(mutex_) = 0;
   uint64_t scanned_to_ ABSL_GUARDED_BY(mutex_) = 0;

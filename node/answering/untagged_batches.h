@@ -1,6 +1,6 @@
 #pragma once
-// Knows which look-ups in an agency's records can miss a record that is there: because its batch has no tags yet, or only tags that
-// were made while the agency had no key for that look-up.
+// Knows which look-ups in an agency's records can miss a record that is there: because its batch has no tags yet, or only
+// tags that were made while the agency had no key for that look-up.
 //
 // All that it knows is in rows (docs/specification/storage.md). It holds only those that it has changed.
 
@@ -27,10 +27,10 @@ class UntaggedBatches {
   // The first stored row at or after a key.
   using Seek = std::function<std::optional<Row>(const Bytes& key)>;
 
-  // Goes on from the stored rows. It passes at most `patience` batches in search of an untagged one.
+  // Resumes from the stored rows. It scans at most `patience` batches in search of an untagged one.
   explicit UntaggedBatches(std::string agency, Seek stored = nullptr, size_t patience = SIZE_MAX);
 
-  // With each accepted entry, in order. Its body is not needed.
+  // Call it with each accepted entry, in order. Its body is not needed.
   void Take(const ledger::DecodedEntry& entry);
   // The index up to which the caller has given it the entries.
   uint64_t Position() const;
@@ -38,12 +38,12 @@ class UntaggedBatches {
 
   // Whether a look-up by this profile is known to find every record of this type. True if there is no such look-up.
   bool FindsAll(uint16_t record_type, uint16_t profile, const IsEnded& is_ended);
-  // The record types of which some look-up is not, ascending.
+  // Returns the record types for which FindsAll is false for some profile, in ascending order.
   std::vector<uint16_t> Types(const IsEnded& is_ended);
   // Whether a search may have been cut short. The next object goes on with it.
   bool is_exhausted() const { return patience_ == 0; }
 
-  // The caller stores all of them, or none.
+  // Returns the changed rows. The caller must store them atomically.
   const std::map<Bytes, Bytes>& changes() const { return changes_; }
 
  private:
@@ -62,7 +62,7 @@ class UntaggedBatches {
   const Seek stored_;
   size_t patience_;
   std::map<Bytes, Bytes> changes_;
-  std::vector<ledger::LookupKey> keys_;  // the present ones, ascending
+  std::vector<ledger::LookupKey> keys_;  // the current look-up keys, ascending
 };
 
 }  // namespace symbolon::node

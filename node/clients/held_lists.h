@@ -19,7 +19,7 @@ namespace symbolon::node {
 // Thread-safe.
 class HeldLists {
  public:
-  // Of one steward, when none covers another. Its next list covers them all.
+  // The most lists kept of one steward while none covers another. The steward's next list covers them all.
   static constexpr size_t kMaxOfSteward = 4;
 
   struct Held {
@@ -39,11 +39,12 @@ class HeldLists {
   // Does not wait for the disk.
   std::shared_ptr<const All> all() const;
 
-  // OK: it, or one that covers it, is on the disk. InvalidArgument: it does not count with these members. Unavailable: it may later.
+  // Stores a list. Returns OK once it, or a list that covers it, is on disk. Fails with InvalidArgument if it does not count
+  // under these members, and with Unavailable if it may count later.
   absl::Status Take(Bytes bytes, const ledger::Membership& members);
 
-  // Removes the lists that others cover. That of a former steward stays for its revocations, until a list counts that was signed at a
-  // later version of the registry.
+  // Removes the lists that others cover. That of a former steward stays for its revocations, until a list counts that was
+  // signed at a later version of the registry.
   void Tidy(const ledger::Membership& members);
 
  private:

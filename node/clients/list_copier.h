@@ -12,14 +12,15 @@
 
 namespace symbolon::node {
 
-// Belongs to one thread.
+// Only one thread may use it.
 class ListCopier {
  public:
   explicit ListCopier(NamedClients* clients) : clients_(clients) {}
 
-  // A list's digest. Empty: the index, with which each round begins.
+  // Returns the digest of the list to ask for. An empty result asks for the index, with which each round begins.
   Bytes Next() const { return wanted_.empty() ? Bytes() : Bytes(View(wanted_.back())); }
-  // Takes the answer to that. Nothing: the round goes on. OK: this node has all of the other's lists that count.
+  // Takes the answer to Next(). Returns nullopt while the round goes on, and OK once this node has all the peer's valid
+  // lists.
   std::optional<absl::Status> Take(absl::StatusOr<Bytes> answer);
 
  private:
@@ -28,9 +29,9 @@ class ListCopier {
 
   NamedClients* const clients_;
   std::vector<Digest> wanted_;
-  absl::Status missed_;            // in this round
-  std::set<Digest> needless_;      // of its index: covered here, or they do not count
-  uint64_t registry_version_ = 0;  // by which they do not
+  absl::Status missed_;            // why a list was missed in this round
+  std::set<Digest> needless_;      // lists in the peer's index that are covered here, or do not count
+  uint64_t registry_version_ = 0;  // the version by which `needless_` was judged
 };
 
 }  // namespace symbolon::node

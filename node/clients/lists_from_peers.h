@@ -16,14 +16,14 @@
 
 namespace symbolon::node {
 
-// Belongs to one thread. Answers may come on any thread, also when it is no more.
+// Only one thread may use it. Answers may arrive on any thread, even after it is destroyed.
 class ListsFromPeers {
  public:
-  // All must outlive it.
+  // All arguments must outlive it.
   ListsFromPeers(Context* context, const Applying* applying, Others* others, NamedClients* clients)
       : context_(context), applying_(applying), others_(others), clients_(clients) {}
 
-  // Waits for nobody.
+  // Sends the requests that are due, and handles the answers. It does not wait for a peer.
   void Turn(MonotonicTime now);
 
  private:
@@ -36,7 +36,7 @@ class ListsFromPeers {
     ListCopier copier;
     std::shared_ptr<Mailbox> asked;  // null: no question is open
     MonotonicTime next = kAtOnce;
-    bool compared = false;  // once since the start
+    bool compared = false;  // the lists were compared at least once since the start
   };
   void Advance(uint64_t node, Link& link, MonotonicTime now);
 

@@ -1,6 +1,7 @@
 #pragma once
 // In a mirror: asks one source, every few seconds, for client lists that this mirror lacks, and every minute for revoked
-// document signers. Each source has its own thread, so one that is silent or withholds a list delays neither the others nor the ledger.
+// document signers. Each source has its own thread, so one that is silent or withholds a list delays neither the others nor
+// the ledger.
 
 #include <absl/status/statusor.h>
 
@@ -15,7 +16,7 @@ namespace symbolon::node {
 
 class ListsFromSource {
  public:
-  // Both must outlive it.
+  // `context` and `clients` must outlive the result.
   static absl::StatusOr<std::unique_ptr<ListsFromSource>> Start(Context* context, NamedClients* clients,
                                                                 const std::string& url);
   ~ListsFromSource();

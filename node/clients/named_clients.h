@@ -1,5 +1,5 @@
 #pragma once
-// Who holds a certificate, by the lists of the agencies and by the ledger (docs/operating/clients.md).
+// Identifies who holds a certificate, by the lists of the agencies and by the ledger (docs/operating/clients.md).
 
 #include <absl/base/thread_annotations.h>
 
@@ -23,13 +23,13 @@ namespace symbolon::node {
 // Thread-safe.
 class NamedClients final : public api::ClientLists {
  public:
-  // Both must outlive it.
+  // `context` and `applying` must outlive it.
   NamedClients(Context* context, const Applying* applying);
   absl::Status Load() { return held_.Load(); }
 
-  // Now and then, from one thread. May wait for the disk.
+  // Call it periodically, from one thread. It may wait for the disk.
   void FollowMembers();
-  // This node has the lists that others took while it was down. Until then it admits no named client.
+  // Call it once this node has the lists that others took while it was down. Until then it admits no named client.
   void SetCaughtUp() { caught_up_ = true; }
   bool caught_up() const { return caught_up_; }
   bool Has(const Digest& digest) const;
@@ -45,11 +45,12 @@ class NamedClients final : public api::ClientLists {
   // What the decisions since the genesis say.
   struct Past {
     MembershipViewPtr members;
-    std::set<Digest> clients;                                 // that were ever registered
-    std::map<std::pair<std::string, Bytes>, size_t> brought;  // an agency's authority: in which order it came
+    std::set<Digest> clients;                                 // all client keys that were ever registered
+    std::map<std::pair<std::string, Bytes>, size_t> brought;  // the order in which agencies registered CAs
   };
   std::shared_ptr<const Past> PastOf(const MembershipViewPtr& members) const;
-  // The agencies whose authority has issued the certificate, of those that claim its key. Whoever had the authority first is first.
+  // Returns the agencies whose authority has issued the certificate, of those that claim its key. Whoever had the authority
+  // first is first.
   std::vector<std::string> IssuersOf(std::string_view certificate, const std::set<std::string>& claimants,
                                      const MembershipViewPtr& members) const;
 

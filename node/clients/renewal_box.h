@@ -1,6 +1,6 @@
 #pragma once
-// Keeps the requests of clients for renewed certificates, and the answers of their authorities, until the other side fetches them:
-// two files for each key in the data folder's renewals/. The node's own certificate is renewed in the same way.
+// Keeps the requests of clients for renewed certificates, and the answers of their authorities, until the other side fetches
+// them: two files for each key in the data folder's renewals/. The node's own certificate is renewed in the same way.
 
 #include <mutex>
 #include <optional>
@@ -14,7 +14,7 @@ namespace symbolon::node {
 
 class RenewalBox final : public api::Renewals {
  public:
-  // Both must outlive it. `callers` says who is admitted.
+  // Both arguments must outlive it. `callers` says who is admitted.
   RenewalBox(Context* context, const api::Backend* callers) : context_(context), callers_(callers) {}
 
   absl::StatusOr<std::string> Renew(const api::Caller& caller, const Digest& key,

@@ -1,8 +1,9 @@
 #pragma once
-// Who catches up. Such a voter answers, but signs no new heads: it cannot take the place of one that fails.
+// Detects nodes that are catching up. Such a voter answers, but signs no new heads: it cannot take the place of one that
+// fails.
 //
-// A node catches up while its newest final head lacks entries that were final ten looks ago. Every node can see that of every
-// other, because they compare their heads (HeadComparer).
+// A node catches up while its newest final head lacks entries that were final ten calls of Look ago. Every node can see that
+// of every other, because they compare their heads (HeadComparer).
 
 #include <algorithm>
 #include <cstdint>
@@ -27,10 +28,11 @@ class CatchUpWatch {
     if (!has_heard_) std::fill(looks_.begin(), looks_.end(), final_size_);
     has_heard_ = true;
   }
-  // Its last head counts until it is back and shows another. On a slow link, that waits behind the entries that it lacks.
+  // Reports an unreachable node. Its last head counts until it shows another, which on a slow link queues behind the entries
+  // that it lacks.
   void OnAway(uint64_t node) { Note(node, LacksForLong(shown_[node])); }
 
-  // Once a second, with the size of this node's newest head.
+  // Call it once a second, with the size of this node's newest head.
   void Look(uint64_t own_size) {
     final_size_ = std::max(final_size_, own_size);
     if (looks_.size() == kLooks) looks_.pop_front();
@@ -39,19 +41,19 @@ class CatchUpWatch {
     shown_[self_] = own_size;
   }
 
-  // By number. Nodes that are away may be among them.
+  // Returns the numbers of the nodes that are catching up. Unreachable nodes may be among them.
   const std::set<uint64_t>& nodes() const { return nodes_; }
-  // Of the largest final head that is known.
+  // Returns the size of the largest final head that is known.
   uint64_t final_size() const { return final_size_; }
 
  private:
   static constexpr size_t kLooks = 10;
-  // So few entries are caught up with sooner than anybody could be told.
+  // A lag of up to this many entries is ignored: it ends before anybody could be told.
   static constexpr uint64_t kFew = 16;
 
   bool Lacks(uint64_t size) const { return size < looks_.front() && looks_.front() - size > kFew; }
   bool LacksForLong(uint64_t size) const { return looks_.size() == kLooks && Lacks(size); }
-  // Then a single missing entry counts.
+  // For a node whose head has not moved, a single missing entry counts.
   bool StandsStill(uint64_t size, uint64_t before) const {
     return looks_.size() == kLooks && size == before && size < looks_.front();
   }
@@ -61,7 +63,7 @@ class CatchUpWatch {
   }
 
   const uint64_t self_;
-  std::deque<uint64_t> looks_;  // final_size_, the oldest first
+  std::deque<uint64_t> looks_;  // recent values of final_size_, the oldest first
   uint64_t final_size_ = 0;
   bool has_heard_ = false;
   std::map<uint64_t, uint64_t> shown_;  // the size of each node's last head

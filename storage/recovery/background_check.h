@@ -1,7 +1,7 @@
 #pragma once
-// The full check of a store, a step at a time beside everything else. It goes in rounds: first the indexes against RocksDB's
-// checksums, then the entries and tiles against their hashes (scrubber.h). Its place is stored, so a restart does not set it
-// back.
+// Checks a whole store in the background, a step at a time. It goes in rounds: first the indexes against RocksDB's
+// checksums, then the entries and tiles against their hashes (scrubber.h). Its position is stored, so a restart does not set
+// it back.
 
 #include <absl/status/status.h>
 
@@ -18,19 +18,19 @@ class BackgroundCheck {
  public:
   BackgroundCheck(Store* store, const LedgerStore* ledger);
 
-  // Reads about `max_bytes`, or up to the end of the round. Damage is noted (Store::NoteDamage), and is no error here. An error
-  // says that the disk does not answer; the next step goes on behind that place.
+  // Reads about `max_bytes`, or up to the end of the round. Damage is noted (Store::NoteDamage), and is no error here. An
+  // error says that the disk does not answer; the next step continues after that place.
   absl::Status Step(uint64_t max_bytes);
 
-  // That have ended since the start.
+  // Returns the number of rounds completed since the start.
   uint64_t rounds() const { return rounds_; }
-  // Of this round's entries, 0 to 1.
+  // Returns the fraction of this round's entries that is checked, from 0 to 1.
   double progress() const;
 
  private:
   struct Place {
-    uint64_t last_entry = 0;  // of the round: under load the ledger grows faster than it is read
-    uint8_t family = 0;       // behind the last one: the entries
+    uint64_t last_entry = 0;  // where the round ends: under load the ledger grows faster than it is read
+    uint8_t family = 0;       // the column family being read; one past the last stands for the entries
     Bytes key;
   };
 
@@ -41,7 +41,7 @@ class BackgroundCheck {
   Store* const store_;
   const LedgerStore* const ledger_;
   Place place_;
-  bool is_whole_round_ = false;  // since the start, and without a gap
+  bool is_whole_round_ = false;  // the round covers all that was unchecked at the start, without a gap
   uint64_t rounds_ = 0;
 };
 

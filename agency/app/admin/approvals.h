@@ -21,17 +21,17 @@ struct RequestView {
   };
   uint64_t request = 0;
   std::string time, clerk, act, ground, reason;
-  std::string ids;                 // of all its records, as ranges
+  std::string ids;                 // the ids of all its records, as ranges
   std::vector<std::string> shown;  // new values and new rows
   bool carries_out = false;        // false: after the approval, the clerk finishes or repeats the command
   std::string approver;            // empty while it waits
   std::string counts_text;
-  nlohmann::ordered_map<std::string, uint64_t> counts{};  // of records, by act
+  nlohmann::ordered_map<std::string, uint64_t> counts{};  // the number of records for each act
   std::vector<Record> records{};
-  uint64_t more_records = 0;  // that it covers, but does not show
+  uint64_t more_records = 0;  // how many records the request covers beyond those in `records`
   struct NewRecord {
     std::string record_type;
-    office::GivenAttributes attributes;  // all that will be stored, except what follows from these
+    office::GivenAttributes attributes;  // all values to store, except those derived from them
     SYMBOLON_FIELDS(record_type, attributes);
   };
   std::vector<NewRecord> new_records{};  // in the order of the lines of `shown` that begin with "+"
@@ -55,30 +55,30 @@ struct ListRequests {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Approves a request, and carries it out if it names the whole change. The caller's own fails with `own_request`.
+// Approves a request, and carries it out if it names the whole change. Approving one's own request fails with `own_request`.
 struct ApproveRequest {
   static constexpr Policy kPolicy{"clerk approve", Right::kApprove, Audit::kChange};
   std::optional<uint64_t> request{};
   bool yes = false;                                // do not ask
-  std::function<void(const RequestView&)> show{};  // called before the question
+  std::function<void(const RequestView&)> show{};  // called before the caller is asked to confirm
   PreviewChange preview{};
   SYMBOLON_FIELDS(request, yes);
   struct Reply : ChangeReply {  // the base is empty unless the request was carried out
     uint64_t request = 0;
     bool carried_out = false;
     std::string clerk{};
-    Omittable<std::string> second_part{};  // of a clerk's new passphrase; it is not shown again
+    Omittable<std::string> second_part{};  // the second part of a new passphrase, shown only once
     SYMBOLON_MORE_FIELDS(ChangeReply, request, carried_out, second_part);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Carries out the caller's own approved request about one record, exactly as it was asked. Fails with `not_approved`, or with
-// `must_repeat` for a request such as that of a table.
+// Carries out the caller's own approved request about one record, exactly as it was asked. Fails with `not_approved`, or
+// with `must_repeat` if the clerk has to repeat the command instead, as for a table.
 struct FinishRequest {
   static constexpr Policy kPolicy{"clerk finish", Right::kManageOffice, Audit::kNone};
   std::optional<uint64_t> request{};
-  File out{};  // for a certificate or an export
+  File out{};  // the output file for a certificate or an export
   SYMBOLON_FIELDS(request, out);
   struct Reply {
     bool ok = false;
@@ -91,7 +91,7 @@ struct FinishRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Returns a request to its author, with the caller's reason, or takes the caller's own back.
+// Returns a request to its author, with the caller's reason, or withdraws the caller's own request.
 struct RejectRequest {
   static constexpr Policy kPolicy{"clerk reject", Right::kApprove, Audit::kChange};
   std::optional<uint64_t> request{};

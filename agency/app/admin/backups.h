@@ -18,12 +18,13 @@ struct BackUpVault {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Copies a backup to the place of a missing or empty vault. It shows no record until FinishRestore has run.
+// Copies a backup to the place of a missing or empty vault. The vault shows no record until FinishRestore has run.
 struct PlaceBackup {
   static constexpr Policy kPolicy{"records place-backup", Right::kAdminister, Audit::kChange};
   std::string backup{};
   AskPassphrase backup_passphrase{};
-  std::string clerk{};  // whom the log names instead of the caller; only the backup can authenticate a clerk
+  // The log names this clerk instead of the caller. Only the backup can authenticate a clerk.
+  std::string clerk{};
   AskPassphrase clerk_passphrase{};
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
@@ -34,7 +35,7 @@ struct FinishRestore {
   static constexpr Policy kPolicy{"records restore", Right::kAdminister, Audit::kChange};
   bool database = false;                  // PostgreSQL was restored with its own tools
   std::vector<std::string> erasures{};    // with `database`: the files of erasures that other servers have
-  bool revoke_lost = false, yes = false;  // revoke the attestations that the vault lacks; without asking
+  bool revoke_lost = false, yes = false;  // revoke the attestations that the vault lacks; `yes`: do not ask
   struct Event {
     std::string time, change, attestations;
     SYMBOLON_FIELDS(time, change, attestations);
@@ -68,8 +69,8 @@ struct SetVaultPassphrase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Replaces the vault's key, its key file or passphrase, and its notice key. The vault pauses meanwhile. After an interruption,
-// the same request goes on.
+// Replaces the vault's key, its key file or passphrase, and its notice key. The vault pauses meanwhile. After an
+// interruption, repeating the request resumes it.
 struct RekeyVault {
   static constexpr Policy kPolicy{"records rekey", Right::kAdminister, Audit::kChange};
   bool yes = false;                // do not ask

@@ -11,7 +11,7 @@ namespace symbolon::app {
 struct RunCheckup {
   static constexpr Policy kPolicy{"doctor", Right::kVerify, Audit::kNone, kIsUrgent};
   std::string trust{};                        // the trust bundle of an offline post
-  std::optional<uint64_t> max_age_seconds{};  // of its snapshot; none: as the post's policy says
+  std::optional<uint64_t> max_age_seconds{};  // the snapshot's maximum age; none: the post's policy
   bool reads_whole_vault = false;  // finds damage, but can take minutes; the desk asks too often for that
   SYMBOLON_FIELDS();
   struct Finding : api::Warning {

@@ -36,7 +36,7 @@ struct ListUnusualDays {
     SYMBOLON_FIELDS(day, actor, actor_office, act, count, usual, is_first);
   };
   struct Reply {
-    bool counted = false;  // only a shared vault counts
+    bool counted = false;  // false unless the vault is shared: no other counts activity
     std::vector<Day> unusual;
     uint64_t more = 0;
     SYMBOLON_FIELDS(counted, unusual, more);
@@ -50,7 +50,7 @@ struct LogExport {
   std::string file, key, fault;
   Omittable<uint64_t> lines{};
   Omittable<std::string> head{};
-  std::optional<uint64_t> earlier_lines{};  // of the log that it continues
+  std::optional<uint64_t> earlier_lines{};  // the length of the log that this export continues
   SYMBOLON_FIELDS(ok, file, key, fault, lines, head);
   ExitCode exit_code() const { return ok ? kOk : kNotVerified; }
 };

@@ -1,6 +1,6 @@
 #pragma once
-// Operations that bring a state to one vault on PostgreSQL (docs/operating/national.md). After an interruption, the same
-// request goes on.
+// Operations that bring a state to one vault on PostgreSQL (docs/operating/national.md). After an interruption, repeating
+// the request resumes it.
 
 #include <functional>
 
@@ -8,7 +8,7 @@
 
 namespace symbolon::app {
 
-// Moves the vault from its file into an empty database, and makes the profile name that.
+// Moves the vault from its file into an empty database, and points the profile to that database.
 struct MoveVault {
   static constexpr Policy kPolicy{"records move", Right::kAdminister, Audit::kChange};
   std::string url{};
@@ -37,7 +37,7 @@ struct MergedOffice {
   uint64_t records = 0;
   bool is_new = false, had_rules = false;
   std::vector<std::string> staff_left_out;
-  std::vector<Conflict> conflicts{};  // without those about a record that is hidden from the caller
+  std::vector<Conflict> conflicts{};  // omits conflicts about records that are hidden from the caller
   SYMBOLON_FIELDS(office, records, is_new, staff_left_out, conflicts);
 };
 
@@ -49,12 +49,12 @@ struct MergeVaults {
   bool yes = false;
   std::function<absl::StatusOr<std::string>(const std::string& code)> passphrase_of{};
   std::function<void(const MergedOffice&)> on_merged = [](const MergedOffice&) {
-  };                        // also if a later merge fails
+  };                        // called for each merged office, even if a later merge fails
   std::string as_office{};  // the code of the office that gets the agency's own records
 
   struct KeyToStop {
     std::string office;
-    uint32_t number = 0;  // of the office on the ledger
+    uint32_t number = 0;  // the office's number on the ledger
     SYMBOLON_FIELDS(office, number);
   };
   struct Reply : MoveVault::Reply {
@@ -62,7 +62,7 @@ struct MergeVaults {
     std::vector<MergedOffice> merged;
     std::vector<KeyToStop> keys_to_stop;
     std::vector<std::string> used_since;       // offices whose keys have signed since their merge
-    std::vector<uint64_t> transactions_since;  // of each of those
+    std::vector<uint64_t> transactions_since;  // how many transactions each of `used_since` has signed
     std::vector<std::string> files_to_delete;
     std::string vault, key_file, agency;
     Omittable<uint64_t> handed_over{};

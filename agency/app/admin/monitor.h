@@ -17,8 +17,8 @@
 
 namespace symbolon::app {
 
-// Thread-safe. No method waits for a check: each uses the latest result, and one that is too old is the fault `check_overdue`.
-// Routes and metrics give only reason codes, because a fault's sentence names hosts and files.
+// Thread-safe. No method waits for a check: each uses the latest result, and one that is too old is the fault
+// `check_overdue`. Routes and metrics give only reason codes, because a fault's sentence names hosts and files.
 class Monitor {
  public:
   // `application`, `link` and `provider` must outlive this.
@@ -28,13 +28,13 @@ class Monitor {
 
   // Answers /ready and /ready/verify with 200 or 503, and no other path.
   std::optional<http::Response> Readiness(std::string_view path) const;
-  // In the text format of Prometheus.
+  // Returns the metrics in the text format of Prometheus.
   std::string Metrics() const;
   // Whether a use of the database would probably wait for a time-out now.
   bool DoubtsDatabase() const;
 
  private:
-  using Faults = std::map<std::string, api::Warning>;  // by their reasons
+  using Faults = std::map<std::string, api::Warning>;  // keyed by reason code
 
   void Check();
   void LogChanges();
@@ -52,9 +52,10 @@ class Monitor {
   Faults latest_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point checked_ ABSL_GUARDED_BY(mutex_) = std::chrono::steady_clock::now();
   uint64_t failovers_ ABSL_GUARDED_BY(mutex_) = 0;
-  uint64_t turns_held_ ABSL_GUARDED_BY(mutex_) = 0;  // that fault can end between two scrapes
-  std::string primary_;                              // only Check uses it
-  Faults logged_;                                    // only LogChanges uses it
+  // Counts the fault `turn_held`, which can begin and end between two scrapes.
+  uint64_t turns_held_ ABSL_GUARDED_BY(mutex_) = 0;
+  std::string primary_;  // only Check uses it
+  Faults logged_;        // only LogChanges uses it
   // The log has a thread of its own, so that it also reports a check that hangs.
   std::optional<PeriodicTask> checking_, logging_;
 };

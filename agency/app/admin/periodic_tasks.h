@@ -63,20 +63,20 @@ struct RenewStatusLists {
 struct ExchangeDueNotices {
   static constexpr Policy kPolicy{"periodic notices", Right::kDecideDeaths, Audit::kChange};
   EndsWithin ends_within = [](absl::Duration) { return false; };
-  bool only_compares = false;  // then it does nothing while the vault is missing or locked
+  bool only_compares = false;  // exchanges no notices; does nothing while the vault is missing or locked
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
 struct PeriodicOptions {
-  office::BackupSchedule backups{};  // without a folder: none
-  AskPassphrase ask_passphrase{};    // for the vault
-  bool asks_a_person = true;         // then the status lists alone are no reason to ask
+  office::BackupSchedule backups{};  // no backups are made unless it names a folder
+  AskPassphrase ask_passphrase{};    // asks for the vault's passphrase
+  bool asks_a_person = true;  // `ask_passphrase` prompts a person, so status lists alone do not call it
   bool exchanges_notices = false;
 };
 
-// Starts the tasks that the profile and the options call for. They end with the result, which `application` must outlive.
-// A passphrase unlocks the vault for the tasks only, not for the application's other callers.
+// Starts the tasks that the profile and the options call for. They stop when the result is destroyed, and `application` must
+// outlive them. A passphrase unlocks the vault for the tasks only, not for the application's other callers.
 absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(Application& application,
                                                            const PeriodicOptions& options);
 

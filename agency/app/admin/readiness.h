@@ -12,7 +12,7 @@ struct CheckReadiness {
   static constexpr Policy kPolicy{"periodic readiness", Right::kVerify, Audit::kNone, kIsUrgent};
   bool probes_nodes_and_token = true;  // `doctor` has its own, slower checks of these
   struct Reply : Done {
-    Checkup checkup{};         // the urgent faults stop acts
+    Checkup checkup{};         // its urgent faults prevent changes to records
     bool is_readable = false;  // no fault keeps the vault from being opened
     std::string primary{};     // the database server that has answered, if any
   };

@@ -32,11 +32,12 @@ struct AddClerk {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Adds the new people of a table, and writes their random passphrases to `out`. It moves those with another office.
+// Adds the new people of a table, and writes their random passphrases to `out`. People whom the table lists under another
+// office are moved there.
 struct ImportClerks {
   static constexpr Policy kPolicy{"clerk import", Right::kAdminister, Audit::kChange};
   std::string file{}, out{};
-  std::vector<std::string> said{};  // QUESTION=ANSWER, about the table
+  std::vector<std::string> said{};  // answers to questions about the table, as QUESTION=ANSWER
   struct Reply {
     uint64_t added = 0;
     std::optional<std::string> file;
@@ -53,8 +54,8 @@ struct ImportClerks {
 struct AddToken {
   static constexpr Policy kPolicy{"clerk token", Right::kAdminister, Audit::kChange};
   std::string name{};
-  std::vector<std::string> may{};  // of TokenRightNames
-  bool exempt = false;             // from the rules for approvals
+  std::vector<std::string> may{};  // the token's rights, from TokenRightNames()
+  bool exempt = false;             // the rules for approvals do not apply to the token
   struct Reply {
     std::string name, token;
     SYMBOLON_FIELDS(name, token);
@@ -98,7 +99,7 @@ struct SetClerkPassphrase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Does the same for the caller, who must give the present passphrase at a desk. A wrong one counts as a failed log-in.
+// Changes the caller's passphrase. At a desk, the present one is required, and a wrong one counts as a failed log-in.
 struct ChangeOwnPassphrase {
   static constexpr Policy kPolicy{"clerk own-passphrase", Right::kOwnLogIn, Audit::kChange};
   std::string present{}, next{};
@@ -161,7 +162,7 @@ struct SetOffices {
   static constexpr Policy kPolicy{"clerk set-offices", Right::kAdminister, Audit::kChange};
   std::string file{}, print{};
   std::optional<uint64_t> local_types{};  // as in office::OfficePolicy
-  std::vector<std::string> said{};        // QUESTION=ANSWER, about the table
+  std::vector<std::string> said{};        // answers to questions about the table, as QUESTION=ANSWER
   struct Reply : OfficeSettings {
     Omittable<uint64_t> added{}, changed{}, not_listed{};
     Omittable<TableAccountView> table{};

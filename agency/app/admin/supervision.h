@@ -26,14 +26,14 @@ struct ListOfficeNames {
 struct ShowOverview {
   static constexpr Policy kPolicy{"clerk overview", Right::kSupervise, Audit::kNone};
   std::string search{};  // only the offices that have this in their code or name, or in the name of a clerk
-  uint64_t skip = 0;     // so many offices
+  uint64_t skip = 0;     // the number of offices to skip
   SYMBOLON_FIELDS(search, skip);
   struct Clerk {
     std::string name;
     bool supervisor = false, by_provider = false;
     SYMBOLON_FIELDS(name, supervisor, by_provider);
   };
-  // Counts as in Tasks. With `more`, one of them has reached its bound.
+  // The counts are those of Tasks. `more` says that one of them has reached its limit.
   struct Backlog {
     uint64_t refused = 0, duplicates = 0, notices = 0, requests = 0, unsent = 0, to_print = 0, undecided = 0;
     bool more = false;
@@ -66,7 +66,7 @@ struct ManageClerk {
   struct Reply {
     std::string name;
     Omittable<uint64_t> request{};
-    Omittable<std::string> first_part{};  // of the new passphrase; it is not shown again
+    Omittable<std::string> first_part{};  // the first part of the new passphrase, shown only once
     SYMBOLON_FIELDS(name, request, first_part);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -19,8 +19,8 @@ struct ConnectorOutput {
   std::function<void(const Json&)> object;
 };
 
-// Runs the configured connectors for the office with this code, and returns only if they cannot start. The application must be
-// unlocked. The next start finishes what was begun, so the program may be ended at any moment.
+// Runs the configured connectors for the office with this code, and returns only if they cannot start. The application must
+// be unlocked. The next start finishes what was begun, so the program may be ended at any moment.
 absl::Status RunConnectors(Application& application, const office::OfficeSettings& settings,
                            const std::string& office_code, const ConnectorOutput& output);
 

@@ -1,6 +1,6 @@
 #pragma once
-// The operations of the connectors to OpenCRVS and to a watched folder. A request refers to the state that its connector keeps
-// between calls.
+// The operations of the connectors to OpenCRVS and to a watched folder. A request refers to the state that its connector
+// keeps between calls.
 
 #include <absl/time/time.h>
 
@@ -38,7 +38,7 @@ struct OpenEventQueue {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Takes an event out of that queue. NotFound if it does not wait.
+// Removes an event from the queue of triggers. Fails with NotFound if it is not queued.
 struct ForgetEvent {
   static constexpr Policy kPolicy{"office forget", Right::kFollowRegister, Audit::kNone};
   std::string event{};
@@ -75,8 +75,8 @@ struct SyncRegister {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs the status lists against which paper credentials are checked, if the profile has any. FailedPrecondition if the vault
-// lacks records, because its lists would be wrong.
+// Signs the status lists against which paper credentials are checked, if the profile has any. Fails with FailedPrecondition
+// if the vault lacks records, because its lists would be wrong.
 struct SignPaperStatuses {
   static constexpr Policy kPolicy{"office lists", Right::kFollowRegister, Audit::kNone};
   bool only_if_due = false;

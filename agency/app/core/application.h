@@ -29,9 +29,10 @@ namespace symbolon::app {
 struct PostOptions {
   static constexpr uint64_t kMsPerDay = 86'400'000;
 
-  uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / 1000;  // of a status
+  // The maximum age of a status.
+  uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / 1000;
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
-  size_t signatures = 0;                  // that the voters must have given; 0: a majority
+  size_t signatures = 0;                  // the voter signatures required; 0: a majority
   std::vector<std::string> distrusted{};  // former voters, whose signatures in a code do not count
   bool by_snapshot = false;               // judge by the synced snapshot also while nodes answer
   bool accepts_expired = false;
@@ -48,26 +49,26 @@ AskPassphrase PassphraseInFile(const std::string& file);
 // Refuses a passphrase that is too short, with the reason `short_passphrase`.
 absl::Status CheckNewPassphrase(std::string_view passphrase);
 
-// What a front adds to any request: the caller's reason, and the ways to reach the caller while the operation runs.
+// What a front end adds to any request: the caller's reason, and the ways to reach the caller while the operation runs.
 struct CallOptions {
   office::Why why{};
-  AskPassphrase ask_passphrase{};  // for the vault; null: nobody can be asked
+  AskPassphrase ask_passphrase{};  // asks for the vault's passphrase; null: nobody can be asked
   std::function<absl::Status(const std::string& question)> confirm{};  // null: no person is there
   Note note = NoNote;                                                  // a remark on the work under way
   Note warn = NoNote;  // something that the caller must learn, also if the operation succeeds
   // A `total` of 0 is unknown. An empty `stage` says that the last one has ended.
   std::function<void(std::string_view stage, uint64_t done, uint64_t total)> progress = [](auto...) {};
   std::function<void(const Json&)> emit = [](const Json&) {};  // takes the results that come before the reply
-  std::shared_ptr<const office::VaultKey>
-      vault_key{};  // of a periodic task, which asks for a passphrase once
+  // A periodic task passes the vault's key here, so that it asks for a passphrase only once.
+  std::shared_ptr<const office::VaultKey> vault_key{};
 };
 
 struct ApplicationOptions {
   std::string profile_file;
-  Note note = NoNote;  // hears what concerns no single call, such as that another node is asked
+  Note note = NoNote;  // receives remarks outside any call, such as that another node is asked
   // A server has many callers. Their changes share batches, and a passphrase counts for one call unless Unlock took it.
   bool is_server = false;
-  int retry_for_ms = 120'000;  // how long a change waits for a network that is away
+  int retry_for_ms = 120'000;  // how long a change is retried while the network is unreachable
   PostOptions post{};
 };
 
@@ -82,7 +83,7 @@ class Application {
   absl::StatusOr<typename Operation::Reply> Call(const Principal& caller, const Operation& request,
                                                  const CallOptions& options = {});
 
-  // The check with which Call begins, for a front that refuses before it reads or queues a request.
+  // Checks the caller's right as Call does, so that a front end can refuse before it reads or queues a request.
   absl::Status Authorize(const Principal& caller, Right right);
   // Opens the vault and keeps its key, so that no call needs the passphrase. With `create`, a missing vault is made.
   absl::Status Unlock(const AskPassphrase& ask_passphrase, bool create = false);
@@ -94,10 +95,10 @@ class Application {
 
   // Keeps the post's trust bundle and snapshot current from now on. A server calls it once, before its first operation.
   offline::PostLink& StartSyncing();
-  // With the post's trust file filled in.
+  // Returns the options, with the post's trust file filled in.
   const ApplicationOptions& options() const;
 
-  // For the other parts of app/. Fronts cannot include its header.
+  // Only the other parts of app/ use this. Front ends cannot include connections.h.
   Connections& connections() { return *connections_; }
 
  private:

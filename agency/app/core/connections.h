@@ -35,18 +35,20 @@ class Connections {
   const ApplicationOptions& options() const { return options_; }
   // Reads the profile anew, because a renewal or a migration changes it while a server runs.
   absl::StatusOr<ClientProfile> Profile() const { return LoadProfile(options_.profile_file, options_.note); }
-  // The profile's role, which is read once.
+  // Returns the profile's role, which is read once.
   absl::StatusOr<std::string> ProfileRole();
 
-  // An open vault, which acts for nobody yet. With `create`, a missing one is made, unless it belongs on a database server.
-  // `from_reserve` is for log-ins, verifying and background work, which callers that wait for the turn to sign must not hold up.
+  // Leases an open vault, not yet bound to a caller. With `create`, a missing one is made, unless it belongs on a database
+  // server. `from_reserve` uses a separate pool, so that callers who wait for the signing lock cannot block log-ins,
+  // verifying and background work.
   absl::StatusOr<std::shared_ptr<office::Vault>> LeaseVault(const ClientProfile& profile,
                                                             const AskPassphrase& ask_passphrase,
                                                             bool create = false,
                                                             const office::VaultKey* callers_key = nullptr,
                                                             bool from_reserve = false);
   absl::StatusOr<std::shared_ptr<api::Client>> LeaseNodes(const ClientProfile& profile);
-  // A checker that asks the profile's nodes, uses the post's trust bundle, or falls back from the first to the second.
+  // Leases a checker that asks the profile's nodes, uses the post's trust bundle, or falls back from the first to the
+  // second.
   absl::StatusOr<std::shared_ptr<PaperChecker>> LeaseChecker(bool asks_nodes, bool uses_bundle);
   offline::PostLink& StartSyncing() {
     return link_.emplace(offline::Post{options_.post.trust_file, options_.profile_file});
@@ -54,19 +56,19 @@ class Connections {
   // Closes the connections that no call uses.
   void CloseIdle();
 
-  // From now on the vault opens without a passphrase.
+  // Keeps the vault's key, so that the vault opens without a passphrase from now on.
   void KeepKeyOf(const office::Vault& vault);
-  // The same as soon as the database answers. `passphrase` is null if a key file opens the vault.
+  // Keeps the vault's key as soon as the database answers. `passphrase` is null if a key file opens the vault.
   void UnlockLater(AskPassphrase passphrase);
-  // Asks the vault, so it gives the new key after a re-keying. It asks for no passphrase.
+  // Reads the current key from the vault, so it returns the new key after a re-keying. It asks for no passphrase.
   absl::StatusOr<office::VaultKey> PresentKey();
-  // Null until the key is kept.
+  // Returns the kept vault key, or null if there is none yet.
   std::shared_ptr<const office::VaultKey> key();
-  // The queue of a server that has the key. Otherwise null, and each call signs by itself.
+  // Returns the write queue on a server that has the vault's key. Otherwise returns null, and each call signs by itself.
   office::WriteQueue* queue() { return options_.is_server && key() != nullptr ? &queue_ : nullptr; }
-  // It works only while the vault opens without a passphrase.
+  // The reporter works only while the vault opens without a passphrase.
   office::RecordReporter& reporter() { return *reporter_; }
-  // The same for calls that print. They have their own queue, so that no other call waits for the voters' signatures.
+  // Returns the reporter for calls that print. It has its own queue, so that no other call waits for the voters' signatures.
   office::RecordReporter& printer() { return *printer_; }
 
   office::VaultWatch& watch() { return watch_; }
@@ -92,7 +94,7 @@ class Connections {
   std::string profile_role_ ABSL_GUARDED_BY(mutex_);
   std::shared_ptr<const office::VaultKey> key_ ABSL_GUARDED_BY(mutex_);
   std::optional<AskPassphrase> later_ ABSL_GUARDED_BY(mutex_);  // from UnlockLater until the key is kept
-  std::atomic<bool> was_file_ = false;                          // when the key was kept
+  std::atomic<bool> was_file_ = false;                          // The vault was a file when its key was kept.
   std::atomic<bool> has_mappings_ = false;  // The folder of an older release was imported.
   // A desk runs up to 64 jobs at once.
   Pool<office::Vault> vaults_{"connections to the vault", {.leased = 64, .idle = 8}};
@@ -108,8 +110,8 @@ class Connections {
   office::VaultWatch watch_;
 };
 
-// What opens the profile's vault: its key file, or else the passphrase. Without `ask_passphrase`, a vault that has one is
-// refused with the reason `passphrase_needed`.
+// Returns what opens the profile's vault: its key file, or else the passphrase. Without `ask_passphrase`, a vault that has
+// one is refused with the reason `passphrase_needed`.
 office::Opener OpenerOf(const ClientProfile& profile, const AskPassphrase& ask_passphrase);
 
 }  // namespace symbolon::app

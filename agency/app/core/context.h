@@ -45,37 +45,40 @@ class Context {
   Connections& connections() { return connections_; }
   const std::string& profile_file() const { return connections_.options().profile_file; }
 
-  // Each of these three includes those before it, and does nothing the second time. Its accessor works after it has succeeded.
+  // OpenProfile, OpenVault and OpenRegistrar each include the steps before them, and do nothing the second time. profile(),
+  // vault() and registrar() may be used once the matching call has succeeded.
   absl::Status OpenProfile();
-  // The vault acts for the caller. Unauthenticated (`login_needed`) if the caller's log-in or token has ended.
-  // Unavailable (`vault_behind`) if the vault has fallen back. Author checks that too, and no record is reached without either.
+  // Opens the vault in the caller's name. Fails with Unauthenticated (`login_needed`) if the caller's log-in or token has
+  // ended, and with Unavailable (`vault_behind`) if the vault was rolled back. Author() checks that too, and every access to
+  // a record passes through one of the two.
   absl::Status OpenVault(VaultNeeds needs = {});
-  // Waits for the turn to sign, and keeps it until the call ends. A short change uses Submit instead.
+  // Waits for the signing lock (the "turn to sign"), and holds it until the call ends. A short change uses Submit instead.
   absl::Status OpenRegistrar(bool moves_vault = false);
   ClientProfile& profile() { return profile_.value(); }
   office::Vault& vault() { return *vault_.value().lease; }
   office::Registrar& registrar() { return *registrar_.value(); }
-  // A turn to sign that ends with the result, for long work that lets others sign in between. The vault must be open.
+  // Holds the signing lock only while the result lives, so long work can let others sign in between. The vault must be open.
   absl::StatusOr<std::unique_ptr<office::Registrar>> NewRegistrar(bool moves_vault = false);
-  // Gives the vault and the turn to sign back, before a long wait.
+  // Releases the vault and the signing lock. Call it before a long wait.
   void CloseVault();
-  // A connection to the nodes.
+  // Returns a connection to the nodes.
   absl::StatusOr<std::shared_ptr<api::Client>> Nodes();
 
   // The one way from stored records to what a caller sees. It checks jurisdiction and restriction, and writes the log line
   // of the operation's audit rule before it returns. A hidden record fails with the same NotFound as a missing one.
   absl::StatusOr<std::vector<RecordView>> View(const std::vector<RecordId>& ids, IfWithheld if_withheld);
   absl::StatusOr<RecordView> View(RecordId id);
-  // The same for a list that has the ids in another order, or several times. Without ids, it needs no vault.
+  // Like View, but returns a map, for ids that are in another order or repeat. Without ids, it needs no vault.
   absl::StatusOr<std::map<RecordId, RecordView>> ViewById(const std::vector<RecordId>& ids,
                                                           IfWithheld if_withheld);
 
   // Has the executor carry out a change in the caller's name. On a server it shares a batch with those of other callers,
   // and the vault is closed meanwhile: open it again if you need it afterwards.
   absl::Status Submit(office::Mutation& mutation);
-  // Runs `work` in the caller's name with the turn to sign, and gives that turn back at once.
+  // Runs `work` in the caller's name under the signing lock, and then releases the lock.
   absl::Status WithTurn(const office::TurnWork& work);
-  // The caller and its reason, for the write queue and the reporter. These check a token themselves, so this opens no vault for one.
+  // Returns the caller and its reason, for the write queue and the reporter. These check a token themselves, so this opens
+  // no vault for one.
   absl::StatusOr<office::Author> Author();
 
   // An act on one record calls this first. If the act then has to wait for an approval, `request` is kept (kept_call.h).
@@ -83,7 +86,7 @@ class Context {
   void KeepIfAsked(const Operation& request) {
     if (caller_.actor().kind == office::Actor::Kind::kClerk) Keep(Encode(request));
   }
-  // For an operation that calls another in the caller's name. Close the vault first.
+  // Lets an operation call another in the caller's name. Close the vault first.
   Application& application() { return application_; }
 
   // OK if the request has said `yes`, or a person agrees now. Otherwise a FailedPrecondition that quotes the question.
@@ -124,7 +127,7 @@ class Context {
   bool is_current_ = false;  // the vault was found current during this call
 };
 
-// Fails with `vault_behind` if a vault on a database server has fallen back, or its lost attestations are not revoked yet.
+// Fails with `vault_behind` if a vault on a database server was rolled back, or its lost attestations are not revoked yet.
 absl::Status CheckVaultIsCurrent(Context& context);
 
 // Warns if a recovery waits for decisions.

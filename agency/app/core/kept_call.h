@@ -1,6 +1,6 @@
 #pragma once
-// A call that waits for a second clerk's approval. It is its author's draft, so that they can finish it without repeating their
-// steps, or learn why it was returned.
+// A call that waits for a second clerk's approval. It is stored as a draft of its author, so that they can finish it without
+// repeating their steps, or learn why it was returned.
 
 #include <string>
 

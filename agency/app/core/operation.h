@@ -34,7 +34,7 @@ enum class Audit : uint8_t {
 // What the application must know of an operation beside its right. These are bits.
 enum Trait : uint8_t {
   kAddsPeople = 1,  // It may show that somebody has fled, so notices that lie in an outbox are checked again.
-  kIsFrequent = 2,  // A server leaves it to the periodic watch to remember how far its vault has come.
+  kIsFrequent = 2,  // On a server, the periodic watch records the vault's progress, and not each call.
   kIsUrgent =
       4,  // It may use the connections that are reserved, so that clerks cannot keep a border waiting.
 };
@@ -56,7 +56,7 @@ struct Done {
 // A reply derives from this if a library gives its whole JSON, such as a verdict. It has `Json json() const` then.
 struct OwnJson : Done {};
 
-// The reply as `--json` and the desk give it. It begins with "ok", which is true unless the reply says otherwise.
+// Returns the reply as `--json` and the desk give it. It begins with "ok", which is true unless the reply says otherwise.
 template <typename Reply>
 Json ReplyJson(const Reply& reply) {
   if constexpr (std::is_base_of_v<OwnJson, Reply>) return reply.json();

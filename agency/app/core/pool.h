@@ -1,5 +1,5 @@
 #pragma once
-// A bounded pool of things that are costly to open, and that one thread uses at a time.
+// A bounded pool of resources that are costly to open, and that one thread uses at a time.
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/statusor.h>
@@ -20,16 +20,16 @@ template <typename T>
 class Pool {
  public:
   struct Limits {
-    size_t leased = 0;  // at the same time
+    size_t leased = 0;  // the maximum number of concurrent leases
     size_t idle = 0;
-    std::chrono::milliseconds wait = std::chrono::seconds(30);  // for a lease to end
+    std::chrono::milliseconds wait = std::chrono::seconds(30);  // how long Lease waits for a free slot
   };
 
-  // `what` names the things in an error, in the plural.
+  // `what` names the resources in an error, in the plural.
   Pool(std::string what, Limits limits) : what_(std::move(what)), limits_(limits), free_(limits.leased) {}
 
-  // Leases an idle thing that `is_usable`, or else one from `open`. It goes back into the pool with the last copy of the
-  // pointer, unless an exception has ended the lease. ResourceExhausted if no lease ends in time.
+  // Leases an idle resource that `is_usable`, or else one from `open`. It goes back into the pool with the last copy of the
+  // pointer, unless an exception has ended the lease. Fails with ResourceExhausted if no lease ends in time.
   absl::StatusOr<std::shared_ptr<T>> Lease(absl::FunctionRef<bool(T&)> is_usable,
                                            absl::FunctionRef<absl::StatusOr<std::unique_ptr<T>>()> open) {
     if (!Reserve()) return absl::ResourceExhaustedError("all " + what_ + " are in use: try again");
@@ -43,7 +43,7 @@ class Pool {
     return std::shared_ptr<T>(slot, slot->thing.get());
   }
 
-  // Closes the idle things.
+  // Closes the idle resources.
   void Clear() {
     while (TakeIdle() != nullptr) continue;
   }

@@ -49,10 +49,10 @@ enum class Right : uint8_t {
   kAdminister,  // staff, offices, partners, backups and migrations
 };
 
-// The names of the rights that a named token can be given.
+// Returns the names of the rights that a named token can be given.
 std::vector<std::string> TokenRightNames();
 
-// The way by which a caller has come.
+// The interface through which a call has arrived.
 enum class Channel : uint8_t { kTerminal, kDesk, kService, kBackground };
 
 // An authenticated caller. It cannot be changed, and there is no default one. A log-in or a named token is checked again
@@ -70,8 +70,8 @@ class Principal {
   // A connector or a periodic task, under this name in the log.
   static Principal Connector(std::string name, std::set<Right> rights);
 
-  // The same caller, acting for the office with this code. Calls fail unless that office is in its jurisdiction. An empty
-  // code changes nothing.
+  // Returns this caller, acting for the office with this code. Calls fail unless that office is in its jurisdiction. An
+  // empty code changes nothing.
   Principal ForOffice(const std::string& code) const;
 
   // OK if the caller holds the right. `profile_role` matters only at a desk, whose pages follow its profile.
@@ -86,7 +86,7 @@ class Principal {
 
   const office::Actor actor_;
   const Channel channel_;
-  const std::set<Right> granted_;  // of a token or a connector; people have the rights of their role
+  const std::set<Right> granted_;  // the rights of a token or a connector; people have those of their role
   const std::string office_code_;
 };
 

@@ -30,7 +30,7 @@ struct CauseSource {
   std::string cause, reference;
   SYMBOLON_FIELDS(cause, reference);
 };
-// Lists them all, unless none has a source.
+// Returns every cause with its source, or nothing if no cause has a source.
 Omittable<std::vector<CauseSource>> SourcesOf(const office::Causes& causes);
 
 // Only Context::View makes one, so each has passed the check of access and is in the log. It has no secret.
@@ -49,13 +49,13 @@ class RecordView {
   Attributes attributes;
   std::vector<std::string_view>
       follows;                       // the Latin names that a correction of the original script changes, too
-  std::optional<OfficeName> office;  // that owns it; none: the agency itself
+  std::optional<OfficeName> office;  // the owning office; none: the agency itself
   bool restricted = false;
   bool may_change = false;
   SYMBOLON_FIELDS(record_type, number, number_as_registered, filed_as, id, standing, published,
                   attestation_number, attributes, follows, office, restricted, may_change, keep_until);
 
-  // "birth 12/2024: JAIDEE, KAN, 2024-01-12", or only the number if the attributes are withheld.
+  // Returns a title such as "birth 12/2024: JAIDEE, KAN, 2024-01-12", or only the number if the attributes are withheld.
   std::string Title() const;
 
  private:

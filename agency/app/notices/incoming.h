@@ -15,11 +15,11 @@ struct IncomingNotice {
   std::string time, record_type;
   std::optional<std::string> partner;  // none for a death that was registered here
   std::string state;   // "new", "corrected", "replaced", "suspended", "revoked" or "withdrawn"
-  bool waits = false;  // for a decision of the caller's office
+  bool waits = false;  // the caller's office has yet to decide
   std::optional<Attributes> attributes;  // none if they are erased, or withheld from the caller
   std::string passport;                  // a hint of the partner, which is not attested
   std::string person;                    // the names and the date of birth, as one line
-  bool matched = false;                  // by a record that the caller may see
+  bool matched = false;                  // a record that the caller may see matches the notice
   std::vector<OfficeName> waits_at{};    // the other offices that have still to decide about such a record
   SYMBOLON_FIELDS(notice, time, record_type, partner, state, waits, attributes, passport, matched, waits_at);
 };
@@ -80,9 +80,9 @@ struct ShowNotice {
   static constexpr Policy kPolicy{"notices show", Right::kDecideDeaths, Audit::kView};
   uint64_t notice = 0;
   std::string search{};       // a number or names, whose records become candidates, too
-  File out{};                 // gets the partner's presentation, which counts as an export
+  File out{};                 // the file for the partner's presentation; writing it counts as an export
   RecordId death{};           // instead of `notice`: a death in this vault
-  std::string death_words{};  // the same by its number or names
+  std::string death_words{};  // instead of `death`: that record's number or names
   SYMBOLON_FIELDS(notice, search, out, death);
   struct Reply : IncomingNotice {
     std::vector<DeathCandidate> records{};
@@ -119,7 +119,7 @@ struct UndoDeath {
   struct Reply {
     uint64_t notice = 0;
     std::vector<AttestationNumber> reinstated{}, still_suspended{};
-    Omittable<std::vector<std::string>> causes{};  // of those that are still suspended
+    Omittable<std::vector<std::string>> causes{};  // why the records in `still_suspended` stay so
     SYMBOLON_FIELDS(notice, reinstated, still_suspended, causes);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

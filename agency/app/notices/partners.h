@@ -29,7 +29,7 @@ struct WriteCard {
 struct RenewNoticeKey {
   static constexpr Policy kPolicy{"notices renew-key", Right::kAdminister, Audit::kChange};
   File out{};
-  uint64_t overlap_days = office::kNoticeKeyOverlapDays;  // earlier cards work for so long
+  uint64_t overlap_days = office::kNoticeKeyOverlapDays;  // how long earlier cards keep working
   bool yes = false;
   using Reply = CardReply;
   absl::StatusOr<Reply> Run(Context& context) const;
@@ -93,7 +93,7 @@ struct DispatchRequest : RecordSelector {
   struct Reply {
     RecordId id{};
     std::string partner;
-    Omittable<std::string> withdrawal{};  // "due", "due_after_restore", or "not_needed" if nothing had left
+    Omittable<std::string> withdrawal{};  // "due", "due_after_restore", or "not_needed" if nothing was sent
     SYMBOLON_FIELDS(id, partner, withdrawal);
   };
 };
@@ -102,8 +102,8 @@ struct DispatchRequest : RecordSelector {
 struct ReleaseNotice : DispatchRequest {
   static constexpr Policy kPolicy{"notices release", Right::kDecideDeaths, Audit::kChange};
   bool nobody_has_fled = false;  // the caller states that no named person has sought protection
-  bool requested = false;        // by the person or a parent; births and marriages need this
-  std::string passport{};        // of the deceased, as a hint
+  bool requested = false;        // the person or a parent has asked for it; births and marriages need this
+  std::string passport{};        // the deceased's passport, as a hint for the partner
   SYMBOLON_MORE_FIELDS(DispatchRequest, nobody_has_fled, requested, passport);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -120,7 +120,7 @@ struct WithdrawNotice : DispatchRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Lets notices leave again, on the caller's statement that the protection statuses which a restore had lost are back.
+// Resumes sending notices, on the caller's statement that the protection statuses which a restore had lost are back.
 struct ResumeNotices {
   static constexpr Policy kPolicy{"notices resume", Right::kSupervise, Audit::kChange};
   bool yes = false;
@@ -132,14 +132,14 @@ struct ResumeNotices {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Ends the protection of one identity that no stored record states: that of a refused row, of a version that was corrected, or of
-// a record whose retention is over. It counts as an erasure. The caller must act for the whole vault.
+// Ends the protection of one identity that no stored record states: that of a refused row, of a version that was corrected,
+// or of a record whose retention is over. It counts as an erasure. The caller must act for the whole vault.
 struct EraseProtection {
   static constexpr Policy kPolicy{"notices erase-protection", Right::kAdminister, Audit::kChange};
   std::vector<std::string> words{};  // the record's number, names, or the date of birth
   bool yes = false;
   struct Reply {
-    uint64_t erased = 0;  // spellings of the identity
+    uint64_t erased = 0;  // how many spellings of the identity were erased
     SYMBOLON_FIELDS(erased);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -1,5 +1,5 @@
-// Operations that give records other numbers, or another office. They change only the vault, so all papers keep their status.
-// After an interruption, the same request goes on.
+// Operations that give records other numbers, or another office. They change only the vault, so all papers keep their
+// status. After an interruption, repeating the request resumes it.
 #pragma once
 
 #include <string>
@@ -26,18 +26,18 @@ struct RenumberRecords {
   struct Reply {
     bool checked_only = false;
     uint64_t renumbered = 0;
-    uint64_t unchanged = 0;         // rows whose number finds their record already
-    uint64_t without_record = 0;    // rows that are new, or whose record was not recognised
-    uint64_t waiting = 0;           // so many of those will wait for a decision when they are published
-    uint64_t refused = 0;           // rows that could not be read, or that are another office's
+    uint64_t unchanged = 0;       // rows whose number finds their record already
+    uint64_t without_record = 0;  // rows that are new, or whose record was not recognised
+    uint64_t waiting = 0;         // rows of `without_record` that will be held for a decision when published
+    uint64_t refused = 0;         // rows that could not be read, or that are another office's
     std::vector<Change> changes{};  // the first hundred
     SYMBOLON_FIELDS(checked_only, renumbered, unchanged, without_record, waiting, refused, changes);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives an office the selected records, or all that `from` has. In that case `from` is closed, and takes no registrations until
-// it is handed records again.
+// Gives an office the selected records, or all that `from` has. In that case `from` is closed, and takes no registrations
+// until it is handed records again.
 struct HandOverRecords {
   static constexpr Policy kPolicy{"records hand-over", Right::kAdminister, Audit::kChange};
   std::string from{}, to{};  // codes of offices; "*" is the agency itself, which never closes

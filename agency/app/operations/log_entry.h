@@ -11,15 +11,15 @@ namespace symbolon::app {
 
 struct LogEntry {
   office::LogLine line;
-  std::vector<std::string> numbers{};  // of its records, as far as the caller may see them
+  std::vector<std::string> numbers{};  // the register numbers of its records that the caller may see
   std::string actor_office{};          // the code of the office that its author has now
   std::string office_then{};           // the code of LogLine::office
 };
 
-// The fields of the line as an export has them, and the others.
+// Writes the line's fields as an export has them, and the other members of `entry`.
 void to_json(Json& json, const LogEntry& entry);
 
-// The lines that match, the oldest first. The vault must be open.
+// Returns the lines that match, the oldest first. The vault must be open.
 absl::StatusOr<std::vector<LogEntry>> ReadLogEntries(Context& context, const office::LogQuery& query);
 
 }  // namespace symbolon::app

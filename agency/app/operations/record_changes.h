@@ -15,18 +15,19 @@ using PreviewChange = std::function<void(const std::vector<RecordView>& records,
 
 struct ChangeReply {
   office::Act act{};
-  Omittable<AttestationNumber> attestation_number{};  // of the new version, or else of the first record
+  // The attestation of the new version, or else of the first record.
+  Omittable<AttestationNumber> attestation_number{};
   Omittable<AttestationNumber> replaces{};
   Omittable<std::string> status{};  // "valid" or "suspended"; none after a revocation
   Omittable<std::vector<office::RecordProblem>> warnings{};
   Omittable<bool> erased{};
-  Omittable<std::vector<AttestationNumber>> attestation_numbers{};  // that were revoked
+  Omittable<std::vector<AttestationNumber>> attestation_numbers{};  // the revoked attestations
   Omittable<bool> lists_due{};                                      // wallets do not know of the change yet
   Omittable<std::vector<std::string>> causes{};  // why the record, or the survivor, is suspended now
-  bool is_new = true;                            // false: a repeatable change has found it so already
+  bool is_new = true;                            // false: a repeatable change had been made already
   // An erasure leaves look-up tags on the ledger, and copies in the log of a database server.
   bool has_lookup_tags = false, is_on_server = false, had_reason = false;
-  Omittable<std::vector<CauseSource>> sources{};  // of `causes`
+  Omittable<std::vector<CauseSource>> sources{};  // the sources of `causes`
   Omittable<bool> stood_already{};                // the record had this very cause before the suspension
   SYMBOLON_FIELDS(attestation_number, replaces, status, warnings, erased, attestation_numbers, lists_due,
                   causes, sources, stood_already);
@@ -35,8 +36,9 @@ struct ChangeReply {
 struct ChangeRequest : RecordSelector {
   bool yes = false;  // do not ask
   PreviewChange preview{};
-  // For software that retries: a change that is made already is no error, and nobody is asked. It takes one attestation, and
-  // holds for correcting, suspending, reinstating and revoking. The reply has only the attestation, `is_new`, causes and warnings.
+  // Makes the request idempotent: a change that is made already is no error, and nobody is asked. It takes one attestation,
+  // and holds for correcting, suspending, reinstating and revoking. The reply has only the attestation, `is_new`, causes and
+  // warnings.
   bool repeatable = false;
   SYMBOLON_MORE_FIELDS(RecordSelector, yes);
   using Reply = ChangeReply;
@@ -46,7 +48,7 @@ struct ChangeRequest : RecordSelector {
 struct CorrectRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records correct", Right::kCorrect, Audit::kChange, kAddsPeople};
   std::vector<std::string> set{};        // ATTRIBUTE=VALUE
-  office::GivenAttributes attributes{};  // instead, if it is repeatable
+  office::GivenAttributes attributes{};  // replaces `set` in a repeatable request
   bool unlinked = false;  // the old certificate is revoked without a successor, as after an adoption
   std::string decide{};   // "valid" if a clerk wants it although it needs a decision
   SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide);
@@ -71,8 +73,8 @@ struct SuspendRecord : ChangeRequest {
 // Lifts one cause of a suspension. The record is valid again if no other remains.
 struct ReinstateRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records reinstate", Right::kReinstate, Audit::kChange};
-  std::string cause{};      // by default that of the ground, or the only one
-  std::string reference{};  // of the case that has ended, or a table's source
+  std::string cause{};      // the cause to lift; by default that of the ground, or the only one
+  std::string reference{};  // the reference of the case that has ended, or a table's source
   SYMBOLON_MORE_FIELDS(ChangeRequest, cause, reference);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -115,8 +117,8 @@ struct UnrestrictRecord : RecordSelector {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// For the operation that approves: carries out the change that waits as `request`, in the name of the clerk who has asked.
-// `records` are those of the request.
+// Approves and carries out the change that waits as `request`, in the name of the clerk who has asked. `records` are those
+// of the request.
 absl::StatusOr<ChangeReply> ApproveAndChange(Context& context, uint64_t request, office::Act act,
                                              const std::vector<RecordId>& records, const ChangeRequest& how);
 

@@ -21,11 +21,11 @@ struct RecordSelector {
   std::string type{};  // empty: any record type
   SYMBOLON_FIELDS(words, attestation, type);
 
-  // The versions that match and that the caller may see, the newest first. NotFound if there is none.
+  // Returns the versions that match and that the caller may see, the newest first. Fails with NotFound if there is none.
   absl::StatusOr<std::vector<RecordId>> SelectAll(Context& context) const;
-  // The one version that is meant. FailedPrecondition if several are.
+  // Returns the one version that is meant. Fails with FailedPrecondition if several are.
   absl::StatusOr<RecordId> SelectOne(Context& context) const;
-  // One version for each attestation, id or register number.
+  // Returns one version for each attestation, id or register number.
   absl::StatusOr<std::vector<RecordId>> SelectEach(Context& context) const;
 };
 
@@ -63,11 +63,11 @@ struct ShowRecord : RecordSelector {
   };
   struct Reply : RecordView {
     Omittable<std::string> status{};
-    Omittable<std::vector<std::string>> causes{};  // of its suspension; a revoked record keeps them
+    Omittable<std::vector<std::string>> causes{};  // why it is suspended; a revoked record keeps them
     bool deceased = false;
     std::vector<OpenRequest> requests{};
     Omittable<std::vector<LogEntry>> history{};
-    bool may_print = false;                         // and export
+    bool may_print = false;                         // the caller may print and export the record
     Omittable<std::vector<CauseSource>> sources{};  // only for those who may change it
     SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources);
   };
@@ -79,12 +79,12 @@ struct ShowRecord : RecordSelector {
 // Hands out the holder's credential.
 struct ExportRecord : RecordSelector {
   static constexpr Policy kPolicy{"records export", Right::kExport, Audit::kChange};
-  File out{};                     // .svg: as a QR code
+  File out{};                     // a name that ends in .svg gets a QR code
   bool returns_text = false;      // the reply has the credential, and no file is written
   std::string as = "credential";  // or "sd-jwt" or "vds-nc"
   std::string holder_key{};
   bool without_iss = false;
-  bool with_iss = false;  // Released callers may ask for the default.
+  bool with_iss = false;  // This is the default; the field stays for callers of earlier releases.
   SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, with_iss, without_iss);
   struct Reply {
     std::string as;
@@ -105,7 +105,7 @@ struct AddRecord {
   bool restricted = false;
   std::string decide{};  // "valid" if a clerk wants it although it needs a decision
   bool yes = false;
-  std::string attributes{};  // the text of `file`, in its place
+  std::string attributes{};  // the JSON text itself, instead of `file`
   SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes);
   struct Reply {
     bool ok = false;

@@ -45,7 +45,7 @@ struct ExtendRetention : RecordSelector {
   bool yes = false;  // do not ask before all are extended
   SYMBOLON_MORE_FIELDS(RecordSelector, years, all, yes);
   struct Reply {
-    uint64_t extended = 0;  // The others were kept for so long already.
+    uint64_t extended = 0;  // excludes records whose retention was long enough already
     SYMBOLON_FIELDS(extended);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

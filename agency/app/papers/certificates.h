@@ -18,7 +18,7 @@ struct PrintCertificates {
   bool withhold_suspended = false;         // leaves suspended records out, except those of the deceased
   File out{};                              // .pdf, or .png for a single one
   std::string language = "en";
-  File templates{};        // a folder with those that the office has changed
+  File templates{};        // a folder with the templates that the office has changed
   std::string check_at{};  // the address of the public check page; empty: the profile's
   SYMBOLON_FIELDS(words, attestation, published, withhold_suspended, out, language, check_at);
   struct Reply {
@@ -43,7 +43,7 @@ struct SetLetterhead {
   SYMBOLON_FIELDS(state, state_english, officer, officer_title, emblem, remove, check, preview, language);
   struct Reply {
     bool saved = false;
-    bool specimen = false;  // certificates say so in a training network
+    bool specimen = false;  // certificates are marked as specimens, in a training network
     std::string state, state_english, officer, officer_title;
     bool emblem = false;
     SYMBOLON_FIELDS(saved, specimen, state, state_english, officer, officer_title, emblem);

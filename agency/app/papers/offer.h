@@ -1,5 +1,6 @@
 #pragma once
-// The two steps that issue a record's credential to its holder's wallet (docs/guides/wallets.md). Neither waits for the wallet.
+// The two steps that issue a record's credential to its holder's wallet (docs/guides/wallets.md). Neither waits for the
+// wallet.
 
 #include <string>
 

@@ -7,8 +7,9 @@
 
 namespace symbolon::app {
 
-// Fails with the reason that publishing would get, if the checked table has something to attest that the agency may not issue.
-// A node is asked only if `known` forbids it. If none answers, the caller gets a warning instead. The profile must be open.
+// Fails with the reason that publishing would get, if the checked table has something to attest that the agency may not
+// issue. A node is asked only if `known` forbids it. If none answers, the caller gets a warning instead. The profile must be
+// open.
 absl::Status CheckMayIssue(Context& context, const ledger::Trust& known,
                            const office::PublishSummary& checked);
 

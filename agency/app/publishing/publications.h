@@ -31,7 +31,7 @@ struct ListPublications {
 };
 
 // Revokes what a publication has added, and attests anew what it has revoked or replaced. All other decisions stay, and
-// nothing erased returns. If it is interrupted, the same call goes on.
+// nothing erased returns. If it is interrupted, repeating the call resumes it.
 struct UndoPublication {
   static constexpr Policy kPolicy{"records undo", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   uint64_t publication = 0;
@@ -54,7 +54,7 @@ struct UndoPublication {
     SYMBOLON_MORE_FIELDS(office::UndoOutcome, ok, checked_only, publication, records);
     ExitCode exit_code() const { return ok ? kOk : kBadInput; }
   };
-  std::function<void(const Reply&)> preview{};  // is called before the question
+  std::function<void(const Reply&)> preview{};  // called before the caller is asked to confirm
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 

@@ -31,7 +31,7 @@ struct TableReport : office::TableOutcome {
     Omittable<bool> is_second{};
     Omittable<std::string> act{}, corrected{}, other_number{};
     SYMBOLON_FIELDS(line, attributes, before, after, is_second, act, corrected, other_number);
-    // These serve the text for a person.
+    // These two are used only in the text output.
     std::optional<office::NumberedRecord> given{};
     std::optional<RecordView> stored{};
   };
@@ -69,8 +69,8 @@ struct TableRequest {
   std::string sheet{}, out{};
   uint32_t batch_size = 4096;
   bool tag_later = false, revoke_lost = false;
-  bool shows_checking = false;  // as a stage of its own; the desk has only one progress bar
-  Note on_guesses = NoNote;     // hears first which lines of the mapping are still guesses
+  bool shows_checking = false;  // reports checking as a separate stage; the desk has only one progress bar
+  Note on_guesses = NoNote;     // is told first which lines of the mapping are still guesses
   // Shows a person the corrections and changes of status, before the first question.
   std::function<void(const TableReport&)> preview{};
 };

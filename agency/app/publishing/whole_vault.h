@@ -1,5 +1,5 @@
 #pragma once
-// Operations that work through a whole register. If one is interrupted, the same call goes on where it stopped.
+// Operations that work through a whole register. If one is interrupted, repeating the call resumes where it stopped.
 
 #include <string>
 #include <vector>
@@ -13,7 +13,7 @@ namespace symbolon::app {
 // Takes credential files of format 0 into the vault, and attests them anew.
 struct ImportCredentials {
   static constexpr Policy kPolicy{"records import", Right::kAdminister, Audit::kChange, kAddsPeople};
-  std::vector<std::string> paths{};     // of the files, or of their folders
+  std::vector<std::string> paths{};     // the credential files, or their folders
   std::vector<std::string> statuses{};  // files with the output of the old `status get`
   uint64_t keep_years = 0;              // 0: until they are erased
   bool attest_revoked = false;          // from now on, also attest the revoked ones
@@ -35,7 +35,7 @@ struct ReissueAllRecords {
   bool yes = false;
   struct Reply {
     uint64_t reissued = 0, suspended = 0;
-    std::string day{};  // on which it began
+    std::string day{};  // the day on which the reissue began
     SYMBOLON_FIELDS(reissued, suspended);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
@@ -47,11 +47,11 @@ struct ReattestVault {
   std::string predecessor{};  // a folder with the longest export of the former network
   std::string agreement{};    // the file in which its members agree on its end
   bool yes = false;
-  Note on_audited = NoNote;  // hears where that export ends, before the question
+  Note on_audited = NoNote;  // is told where that export ends, before the caller confirms
   struct Reply {
     uint64_t valid = 0, suspended = 0, undecided = 0, head_size = 0;
-    std::string origin;    // of the successor
-    uint64_t revoked = 0;  // This run has attested so many records as revoked.
+    std::string origin;    // the origin of the successor network
+    uint64_t revoked = 0;  // the number of records that this run has attested as revoked
     SYMBOLON_FIELDS(valid, suspended, revoked, undecided, head_size);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -23,8 +23,8 @@ struct PublishRecords {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the newest version with a register number. On a server, all that was begun is finished first, and the status is the ledger's, so a
-// caller can settle an unknown outcome by it.
+// Gives the newest version with a register number. On a server, pending changes are finished first, and the status is the
+// ledger's, so a caller can settle an unknown outcome by it.
 struct FindNumber {
   static constexpr Policy kPolicy{"registry find", Right::kFind, Audit::kSearch};
   std::string type{}, number{};
@@ -46,22 +46,22 @@ struct ReportRecords {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// The same with the certificates of the records that are not revoked.
+// Like ReportRecords, but adds the certificates of the records that are not revoked.
 struct ReportWithCertificates {
   static constexpr Policy kPolicy{"registry certificates", Right::kPrint, Audit::kChange, kIsFrequent};
   std::vector<office::AttestationNumber> attestations{};
   std::string language{};   // empty: English
-  std::string templates{};  // the folder with the office's own
+  std::string templates{};  // the folder with the office's own templates
   bool without_pdf = false;
-  bool refuses_revoked = false;  // with the reason `revoked` or `replaced`
+  bool refuses_revoked = false;  // a revoked record fails, with the reason `revoked` or `replaced`
   using Reply = ReportRecords::Reply;
-  // InvalidArgument for an unknown language. A caller can ask this before it publishes.
+  // Fails with InvalidArgument for an unknown language. A caller can ask this before it publishes.
   absl::Status CheckOptions() const;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the caller's actor as it acts for an office of its jurisdiction. Unlike with Principal::ForOffice, later calls need not
-// look that office up again.
+// Gives the caller's actor as it acts for an office of its jurisdiction. Unlike with Principal::ForOffice, later calls need
+// not look that office up again.
 struct ActForOffice {
   static constexpr Policy kPolicy{"registry office", Right::kUseService, Audit::kNone};
   std::string code{};
@@ -83,7 +83,7 @@ struct ReadServiceTokens {
   bool any_network = false;  // the vault may belong to another network than the profile
   struct Reply : Done {
     std::vector<ServiceToken> named{};
-    office::OfficeId office{};  // for which the caller acts
+    office::OfficeId office{};  // the office for which the caller acts
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

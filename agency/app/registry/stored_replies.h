@@ -1,6 +1,6 @@
 #pragma once
-// The replies to requests that have an idempotency key. Each is sealed with a key that only its request gives, so the file alone
-// shows nothing about a person.
+// The replies to requests that have an idempotency key. Each is sealed with a key that only its request gives, so the file
+// alone shows nothing about a person.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/functional/function_ref.h>
@@ -23,25 +23,26 @@ class Database;
 
 namespace symbolon::app {
 
-inline constexpr size_t kMaxKeyBytes = 255;  // of an idempotency key
+inline constexpr size_t kMaxKeyBytes = 255;  // the maximum length of an idempotency key
 
 // Thread-safe.
 class StoredReplies {
  public:
   struct Request {
     std::string key;
-    std::string owner;  // each has keys of its own
+    std::string owner;  // idempotency keys are scoped to their owner
     std::string method;
     Bytes bytes;
   };
 
   static absl::StatusOr<std::unique_ptr<StoredReplies>> InFile(const std::string& file);
-  // In the database of an unlocked vault, for all its servers. Without the vault's key, no guessed request can be tried on them.
+  // Stores the replies in the database of an unlocked vault, for all its servers. Without the vault's key, nobody can test a
+  // guessed request against them.
   static absl::StatusOr<std::unique_ptr<StoredReplies>> InVault(Application& application);
 
-  // Returns the stored reply, if the request was answered in the last week. Otherwise it calls `work`, stores the reply unless
-  // that fails, and returns nothing. FailedPrecondition: the key was that of another request. Aborted: its first request is
-  // still at work.
+  // Returns the stored reply, if the request was answered in the last week. Otherwise it calls `work`, stores the reply
+  // unless that fails, and returns nothing. FailedPrecondition: the key was that of another request. Aborted: its first
+  // request is still at work.
   absl::StatusOr<std::optional<Bytes>> Once(const Request& request,
                                             absl::FunctionRef<absl::StatusOr<Bytes>()> work,
                                             const Note& warn);
@@ -51,7 +52,7 @@ class StoredReplies {
   struct Job {
     const Request& request;
     bool stores = false;
-    Bytes salt{};  // of the reply, or else the present one
+    Bytes salt{};  // the stored reply's salt, or else the current salt
     std::optional<Bytes> sealed{};
     absl::Status status{};
   };

@@ -47,7 +47,7 @@ struct DecideCase {
   SYMBOLON_FIELDS(id, answer, survivor);
   struct Reply {
     uint64_t id = 0;
-    std::optional<AttestationNumber> attestation_number;  // An accepted row has got this one.
+    std::optional<AttestationNumber> attestation_number;  // the attestation of an accepted row
     SYMBOLON_FIELDS(id, attestation_number);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -28,8 +28,8 @@ struct ListDrafts {
   SYMBOLON_FIELDS();
   struct Draft {
     std::string form, time, text;
-    std::optional<AttestationNumber> attestation{};  // of its record's newest version
-    std::optional<uint64_t> request{};               // The text is then a KeptCall in JSON.
+    std::optional<AttestationNumber> attestation{};  // names the newest version of the draft's record
+    std::optional<uint64_t> request{};               // If this is set, `text` is a KeptCall in JSON.
     SYMBOLON_FIELDS(form, time, text, attestation, request);
   };
   struct Reply {

@@ -1,6 +1,6 @@
 #pragma once
-// Operations on the work that waits for the caller's office, including what a person has to decide or check after a vault was
-// restored or lost (docs/guides/recovery.md). An `item` is the name by which a task is dismissed.
+// Operations on the work that waits for the caller's office, including what a person has to decide or check after a vault
+// was restored or lost (docs/guides/recovery.md). An `item` is the name by which a task is dismissed.
 
 #include <optional>
 #include <string>
@@ -120,7 +120,7 @@ struct Tasks : RecoveryTasks {
     SYMBOLON_FIELDS(count, more, first);
   };
 
-  // A column with texts that may be a status. Dismissing it answers that they are none.
+  // A column with texts that may be a status. Dismissing it declares that they are not.
   struct Column {
     std::string item, time, table, column;
     SYMBOLON_FIELDS(item, time, table, column);
@@ -158,7 +158,7 @@ struct SummarizeTasks {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// What the next two operations do first.
+// The changes that ListTasks and ExportRefused make before they reply.
 struct TaskChanges {
   bool send = false;  // send again what the ledger has not confirmed
   std::vector<std::string> dismiss{};

@@ -24,7 +24,7 @@ struct LookUpRequest {
   bool linearizable = false;
   bool exact = false;  // as in LookupWish
 
-  // The wish, still without people. InvalidArgument if nobody can be found that way.
+  // Converts the request to a LookupWish that has no people yet. Fails with InvalidArgument if it could find nobody.
   absl::StatusOr<LookupWish> Wish() const;
 };
 
@@ -52,7 +52,7 @@ struct LookUpTable : LookUpRequest {
   std::string file{};  // CSV or xlsx
   // A CSV file of line, answer and attestation. What has an answer there is not asked again.
   std::string answers{};
-  std::vector<std::string> said{};  // QUESTION=ANSWER, about the table itself
+  std::vector<std::string> said{};  // answers to questions about the table, as QUESTION=ANSWER
   std::function<void(const office::Question&)> on_question = [](const office::Question&) {};
   struct Mistake {
     uint64_t line = 0;
@@ -71,20 +71,20 @@ struct LookUpTable : LookUpRequest {
     uint64_t before = 0;          // answered by earlier calls
     uint64_t one = 0;             // one valid record
     uint64_t other = 0;           // nobody, several, or one that is not valid
-    uint64_t not_searchable = 0;  // of those: not found, and the issuer has records without tags
+    uint64_t not_searchable = 0;  // part of `other`: not found, and the issuer has untagged records
     uint64_t bad = 0;             // something is wrong in this line, or too little is known
-    uint64_t not_answered = 0;    // too many questions for a day, or the issuer's node is away: call again
+    uint64_t not_answered = 0;    // the daily quota is used up, or the issuer's node is down: call again
     std::map<std::string, uint64_t> totals;      // by answer, with what earlier calls have answered
-    std::vector<Mistake> mistakes;               // of the first bad lines
+    std::vector<Mistake> mistakes;               // what is wrong in the first bad lines
     Omittable<std::set<std::string>> unchecked;  // as UncheckedLines, if certificates are checked
     Omittable<std::string> validity;             // what no answer shows, as ValidityOf says it
     // These sum up the LookupFindings of this call.
     uint64_t queries = 0;
     uint64_t further_queries = 0;
-    std::vector<uint64_t> respelled;  // lines
+    std::vector<uint64_t> respelled;  // line numbers
     std::vector<Transliterated> transliterated;
     bool sibling_may_match = false;
-    std::set<uint64_t> spellings_left_out;  // lines, also those of earlier calls
+    std::set<uint64_t> spellings_left_out;  // line numbers, including those of earlier calls
     SYMBOLON_FIELDS(ok, table, people, before, one, other, not_searchable, bad, not_answered, totals,
                     mistakes, unchecked, validity, queries, further_queries, respelled, transliterated,
                     sibling_may_match, spellings_left_out);
@@ -100,9 +100,9 @@ struct CheckTravellers : CheckRequest {
   std::vector<std::string> answer{};                              // QUESTION=ANSWER
   std::function<absl::StatusOr<office::TravellerList>()> read{};  // if set, it replaces ReadList
   bool incomplete = false;                                        // parts of a PAXLST may be missing
-  bool count = false;                                             // asks nobody
+  bool count = false;                                             // only counts the queries, and sends none
   bool yes = false;
-  // Hears what the check will cost, before that is confirmed. An error ends the call.
+  // Receives what the check will cost, before that is confirmed. An error ends the call.
   std::function<absl::Status(const office::ListPlan&)> on_plan{};
   SYMBOLON_MORE_FIELDS(CheckRequest, words, answer, incomplete, count, yes);
   struct Reply : OwnJson {

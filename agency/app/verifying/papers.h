@@ -1,6 +1,6 @@
 #pragma once
-// Operations that check what somebody shows: a code, a document, a passport or a wallet's credential. A refusal is a verdict,
-// and an error means that nothing is known. None of them needs the vault.
+// Operations that check what somebody shows: a code, a document, a passport or a wallet's credential. A refusal is a
+// verdict, and an error means that nothing is known. None of them needs the vault.
 
 #include <functional>
 #include <optional>
@@ -16,12 +16,12 @@ namespace symbolon::app {
 
 // Says whom a check asks.
 struct CheckRequest {
-  std::string purpose = passports::kDefaultPurpose;  // for which a passport's office is asked
+  std::string purpose = passports::kDefaultPurpose;  // the purpose stated to a passport's issuer
   bool or_offline = false;                           // the post's trust bundle counts if no node answers
   bool offline = false;                              // only that bundle counts
   bool linearizable = false;
-  // For a stream of checks, as from the service or a scanner. The list of members may then be ten seconds old also for
-  // documents and traveller lists, and a slow node gets no second chance.
+  // Set this for a stream of checks, as from the service or a scanner. The list of members may then be ten seconds old also
+  // for documents and traveller lists, and a slow node gets no second chance.
   bool prefers_speed = false;
   SYMBOLON_FIELDS(purpose, or_offline);
 };
@@ -42,7 +42,7 @@ struct VerifyPaper : PaperRequest {
   SYMBOLON_MORE_FIELDS(PaperRequest, file, text);
   struct Reply : OwnJson {
     CheckedPaper paper{};
-    bool is_traveller_list = false;  // which is why the paper is unreadable
+    bool is_traveller_list = false;  // the paper is unreadable because it is a passenger or crew list
     Json json() const;
     ExitCode exit_code() const { return ExitCodeOf(paper.result.answer()); }
   };
@@ -59,18 +59,18 @@ struct VerifyCodes : PaperRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Checks a file or a pipe of any length that has a code on each line. It emits the verdicts in the order of the lines, and all
-// of them before it waits for a pipe. The first error ends it, after the verdicts before that line.
+// Checks a file or a pipe of any length that has a code on each line. It emits the verdicts in the order of the lines, and
+// all of them before it waits for a pipe. The first error ends it, after the verdicts before that line.
 struct VerifyLines : PaperRequest {
   static constexpr Policy kPolicy{"verify lines", Right::kVerify, Audit::kLookUp, kIsUrgent};
   File file{};
-  // If set, this takes the place of CallOptions::emit. Several threads call it at once with papers that are all OK. It returns
-  // the step that prints them, and these steps run in order.
+  // If set, this takes the place of CallOptions::emit. Several threads call it at once with papers that are all OK. It
+  // returns the step that prints them, and these steps run in order.
   using Papers = std::span<const absl::StatusOr<CheckedPaper>>;
   std::function<std::function<void()>(Papers)> render{};
   SYMBOLON_MORE_FIELDS(PaperRequest, file);
   struct Reply : Streamed {
-    ExitCode worst = kOk;  // of the last paper that is not verified
+    ExitCode worst = kOk;  // the exit code of the last paper that is not verified
     SYMBOLON_FIELDS();
     ExitCode exit_code() const { return worst; }
   };

@@ -10,7 +10,7 @@
 
 namespace symbolon::app {
 
-// Gives a node's word on the statuses, without a proof.
+// Gives the statuses as a node reports them, without a proof.
 struct GetStatuses {
   static constexpr Policy kPolicy{"status", Right::kVerify, Audit::kNone, kIsUrgent};
   std::vector<office::AttestationNumber> words{};

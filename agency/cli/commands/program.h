@@ -14,13 +14,13 @@ namespace symbolon::cli {
 struct Context {
   std::string version = {};
   bool json = false;
-  std::function<void(const Json&)> take = {};  // instead of printing
-  Note note = NoNote;                          // with `take`
+  std::function<void(const Json&)> take = {};  // if set, receives the JSON objects, which are not printed
+  Note note = NoNote;                          // receives remarks if `take` is set
   int exit_code = kOk;
 };
 
-// Runs the program with these arguments, which do not begin with its name. Returns the exit code. Thread-safe if `context`
-// takes the objects.
+// Runs the program with these arguments, which do not begin with its name. Returns the exit code. Thread-safe if
+// `context.take` is set.
 int RunProgram(std::vector<std::string> arguments, Context context);
 
 }  // namespace symbolon::cli

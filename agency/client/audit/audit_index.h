@@ -35,7 +35,7 @@ class AuditIndex : public ledger::AttestationSource {
   // Whether the entries led to exactly this head. Its size is from 1 to size().
   absl::StatusOr<bool> LedTo(const ledger::Head& head) const;
   absl::StatusOr<std::optional<ledger::BatchRef>> BatchOf(uint64_t number) const override;
-  // The events that a Chronicle of these attestations collects in a full replay.
+  // Returns the events that a Chronicle of these attestations collects in a full replay.
   absl::StatusOr<std::vector<Event>> History(const std::vector<uint64_t>& numbers) const;
 
  private:
@@ -47,7 +47,7 @@ class AuditIndex : public ledger::AttestationSource {
     files::FileDescriptor file{};
   };
   struct EntryRow {
-    ledger::BatchRef batch{};  // of another kind of entry, the count is 0
+    ledger::BatchRef batch{};  // its count is 0 if the entry is not a batch
     uint64_t time_ms = 0;
     Digest head{};
   };

@@ -19,12 +19,13 @@ class AuditState {
   static absl::StatusOr<Audited> Audit(const Observer& observer, const std::string& folder, bool full,
                                        Chronicle& chronicle, const Run& run);
 
-  // For Replay: the auditor that has seen all entries which need no replay. The ledger ends at the first waypoint.
+  // Called by Replay. Returns an auditor that has seen all entries which need no replay. The ledger ends at the first
+  // waypoint.
   absl::StatusOr<ledger::Auditor> Begin(const ledger::Trust& trust, std::vector<ledger::Waypoint> waypoints);
-  // For Replay: the auditor has just found this entry to be sound.
+  // Called by Replay for each entry that the auditor has found sound.
   absl::Status Add(const ledger::DecodedEntry& entry, ledger::Auditor& auditor);
 
-  // Has the head of the last audit, if there was one.
+  // Returns the file that holds the head of the last audit, if there was one.
   const std::string& head_file() const { return head_file_; }
 
  private:
@@ -44,7 +45,7 @@ class AuditState {
   uint64_t end_ = 0;
   AuditIndex index_;
   Chronicle chronicle_{std::vector<uint64_t>()};
-  Bytes auditor_;      // as saved after the last entry; empty if that was not replayed
+  Bytes auditor_;      // the auditor's state after the last entry; empty if that was not replayed
   std::string doubt_;  // why this attempt must be repeated in full
 };
 

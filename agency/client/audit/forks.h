@@ -1,5 +1,6 @@
 #pragma once
-// Compares the signed heads that an audit sees. A fork is a pair that cannot both be true, although majorities have signed both.
+// Compares the signed heads that an audit sees. A fork is a pair that cannot both be true, although majorities have signed
+// both.
 
 #include <absl/status/status.h>
 
@@ -17,16 +18,16 @@ namespace symbolon {
 struct SeenHead {
   std::string source;  // the name of a node, or words such as "the trust bundle"
   ledger::SignedHead head;
-  bool is_of_node = false;           // Then that node is asked what its ledger began with.
-  std::vector<Bytes> evidence = {};  // that the node holds, unchecked
-  bool lacks_proof = false;          // FindFork sets it if the node has not said what its ledger began with.
+  bool is_of_node = false;           // If set, that node is asked for a consistency proof.
+  std::vector<Bytes> evidence = {};  // the evidence that the node holds, unverified
+  bool lacks_proof = false;          // FindFork sets it if the node has not given that proof.
 };
 
 struct Fork {
   std::string first_source, second_source;
   ledger::Evidence evidence;
   ledger::EvidenceFacts facts;
-  std::string file = {};  // that has the evidence; empty if it could not be written
+  std::string file = {};  // the evidence file; empty if it could not be written
 };
 
 // Compares each node's head with all that are no larger. Pairs among the first `compared` heads are left out.

@@ -19,11 +19,11 @@ struct LastExport {
   std::vector<uint64_t> rejected;  // indexes of entries, ascending
 };
 
-// Audits all of it. InvalidArgument unless it is sound. The caller must check which network it is of.
+// Audits the whole export, and fails with InvalidArgument unless it is sound. The caller must check its network.
 absl::StatusOr<LastExport> ReadLastExport(const Observer& observer, const std::string& folder);
 
-// InvalidArgument unless the successor's genesis names the agreement in this file, and that has a checkpoint of `former`.
-// FailedPrecondition (`before_agreed_end`) if `head` lacks entries of that checkpoint.
+// Fails with InvalidArgument unless the successor's genesis names the agreement in this file, and that has a checkpoint of
+// `former`. FailedPrecondition (`before_agreed_end`) if `head` lacks entries of that checkpoint.
 absl::Status CheckAgreedEnd(const std::string& agreement_file, const ledger::Genesis& successor,
                             const ledger::Genesis& former, const ledger::Head& head);
 

@@ -1,6 +1,6 @@
 #pragma once
-// Gathers what proves who the nodes were, from entries as they lie on disk. An entry that does not follow was
-// rejected, or is damaged; the audit will say which.
+// Collects the entry headers that prove the history of membership, from unverified entries on disk. An entry that cannot be
+// applied was rejected, or is damaged; the audit will say which.
 
 #include <vector>
 

@@ -22,7 +22,7 @@ struct Fault {
 
 class Checkup {
  public:
-  // A topic that was looked at. It is well unless it gets a fault.
+  // Records that a topic was checked. It counts as healthy unless it gets a fault.
   void Covers(const std::string& topic);
   void Urgent(const std::string& topic, std::string reason, std::string what, std::string remedy);
   void Later(const std::string& topic, std::string reason, std::string what, std::string remedy);
@@ -39,21 +39,21 @@ class Checkup {
 
 struct CheckupOptions {
   std::string profile_file;
-  std::string bundle = {};     // of an offline post; empty: a verifier's own, if there is one
-  uint64_t max_age_s = 86400;  // of a snapshot, as the post's policy has it
+  std::string bundle = {};     // an offline post's trust bundle; empty: a verifier's own, if there is one
+  uint64_t max_age_s = 86400;  // the maximum age of a snapshot, from the post's policy
 };
 
-// All but the vault's part (app/admin/checkup.h). Returns what the nodes say of the members, or else what is known here.
+// Runs all checks but the vault's (app/admin/checkup.h). Returns the membership from the nodes, or else the local copy.
 absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const CheckupOptions& options,
                                           Checkup& checkup);
-// Of a post that has no profile.
+// Checks the snapshot of a post that has no profile.
 void CheckSnapshot(const CheckupOptions& options, Checkup& checkup);
 
-// What an operator must know beside the node's own warnings: this clock, this certificate, and those of named clients.
+// Checks what the node's own warnings do not cover: the local clock, the profile's certificate, and those of named clients.
 void CheckBesideNode(const ClientProfile& profile, api::Client& node, const api::NodeState& state,
                      Checkup& checkup);
 
-// Of a warning, also from a node that gives none.
+// Returns a warning's reason code, even if the node has sent none.
 std::string ReasonOfWarning(const api::Warning& warning);
 
 }  // namespace symbolon

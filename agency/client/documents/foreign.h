@@ -16,7 +16,7 @@ namespace symbolon::documents {
 // Symbolon does, too, unless it has a certificate from another authority. So no single change makes one of ours foreign.
 bool IsForeign(ByteView text, const ledger::Registry& registry);
 
-// Base64url with all of its padding or with none: others write seals both ways.
+// Decodes base64url with all of its padding or with none: others write seals both ways.
 absl::StatusOr<Bytes> FromPaddedBase64Url(std::string_view text);
 
 }  // namespace symbolon::documents

@@ -11,12 +11,12 @@
 namespace symbolon::documents {
 
 absl::StatusOr<P256Key> ReadJwk(const Json& jwk);
-// Of the public key.
+// Returns the JWK of the public key.
 absl::StatusOr<Json> JwkOf(const P256Key& key);
 
-// The key that a JWT header or a `cnf` claim names by `jwk` or by `kid`, but not by both.
+// Returns the key that a JWT header or a `cnf` claim names by `jwk` or by `kid`, but not by both.
 absl::StatusOr<P256Key> HolderKeyIn(const Json& names_key);
-// The `cnf` claim for a JWK in JSON, or for a did:jwk URL. It keeps that form, as wallets look for it.
+// Returns the `cnf` claim for a JWK in JSON, or for a did:jwk URL. It keeps that form, as wallets look for it.
 absl::StatusOr<Json> ConfirmationOf(const std::string& holder_key);
 
 }  // namespace symbolon::documents

@@ -8,15 +8,15 @@ namespace symbolon::documents {
 
 class RevokedSigners;
 
-// A view, for arguments: what it is made of must outlive it. Thread-safe.
+// A non-owning view, for passing as an argument. What it refers to must outlive it. Thread-safe.
 class Issuers {
  public:
-  // Under their present authorities alone.
+  // Accepts only the agencies' current CAs.
   Issuers(const ledger::Registry& registry) : registry_(&registry) {}  // NOLINT(google-explicit-constructor)
   Issuers(const ledger::Trust& trust)                                  // NOLINT(google-explicit-constructor)
       : registry_(&trust.registry()), trust_(&trust) {}
 
-  // The same, but these signers do not count.
+  // Returns a copy that rejects these signers.
   Issuers Without(const RevokedSigners& revoked) const {
     Issuers fewer = *this;
     fewer.revoked_ = &revoked;
@@ -25,7 +25,7 @@ class Issuers {
 
   const RevokedSigners* revoked() const { return revoked_; }
   const ledger::Registry& registry() const { return *registry_; }
-  // It reads all decisions. Empty for a registry alone.
+  // Returns the agencies' current and former CAs, by reading all decisions. Empty if this was made from a registry alone.
   api::AgencyAuthorities History() const {
     if (trust_ == nullptr) return {};
     return {trust_->genesis().registry, trust_->followed()};

@@ -1,12 +1,13 @@
 #pragma once
-// The parts of a stewards' action, for whoever has words of their own for it.
+// Splits a stewards' action into fields, for callers that word their own description.
 
 #include "client/json.h"
 #include "ledger/entries/governance.h"
 
 namespace symbolon {
 
-// {"kind", and as far as it has them "agency", "name", "node", "address", "details"}. `before`: the registry that it changes.
+// Returns "kind", and where they apply "agency", "name", "node", "address" and "details". `before` is the registry that the
+// action changes.
 Json PartsOfAction(const ledger::Action& action, const ledger::Registry& before);
 
 }  // namespace symbolon

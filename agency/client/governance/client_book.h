@@ -15,18 +15,18 @@ namespace symbolon {
 struct ClientBook {
   struct Entry {
     NamedClient client;   // without its certificate
-    std::string request;  // PEM; empty: it came with a certificate
+    std::string request;  // the signing request in PEM; empty if the client came with a certificate
   };
   Digest network{};
   std::string agency;
   std::vector<Entry> entries = {};
 };
 
-// An empty one if there is none yet. InvalidArgument: it is damaged, or of another network or agency.
+// Returns an empty book if none exists. Fails with InvalidArgument if it is damaged, or of another network or agency.
 absl::StatusOr<ClientBook> ReadClientBook(const std::filesystem::path& folder, const Digest& network,
                                           const std::string& agency);
 absl::Status WriteClientBook(const std::filesystem::path& folder, const ClientBook& book);
-// Makes the folder, and waits until nobody else holds it. It is held as long as the result lives.
+// Creates the folder, and waits for an exclusive lock on it. The lock lasts as long as the result.
 absl::StatusOr<files::FileDescriptor> LockClientBook(const std::filesystem::path& folder);
 
 absl::Status CheckClientName(const std::string& name);

@@ -29,26 +29,27 @@ struct Founder {
 // The name of an agency's first node.
 std::string FoundingNodeName(const std::string& agency);
 
-// What can be judged before any key is made. InvalidArgument says what is expected.
+// These two checks can run before any key is made. Their InvalidArgument says what is expected.
 absl::Status CheckAgencyNames(const std::string& id, const std::string& display_name);
 absl::Status CheckNodeAddress(const std::string& address);
-// All rules for a founder. InvalidArgument names the field.
+// Checks all rules for a founder. InvalidArgument names the field.
 absl::Status CheckFounder(const Founder& founder);
 
-// The text of its .founder file.
+// Returns the signed text of the .founder file.
 absl::StatusOr<std::string> SignFounder(const Founder& founder, const SigningKey& steward);
-// InvalidArgument, naming the file, unless it is a founder's file in which nothing was changed.
+// Fails with InvalidArgument, naming the file, unless it is a founder's file in which nothing was changed.
 absl::StatusOr<Founder> ReadFounderFile(const std::string& file);
 
-// An agency's part of a registry, as its founder's file would state it, but for the time. InvalidArgument says what no such file has.
+// Returns an agency's part of a registry as its .founder file would state it, except for the time. Fails with
+// InvalidArgument if the agency has something that such a file cannot state.
 absl::StatusOr<Founder> FounderIn(const ledger::Registry& registry, const ledger::Agency& agency);
 
-// In groups that can be read aloud. It covers all but the time and the node's number, so a founder has the same one in its file, in the
-// genesis, and in the proposal that admits it.
+// Returns the founder's digest, in groups that can be read aloud. It covers all but the time and the node's number, so a
+// founder has the same one in its file, in the genesis, and in the proposal that admits it.
 std::string FounderDigest(const Founder& founder);
-// The same for any member, with all its nodes and stewards.
+// Like FounderDigest, for any member, with all its nodes and stewards.
 std::string MemberDigest(const ledger::Registry& registry, const ledger::Agency& agency);
-// "12ab 34cd …"
+// Splits the digits into groups of four: "12ab 34cd …".
 std::string InGroups(const std::string& digits);
 
 std::vector<std::string> RecordTypeNamesOf(const ledger::Agency& agency);

@@ -19,16 +19,17 @@ class ListsAtNodes {
   // Reads the lists of the profile's agency.
   ListsAtNodes(const ClientProfile& profile, const ledger::Membership& members);
 
-  // Those that count.
+  // Returns the lists that current stewards have signed.
   const std::vector<ledger::ClientList>& counting() const { return counting_; }
-  // Those of former stewards. Anybody can sign such a list, so a node of the agency must show it, or the nodes of two others.
+  // Returns the lists that former stewards have signed. Anybody can sign such a list, so a node of the agency must show it,
+  // or the nodes of two others.
   const std::vector<ledger::ClientList>& former() const { return former_; }
-  // Unavailable, with each node's reason, if none has shown its lists.
+  // Returns unavailable, with each node's reason, if none has shown its lists.
   absl::Status Answered() const;
 
-  // Fills in `nodes` and `at_majority`.
+  // Sends the list to all nodes, and fills in `result.nodes` and `result.at_majority`.
   void Send(const Bytes& list, ClientsResult& result);
-  // The same without sending: a node is OK if it has every list that counts.
+  // Fills in `result` as Send does, but sends nothing: a node is OK if it has every list of counting().
   void Compare(ClientsResult& result) const;
 
  private:

@@ -1,6 +1,6 @@
 #pragma once
-// An agency registers, replaces and stops its offices. The decision on the ledger comes last, so the same call goes on after
-// whatever broke it off.
+// An agency registers, replaces and stops its offices. The decision on the ledger comes last, so repeating a call resumes it
+// after any interruption.
 
 #include <absl/status/statusor.h>
 
@@ -24,7 +24,7 @@ struct OfficeAdminFiles {
 };
 
 struct NewOffice {
-  std::string file;  // of its request
+  std::string file;  // the file that holds `request`
   OfficeRequest request;
   std::string
       client_pem;  // the signing request, or the certificate that the agency's own PKI has issued for it
@@ -48,17 +48,17 @@ class OfficeAdmin {
   api::Client& client() const { return *now_.client; }
   const OfficeAdminFiles& files() const { return files_; }
   std::vector<ListedOffice> List() const { return ListOffices(agency(), roster_); }
-  // NotFound for an unknown name, and for the first office.
+  // Fails with NotFound for an unknown name, and for the first office.
   absl::StatusOr<ListedOffice> Find(const std::string& name) const;
 
   // Whether offices of these names can get a key each. With `replace` they must exist, else they must not.
   absl::Status CheckNames(const std::vector<std::string>& names, bool replace) const;
-  // Reads and checks requests, gives their keys ids, and changes nothing. A request that waits for its decision keeps its id. Without
-  // the key of the authority, each needs its certificate beside it: NAME.crt for NAME.request.
+  // Reads and checks requests, gives their keys ids, and changes nothing. A request that waits for its decision keeps its
+  // id. Without the key of the authority, each needs its certificate beside it: NAME.crt for NAME.request.
   absl::StatusOr<std::vector<NewOffice>> Plan(const std::vector<std::string>& request_files,
                                               bool replace) const;
-  // Admits their clients, puts requests and certificates into the roster, allows tagging, and registers all keys in one decision.
-  // An office that is replaced loses its older keys and clients.
+  // Admits their clients, puts requests and certificates into the roster, allows tagging, and registers all keys in one
+  // decision. An office that is replaced loses its older keys and clients.
   absl::StatusOr<OfficeDecision> Register(const std::vector<NewOffice>& offices);
   // Revokes the office's clients, and ends its keys. Its attestations stay as they are.
   absl::StatusOr<OfficeDecision> Stop(const ListedOffice& office);

@@ -16,22 +16,23 @@ struct OfficeRequest {
   Kind kind = Kind::kRegistration;
   Digest network{};
   std::string agency = {};
-  std::string name = {};  // of a registration
+  std::string name = {};  // the office's name, in a registration
   std::string pem = {};   // a signing request for TLS, or the public key of a document signer
   PublicKey batch_key{};
   Signature signature{};
 };
 
-// InvalidArgument unless it is 1 to 200 bytes of printable UTF-8, without a space at either end.
+// Fails with InvalidArgument unless it is 1 to 200 bytes of printable UTF-8, without a space at either end.
 absl::Status CheckOfficeName(const std::string& name);
 
-// 16 digits, which people compare by telephone. Proposals show the same.
+// Returns 16 digits, which people compare by telephone. Proposals show the same.
 std::string FingerprintOf(const PublicKey& batch_key);
 
 // Sets `batch_key` and `signature`.
 absl::Status SignOfficeRequest(const SigningKey& key, OfficeRequest& request);
 absl::Status WriteOfficeRequest(const std::string& file, const OfficeRequest& request);
-// InvalidArgument, naming the file, when it is of another kind, network or agency, or was altered. Anybody may have made it.
+// Fails with InvalidArgument, naming the file, when it is of another kind, network or agency, or was altered. Anybody may
+// have made it.
 absl::StatusOr<OfficeRequest> ReadOfficeRequest(const std::string& file, OfficeRequest::Kind kind,
                                                 const Digest& network, const std::string& agency);
 

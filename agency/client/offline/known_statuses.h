@@ -1,5 +1,6 @@
 #pragma once
-// What a post knows of statuses without asking: its snapshot, and the refusals that nodes have proved to it since.
+// What a post knows of statuses without asking: its snapshot, and the revocations and suspensions ("refusals") that nodes
+// have proved to it since.
 
 #include <absl/status/statusor.h>
 
@@ -16,14 +17,14 @@ namespace symbolon::offline {
 // Not thread-safe. Several may share the files.
 class KnownStatuses {
  public:
-  // From the files beside the trust bundle. It works without them, too.
+  // Reads the files beside the trust bundle. It works without them, too.
   KnownStatuses(const std::string& bundle, const ledger::Trust& trust, const Note& note);
 
   // Call it before each paper, or each group of papers: if it finds no refusals of other processes, Amend looks for none.
   void LookForRefusals();
 
-  // Corrects the verdict on a presentation. A revocation wins, whatever proves it. Otherwise the newest status does.
-  // True: the status is now the snapshot's. InvalidArgument: the kept snapshot is damaged.
+  // Corrects the verdict on a presentation. A revocation wins, whatever proves it. Otherwise the newest status does. Returns
+  // true if the status is now the snapshot's. InvalidArgument: the kept snapshot is damaged.
   absl::StatusOr<bool> Amend(identity::PresentationResult& result, const ledger::Trust& trust,
                              const identity::VerifyOptions& options);
 
@@ -42,11 +43,12 @@ class KnownStatuses {
 // Drops the refusals that a snapshot of this size covers.
 void ForgetRefusals(const std::string& snapshot_file, const Digest& network, uint64_t size);
 
-// By their names. NotFound: no node ever had one of them. The result lives as long as the trust.
+// Finds nodes by name. Fails with NotFound for a name that no node ever had. The pointers live as long as `trust`.
 absl::StatusOr<std::vector<const ledger::Node*>> FindDistrusted(const std::vector<std::string>& names,
                                                                 const ledger::Trust& trust);
 
-// Makes `result`, the verdict on this presentation, kSignerDistrusted if it needs a signature of these nodes. A refusal stands.
+// Makes `result`, the verdict on this presentation, kSignerDistrusted if it needs a signature of these nodes. A refusal
+// stands.
 void Distrust(const std::vector<const ledger::Node*>& nodes, const identity::Presentation& shown,
               const ledger::Trust& trust, const identity::VerifyOptions& options,
               identity::PresentationResult& result);

@@ -15,17 +15,18 @@
 namespace symbolon::offline {
 
 struct LinkState {
-  bool offline = false;                     // no node has answered the last sync
-  std::optional<uint64_t> contact_ms = {};  // of the last sync; after a start, of the newest head
+  bool offline = false;  // no node has answered the last sync
+  // The time of the last sync, or after a start that of the newest head.
+  std::optional<uint64_t> contact_ms = {};
   std::optional<uint64_t> snapshot_ms = {};
   absl::Status problem = {};  // why the last sync failed, although a node answered
-  uint64_t segments = 0;      // of the snapshot that is on its way; 0: none is
+  uint64_t segments = 0;      // the size of the snapshot being downloaded; 0: no download runs
   uint64_t segments_done = 0;
   absl::Status stall = {};  // as in Synced
-  bool is_cut_off = false;  // likewise
+  bool is_cut_off = false;  // as in Synced
 };
 
-// Thread-safe. It syncs every minute, every 15 seconds while its node is unwell, and every five seconds while offline.
+// Thread-safe. It syncs every minute, every 15 seconds while its node is unhealthy, and every five seconds while offline.
 class PostLink {
  public:
   explicit PostLink(Post post);
@@ -36,7 +37,7 @@ class PostLink {
   LinkState state() const;
   // Syncs at once. With `is_away`, the post counts as offline until that succeeds.
   void Wake(bool is_away);
-  // offline::Import into this post.
+  // Calls offline::Import for this post.
   absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot);
 
  private:

@@ -18,20 +18,20 @@ struct ProvedSnapshot {
   ledger::HeadFacts head;
 };
 
-// "status.snapshot" in the bundle's folder. For "NAME.trust.json" it is "NAME.status.snapshot".
+// Returns "status.snapshot" in the bundle's folder. For "NAME.trust.json" it is "NAME.status.snapshot".
 std::string SnapshotBeside(const std::string& bundle);
 
-// InvalidArgument unless the voters have signed its head.
+// Fails with InvalidArgument unless the voters have signed its head.
 absl::StatusOr<ProvedSnapshot> Prove(ledger::StatusSnapshot snapshot, const ledger::Trust& trust);
 
-// Checks all of it. InvalidArgument: it is altered, cut off or another network's.
+// Reads and verifies the whole snapshot. Fails with InvalidArgument if it is altered, truncated or another network's.
 absl::StatusOr<ProvedSnapshot> ReadSnapshotFile(const std::string& file, const ledger::Trust& trust);
 
 // OK if `next` may take the place of `kept`. FailedPrecondition: it is older. DataLoss: the two contradict each other.
 absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next);
 
-// The newest good snapshot that was ever in `file`; nothing if there was none. A new file is checked whole, once. `note` hears
-// why it is refused.
+// Returns the newest good snapshot that was ever in `file`; nothing if there was none. A new file is checked whole, once.
+// `note` is told why it is refused.
 std::optional<ProvedSnapshot> ReadNewestSnapshot(const std::string& file, const ledger::Trust& trust,
                                                  const Note& note);
 

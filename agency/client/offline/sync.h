@@ -1,6 +1,6 @@
 #pragma once
-// Keeps a post's trust bundle, and the status snapshot beside it, current. A post keeps its network and never goes back to an
-// older state. After an error, its files are as good as before.
+// Keeps a post's trust bundle, and the status snapshot beside it, current. A post keeps its network and never goes back to
+// an older state. After an error, its files are as good as before.
 //
 // Errors: FailedPrecondition for another network or an older state, InvalidArgument for what the voters have not signed, and
 // those of a link (client/patience.h).
@@ -29,18 +29,18 @@ struct Post {
   std::string profile = {};  // empty: the bundle alone says which network it is
 };
 
-// The files that a profile keeps for itself, as the desk does.
+// Returns the files that a profile keeps for itself, as the desk does.
 Post PostOf(const std::string& profile);
 
 struct Synced {
   Digest network{};
-  uint64_t size = 0;     // of the snapshot's head
-  uint64_t time_ms = 0;  // of that head
+  uint64_t size = 0;     // the ledger's size at the snapshot's head
+  uint64_t time_ms = 0;  // the time of that head
   uint64_t attestations = 0;
-  uint64_t received_bytes = 0;  // of segments and updates
+  uint64_t received_bytes = 0;  // counts segments and updates
   bool is_first = false;        // neither a profile nor a bundle named the network before
   // SyncFromNodes sets these two, as HeadWatch has found them.
-  absl::Status stall = {};  // of the first node
+  absl::Status stall = {};  // an error if the first node has fallen behind
   bool is_cut_off = false;
 };
 
@@ -60,23 +60,23 @@ SnapshotSource SourceAt(api::Client& client);
 // head's new signatures, for up to an hour.
 struct CheckedSnapshot {
   std::optional<ledger::StatusSnapshot> statuses{};
-  uint64_t time_ms = 0;  // of the head in the files
-  std::string stamp{};   // of the files
+  uint64_t time_ms = 0;  // the time of the head in the files
+  std::string stamp{};   // detects changes to the files
 };
 
-// Gets an update, or else the segments. Those that have arrived stay on disk, and the next call resumes behind them. Progress counts
-// segments. With nodes of release 0.1.0 it renews the bundle, and then gives Unimplemented.
+// Gets an update, or else the segments. Those that have arrived stay on disk, and the next call resumes behind them.
+// Progress counts segments. With nodes of release 0.1.0 it renews the bundle, and then gives Unimplemented.
 absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer,
                                 CheckedSnapshot* checked = nullptr);
-// The same over gRPC. The post must have a profile.
+// Runs SyncFrom over gRPC. The post must have a profile.
 absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
                                      CheckedSnapshot* checked = nullptr);
-// The same from the web port of a node or mirror, or from a cache in front of it. The post must know its network.
+// Runs SyncFrom against the HTTP port of a node or mirror, or a cache in front of it. The post must know its network.
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer);
 
 // Takes over the two files that another post has synced.
 absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post);
-// The same with what they hold.
+// Imports a bundle and a snapshot that are already in memory.
 absl::StatusOr<Synced> Import(const ledger::Trust& brought, ledger::StatusSnapshot statuses,
                               const Post& post);
 

@@ -1,8 +1,8 @@
 #pragma once
 // The one rule of freshness, which every verdict with a network passes (docs/specification/verdicts.md#freshness).
 //
-// A status that is over a minute behind the newest head gives way to a newer one from a snapshot, so no node learns which paper
-// is checked. If there is none, green becomes kTooOld, and red stays red.
+// A status that is over a minute behind the newest head gives way to a newer one from a snapshot, so no node learns which
+// paper is checked. If there is none, green becomes kTooOld, and red stays red.
 
 #include <absl/status/status.h>
 
@@ -35,14 +35,15 @@ class FreshnessRule {
     bool is_cut_off =
         false;  // Nobody could tell whether there is a newer status, so the offline rules have decided.
   };
-  // For the verdict on a code.
+  // Applies the rule to the verdict on a code.
   Outcome ApplyToCode(identity::PresentationResult& result, const ledger::Trust& trust,
                       const identity::VerifyOptions& limits);
-  // For the verdict on a credential or a seal, whose issuer has last served its status list at `confirmed_ms`. `node` may be null.
+  // Applies the rule to the verdict on a credential or a seal, whose issuer has last served its status list at
+  // `confirmed_ms`. `node` may be null.
   Outcome ApplyToDocument(identity::PresentationResult& result, uint64_t confirmed_ms,
                           const ledger::Trust& trust, api::Client* node);
-  // For the records that the node `finder` has found by their tags in a ledger of this size.
-  // Returns why it may have missed newer records, or OK.
+  // Applies the rule to the records that the node `finder` has found by their tags in a ledger of this size. Returns why it
+  // may have missed newer records, or OK.
   absl::Status ApplyToMatches(std::vector<std::vector<identity::PresentationResult>>& matches,
                               const std::string& finder, uint64_t size, const ledger::Trust& trust,
                               const identity::VerifyOptions& limits);
@@ -62,7 +63,7 @@ class FreshnessRule {
   const std::shared_ptr<HeadWatch> watch_;
 
   std::mutex mutex_;
-  std::optional<ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // of the snapshot
+  std::optional<ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // verifies the snapshot
   std::optional<offline::KnownStatuses> statuses_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point next_attempt_ ABSL_GUARDED_BY(mutex_);
   // Whether a revocation names a successor, by issuer and attestation. These are the ones that a stalled finder lacks.

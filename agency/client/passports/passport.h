@@ -16,7 +16,7 @@ namespace symbolon::passports {
 // No other purpose is ever chosen for the caller: the issuer's journal must say why it was really asked.
 inline constexpr char kDefaultPurpose[] = "border";
 
-// Personal data.
+// The passport to check. It is personal data.
 struct Passport {
   std::string issuing_state;     // two or three letters, or Germany's D
   std::string number;            // letter case, spaces and punctuation do not count
@@ -28,27 +28,27 @@ Passport PassportOf(const Zone& zone);
 enum class Outcome : uint8_t {
   kValid,       // green: the whole zone matches a valid record, and the passport has not expired
   kNumberOnly,  // a valid record has this number. Nothing else is confirmed.
-  kExpired,     // it would be one of these two, but its last day is over
+  kExpired,     // it would be kValid or kNumberOnly, but the passport has expired
   kRevoked,     // red: there are matches, and none is valid
-  kSuspended,   // likewise
+  kSuspended,   // red, like kRevoked
   kNotRegistered,
   kNoMember,  // no member is of the issuing state
   kNotAsked,  // nothing is known
 };
-// "valid", "number_only", "expired", "revoked", "suspended", "not_registered", "no_member", "not_asked"
+// Returns "valid", "number_only", "expired", "revoked", "suspended", "not_registered", "no_member", "not_asked"
 std::string_view OutcomeName(Outcome outcome);
 
 // Why nothing is known, or why only the number matches.
 enum class Why : uint8_t {
   kNone,
   kOffline,
-  kBadInput,         // state or number is missing, or is none
+  kBadInput,         // the state or the number is missing or malformed
   kNoOffice,         // the state is a member, but none of its agencies issues travel documents
   kNoKey,            // the office has not set up this look-up
-  kNotPermitted,     // not to this agency, or not for this purpose
-  kBudgetUsedUp,     // until midnight UTC
+  kNotPermitted,     // the office does not permit it to this agency, or for this purpose
+  kBudgetUsedUp,     // the quota is used up until midnight UTC
   kNoOwnNode,        // another agency's node could learn who is here, so it is not asked
-  kNoAnswer,         // of the office's node
+  kNoAnswer,         // the office's node does not answer
   kBadAnswer,        // a node does not prove what it says
   kStatusInDoubt,    // a record matches, but its issuer is suspended or its status too old
   kNoZone,           // only the number was given
@@ -57,7 +57,7 @@ enum class Why : uint8_t {
   kOfficesDisagree,  // one has a valid record, and another has revoked or suspended its own
   kNotSearchable,  // at most a replaced record was found, but the office has records that it has not tagged yet
 };
-// "", "offline", "bad_input", "no_office", ...
+// Returns "", "offline", "bad_input", "no_office", ...
 std::string_view WhyName(Why why);
 
 struct Finding {
@@ -70,16 +70,16 @@ struct Finding {
   // The match that decides, with its proved status and without attributes.
   std::optional<identity::PresentationResult> record = {};
   std::vector<std::string> other_purposes = {};  // with kNotPermitted: those that the office permits
-  std::optional<uint32_t> left_today = {};       // of the office's budget, where the fewest are left
+  std::optional<uint32_t> left_today = {};       // the lowest remaining quota at the office
   std::optional<identity::PresentationFacts> contrary =
       {};                   // with kOfficesDisagree: the record that is not valid
   bool is_offline = false;  // No majority of the voters answers, so the status may be old.
 };
 
-// The finding as the verdict on a paper. Only a zone that matches gives attributes.
+// Returns the finding as the verdict on a paper. Only a zone that matches gives attributes.
 identity::PresentationResult VerdictOn(const Passport& passport, const Finding& finding);
 
-// "outcome", "why", "detail", "zone_matches", "expired", "office", "other_purposes", "left_today"
+// Returns the fields "outcome", "why", "detail", "zone_matches", "expired", "office", "other_purposes", "left_today"
 Json FindingJson(const Finding& finding);
 Json ZoneJson(const Zone& zone);
 

@@ -20,34 +20,35 @@ namespace symbolon::passports {
 
 struct AskOptions {
   std::string purpose = kDefaultPurpose;
-  identity::VerifyOptions limits = {};  // the time is this machine's, whatever is said here
+  identity::VerifyOptions limits = {};  // its time is ignored: this machine's clock counts
   bool linearizable = false;
   BeforeAsking before_asking = {};
-  // Once for each passport, when its finding is final, in any order. Calls come from any thread, one at a time.
+  // Called once for each passport, when its finding is final, in any order. Calls come from any thread, one at a time.
   std::function<void(size_t index, const Finding&)> on_finding = [](size_t, const Finding&) {};
 };
 
 // Not thread-safe. PaperChecker has one, and gives it the connection and the trust.
 class PassportChecker {
  public:
-  // An empty `profile_file`: offline.
+  // With an empty `profile_file`, the checker is offline.
   PassportChecker(std::string profile_file, Note note);
   ~PassportChecker();
   PassportChecker(PassportChecker&&) noexcept;
   PassportChecker& operator=(PassportChecker&&) noexcept;
 
-  // Asks nobody. By state, office and way; no row for a state without an office.
+  // Counts the queries by state, office and look-up profile, and sends none. A state without an office has no row.
   absl::StatusOr<std::vector<Queries>> Count(const std::vector<Passport>& passports,
                                              const std::string& purpose, const ledger::Trust& trust) const;
 
-  // One finding for each passport, in order. All states are asked at the same time, and the connections stay open. A budget that
-  // is too small is used for the first passports. Without a `finder`, it is offline. An error is about the profile.
+  // Returns one finding for each passport, in order. All states are asked at the same time, and the connections stay open. A
+  // budget that is too small is used for the first passports. Without a `finder`, it is offline. An error is about the
+  // profile.
   absl::StatusOr<std::vector<Finding>> Check(const std::vector<Passport>& passports,
                                              const AskOptions& options, const ledger::Trust& trust,
                                              const TagFinder* finder);
 
  private:
-  struct Line;  // to an office
+  struct Line;  // a connection to an office
 
   std::string profile_file_;
   Note note_;

@@ -13,8 +13,8 @@ struct ChipContents;
 
 inline constexpr size_t kMaxChipFolderFiles = 100;
 
-// As a reader saves them; empty if not given. In place of a path, a file of the chip may be a "data:" URL with base64 (RFC 2397),
-// so that a portrait need not be written anywhere.
+// The paths of a chip's files as a reader saves them, each empty if not given. In place of a path, a file of the chip may be
+// a "data:" URL with base64 (RFC 2397), so that a portrait need not be written anywhere.
 struct ChipFiles {
   std::string dg1;                // data group 1, with the machine-readable zone; or the same as `whole`
   std::string sod;                // the security object
@@ -28,14 +28,14 @@ struct ChipFiles {
   bool any() const { return !dg1.empty() || !sod.empty() || !dg2.empty() || !whole.empty(); }
 };
 
-// Such a name must not be quoted in a message.
+// Whether the name is a "data:" URL, which must not be quoted in a message.
 bool IsDataUrl(const std::string& name);
 
 // Whether the path is a folder, or a file that begins like a DTC or a file of a chip. A pipe is left unread.
 bool HoldsChip(const std::string& path);
 
-// All but `csca` and `crl`. Nothing in a folder but the chip's own files is used: certificates there are not trusted.
-// InvalidArgument names a file that is something else, is too long, or contradicts another.
+// Reads all files but `csca` and `crl`. Nothing in a folder but the chip's own files is used: certificates there are not
+// trusted. InvalidArgument names a file that is something else, is too long, or contradicts another.
 absl::StatusOr<documents::ChipContents> ReadChipFiles(const ChipFiles& files);
 
 }  // namespace symbolon

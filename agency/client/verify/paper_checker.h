@@ -1,5 +1,5 @@
 #pragma once
-// The one entrance to the verdict on what somebody shows: a presentation, an SD-JWT credential, a VDS-NC seal or a
+// The single entry point for checking what somebody shows: a presentation, an SD-JWT credential, a VDS-NC seal or a
 // machine-readable zone, with a passport's chip or without.
 
 #include <absl/status/statusor.h>
@@ -31,29 +31,29 @@
 
 namespace symbolon {
 
-// By what papers are judged. With both files, the trust bundle counts when no node answers. So does the status
+// The sources by which papers are judged. With both files, the trust bundle counts when no node answers. So does the status
 // snapshot beside it (docs/guides/offline.md).
 struct TrustSources {
   std::string profile = {};  // empty: offline
   std::string bundle = {};   // empty: online only
   // With both files: sync the snapshot and judge by it, so that no node learns an attestation number.
   bool by_snapshot = false;
-  // Keeps these files current, and must outlive the checker. With it, a paper that can be judged offline waits for the nodes for at
-  // most three seconds, and not at all while the post is offline.
+  // Keeps these files current, and must outlive the checker. With it, a paper that can be judged offline waits for the nodes
+  // for at most three seconds, and not at all while the post is offline.
   offline::PostLink* link = nullptr;
 
   bool operator==(const TrustSources&) const = default;
 };
 
 struct CheckOptions {
-  identity::VerifyOptions limits = {};  // the time is this machine's, whatever is said here
+  identity::VerifyOptions limits = {};  // its time is ignored: this machine's clock counts
   bool linearizable = false;            // as in VerifyOnline
   ChipFiles chip = {};
   std::vector<std::string> distrusted = {};          // nodes whose signatures in a code do not count
-  std::string purpose = passports::kDefaultPurpose;  // for which a passport's office is asked
+  std::string purpose = passports::kDefaultPurpose;  // the purpose stated to a passport's issuer
   bool waits_for_nodes = false;     // CheckAll gives a slow node its time, also with a PostLink
   bool accepts_expired = false;     // what is genuine, but expired, counts as verified
-  BeforeAsking before_asking = {};  // about a passport
+  BeforeAsking before_asking = {};  // called before a passport is looked up
 };
 
 struct CheckedPaper {
@@ -65,13 +65,13 @@ struct CheckedPaper {
   // Both are set if the text is a machine-readable zone that can be read.
   std::optional<passports::Zone> zone = {};
   std::optional<passports::Finding> passport = {};
-  std::string_view validity = {};  // ValidityOf
+  std::string_view validity = {};  // the result of ValidityOf
   bool is_stale_online =
       false;  // a node has just answered with an old status: the network or this clock is wrong
-  bool is_training = false;                     // the network is
-  std::optional<NewestVersion> successor = {};  // of a paper that was replaced, as a node says
+  bool is_training = false;                     // the network is a training network
+  std::optional<NewestVersion> successor = {};  // what has replaced the paper, as a node says
   bool holder_signed = false;  // a wallet has signed for this check, with the key in its credential
-  std::vector<std::string> not_shown = {};  // of what a wallet was asked for
+  std::vector<std::string> not_shown = {};  // requested attributes that the wallet has not shown
 };
 
 // The verdict on what could not even be read as a text.
@@ -95,14 +95,14 @@ class PaperChecker {
   void LookForNewFiles() {
     if (ReadFileTimes() != file_times_) refreshed_ -= std::chrono::hours(1);
   }
-  // By what the last Refresh has learned. Null before it, or when it has failed.
+  // Returns what the last Refresh has learned. It is null before the first Refresh, and after a failed one.
   const ledger::Trust* trust() const { return trust_ ? &*trust_ : nullptr; }
 
   // A text that is no paper is unreadable: that is a verdict, too. An error means that
   // nothing is known about the paper.
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
 
-  // The same for each text, in order. The node is asked about all at once, and presentations are verified on all cores.
+  // Checks each text, in order. The node is asked about all at once, and presentations are verified on all cores.
   std::vector<absl::StatusOr<CheckedPaper>> CheckAll(const std::vector<std::string_view>& texts,
                                                      const CheckOptions& options);
 
@@ -123,11 +123,11 @@ class PaperChecker {
   struct Prepared {
     absl::StatusOr<identity::Presentation> presentation;
     std::optional<api::Verified> answer = {};
-    // It counts only as long as the checker has this basis.
+    // `result` is valid only while the checker's basis() equals `basis`.
     std::optional<identity::PresentationResult> result = {};
     Basis basis = {};
     const documents::KeyBinding* binding = nullptr;
-    bool has_waited = false;  // for the nodes, in vain
+    bool has_waited = false;  // a wait for the nodes has timed out
   };
   using NodeAnswers = std::vector<std::optional<api::Verified>>;
 
@@ -169,15 +169,15 @@ class PaperChecker {
   std::string first_node_;
   std::optional<ledger::Trust> trust_;
   std::chrono::steady_clock::time_point refreshed_;
-  offline::LinkState link_state_;  // at that time
-  FileTimes file_times_{};         // likewise
+  offline::LinkState link_state_;  // as of the last refresh
+  FileTimes file_times_{};         // as of the last refresh
   bool is_training_ = false;
   std::optional<documents::ListCache> lists_;
   std::optional<offline::KnownStatuses> statuses_;     // with a bundle
   std::optional<offline::Predecessors> predecessors_;  // read when a paper is not proved
   std::unique_ptr<FreshnessRule> freshness_;           // with a profile
-  Background<absl::StatusOr<ReachedNodes>> reaching_;  // an attempt that took too long
-  Background<NodeAnswers> asking_;                     // likewise
+  Background<absl::StatusOr<ReachedNodes>> reaching_;  // a connection attempt that took too long
+  Background<NodeAnswers> asking_;                     // a query that took too long
   Background<bool> probe_;                             // without a link: whether a node answers again
   passports::PassportChecker passports_{sources_.profile, note_};
 };

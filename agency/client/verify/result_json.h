@@ -10,7 +10,7 @@
 
 namespace symbolon {
 
-// Bytes are hexadecimal. Nothing: the record has no value there.
+// Returns the attribute's value as text, with bytes in hexadecimal, or nullopt if the record has no value there.
 std::optional<std::string> TextOf(const identity::DisclosedAttribute& attribute);
 
 Json VerdictJson(const identity::PresentationResult& result);

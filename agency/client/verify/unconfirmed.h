@@ -1,6 +1,6 @@
 #pragma once
-// What a verdict does not cover: the lines of the built-in certificate that the code does not confirm. The verifier sees only the
-// code, so a line is named also if the record has no value for it and the genuine paper leaves it out.
+// What a verdict does not cover: the lines of the built-in certificate that the code does not confirm. The verifier sees
+// only the code, so a line is named also if the record has no value for it and the genuine paper leaves it out.
 
 #include <cstdint>
 #include <string_view>
@@ -24,7 +24,7 @@ struct UnconfirmedLine {
   std::vector<std::string_view> attributes = {};  // those of the line that the code does not show
 };
 
-// In the order of the paper.
+// Returns the unconfirmed lines in their order on the paper.
 std::vector<UnconfirmedLine> UnconfirmedLines(const identity::PresentationFacts& facts);
 
 // The fields `not_confirmed` and `proves_holder` of a verdict (docs/reference/json-output.md).

@@ -1,5 +1,6 @@
 #pragma once
-// What an office or a post says to its agency's wallet front (docs/specification/wallets.md#the-counters-calls). Thread-safe.
+// Calls from an office or a post to its agency's wallet front (docs/specification/wallets.md#the-counters-calls).
+// Thread-safe.
 
 #include <absl/status/statusor.h>
 
@@ -15,20 +16,20 @@ using Json = documents::Json;
 
 inline constexpr uint64_t kSessionLastsMs = 300'000;
 inline constexpr char kPreAuthorizedGrant[] = "urn:ietf:params:oauth:grant-type:pre-authorized_code";
-// Left as they are in the text of a QR code, which is a third shorter for it.
+// These characters are not percent-encoded in a QR code, which makes its text a third shorter.
 inline constexpr char kPlainInCodes[] = ":/,";
 
-// What is shown to a wallet, and how its counter goes on.
+// What is shown to a wallet, and the ticket with which the office or post continues the session.
 struct Invitation {
   std::string url;        // the text of the QR code
-  std::string tx_code{};  // of an offer: six digits
-  std::string ticket{};   // for the counter alone
+  std::string tx_code{};  // the six-digit transaction code of an offer
+  std::string ticket{};   // stays with the office or post
   uint64_t until_ms = 0;
 };
 
-// 128 random bits in base64url.
+// Returns 128 random bits in base64url.
 std::string RandomId();
-// Empty unless the member is a text.
+// Returns the member `name`, or an empty string unless that is a string.
 std::string TextIn(const Json& object, std::string_view name);
 
 // Unavailable: the front may answer later. A session's end has one of these reasons: `wallet_expired`, `wrong_codes`,

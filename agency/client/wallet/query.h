@@ -15,11 +15,12 @@ inline constexpr char kQueryId[] = "record";
 inline constexpr size_t kMostAsked = 12;
 inline constexpr size_t kMostMoreSets = 256;
 
-// A record may lack one of a person's two names, relatives, and optional attributes. A wallet shows nothing unless it has all that
-// a query demands, so these may be left out, except a date of birth. Of a marriage it also asks for the end, if there is one.
+// A record may lack one of a person's two names, relatives, and optional attributes. A wallet shows nothing unless it has
+// all that a query demands, so these may be left out, except a date of birth. Of a marriage it also asks for the end, if
+// there is one.
 class Query {
  public:
-  // InvalidArgument for an unknown type or attribute, and for too few or too many.
+  // Fails with InvalidArgument for an unknown type or attribute, and for too few or too many.
   static absl::StatusOr<Query> Of(const std::string& type, const std::vector<std::string>& attributes);
 
   const identity::RecordType& type() const { return *type_; }
@@ -28,7 +29,7 @@ class Query {
   // `more_sets` limits the claim sets that lack optional attributes.
   documents::Json Dcql(bool is_brief = false, size_t more_sets = kMostMoreSets) const;
 
-  // Those that were asked for, and that the facts lack.
+  // Returns the requested attributes that `facts` lacks.
   std::vector<std::string> NotShown(const identity::PresentationFacts& facts) const;
   // Drops what a wallet has shown unasked.
   void KeepAsked(identity::PresentationFacts& facts) const;

@@ -1,6 +1,6 @@
 #pragma once
-// A post asks a wallet, by OpenID4VP 1.0 (docs/specification/wallets.md#checking). The front only relays: the nonce and the query
-// stay in the post's ticket. Thread-safe.
+// A post asks a wallet, by OpenID4VP 1.0 (docs/specification/wallets.md#checking). The front only relays: the nonce and the
+// query stay in the post's ticket. Thread-safe.
 
 #include <absl/status/statusor.h>
 
@@ -23,8 +23,8 @@ struct Answer {
   absl::StatusOr<std::string> presentation;  // or why it cannot be read
 };
 
-// False: the wallet has not answered yet. Otherwise `judge` has got the answer, and the front forgets it unless that has failed.
-// Errors are those of CallFront, and `wallet_declined`.
+// Returns false if the wallet has not answered yet. Otherwise `judge` has got the answer, and the front forgets it unless
+// that has failed. Errors are those of CallFront, and `wallet_declined`.
 absl::StatusOr<bool> CollectAnswer(const WalletSettings& settings, const std::string& ticket,
                                    const std::function<absl::Status(const Answer&)>& judge);
 

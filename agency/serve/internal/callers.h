@@ -24,7 +24,7 @@
 
 namespace symbolon::serve::internal {
 
-// All empty: no TLS.
+// The service uses no TLS if both fields are empty.
 struct Tls {
   LiveIdentity identity;
   std::string client_authorities;  // PEM
@@ -46,14 +46,14 @@ class Callers {
   Callers& operator=(const Callers&) = delete;
 
   // Admits the vault's named tokens, too, and reads them every few seconds. While that fails, the last ones count. Callers
-  // without a name act for the office with this code. Call it before the first caller comes. If the database is away
-  // at the start, the tokens that could verify in the last run still can.
+  // without a name act for the office with this code. Call it before the first caller comes. If the database is down at the
+  // start, the tokens that could verify in the last run still can.
   absl::Status FollowVault(app::Application& application, const std::string& office_code);
 
-  // Counts a call, and names its caller. `certificate` is one that TLS has verified, or empty. Unauthenticated, or
+  // Counts a call, and names its caller. `certificate` is one that TLS has verified, or empty. Fails with Unauthenticated or
   // ResourceExhausted.
   absl::StatusOr<Caller> Admit(std::string_view authorization, ByteView certificate);
-  // The same without counting.
+  // Like Admit, but does not count the call against the rate limit.
   absl::StatusOr<Caller> Identify(std::string_view authorization, ByteView certificate);
 
  private:

@@ -14,8 +14,8 @@ absl::Status WithProblems(absl::Status error, const pb::Error& details);
 // Adds to `out` what WithProblems has attached.
 void AddProblems(const absl::Status& error, pb::Error& out);
 
-// Returns the google.rpc.Status for the trailer grpc-status-details-bin, with an ErrorInfo, and a BadRequest if there are problems.
-// Clients compare its message with that of the call.
+// Returns the google.rpc.Status for the trailer grpc-status-details-bin, with an ErrorInfo, and a BadRequest if there are
+// problems. Clients compare its message with that of the call.
 std::string RpcStatusOf(const absl::Status& error, const std::string& message);
 
 }  // namespace symbolon::serve::internal

@@ -1,5 +1,5 @@
 #pragma once
-// One gRPC call, for the thread that answers it. Every wait has an end.
+// One gRPC call, for the thread that answers it. Every wait has a timeout.
 
 #include <absl/status/status.h>
 #include <google/protobuf/message.h>
@@ -27,14 +27,14 @@ class GrpcCall {
 
   const std::string& path() const { return context_.method(); }
   std::string_view Header(const char* name) const;
-  // PEM, as TLS has verified it; empty: none.
+  // Returns the client certificate that TLS has verified, in PEM, or an empty string.
   std::string ClientCertificate() const;
 
   Next Read(google::protobuf::Message& request, std::chrono::milliseconds within);
-  // With `more`, it may wait for the next reply. An error: the caller has gone, or does not take it.
+  // Sends a reply. With `more`, it may be buffered until the next one. Fails if the caller has gone or does not read it.
   absl::Status Write(const std::string& reply, bool more = false);
   void Finish(const absl::Status& status);
-  // Both at once.
+  // Sends the reply and finishes the call in one step.
   void FinishWith(const std::string& reply);
 
  private:
@@ -43,7 +43,7 @@ class GrpcCall {
     bool ok = false;
   };
   static void* Begin(Operation& operation);
-  // False: the time is over.
+  // Returns false on a timeout.
   bool Await(const Operation& operation, std::chrono::milliseconds within);
 
   grpc::CompletionQueue queue_;
@@ -51,7 +51,7 @@ class GrpcCall {
   grpc::GenericServerAsyncReaderWriter stream_{&context_};
   grpc::ByteBuffer incoming_;
   Operation reading_, writing_;
-  bool has_asked_ = false;  // for a request that was not taken yet
+  bool has_asked_ = false;  // a read was started, and its request was not taken yet
   bool has_replied_ = false;
   bool is_open_ = false;
 };

@@ -17,7 +17,7 @@ class GrpcFront {
   static absl::StatusOr<std::unique_ptr<GrpcFront>> Start(const std::string& address, const Tls& tls,
                                                           Callers& callers, Methods& methods);
   virtual ~GrpcFront() = default;
-  // host:port, with the port that was chosen for 0.
+  // Returns host:port. If port 0 was requested, it has the port that was chosen.
   virtual std::string address() const = 0;
 };
 

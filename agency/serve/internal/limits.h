@@ -22,8 +22,8 @@ inline constexpr std::chrono::seconds kNamedTokensReadEvery{2};
 
 inline constexpr int kMaxGrpcCalls = 512;
 inline constexpr int kMaxGrpcCallsOfCaller = 128;
-// Calls that wait for the office or for other states hold at most 128 and 20 of these, and those for wallets 16, so codes are
-// always checked.
+// Calls that wait for the office hold at most 128 of these threads, those for other states 20, and those for wallets 16. So
+// threads always remain for checking codes.
 inline constexpr int kHttpThreads = 192;
 inline constexpr int kMaxOfficeCalls = 128;
 inline constexpr int kMaxSlowWaiting = 16;

@@ -1,5 +1,5 @@
 #pragma once
-// All calls of the service, whichever way they come, and their metrics.
+// All calls of the service, over gRPC or HTTP, and their metrics.
 
 #include <absl/status/statusor.h>
 #include <google/protobuf/message.h>
@@ -20,7 +20,7 @@
 
 namespace symbolon::serve::internal {
 
-// One request, one reply.
+// A unary method: one request, one reply.
 struct Method {
   std::string name;       // "Verify"
   std::string grpc_path;  // "/symbolon.service.v1.Verifier/Verify"
@@ -29,8 +29,7 @@ struct Method {
   const Message* request = nullptr;  // prototypes
   const Message* reply = nullptr;
   bool uses_office = false;
-  app::Right
-      right{};  // of its operation; it is checked before the request is looked at, or a stored reply is given
+  app::Right right{};  // checked before the request is looked at, or a stored reply is given
   using Handler = std::function<absl::Status(Call&, const Message&, Message&)>;
   Handler run{};
 };
@@ -42,13 +41,13 @@ class Methods {
                                                        const ClientProfile& profile,
                                                        app::Application& application);
 
-  // By either of its paths. Null: there is none.
+  // Finds a method by its gRPC or HTTP path. Returns null if there is none.
   const Method* Find(std::string_view path) const;
   // `key` is an idempotency key from a header, or empty.
   absl::Status Answer(const Method& method, const Caller& caller, Message& request, std::string_view key,
                       Message& reply);
   absl::Status AdmitStream(const Caller& caller);
-  // For the papers that a stream has brought so far.
+  // Verifies the papers that a stream has brought so far.
   absl::Status VerifyStreamed(const Caller& caller, const pb::VerifyManyRequest& request,
                               pb::VerifyManyReply& reply);
 
@@ -56,9 +55,9 @@ class Methods {
   void CountRefusal(absl::StatusCode code);
   // Whether it can give verdicts: a node answers, or it has a snapshot.
   bool IsServing() const { return Health().ok(); }
-  // Why not.
+  // Returns why the service cannot give verdicts, or OK.
   absl::Status Health() const;
-  // In the text format of Prometheus.
+  // Returns the metrics in the text format of Prometheus.
   std::string Metrics();
   const app::Monitor& monitor() const { return *monitor_; }
 
@@ -73,7 +72,7 @@ class Methods {
   template <typename Operation, typename Calls, typename Request, typename Reply>
   void Add(const char* name, Calls& calls, absl::Status (Calls::*translate)(Call&, const Request&, Reply&));
   absl::Status Run(const Method& method, const Caller& caller, const Message& request, Message& reply);
-  // Opens them at their first use, because the database may be away at the start.
+  // Opens the office's stored replies at their first use, because the database may be down at the start.
   absl::StatusOr<app::StoredReplies*> OfficeReplies();
   void CountVerdicts(const Message& reply);
 
@@ -81,7 +80,7 @@ class Methods {
   bool has_office_ = false;
   std::shared_ptr<app::StoredReplies> replies_;
   absl::Mutex replies_mutex_;
-  std::shared_ptr<app::StoredReplies> office_replies_;  // the same, unless the vault is on a server
+  std::shared_ptr<app::StoredReplies> office_replies_;  // `replies_`, unless the vault is on a server
   Turns seats_{"calls to the office", kMaxOfficeCalls, 0};
   VerifierCalls verifier_;
   RegistrarCalls registrar_;

@@ -1,5 +1,5 @@
 #pragma once
-// Lets a few calls work, a few more wait, and refuses the rest.
+// A semaphore with a bounded queue: it lets a few calls run, a few more wait, and refuses the rest.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -28,7 +28,7 @@ class Turns {
   Turns(std::string work, int at_once, int may_wait)
       : work_(std::move(work)), free_(at_once), seats_(may_wait) {}
 
-  // ResourceExhausted: too many wait. Unavailable: the wait was too long.
+  // Waits for a free slot. Fails with ResourceExhausted if the queue is full, and with Unavailable on a timeout.
   absl::StatusOr<Turn> Take() {
     const absl::MutexLock lock(&mutex_);
     if (free_ == 0 && seats_ == 0)

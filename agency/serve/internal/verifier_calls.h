@@ -33,7 +33,7 @@ class VerifierCalls {
 
  private:
   app::PaperRequest PaperOf(const pb::VerifyRequest& request) const;
-  // Waits for one of these turns, and calls the operation.
+  // Waits for a slot in `turns`, and calls the operation.
   template <typename Operation>
   absl::StatusOr<typename Operation::Reply> Check(Call& call, Turns& turns, const Operation& request);
 

@@ -30,7 +30,7 @@ struct ColumnChange {
   std::string column{};
   size_t position = 0;
   ColumnCodes codes{};
-  uint64_t first_line = 0;  // of a text that nobody has explained; 0 if there is none
+  uint64_t first_line = 0;  // the first line with an unexplained text; 0 if there is none
   std::vector<std::pair<uint64_t, uint64_t>>
       new_rows{};  // the place and line of each new record with such a text
 };

@@ -1,6 +1,6 @@
 #pragma once
-// The reader of tables that come without a mapping: people to look up, clerks and offices. It finds the encoding, the sheet and
-// the header as a proposal does, checks cells as the importer does, and accounts for the columns that nobody uses.
+// The reader of tables that come without a mapping: people to look up, clerks and offices. It finds the encoding, the sheet
+// and the header as a proposal does, checks cells as the importer does, and accounts for the columns that nobody uses.
 
 #include <map>
 

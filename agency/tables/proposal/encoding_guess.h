@@ -14,7 +14,7 @@ namespace symbolon::office {
 
 struct EncodingGuess {
   std::string encoding = "utf-8";
-  std::optional<Question> question{};  // if the file does not show it
+  std::optional<Question> question{};  // set if the file does not show its encoding
   std::vector<std::string> as_good{};  // the encodings that give words as well as the guess does
 };
 

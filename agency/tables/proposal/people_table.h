@@ -13,17 +13,18 @@ namespace symbolon::office {
 
 class PeopleTable {
  public:
-  // Reads the columns that have the name of an attribute, and those in which a proposal finds one of the `needed` attributes or
-  // the expiry date. `file` must outlive the result. InvalidArgument if it is no table, or if an unused column may be needed.
+  // Reads the columns that have the name of an attribute, and those in which a proposal finds one of the `needed` attributes
+  // or the expiry date. `file` must outlive the result. Fails with InvalidArgument if it is no table, or if an unused column
+  // may be needed.
   static absl::StatusOr<PeopleTable> Open(const TableFile& file, const identity::RecordType& type,
                                           const std::vector<std::string>& needed, const Answers& answers,
                                           const FindProvinces& find_provinces = {});
 
-  // As long as there are any, rows may be misread.
+  // While any question is open, rows may be misread.
   const std::vector<Question>& open_questions() const { return questions_; }
   // Sets `attributes` to "birth_date=2024-01-12" and so on, or to none if the row cannot be read. False at the end.
   absl::StatusOr<bool> Next(uint64_t& line, std::vector<std::string>& attributes);
-  // Why that row cannot be read, without its values. Empty: it can.
+  // Returns why the last row cannot be read, without quoting its values, or an empty string.
   const std::string& fault() const { return row_.fault; }
   TableAccount Account() const { return reader_.Account(); }
 

@@ -12,7 +12,7 @@
 
 namespace symbolon::office {
 
-// By the id of the question.
+// The answers, keyed by the id of their question.
 using Answers = std::map<std::string, std::string>;
 
 // Reads "ID=ANSWER", as a person gives it. InvalidArgument if it is no id of any question.
@@ -28,14 +28,14 @@ struct Question {
     kSex,       // "sex:TEXT": M, F or X; or "wrong"
     kNone,      // "none:COLUMN:TEXT": does the text mean that there is no value? "yes" or "no"
     kJoin,      // "join:ATTRIBUTE": "all" of the columns, unless they are two spellings; or the name of one
-    kType,      // "type": of the records
+    kType,      // "type": which type do the records have?
     kUnused,    // "unused": "none", "status:COLUMN" or "event:COLUMN"
     kStatus,    // "status:COLUMN:TEXT": one of kRowStatusNames
     kHeading,   // "heading:TEXT": whose are the columns below it? "self", "mother", ..., or "other"
     kZone,  // "zone:COLUMN": the offset from UTC at which its times are midnights; "+00:00" if they are none
     kAttribute,  // "attribute:NAME": the column that has it, "all:VALUE" for a constant, or "none"
     kValue,      // "value:ATTRIBUTE:TEXT": a code, or "wrong"
-    // Of lists of travellers.
+    // The remaining kinds concern lists of travellers.
     kColumn,  // "column:number", "column:state": the name of a column, or for the latter the state of all rows
     kState,   // "state:TEXT": a state's code, or "unknown"
     kNationality,  // "nationality": does it stand in for an issuing state that is missing? "yes" or "no"
@@ -51,14 +51,14 @@ struct Question {
   std::string text{};    // as it was read. Personal data
   std::vector<Choice> choices{};
   std::string answer{};      // what the proposal goes by; empty if there is not even a guess
-  bool open = true;          // nobody has said so
+  bool open = true;          // nobody has answered it yet
   bool is_required = false;  // while it is open, no source publishes anything
 
   // Takes the answer that has its id, if there is one. InvalidArgument if that is none of the choices.
   absl::Status Take(const Answers& answers);
   bool Offers(std::string_view choice) const;
   std::string_view kind_name() const;
-  // In English. It shows personal data only if `with_values`.
+  // Returns the question in English. It shows personal data only if `with_values`.
   std::string Sentence(bool with_values) const;
 };
 

@@ -10,12 +10,12 @@ namespace symbolon::office {
 struct ListRow {
   uint64_t line = 0;
   std::array<std::string, 3> cells{};  // as CanonicalText() gives them
-  bool has_left = false;               // a status says so of this clerk
+  bool has_left = false;               // a status column says that this clerk has left
 };
 
 struct StaffTable {
   std::vector<ListRow> rows{};
-  bool has_last = false;  // the third column may be missing
+  bool has_last = false;  // whether the table has the optional third column
   TableAccount account{};
 };
 

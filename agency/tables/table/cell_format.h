@@ -16,9 +16,9 @@ namespace symbolon::office {
 
 class CellFormat {
  public:
-  // "General".
+  // Makes the format "General".
   CellFormat() = default;
-  // Of a code such as "dd/mm/yyyy" or "000\-0000". A code that is not understood is "General".
+  // Parses a format code such as "dd/mm/yyyy" or "000\-0000". A code that is not understood is "General".
   explicit CellFormat(std::string_view code);
   static CellFormat BuiltIn(uint32_t id);
 

@@ -8,13 +8,13 @@
 
 namespace symbolon::office {
 
-// The first column of a file of refused rows begins so. It is not counted.
+// The first column of a file of refused rows begins with this sign. It is not counted.
 inline constexpr std::string_view kReasonsSign = "⚠";
 
-// One for each of the header's names. Those that occur once stay.
+// Returns a unique name for each of the header's names. Names that occur once are unchanged.
 std::vector<std::string> DistinctNames(const std::vector<std::string>& names);
 
-// 7 for "column 7"; 0 for other names.
+// Returns 7 for "column 7"; 0 for other names.
 size_t NumberOfUnnamed(const std::string& name);
 
 }  // namespace symbolon::office

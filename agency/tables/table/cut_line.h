@@ -10,14 +10,15 @@ namespace symbolon::office {
 
 class LastValues {
  public:
-  // Of a whole row.
+  // Remembers the last value of a complete row.
   void Add(const std::string& value) {
     ++rows_;
     shortest_ = std::min(shortest_, value.size());
     if (some_.size() < kMostKept && value.size() <= kLongestKept) some_.insert(value);
   }
 
-  // It is the start of another value, or shorter than all others. Among a few words, one is always the shortest.
+  // Whether `value` looks truncated: it is a prefix of another value, or shorter than all others. For a word, shortness
+  // counts only after many rows, because among a few words one is always the shortest.
   bool LooksCut(const std::string& value) const {
     if (rows_ == 0 || some_.contains(value)) return false;
     const bool is_word = !value.empty() && value.find_first_of("0123456789") == std::string::npos;

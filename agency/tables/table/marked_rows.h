@@ -1,6 +1,6 @@
 #pragma once
-// Finds the rows of a workbook that somebody has marked: with a note, or with another colour than the rest of the column has.
-// Regular stripes mark nothing.
+// Finds the rows of a workbook that somebody has marked: with a note, or with another colour than the rest of the column
+// has. Regular stripes mark nothing.
 
 #include <map>
 #include <set>
@@ -12,9 +12,9 @@ namespace symbolon::office {
 
 class MarkedRows {
  public:
-  // Gets the rows below the header, in order.
+  // Call it for each row below the header, in order.
   void Count(const TableRow& row);
-  // After the last row. Of each colour, it has the first 1,000 lines.
+  // Returns the marked lines, at most the first 1,000 of each colour. Call it after the last row.
   std::set<uint64_t> Lines() const;
 
  private:
@@ -28,7 +28,7 @@ class MarkedRows {
     uint32_t last = 0;
     uint64_t cells = 0, height = 0, height_before = 0, ended_bands = 0, regular_bands = 0;
 
-    // Its colours, the most frequent first.
+    // Returns its colours, the most frequent first.
     std::vector<uint32_t> Ranked() const;
   };
 

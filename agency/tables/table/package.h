@@ -20,7 +20,7 @@ inline constexpr uint64_t kMaxUnpackedBytes = uint64_t{2} << 30;
 // Real sheets unpack to 5 to 30 times their size.
 inline constexpr uint64_t kMaxUnpackRatio = 100;
 
-// An error that is the file's fault, and the way back. RejectOf() gives nothing for other errors.
+// These convert a RejectCode to an error that blames the file, and back. RejectOf() returns nullopt for other errors.
 absl::Status Rejected(identity::RejectCode code);
 std::optional<identity::RejectCode> RejectOf(const absl::Status& status);
 
@@ -28,7 +28,7 @@ std::optional<identity::RejectCode> RejectOf(const absl::Status& status);
 class XmlAttributes {
  public:
   explicit XmlAttributes(const char** pairs) : pairs_(pairs) {}
-  // Empty if there is none.
+  // Returns the attribute's value, or an empty string if it is missing.
   std::string_view operator[](std::string_view name) const;
 
  private:
@@ -47,7 +47,7 @@ class XmlHandler {
   std::optional<identity::RejectCode> problem;
 };
 
-// One file. Not thread-safe.
+// Reads one ZIP file. Not thread-safe.
 class Package {
  public:
   // One part that is being read. The package and the handler must outlive it.
@@ -66,7 +66,7 @@ class Package {
 
     Package& package_;
     zip_file* file_;
-    uint64_t left_;  // of the size that the ZIP file states
+    uint64_t left_;  // the bytes left of the size that the ZIP file states
     XmlHandler& handler_;
     XML_ParserStruct* parser_;
     size_t depth_ = 0;

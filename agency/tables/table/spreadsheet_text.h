@@ -7,7 +7,7 @@
 
 namespace symbolon::office {
 
-// One row of a CSV file, with its line end. The first cell is always quoted.
+// Returns one row of a CSV file, with its line end. The first cell is always quoted.
 std::string SpreadsheetLine(const std::vector<std::string>& cells, char delimiter);
 
 // Removes the apostrophe if it is such a mark. That of "'t Hart" stays.

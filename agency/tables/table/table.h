@@ -26,7 +26,7 @@ inline constexpr size_t kMaxRowsAboveHeaderOfForm = 30;
 
 inline constexpr char kDelimiters[] = {',', ';', '\t', '|'};
 
-// What is said about a file. It counts where the file does not show otherwise.
+// The declared settings of a file. They apply unless the file itself shows otherwise.
 struct TableSettings {
   std::string encoding = "utf-8";  // "utf-8-sig", or a name that ICU knows
   std::optional<char> delimiter{};
@@ -39,13 +39,13 @@ struct TableSettings {
 // and empty where it gives none.
 using HeaderScore = std::function<size_t(const std::vector<std::string>& names)>;
 
-// The form in which names of columns are the same: letter case does not matter, and '_' is a space.
+// Normalises a column name for comparison: letter case does not matter, and '_' is a space.
 std::string ColumnKey(const std::string& name);
 
-// Whether a file that begins so is no CSV, but a workbook or another known kind of file.
+// Whether a file that begins with `start` is not CSV, but a workbook or another known kind of file.
 bool IsBinaryFile(ByteView start);
 
-// One file. Not thread-safe.
+// Reads one file. Not thread-safe.
 class Table {
  public:
   struct SheetFit {
@@ -53,8 +53,9 @@ class Table {
     size_t score = 0;
   };
 
-  // Reads as far as the header: the first of the top rows that has the highest score, alone or with the row above it. If there is none, header() has the
-  // problem. An error comes from the file's `read`, or is InvalidArgument for an encoding that is not known.
+  // Reads as far as the header: the first of the top rows that has the highest score, alone or with the row above it. If
+  // there is none, header() has the problem. An error comes from the file's `read`, or is InvalidArgument for an encoding
+  // that is not known.
   static absl::StatusOr<std::unique_ptr<Table>> Open(const TableFile& file, const TableSettings& settings,
                                                      const HeaderScore& score);
   ~Table();
@@ -63,13 +64,13 @@ class Table {
 
   // Its fields are the names that HeaderScore got.
   const TableRow& header() const { return header_; }
-  // The next row below the header. Empty rows and repetitions of the header are skipped, and text marks
+  // Reads the next row below the header. Empty rows and repetitions of the header are skipped, and text marks
   // (spreadsheet_text.h) removed. A row without a problem is as wide as the header, or wider in a workbook.
   absl::StatusOr<bool> Next(TableRow& row);
 
-  // One for each column. For a workbook with headings, this reads the whole sheet once more.
+  // Returns the group headings of each column. For a workbook with headings, this reads the whole sheet once more.
   absl::StatusOr<std::vector<ColumnGroup>> Groups();
-  // After the last row.
+  // Returns the ranges of merged cells. Call it after the last row.
   std::span<const MergedCells> merged() const {
     return rows_ ? rows_->merged() : std::span<const MergedCells>();
   }
@@ -106,7 +107,7 @@ class Table {
   std::string sheet_;
   std::vector<SheetFit> sheets_;
   std::vector<std::string> filled_sheets_;
-  size_t width_ = 0;  // of the header in the file
+  size_t width_ = 0;  // the number of columns in the file's header
 };
 
 }  // namespace symbolon::office

@@ -42,7 +42,7 @@ enum class CellKind : uint8_t {
 struct TableRow {
   uint64_t line = 0;                // physical line where the row starts, or its number in the sheet; from 1
   std::vector<std::string> fields;  // UTF-8
-  std::vector<CellKind> kinds;      // of the first fields; all others are text
+  std::vector<CellKind> kinds;      // the kinds of the first fields; all others are text
 
   // The first problem that made the row unreadable, and its field (from 0). `fields` may then be incomplete.
   // After a problem of the whole file (IsOfWholeFile), no row follows.
@@ -50,7 +50,7 @@ struct TableRow {
   size_t problem_field = 0;
   // kHiddenRow, kStruckRow or kCutLine: the row may not count as it stands.
   std::optional<identity::RejectCode> doubt;
-  // Of a workbook with colours: for each field, a number for its fill and font colour together. 0 is black on white.
+  // In a workbook with colours, each field has a number for its fill and font colour together. 0 is black on white.
   std::vector<uint32_t> colours{};
   bool has_note = false;
 
@@ -68,7 +68,7 @@ class RowSource {
   virtual ~RowSource() = default;
   // Reads the next row into `row`. False at the end. Any error comes from the file's `read`.
   virtual absl::StatusOr<bool> Next(TableRow& row) = 0;
-  // After the last row.
+  // Returns the ranges of merged cells. Call it after the last row.
   virtual std::span<const MergedCells> merged() const { return {}; }
 };
 

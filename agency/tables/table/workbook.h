@@ -16,9 +16,9 @@ namespace symbolon::office {
 
 inline constexpr size_t kMaxSharedStringBytes = size_t{128} << 20;
 inline constexpr size_t kMaxSheets = 1000;
-inline constexpr size_t kMaxMergedRanges = 100'000;  // of a sheet; further ones are not reported
+inline constexpr size_t kMaxMergedRanges = 100'000;  // for each sheet; further ones are not reported
 
-// One file. Not thread-safe.
+// Reads one file. Not thread-safe.
 class Workbook {
  public:
   struct Sheet {
@@ -33,7 +33,7 @@ class Workbook {
   Workbook(const Workbook&) = delete;
   Workbook& operator=(const Workbook&) = delete;
 
-  // Those with cells, in their order.
+  // Returns the sheets that have cells, in their order.
   const std::vector<Sheet>& sheets() const { return sheets_; }
   // Rows end with their last cell that has a value, and rows without one are left out. The workbook must outlive the result.
   std::unique_ptr<RowSource> Read(const Sheet& sheet);
@@ -54,7 +54,7 @@ class Workbook {
   std::deque<CellFormat> formats_;
   std::vector<const CellFormat*> styles_;
   std::vector<bool> struck_styles_, struck_texts_;
-  std::vector<uint32_t> colours_;  // of the styles, as in TableRow; it ends with the last one that is not 0
+  std::vector<uint32_t> colours_;  // by style, as in TableRow::colours; trailing zeros are left out
 };
 
 }  // namespace symbolon::office

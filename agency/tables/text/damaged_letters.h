@@ -10,13 +10,13 @@
 
 namespace symbolon::office {
 
-// The words of a UTF-8 text, in NFC: what is between white space and ASCII punctuation.
+// Returns the words of a UTF-8 text, in NFC: what is between white space and ASCII punctuation.
 std::vector<std::u32string> WordsOf(ByteView text);
 
 bool IsDamagedWord(const std::u32string& word);
 size_t CountDamagedWords(ByteView text);
 
-// Of the text of a cell. Also finds question marks and HTML entities in the place of letters.
+// Whether a cell's text has damaged letters. It also finds question marks and HTML entities in the place of letters.
 bool HasDamagedLetters(ByteView text);
 
 // Whether the language (ISO 639) has every letter of the word that is not ASCII, as far as CLDR knows.

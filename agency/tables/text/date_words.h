@@ -9,10 +9,10 @@
 
 namespace symbolon::office {
 
-// The number of a month by its name, long or short, without spaces.
+// Returns the number of a month by its name, long or short, without spaces.
 std::optional<int> MonthNamed(const std::string& name, identity::Calendar calendar);
 
-// "de", "th", "Wednesday": words that say nothing about the date.
+// Whether the word says nothing about the date, such as "de", "th" or "Wednesday".
 bool IsFillerOfDates(const std::string& word);
 
 }  // namespace symbolon::office

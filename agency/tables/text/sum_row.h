@@ -6,7 +6,7 @@
 
 namespace symbolon::office {
 
-// The row begins with a word for "total", and has nothing but numbers besides, or few of the table's `columns`.
+// Whether the row begins with a word for "total", and has nothing but numbers besides, or few of the table's `columns`.
 bool IsSumRow(const std::vector<std::string>& cells, size_t columns);
 
 }  // namespace symbolon::office

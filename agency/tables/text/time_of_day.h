@@ -9,18 +9,19 @@
 
 namespace symbolon::office {
 
-// Minutes east of Greenwich, and "+07:00".
+// These convert between a UTC offset in minutes east of Greenwich and its name, such as "+07:00".
 std::optional<int> OffsetNamed(std::string_view name);
 std::string OffsetName(int offset);
 
-// `date` is what ReadDate() has made of `text`. A time with another zone than UTC is local already.
+// Returns the date at this UTC offset. `date` is what ReadDate() has made of `text`. A time with another zone than UTC is
+// local already.
 Bytes LocalDate(Bytes date, ByteView text, int offset);
 
-// Whether the dates of a column are midnights of another zone.
+// Detects a column whose timestamps are the midnights of another time zone.
 class ShiftedMidnights {
  public:
   void Count(ByteView text);
-  // Of that zone. Noon in UTC is also a way to write a date that no zone changes.
+  // Returns that time zone's offset, if any. Noon in UTC may instead be a way to write a date that no time zone changes.
   std::optional<int> offset() const;
   bool is_likely() const { return offset().value_or(kNoon) < kNoon; }
 

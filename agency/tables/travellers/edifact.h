@@ -19,19 +19,20 @@ struct Segment {
   std::string tag;
   std::vector<std::vector<std::string>> elements;  // after the tag
 
-  // Both count from 0. Without spaces around it, and empty if there is none.
+  // Returns the trimmed value, or an empty string if there is none. Both indexes count from 0.
   std::string_view Value(size_t element, size_t component = 0) const;
 };
 
 // Whether an interchange, or a message without an envelope, begins in the first kilobytes.
 bool IsEdifact(std::string_view text);
 
-// One text, which may have several interchanges. It must outlive the reader.
+// Reads one text, which may have several interchanges. The text must outlive the reader.
 class EdifactReader {
  public:
   explicit EdifactReader(std::string_view text) : text_(text) {}
 
-  // False at the end. UNA is no segment. Refuses with kListCutOff and kListDamaged (traveller.h).
+  // Reads the next segment, or returns false at the end. UNA is no segment. Refuses with kListCutOff and kListDamaged
+  // (traveller.h).
   absl::StatusOr<bool> Next(Segment& segment);
 
  private:
@@ -47,7 +48,7 @@ class EdifactReader {
   size_t at_ = 0;
   uint64_t line_ = 1;
   Separators separators_;
-  std::string last_tag_;  // of the interchange that is being read; empty between two
+  std::string last_tag_;  // the tag that ends the current interchange; empty between two
 };
 
 }  // namespace symbolon::office

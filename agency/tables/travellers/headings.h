@@ -42,7 +42,7 @@ class TravellerHeaderScore {
 // Whether one of the words is "passport", in any language. `folded` is as Folded() gives it.
 bool NamesPassport(const std::string& folded);
 
-// The same for "type", and for "identity card".
+// Like NamesPassport, for the words "type" and "identity card".
 bool NamesKind(const std::string& folded);
 bool NamesIdentityCard(const std::string& folded);
 

@@ -21,7 +21,8 @@ class PaxlstReader {
 
   // `text` is UTF-8. The travellers get the list's last source. States stay as they are written.
   absl::Status Read(std::string_view text);
-  // After the last file. Refuses with kListIncomplete if parts or segments are missing, or only remarks on it.
+  // Call it after the last file. Missing parts or segments fail with kListIncomplete, or with `accept_incomplete` add a
+  // remark.
   absl::Status Finish(bool accept_incomplete);
 
  private:
@@ -29,9 +30,9 @@ class PaxlstReader {
   // The messages that make one list.
   struct Parts {
     std::set<uint64_t> numbers;  // empty: it is not divided
-    uint64_t last = 0;           // the number of the part that says so
+    uint64_t last = 0;           // the number of the part that is marked as the last
     uint64_t travellers = 0;
-    uint64_t stated = 0;  // travellers, in all parts
+    uint64_t stated = 0;  // the stated number of travellers in all parts
     bool lacks_segments = false;
   };
 

@@ -1,6 +1,6 @@
 #pragma once
-// The bookings in one PNRGOV message, in which an airline tells a government who has booked a flight. Of each traveller only the name,
-// the date of birth, the nationality and the documents (SSR DOCS) are kept.
+// The bookings in one PNRGOV message, in which an airline tells a government who has booked a flight. Of each traveller only
+// the name, the date of birth, the nationality and the documents (SSR DOCS) are kept.
 
 #include <absl/status/status.h>
 
@@ -20,12 +20,12 @@ class Bookings {
   Bookings(std::vector<Traveller>& travellers, int current_year)
       : travellers_(travellers), current_year_(current_year) {}
 
-  // Each segment after UNH, and at last UNT. Refuses with kListTooLarge.
+  // Call it for each segment after UNH, up to and including UNT. Refuses with kListTooLarge.
   absl::Status Take(const Segment& segment);
 
-  // "SQ609 ICN-SIN"
+  // Returns the flight, such as "SQ609 ICN-SIN".
   const std::string& journey() const { return journey_; }
-  // By the number that the message states.
+  // These compare the bookings that were read with the number that the message states.
   bool are_all() const { return stated_ > 0 && count_ >= stated_; }
   bool lack_some() const { return count_ < stated_; }
 
@@ -38,7 +38,7 @@ class Bookings {
   };
   struct Docs {
     Person person;
-    size_t after = 0;  // so many people were named before it
+    size_t after = 0;  // how many people were named before it
   };
 
   void AddPerson(Person person, bool may_be_known);
@@ -53,10 +53,10 @@ class Bookings {
   std::string journey_;
   uint64_t stated_ = 0, count_ = 0;
 
-  // Of the booking that is being read.
+  // The remaining members describe the booking that is being read.
   enum class Part : uint8_t { kPeople, kFlights, kHistory } part_ = Part::kPeople;
   uint64_t line_ = 0;
-  size_t least_ = 0;  // people
+  size_t least_ = 0;  // the minimum number of people
   bool is_group_ = false;
   std::vector<Person> people_;
   std::vector<Docs> docs_;

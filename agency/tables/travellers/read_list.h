@@ -22,12 +22,12 @@ struct ListOptions {
   int current_year = 0;
 };
 
-// The files make one list. InvalidArgument with a reason of traveller.h, or without one for an answer that is no choice.
-// Errors name lines, but no traveller.
+// Reads the files as one list. Fails with InvalidArgument, which has a reason from traveller.h unless an answer is not among
+// the choices. Errors name lines, but no traveller.
 absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& files,
                                                 const ListOptions& options);
 
-// Whether a file is meant to be such a list, whole or not. Of a text, the first kilobytes tell.
+// Whether a file is meant to be a traveller list, complete or not. For a text file, the first kilobytes decide.
 bool IsTravellerList(ByteView bytes);
 
 }  // namespace symbolon::office

@@ -14,7 +14,7 @@ namespace symbolon::office {
 
 // The largest cruise ships carry about 10,000 people.
 inline constexpr size_t kMaxTravellers = 20'000;
-inline constexpr size_t kMaxListBytes = size_t{16} << 20;  // of all its files
+inline constexpr size_t kMaxListBytes = size_t{16} << 20;  // the limit for all files of a list together
 inline constexpr size_t kMaxDocumentsOfTraveller = 9;
 
 // The reasons (base/error_reason.h) with which a list is refused. The code is InvalidArgument.
@@ -34,15 +34,15 @@ struct ListedDocument {
   std::string written_number{};
   std::string number{};  // canonical; empty if what is written is not one readable number
   std::string written_state{};
-  std::string state{};           // that has issued it, canonical; empty if it is not known
+  std::string state{};           // the issuing state, canonical; empty if it is not known
   bool state_assumed = false;    // from the nationality or from an answer
   std::string written_expiry{};  // as a table has it; YYYY-MM-DD from PAXLST
   std::string expiry{};          // YYYY-MM-DD; of a date that can be read in two ways, the later day
 };
 
 struct Traveller {
-  size_t source = 0;          // in TravellerList::sources
-  uint64_t line = 0;          // of the file or the sheet
+  size_t source = 0;          // an index into TravellerList::sources
+  uint64_t line = 0;          // the line in the file or the sheet
   std::string name{};         // the family name comes first
   std::string birth_date{};   // as a table has it; YYYY-MM-DD from PAXLST
   std::string nationality{};  // as it is written
@@ -55,7 +55,7 @@ struct Traveller {
 struct ListRemark {
   std::string code;  // docs/reference/traveller-lists.md has them
   std::string sentence;
-  std::vector<uint64_t> numbers{};  // of the sentence, in their order
+  std::vector<uint64_t> numbers{};  // the numbers in `sentence`, in their order
 };
 
 struct TravellerList {
@@ -71,13 +71,13 @@ struct TravellerList {
   absl::Status Add(Traveller traveller);
 };
 
-// For showing: one line, without the filler signs of a machine-readable zone, and of bounded length.
+// Returns the text for display: one line, without the filler signs of a machine-readable zone, and of bounded length.
 std::string ListedText(std::string_view text);
 
 // Sets the written and the canonical number. False if the text says that there is none, as "N/A".
 bool SetListedNumber(std::string_view text, ListedDocument& document);
 
-// Of a code of Doc 9303 or UN/EDIFACT 1001 ("P", "PD", "39"), or of a word ("Passport", "Seaman's book").
+// Returns the kind for a code of Doc 9303 or UN/EDIFACT 1001 ("P", "PD", "39"), or a word ("Passport", "Seaman's book").
 ListedDocument::Kind DocumentKindOf(std::string_view text);
 
 }  // namespace symbolon::office

@@ -1,7 +1,7 @@
 #pragma once
-// The certificate authorities that a client trusts: OpenSSL's on this machine (SSL_CERT_FILE and SSL_CERT_DIR name others), and
-// those that it is given. They are read once, at the first TLS connection. libcurl would read them for each connection, and
-// would ignore the two variables.
+// The certificate authorities that a client trusts: OpenSSL's on this machine (SSL_CERT_FILE and SSL_CERT_DIR name others),
+// and those that it is given. They are read once, at the first TLS connection. libcurl would read them for each connection,
+// and would ignore the two variables.
 
 #include <openssl/ssl.h>
 
@@ -15,11 +15,11 @@ namespace symbolon::http::internal {
 // Not thread-safe.
 class Authorities {
  public:
-  // `more`: PEM. What is no certificate in it is skipped. `also_trusted`: as for Connection::To.
+  // `more` holds further CAs in PEM; anything else in it is skipped. Connection::To explains `also_trusted`.
   explicit Authorities(std::string more, std::function<bool(const std::string&)> also_trusted = {})
       : more_(std::move(more)), also_trusted_(std::move(also_trusted)) {}
 
-  // Makes them the only ones of this context, which they must outlive. False: out of memory.
+  // Makes the context trust only these CAs. This object must outlive the context. Returns false if memory runs out.
   [[nodiscard]] bool GiveTo(SSL_CTX* context);
 
  private:

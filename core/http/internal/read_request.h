@@ -17,12 +17,12 @@
 
 namespace symbolon::http::internal {
 
-// For a header, for each pause in a body, and for a small answer.
+// The timeout for a header, for each pause in a body, and for a small answer.
 inline constexpr auto kPatience = std::chrono::seconds(10);
 inline constexpr size_t kLeastBytesPerSecond = 32 << 10;
 inline constexpr size_t kMaxHeaderBytes = 8 << 10;
 
-// Why a request was not read, for the other end.
+// The HTTP status and message that tell the client why its request was not read.
 struct Unread {
   int status = 400;
   std::string why;
@@ -37,7 +37,7 @@ class RequestReader {
   RequestReader(Stream& stream, size_t max_body_bytes)
       : stream_(stream), max_body_bytes_(max_body_bytes), timer_(stream.get_executor()) {}
 
-  // As far as it was read.
+  // Returns the request, as far as it was read.
   boost::beast::http::request<Body>& request() { return parser_->get(); }
 
   // Begins the next request.

@@ -1,6 +1,6 @@
 #pragma once
-// One request on its way through libcurl, with the redirects that it follows. libcurl does not follow them itself: it would send
-// a body on to any server, and cannot be told that only the step from https to http is forbidden.
+// One request on its way through libcurl, with the redirects that it follows. libcurl does not follow them itself: it would
+// send a body on to any server, and cannot be told that only the step from https to http is forbidden.
 
 #include <absl/status/statusor.h>
 
@@ -27,13 +27,13 @@ class Transfer {
   Transfer& operator=(const Transfer&) = delete;
 
   CURL* handle() const { return easy_.get(); }
-  // For when `multi` says that the handle is done. True: the answer is there. False: it goes on at another URL. Unavailable:
-  // there will be no answer.
+  // Call it when `multi` reports the handle as done. Returns true if the answer has arrived, and false if the transfer
+  // follows a redirect. Fails with Unavailable if there will be no answer.
   absl::StatusOr<bool> OnDone(CURLcode result);
   Answer& answer() { return answer_; }
   // Whether more of the body has come since the last call.
   bool HasProgressed();
-  // Unavailable, with the name of the server that is being asked.
+  // Returns unavailable, with the name of the server that is being asked.
   absl::Status Failure(const std::string& why) const;
 
  private:

@@ -16,10 +16,10 @@ struct Url {
   bool HasOriginOf(const Url& other) const { return tls == other.tls && server == other.server; }
 };
 
-// InvalidArgument unless it begins with https:// or http:// and has only visible characters of ASCII.
+// Fails with InvalidArgument unless it begins with https:// or http:// and has only visible characters of ASCII.
 absl::Status CheckUrlText(const std::string& text);
 
-// Also InvalidArgument when it is no URL, or has a user name. Messages have nothing of the text. libcurl must be loaded.
+// Fails as CheckUrlText does, and for a malformed URL or a user name. Errors never quote the text. libcurl must be loaded.
 absl::StatusOr<Url> ParseUrl(const std::string& text);
 
 }  // namespace symbolon::http::internal

@@ -1,6 +1,6 @@
 #pragma once
-// A name in any script, without what people type differently: case, accents and separators (docs/specification/records.md section 2.9). Tags of
-// these values are published, so the rules never change. Pure.
+// A name in any script, without what people type differently: case, accents and separators (docs/specification/records.md
+// section 2.9). Tags of these values are published, so the rules never change. Pure.
 
 #include <set>
 #include <vector>
@@ -9,12 +9,12 @@
 
 namespace symbolon::identity {
 
-// Its words, in upper case. None if it is no UTF-8. Personal data.
+// Returns the name's folded words in upper case, or none if it is not UTF-8. They are personal data.
 std::vector<Bytes> FoldedWords(ByteView name);
-// The same without anything between them.
+// Returns the FoldedWords, joined without separators.
 Bytes FoldedName(ByteView name);
 
-// A number for each script that its letters are of. Only for comparing two names.
+// Returns a number for each script in the name. The numbers serve only to compare two names.
 std::set<int> ScriptsOf(ByteView name);
 
 }  // namespace symbolon::identity

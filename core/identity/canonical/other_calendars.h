@@ -8,7 +8,7 @@
 
 namespace symbolon::identity {
 
-// `calendar` is kSolarHijri or kEthiopian. Nothing if it has no such day.
+// Converts a day of kSolarHijri or kEthiopian. Returns nullopt if that calendar has no such day.
 std::optional<std::chrono::year_month_day> GregorianDay(int year, int month, int day, Calendar calendar);
 
 }  // namespace symbolon::identity

@@ -1,6 +1,6 @@
 #pragma once
-// Most values of a register need few of the rules for canonical forms. These functions recognise such values, so that
-// a short path can give the same result as the general one. Thread-safe.
+// Most values of a register need few of the rules for canonical forms. These functions recognise such values, so that a fast
+// path can give the same result as the general one. Thread-safe.
 
 #include <array>
 #include <atomic>
@@ -13,7 +13,7 @@
 
 namespace symbolon::identity {
 
-// kCompute(c) for a pure function. Results for the Basic Multilingual Plane are kept in a table, which fills as
+// Memoises kCompute(c) for a pure function. Results for the Basic Multilingual Plane are kept in a table, which fills as
 // characters occur. Threads that race store the same. A result has 1, 2, 4 or 8 bytes: another size would not stay in a
 // register.
 template <auto kCompute>
@@ -59,7 +59,7 @@ struct WrittenNumber {
   int value = 0;
   int digits = 0;
 };
-// Of "2024-02-03" or "3.2.2024": three numbers of one to four ASCII digits, with one of "-/." between them.
+// Parses "2024-02-03" or "3.2.2024": three numbers of one to four ASCII digits, with one of "-/." between them.
 std::optional<std::array<WrittenNumber, 3>> ThreeNumbers(ByteView text);
 
 }  // namespace symbolon::identity

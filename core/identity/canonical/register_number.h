@@ -6,10 +6,11 @@
 
 namespace symbolon::identity {
 
-// What is attested, in A-Z and 0-9: "IV-ЖБ 900001" is IVZHB900001.
+// Returns what is attested, in A-Z and 0-9: "IV-ЖБ 900001" is IVZHB900001.
 Canonical<Bytes> RegisterNumber(ByteView value);
 
-// What identifies the record in its office, in upper case: IV-ЖБ-900001. Letters that look like Latin ones are those.
+// Returns what identifies the record in its office, in upper case: IV-ЖБ-900001. Letters that look like Latin ones become
+// Latin.
 Canonical<Bytes> RegisterNumberInParts(ByteView value);
 
 }  // namespace symbolon::identity

@@ -1,5 +1,5 @@
 #pragma once
-// What every transaction of an issuer has: network, issuer, key id and sequence behind its label, and a signature at its end.
+// Encodes the fields of every issuer's transaction: network, issuer, key id, sequence, and the final signature.
 
 #include <absl/status/status.h>
 
@@ -34,7 +34,7 @@ inline Bytes WithSignature(Bytes bytes, const SigningKey& key) {
   return bytes;
 }
 
-// `in` reads `payload`, and is behind all that is signed. The error is the reader's first.
+// Reads the final signature. `in` reads `payload`, and must be just past the signed bytes. Returns the reader's first error.
 template <typename Signed>
 absl::Status ReadSignature(Reader& in, ByteView payload, Signed& result) {
   result.signed_bytes = payload.substr(0, payload.size() - in.remaining());

@@ -2,8 +2,8 @@
 // The keys of the clients that an agency admits by itself, and those that it has revoked, signed by one of its stewards
 // (docs/specification/formats.md section 4.3). It is no entry of the ledger.
 //
-// Lists only grow: a key is added, and later revoked. So they need no order. Whoever has several admits what one of them admits and
-// none revokes, and no old or concurrent list can bring a key back.
+// Lists only grow: a key is added, and later revoked. So they need no order. Whoever has several admits what one of them
+// admits and none revokes, and no old or concurrent list can bring a key back.
 
 #include <absl/status/statusor.h>
 
@@ -17,7 +17,7 @@
 
 namespace symbolon::ledger {
 
-// Revoked ones count, so that revoking never meets the limit.
+// Revoked keys count towards this limit, so that revoking never exceeds it.
 inline constexpr size_t kMaxListedKeys = 100'000;
 inline constexpr size_t kMaxClientListBytes = 33 * kMaxListedKeys + 512;
 
@@ -26,7 +26,7 @@ inline constexpr Role kRevokedKey{0};
 struct ClientList {
   Digest network{};
   std::string agency;
-  uint64_t registry_version = 0;  // that its signer knew
+  uint64_t registry_version = 0;  // the version that the list's signer knew
   PublicKey signer{};
   std::map<Digest, Role> keys;  // by SHA-256 of the SubjectPublicKeyInfo; kRevokedKey or a role
 
@@ -36,9 +36,9 @@ struct ClientList {
   bool Covers(const ClientList& other) const;
 };
 
-// Sets the signer. At most kMaxListedKeys keys.
+// Sets the signer, and returns the signed list. It may have at most kMaxListedKeys keys.
 Bytes SignClientList(ClientList list, const SigningKey& key);
-// InvalidArgument unless the bytes are exactly one list of this network, signed by the key that it names.
+// Fails with InvalidArgument unless the bytes are exactly one list of this network, signed by the key that it names.
 absl::StatusOr<ClientList> DecodeClientList(ByteView bytes, const Digest& network);
 
 // A line of the index of the lists that a node has.

@@ -1,5 +1,6 @@
 #pragma once
-// What becomes of an agency's certificate authority that a decision replaces (docs/operating/authorities.md). No rule for entries depends on it.
+// What becomes of an agency's certificate authority that a decision replaces (docs/operating/authorities.md). No rule for
+// entries depends on it.
 
 #include <cstdint>
 
@@ -7,7 +8,7 @@
 
 namespace symbolon::ledger {
 
-// So long after the decision's entry, it still counts for connections.
+// Connections still accept a replaced CA for this many days after the decision's entry.
 inline constexpr uint64_t kFormerAuthorityDays = 30;
 
 // Whether a decision that gives the agency these terms, with a new authority, takes the old one for stolen.

@@ -1,5 +1,5 @@
 #pragma once
-// One signed statement from the answers of several voters, of whom some may lie.
+// Assembles one signed statement from the answers of several voters, of whom some may be Byzantine.
 
 #include <cstdint>
 #include <optional>
@@ -17,7 +17,7 @@ struct StatementAnswer {
 };
 
 struct GatheredStatement {
-  // Verified, with every good signature. nullopt: too few voters say the same, as for a moment while a status changes.
+  // The verified statement with every good signature, or nullopt if too few voters agree, as while a status changes.
   std::optional<SignedStatement> statement;
   // Voters whose answer was not about this attestation, or not signed by themselves.
   std::set<std::string> offenders;

@@ -1,6 +1,6 @@
 #pragma once
-// What a node sends of the status snapshot: segments and updates (docs/specification/formats.md section 8.1). Segments may be of different
-// moments and from different nodes, because one update brings them all to one signed head.
+// What a node sends of the status snapshot: segments and updates (docs/specification/formats.md section 8.1). Segments may
+// be of different moments and from different nodes, because one update brings them all to one signed head.
 
 #include <absl/status/statusor.h>
 
@@ -26,11 +26,12 @@ constexpr uint64_t SegmentCount(uint64_t status_count) {
 struct SnapshotSegment {
   uint64_t number = 0;
   uint64_t size = 0;
-  uint64_t status_count = 0;  // of the whole ledger at that size
+  uint64_t status_count = 0;  // the number of statuses in the whole ledger at that size
   Bytes runs;                 // WriteRuns, counted from the segment's first number
 };
 
-// The status of each number that an entry behind `since` has changed or made void. It fits every size from `since` to the head's.
+// The status of each number that an entry after `since` has changed or made void. It fits every size from `since` to the
+// head's.
 struct SnapshotUpdate {
   SignedHead head;
   uint64_t since = 0;
@@ -39,11 +40,11 @@ struct SnapshotUpdate {
 
 Bytes EncodeSegment(const SnapshotSegment& segment);
 Bytes EncodeUpdate(const Digest& network, const SnapshotUpdate& update);
-// InvalidArgument unless the bytes are exactly one. Neither verifies.
+// These fail with InvalidArgument unless the bytes are exactly one segment or update. Neither verifies the contents.
 absl::StatusOr<SnapshotSegment> DecodeSegment(ByteView bytes);
 absl::StatusOr<SnapshotUpdate> DecodeUpdate(ByteView bytes, const Digest& network);
 
-// The head in a snapshot or an update. InvalidArgument also for more than kMaxSnapshotNumbers.
+// Reads the head in a snapshot or an update. Fails with InvalidArgument also for more than kMaxSnapshotNumbers.
 absl::StatusOr<SignedHead> ReadSnapshotHead(Reader& in, const Digest& network);
 
 // Whether an update must know this entry.
@@ -53,7 +54,7 @@ bool ChangesStatuses(const EntryHeader& header, Verdict verdict);
 class UpdateBuilder {
  public:
   absl::Status Add(const EntryHeader& header, Verdict verdict);
-  // Runs() has no more.
+  // Returns an upper bound on the size of Runs().
   size_t size() const { return runs_.size(); }
   StatusRuns Runs() const;
 

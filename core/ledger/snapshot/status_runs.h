@@ -1,6 +1,6 @@
 #pragma once
-// Statuses as runs of numbers, and their compressed form (docs/specification/formats.md section 8.1). A run costs about two bits more than the
-// binary logarithm of the mean distance between runs.
+// Statuses as runs of numbers, and their compressed form (docs/specification/formats.md section 8.1). A run costs about two
+// bits more than the binary logarithm of the mean distance between runs.
 
 #include <absl/status/statusor.h>
 
@@ -24,18 +24,18 @@ struct StatusRun {
   bool operator==(const StatusRun&) const = default;
 };
 
-// Ascending and disjoint.
+// The runs are ascending and disjoint.
 using StatusRuns = std::vector<StatusRun>;
 
-// Joins it to the last run if it continues that.
+// Appends `run`, or merges it into the last run if it continues that.
 void AppendRun(StatusRuns& runs, const StatusRun& run);
 
-// At most kMaxStatusRuns, below 2^40.
+// There must be at most kMaxStatusRuns runs, with numbers below 2^40.
 void WriteRuns(const StatusRuns& runs, Writer& out);
 // Fails `in` unless the runs are disjoint, at most kMaxStatusRuns, and below `end`, which is at most 2^40.
 StatusRuns ReadRuns(Reader& in, uint64_t end);
 
-// Of statuses packed as in the register: all that are not valid.
+// Returns the runs of all statuses other than valid. `packed` has the layout of the status register.
 StatusRuns RunsIn(ByteView packed);
 // `packed` must have room for the run.
 void SetRun(Bytes& packed, const StatusRun& run);

@@ -1,6 +1,6 @@
 #pragma once
-// The status of every attestation at one signed head, compressed (docs/specification/formats.md section 8.1). Each segment carries the root of
-// its subtree, so one answer is proved by hashing one segment.
+// The status of every attestation at one signed head, compressed (docs/specification/formats.md section 8.1). Each segment
+// carries the root of its subtree, so one answer is proved by hashing one segment.
 //
 // Nothing here verifies the head's signatures: that is Trust::VerifyHead.
 
@@ -18,35 +18,37 @@ namespace symbolon::ledger {
 
 inline constexpr size_t kMaxSnapshotBytes = size_t{256} << 20;
 
-// The packed statuses of one segment: cheap enough to take under a lock. Empty past the register's end.
+// Returns the packed statuses of one segment: cheap enough to take under a lock. Empty past the register's end.
 Bytes CopySegment(const StatusRegister& statuses, uint64_t segment);
-// What SnapshotSegment::runs holds for them.
+// Compresses packed statuses into the form of SnapshotSegment::runs.
 Bytes CompressSegment(ByteView packed);
 
 // Copyable. Const functions are thread-safe.
 class StatusSnapshot {
  public:
-  // InvalidArgument unless the bytes are one snapshot of this network, whose segments' roots lead to its head.
+  // Fails with InvalidArgument unless the bytes are one snapshot of this network, whose segments' roots lead to its head.
   static absl::StatusOr<StatusSnapshot> Decode(ByteView bytes, const Digest& network);
-  // From segments 0, 1, ... and an update that fits them all. InvalidArgument unless the result is what the update's head states.
+  // Builds a snapshot from segments 0, 1, ... and an update that fits them all. Fails with InvalidArgument unless the result
+  // is what the update's head states.
   static absl::StatusOr<StatusSnapshot> Assemble(const std::vector<SnapshotSegment>& segments,
                                                  const SnapshotUpdate& update);
-  // Likewise from this snapshot. It hashes only the segments that change.
+  // Like Assemble, but starts from this snapshot. It hashes only the segments that change.
   absl::StatusOr<StatusSnapshot> Updated(const SnapshotUpdate& update) const;
 
   Bytes Encode(const Digest& network) const;
   const SignedHead& head() const { return head_; }
-  // One past the end has no runs.
+  // A segment past the end has no runs.
   SnapshotSegment Segment(uint64_t number) const;
 
-  // InvalidArgument when a segment does not lead to its root.
+  // Fails with InvalidArgument when a segment does not lead to its root.
   absl::Status CheckSegments() const;
-  // Nothing: the number is newer than the snapshot. Checks the number's segment once, and fails like CheckSegments.
+  // Returns nullopt if the number is newer than the snapshot. Checks the number's segment once, and fails like
+  // CheckSegments.
   absl::StatusOr<std::optional<Status>> StatusOf(uint64_t attestation_number);
 
  private:
   struct Stored {
-    std::optional<Digest> root;  // nothing only while it is built
+    std::optional<Digest> root;  // unset only while the snapshot is built
     Bytes runs;
   };
 

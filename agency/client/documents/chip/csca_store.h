@@ -12,8 +12,8 @@
 namespace symbolon::documents {
 
 inline constexpr size_t kMaxCscaFileBytes = 4 << 20;  // a master list of all states has about 1 MiB
-inline constexpr size_t kMaxCscaBytes = 32 << 20;     // of all files together
-inline constexpr size_t kMaxLdifBytes = 256 << 20;  // of all files *.ldif together; ICAO's largest has 74 MiB
+inline constexpr size_t kMaxCscaBytes = 32 << 20;     // the limit for all files together
+inline constexpr size_t kMaxLdifBytes = 256 << 20;    // for all *.ldif files; ICAO's largest has 74 MiB
 inline constexpr size_t kMaxCscaFiles = 10'000;
 
 // Every authority in it is trusted: whoever chooses the files chooses the trust anchors.
@@ -29,19 +29,19 @@ class CscaStore {
     std::string file;
   };
 
-  // Each path is a file for Add, or a folder of such files. Of `crl` only revocation lists are taken. ResourceExhausted past a
-  // limit, before anything is parsed.
+  // Each path is a file for Add, or a folder of such files. Of `crl` only revocation lists are taken. ResourceExhausted past
+  // a limit, before anything is parsed.
   static absl::StatusOr<CscaStore> Read(const std::vector<std::string>& csca,
                                         const std::vector<std::string>& crl);
 
-  // Any number of certificates, PKCS #7 bundles, master lists and revocation lists, as PEM, DER or LDIF. InvalidArgument if there is
-  // none, if one cannot be read, or if the signature of a master list is not valid.
+  // Adds any number of certificates, PKCS #7 bundles, master lists and revocation lists, as PEM, DER or LDIF. Fails with
+  // InvalidArgument if there is none, if one cannot be read, or if the signature of a master list is not valid.
   absl::Status Add(ByteView bytes, const std::string& file);
 
   const std::vector<Entry>& entries() const { return entries_; }
   const std::vector<RevocationList>& revocation_lists() const { return revocation_lists_; }
   std::vector<pki::Certificate> certificates() const;
-  // Those of the signers in LDIF files that a security object may name. They are no trust anchors.
+  // Returns the signer certificates from LDIF files that a security object may refer to. They are not trust anchors.
   std::vector<pki::Certificate> SignersFor(ByteView ef_sod) const;
 
  private:

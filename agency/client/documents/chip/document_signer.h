@@ -1,6 +1,6 @@
 #pragma once
-// Does a state answer for the signer of a security object, and has it not revoked it? This is the certificate path of passive
-// authentication (ICAO Doc 9303-11 section 5.1). No outcome proves a forgery: the verifier may just lack a file.
+// Checks that a state has certified the signer of a security object, and has not revoked it. This is the certificate path of
+// passive authentication (ICAO Doc 9303-11 section 5.1). No outcome proves a forgery: the verifier may just lack a file.
 
 #include "client/documents/chip/csca_store.h"
 
@@ -13,36 +13,36 @@ struct SignerCheck {
     kTrusted,        // a CSCA has signed the signer's certificate, and both are valid now
     kBadSignature,   // the object was altered
     kNoCertificate,  // the signer's certificate is neither in the object nor in the store
-    kUnsupported,    // an algorithm, curve or critical extension
+    kUnsupported,    // an algorithm, curve or critical extension is not supported
     kNoCsca,         // no CSCA of the store has signed the signer's certificate
     kOtherCountry,   // the CSCA is not that of the issuing state
     kOtherPurpose,   // the certificate is not for signing chips
-    kExpired,        // the signer's or the CSCA's certificate
-    kNotYetValid,    // likewise
+    kExpired,        // the signer's or the CSCA's certificate has expired
+    kNotYetValid,    // one of these certificates is not valid yet
     kSigningTime,    // the object says that it was signed when the signer's certificate was not valid
   };
   struct MasterList {
     std::string signer;
     std::optional<uint64_t> signed_at_ms;
-    bool anchored = false;  // a CSCA that came in no master list answers for this signer
+    bool anchored = false;  // a CSCA from outside any master list vouches for this signer
   };
 
   State state = State::kNotRead;
-  std::string name;    // of the signer, and
-  std::string issuer;  // whom its certificate names; both unproved unless `csca_file` is set
+  std::string name;    // the signer's name; unverified unless `csca_file` is set
+  std::string issuer;  // the issuer that its certificate names; unverified unless `csca_file` is set
   std::optional<uint64_t> signed_at_ms;
-  std::optional<uint64_t> valid_until_ms;  // the earlier end of the two certificates
-  std::string csca_file;                   // where the CSCA that has signed it is from
-  std::string country;                     // of that CSCA: "TH"
-  std::optional<MasterList> master_list;   // if that file is one
+  std::optional<uint64_t> valid_until_ms;  // the earlier expiry of the two certificates
+  std::string csca_file;                   // the file with the CSCA that has certified the signer
+  std::string country;                     // that CSCA's country, such as "TH"
+  std::optional<MasterList> master_list;   // set if `csca_file` is a master list
 };
 
 struct RevocationCheck {
   enum class State : uint8_t {
     kNotChecked,  // no complete revocation list of this CSCA
     kNotRevoked,
-    kOutdated,    // not revoked by a list whose successor is due
-    kRevoked,     // the signer, or its CSCA
+    kOutdated,    // the list does not revoke it, but a newer list is due
+    kRevoked,     // the signer or its CSCA is revoked
     kUnverified,  // a list that may concern the signer is not proved to be its CSCA's
   };
 

@@ -10,11 +10,11 @@
 
 namespace symbolon::documents {
 
-// By its first lines.
+// Recognises LDIF by the first lines of the text.
 bool IsLdif(ByteView text);
 
-// Shows each value that is written in base64, with its attribute in lower case and without options: "usercertificate".
-// InvalidArgument if the text is cut off in a line, or such a value is no base64.
+// Calls `take` for each value that is written in base64, with its attribute in lower case and without options:
+// "usercertificate". Fails with InvalidArgument if the text is cut off in a line, or such a value is no base64.
 absl::Status ReadLdif(ByteView text,
                       const std::function<absl::Status(std::string_view attribute, Bytes value)>& take);
 

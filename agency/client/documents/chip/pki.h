@@ -13,12 +13,12 @@ namespace symbolon::documents::pki {
 
 using Certificate = std::shared_ptr<X509>;
 
-// The same for names that differ only in the order of their parts, string types, letter case or spaces.
+// Returns a key that is equal for names that differ only in the order of their parts, string types, letter case or spaces.
 std::string NameKey(const X509_NAME* name);
 std::string NameText(const X509_NAME* name);   // RFC 4514
 std::string CountryOf(const X509_NAME* name);  // "TH"; empty if the name has none
 
-// Since 1970. Nothing for nullptr and for what is no time.
+// Returns milliseconds since 1970, or nullopt for nullptr or an invalid time.
 std::optional<uint64_t> Milliseconds(const ASN1_TIME* time);
 
 // Whether it may sign certificates. Some states' link certificates say so only in their key usage.
@@ -27,7 +27,7 @@ bool IsAuthority(X509* certificate);
 bool HasSigned(X509* authority, X509* certificate);
 // False for a key that cannot be read, explicit curve parameters that equal no named curve, and unknown critical extensions.
 bool IsSupported(X509* certificate);
-// The object identifiers of its extended key usage, with dots.
+// Returns the object identifiers of the certificate's extended key usage, in dotted notation.
 std::vector<std::string> Purposes(const X509* certificate);
 std::string Dotted(const ASN1_OBJECT* id);
 

@@ -14,13 +14,14 @@ inline constexpr uint32_t kMaxPortraitSide = 2048;  // pixels; most passports ha
 
 struct Portrait {
   std::string_view media_type;  // "image/jpeg" or "image/jp2", which may also be a bare JPEG 2000 codestream
-  uint32_t width = 0;           // by the picture's own header, which decoders go by
+  uint32_t width = 0;           // from the picture's own header, which decoders use
   uint32_t height = 0;
-  size_t offset = 0;  // of the picture within the data group
+  size_t offset = 0;  // where the picture begins in the data group
   size_t length = 0;
 };
 
-// The first face, in a wrapper of ISO/IEC 19794-5 or 39794-5. InvalidArgument says why there is none that can be shown.
+// Returns the first face, in a wrapper of ISO/IEC 19794-5 or 39794-5. InvalidArgument says why there is none that can be
+// shown.
 absl::StatusOr<Portrait> FindPortrait(ByteView data_group_2);
 
 }  // namespace symbolon::documents

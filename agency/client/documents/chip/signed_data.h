@@ -15,27 +15,27 @@ inline constexpr int kMaxSignatures = 4;
 
 struct Signature {
   enum class State : uint8_t {
-    kValid,          // by `signer`, who may be anybody
+    kValid,          // `signer` has signed it, but may be anybody
     kAltered,        // the content or the signature is not what was signed
     kNoCertificate,  // the signer's certificate is not at hand
-    kUnsupported,    // its algorithm or key
+    kUnsupported,    // the algorithm or key is not supported
   };
   State state = State::kUnsupported;
-  Certificate signer;                    // with kValid
-  std::optional<uint64_t> signed_at_ms;  // the signer's own word
+  Certificate signer;                    // set if `state` is kValid
+  std::optional<uint64_t> signed_at_ms;  // as the signer claims
 };
 
 class SignedData {
  public:
-  // BER or DER, with nothing after it.
+  // Parses BER or DER. Trailing bytes are refused.
   static std::optional<SignedData> Read(ByteView bytes);
 
-  std::string content_type() const;  // with dots
+  std::string content_type() const;  // an object identifier in dotted notation
   ByteView content() const;          // lives as long as this
   std::vector<Certificate> certificates() const;
   int signatures() const;
 
-  // The first signature that is valid, or else the first. Its signer is among certificates() or `others`.
+  // Returns the first signature that is valid, or else the first. Its signer is among certificates() or `others`.
   Signature Check(std::span<const Certificate> others);
 
  private:

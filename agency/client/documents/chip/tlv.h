@@ -13,10 +13,10 @@ struct TlvElement {
   ByteView value;
 };
 
-// Takes one element off the front. Nothing, and `bytes` stays, if no complete one is there.
+// Takes one element off the front. If no complete one is there, returns nullopt and leaves `bytes` unchanged.
 std::optional<TlvElement> TakeTlv(ByteView& bytes);
 
-// The value of the first of these elements that has the tag. Empty if there is none.
+// Returns the value of the first of these elements that has the tag. Empty if there is none.
 ByteView TlvValue(ByteView elements, ByteView tag);
 
 }  // namespace symbolon::documents

@@ -35,7 +35,7 @@ struct Verdict {
   std::string issuer;
   // The disclosed attributes that have a value, in UTF-8. Bytes are hexadecimal.
   std::map<std::string, std::string> attributes;
-  // How long ago the status was signed. Nothing: the status is unknown.
+  // How long ago the status was signed. Unset if the status is unknown.
   std::optional<std::chrono::seconds> status_age;
 
   // All details, as `symbolon --json verify` prints them.

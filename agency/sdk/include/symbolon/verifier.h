@@ -1,5 +1,6 @@
 #pragma once
-// Verifies presentations, SD-JWT credentials, VDS-NC seals and passports, as `symbolon verify` does. See docs/reference/library.md.
+// Verifies presentations, SD-JWT credentials, VDS-NC seals and passports, as `symbolon verify` does. See
+// docs/reference/library.md.
 
 #include <chrono>
 #include <cstddef>
@@ -26,7 +27,7 @@ struct VerifierOptions {
 
   // The answer includes every change that was acknowledged before the call. The trust bundle is then not used.
   bool linearizable = false;
-  // Nothing: the defaults of `symbolon verify`. A negative age counts as zero.
+  // If unset, the defaults of `symbolon verify` apply. A negative age counts as zero.
   std::optional<std::chrono::seconds> max_status_age = {};
   std::optional<std::chrono::seconds> max_trust_age = {};
   // Voter signatures that a status needs. Less than a majority counts as a majority; more than there are voters refuses all.
@@ -56,11 +57,11 @@ class Verifier {
   Verifier& operator=(Verifier&&) noexcept;
   ~Verifier();
 
-  // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that it asks.
-  // A node learns only the attestation number. With an empty `code`, the chip is checked by itself.
+  // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that it
+  // asks. A node learns only the attestation number. With an empty `code`, the chip is checked by itself.
   [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
 
-  // As `symbolon verify --accept-expired`. Off at first.
+  // Accepts genuine but expired papers, as `symbolon verify --accept-expired` does. Off by default.
   void AcceptExpired(bool accepts);
 
  private:
