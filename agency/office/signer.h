@@ -11,7 +11,7 @@ namespace symbolon::office {
 Path SignerCertificate(const ClientProfile& profile);
 // Fails with documents::kSignerRevoked once the office has learned of the signer's revocation.
 absl::StatusOr<documents::DocumentSigner> LoadSigner(const ClientProfile& profile);
-// The revocations that the office knows.
+// Returns the revoked document signers that the office knows of.
 documents::RevokedSigners RevokedSignersOf(const ClientProfile& profile);
 
 }  // namespace symbolon::office

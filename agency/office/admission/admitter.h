@@ -1,5 +1,6 @@
 #pragma once
-// Gathers what the one admission (office/rules/admit.h) needs to know of the vault. Every entrance and its preview call this.
+// Collects the facts from the vault that the admission rules (office/rules/admit.h) need. Every way of publishing a record
+// uses this class, and so does its dry run.
 
 #include <optional>
 #include <set>
@@ -14,17 +15,17 @@ namespace symbolon::office {
 // One object serves one request or one table. It changes nothing, and is not thread-safe.
 class Admitter {
  public:
-  enum Size : uint8_t { kFewRecords, kTable };  // PeopleCheck::OfRow says what a table saves.
-  // What only the publication `undone` has revoked or suspended holds no record.
+  enum Size : uint8_t { kFewRecords, kTable };  // kTable skips most searches (PeopleCheck::OfRow).
+  // Revocations and suspensions that only the publication `undone` has made do not hold a record back.
   explicit Admitter(Vault& vault, Size size = kFewRecords, uint64_t undone = 0)
       : vault_(vault), size_(size), people_(vault, undone) {}
 
-  // Names the keys of a record's number and person, so that a server is asked for them together (ReadAhead).
+  // Prefetches the index entries of a record's number and person, so that they share one round trip (ReadAhead).
   absl::Status Expect(const identity::Record& record, ByteView number);
-  // `found` is the comparison of `number` with the vault.
+  // Returns what the vault knows about the record. `found` is the result of comparing `number` with the vault.
   absl::StatusOr<RecordFacts> Gather(const identity::Record& record, ByteView number,
                                      const Comparison& found);
-  // Gathers the facts if they are needed, and admits the record by them.
+  // Applies the admission rules to the record. It calls Gather only if the rules need the facts.
   absl::StatusOr<Admission> Judge(const identity::Record& record, ByteView number, const Comparison& found,
                                   const RowPolicy& policy, std::span<const Refusal> warnings = {});
 
@@ -38,7 +39,7 @@ class Admitter {
   std::optional<std::set<std::string>> lost_restrictions_;
 };
 
-// Returns the vault's author as one whose records come from this source.
+// Returns the vault's current author, with Author::source set to `source`.
 inline Author AuthorFrom(Vault& vault, std::string source) {
   Author author = vault.log().author();
   author.source = std::move(source);

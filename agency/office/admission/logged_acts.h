@@ -11,7 +11,8 @@ class LoggedActs {
   LoggedActs(Vault& vault, Act act, std::string LogLine::*field = &LogLine::ground)
       : vault_(vault), act_(act), field_(field) {}
 
-  // Returns the records and the field of each such line about any version of this record, the newest first. Empty fields are left out.
+  // Each entry has the records and the chosen field of one log line. About returns the lines with this act on any version of
+  // the record, the newest first. It skips lines whose field is empty.
   using Lines = std::vector<std::pair<IdRanges, std::string>>;
   absl::StatusOr<Lines> About(RecordId id);
 

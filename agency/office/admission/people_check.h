@@ -19,19 +19,20 @@ namespace symbolon::office {
 // One object serves one request or one table. It is not thread-safe.
 class PeopleCheck {
  public:
-  // What only the publication `undone` has revoked or suspended holds no record.
+  // Revocations and suspensions that only the publication `undone` has made do not hold a record back.
   explicit PeopleCheck(Vault& vault, uint64_t undone = 0) : vault_(vault), undone_(undone) {}
 
-  // Names the keys that Of will read (Database::Expect).
+  // Prefetches the keys that Of will read (Database::Expect).
   void Expect(const identity::Record& record);
-  // `known` has the version that `record` corrects or brings back. A correction waits only for what did not concern that version.
-  // The `settled` records do not count.
+  // Returns what the person's other records say against `record`, ignoring the `settled` ones. `known` has the version that
+  // `record` corrects or brings back. A correction is held only for objections that did not apply to that version.
   absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known,
                                  const std::set<RecordId>& settled = {});
-  // The same for the rows of a table. After the first hundred, it searches only for those who may have had a revoked or
-  // suspended record by then. So other rows cost no statement, and get no `duplicate`.
+  // Works like Of for a row of a table. After the first hundred rows, it searches only for people who may have had a revoked
+  // or suspended record by then. Other rows cost no query, and get no RecordFacts::duplicate.
   absl::StatusOr<RecordFacts> OfRow(const identity::Record& record, const Comparison& known);
-  // Tells whether `record` need not wait for `old`, which the same table revokes on the ground of the present act.
+  // Tells whether `record` may replace `old` without being held. The same table revokes `old`, on the current
+  // author's ground.
   absl::StatusOr<bool> MayReplace(const HeldRecord& old, const identity::Record& record);
   absl::StatusOr<Evidence> EvidenceOf(RecordId id);
 
@@ -71,7 +72,8 @@ class PeopleCheck {
   LoggedActs revocations_{vault_, Act::kRevoke}, suspensions_{vault_, Act::kSuspend};
 };
 
-// Returns the deaths that are confirmed for the person's other records, unless a clerk has said that this one is somebody else's.
+// Returns the deaths that are confirmed for the person's other records, unless a clerk has decided that
+// `stored` is somebody else's record.
 absl::StatusOr<Causes> DeathsAgainst(Vault& vault, const StoredVersion& stored);
 // Works like ReadStored, for an act that may make the record valid again. It also fills in StoredVersion::deaths.
 absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id);

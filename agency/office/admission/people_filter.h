@@ -1,5 +1,5 @@
 #pragma once
-// Tells without a query that a record's person is none of a set of people, such as those with a revoked record.
+// A Bloom filter for a set of people, such as those with a revoked record. It rules a person out without a query.
 
 #include "office/rules/plan.h"
 #include "office/vault/search/hash_filter.h"
@@ -14,7 +14,7 @@ class PeopleFilter {
 
   // Adds the people of these versions, as far as they matter to records of `type`, or of any type if that is null.
   absl::Status AddRecords(Vault& vault, const std::vector<RecordId>& ids, const identity::RecordType* type);
-  // Returns true for everybody whom PeopleIndex would match with those, and for a few others.
+  // Returns true for everybody whom PeopleIndex would match with an added person. There are a few false positives.
   bool MayHave(const identity::Record& record) const;
 
  private:
@@ -25,7 +25,8 @@ class PeopleFilter {
   bool has_any_ = false, has_corrected_ = false, has_former_ = false;
 };
 
-// Tells whether a record has ended only because its table was undone. Nobody has decided anything about it, so it holds no other.
+// Tells whether a record has ended only because its publication was undone. Nobody has decided anything about such a record,
+// so it holds no other record back.
 bool WasOnlyUndone(const StoredVersion& stored);
 
 }  // namespace symbolon::office

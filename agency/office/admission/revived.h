@@ -7,17 +7,17 @@
 
 namespace symbolon::office {
 
-// Says why a valid record should come before a clerk.
+// Says why a clerk should review a valid record.
 struct Doubt {
   RecordId id{};
-  RecordId against{};      // This record contradicts it, unless it is kNoRecord.
+  RecordId against{};      // the record that contradicts it, or kNoRecord
   std::string_view why{};  // docs/reference/life.md#checking-the-whole-vault lists the reasons.
 };
 
-// Returns the keys of the numbers under which FindOriginal searches. `shapes` are the vault's.
+// Returns the keys of the numbers under which FindOriginal searches. `shapes` come from KnownShapes.
 absl::StatusOr<std::vector<uint64_t>> KeysOfOriginals(Vault& vault, const HeldRecord& held,
                                                       const std::vector<Bytes>& shapes);
-// Looks for an ended, suspended or corrected record that this one seems to repeat. Without one, the doubt has no reason.
+// Looks for an ended, suspended or corrected record that this one seems to repeat. If there is none, Doubt::why is empty.
 absl::StatusOr<Doubt> FindOriginal(Vault& vault, RecordId id, const HeldRecord& held);
 // Tells whether a record with this first version may have been in a batch of RecoveryNotes::LostWithoutHolds.
 bool MayBeOfLostBatch(const std::vector<VaultBatch>& lost, RecordId first, const identity::Record& record);

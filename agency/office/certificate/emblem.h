@@ -1,5 +1,5 @@
 #pragma once
-// A state's emblem, from the picture that an office has.
+// Converts an office's picture of the state's emblem for use on certificates.
 
 #include <absl/status/statusor.h>
 
@@ -9,9 +9,9 @@ namespace symbolon::office {
 
 inline constexpr size_t kLargestEmblemFile = 2 << 20;
 
-// A square PNG file with the picture in its middle. `file` is PNG or JPEG with at most 4,096 pixels a side, or SVG that refers
-// to nothing outside itself. InvalidArgument with the reason `emblem_too_large`, `emblem_format`, `emblem_loads` or
-// `emblem_blank`.
+// Returns a square PNG file with the picture in its centre. `file` must be PNG or JPEG with at most 4,096
+// pixels a side, or SVG without external references. Fails with InvalidArgument (`emblem_too_large`,
+// `emblem_format`, `emblem_loads` or `emblem_blank`).
 absl::StatusOr<Bytes> EmblemOf(ByteView file);
 
 }  // namespace symbolon::office

@@ -20,14 +20,14 @@ struct Letterhead {
   std::string state_english{};
   std::string officer{};
   std::string officer_title{};
-  Bytes emblem{};  // what EmblemOf (emblem.h) gives
+  Bytes emblem{};  // a PNG file from EmblemOf (emblem.h)
 };
 
 struct LetterheadPart {
   std::string_view name;
   std::string Letterhead::*value;
 };
-// In the order in which vaults have them.
+// Vaults store the parts in this order.
 inline constexpr std::array<LetterheadPart, 5> kLetterheadParts = {
     {{"state", &Letterhead::state},
      {"state_english", &Letterhead::state_english},
@@ -38,24 +38,25 @@ inline constexpr std::array<LetterheadPart, 5> kLetterheadParts = {
 // New values for some of the parts. An empty one removes its part.
 class LetterheadChange {
  public:
-  // `value` is a text, or the contents of the emblem's file. InvalidArgument for a text that cannot be printed
-  // (`letterhead_too_long`, `letterhead_no_text`), and as EmblemOf.
+  // Sets one part to a text, or to the contents of the emblem's file. Fails with InvalidArgument for a text that cannot be
+  // printed (`letterhead_too_long`, `letterhead_no_text`), or with an error of EmblemOf.
   absl::Status Set(std::string_view part, ByteView value);
   bool empty() const;
-  // The names of the parts that differ now, with spaces between them.
+  // Applies the new values, and returns the names of the changed parts, separated by spaces.
   std::string ApplyTo(Letterhead& letterhead) const;
 
  private:
   std::array<std::optional<std::string>, kLetterheadParts.size()> values_;
 };
 
-// That of the actor's office. Until an office changes it, it has that of the office above. Not thread-safe.
+// Reads and changes the letterhead of the actor's office. An office inherits its parent's until it sets one.
+// Not thread-safe.
 class KeptLetterhead {
  public:
   explicit KeptLetterhead(Vault& vault) : vault_(vault) {}
 
   absl::StatusOr<Letterhead> Get();
-  // In one transaction with a line of the office's log, which names the parts that have changed. Gives the result.
+  // Stores the change, and logs the names of the changed parts in the same transaction. Returns the new letterhead.
   absl::StatusOr<Letterhead> Change(const LetterheadChange& change);
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// The certificates of records in an office's vault: their codes, and their sheets.
+// Makes the QR codes and printable certificates for records in an office's vault.
 
 #include <absl/status/statusor.h>
 
@@ -20,40 +20,40 @@ namespace symbolon::office {
 
 struct PrinterOptions {
   std::string language = "en";
-  std::string templates = {};  // folder with those that the office has changed
-  std::string check_at = {};   // the address of the public check page; empty: the profile's
+  std::string templates = {};  // the folder with the office's customised templates
+  std::string check_at = {};   // the public check page's address; by default the profile's
   std::string form = "pdf";    // what the office's log says was handed out: pdf, png or code
-  // The voters' statements about these attestations, for a caller who has them. Null: the voters are asked.
+  // Supplies the voters' signed statements about the given attestations. If it is null, the printer asks the voters.
   std::function<absl::StatusOr<std::vector<ledger::SignedStatement>>(const std::vector<uint64_t>&)>
       statements = {};
 };
 
-// InvalidArgument for a language that certificates do not have, or an address that cannot be printed. It needs neither vault
-// nor network, so a caller can ask before it publishes.
+// Fails with InvalidArgument for an unsupported language, or an address that cannot be printed. It needs neither vault nor
+// network, so a caller can check before it publishes.
 absl::Status CheckPrinterOptions(const PrinterOptions& options);
 
-// A made-up birth with this letterhead, as the bytes of a PNG file. Its code confirms nothing. It needs no network.
+// Returns a sample birth certificate with this letterhead as a PNG file. Its code confirms nothing. It needs no network.
 absl::StatusOr<Bytes> PreviewLetterhead(const ClientProfile& profile, const Letterhead& letterhead,
                                         const PrinterOptions& options);
 
-// Not thread-safe. `index` counts the `ids` of Open(), from 0.
+// Each `index` is a position in the `ids` given to Open, from 0. Not thread-safe.
 class CertificatePrinter {
  public:
-  // For these versions of records. Asks the voters to sign their status, applies the office's approval rules, and logs that
-  // they are printed. FailedPrecondition for a version that is not published yet. `vault` must outlive the printer.
+  // Prepares to print these versions: asks the voters to sign their status, applies the approval rules, and logs the
+  // printing. Fails with FailedPrecondition for a version that is not published yet. `vault` must outlive the printer.
   static absl::StatusOr<CertificatePrinter> Open(const ClientProfile& profile, Vault& vault,
                                                  std::vector<RecordId> ids, PrinterOptions options = {});
 
-  // OK when the voters have signed, so that the codes can be checked without a network. Otherwise why they have not.
+  // Returns OK if the voters have signed, so that the codes can be checked offline. Otherwise it returns why they have not.
   const absl::Status& signed_status() const { return signed_status_; }
 
-  // The text of the QR code, for `symbolon verify`. It draws nothing.
+  // Returns the text of the QR code, for `symbolon verify`. It draws nothing.
   absl::StatusOr<std::string> Code(size_t index);
-  // The bytes of a file with one sheet, which has that code.
+  // Returns one certificate as the bytes of a PNG file.
   absl::StatusOr<Bytes> Png(size_t index);
-  // Likewise, for each index.
+  // Returns the bytes of one PDF file for each certificate.
   absl::StatusOr<std::vector<Bytes>> Pdfs();
-  // One file with all sheets, which only its owner may read. Memory does not grow with their number. Progress counts sheets.
+  // Writes all certificates into one file that only its owner may read, in constant memory. Progress counts sheets.
   absl::Status WritePdf(const std::string& file, const Observer& observer = {});
 
  private:
@@ -66,7 +66,7 @@ class CertificatePrinter {
   std::vector<RecordId> ids_;
   PrinterOptions options_;
   Templates templates_;
-  Note note_;  // speaks once
+  Note note_;  // It is called at most once.
   std::string issuer_;
   Letterhead letterhead_;
   bool is_specimen_ = false;

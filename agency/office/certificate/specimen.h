@@ -1,5 +1,5 @@
 #pragma once
-// How a certificate says that it is for training, suspended, or a dead person's.
+// Draws the watermark on a certificate that is for training, suspended, or a dead person's.
 
 #include <string>
 
@@ -7,8 +7,8 @@
 
 namespace symbolon::office {
 
-// An SVG picture to lay over a sheet whose top left corner is at (x, y): "specimen", the status or both, in the language and in
-// English. `status` is the key of a word, or empty.
+// Returns an SVG overlay for a sheet whose top left corner is at (x, y). It says "specimen", the status or both, in
+// `language` and in English. `status` is a translation key, or empty.
 std::string SpecimenMark(const Language& language, bool is_specimen, std::string_view status, double x,
                          double y);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Triggers get lost. So the service also asks OpenCRVS what has changed: at its start, every day, and sooner after a refused trigger.
+// OpenCRVS's triggers (webhooks) can get lost. So the service also polls OpenCRVS for changes: at its start, every day, and
+// sooner after it has refused a trigger.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/status.h>
@@ -31,15 +32,15 @@ class RefusedTriggers {
 
 class DailyComparison {
  public:
-  // Follows the events that have changed since then.
+  // Processes the events that have changed since `since_ms`.
   using Compare = std::function<absl::Status(uint64_t since_ms)>;
 
-  // With 0 hours it never compares. The references must outlive it.
+  // If `every_hours` is 0, it never compares. `queue` and `refused` must outlive this object.
   DailyComparison(EventQueue& queue, RefusedTriggers& refused, uint64_t every_hours)
       : queue_(queue), refused_(refused), every_hours_(every_hours) {}
 
-  // Compares if that is due; the first time, with what has changed since the first call for this vault. Returns what became of
-  // the last comparison. One that has failed is tried again after an hour.
+  // Runs `compare` if it is due, and returns the status of the latest comparison. The first one covers the changes since the
+  // first call for this vault. A failed comparison is retried after an hour.
   absl::Status Work(uint64_t now_ms, const Compare& compare);
 
  private:

@@ -13,7 +13,7 @@
 
 namespace symbolon::office {
 
-// A field is named by its id. Behind a slash stands a member of its value: "child.name/surname".
+// A field is named by its id. A slash selects a member of its value: "child.name/surname".
 struct EventForm {
   using Texts = std::map<std::string, std::string>;
 
@@ -21,12 +21,13 @@ struct EventForm {
   std::string event;                                       // OpenCRVS's id of the event type
   std::map<std::string, std::vector<std::string>> fields;  // by attribute; several are joined with spaces
   std::map<std::string, Texts> values;                     // by attribute: what the options of its field mean
-  std::string place_kind;                                  // the field that says in what kind of place it was
-  Texts place_fields;                                      // by that kind: the field that says in which one
+  std::string place_kind;                                  // the field that gives the kind of place
+  Texts place_fields;                                      // for each kind, the field that names the place
   Texts unknown_if;  // "mother" → the field that is true when her attributes are to be left out
-  // Attributes that were not always read. So records may be published without them, although OpenCRVS had them.
+  // These attributes were not always read, so published records may lack them although OpenCRVS had them.
   std::set<std::string> added_attributes;
-  // The added attribute that is read by default. It is left out when it is unreadable, so that an upgrade holds no event back.
+  // The added attribute that is read by default. It is left out when it is unreadable, so that an upgrade
+  // holds no event back.
   std::string dispensable_attribute;
 
   bool operator==(const EventForm&) const = default;

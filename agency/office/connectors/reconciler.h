@@ -1,7 +1,7 @@
 #pragma once
-// Makes vault and ledger say what events of OpenCRVS say. Only the present state of an event counts, so it does not matter how
-// often, or in which order, events are given. What was begun when a program ended is finished when its event is given again.
-// office/rules/registration.h decides.
+// Brings the vault and the ledger in line with OpenCRVS's events. Only an event's present state counts, so events may be
+// given repeatedly and in any order. Interrupted work is finished when its event is given again.
+// The rules are in office/rules/registration.h.
 
 #include <absl/status/statusor.h>
 
@@ -23,14 +23,14 @@ namespace symbolon::office {
 absl::StatusOr<std::optional<Version>> FindRegistration(Vault& vault, const identity::RecordType& type,
                                                         ByteView number);
 
-// Follows up to 1,000 events: call Begin, Take for each, and Finish. Read the events while the registrar is open, or another
-// program may act on a later state first. Not thread-safe.
+// Processes up to 1,000 events: call Begin, Take for each, and Finish. Read the events while the registrar is open, or
+// another program may act on a later state first. Not thread-safe.
 class Reconciler {
  public:
   // All arguments must outlive the reconciler.
   Reconciler(Vault& vault, const OpenCrvsEvents& events, Registrar& registrar, Reconciled& done)
       : vault_(vault), events_(events), ledger_(registrar.client()), registrar_(&registrar), done_(done) {}
-  // This form makes a dry run: `done` counts what would be done.
+  // This constructor makes a dry run: `done` counts what would be done.
   Reconciler(Vault& vault, const OpenCrvsEvents& events, api::Client& ledger, Reconciled& done)
       : vault_(vault), events_(events), ledger_(ledger), registrar_(nullptr), done_(done) {}
 
@@ -50,9 +50,9 @@ class Reconciler {
   };
   // What is to be done in the name of one office.
   struct Work {
-    ChangePlan plan;  // all but new versions
+    ChangePlan plan;  // every change except new versions
     std::vector<AttestationNumber> to_suspend;
-    // The records to attest, by batch. Valid ones come last, because the others may hold them.
+    // The records to attest, by batch. Valid ones come last, because the others may hold them back.
     std::map<std::pair<RegisteredEvent::State, std::string_view>, std::vector<Waiting>, std::greater<>>
         batches;
   };
@@ -72,8 +72,8 @@ class Reconciler {
   Registrar* const registrar_;
   Reconciled& done_;
   bool attests_revoked_ = false;
-  std::map<std::optional<OfficeId>, Work, std::greater<>>
-      work_;  // The connector's own is last: its office may be closed.
+  // The connector's own office comes last, because it may be closed.
+  std::map<std::optional<OfficeId>, Work, std::greater<>> work_;
   std::set<std::pair<const identity::RecordType*, Bytes>> gathered_numbers_;
   EventProblems problems_;
 };

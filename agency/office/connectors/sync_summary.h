@@ -18,12 +18,12 @@ struct Reconciled {
   uint64_t suspended = 0;
   uint64_t reinstated = 0;
   uint64_t revoked = 0;
-  // These are left as they are.
+  // The next three count records that are left as they are.
   uint64_t different = 0;   // they differ from OpenCRVS without a correction there
   uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
   uint64_t revoked_unconfirmed = 0;          // revoked before they were published, and not attested
   uint64_t restricted = 0;                   // sealed in OpenCRVS
-  std::map<std::string, uint64_t> warnings;  // of the admission, by their reasons
+  std::map<std::string, uint64_t> warnings;  // counts of the admission's warnings, by reason
   SYMBOLON_FIELDS(published, corrected, revoked, suspended, reinstated);
 
   uint64_t changes() const { return published + corrected + suspended + reinstated + revoked + restricted; }

@@ -20,20 +20,20 @@ struct Begun {
   std::vector<PublishedBatch> batches;  // batches of earlier programs that were sent now
 };
 
-// Returns "in 2 batches signed at TIME, TIME", by the ledger's clock. There must be a batch.
+// Returns "in 2 batches signed at TIME, TIME", by the ledger's clock. `lost` must have a batch.
 std::string WhenSigned(const Lost& lost);
 
-// Fails with FailedPrecondition if the office's keys have signed what the vault lacks: a second office uses them, the vault is
-// an old copy, or a key was stolen.
+// Fails with FailedPrecondition if the office's keys have signed what the vault lacks: a second office uses them, the vault
+// is an old copy, or a key was stolen.
 absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault);
 
-// Erases what may no longer be kept, and sends what earlier programs had begun. Revokes what the vault lacks if `revoke_lost` says so,
-// and refuses to begin if there is nobody to ask (CheckNothingLost).
+// Erases expired records, and sends what earlier programs had begun. Attestations that the vault lacks are revoked if
+// `revoke_lost` agrees. Without `revoke_lost`, they make the call fail (CheckNothingLost).
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault,
                                       const AskAboutLost& revoke_lost = nullptr);
 
-// Call this before looking for the records that `act` is to change. For an act that attests, it is BeginPublishing. For any other
-// it only finishes what earlier programs had begun, so that a wrong clock or an old vault stops no revocation.
+// Call this before looking for the records that `act` is to change. For an act that attests, it is BeginPublishing. For any
+// other it only finishes what earlier programs had begun, so that a wrong clock or an old vault stops no revocation.
 absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act);
 
 }  // namespace symbolon::office

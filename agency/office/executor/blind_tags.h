@@ -1,6 +1,6 @@
 #pragma once
-// Makes look-up tags for an office without a seed. Its agency's node evaluates them blindly, counts them against the agency's
-// budget for tagging, and writes that into its journal.
+// Makes look-up tags for an office without a seed. Its agency's node evaluates them blindly, counts them against the
+// agency's quota for tagging, and writes that into its journal.
 
 #include <absl/status/statusor.h>
 
@@ -12,7 +12,7 @@
 namespace symbolon::office {
 
 // Returns the tags of the inputs in order, and waits while the node is busy. Fails with PermissionDenied, which names the
-// command that mends it, when today's budget is not enough for all.
+// command that fixes it, when today's quota is not enough for all.
 absl::StatusOr<std::vector<Digest>> AskForOwnTags(TagAsker& asker, const std::string& agency,
                                                   const ledger::LookupKey& key,
                                                   const std::vector<Bytes>& inputs);

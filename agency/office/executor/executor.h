@@ -1,6 +1,7 @@
 #pragma once
 // The executor is the only code that changes records. It takes each plan through approval, audit log, vault, ledger and
-// status lists. A decision is in the vault's outbox before the ledger hears of it, so after a crash the next program finishes it.
+// status lists. A decision is in the vault's outbox before the ledger hears of it, so after a crash the next
+// program finishes it.
 
 #include <absl/status/statusor.h>
 
@@ -20,11 +21,11 @@ struct Applied {
   api::Submitted transaction{};  // the ledger's answer to a TransactionPlan
 };
 
-// Carries out one of the plans of an intent that was permitted as a whole.
+// Carries out one plan of a change that has many, and whose Intent was permitted as a whole.
 using ApplyStep = std::function<absl::StatusOr<Applied>(Plan)>;
 
-// One caller's change, which can share a batch or a ledger transaction with those of other callers. While its methods run, the
-// vault acts for `author`. An exception in one of them fails this mutation alone.
+// One caller's change, which can share a batch or a ledger transaction with those of other callers. While its methods run,
+// the vault acts for `author`. An exception in one of them fails this mutation alone.
 class Mutation {
  public:
   virtual ~Mutation() = default;
@@ -34,7 +35,7 @@ class Mutation {
   virtual absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) = 0;
   // Runs once if there was a plan. `applied` says whether that was permitted and carried out. Returns the final status.
   virtual absl::Status Finish(Vault& vault, absl::Status applied) = 0;
-  // These name the keys that the two will read (ReadAhead), so that a round's callers share their round trips.
+  // These prefetch what Prepare and Finish will read (ReadAhead), so that mutations share their round trips.
   virtual absl::Status ExpectPrepare(Vault& /*vault*/) const { return absl::OkStatus(); }
   virtual void ExpectFinish(Vault& /*vault*/) const {}
 
@@ -43,7 +44,7 @@ class Mutation {
   absl::Status status;
 };
 
-// A light handle, made where it is needed. It works on the registrar's vault, for that vault's present author. The registrar
+// An Executor is cheap to construct. It works on the registrar's vault, for that vault's present author. The registrar
 // must hold the batch key. Not thread-safe.
 class Executor {
  public:
@@ -51,7 +52,7 @@ class Executor {
 
   // Carries out one plan. It changes no record unless Approvals::Permit allows the intent.
   absl::StatusOr<Applied> Apply(IntendedPlan intended);
-  // Does the same for an intent that takes many plans, such as a table. `steps` hands them over one by one.
+  // Works like Apply for an intent that takes many plans, such as a table. `steps` hands them over one by one.
   absl::Status ApplyInSteps(const Intent& intent, const std::function<absl::Status(const ApplyStep&)>& steps);
   // Has the effect of BeginChange and Apply for each mutation, and sets its status. A refusal does not stop the others.
   void ApplyTogether(std::span<Mutation* const> mutations);
@@ -62,11 +63,13 @@ class Executor {
   absl::StatusOr<MergeResult> Merge(const VaultToMerge& source, const OnMoving& on_progress,
                                     const BeforeMergeCommit& admit);
 
-  // Sends what earlier programs had begun: batches without a receipt, which it returns, the outbox, and a merge's suspensions.
+  // Sends what earlier programs had begun: batches without a receipt, which it returns, the outbox, and a
+  // merge's suspensions.
   absl::StatusOr<std::vector<PublishedBatch>> FinishPending();
   // Destroys the records whose retention has ended by the ledger's clock (Registrar::CheckClock), and returns how many.
   absl::StatusOr<uint64_t> EraseExpired() { return registrar_.EraseExpired(); }
-  // Returns what the office's keys have signed and the vault lacks. The vault takes over suspensions that a revocation hides.
+  // Returns what the office's keys have signed and the vault lacks. It also copies into the vault the suspensions that a
+  // revocation hides on the ledger.
   absl::StatusOr<Lost> FindLost() { return registrar_.FindLost(); }
   // Repeats the erasures and restrictions that this server has noted and the vault lacks. It asks no node.
   absl::Status RepeatErasures() { return registrar_.CatchUpWith(nullptr, nullptr, kNoRecord); }

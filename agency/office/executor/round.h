@@ -1,5 +1,5 @@
 #pragma once
-// The one path on which the executor carries out plans. A single plan is a round of one.
+// The executor carries out all plans in rounds. A single plan gets a round of its own.
 
 #include <map>
 #include <memory>
@@ -11,24 +11,25 @@
 
 namespace symbolon::office {
 
-// Plans about different records, which share ledger transactions and batches. The order is the same for all: store the
-// decisions, flush the outbox, attest. So a revocation never waits for a new record that the ledger refuses.
+// A round groups plans about different records, so that they share ledger transactions and batches. It stores the decisions,
+// flushes the outbox, and then attests. So a revocation never waits for a new record that the ledger refuses.
 class Executor::Round {
  public:
   struct Entry {
     std::shared_ptr<const Author> author;  // includes the approver
     absl::Status status{};
     Applied applied{};
-    std::vector<RecordId>
-        revoked{};  // stored revocations, which are withdrawn if the network shuts the office out
+    // These stored revocations are withdrawn if the network shuts the office out.
+    std::vector<RecordId> revoked{};
   };
 
   explicit Round(Executor& executor)
       : registrar_(executor.registrar_), vault_(executor.vault_), writer_(*registrar_.writer_) {}
 
-  // Stores the plan for the vault's present author. If `permitted` is an error, the plan only gets an entry with that status.
+  // Stores the plan for the vault's present author. If `permitted` is an error, the plan only gets an entry
+  // with that status.
   void Add(const Intent& intent, Plan plan, absl::Status permitted);
-  // Tells the ledger, and returns one entry for each call of Add, in order.
+  // Sends the changes to the ledger, and returns one entry for each call of Add, in order.
   std::vector<Entry> Send() &&;
 
  private:
@@ -40,7 +41,7 @@ class Executor::Round {
     std::set<size_t> entries;
   };
 
-  // There is one for each kind of Plan. Each works for the last entry.
+  // Each overload stores one kind of Plan, for the last of `entries_`.
   absl::Status Store(const Intent& intent, ChangePlan& plan);
   absl::Status Store(const Intent& intent, TransactionPlan& plan);
   absl::Status Store(const Intent& intent, const RevokeLostPlan& plan);

@@ -1,5 +1,6 @@
 #pragma once
-// Decides whether a program may use a vault on a database server, which may have fallen back (office/vault/recovery/fallback.h).
+// Decides whether a program may use a vault on a database server, which a restore or a failover may have rolled back
+// (office/vault/recovery/fallback.h).
 
 #include <atomic>
 #include <chrono>
@@ -19,12 +20,12 @@ class VaultWatch {
   // `on_recovery` is called before the first check passes after a recovery. Open vaults have stale caches then.
   explicit VaultWatch(std::function<void()> on_recovery) : on_recovery_(std::move(on_recovery)) {}
 
-  // Fails with `vault_behind`, and tells all servers, if the vault lacks what this server has seen or the ledger has. It asks
-  // the ledger unless it has within `max_age`; a node that is away or lags proves nothing. After a recovery, it first repeats
-  // what this server knows, so the caller must not have the turn to sign. A vault in a file always passes.
+  // Fails with `vault_behind`, and tells all servers, if the vault lacks what this server has seen or the ledger has. It
+  // asks the ledger at most once in `max_age`; an unreachable or lagging node proves nothing. After a recovery, it first
+  // replays what this server knows, so the caller must not hold the signing lock. A vault in a file always passes.
   absl::StatusOr<FallbackState> Check(const ClientProfile& profile, Vault& vault,
                                       std::chrono::seconds max_age = std::chrono::seconds(30));
-  // Returns true if Check has nothing to refuse or to repeat. It needs no refreshed vault, and asks no node.
+  // Returns true if Check has nothing to refuse or to replay. It needs no refreshed vault, and asks no node.
   bool IsCurrent(Vault& vault);
 
  private:
@@ -34,12 +35,13 @@ class VaultWatch {
   absl::Status Rejoin(const ClientProfile& profile, Vault& vault);
 
   const std::function<void()> on_recovery_;
-  std::atomic<uint64_t> recovery_ = UINT64_MAX;  // of the last check that has passed
+  std::atomic<uint64_t> recovery_ = UINT64_MAX;  // FallbackState::recovery at the last successful check
   std::timed_mutex rejoining_;
   std::mutex comparing_;  // guards the members below
   std::optional<std::chrono::steady_clock::time_point> compared_;
   std::unique_ptr<api::Client> client_;
-  std::pair<uint64_t, uint64_t> harmless_;  // counts of ledger and vault whose difference was no loss
+  // The ledger's and the vault's counts when they last differed without a loss.
+  std::pair<uint64_t, uint64_t> harmless_;
 };
 
 }  // namespace symbolon::office

@@ -24,8 +24,8 @@ inline constexpr std::chrono::seconds kMutationBeginsWithin{30};
 // Work that needs the batch key: while it runs, nobody else changes a record.
 using TurnWork = std::function<absl::Status(Registrar&, Vault&)>;
 
-// The queue holds the batch key only while it works, so commands and other servers work beside it. An exception in a mutation
-// or a TurnWork fails that call alone. Thread-safe.
+// The queue holds the batch key only while it works, so commands and other servers work beside it. An exception in a
+// mutation or a TurnWork fails that call alone. Thread-safe.
 class WriteQueue {
  public:
   using OpenVault = std::function<absl::StatusOr<std::unique_ptr<Vault>>()>;
@@ -36,8 +36,8 @@ class WriteQueue {
 
   // Carries out the mutation and returns its status, or Unavailable if it cannot begin within kMutationBeginsWithin.
   absl::Status Run(Mutation& mutation);
-  // Waits likewise, finishes what earlier programs had begun, and runs `work` as `author`. All other callers wait meanwhile, so
-  // `work` should be short, and must not use the queue. It and `warn` may run on another caller's thread.
+  // Waits as Run does, finishes what earlier programs had begun, and runs `work` as `author`. All other callers wait
+  // meanwhile, so `work` should be short, and must not use the queue. It and `warn` may run on another caller's thread.
   absl::Status WithTurn(const Author& author, const TurnWork& work, const Note& warn = NoNote);
   // Later calls use a newly opened vault.
   void Reopen() { is_stale_ = true; }
@@ -62,7 +62,7 @@ class WriteQueue {
   // Only the thread that runs Serve uses the next five.
   std::atomic<bool> is_stale_ = false;
   std::unique_ptr<Vault> vault_;
-  std::optional<ReadScope> reads_;  // It lasts from taking the turn to the end of the mutations.
+  std::optional<ReadScope> reads_;  // It lasts from taking the signing lock to the end of the mutations.
   std::unique_ptr<Registrar> registrar_;
   std::chrono::steady_clock::time_point opened_;
   std::vector<Job*> jobs_;

@@ -143,9 +143,9 @@ class IdRanges {
   std::string Text() const;  // An example is "3 7-12".
   uint64_t count() const;
   bool Has(RecordId id) const;
-  // Returns the smallest ids.
+  // Returns up to `most` ids, the smallest first.
   std::vector<RecordId> First(size_t most) const;
-  // Returns at least one part. Each has at most `most` ranges.
+  // Splits the set into one or more parts of at most `most` ranges each.
   std::vector<IdRanges> Split(size_t most) const;
   const std::vector<Range>& ranges() const { return ranges_; }
 

@@ -1,9 +1,9 @@
 #pragma once
-// The mark without which the executor makes no paper valid.
+// A proof that a change has passed the admission rules. The executor makes no paper valid without it.
 
 namespace symbolon::office {
 
-// Only the functions of office/rules/admit.h can set this mark.
+// Only the functions of office/rules/admit.h can set it.
 class Admitted {
  public:
   explicit operator bool() const { return is_set_; }

@@ -22,8 +22,8 @@ inline constexpr std::string_view kOverrideLine = "overrides: ";
 // Describes what somebody is about to do. An approval covers exactly this, for the same clerk and reason.
 struct Intent {
   Act act = Act::kPublish;
-  std::map<Act, uint64_t> counts{};  // Each rule that applies counts so many records.
-  IdRanges records{};                // The vault already has these of the records.
+  std::map<Act, uint64_t> counts{};  // the number of records that count towards each act's rule
+  IdRanges records{};                // the affected records that the vault already has
   std::vector<std::string> shown{};  // The approver also sees this personal data.
   Bytes content{};                   // These bytes tell the intent apart from similar ones.
   bool is_whole = false;             // `records` and `shown` suffice, so approving can carry it out.
@@ -34,7 +34,7 @@ struct Intent {
   std::string CountsText() const;  // An example is "revoke 2, erase 3".
 };
 
-// Rules count the records of all the clerks and system users of one office in this time, but not the approved ones.
+// An approval rule counts the records of all clerks and system users of one office in this window, except approved ones.
 inline constexpr uint64_t kRuleCountsMs = uint64_t{24} * 60 * 60 * 1000;
 // A request is destroyed after this time, even if it was approved.
 inline constexpr uint64_t kRequestLastsMs = 7 * kRuleCountsMs;
@@ -49,13 +49,14 @@ struct ApprovalRequest {
   Actor approver{};  // The name is empty while the request waits.
 };
 
-// Describes a request that has ended without an approval, unless its author has taken it back.
+// Describes a request that has ended without an approval. Requests that their authors have withdrawn are not included.
 struct LapsedRequest {
   uint64_t number = 0;
   uint64_t time_ms = 0;
   std::string asker;
   std::string counts;  // This is Intent::CountsText.
-  // The cause is rejected, too_old, causes_changed, record_ended, record_restricted, record_handed_over, asker_gone, vault_restored or not_needed.
+  // The reason is rejected, too_old, causes_changed, record_ended, record_restricted, record_handed_over, asker_gone,
+  // vault_restored or not_needed.
   std::string why;
 };
 

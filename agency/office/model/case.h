@@ -26,7 +26,7 @@ struct Case {
 
   std::string reason{};
   RecordId record{};       // This is kNoRecord for a new row.
-  RecordId against{};      // This record contradicts it, unless it is kNoRecord.
+  RecordId against{};      // the record that contradicts it, or kNoRecord
   std::string evidence{};  // It names attestations, grounds, attributes or sources, but no values.
   std::string origin{};    // An example is "births.csv, line 7".
 

@@ -36,7 +36,7 @@ struct Cause {
       "fraud",   "lost",    "court_order", "holder_request", "retention", "death"};
 
   Kind kind = kUnknown;
-  uint64_t notice = 0;  // This notice has told of the death. It is 0 for all other causes.
+  uint64_t notice = 0;  // the notice that reported the death; 0 for all other causes
   // The table's source, or the reference of a clerk's case. It is empty if none was given, as in releases before 0.5.0.
   std::string source{};
 
@@ -55,7 +55,7 @@ inline bool HasCause(const Causes& causes, Cause::Kind kind) {
   return std::ranges::count(causes, kind, &Cause::kind) > 0;
 }
 
-// Names each kind once.
+// Returns the names of the causes' kinds, without repetitions.
 inline std::vector<std::string> CauseNames(const Causes& causes) {
   std::vector<std::string> names;
   for (const Cause& cause : causes) {

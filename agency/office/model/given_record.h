@@ -13,13 +13,13 @@
 
 namespace symbolon::office {
 
-// Values by the names of the catalogue, as a table's cells would have them. Dates are YYYY-MM-DD.
+// Maps the catalogue's attribute names to values, written as in a table's cells. Dates are YYYY-MM-DD.
 using GivenAttributes = std::map<std::string, std::string>;
 
 struct GivenRecord {
   std::string type;
   GivenAttributes attributes;
-  bool is_decided_valid = false;  // A person has decided so, in case the record was held.
+  bool is_decided_valid = false;  // A person has decided to publish it even if it would be held.
   bool is_restricted = false;     // Only its own office may see it.
 };
 
@@ -32,8 +32,8 @@ struct RecordProblem {
 };
 
 struct RecordOutcome {
-  std::optional<AttestationNumber> attestation =
-      {};                                    // It belongs to the newest version with this number, if any.
+  // The attestation of the newest version with this register number, if there is one.
+  std::optional<AttestationNumber> attestation = {};
   bool is_new = false;                       // This call has changed the ledger.
   std::vector<RecordProblem> refusals = {};  // If there are any, the record was left out.
   std::vector<RecordProblem> warnings = {};

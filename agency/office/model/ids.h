@@ -51,7 +51,8 @@ class TypedId {
 // One version of a record in a vault. Ids count from 1, in the order of publication.
 using RecordId = TypedId<struct RecordIdTag>;
 inline constexpr RecordId kNoRecord{0}, kFirstRecord{1}, kAfterAllRecords{UINT64_MAX};
-// A record with all its versions, whatever becomes of its number, office or network. The value is the id of its first version.
+// A record with all its versions, whatever becomes of its number, office or network. The value is the id of
+// its first version.
 using RecordIdentity = TypedId<struct RecordIdentityTag>;
 
 // An attestation on the ledger. 0 is a real attestation, so "none" is always std::nullopt.

@@ -12,7 +12,7 @@
 namespace symbolon::office {
 
 inline constexpr uint64_t kNeverDue = INT64_MAX;
-// By default, a replaced notice key works for so long.
+// By default, a notice key works for this many days after it is replaced.
 inline constexpr uint64_t kNoticeKeyOverlapDays = 30;
 // A restore gives this answer to each dispatch that was being sent in the backup.
 inline constexpr char kVaultRestored[] = "vault_restored";
@@ -45,7 +45,7 @@ struct StoredNotice {
   std::string presentation{};  // This and `passport` are personal data, and empty once destroyed.
   std::string passport{};
 
-  // Tells whether nobody has taken the event back.
+  // Tells whether the reported event is still in force.
   bool Stands() const { return status == "valid" || status == kNoticeReplaced; }
 };
 
@@ -61,11 +61,11 @@ struct Dispatch {
   uint64_t thread = 0;
   State state = kWaits;
   uint64_t time_ms = 0;      // It has had its state since this time.
-  uint64_t sequence = 0;     // This numbers the last release, and is 0 before the first.
-  std::string kind{};        // That release was of this kind.
+  uint64_t sequence = 0;     // the number of the last released message; 0 before the first
+  std::string kind{};        // the kind of that message
   uint64_t due_ms = 0;       // It is sent again at this time.
   RecordId checked_below{};  // Only release 0.3.0 uses this.
-  RecordId left{};           // The partner may have a notice of this version, or has none if it is 0.
+  RecordId left{};           // the version of which the partner may have a notice; 0 for none
   std::string answer{};      // This is "received", or says why it was not delivered.
   std::string problem{};     // The last attempt failed for this reason.
   std::string passport{};    // This is personal data.
@@ -83,12 +83,12 @@ struct PartnerTerms {
   std::string agreement{};
   std::vector<std::string> sends{}, receives{};  // record types
   std::vector<std::string> countries{};          // the partner hears of the events of these countries' people
-  bool by_birth_country = false;                 // and not by nationality
+  bool by_birth_country = false;                 // `countries` refers to birth, not nationality.
   uint64_t keep_days = 365;                      // how long the partner's decided notices are kept
-  std::string url{};                             // of the partner's service; empty: notices travel as files
+  std::string url{};                             // the partner's service; if empty, notices go as files
 };
 
-// What has become of one envelope.
+// The result of receiving one envelope, which is an encrypted notice or answer.
 struct Delivery {
   std::string file{};
   std::string partner{};  // empty if no partner has signed it
@@ -102,7 +102,7 @@ struct Delivery {
 struct Exchanged {
   std::vector<Delivery> in{};
   uint64_t sent = 0;
-  std::vector<std::string> problems{};  // with sending and with the ledger
+  std::vector<std::string> problems{};  // failures in sending, or in asking the ledger
 };
 
 }  // namespace symbolon::office

@@ -35,7 +35,7 @@ struct ImportedOffices {
 
 inline constexpr size_t kMostClerks = 100'000, kMostTokens = 10'000;
 inline constexpr size_t kMaxClerkNameBytes = 100;
-// So many wrong passphrases in a row shut a name out for this time.
+// After kMostWrongTries wrong passphrases in a row, a name is locked out for kShutOutMs.
 inline constexpr uint32_t kMostWrongTries = 5;
 inline constexpr uint64_t kShutOutMs = uint64_t{15} * 60 * 1000;
 

@@ -18,14 +18,14 @@ enum class Ending : uint8_t {
   kUndone,  // only publications that were undone had added it
   kByTable,
   kUnknown,  // an earlier release has revoked it, or somebody without this vault
-  kByClerk,  // or by a service or connector; every erasure counts as this
+  kByClerk,  // A clerk, service or connector has revoked it, or it was erased.
 };
 
 // One attribute that a table has changed. The hashes are those of HashOfValue.
 struct ChangedValue {
   Digest before{}, after{};
-  Digest in_register{};  // differs from `before` if that was corrected by hand
-  Bytes typed{};         // then this is the value itself, which no table has
+  Digest in_register{};  // the register's value; differs from `before` after a correction by hand
+  Bytes typed{};         // the value of that correction, which no table has
 };
 
 struct RecordEvent {
@@ -33,8 +33,8 @@ struct RecordEvent {
   enum Kind : uint8_t { kAdded, kReturned, kCorrected, kSuspended, kStillSuspended, kReinstated, kRevoked };
   RecordId version{};
   Kind kind = kAdded;
-  uint64_t publication =
-      0;  // 0: no table has done it. Of such events, only returns and revocations are noted.
+  // This is 0 if no table caused the event. Without a table, only returns and revocations are recorded.
+  uint64_t publication = 0;
   bool is_undone = false;
   uint64_t source = 0;                       // Publication::source
   std::map<uint8_t, ChangedValue> values{};  // by slot
@@ -50,8 +50,8 @@ struct Publication {
   OfficeId office{};
   const identity::RecordType* type = nullptr;
   State state = kInterrupted;
-  uint64_t source = 0;       // is equal for runs of one table, and too short to tell what that says
-  bool was_partial = false;  // `again` has left out some of the ended records
+  uint64_t source = 0;  // A hash that is equal for runs of one table, and too short to reveal its content.
+  bool was_partial = false;  // PublishOptions::again has left out some of the ended records.
   std::string by{}, name{};
   std::string source_name{};  // This is Cause::source for its suspensions.
 };

@@ -1,5 +1,5 @@
 #pragma once
-// Backups, and changes that the ledger has, but that the vault has not made (docs/guides/recovery.md).
+// Types for backups, and for changes on the ledger that the vault has not made (docs/guides/recovery.md).
 
 #include <cstdint>
 #include <optional>
@@ -14,7 +14,7 @@
 namespace symbolon::office {
 
 struct BackupSchedule {
-  std::string folder{};  // must exist: it may be a disk that is not mounted
+  std::string folder{};  // It must exist, because a missing folder may mean an unmounted disk.
   std::string passphrase{};
   uint32_t every_hours = 24;
   uint32_t keep = 7;
@@ -29,7 +29,7 @@ inline constexpr std::string_view kSecondOffice =
     "and would end all certificates of that office. Give each office its own key: symbolon network "
     "add-office.";
 
-// A lost batch whose attestations were not all valid. Nobody knows which rows were theirs.
+// A lost batch with suspended or revoked attestations. Rows are held back, because nobody knows which ones those were.
 struct RowHold {
   uint64_t entry_index = 0;
   uint16_t record_type = 0;
@@ -37,7 +37,7 @@ struct RowHold {
   uint64_t not_valid = 0;
 };
 
-// The numbers are part of the format.
+// What a change that this vault has not made did to a record. Vaults store these numbers.
 enum class ChangeByOthers : uint8_t { kReinstated = 0, kRevoked = 1, kReplaced = 2, kDuplicate = 3 };
 
 // Attestations that the vault does not have. Nobody here can show these records.
@@ -48,7 +48,7 @@ struct LostBatch {
   uint64_t time_ms = 0;
   Bytes signed_batch;
   uint16_t record_type = 0;
-  uint64_t not_valid = 0;  // So many of its attestations were suspended or revoked at some time.
+  uint64_t not_valid = 0;  // This many of its attestations were suspended or revoked at some time.
 };
 
 // A record in the vault that has another status on the ledger than the office has decided.
@@ -65,7 +65,7 @@ struct LostChange {
 struct Lost {
   std::vector<LostBatch> batches;
   std::vector<LostChange> changes;
-  uint64_t transactions = 0;       // The vault lacks so many transactions.
+  uint64_t transactions = 0;       // The vault lacks this many transactions.
   uint64_t checked = 0;            // The ledger was compared up to this entry.
   std::vector<LostChange> latest;  // These are all changes in those transactions, in order.
   bool empty() const { return batches.empty() && changes.empty(); }

@@ -9,7 +9,7 @@ namespace symbolon::office {
 
 inline constexpr uint64_t kMsPerYear = uint64_t{31'556'952} * 1000;
 inline constexpr uint64_t kMostKeepYears = 200;
-// The record stays until somebody erases it. SQLite's integers have a sign.
+// With this date, a record stays until somebody erases it. It is INT64_MAX because SQLite's integers are signed.
 inline constexpr uint64_t kKeptForEver = INT64_MAX;
 inline constexpr uint64_t kRetentionWarningDays = 90;
 

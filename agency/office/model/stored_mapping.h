@@ -7,7 +7,8 @@
 namespace symbolon::office {
 
 struct StoredMapping {
-  std::string name{};  // stands for the table's columns, and for whether all questions were answered
+  // It is derived from the table's columns, and from whether all questions were answered.
+  std::string name{};
   std::string text{};
   std::string why_unassigned{};
   bool operator==(const StoredMapping& other) const { return name == other.name && text == other.text; }

@@ -15,7 +15,7 @@ namespace symbolon::office {
 // A look-up that will find nobody of a table, because no row has an attribute that it needs.
 struct Unsearchable {
   std::string_view by;               // This names the look-up profile.
-  std::vector<std::string> missing;  // attributes. birth_date also if no date is complete.
+  std::vector<std::string> missing;  // the missing attributes, including birth_date if no date is complete
   bool has_key = false;              // The agency offers this look-up already.
   SYMBOLON_FIELDS(by, missing);
 
@@ -48,16 +48,16 @@ struct NumberedRecord {
 
 // The part of a table's summary that has no personal data.
 struct TableOutcome {
-  uint64_t rows = 0;             // The file has so many good rows.
+  uint64_t rows = 0;             // The file has this many good rows.
   uint64_t attested = 0;         // This includes the pending batches of earlier runs.
-  uint64_t corrected = 0;        // So many of the attested ones replace an older version.
-  uint64_t still_suspended = 0;  // So many of the corrected ones stay suspended.
+  uint64_t corrected = 0;        // This many of the attested ones replace an older version.
+  uint64_t still_suspended = 0;  // This many of the corrected ones stay suspended.
   uint64_t unchanged = 0;        // These were attested before with the same content.
   uint64_t ended = 0;            // These were left out, having been revoked or erased before.
   uint64_t expired = 0;          // These records were erased, because their retention is over.
-  uint64_t refused = 0;          // The file has so many bad rows.
+  uint64_t refused = 0;          // The file has this many bad rows.
   uint64_t left_out = 0;         // These have the status "revoked" or "leave out", and are not in `rows`.
-  // So many of those left out are attested as revoked, or would be after a confirmation.
+  // This many of those left out are attested as revoked, or would be after a confirmation.
   uint64_t revoked_attested = 0, revoked_unconfirmed = 0;
   std::vector<ReasonSum> sums;  // These count the refusals by reason.
   std::vector<ReasonSum> warnings;
@@ -82,20 +82,20 @@ struct UndoOutcome {
 };
 
 struct TaggedRecords {
-  uint64_t tagged = 0;  // So many records have got new look-up tags.
-  uint64_t before = 0;  // These are all others.
+  uint64_t tagged = 0;  // This many records have got new look-up tags.
+  uint64_t before = 0;  // the number of all other records
   SYMBOLON_FIELDS(tagged, before);
 };
 
 struct Format0Imported {
-  uint64_t attested = 0;   // This run has attested so many records.
+  uint64_t attested = 0;   // This run has attested this many records.
   uint64_t before = 0;     // The vault has these already, or has erased them.
   uint64_t revoked = 0;    // These are left out. A table brings them back only with `again`.
-  uint64_t suspended = 0;  // This run has suspended so many of `attested` and `before`.
+  uint64_t suspended = 0;  // This run has suspended this many of `attested` and `before`.
   // New attestations of records that were revoked in format 0, and published here before this run. They are suspended now.
   std::vector<AttestationNumber> to_revoke;
-  uint64_t revoked_attested = 0,
-           revoked_unconfirmed = 0;  // These of `revoked` are attested now, or need the confirmation.
+  // These count the `revoked` records that are attested now, and those that still need the office's confirmation.
+  uint64_t revoked_attested = 0, revoked_unconfirmed = 0;
   SYMBOLON_FIELDS(attested, before, suspended, revoked, to_revoke, revoked_attested, revoked_unconfirmed);
 };
 

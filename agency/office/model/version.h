@@ -1,5 +1,6 @@
 #pragma once
-// Versions of records, and the batches in which they are attested. A record gets a new version when it is corrected or reissued.
+// Versions of records, and the batches in which they are attested. A record gets a new version when it is
+// corrected or reissued.
 
 #include <absl/status/statusor.h>
 
@@ -28,7 +29,8 @@ struct Version {
   std::optional<RecordId> replaces;              // This is the record's previous version.
   std::optional<AttestationNumber> attestation;  // There is none until the ledger has confirmed the batch.
   uint64_t time_ms = 0;                          // It was published at this time.
-  // While a change that this vault has not made waits for a decision, this is the ledger's status of the record's last version.
+  // While a change that this vault has not made waits for a decision, this is the ledger's status of the
+  // record's last version.
   std::optional<ledger::Status> undecided{};
 };
 
@@ -71,7 +73,8 @@ struct AttestedBatch {
   AttestationNumber first_attestation{};
 };
 
-// Pairs a version with its attestation. In the outbox, it is an ending that the ledger does not have yet.
+// Pairs a version with its attestation. In the outbox, it is a revocation, replacement or erasure that the
+// ledger does not have yet.
 struct DueChange {
   RecordId id{};
   AttestationNumber attestation{};

@@ -1,5 +1,5 @@
 #pragma once
-// The pass key for changing records.
+// Restricts changes of records to the executor, by the passkey idiom.
 
 namespace symbolon::office {
 

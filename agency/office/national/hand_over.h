@@ -11,20 +11,22 @@ namespace symbolon::office {
 
 struct HandOver {
   OfficeId to{};
-  std::optional<OfficeId> from{};  // All its records and tasks go. Without it, only the records of `ids` do.
+  // All records and tasks of this office move. If it is not set, only the records in `ids` do.
+  std::optional<OfficeId> from{};
   std::vector<RecordId> ids{};
   bool closes = false;
 };
 
 struct HandedOver {
   uint64_t records = 0;
-  uint64_t renumbered =
-      0;  // The new office knows their numbers already, so they get their former office's code in front.
-  std::set<uint64_t>
-      lapsing{};  // the requests for approval about these records, as far as the actor sees them
+  // This many records get their former office's code as a prefix, because the new office already uses their numbers.
+  uint64_t renumbered = 0;
+  // The approval requests about these records that lapse, as far as the actor may see them.
+  std::set<uint64_t> lapsing{};
 };
 
-// Works in steps, between which others may sign. After an interruption, the same call goes on. Without a registrar it only counts.
+// Moves the records in steps, between which others may sign. After an interruption, the same call resumes. With a null
+// `registrar` it only counts.
 absl::StatusOr<HandedOver> HandOverRecords(Registrar* registrar, Vault& vault, const HandOver& request);
 
 }  // namespace symbolon::office

@@ -1,5 +1,5 @@
 #pragma once
-// Handles profiles and keys when a state moves to one shared vault. vault/maintenance/migration.h and vault/maintenance/merge.h move the data.
+// Handles profiles and keys when a state moves to one shared vault. The code in vault/maintenance/ moves the data.
 
 #include <absl/status/statusor.h>
 
@@ -12,8 +12,8 @@
 
 namespace symbolon::office {
 
-// From now on the profile names the database. The vault's key, its erasures and the seed for look-ups are copied beside the
-// profile.
+// Points the profile at the database `url`. The vault's key, its erasures and the look-up seed are copied
+// beside the profile.
 absl::Status SwitchProfile(const std::string& profile_file, const std::string& url);
 
 // Merges the vault of another profile of the agency into the registrar's, as the office with this code.
@@ -24,11 +24,11 @@ absl::StatusOr<MergeResult> MergeOffice(Registrar& registrar, Vault& vault, cons
 
 struct MergedKeys {
   bool are_stopped = false;
-  uint64_t transactions_since = 0;  // The keys have signed so many after the merge, unknown to the vault.
+  uint64_t transactions_since = 0;  // what the keys have signed since the merge, unknown to the vault
 };
 // Asks the ledger whether the batch keys of a merged office are stopped, and whether they were used.
 absl::StatusOr<MergedKeys> CheckMergedKeys(Registrar& registrar, const MergedVault& merged);
-// Answers the first question from the stored members, without asking a node.
+// Tells whether a merged office's batch keys are stopped, by the stored member registry. It asks no node.
 bool AreKeysStopped(const ledger::Trust& trust, const std::string& agency, const MergedVault& merged);
 
 }  // namespace symbolon::office

@@ -1,8 +1,8 @@
 #pragma once
 // Logs people in by OpenID Connect's authorization code flow with PKCE (docs/operating/national.md#log-in).
 //
-// Tokens come straight from the provider, over TLS. So its certificate vouches for them, and their signatures are not checked
-// (OpenID Connect Core 3.1.3.7).
+// Tokens come straight from the provider, over TLS. So its certificate vouches for them, and their signatures are not
+// checked (OpenID Connect Core 3.1.3.7).
 
 #include <absl/status/statusor.h>
 
@@ -34,7 +34,8 @@ struct OpenIdTokens {
   std::string access{};
   std::string refresh{};
   std::string id{};
-  // These say which claims the user info lacked at the log-in. One that it loses later is withdrawn, whatever the ID token says.
+  // These are true if UserInfo lacked the claim at log-in, so that it is read from the ID token. A claim that UserInfo loses
+  // later counts as withdrawn, whatever the ID token says.
   bool id_has_role = false;
   bool id_has_office = false;
 };
@@ -43,8 +44,8 @@ struct OpenIdPerson {
   std::string name{};
   Actor::Kind role = Actor::Kind::kClerk;
   std::string office{};  // This is an office's code, or "*" for all offices.
-  std::optional<int64_t>
-      auth_time{};  // This is when the person gave their credentials, by the provider's clock.
+  // This is when the person gave their credentials, by the provider's clock.
+  std::optional<int64_t> auth_time{};
   bool is_supervisor = false;
 };
 
@@ -62,7 +63,7 @@ class OpenIdProvider {
   static absl::StatusOr<std::unique_ptr<OpenIdProvider>> Load(const std::string& file, Log log);
 
   const std::string& issuer() const { return issuer_; }
-  // Sessions go on for this long while the provider is away.
+  // Sessions stay valid for this long while the provider is unreachable.
   uint64_t grace_ms() const { return grace_ms_; }
   // Returns why the last request to one of the provider's endpoints has found it unusable, or OK.
   absl::Status Outage();

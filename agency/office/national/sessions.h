@@ -1,6 +1,6 @@
 #pragma once
-// Who is logged in. The vault keeps the sessions and is asked each time. So all its desks share them, and a clerk who is removed
-// is shut out at once.
+// Who is logged in. The vault keeps the sessions and is asked each time. So all its desks share them, and a clerk who is
+// removed is shut out at once.
 
 #include <absl/status/statusor.h>
 
@@ -39,12 +39,13 @@ class Sessions {
         key_(std::move(key)),
         provider_(provider) {}
 
-  // Whether there is a provider, or the vault has or had clerks. It stays true: removing the last one must not open the desk to all.
+  // Tells whether log-ins are required: there is a provider, or the vault has or had clerks. It stays true, because removing
+  // the last clerk must not open the desk to all.
   bool AreNeeded();
   // Tells whether AreNeeded has found no clerks. It is false while the database has never answered.
   bool is_open_to_all() const { return has_looked_ && !are_needed_; }
 
-  // Returns the session's token. Errors as Staff::LogIn, and ResourceExhausted (`desk_busy`) while many others try.
+  // Returns the session's token. Fails like Staff::LogIn, or with ResourceExhausted (`desk_busy`) during many other log-ins.
   absl::StatusOr<std::string> LogIn(const std::string& name, std::string_view passphrase, uint64_t now_ms);
   // Returns the provider's address to which the browser is sent, and fills `answer.verifier`.
   absl::StatusOr<std::string> BeginAtProvider(OpenIdAnswer& answer, uint64_t now_ms);
@@ -54,8 +55,8 @@ class Sessions {
   absl::StatusOr<std::string> LogOut(std::string_view token);
   // Tells whether a desk of this vault has made the token. It reads nothing, so the session may have ended.
   bool IsGenuine(std::string_view token);
-  // The person of a session, or nothing if no log-ins are needed. LogInNeeded if the session has ended. `is_at_work` prolongs it.
-  // It takes one round trip if `expected` is that person. `its_office` may be null.
+  // Returns the session's user, or nothing if no log-ins are needed. Fails with LogInNeeded if the session has ended.
+  // `is_at_work` resets the idle timeout. It takes one round trip if `expected` is that user. `its_office` may be null.
   absl::StatusOr<std::optional<Actor>> UserOf(std::string_view token, uint64_t now_ms, bool is_at_work,
                                               const Actor& expected = {}, OfficeEntry* its_office = nullptr);
 
@@ -86,7 +87,7 @@ class Sessions {
   std::atomic<bool> are_needed_ = false;
   std::atomic<bool> has_looked_ = false;
   std::atomic<int> logging_in_ = 0;
-  std::mutex one_login_;  // each takes 64 MiB
+  std::mutex one_login_;  // Log-ins run one at a time, because each takes 64 MiB.
 };
 
 }  // namespace symbolon::office

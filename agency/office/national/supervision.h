@@ -1,8 +1,9 @@
 #pragma once
-// What a supervisor does to the clerks of their jurisdiction. Removing one needs nobody else. Adding, moving and resetting wait
-// for a second clerk, who belongs to the office concerned or to one above it.
+// What a supervisor does to the clerks of their jurisdiction. Removing one needs nobody else. Adding, moving and resetting
+// wait for a second clerk, who belongs to the office concerned or to one above it.
 //
-// A new passphrase has two parts. The supervisor learns the first and the approver the second, so neither can use the log-in.
+// A new passphrase has two parts. The supervisor learns the first and the approver the second, so neither can
+// use the log-in.
 
 #include <absl/status/statusor.h>
 
@@ -22,12 +23,13 @@ struct AskedStaffChange {
   std::string first_part{};  // empty for a move
 };
 
-// Stores the request of the vault's actor, who must be a supervisor. `office` is the code of the clerk's new office; without one,
-// that is the supervisor's own. A reset takes none.
+// Stores the request of the vault's actor, who must be a supervisor. `office` is the code of the clerk's new office; without
+// one, that is the supervisor's own. A reset takes none.
 absl::StatusOr<AskedStaffChange> AskForStaffChange(Vault& vault, Act act, const std::string& name,
                                                    const std::string& office);
 
-// Approves such a request as the vault's actor, and carries it out. Returns the second part of the passphrase, if there is one.
+// Approves such a request as the vault's actor, and carries it out. Returns the second part of the
+// passphrase, if there is one.
 absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request);
 
 // Removes a clerk of the jurisdiction, other than the supervisor. For anybody else, it fails with `no_such_clerk`.

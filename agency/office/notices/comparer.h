@@ -1,6 +1,6 @@
 #pragma once
-// Compares deaths with the other records, in both directions, and gives a task to each office that has a new match. It changes
-// no record, and searches outside transactions, so it keeps no writer waiting.
+// Compares deaths with the other records, in both directions, and gives a task to each office that has a new match. It
+// changes no record, and searches outside transactions, so it keeps no writer waiting.
 
 #include <absl/status/statusor.h>
 
@@ -24,13 +24,15 @@ class DeathComparer {
  public:
   explicit DeathComparer(Vault& vault) : vault_(vault), store_(vault), matches_(vault) {}
 
-  // Demands a comparison of the deaths that up to `most` new or corrected records may concern. Returns false if more are left.
+  // Queues a comparison of the deaths that up to `most` new or corrected records may concern. Returns false
+  // if more are left.
   absl::StatusOr<bool> ReadNewRecords(uint64_t most);
-  // Makes up to `most` of the demanded comparisons, from the notice `first` on. Returns false if more are left.
+  // Runs up to `most` of the queued comparisons, from the notice `first` on. Returns false if more are left.
   absl::StatusOr<bool> CompareDue(uint64_t most, uint64_t first = 0);
   // Returns the attested, unrevoked births and documents, of all offices, that may belong to the record's subject.
   absl::StatusOr<std::vector<PersonMatch>> MatchesOf(const identity::Record& record, ByteView passport = {});
-  // Returns the expired records whose numbers a death states. Their names are gone, so each has only its type, number and owner.
+  // Returns the expired records whose numbers a death states. Their names are gone, so each has only its
+  // type, number and owner.
   absl::StatusOr<std::vector<PersonMatch>> ExpiredMatchesOf(const StoredNotice& notice,
                                                             const identity::Record& death);
 

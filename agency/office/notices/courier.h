@@ -32,8 +32,8 @@ class Courier {
   // partner has made this envelope. After any other error it may be given again.
   absl::StatusOr<Delivery> Receive(std::string_view envelope);
 
-  // Takes the files in and below FOLDER/inbox, and sends what is due: to a partner's service, or into FOLDER/outbox/PARTNER. With
-  // `at_once` it sends everything now, and also reads the statuses of partners' records again.
+  // Receives the files in and below FOLDER/inbox, and sends what is due: to a partner's service, or into
+  // FOLDER/outbox/PARTNER. With `at_once` it sends everything now, and also reads the statuses of partners' records again.
   absl::StatusOr<Exchanged> Exchange(const std::string& folder, bool at_once);
 
  private:
@@ -58,7 +58,7 @@ class Courier {
   std::vector<NoticeKey> keys_;  // the current one first
 };
 
-// Removes the files of notices that may no longer leave: from the usual folder, and from the one that was used last.
+// Removes the files of notices that may no longer be sent: from the usual folder, and from the one that was used last.
 absl::Status RemoveStoppedNotices(const ClientProfile& profile, Vault& vault);
 
 // Removes only the files of released notices that now name a protected person. The next exchange returns those to a clerk.

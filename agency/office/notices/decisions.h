@@ -1,5 +1,6 @@
 #pragma once
-// Shows a clerk deaths and partners' notices, and carries out the clerk's decisions. Each office decides about its own records.
+// Shows a clerk deaths and partners' notices, and carries out the clerk's decisions. Each office decides
+// about its own records.
 
 #include <absl/status/statusor.h>
 
@@ -21,9 +22,9 @@ struct ShownNotice {
   std::optional<identity::Record> event{};
   std::vector<ComparedRecord> records{};  // the related records that the actor may change
   bool finds_more = false;                // the search has more results than `records`
-  bool is_matched = false;                // by a record that the actor may see
+  bool is_matched = false;                // it matches a record that the actor may see
   std::set<OfficeId> waits_at{};          // the other offices that have still to decide about such a record
-  bool has_hidden_match = false;          // in the office that the actor is visiting
+  bool has_hidden_match = false;          // it matches a hidden record of the office that the actor acts for
 };
 
 // A notice that does not concern the actor's office is NotFound (`no_such_notice`), like a missing one. Not thread-safe.

@@ -21,9 +21,10 @@ class Inbox {
  public:
   Inbox(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), now_ms_(now_ms) {}
 
-  // Compares up to `most` new deaths and as many other new records, and follows changed deaths. Returns false if more are left.
+  // Compares up to `most` new deaths and as many other new records, and follows changed deaths. Returns false
+  // if more are left.
   absl::StatusOr<bool> Compare(uint64_t most = UINT64_MAX);
-  // Follows one death, and makes its comparison if that is due.
+  // Updates the notice of one death from its record, and runs its comparison if that is due.
   absl::Status Refresh(uint64_t id);
   // Makes the next comparison cover all deaths.
   absl::Status CompareAgain();

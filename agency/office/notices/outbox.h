@@ -1,5 +1,5 @@
 #pragma once
-// The outbox keeps the notices for partners. None leaves without a clerk's release, and none about a person who may have fled.
+// The outbox keeps the notices for partners. None is sent until a clerk releases it, and none about a possible refugee.
 
 #include <absl/status/statusor.h>
 
@@ -33,7 +33,7 @@ struct ShownDispatch {
 enum class Withdrawal : uint8_t {
   kDue,
   kDueAfterRestore,  // the vault cannot know whether the partner has a notice
-  kNotNeeded,        // the notice had not left, and is withheld
+  kNotNeeded,        // the notice was not sent, and is withheld
 };
 
 // In all methods, `id` may name any version of the record. Not thread-safe.
@@ -41,14 +41,14 @@ class Outbox {
  public:
   Outbox(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), now_ms_(now_ms) {}
 
-  // Queues for a clerk's release the new records that an agreement covers, and the corrections and withdrawals of released ones.
-  // Returns false if it has stopped after `most` records of one type.
+  // Queues for a clerk's release the new records that an agreement covers, and the corrections and withdrawals of released
+  // ones. Returns false if it has stopped after `most` records of one type.
   absl::StatusOr<bool> Collect(uint64_t most = UINT64_MAX);
   // Lists the notices of the actor's office that have this state, oldest first.
   absl::StatusOr<NoticePage<ShownDispatch>> List(Dispatch::State state, size_t most, uint64_t after = 0);
 
   // Fails with kStatusesLost if the office has attested protection statuses that the vault lacks. Then nothing but
-  // withdrawals may leave.
+  // withdrawals may be sent.
   absl::Status CheckHasAllStatuses(Registrar& registrar);
   // Logs the office's statement that it has entered all lost protection statuses again. Returns false if none were lost.
   absl::StatusOr<bool> Resume(Registrar& registrar);
@@ -62,7 +62,7 @@ class Outbox {
 
   // Lists the released notices without an answer. One whose person has got a protection status since goes back to a clerk.
   absl::StatusOr<std::vector<Dispatch>> OnTheirWay();
-  // Notes that the notice may leave, and returns its message. Returns nothing if it was stopped or replaced meanwhile.
+  // Notes that the notice may be sent, and returns its message. Returns nothing if it was stopped or replaced meanwhile.
   absl::StatusOr<std::optional<NoticeMessage>> LetLeave(const Dispatch& dispatch);
   absl::Status NoteAttempt(const Dispatch& dispatch, uint64_t again_ms, const std::string& problem);
   // Stores a partner's answer. Returns false if no notice waits for it.

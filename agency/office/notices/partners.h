@@ -19,9 +19,9 @@ inline constexpr char kAllCountries[] = "all";
 struct Partner : PartnerTerms {
   NoticeAddress address{};
   RecordId since{};     // records with smaller ids are released only on a clerk's own initiative
-  std::string token{};  // for the partner's service
-  std::string
-      former_fingerprint{};  // of its card before this one, which notices in transit name as their sender
+  std::string token{};  // the access token for the partner's service
+  // The fingerprint of the partner's previous key, which notices in transit still name as their sender.
+  std::string former_fingerprint{};
 
   std::string name() const { return address.Name(); }
   // Says whether the agreement covers this record.

@@ -1,5 +1,5 @@
 #pragma once
-// Decides whether a record must stay at home because a person in it may have fled, and ends a protection on request.
+// Decides whether a record must be kept from partners because it may name a refugee, and ends a protection on request.
 
 #include <absl/status/statusor.h>
 
@@ -16,8 +16,8 @@ namespace symbolon::office {
 absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& record,
                                           ByteView passport = {});
 
-// Erases the one protected identity without a record that has all of these words, once `ask` agrees. Returns the number of its
-// spellings. Fails with `no_such_identity` or `several_identities`. The approval rule for erasures applies.
+// Erases the one protected identity without a record that has all of these words, once `ask` agrees. Returns the number of
+// its spellings. Fails with `no_such_identity` or `several_identities`. The approval rule for erasures applies.
 absl::StatusOr<uint64_t> EraseProtectedIdentity(Vault& vault, const std::vector<std::string>& words,
                                                 const std::function<absl::Status()>& ask);
 

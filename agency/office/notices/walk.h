@@ -17,8 +17,8 @@ struct WalkedRecord {
   HeldRecord held;
 };
 
-// Gives `take` the valid versions from the id `from` on that the walk with this name has not seen, `at_once` at a time. After a
-// kill it may give some again. Returns false if it has stopped after `most`.
+// Passes `take` the valid versions from the id `from` on that the scan named `walk` has not seen, `at_once` at a time. After
+// a crash it may repeat some. Returns false if it has stopped after `most`.
 absl::StatusOr<bool> WalkThroughNew(
     Vault& vault, const std::string& walk, const identity::RecordType& type, RecordId from, size_t at_once,
     uint64_t most, const std::function<absl::Status(const std::vector<WalkedRecord>&)>& take);

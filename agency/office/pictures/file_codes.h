@@ -20,13 +20,13 @@ struct CodeOnPage {
   absl::StatusOr<Bytes> code;  // An error says that the page has no code, or an unreadable one.
 };
 
-// Tells by its first bytes whether this is a PDF, PNG or JPEG file. A pipe is none, and is left unread.
+// Tells by its first bytes whether this is a PDF, PNG or JPEG file. For a pipe it returns false without reading.
 // A TIFF file counts too, because scanners make them, and ReadCodesInFile refuses it with advice.
 bool IsPictureFile(const std::string& file);
 
 // Returns the codes in the order of the pages, with at least one entry for every page. Web addresses are left out, because a
-// certificate may show that of a check page. The observer hears how many pages are done.
-// InvalidArgument if the file is damaged or exceeds a limit. FailedPrecondition if a decoder is not installed.
+// certificate may show the address of a check page. The observer is told how many pages are done.
+// Fails with InvalidArgument if the file is damaged or exceeds a limit, and with FailedPrecondition if a decoder is missing.
 absl::StatusOr<std::vector<CodeOnPage>> ReadCodesInFile(const std::string& file,
                                                         const Observer& observer = {});
 

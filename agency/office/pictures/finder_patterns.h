@@ -1,5 +1,5 @@
 #pragma once
-// Notices QR codes without decoding them, which ZBar cannot do.
+// Detects QR codes without decoding them, which ZBar cannot do.
 
 #include "office/pictures/picture.h"
 

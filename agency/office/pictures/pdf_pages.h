@@ -1,6 +1,6 @@
 #pragma once
-// The pages of a PDF file as pictures. Poppler's programs draw them, with limits of time and memory, so a hostile file cannot
-// crash the caller. Nothing is written to disk. All functions are thread-safe.
+// The pages of a PDF file as pictures. Poppler's programs draw them, with limits of time and memory, so a hostile file
+// cannot crash the caller. Nothing is written to disk. All functions are thread-safe.
 //
 // Errors are InvalidArgument if the file is at fault, and FailedPrecondition if Poppler is not installed.
 
@@ -12,7 +12,7 @@
 
 namespace symbolon::office {
 
-// The longer side of every page gets so many pixels. For A4 these are 300 dots per inch.
+// The longer side of every page gets this many pixels. For A4 these are 300 dots per inch.
 inline constexpr int kPdfPagePixels = 3508;
 inline constexpr int kMaxPdfPageSeconds = 20;  // This is processor time.
 inline constexpr uint64_t kMaxPdfPageMemory = uint64_t{2} << 30;

@@ -1,5 +1,5 @@
 #pragma once
-// Pictures in shades of grey, as readers of codes want them. All functions are thread-safe.
+// Greyscale pictures, as QR decoders need them. All functions are thread-safe.
 
 #include <absl/status/statusor.h>
 
@@ -24,15 +24,15 @@ struct Pixel {
   int64_t y = 0;
 };
 
-// Both decode the bytes of a file. Transparent parts become white. InvalidArgument if the file is damaged, or its header
-// states too many pixels. FailedPrecondition if the decoder is not installed.
+// Both decode the bytes of a file. Transparent parts become white. They fail with InvalidArgument if the file is damaged or
+// its header states too many pixels, and with FailedPrecondition if the decoder is not installed.
 absl::StatusOr<GreyPicture> DecodePng(ByteView file);
 absl::StatusOr<GreyPicture> DecodeJpeg(ByteView file);
 
 // Returns the picture at half its width and height.
 GreyPicture HalfSize(const GreyPicture& picture);
 
-// Returns the picture without its horizontal and vertical lines, light or dark, of up to so many pixels in thickness.
+// Returns the picture without its horizontal and vertical lines, light or dark, of up to `thickness` pixels.
 GreyPicture WithoutStreaks(const GreyPicture& picture, size_t thickness);
 
 // Paints the convex polygon with these corners white. They may lie outside the picture.

@@ -14,7 +14,7 @@ struct QrCodes {
   bool has_unreadable = false;  // The picture shows the corners of a further code.
 };
 
-// FailedPrecondition if ZBar is not installed. Thread-safe.
+// Fails with FailedPrecondition if ZBar is not installed. Thread-safe.
 absl::StatusOr<QrCodes> ReadQrCodes(GreyPicture picture);
 
 }  // namespace symbolon::office

@@ -17,8 +17,9 @@
 
 namespace symbolon::office {
 
-// Confirms a change that only the approval rules can still stop. `next` is the new version, or null. The outcome has no successor yet.
-// It may let others work (Registrar::WithoutKey): then the change is decided anew.
+// Asks a person to confirm a change that only the approval rules can still stop. `next` is the new version,
+// or null. `outcome` has no successor yet. If the callback releases the batch key (Registrar::WithoutKey),
+// the change is decided anew.
 using AskAboutChange =
     std::function<absl::Status(const ChangeOutcome& outcome, const identity::Record* next)>;
 
@@ -26,7 +27,7 @@ using AskAboutChange =
 absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, const RecordChange& change,
                                             const AskAboutChange& ask = nullptr);
 
-// Puts the doubts about a change into words.
+// Returns the warnings about a change as sentences.
 std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome);
 
 // ChangeRecords as a mutation, for a WriteQueue. It asks no question.
@@ -50,14 +51,14 @@ class RecordMutation : public Mutation {
 absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, uint64_t request,
                                             const AskAboutChange& ask = nullptr);
 
-// Revokes the versions with these ids, and names the attestation `survivor` as their successor. If that is another office's, only
-// the ledger judges it. A survivor in this vault takes over their restriction and the causes of their suspensions.
+// Revokes the versions with these ids, and names the attestation `survivor` as their successor. If that is another office's,
+// only the ledger judges it. A survivor in this vault takes over their restriction and the causes of their suspensions.
 absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
                                             const std::vector<RecordId>& ids, AttestationNumber survivor,
                                             const AskAboutChange& ask);
 
-// Sends one transaction, whether or not the vault has the records. The ledger takes all changes or none. After a kill the same call
-// brings the vault up to the ledger, also if the ledger refuses the repetition.
+// Sends one transaction, whether or not the vault has the records. The ledger takes all changes or none. After a crash, the
+// same call updates the vault from the ledger, even if the ledger refuses the repeated transaction.
 absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                                          const std::vector<ledger::StatusChange>& changes);
 

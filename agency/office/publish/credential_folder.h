@@ -1,5 +1,6 @@
 #pragma once
-// Writes the holders' credentials into a folder, one file TYPE-NUMBER.json for each record. The vault can make each of them again.
+// Writes the holders' credentials into a folder, one file TYPE-NUMBER.json for each record. The vault can
+// make each of them again.
 
 #include <absl/status/status.h>
 
@@ -14,8 +15,8 @@ namespace symbolon::office {
 // Makes the folder if there is none. Refuses a folder of format 0 with FailedPrecondition.
 absl::Status PrepareCredentialFolder(const std::string& folder);
 
-// Writes the files that the folder lacks of these versions, with statements that are signed now. A file takes the place of
-// one whose version has ended. Any other credential stays, and the new one is then TYPE-NUMBER-ATTESTATION.json.
+// Writes the missing files for these versions, with freshly signed statements. An existing file is replaced only if its
+// version has ended. Otherwise the new file is named TYPE-NUMBER-ATTESTATION.json.
 absl::Status WriteCredentialFolder(const ClientProfile& profile, Vault& vault,
                                    const std::vector<RecordId>& ids, const std::string& folder);
 

@@ -1,4 +1,4 @@
-// The revoked and suspended rows of a table. They hold their person's new rows, as they would if the vault had them already.
+// Collects the revoked and suspended rows of a table. They hold back new rows of the same person, as stored records would.
 #pragma once
 
 #include <absl/container/flat_hash_map.h>
@@ -21,7 +21,7 @@ class EndedRows {
 
   // Converts only those rows, and keeps them in memory. It reads nothing from a pipe, or if the mapping has no statuses.
   static absl::StatusOr<EndedRows> Read(const std::string& file, const Mapping& mapping);
-  // Tells whether a row repeats one of them under another number, or may do so under a like one. `vault` may be null.
+  // Tells whether `row` repeats a collected row under another number, or may do so under a similar one. `vault` may be null.
   absl::StatusOr<bool> Hold(const ImportedRow& row, Vault* vault) const;
 
  private:
@@ -29,7 +29,8 @@ class EndedRows {
 
   std::vector<Row> rows_;
   absl::flat_hash_map<Bytes, std::vector<uint32_t>> by_number_;
-  absl::flat_hash_map<size_t, std::vector<uint32_t>> by_key_;  // A mere period of birth has no rows.
+  // A key that is only a period of birth has an empty list.
+  absl::flat_hash_map<size_t, std::vector<uint32_t>> by_key_;
 };
 
 }  // namespace symbolon::office

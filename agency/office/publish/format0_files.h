@@ -15,14 +15,14 @@ namespace symbolon::office {
 struct Format0File {
   std::string path;
   const identity::RecordType* type = nullptr;
-  Bytes number;              // the record's own, in canonical form
-  uint64_t attestation = 0;  // on the old ledger
+  Bytes number;              // the record's register number, in canonical form
+  uint64_t attestation = 0;  // its attestation number on the old ledger
   ledger::Status status = ledger::Status::kValid;
 };
 
 absl::StatusOr<identity::Format0Credential> ReadFormat0File(const std::string& path);
 
-// Checks every file, and returns one for each record: of a record that was published again, the one that was not revoked.
+// Checks every file, and returns one for each record. If a record was published again, its unrevoked file is chosen.
 // `paths` are credential files and folders of them. `status_files` hold what that version's `--json status get` printed.
 //
 // An error names the first file that is damaged, is of another agency or network, or has no status.

@@ -10,7 +10,7 @@ namespace symbolon::office {
 
 RowPolicy PolicyOf(const PublishOptions& options, std::optional<RowStatus> status);
 
-// Decides about the row, and adds its findings to `summary`. Without a vault there are no `statuses` and no `admitter`.
+// Decides about the row, and adds its findings to `summary`. If `vault` is null, so are `statuses` and `admitter`.
 absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
                                    const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
                                    const Comparison& found, PublishSummary& summary);

@@ -16,7 +16,7 @@ namespace symbolon::office {
 // Remembers which versions other programs change while a table is being published. Not thread-safe.
 class Meanwhile {
  public:
-  // Without `watches` it notes nothing: rows that are only added undo nothing.
+  // If `watches` is false, nothing is tracked. That suits a table that only adds rows, and so can undo nothing.
   Meanwhile(Registrar& registrar, Vault& vault, bool watches)
       : registrar_(registrar), vault_(vault), watches_(watches) {}
 

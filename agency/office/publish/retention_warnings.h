@@ -10,7 +10,7 @@ namespace symbolon::office {
 // Adds the warnings to `outcome`. `vault` is null if the office has none yet.
 absl::Status WarnOfRetention(Vault* vault, const Mapping& mapping, TableOutcome& outcome);
 
-// Takes `retention_not_extended` back if the publication has extended all such records.
+// Removes the warning `retention_not_extended` if the publication has extended all such records.
 absl::Status ReviewRetentionWarning(Vault& vault, const Mapping& mapping, TableOutcome& outcome);
 
 }  // namespace symbolon::office

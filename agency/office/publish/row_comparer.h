@@ -24,7 +24,8 @@ class RowComparer {
 
   // Returns the hashes that Compare needs: only that of the number, as long as the rows are unchanged. Thread-safe.
   RecordKeys KeysOf(const identity::Record& record, ByteView number) const;
-  // Compares one row. With `stored` (AsStored), an unchanged row gets no `before`, and may be judged by a slightly older vault.
+  // Compares one row. If `stored` has the row's AsStored encoding, an unchanged row gets no Comparison::before, and may be
+  // compared with a slightly older state of the vault.
   absl::StatusOr<Comparison> Compare(identity::Record& record, ByteView number, const RecordKeys& keys,
                                      ByteView stored = {}, std::optional<RowStatus> status = {});
   // Expect announces the next rows, so that a database server is asked about all of them at once.
@@ -34,7 +35,7 @@ class RowComparer {
     const RecordKeys* keys = nullptr;
   };
   absl::Status Expect(const std::vector<Expected>& rows);
-  // Ends the present reading of the vault. Call it before the vault is changed, before waiting, and every few hundred rows.
+  // Releases the snapshot of the vault. Call it before the vault is changed, before waiting, and every few hundred rows.
   void Pause();
 
  private:
@@ -55,9 +56,9 @@ class RowComparer {
 
   Vault& vault_;
   std::optional<RecordSearch::Reading> reading_;
-  std::vector<Bytes> shapes_;           // of the numbers in that reading
+  std::vector<Bytes> shapes_;           // the shapes of the register numbers in `reading_`
   std::deque<Window> windows_;          // the newest first
-  RecordId missed_ = kAfterAllRecords;  // the window of the last unchanged row that was in none
+  RecordId missed_ = kAfterAllRecords;  // the window that the last cache miss would have needed
   uint64_t credit_ = 0;
   uint64_t in_windows_ = 0, not_in_windows_ = 0;  // rows since the last pause
   std::atomic<bool> expects_unchanged_ = false;

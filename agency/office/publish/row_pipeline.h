@@ -17,14 +17,14 @@
 
 namespace symbolon::office {
 
-// `Row` extends RowInWork. Its objects are used again and again.
+// `Row` extends RowInWork. Its objects are reused.
 template <typename Row>
 struct RowPipeline {
-  // Whether the row at this place is converted at all.
+  // Tells whether to convert the row at this position.
   std::function<bool(uint64_t place)> wants = [](uint64_t) { return true; };
   // Gets each converted row, on any thread.
   std::function<void(Row&)> prepare;
-  // Gets them in the order of the file, on the calling thread. An error ends the reading.
+  // Gets the rows in the order of the file, on the calling thread. An error ends the reading.
   std::function<absl::Status(std::span<Row>)> take;
 
   absl::Status Run(RecordReader& records) const {
@@ -53,7 +53,7 @@ struct RowPipeline {
   }
 
  private:
-  // Enough for two batches, so that the cores have work while the network has one.
+  // These chunks hold two batches, so that the cores prepare one while the other is being sent.
   static constexpr unsigned kChunksUnderWay = 32;
   static constexpr int kNicerWorkers = 10;
   static constexpr size_t kRowsInChunk = 256, kBytesInChunk = 1 << 19;
@@ -63,7 +63,7 @@ struct RowPipeline {
     size_t count = 0;
   };
 
-  // False at the end of the file.
+  // Reads the next rows into `chunk`. Returns false at the end of the file.
   absl::StatusOr<bool> Fill(RecordReader& records, Chunk& chunk) const {
     chunk.count = 0;
     chunk.rows.reserve(kRowsInChunk);

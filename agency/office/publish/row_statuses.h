@@ -20,12 +20,13 @@ class RowStatuses {
  public:
   explicit RowStatuses(Vault& vault) : vault_(vault) {}
 
-  // Returns what the row does to its record, or nothing if its status stays as it is. If other causes keep the record
-  // suspended, CarryOut adds or lifts that of the table without a question. Unless `may_lift`, lifting it is returned as an act.
+  // Returns what the row does to its record, or nothing if its status stays. If other causes keep the record
+  // suspended, CarryOut adds or lifts the table's cause without asking. If `may_lift` is false, lifting that
+  // cause is returned as an act.
   absl::StatusOr<std::optional<Act>> ActFor(const ImportedRow& row, const Comparison& found,
                                             const RowDecision& decision, bool may_lift);
-  // Warns of expired records that a revoked or suspended row may mean, but does not change. Returns true if the row must wait,
-  // as one must that would lift the suspension of an expired record.
+  // Warns of expired records that a revoked or suspended row may refer to, but does not change. Returns true if the row must
+  // be held, for example because it would lift the suspension of an expired record.
   absl::StatusOr<bool> WarnOfExpired(const ImportedRow& row, const Comparison& found,
                                      PublishSummary& summary);
   void Add(Act act, const ImportedRow& row, const Comparison& found, PublishSummary& summary);
@@ -33,7 +34,8 @@ class RowStatuses {
   // Returns the question that a person has to confirm, or an empty text if no status changes.
   std::string Question() const;
   void AddTo(Intent& intent) const;
-  // Revoke and suspend before the table's rows are attested, and reinstate afterwards: no old version may be valid in between.
+  // Revoke and suspend before the table's rows are attested, and reinstate afterwards: no old version may be
+  // valid in between.
   absl::Status CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile);
   void WarnOfOtherCauses(PublishSummary& summary) const;
   const TableSource& source() const { return source_; }
@@ -49,14 +51,15 @@ class RowStatuses {
 
   Vault& vault_;
   TableSource source_{vault_};
-  std::vector<RecordId> claimed_;  // These stay suspended by a table, and only get this one's source.
-  std::vector<uint64_t>
-      not_lifted_;  // These lines are valid, but another source has suspended their records.
+  // These records stay suspended, and only get this table as the cause's source.
+  std::vector<RecordId> claimed_;
+  // The rows on these lines are valid, but another source has suspended their records.
+  std::vector<uint64_t> not_lifted_;
   std::optional<absl::flat_hash_set<RecordId>> by_table_;
   absl::flat_hash_set<RecordId> not_valid_;
   std::map<Act, Changes> changes_;
-  std::map<Act, Changes> beside_others_;  // of records that stay suspended
-  Causes remaining_;                      // of those whose row is valid
+  std::map<Act, Changes> beside_others_;  // changes to records that stay suspended for other causes
+  Causes remaining_;                      // the other causes of the records whose rows are valid
   std::set<RecordId> returning_;
   std::vector<std::string> shown_;
 };

@@ -1,5 +1,6 @@
 #pragma once
-// Gathers what a table leaves in the vault beside records and statuses: its cases, and its source's last rows.
+// Collects what a table stores besides records and statuses: cases for clerks, and the last values that its
+// source has given.
 
 #include <string>
 #include <vector>
@@ -15,10 +16,10 @@ class TableNotes {
  public:
   TableNotes(Vault& vault, uint64_t keep_years) : vault_(vault), keep_years_(keep_years) {}
 
-  // Takes each good row of the survey.
+  // Call this for each good row, during the first pass over the table.
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
                    const RowPolicy& policy);
-  // Call this once the table has taken effect, with the turn to sign.
+  // Call this once the table has taken effect, while holding the signing lock.
   absl::Status Store(const std::string& table);
   // Tells other offices of the rows that end their records. Call it even if the table is refused.
   absl::Status TellOtherOffices();

@@ -1,5 +1,5 @@
-// Finds out what only a whole table tells about its numbers: whether it builds them in a new way, and whether an erased number in
-// it is likely to be the erased person's.
+// Makes the checks of register numbers that need a whole table: whether it has a new numbering scheme, and whether a row
+// with an erased record's number is likely to be the erased person's.
 #pragma once
 
 #include <map>
@@ -11,7 +11,7 @@
 
 namespace symbolon::office {
 
-// The reason for refusing a whole table, and that of the warning about rows that were left out.
+// kNewNumbering is the reason for refusing a whole table. kErasedNumber warns of rows that were left out.
 inline constexpr char kNewNumbering[] = "new_numbering", kErasedNumber[] = "erased_number";
 
 // A row that seems to be a stored record with another number.
@@ -27,8 +27,8 @@ struct MovedRow {
 // True if the row's own number has found the record of the row's person.
 bool HasFoundItsRecord(const Comparison& found);
 
-// Returns the records that a row may be under another number, and that the actor may change, the best first. It looks at the
-// records of the row's person, and at `hinted`, to which a part of the row leads.
+// Returns the records that may be this row under another number, and that the actor may change, the best match first. It
+// looks at the records of the row's person, and at `hinted`, which the caller has found by a part of the row.
 absl::StatusOr<std::vector<MovedRow>> FindMoved(Vault& vault, const ImportedRow& row, const Comparison& found,
                                                 std::vector<RecordId> hinted,
                                                 uint64_t* records_read = nullptr);
@@ -46,13 +46,13 @@ class SeenRecords {
   std::vector<bool> bits_;
 };
 
-// Follows the survey of one table. The arguments must outlive it.
+// Checks one table during the first pass over it. The constructor's arguments must outlive the object.
 class TableNumbering {
  public:
   TableNumbering(Vault& vault, const PublishOptions& options, const Mapping& mapping)
       : vault_(vault), options_(options), mapping_(mapping) {}
 
-  // Takes each good row. One with an erased number becomes kUndecided, unless the table also has published records.
+  // Call this for each good row. One with an erased number becomes kUndecided, unless the table also has published records.
   absl::Status Review(const ImportedRow& row, Comparison& found);
   // Refuses the whole table if it has a new numbering, and reports the erased numbers that it has left out.
   void Finish(Survey& survey, PublishSummary& summary);
@@ -68,7 +68,7 @@ class TableNumbering {
   std::map<RecordId, MovedRow> moved_;
   std::map<uint64_t, Bytes> erased_;  // numbers by their lines
   std::optional<bool> has_published_records_;
-  uint64_t strangers_ = 0;  // since the last row that had moved
+  uint64_t strangers_ = 0;  // rows with Comparison::is_stranger since the last one that had moved
   uint64_t others_ = 0, read_for_others_ = 0;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// Makes one run of a table a publication, and chooses the ended records that `again` brings back.
+// Records one run of a table as a publication, and chooses the ended records that PublishOptions::again brings back.
 
 #include <absl/status/statusor.h>
 
@@ -16,13 +16,13 @@ class TableRun {
  public:
   TableRun(Vault& vault, const PublishOptions& options) : vault_(vault), options_(options) {}
 
-  // Takes each good row of the survey.
+  // Call this for each good row, during the first pass over the table.
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& decision);
-  // Chooses the rows that return: only those with the weakest Ending in the table. The others get a warning in `survey`.
+  // Chooses the rows to bring back: only those with the lowest Ending in the table. The others get a warning in `survey`.
   absl::Status EndSurvey(const Mapping& mapping, Survey& survey);
-  // Returns their lines in ascending order.
+  // Returns the lines of the rows that are brought back, in ascending order.
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
-  // Returns how many of them supersede an expired record.
+  // Returns how many of those rows supersede an expired record.
   uint64_t superseded() const { return superseded_; }
   const std::string& name() const { return publication_.name; }
   std::string Question() const;
@@ -46,10 +46,10 @@ class TableRun {
   const PublishOptions& options_;
   Publication publication_;
   std::vector<EndedRow> ended_;
-  std::vector<RecordId> revoked_, suspended_;    // the records whose rows say so
-  std::multimap<Bytes, Bytes> revoked_numbers_;  // likewise, by WithoutSpelling
+  std::vector<RecordId> revoked_, suspended_;    // the records whose rows have these statuses
+  std::multimap<Bytes, Bytes> revoked_numbers_;  // the numbers of revoked rows, by WithoutSpelling
   std::vector<uint64_t> brought_back_;
-  std::vector<uint64_t> undissolved_;  // the lines that take a dissolution from a marriage
+  std::vector<uint64_t> undissolved_;  // the lines that remove a dissolution from a marriage
   uint64_t superseded_ = 0;
   uint64_t suspended_rows_ = 0;
   Ending weakest_ = Ending::kByClerk;

@@ -11,9 +11,10 @@
 
 namespace symbolon::office {
 
-// Hashes which rows are revoked, and where their attributes come from. Comments and the retention do not count.
+// Hashes the parts of a mapping that say which rows are revoked, and where their attributes come from. Comments and the
+// retention do not count.
 Digest MeaningOf(const Mapping& mapping);
-// Returns the source that the mapping names, or else one that stands for what it reads.
+// Returns the source that the mapping names, or else a name derived from what the mapping reads.
 std::string SourceOf(Mapping mapping);
 
 // Compares the source of the vault's present author with others. It is not thread-safe.
@@ -24,9 +25,9 @@ class TableSource {
   Cause cause() const { return Cause::OfTable(vault_.log().author().source); }
   // Returns those of a record's causes that a valid row lifts.
   absl::StatusOr<Causes> OwnAmong(const Causes& causes);
-  // Notes that a valid row has left this cause of a record standing.
+  // Notes that a valid row has not lifted this cause, which belongs to another source.
   absl::Status NoteNotLifted(const Cause& other, RecordId id);
-  // Returns one case for each of those sources that may be this one under another mapping.
+  // Returns one case for each source given to NoteNotLifted that may be this one under another mapping.
   std::vector<Case> Questions(const std::string& table) const;
 
  private:
@@ -34,7 +35,7 @@ class TableSource {
 
   Vault& vault_;
   std::map<std::string, std::optional<Case::State>> answers_;
-  std::map<std::string, std::string> tables_;  // It has the name of a table of each source in question.
+  std::map<std::string, std::string> tables_;  // a table's name for each source that gets a case
 };
 
 // Tells RowSources that this source is about to give rows.

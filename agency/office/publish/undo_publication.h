@@ -20,9 +20,9 @@ struct UndoPreview : UndoOutcome {
     std::string_view act;  // revoke, restore, suspend, reinstate, missing or held
   };
   std::vector<Example> examples{};  // the first kMaxShown of each act
-  uint64_t held = 0;                // So many of `unchanged` would return, but must wait for a clerk.
-  std::vector<std::string>
-      in_doubt{};  // the first kMaxShown attestations with UndoDecision::suspends_in_doubt
+  uint64_t held = 0;                // how many of `unchanged` would return, but must wait for a clerk
+  // The first kMaxShown attestations with UndoDecision::suspends_in_doubt.
+  std::vector<std::string> in_doubt{};
   Intent intent{Act::kUndo};
 };
 
@@ -31,11 +31,12 @@ class Undoing {
  public:
   Undoing(Vault& vault, Publication publication) : vault_(vault), publication_(std::move(publication)) {}
 
-  // Takes from an earlier table the rows that have the values which the publication has replaced. It ignores all others.
+  // Reads an earlier table, and keeps only the rows with the values that the publication has replaced.
   absl::Status ReadEarlier(const PublishOptions& table);
-  // Changes nothing. Fails if the actor may not change one of the records, or if a recovery waits for decisions.
+  // Returns what undoing would do, and changes nothing. Fails if the actor may not change one of the records, or if a
+  // recovery waits for decisions.
   absl::StatusOr<UndoPreview> Preview();
-  // Call BeginPublishing before the preview. Each record is decided anew in its turn, because others work in between.
+  // Call BeginPublishing before the preview. Each record is decided anew when it is reached, because others work in between.
   absl::Status CarryOut(Registrar& registrar, const UndoPreview& preview,
                         const std::function<void(uint64_t done, uint64_t total)>& on_progress);
 

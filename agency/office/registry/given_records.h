@@ -22,13 +22,13 @@ struct CheckedRecord {
   RecordOutcome outcome = {};
   std::optional<identity::Record> record = {};  // none if its values are refused
   std::optional<Bytes> same_person = {};        // the number of a valid record that seems to be this person's
-  RecordId quoted =
-      kNoRecord;  // the stored record that has given that number, or corrected values to `record`
-  std::optional<Case> held = {};  // if it waits for a clerk
+  // The stored record that has supplied `same_person`, or corrected values in `record`.
+  RecordId quoted = kNoRecord;
+  std::optional<Case> held = {};  // the case, if the record must wait for a clerk
 };
 // Checks a record as PublishMutation would, and changes nothing. `vault` is null if the office has none yet.
 absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given);
-// Protects those whom a record shows to have fled, although it is not published.
+// Adds the refugees whom a record names to ProtectedPeople, although the record is not published.
 absl::Status ProtectGiven(Vault& vault, GivenRecord given);
 
 // Returns Retention::DefaultYears, or else the period that releases before 0.4.0 have noted beside the profile.
@@ -40,8 +40,8 @@ absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_
                           std::optional<Case> held = {});
 
 // Publishes up to 4,096 records, and keeps their outcomes in order. A record is refused if it differs from the one with its
-// number, or if that has ended. The office's rules of approval hold. What is refused to a connector, or needs an approval, is
-// kept for the people of the office (office/waiting). `records` must outlive it.
+// number, or if that has ended. The office's rules of approval hold. What is refused to a connector, or needs an approval,
+// is kept for the people of the office (office/waiting). `records` must outlive it.
 class PublishMutation final : public Mutation {
  public:
   PublishMutation(const std::vector<GivenRecord>& records, uint64_t keep_years)

@@ -25,11 +25,11 @@ class RecordReporter {
  public:
   RecordReporter(std::string profile_file, WriteQueue::OpenVault open_vault, Note note);
 
-  // One report for each attestation. With `printer`, the records that are not revoked get certificates.
+  // Returns one report for each attestation. With `printer`, the records that are not revoked get certificates.
   absl::StatusOr<std::vector<RecordReport>> Report(const Actor& actor,
                                                    const std::vector<AttestationNumber>& attestations,
                                                    std::optional<PrinterOptions> printer);
-  // The same actor, acting for the office with this code (Offices::ActFor).
+  // Returns `actor` as acting for the office with this code (Offices::ActFor).
   absl::StatusOr<Actor> ActFor(const Actor& actor, const std::string& office_code);
   // Later calls use a newly opened vault.
   void Reopen() { is_stale_ = true; }
@@ -41,7 +41,7 @@ class RecordReporter {
     std::vector<RecordReport> reports{};
     std::optional<PrinterOptions> options{};
     std::vector<RecordReport*> to_print{};
-    std::vector<RecordId> ids{};  // of these
+    std::vector<RecordId> ids{};  // the versions of `to_print`
     std::optional<CertificatePrinter> printer{};
     absl::Status status{};
   };
@@ -57,7 +57,7 @@ class RecordReporter {
   const std::string profile_file_;
   const WriteQueue::OpenVault open_vault_;
   const Note note_;
-  // Only the thread that serves the jobs uses these three.
+  // Only the thread that serves the jobs uses the connections below.
   std::atomic<bool> is_stale_ = false;
   std::unique_ptr<Vault> vault_;
   std::optional<StatementSource> voters_;

@@ -1,5 +1,6 @@
 #pragma once
-// The one admission. This pure rule decides about each record that a table, a form, the service or a connector brings.
+// The admission rules. These pure functions decide whether a record from a table, a form, the service or a connector is
+// attested, held for a clerk or refused.
 
 #include <optional>
 #include <span>
@@ -15,24 +16,24 @@
 
 namespace symbolon::office {
 
-// Says what an entrance may do with the records that it brings. Entrances differ in nothing else.
+// Says what a caller may do with its records. Tables, forms, the service and connectors differ only in this policy.
 struct RowPolicy {
   bool correct = false;                      // a changed record replaces the published one
   bool again = false;                        // a revoked or erased record is attested anew
   std::optional<ledger::Status> decision{};  // a person's decision about rows that wait for one
   std::optional<RowStatus> status{};         // the value of the row's status column, if any
-  bool checks_digits = true;                 // a spreadsheet may have rounded its numbers
-  bool may_wait =
-      true;  // false for a registration that OpenCRVS has revoked, which must become red in any case
+  bool checks_digits = true;                 // look for numbers that a spreadsheet has rounded
+  // The row may be held. This is false if OpenCRVS has revoked it, because it must then become invalid in any case.
+  bool may_wait = true;
 };
 
-// The following are the reasons for refusing a row. This one: it was published before, and is different now.
+// The following are the reasons for refusing a row. The first means that it differs from its published record.
 inline constexpr char kChangedSincePublished[] = "changed_since_published";
 // The row has changed, and so have the leading zeros of its number.
 inline constexpr char kOtherZeros[] = "other_zeros";
 // The row's number belongs to somebody else's record.
 inline constexpr char kReasonOtherPerson[] = "other_person";
-// The row would make its record that of somebody who has another one, as when twins swap their numbers.
+// The row would change its record to describe a person who has another record, as when twins swap their numbers.
 inline constexpr char kOtherTwin[] = "other_twin";
 inline constexpr char kNeedsDecision[] = "needs_decision";
 // The row's status would change a published record, and nobody is there to confirm that.
@@ -50,7 +51,7 @@ struct RowDecision {
   bool attests() const { return action >= kAttest; }
 };
 
-// A stored record that speaks against a row. The text names its attestation and grounds, and nothing personal.
+// A stored record that contradicts a row. The text names its attestation and grounds, and nothing personal.
 struct Evidence {
   RecordId id{};
   std::string text{};
@@ -61,8 +62,8 @@ struct RecordFacts {
   std::optional<Evidence> death{};  // The document was issued after its holder's confirmed death.
   std::optional<Evidence> fraud{};  // The document rests on a birth that was ended for fraud.
   std::optional<Evidence> ended{};  // The row repeats a revoked or suspended record of its person.
-  Evidence like_number{};           // The Comparison has doubts about this record.
-  Causes deaths{};                  // These were confirmed while the returning record was revoked.
+  Evidence like_number{};           // The Comparison has doubts about this record with a similar number.
+  Causes deaths{};                  // These deaths were confirmed while the returning record was revoked.
   bool repeats_row = false;         // The row repeats a revoked or suspended row of its own table.
   bool was_restricted = false;      // A lost or ended record with its number was restricted.
   bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false;
@@ -101,14 +102,15 @@ bool NeedsFacts(const Comparison& found, const RowPolicy& policy);
 // Decides what happens to one row. `warnings` come from reading it, and `found` from comparing its number with the vault.
 Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
                 RecordFacts facts, const RowPolicy& policy);
-// Gives a new version what its admission has found, and the mark that the executor demands.
+// Copies the admission's findings into a new version, and sets HeldRecord::admitted, which the executor requires.
 void MarkAdmitted(const Admission& admission, HeldRecord& next);
-// Does so for a row, and adds all that its new version inherits. Returns true if it must be hashed again.
+// Works like MarkAdmitted for a row, and adds all that its new version inherits. Returns true if `next` must
+// be hashed again.
 bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next);
 // Admits a version that continues `old` with values which it has had before. This admits nothing if `old` is revoked.
 void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
-// Adds the lifting of these causes to `statuses`, and returns those that remain. In place of its last cause, a record
-// gets its StoredVersion::deaths. This admits nothing unless `one` comes from ReadToMakeValid.
+// Adds the lifting of these causes to `statuses`, and returns the causes that remain. If none would, the record is suspended
+// for its StoredVersion::deaths, if any. The lifting is admitted only if `one` comes from ReadToMakeValid.
 Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);
 // Shows the approver which objections the asker overrides.
 void ShowOverrides(const Admission& admission, Intent& intent);

@@ -1,6 +1,6 @@
 #pragma once
-// These pure rules say who may act in an office, and when a second clerk must approve. Approvals (office/vault/staff/approvals.h)
-// stores their input.
+// These pure rules say who may act in an office, and when a second clerk must approve. Approvals
+// (office/vault/staff/approvals.h) stores their input.
 
 #include <absl/status/statusor.h>
 

@@ -17,9 +17,9 @@ struct ComparedRecord {
   bool is_by_name_only = false;  // it matches, but by nothing except the names
   bool sex_differs = false;      // it matches, but has another sex
   bool is_similar = false;       // it does not match, but resembles the death or a record that was confirmed
-  std::optional<HeldRecord>
-      expired{};         // what is left of it if it has expired, and the death states its number
-  bool is_same = false;  // it matches in the highest grade
+  // What is left of the record, if it has expired and the death states its number.
+  std::optional<HeldRecord> expired{};
+  bool is_same = false;  // it matches with Likeness::kSame
 };
 
 // Refuses a notice that is no death. Fails with `death_not_valid` unless the death is valid here and on the ledger, and its
@@ -34,7 +34,7 @@ absl::StatusOr<Decided> DecideDeath(uint64_t notice, const std::vector<ComparedR
 struct Undone {
   std::vector<RecordId> reinstated{};
   std::vector<RecordId> staying{};  // these stay suspended for another cause
-  Causes causes{};                  // of those that stay
+  Causes causes{};                  // the causes that keep `staying` suspended
 };
 
 struct UnmarkDecision {
@@ -42,12 +42,12 @@ struct UnmarkDecision {
   Undone undone{};
 };
 
-// Plans to lift the death from the `named` ones of the `marked` records, or from all if none is named. Only a record without
-// another cause is reinstated. Fails with `not_marked` for one that this death has not suspended.
+// Plans to lift this death's suspension from the `named` records, or from all of `marked` if none is named. Only a record
+// without another cause is reinstated. Fails with `not_marked` for one that this death has not suspended.
 absl::StatusOr<UnmarkDecision> DecideUndo(uint64_t notice, const std::vector<StoredVersion>& marked,
                                           const std::vector<RecordId>& named);
 
-// Whether a death can suspend records of this type.
+// Tells whether a death can suspend records of this type.
 bool ProvesIdentity(const identity::RecordType& type);
 
 }  // namespace symbolon::office

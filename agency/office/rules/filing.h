@@ -23,7 +23,8 @@ bool HasHistory(const StoredVersion& stored);
 // True if one number has all parts of the other, or is the other with a year joined to it.
 bool AreNumbersRelated(ByteView a, ByteView b);
 
-// Makes a copy of a stored record look as if it had been published under the row's number, so that this is no difference.
+// Makes a copy of a stored record look as if it had been published under the row's number, so that the
+// numbers compare equal.
 void AssumeNumber(const identity::Record& row, ByteView number, HeldRecord& held);
 
 }  // namespace symbolon::office

@@ -1,5 +1,5 @@
 #pragma once
-// Pure rules that say whom a record shows to have fled, and what is kept in order to recognise these people.
+// These pure rules say whom a record shows to be a refugee or stateless, and what is stored to recognise these people.
 
 #include <vector>
 
@@ -7,11 +7,12 @@
 
 namespace symbolon::office {
 
-// Returns the holder of a protection status or of a refugee's travel document, and everybody whose nationality is no state's.
-// The record may be incomplete. For a record without such a sign, this is fast enough for every row of a table.
+// Returns the holder of a protection status or of a refugee's travel document, and everybody whose nationality is no
+// state's. The record may be incomplete. For a record without such a sign, this is fast enough for every row of a table.
 std::vector<NamedPerson> WhoHasFled(const identity::Record& record);
 
-// Returns whom a kept record protects: those who have fled, and then its subjects, whom it links to a protected person.
+// Returns the people whom a record in ProtectedPeople protects: those of WhoHasFled, and then its subjects, because it links
+// them to a protected person.
 std::vector<NamedPerson> ProtectedBy(const identity::Record& kept);
 
 // Tells whether two versions name their people with the same names, birth, sex and numbers.

@@ -9,11 +9,12 @@
 
 namespace symbolon::office {
 
-// A person has one birth and one death, but gets one document after another.
+// Tells whether the type is a document. A person has one birth and one death, but gets one document after another.
 bool IsDocument(const identity::RecordType& type);
 bool SufficesToHold(Likeness likeness, const identity::RecordType& type);
 ByteView FirstBirthDate(const identity::Record& record);
-// Returns keys of a date of birth. One that asks shares a key with each watched date that it fits.
+// Returns index keys for a partial date of birth: to search with if `asks` is true, and otherwise to store. A search shares
+// a key with each stored date that it fits.
 std::vector<Bytes> WatchedPeriods(ByteView date, bool asks);
 // Tells whether two records of one person are of one type and, if they are marriages, of the same couple and day.
 bool AreOfSameKind(const identity::Record& a, const identity::Record& b);
@@ -21,7 +22,7 @@ bool AreOfSameKind(const identity::Record& a, const identity::Record& b);
 // Tells whether a document repeats `ended`, which was revoked or suspended on these grounds, instead of replacing it.
 bool RepeatsDocument(const identity::Record& document, const identity::Record& ended,
                      const std::set<std::string>& grounds);
-// True also if a date is unknown.
+// Tells whether the document was issued after `date`. It also returns true if either date is unknown.
 bool MayBeIssuedAfter(const identity::Record& document, ByteView date);
 // Tells whether `next` lacks the date or the kind of the dissolution that the marriage `before` has.
 bool LosesDissolution(const identity::Record& before, const identity::Record& next);

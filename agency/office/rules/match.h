@@ -28,17 +28,17 @@ struct Comparison {
   bool kept_by_hand = false;         // the register still has values that were corrected here
   bool is_stranger = false;          // the vault has neither this number nor this person
   bool newest_is_undecided = false;  // `newest` waits for a decision; a new version replaces it
-  Ending ending = Ending::kUnknown;  // of kEnded
-  std::shared_ptr<const StoredVersion>
-      returning{};             // the revoked version whose record a new one would continue
+  Ending ending = Ending::kUnknown;  // why the record has ended, if `known` is kEnded
+  // The revoked version whose record a new version would continue.
+  std::shared_ptr<const StoredVersion> returning{};
   bool is_other_twin = false;  // kChanged: the record would come to name the person of another record
   bool is_erased = false;      // `newest` was erased, so nobody knows whose it was
-  bool may_be_another =
-      false;  // no clerk has said that this row, with an erased number or other names, is that person's
+  // The row has an erased record's number or other names, and no clerk has confirmed that it is the same person.
+  bool may_be_another = false;
   std::optional<RecordId> with_shorter_number{};  // a similar record, whose number lacks parts of the row's
   bool may_be_erased = false;                 // kUndecided: the doubt comes from an erased or ended number
   std::optional<RecordId> of_other_office{};  // kOtherOffice: that office's valid record of this person
-  RowMerge merge{};                           // with `before` or `returning`
+  RowMerge merge{};                           // set together with `before` or `returning`
   std::shared_ptr<const identity::Record> unmerged{};  // the row as it was given, if the merge has changed it
   std::string source{};                                // The row comes from this source.
 };

@@ -1,6 +1,6 @@
 #pragma once
-// The one matcher of people: whom a record names, how alike two people are, and by which keys they find each other. All
-// functions are pure, and all comparisons of two people are symmetric. A match is only a hint for a clerk.
+// Matches people: whom a record names, how alike two people are, and by which index keys they are found. All functions are
+// pure, and all comparisons of two people are symmetric. A match is only a hint for a clerk.
 
 #include <set>
 #include <vector>
@@ -21,8 +21,9 @@ struct NamedPerson {
   Bytes birth_date{}, sex{}, nationality{}, birth_country{};
   Bytes personal_number{}, birth_number{};
   std::vector<Bytes> documents{};  // the numbers of the person's document, and of the one that it replaces
-  Bytes mother{}, birth_order{};   // Her given name tells namesakes apart, and the order twins.
-  bool is_newborn = false;         // The record is this person's birth, so `birth_number` is its own number.
+  // The mother's given name tells namesakes apart, and the birth order tells twins apart.
+  Bytes mother{}, birth_order{};
+  bool is_newborn = false;  // The record is this person's birth, so `birth_number` is its own number.
 };
 
 // Returns those whom a record or a partner's event is about: at least one. `passport` belongs to the first.
@@ -45,26 +46,29 @@ bool StatesOtherName(const NamedPerson& fuller, const NamedPerson& person);
 // True if no number is shared and a year of birth is missing. Like differing sexes, that makes a match too weak to rely on.
 bool HaveOnlyNamesInCommon(const NamedPerson& a, const NamedPerson& b);
 bool SexesDiffer(const NamedPerson& a, const NamedPerson& b);
-// Matches much more widely than ComparePeople, because refugees' names and dates are often written down by ear, or estimated.
+// Matches much more widely than ComparePeople, because refugees' names and dates are often written down by
+// ear, or estimated.
 bool MayHaveFled(const NamedPerson& named, const NamedPerson& protected_person);
 // True if the record itself suggests flight: by its type, or by a nationality that is missing or is no state's.
 bool ShowsFlight(const identity::Record& record);
 
 // Keys are personal data: store only their keyed hashes. They are part of the vault's format.
 
-// Returns the sounds of each pair of a family and a given name, once with each of `periods` (PeriodsOf).
+// Returns the phonetic codes of each pair of a family and a given name, once with each of `periods` (PeriodsOf).
 std::vector<Bytes> NameKeys(const NamedPerson& person, const std::vector<Bytes>& periods);
-// Returns a hash of each spelling together with the date of birth, or nothing without a year. These have no key: seal them.
+// Returns a hash of each spelling with the date of birth, or nothing without a year. The hashes are unkeyed: encrypt them.
 std::set<uint64_t> IdentityMarks(const NamedPerson& person);
 // Returns the known periods in which a date lies, the shortest first: its day, its year, and "" for all times. A day is the
 // same with day and month swapped.
 std::vector<Bytes> PeriodsOf(ByteView date);
-// Returns the person's numbers, without the zeros in front.
+// Returns the person's numbers, without leading zeros.
 std::vector<Bytes> NumbersOf(const NamedPerson& person);
-// Returns keys of which two people share one if MayHaveFled is true. They suit a small set of people: namesakes share one, too.
+// Returns index keys such that two people share one if MayHaveFled is true. They suit only a small set of people, because
+// namesakes share one, too.
 std::vector<Bytes> WideKeys(const NamedPerson& person);
 
-// Returns the sounds of the subjects' and the parents' names. A subject's come with each period of birth, which is a key, too.
+// Returns the phonetic codes of the subjects' and the parents' names. A subject's codes are combined with each period of
+// birth (PeriodsOf), and those periods are keys, too.
 std::set<Bytes> SearchKeysOf(const identity::Record& record);
 
 // Whom a clerk looks for: some words of the name, a canonical partial date, and some words of one parent's name. Each may be
@@ -73,14 +77,14 @@ class SoughtPerson {
  public:
   SoughtPerson(ByteView name, ByteView born, ByteView parent, bool similar);
   bool Fits(const identity::Record& record) const;
-  // A record that fits has all SearchKeysOf in one of these sets.
+  // Returns sets of keys to search for. The SearchKeysOf a matching record include all keys of at least one set.
   std::set<std::vector<Bytes>> KeySets() const;
 
  private:
   std::set<std::vector<Bytes>> names_, parents_;  // the ways to divide each into words
   Bytes born_;
-  NamedPerson
-      whole_;  // With a full date, a record may lack one of three or more words. Otherwise this has no name.
+  // This has the name only with a full date and three or more words. A record may then lack one of the words.
+  NamedPerson whole_;
   Bytes (*form_)(ByteView);
 };
 

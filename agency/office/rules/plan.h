@@ -27,10 +27,10 @@ struct StoredVersion {
   std::optional<HeldRecord> held{};  // empty if the version was erased
   bool suspended = false;
   InRegister in_register = InRegister::kValid;
-  Ending ending = Ending::kUnknown;  // if it is revoked or erased
+  Ending ending = Ending::kUnknown;  // why it has ended, if it is revoked or erased
   Causes causes{}, lifted{};         // as in Suspension
   uint64_t keep_until_ms = 0;
-  // These stand against its person, but are none of its causes yet. Only ReadToMakeValid looks for them.
+  // The confirmed deaths of its person that are not among its causes yet. Only ReadToMakeValid fills them in.
   Causes deaths{};
   bool knows_deaths = false;
 };
@@ -135,7 +135,7 @@ struct PublicationPlan {
   Publication::State state = Publication::kPublished;
 };
 
-// Keeps records for at least so many years after their first publication.
+// Keeps records for at least `years` after their first publication.
 struct RetentionPlan {
   std::vector<RecordId> ids{};
   uint64_t years = 0;
@@ -170,7 +170,7 @@ struct HandOverPlan {
   OfficeId from{}, to{};
   bool is_whole = false;  // This is a step in handing over all that `from` has, so its tasks go, too.
   bool closes = false;
-  std::vector<Filing> filings{};  // of newest versions
+  std::vector<Filing> filings{};  // Each names the newest version of a record.
 };
 
 // A change that the ledger never hears of. It needs neither the network nor the batch key.

@@ -24,7 +24,8 @@ struct RegisteredEvent {
     kNotRegistered,  // also when it is of a type that is not published
     kRegistered,
     kRevoked,  // until it is reinstated
-    kEnded,  // archived, or marked as a duplicate. OpenCRVS refuses both once an event is registered, but imports any history.
+    // It is archived, or marked as a duplicate. OpenCRVS refuses both once an event is registered, but imports any history.
+    kEnded,
   };
   State state = State::kNotRegistered;
   // The attributes whose fields were different at some time since the registration.
@@ -33,11 +34,11 @@ struct RegisteredEvent {
   bool undecided = false;
   bool revocation_undecided = false;    // that action would suspend or reinstate
   std::set<std::string> other_actions;  // custom actions since the registration that do neither
-  // Unless the state is kNotRegistered, these two hold the record, or say why there is none.
+  // Unless the state is kNotRegistered, `type` and `row` hold the record, or say why there is none.
   const identity::RecordType* type = nullptr;
   ImportedRow row;
   std::optional<bool> is_sealed;          // none if it was never sealed
-  std::set<std::string> unknown_actions;  // types of OpenCRVS's own, since the registration
+  std::set<std::string> unknown_actions;  // unrecognised built-in action types since the registration
 };
 
 struct RegistrationState {
@@ -46,8 +47,8 @@ struct RegistrationState {
   InRegister noted = InRegister::kValid;
   // Attributes that the office did not take from OpenCRVS yet when it published that version.
   std::vector<const identity::Slot*> unread{};
-  std::optional<OfficeId>
-      acts_for{};  // the owner of that version, if the connector can change it only in its name
+  // The office that owns `stored`, if the connector can change the record only in that office's name.
+  std::optional<OfficeId> acts_for{};
 };
 
 struct RegistrationDecision {

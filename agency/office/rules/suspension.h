@@ -20,9 +20,10 @@ absl::Status CheckMaySuspend(const StoredVersion& one);
 Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses,
                       const std::string& reference = "");
 
-// Returns what a clerk's reinstatement lifts: the causes that are `named` as in CausesText, or else that of the ground, or else
-// the only one. Of each kind it lifts one source's: that of `reference`, or else the one without a source, or the only one.
-// A repeated act lifts nothing. Fails with `several_causes` if the clerk must choose.
+// Returns the causes that a clerk's reinstatement lifts: those `named` (in the form of CausesText), or else
+// the ground's, or else the record's only one. Among causes of one kind, it takes the one whose source is
+// `reference`, or else the one without a source, or else the only one. A repeated act lifts nothing. Fails
+// with `several_causes` if the clerk must choose.
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
                                     const std::string& named, const std::string& reference = "");
 

@@ -13,7 +13,7 @@ enum class TagScope : uint8_t {
   kAll = 0,
   kPaperNumber = 1,  // Only somebody who knows the paper's number finds it.
   kNone = 2,
-  kNumberWhileRestricted = 3,  // It would have kNone, but the lines of its paper find another record.
+  kNumberWhileRestricted = 3,  // It would have kNone, but a look-up of its paper finds another record.
   kNumberUntilReinstated = 4,  // It has arrived revoked from OpenCRVS, which may reinstate it.
 };
 
@@ -27,13 +27,13 @@ inline bool IsBornRevoked(const HeldRecord& next) {
   return next.standing == Standing::kToRevoke;
 }
 
-// A look-up must not find such a version before the ledger has its status.
+// Tells whether the version's tags must wait, because no look-up may find it before the ledger has its status.
 inline bool IsTaggedAfterStatus(const HeldRecord& next) {
   return IsBornRevoked(next) || next.is_revoked_in_register;
 }
 
-// `before` is the scope of the version that `next` replaces. A record that was restricted after its publication keeps getting
-// tags: otherwise its good paper would match only a replaced version.
+// `before` is the scope of the version that `next` replaces. A record that was restricted after its publication keeps
+// getting tags: otherwise its good paper would match only a replaced version.
 inline TagScope ScopeOfNewVersion(const HeldRecord& next, TagScope before, bool changes_network) {
   if (before >= TagScope::kNone || (changes_network && IsBornRevoked(next))) return before;
   if (!next.replaces && next.is_restricted && next.record.type->name == "birth") return TagScope::kNone;

@@ -14,7 +14,8 @@ std::optional<Ending> EndingBy(const RecordHistory& history);
 // Returns what must be noted of a table's correction, so that it can be undone.
 std::map<uint8_t, ChangedValue> ChangedValues(const HeldRecord& before, const identity::Record& after);
 
-// Tells whether to note a row that repeats a suspension or revocation, so that this outlasts the undoing of the earlier table.
+// Tells whether to record a row that repeats a suspension or revocation, so that the status survives if the earlier
+// publication is undone.
 bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint64_t source,
                       const std::string& source_name = "");
 
@@ -26,7 +27,7 @@ struct UndoDecision {
   bool is_held = false;               // it stays revoked because of another record of its person
   // It has expired, so nobody can tell whether its last version still has the wrong values. It gets the cause `unknown`.
   bool suspends_in_doubt = false;
-  Causes other_tables{};  // These have called it suspended while it was revoked.
+  Causes other_tables{};  // Other tables have listed the record as suspended while it was revoked.
 };
 // Decides what undoing `publication` still has to do to the record whose newest version is `stored`. `earlier` is its row in
 // an earlier table, or null. A value is taken from there only if it is the very one that was replaced.

@@ -14,25 +14,26 @@
 
 namespace symbolon::office {
 
-// Reads the files as ReadTravellerList does, in this year. Of a file that is too large, only the start is read.
+// Reads the files as ReadTravellerList does, with the current year. Of a file that is too large, only the start is read.
 absl::StatusOr<TravellerList> ReadTravellerFiles(const std::vector<std::string>& paths, ListOptions options);
 
-// Whether the file is meant to be such a list. False if it cannot be read, or only once, as a pipe.
+// Tells whether the file looks like a traveller list. Returns false if it is unreadable, or readable only once like a pipe.
 bool IsTravellerFile(const std::string& path);
 
 // What a check would cost.
 struct ListPlan {
-  size_t passports = 0;                     // different ones that have a number and a state
+  size_t passports = 0;                     // distinct passports that have a number and a state
   std::vector<passports::Queries> queries;  // none for a state without an office
 
-  size_t at_most() const;  // queries in all
+  size_t at_most() const;  // Returns an upper bound on the total number of queries.
 };
 
-// Asks no office. FailedPrecondition while the list has open questions.
+// Returns what a check would cost, without asking any office. Fails with FailedPrecondition while the list
+// has open questions.
 absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::string& purpose,
                                        PaperChecker& checker);
 
-// In the order of the report.
+// The report sorts the answers in this order.
 enum class ListAnswer : uint8_t {
   kNotValid,       // revoked or suspended
   kNotFound,       // the office has answered, and has no record with this number
@@ -48,28 +49,28 @@ inline constexpr ListAnswer kListAnswers[] = {ListAnswer::kNotValid, ListAnswer:
 struct CheckedDocument {
   ListedDocument document{};
   ListAnswer answer = ListAnswer::kNotChecked;
-  std::string_view reason{};     // docs/reference/traveller-lists.md has them
+  std::string_view reason{};     // a code from docs/reference/traveller-lists.md
   passports::Finding finding{};  // empty if the list does not say enough to ask
   bool shared = false;           // the list has it under another name, too
 };
 
 struct CheckedTraveller {
-  size_t index = 0;                             // in the list
-  ListAnswer answer = ListAnswer::kNotChecked;  // the first in the order above that a document has
+  size_t index = 0;                             // the traveller's position in the list
+  ListAnswer answer = ListAnswer::kNotChecked;  // the lowest ListAnswer among the documents
   std::vector<CheckedDocument> documents{};     // at least one
 
-  // Also if the list itself shows an expired or a shared passport.
+  // An expired or shared passport that the list itself shows also counts as a problem.
   bool has_problem() const;
 };
 
-// Uses the offices' budgets. Problems come first, and otherwise the list's order stays. Progress counts travellers, and
-// comes from any thread. FailedPrecondition while the list has open questions.
+// Checks all passports, which counts against the look-up quotas. Problems come first, and otherwise the list's order stays.
+// Progress counts travellers, and comes from any thread. Fails with FailedPrecondition while the list has open questions.
 absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerList& list,
                                                               passports::AskOptions options,
                                                               PaperChecker& checker,
                                                               const Observer& observer);
 
-// The two halves of CheckTravellers that need no network: what is asked, and the report from one finding for each.
+// These are the offline steps of CheckTravellers: listing the passports, and making the report from one finding for each.
 std::vector<passports::Passport> PassportsToAsk(const TravellerList& list);
 std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
                                            std::vector<passports::Finding> findings);

@@ -18,7 +18,7 @@ inline constexpr uint64_t kFormatWithRuns = 3;
 // A vault gets this format on PostgreSQL, and with offices, named tokens, log-ins by a provider, or over 500 clerks. It then
 // logs searches and views, too. Releases that know no jurisdictions refuse it.
 inline constexpr uint64_t kSharedFormat = 4;
-// No program opens these: a database that a migration has not filled yet, and the file that it has left.
+// No program opens these formats: a database that a migration has not filled yet, and the file that it has left.
 inline constexpr uint64_t kFormatUnfinished = 1000, kFormatMoved = 1001;
 
 // Creates the tables of the first release in a new vault. This and AddTables need a transaction.
@@ -29,15 +29,15 @@ absl::Status AddTables(Database& database);
 std::vector<std::string_view> TriggersOn(std::string_view table);
 absl::StatusOr<bool> HasAllTables(Database& database);
 
-// Leaves a higher format as it is.
+// Sets the vault's format, unless it has a higher one.
 absl::Status RaiseFormat(Database& database, uint64_t format);
-// Keeps releases before 0.4.0 from opening the vault, and running ones from acting. Call it in the transaction that stores something
-// which they would misread.
+// Keeps releases before 0.4.0 from opening the vault, and running ones from acting. Call it in the transaction that stores
+// something which they would misread.
 absl::Status RefuseOlderPrograms(Database& database);
-// Also keeps 0.4.0 from opening it, which knows no sources, former identities or cases.
+// Works like RefuseOlderPrograms, and also keeps out release 0.4.0, which knows no sources, former identities or cases.
 absl::Status RefuseProgramsWithoutSources(Database& database);
-// Adds what 0.4.0 did not make, but can work with: the fence (fence.h), and an index. A vault on a server always gets the fence, because
-// programs there do not notice what an older release writes meanwhile. This needs a transaction.
+// Adds what release 0.4.0 did not make, but can work with: the triggers of fence.h, and an index. A vault on a server always
+// gets the triggers, because programs there do not notice what an older release writes meanwhile. This needs a transaction.
 absl::Status MakeAdditions(Database& database);
 absl::StatusOr<bool> LacksAdditions(Database& database);
 
@@ -45,8 +45,8 @@ inline constexpr char kForgetDecidedNotices[] =
     "UPDATE notices SET content = NULL WHERE keep_until <= ? AND content IS NOT NULL "
     "AND id NOT IN (SELECT notice FROM notice_tasks)";
 
-// Refused rows and lapsed requests stay for 30 days, and possible duplicates and the counts of clerks' acts for 90. A partner's
-// notice says how long it stays once it is decided. The parameter is the time.
+// Refused rows and lapsed requests stay for 30 days, and possible duplicates and the counts of clerks' acts for 90. A
+// partner's notice says how long it stays once it is decided. The parameter is the time.
 inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 2592000000)",
     "DELETE FROM lapsed WHERE time <= ? - 2592000000",

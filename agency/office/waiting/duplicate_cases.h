@@ -1,12 +1,13 @@
 #pragma once
-// Presents the possible duplicates of an office's task list as cases. Earlier releases read that list, so it keeps its own table.
+// Presents the possible duplicates of an office's task list as cases. Earlier releases read that list, so it
+// keeps its own table.
 
 #include "office/executor/registrar.h"
 #include "office/model/case.h"
 
 namespace symbolon::office {
 
-// A pair's case has this number plus the pair's id.
+// The id of a pair's case is this offset plus the pair's id.
 inline constexpr uint64_t kDuplicateCases = 1'000'000'000;
 inline bool IsDuplicateCase(uint64_t id) {
   return id > kDuplicateCases;

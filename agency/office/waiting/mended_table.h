@@ -17,12 +17,14 @@ using MendedCells = std::map<uint64_t, std::map<size_t, std::string>>;
 
 struct MendedTable {
   std::vector<std::string> columns;
-  std::map<uint64_t, std::vector<std::string>> rows;  // the readable ones of the named lines, as they were
+  // The requested lines that are readable, before the change.
+  std::map<uint64_t, std::vector<std::string>> rows;
   std::string copy;     // CSV with the table's line numbers, which the same mapping reads in the same way
   std::string changes;  // CSV: line, column, old text, new text
 };
 
-// Applies `cells` to a copy. A line without cells is only shown. Fails with `no_such_cell` for a cell that no readable row has.
+// Applies `cells` to a copy. A line without cells is only shown. Fails with `no_such_cell` for a cell that no
+// readable row has.
 absl::StatusOr<MendedTable> MendTable(const std::string& file, const Mapping& mapping,
                                       const MendedCells& cells);
 

@@ -16,8 +16,8 @@
 namespace symbolon::office {
 
 inline constexpr uint64_t kMostRefusedRowsKept = 10'000;  // for each table
-inline constexpr uint64_t kMostRefusalsKept =
-    1000;  // tables and single records; a shared vault keeps 100 times as many
+// This limit counts tables and single records. A shared vault keeps 100 times as many.
+inline constexpr uint64_t kMostRefusalsKept = 1000;
 
 // What was chosen for a single record beside its attributes.
 struct RecordChoices {
@@ -58,7 +58,7 @@ class Waiting {
   // Keeps the rows that Publish has refused, each until a record with its number is published or erased.
   absl::Status NoteTable(const std::string& name, const std::string& mapping_file,
                          const PublishSummary& summary);
-  // Keeps a single refused record for just as long. `number` is empty if it has none.
+  // Keeps a single refused record until one with its number is published or erased. `number` is empty if it has none.
   absl::Status NoteRecord(const identity::RecordType& type, ByteView number,
                           const std::map<std::string, std::string>& attributes, const std::string& reason,
                           RecordChoices choices = {});
@@ -72,7 +72,8 @@ class Waiting {
   absl::StatusOr<std::vector<Version>> ToPrint(size_t most);
   absl::StatusOr<std::optional<uint64_t>> LastBackUpMs();
 
-  // Removes an item: "refused-ID", "duplicate-ID", "request-NUMBER", "column-ID", or "print-ID" for all versions up to this one.
+  // Removes an item: "refused-ID", "duplicate-ID", "request-NUMBER", "column-ID", or "print-ID" for all
+  // versions up to this one.
   absl::Status Dismiss(const std::string& item);
 
  private:
@@ -80,7 +81,7 @@ class Waiting {
       : vault_(&vault), database_(std::move(database)), now_ms_(now_ms) {}
 
   enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
-  // The newest items of the actor's office, or `only` if that is one of them.
+  // Returns the newest items of the actor's office, or `only` if that is one of them.
   absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {},
                                             uint64_t last_id = INT64_MAX);
   // Returns a query for the ids of the office ?1, the newest ?3 of them. `print_tasks` is complete for those below ?2.

@@ -21,7 +21,8 @@ struct DocumentParts {
   int64_t now_s = 0;
 };
 
-// Gathers what a document needs. Fails with FailedPrecondition if the office has no address for its lists, or the record has expired.
+// Gathers what a document needs. Fails with FailedPrecondition if the office has no address for its lists, or
+// the record has expired.
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id);
 
 }  // namespace symbolon::office

@@ -1,6 +1,7 @@
 #pragma once
-// An office offers a record to a wallet, by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The front learns only its type,
-// and cannot ask for a record: the office's ticket names it. An offer with which nobody goes on issues nothing.
+// Offers a record to a wallet by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The front (the
+// agency's public server) learns only the record's type, and cannot ask for a record: the office's ticket
+// names it. An abandoned offer issues nothing.
 
 #include <absl/status/statusor.h>
 
@@ -16,11 +17,13 @@ namespace symbolon::office {
 // Runs the work for the vault's author, by WriteQueue::WithTurn or with a registrar of its own.
 using TakeTurn = std::function<absl::Status(const TurnWork&)>;
 
-// Makes an offer, which the approval rules count as an export. Fails with `record_not_valid` for a revoked or suspended record.
+// Makes an offer, which the approval rules count as an export. Fails with `record_not_valid` for a revoked or
+// suspended record.
 absl::StatusOr<wallet::Invitation> OfferToWallet(const ClientProfile& profile, Vault& vault,
                                                  const TakeTurn& take_turn, RecordId id);
 
-// Returns the public key of the wallet that has taken the offer, or an empty text if none has yet. Fails like wallet::CallFront.
+// Returns the public key of the wallet that has taken the offer, or an empty text if none has yet. Fails like
+// wallet::CallFront.
 absl::StatusOr<std::string> KeyOfWallet(const ClientProfile& profile, const std::string& ticket);
 
 // Checks the record again, and sends its credential to that wallet. The vault must act for whoever has made the offer.

@@ -103,14 +103,15 @@ struct Rows {
 // Returns a copy of a composed statement at an address that never changes, as Database::Use needs. It is thread-safe.
 const char* LastingSql(std::string sql);
 
-// The first setting has the VaultKey::Mark with which a connection may write. The second exists while the vault is being re-keyed.
+// These name settings. kKeyMark has the VaultKey::Mark with which a connection may write. kRekeying exists
+// while the vault is being re-keyed.
 inline constexpr char kKeyMark[] = "key mark", kRekeying[] = "rekeying";
 // Returns Unavailable with the reason `rekeying`.
 absl::Status KeyIsReplaced();
 
-// One connection, which is not thread-safe. Several processes may have one each, and writers wait for each other. A commit is
-// durable when it returns. A server gets a write that returns no rows only with the next read or the commit, which then reports
-// its error. After an error there, the whole transaction fails.
+// One connection, which is not thread-safe. Several processes may have one each, and writers wait for each other. A commit
+// is durable when it returns. On a server, a write that returns no rows is deferred until the next read or the commit, which
+// then reports its error. After an error on a server, the whole transaction fails.
 class Database {
  public:
   class Transaction;
@@ -128,7 +129,7 @@ class Database {
 
   // Prepares the statement at its first use. One use must end before the next one of the same text begins.
   virtual absl::StatusOr<Statement> Use(const char* sql) = 0;
-  // The same with its parameters bound. Bytes are not copied, so they must outlive the statement.
+  // Works like Use, and binds the parameters. Bytes are not copied, so they must outlive the statement.
   absl::StatusOr<Statement> UseWith(const char* sql, const auto&... parameters) {
     ASSIGN_OR_RETURN(Statement statement, Use(sql));
     [[maybe_unused]] int next = 0;
@@ -162,13 +163,14 @@ class Database {
   // Inserts many rows, within the caller's transaction.
   virtual absl::Status Insert(const char* table, const Rows& rows) = 0;
 
-  // Returns when all that this connection has read would survive a failover, and it still has its turn (below).
+  // Returns when all that this connection has read would survive a failover, and it still holds its signing lock (TakeTurn).
   virtual absl::Status AwaitStandby() { return absl::OkStatus(); }
-  // Takes a server's lock for signing, which connections get in the order of asking. Returns false if another has it and
-  // `waits` is not set. If the connection breaks, the lock is lost, and all calls fail until EndTurn.
+  // Takes a server's signing lock (the "turn"), which connections get in the order of asking. Returns false if another has
+  // it and `waits` is not set. If the connection breaks, the lock is lost, and all calls fail until EndTurn.
   virtual absl::StatusOr<bool> TakeTurn(bool /*waits*/) { return true; }
   virtual void EndTurn() {}
-  // Without deadlines, statements and the wait for other writers may take as long as the server answers probes. Commits keep theirs.
+  // Turns timeouts on or off. Without them, statements and the wait for other writers may last as long as the server answers
+  // probes. Commits always have a timeout.
   virtual void SetDeadlines(bool /*has_deadlines*/) {}
 
   // Returns the vault's format (vault_format.h), which is 0 in an empty database.
@@ -183,8 +185,8 @@ class Database {
   // Overwrites the copies of deleted rows in the database's own log. Call it outside a transaction.
   virtual absl::Status PurgeDeleted() = 0;
 
-  // Names a query that will follow within the present ReadScope or transaction, so that a server gets it with the next round trip.
-  // Naming too few or too many queries costs time, but changes no result.
+  // Prefetches a query that will follow within the present ReadScope or transaction: a server gets it with the next round
+  // trip. Prefetching too few or too many queries costs time, but changes no result.
   void Expect(const char* sql, const auto&... parameters) {
     if (!is_server()) return;
     Rows values;
@@ -195,11 +197,11 @@ class Database {
   virtual void BeginScope() {}
   virtual void EndScope() {}
   bool is_writing() const { return writing_ > 0; }
-  // It changes with each write transaction, and with each rollback of a part.
+  // Returns a number that changes with each write transaction, and with each rollback of a nested one.
   uint64_t write_id() const { return write_id_; }
 
  protected:
-  // Each statement has one of `counts` rows. These must descend to 1.
+  // Inserts the rows with multi-row statements. `counts` lists the allowed rows per statement, and must descend to 1.
   absl::Status InsertInParts(const char* verb, const char* table, const Rows& rows,
                              std::initializer_list<size_t> counts);
 
@@ -213,7 +215,7 @@ class Database {
   virtual bool IsInTransaction() const = 0;
 
   std::optional<uint64_t> key_mark_;
-  int writing_ = 0;  // So many write transactions are nested.
+  int writing_ = 0;  // the nesting depth of write transactions
   uint64_t write_id_ = 0;
 };
 
@@ -225,7 +227,7 @@ class Settings {
   absl::StatusOr<std::optional<Bytes>> Get(std::string_view name);
   absl::StatusOr<std::optional<uint64_t>> Number(std::string_view name);
   absl::StatusOr<bool> Has(std::string_view name);
-  // Names settings that Get, Number or Has will read (Database::Expect).
+  // Prefetches settings that Get, Number or Has will read (Database::Expect).
   void Expect(std::initializer_list<std::string_view> names);
   // Finds the settings whose names begin with `word` and a space. Returns the rest of each name, and the value.
   absl::StatusOr<std::vector<std::pair<std::string, uint64_t>>> Numbers(std::string_view word,

@@ -1,5 +1,5 @@
 #pragma once
-// Finds the primary among the hosts of a database's address, and keeps idle links to it. Each promotion begins a higher
+// Finds the primary among the hosts of a database's address, and pools connections to it. Each promotion begins a higher
 // timeline, so a writable server with a lower one than this process has seen is a former primary, and is never used.
 
 #include <absl/status/statusor.h>
@@ -15,7 +15,7 @@
 
 namespace symbolon::office {
 
-// Advisory locks, of one database each.
+// The keys of the advisory locks for writing and for signing. Each database has its own locks.
 inline constexpr int64_t kWriteLock = 0x73796d62'00000001, kTurnLock = 0x73796d62'00000002;
 // The SQL that follows FROM to list the sessions that hold one of them.
 inline constexpr char kLockHolders[] =
@@ -35,14 +35,15 @@ class PostgresCluster final : private PostgresLink::Watcher {
     absl::Status conflict{};  // `two_primaries` or `transaction_pooler`
   };
 
-  // There is one for each address, which lasts as long as the process.
+  // Returns the one instance for this address, which lasts as long as the process.
   static absl::StatusOr<PostgresCluster*> Of(const std::string& url);
 
   // Returns an idle link to the primary, or connects.
   absl::StatusOr<std::unique_ptr<PostgresLink>> Link();
   // Keeps a link for reuse, or closes it if 16 are idle already. It must hold no transaction and no lock.
   void Keep(std::unique_ptr<PostgresLink> link);
-  // Asks all hosts at once, unless that has ended within `max_age`. If the primary has changed, all older links break.
+  // Probes all hosts at once, unless the last result is younger than `max_age`. If the primary has changed,
+  // older links break.
   Survey Look(std::chrono::seconds max_age = {});
   Survey last_survey();
 
@@ -63,7 +64,7 @@ class PostgresCluster final : private PostgresLink::Watcher {
   std::map<std::string, std::string> newest_timelines_;  // by system id
   std::mutex mutex_;                                     // It guards the rest.
   Survey last_;
-  int silent_surveys_ = 0;  // So many in a row have waited in vain.
+  int silent_surveys_ = 0;  // the number of consecutive surveys that have timed out
   std::vector<std::unique_ptr<PostgresLink>> idle_;
 };
 

@@ -29,20 +29,21 @@ void* FindInLibpq(const char* name);
     return found;                                                                           \
   }())
 
-// The server ends a session that holds a transaction or the turn, and is silent for kLease. A live program sends heartbeats.
+// The server ends a session that holds a transaction or the signing lock and is silent for kLease. A live one
+// sends heartbeats.
 inline constexpr std::chrono::seconds kLease{10};
 inline constexpr std::chrono::seconds kProbeWithin{4}, kCommitWithin{20}, kAnswerWithin{90};
 inline constexpr char kTransactionPooler[] = "transaction_pooler";
 
 // The options of libpq that select one host of an address.
 using PostgresHost = std::map<std::string, std::string>;
-// Loads the library and checks the address, so call it first.
+// Returns the hosts of an address. It loads libpq and checks the address, so call it first.
 absl::StatusOr<std::vector<PostgresHost>> PostgresHosts(const std::string& url);
 
 // A call ends at its deadline, or when the watcher finds the server frozen. One thread may use a link at a time.
 class PostgresLink {
  public:
-  // Tells a server that is busy from one that is frozen or replaced.
+  // Distinguishes a busy server from one that is frozen or replaced.
   class Watcher {
    public:
     virtual ~Watcher() = default;
@@ -78,7 +79,7 @@ class PostgresLink {
   const std::string& server_id() const { return server_id_; }  // It changes when the server restarts.
   const std::string& session() const { return session_; }      // the id of the server's process
   bool is_pooled() const { return is_pooled_; }
-  // With the turn, heartbeats are sent between transactions, too.
+  // While the link holds the signing lock (the "turn"), heartbeats are sent between transactions, too.
   bool has_turn() const { return has_turn_; }
   void set_has_turn(bool has_turn) { has_turn_ = has_turn; }
   void set_has_deadline(bool has_deadline) {
@@ -87,7 +88,7 @@ class PostgresLink {
 
   // Runs statements without parameters, and returns the result of the last one as text.
   absl::StatusOr<Result> Execute(const std::string& sql);
-  // The same, but returns only the first row, which is empty if there is none.
+  // Works like Execute, but returns only the first row, which is empty if there is none.
   absl::StatusOr<std::vector<std::string>> Row(const std::string& sql);
   // Runs the statements in one round trip, up to the first that fails. The results are binary.
   absl::StatusOr<std::vector<Result>> Run(const std::vector<Request>& requests,
@@ -123,7 +124,7 @@ class PostgresLink {
   std::atomic<PGconn*> connection_ = nullptr;
   std::atomic<Clock::time_point> last_call_{};
   std::atomic<bool> has_turn_ = false;
-  std::map<std::string, std::string, std::less<>> prepared_{{"COMMIT", ""}};  // the names, by text
+  std::map<std::string, std::string, std::less<>> prepared_{{"COMMIT", ""}};  // statement names by SQL
   uint64_t names_ = 0;
   std::atomic<bool> was_warned_ = false;
   absl::Notification ends_;

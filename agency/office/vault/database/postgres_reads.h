@@ -1,5 +1,5 @@
 #pragma once
-// Keeps the answers that one connection has got, and lists the reads that should go with its next round trip (read_scope.h).
+// Caches the query results of one connection, and lists the reads to prefetch with its next round trip (read_scope.h).
 
 #include <absl/container/flat_hash_map.h>
 
@@ -16,11 +16,11 @@ class PostgresReads {
  public:
   using Request = PostgresLink::Request;
 
-  // Returns the kept answer, or null.
+  // Returns the cached result, or null.
   PostgresLink::Result Find(const Request& read);
   void Keep(const Request& read, const PostgresLink::Result& answer);
 
-  // Drops the answers that this statement or its triggers may change.
+  // Drops the cached results that this statement or its triggers may change.
   void NoteWrite(const Request& write);
   void DropAnswers();
   bool is_full() const;

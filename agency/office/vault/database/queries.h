@@ -1,5 +1,5 @@
 #pragma once
-// The queries that one function runs, and that another names in advance with Database::Expect.
+// The queries that one function runs, and that another prefetches with Database::Expect.
 
 namespace symbolon::office::sql {
 

@@ -12,9 +12,9 @@ class Vault;
 // While it lives, the connection answers a repeated read from memory, as it does within any transaction. Queries that
 // were named with Database::Expect share the next round trip.
 //
-// Answers always reflect the connection's own writes. They may lack what others have committed since the outermost scope began,
-// so never wait for others within one. Each transaction and each turn reads afresh. With the turn,
-// nobody else adds a version, and Transaction::BeginReading does nothing within a scope.
+// Results always reflect the connection's own writes. They may lack what others have committed since the outermost scope
+// began, so never wait for others within one. Beginning a transaction or taking the signing lock clears the cache. While
+// that lock is held, nobody else adds a version, and Transaction::BeginReading does nothing within a scope.
 class ReadScope {
  public:
   explicit ReadScope(Database& database) : database_(database) { database_.BeginScope(); }
@@ -23,7 +23,7 @@ class ReadScope {
   ReadScope(const ReadScope&) = delete;
   ReadScope& operator=(const ReadScope&) = delete;
 
-  // Tells whether a write transaction has dropped the answers since this scope began.
+  // Tells whether a write transaction has cleared the cache since this scope began.
   bool has_written() const { return database_.write_id() != write_id_; }
 
  private:

@@ -1,5 +1,6 @@
 #pragma once
-// Finds the lines of a vault's log without opening them. The index proves nothing: a caller compares each line that it reads.
+// Finds lines of a vault's log without decrypting them. The index proves nothing: a caller must check each
+// line that it reads.
 
 #include <span>
 
@@ -16,10 +17,12 @@ class LogIndex {
   // These need a transaction. Append takes a line that is being written, and Extend those that follow CompleteUpTo.
   absl::Status Append(const LogLine& line);
   absl::Status Extend(std::span<const LogLine> lines);
-  // Indexes only the records of a merged vault's lines. Here, their numbers are greater by `base`, and their ids by `offset`.
+  // Indexes only the records of a merged vault's lines. Here, their numbers are greater by `base`, and their
+  // ids by `offset`.
   absl::Status AddMerged(std::span<const LogLine> lines, uint64_t base, uint64_t offset);
 
-  // Returns the line up to which nothing is missing. Older releases index only records and people, and only in a shared vault.
+  // Returns the line up to which nothing is missing. Older releases index only records and people, and only
+  // in a shared vault.
   absl::StatusOr<uint64_t> CompleteUpTo();
   // Returns the lines that may be about this version, also those of merged vaults.
   absl::StatusOr<std::vector<uint64_t>> LinesAbout(RecordId id);
@@ -29,8 +32,8 @@ class LogIndex {
   };
   // Narrows the span to the first and the last line of the query's days, even if a clock was set back.
   absl::Status KeepDays(const LogQuery& query, Span& span);
-  // Cuts a piece off the span's end. Returns its lines that have the query's actor, act and office, the newest first. The query
-  // must name one of these.
+  // Cuts a piece off the span's end. Returns its lines that have the query's actor, act and office, the newest first. The
+  // query must name one of these.
   absl::StatusOr<std::vector<uint64_t>> TakeNewest(const LogQuery& query, Span& span);
 
  private:

@@ -1,6 +1,6 @@
 #pragma once
-// The log in a vault: who has done what with which records, when and why (docs/guides/clerks.md). Its lines are a hash chain, and
-// are sealed with the vault's key. Reasons in free text lie beside it, so that they can be destroyed.
+// A vault's audit log: who has done what with which records, when and why (docs/guides/clerks.md). Its lines are a hash
+// chain, and are encrypted with the vault's key. Free-text reasons are stored separately, so that they can be destroyed.
 
 #include <absl/status/statusor.h>
 
@@ -69,7 +69,7 @@ class OfficeLog {
   // Logs an event that changes nothing in the vault, in a transaction of its own. Call it before acting.
   absl::Status Note(const AuditEvent& event);
 
-  // Logs a search or a view likewise, but only in a shared vault (vault_format.h).
+  // Logs a search or a view as Note does, but only in a shared vault (vault_format.h).
   absl::Status NoteReading(Act act, const std::vector<RecordId>& ids);
 
   // Notes that the reason or request in this line is about these records. This group of functions needs a transaction.
@@ -102,7 +102,7 @@ class OfficeLog {
   Author author_;
   std::atomic<OfficeId> office_ = kWholeAgency;
   bool is_indexed_ = false;  // A log never loses its index, so true can be cached.
-  LogHead appended_head_{};  // It holds while Database::write_id is `appended_in_`.
+  LogHead appended_head_{};  // This cached head is valid while Database::write_id is `appended_in_`.
   std::optional<uint64_t> appended_in_;
 };
 

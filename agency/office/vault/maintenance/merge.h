@@ -1,6 +1,6 @@
 #pragma once
-// Takes the vault of an office with a batch key of its own into the agency's vault on PostgreSQL. The ledger is not involved, so
-// all papers stay as they are (docs/operating/national.md#merging-vaults).
+// Takes the vault of an office with a batch key of its own into the agency's vault on PostgreSQL. The ledger is not
+// involved, so all papers stay as they are (docs/operating/national.md#merging-vaults).
 
 #include <absl/status/statusor.h>
 

@@ -21,12 +21,12 @@ struct MergedVault {
   uint64_t number = 0;  // Merged vaults count from 1.
   VaultKey key;         // Its log, its status lists and its numbers without a record still need this key.
   uint64_t offset = 0;  // This was added to its ids.
-  uint64_t count = 0;   // It had so many ids.
+  uint64_t count = 0;   // the number of its ids
   OfficeId office{};
   uint32_t ledger_office = 0;  // This is ledger::OfficeOfKey of its batch keys.
   std::string lists_url{};     // If this is empty, its status lists are at the address of this vault's.
   uint64_t time_ms = 0;
-  uint64_t transactions = 0;  // Its keys had signed so many by the merge.
+  uint64_t transactions = 0;  // how many transactions its keys had signed by the merge
   uint64_t log_lines = 0;
   Digest log_hash{};
   bool has_ended_numbers = false;  // It knew ended numbers without a record.
@@ -38,9 +38,8 @@ struct MergedVault {
   uint64_t List(uint64_t own_list) const { return number << kMergedShift | own_list; }
 };
 
-// The place of a version in the status lists. A merged one keeps that of its former vault, and the others are counted without
-// those.
-// So the ledger alone tells a restored vault which places are taken.
+// The index of a version in the status lists. A merged version keeps its index from its former vault, and the vault's own
+// versions are counted without the merged ones. So the ledger alone tells a restored vault which indexes are taken.
 struct ListPlace {
   const MergedVault* merged = nullptr;
   uint64_t place = 0;

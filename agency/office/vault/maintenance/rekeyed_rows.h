@@ -1,5 +1,5 @@
 #pragma once
-// Brings the rows of a vault from its former key to its present one, piece by piece (rekeying.h).
+// Re-encrypts and rehashes the rows of a vault with its new key, piece by piece (rekeying.h).
 
 #include <absl/status/statusor.h>
 
@@ -15,8 +15,8 @@ struct RekeyingPlace {
   uint64_t stage = 0;     // The KeyedTables come first, then the settings, then the index.
   uint64_t next = 0;      // The next piece of a table begins at this value of its first column.
   std::string setting{};  // The next piece of the settings begins after this name.
-  uint64_t rows = 0;      // So many rows of this stage are done.
-  uint64_t damaged = 0;   // So many values did not open with the former key, and were left as they were.
+  uint64_t rows = 0;      // This many rows of this stage are done.
+  uint64_t damaged = 0;   // This many values did not decrypt with the former key, and were left as they were.
 };
 
 // Rewrites the piece at `place` within the caller's transaction, and advances `place`. Returns false if none was left.

@@ -13,7 +13,7 @@ inline constexpr char kUpgradeDue[] = "upgrade due";
 // This setting has the length of the log when a release after 0.3.0 first opened the vault.
 inline constexpr char kFirstUpgrade[] = "first upgrade";
 
-// Runs the conversions if they are due. After an interruption, the next call goes on.
+// Runs the conversions if they are due. After an interruption, the next call resumes.
 absl::Status FinishUpgrade(Vault& vault, UpgradeProgress& progress);
 // Indexes the log lines that older releases have written, in steps. They count for the office that their actor has now.
 absl::Status CompleteLogIndex(Vault& vault, UpgradeProgress* progress = nullptr);

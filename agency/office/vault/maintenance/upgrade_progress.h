@@ -1,5 +1,5 @@
 #pragma once
-// Reports how far the upgrade of a vault has come, in whole lines that also suit a journal.
+// Reports how far the upgrade of a vault has come, in whole lines that also suit a system log.
 
 #include <absl/synchronization/notification.h>
 
@@ -11,8 +11,8 @@
 
 namespace symbolon::office {
 
-// From the first step until this object's end, the database has no deadlines. A line comes after a second, and then every ten
-// seconds, also while a single statement runs. Each line gives a start under systemd ten more minutes.
+// From the first step until this object's end, the database has no deadlines. A line comes after a second, and then every
+// ten seconds, also while a single statement runs. Each line extends systemd's start timeout by ten minutes.
 class UpgradeProgress {
  public:
   // `note` may be empty. It is called on another thread.

@@ -25,23 +25,23 @@ struct VaultColumn {
   const char* name;
   Kind kind = kPlainNumber;
   std::optional<VaultKey::Sealed> what{};  // Only kSealed has it.
-  int bound_to = 0;                        // The seal covers the number in this earlier column.
+  int bound_to = 0;                        // The encryption authenticates the number in this earlier column.
 };
 
-// A table with sealed or hashed columns. Its first column is an indexed number.
+// A table with encrypted or hashed columns. Its first column is an indexed number.
 struct KeyedTable {
   const char* name;
   std::vector<VaultColumn> columns;
 };
 
-// Lists them with `merged` first, because its keys open rows of the others.
+// Lists those tables. The table `merged` comes first, because its keys decrypt rows of the others.
 const std::vector<KeyedTable>& KeyedTables();
 
 // Returns this vault's tables that re-keying empties: indexes and log-ins. Fails with FailedPrecondition if any
 // column of the vault is not classified.
 absl::StatusOr<std::vector<std::string>> DisposableTables(Database& database);
 
-// The names of these settings end in a NumberHash. Sealed settings need no list, because their seal tells what they are.
+// The names of these settings end in a NumberHash. Encrypted settings need no list: their ciphertext identifies them.
 inline constexpr const char* kHashedSettings[] = {"revoked ", "format 0 ", "last retention ", "subject "};
 
 }  // namespace symbolon::office

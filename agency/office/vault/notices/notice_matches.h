@@ -11,8 +11,8 @@
 
 namespace symbolon::office {
 
-// `record` is a RecordIdentity, and `is_decided` is 2 for another person.
-// `dispatch_reissues` has the versions that repeat one of which a partner is told.
+// `record` is a RecordIdentity, and `is_decided` is 2 if a clerk has decided that it is another person's.
+// `dispatch_reissues` has the unchanged reissues of versions that are reported to a partner.
 inline constexpr char kNoticeMatchSchema[] = R"(
 CREATE TABLE IF NOT EXISTS due_comparisons (notice INTEGER PRIMARY KEY, round INTEGER NOT NULL, is_unread INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS notice_matches (notice INTEGER, record INTEGER, is_decided INTEGER NOT NULL,
@@ -28,7 +28,7 @@ CREATE TRIGGER IF NOT EXISTS not_reissued AFTER DELETE ON records BEGIN DELETE F
 
 struct DueComparison {
   uint64_t notice = 0;
-  uint64_t round = 0;      // This grows whenever the comparison is demanded again.
+  uint64_t round = 0;      // This grows whenever the comparison is queued again.
   bool is_unread = false;  // No clerk has been asked since the notice arrived or changed.
 };
 
@@ -39,11 +39,11 @@ class NoticeMatches {
 
   absl::Status Demand(uint64_t notice);
   absl::Status DemandAll();
-  // Forgets the notice's matches, and demands its comparison as an unread one.
+  // Forgets the notice's matches, and queues its comparison with `is_unread` set.
   absl::Status Reset(uint64_t notice);
-  // Returns demanded comparisons, from this notice on.
+  // Returns queued comparisons, from this notice on.
   absl::StatusOr<std::vector<DueComparison>> Due(uint64_t first, uint64_t most);
-  // Ends the demand. Returns false if it was made again, or met by another program: then the result is out of date.
+  // Dequeues a comparison. Returns false if it was queued again, or done by another program: then the result is out of date.
   absl::StatusOr<bool> Settle(const DueComparison& due);
 
   // Notes a match with this record. Returns false if it was noted before.
@@ -51,7 +51,8 @@ class NoticeMatches {
   // Notes that a clerk has dealt with this match, so that a later task of the same office is not taken to be about it.
   absl::Status SetDecided(uint64_t notice, RecordId version);
   absl::StatusOr<bool> IsDecided(uint64_t notice, RecordId version);
-  // These keep a clerk's decision that the record is not the deceased's. It is final until one of the two is corrected.
+  // These write and read a clerk's decision that the record is not the deceased's. It is final until one of
+  // the two is corrected.
   absl::Status SetOtherPerson(uint64_t notice, RecordId version);
   absl::StatusOr<bool> IsOtherPerson(uint64_t notice, RecordId version);
   // Returns the newest versions of the records that were noted, or that the notice has suspended.
@@ -61,13 +62,13 @@ class NoticeMatches {
   absl::Status Index(uint64_t notice, const NamedPerson& deceased);
   // Returns the partners' notices about people with such names or numbers.
   absl::StatusOr<std::vector<uint64_t>> About(const NamedPerson& person);
-  // Tells whether the vault has at least so many notices.
+  // Tells whether the vault has at least `count` notices.
   absl::StatusOr<bool> HasNotices(uint64_t count);
 
   // Call this while the versions that the batch replaces can still be read. A record that now describes another person
   // comes before its clerk again.
   absl::Status NoteVersions(const VaultBatch& batch);
-  // Tells whether all later versions of a dispatch's record have the values of this one, and there is one.
+  // Tells whether a version that is reported to a partner has later versions, and all of them have the same values.
   absl::StatusOr<bool> WasOnlyReissued(RecordId version);
 
  private:

@@ -67,7 +67,7 @@ class NoticeStore {
   absl::StatusOr<bool> WasRestored();
   // Tells whether the record came from a restored backup. Any partner may then have a notice of it.
   absl::StatusOr<bool> IsFromBackup(RecordId record);
-  // Tells whether protection statuses or other signs of flight were lost since the last call of NoteStatusesAreBack.
+  // Tells whether protection statuses or other signs of a refugee were lost since the last call of NoteStatusesAreBack.
   absl::StatusOr<bool> HasLostStatuses();
   absl::Status NoteStatusesAreBack();
 
@@ -86,11 +86,11 @@ class NoticeStore {
   Database& database_;
 };
 
-// These keep the list of partners, which notices/partners.h encodes.
+// These read and write the list of partners, which notices/partners.h encodes.
 absl::StatusOr<Bytes> StoredPartnerList(Vault& vault);
 absl::Status StorePartnerList(Vault& vault, ByteView all);
 
-// These keep the folder into which notices were last written, which is empty at first.
+// These read and write the folder into which notices were last written, which is empty at first.
 absl::StatusOr<std::string> LastNoticesFolder(Vault& vault);
 absl::Status SetLastNoticesFolder(Vault& vault, const std::string& folder);
 

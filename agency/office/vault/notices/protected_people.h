@@ -1,6 +1,7 @@
 #pragma once
-// Remembers every identity that the vault has seen with a sign of flight (rules/flight.h), whatever becomes of its record, and
-// even if it never gets one. Only an express erasure removes it. Identities are sealed, and found by keyed hashes.
+// Remembers everybody whom a record has shown to be a possible refugee (rules/flight.h), whatever becomes of
+// the record, and even if it is never stored. Only an explicit erasure removes an identity. Identities are
+// encrypted, and found by keyed hashes.
 
 #include <absl/status/statusor.h>
 
@@ -12,7 +13,8 @@
 
 namespace symbolon::office {
 
-// `mark` is a keyed hash of what is sealed. The ids of a batch that the ledger has refused go to other records.
+// `mark` is a keyed hash of the identity. The trigger is needed because the ids of a batch that the ledger
+// refuses are reused.
 inline constexpr char kProtectionSchema[] = R"(
 CREATE TABLE IF NOT EXISTS protected_people (mark INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS protected_keys (hash INTEGER, mark INTEGER, PRIMARY KEY (hash, mark)) WITHOUT ROWID;
@@ -30,9 +32,9 @@ class ProtectedPeople {
     const identity::Record* record = nullptr;  // It may be incomplete, or null.
     RecordId version{};                        // This is kNoRecord if the vault does not store it.
   };
-  // Protects those who have fled. The other records cost no statement.
+  // Protects the people whom these records show to have fled. Other records cost no query.
   absl::Status Add(std::vector<Seen> all);
-  // Also keeps the old and new subjects of a corrected version that has named a protected person.
+  // Works like Add. It also keeps the old and new subjects of a corrected version that has named a protected person.
   absl::Status AddBatch(const VaultBatch& batch);
   // Call this before these versions expire. Those that name a protected person go on protecting their subjects.
   absl::Status KeepLinksOf(const std::vector<RecordId>& ids);
@@ -51,7 +53,7 @@ class ProtectedPeople {
   absl::StatusOr<std::vector<std::string>> LostAdditions();
   absl::Status NoteAdditionsAreBack();
 
-  // Follows what older releases have added and erased. It commits in steps.
+  // Catches up with what older releases have added and erased. It commits in steps.
   absl::Status CatchUp(class UpgradeProgress& progress);
   // Copies the identities of a vault that is being merged, whose ids grow by `offset`.
   absl::Status TakeOver(Vault& source, uint64_t offset);

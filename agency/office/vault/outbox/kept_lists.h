@@ -1,5 +1,5 @@
-// Keeps what the ledger has said about each status list, so that signing one needs only the changes since. All of it can be
-// read from the ledger again. Only the holder of the turn to sign may write.
+// Caches what the ledger has said about each status list, so that signing one needs only the changes since. All of it can be
+// read from the ledger again. Only the holder of the signing lock may write.
 #pragma once
 
 #include <absl/status/statusor.h>
@@ -26,12 +26,12 @@ class KeptLists {
   // Returns the ledger entry up to which every kept list has all changes. Without one, no list may be used.
   absl::StatusOr<std::optional<uint64_t>> Position();
   absl::Status SetPosition(uint64_t entry);
-  // Statuses are packed as in the ledger's register, by place. Places that are not taken yet are valid.
+  // Statuses are packed as in the ledger's register, by their index in the list. Unused indexes count as valid.
   absl::StatusOr<std::optional<Bytes>> Get(uint64_t list);
   absl::Status Put(uint64_t list, ByteView packed);
-  absl::StatusOr<std::vector<uint64_t>> Numbers();  // ascending
+  absl::StatusOr<std::vector<uint64_t>> Numbers();  // Returns the numbers of the cached lists, ascending.
   absl::Status Clear();
-  // Gives these attestations their statuses, and passes over those of other vaults. Clears all if reading anew is faster.
+  // Updates the statuses of these attestations, and skips those of other vaults. Clears the cache if rereading is faster.
   absl::Status Apply(const ledger::StatusRuns& changes);
 
  private:

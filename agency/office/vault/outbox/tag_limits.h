@@ -22,7 +22,7 @@ struct TagLimit {
   bool awaits_status = false;  // The ledger has yet to hear of its suspension or reinstatement.
 };
 
-// A light handle that works within the caller's transaction, if there is one.
+// The class is cheap to make. It works within the caller's transaction, if there is one.
 class TagLimits {
  public:
   explicit TagLimits(Vault& vault);
@@ -36,16 +36,16 @@ class TagLimits {
   // Returns the first id of the oldest batch with due tags.
   absl::StatusOr<std::optional<RecordId>> FirstDueBatch();
 
-  // Notes the limits of a new batch, and returns its versions that are born revoked.
+  // Notes the limits of a new batch, and returns its versions that are revoked at once (IsBornRevoked).
   absl::StatusOr<std::vector<RecordId>> Add(const VaultBatch& batch);
   // Makes the tags of a version due, if its restriction has withheld them.
   absl::Status Lift(RecordId id);
-  // The same, if a revocation in OpenCRVS has withheld them.
+  // Makes the tags of a version due, if a revocation in OpenCRVS has withheld them.
   absl::Status Reinstate(RecordId id);
   absl::Status NoteTagged(const std::map<RecordId, TagLimit>& limits);
 
   // These read and log the confirmation of the actor's office that the revoked rows of a mapping are attested.
-  // That of the whole agency holds for all its offices.
+  // A confirmation of the whole agency holds for all its offices.
   absl::StatusOr<bool> IsConfirmed(const Digest& mapping);
   absl::Status Confirm(const Digest& mapping);
   // Call it when the limits of a merged vault are copied. Its confirmations go to its new office.

@@ -19,16 +19,16 @@ struct BatchToTag : AttestedBatch {
 // Selects unfinished batches. Ordinary ones have no version with a TagLimit. kDue selects all that have due tags.
 enum class TagPass : uint8_t { kOrdinaryNotBegun = 0, kOrdinary = 1, kLimited = 2, kDue = 3 };
 
-// Returns a number that stands for all look-up keys of the agency, or 0 if it has none.
+// Returns a fingerprint of all look-up keys of the agency, or 0 if it has none.
 uint64_t MarkOfKeys(const Vault& vault, const std::vector<ledger::LookupKey>& keys);
 
 // The class is not thread-safe.
 class TagNotes {
  public:
-  // `keys` is a MarkOfKeys. What was noted with others does not count.
+  // `keys` is a MarkOfKeys. Progress that was noted with other keys does not count.
   TagNotes(Vault& vault, uint64_t keys);
 
-  // Stores up to where all batches are done, going on from where that was last. Take and CountAll then read only later batches.
+  // Advances the stored position below which all batches are tagged. Take and CountAll then read only later batches.
   absl::Status RaiseWatermark();
 
   // Returns the newest unfinished batch that begins in [from, below). It counts as begun from now on.

@@ -14,7 +14,7 @@ namespace symbolon::office {
 struct NetworkMoves {
   uint64_t count = 0;
   std::optional<Digest> network{};
-  uint64_t merged_before = 0;  // So many vaults had been merged before the move.
+  uint64_t merged_before = 0;  // This many vaults had been merged before the move.
   bool is_under_way = false;
 };
 
@@ -35,16 +35,16 @@ class VaultNetwork {
   // Returns how many transactions of the office's keys the vault knows. If the ledger has more, this is an old copy of the
   // vault, or somebody else has a key.
   absl::StatusOr<uint64_t> KnownSequence();
-  // Adds one to that count.
+  // Adds one to KnownSequence.
   absl::Status CountTransaction();
-  // Returns the ledger entry up to which the vault knows all those transactions.
+  // Returns the ledger entry up to which the vault knows all transactions of the office's keys.
   absl::StatusOr<uint64_t> CheckedEntry();
   // Returns the last ledger entry that holds a batch of this vault.
   absl::StatusOr<uint64_t> LastEntry();
   // Tells whether the vault has the batch in this entry, or knows that it was lost.
   absl::StatusOr<bool> KnowsBatchIn(uint64_t entry_index);
 
-  // Lists the newest versions that were revoked on the last predecessor, are not erased, and wait for no decision.
+  // Lists the newest versions that were revoked on the last predecessor network, are not erased, and wait for no decision.
   absl::StatusOr<std::vector<RecordId>> RevokedOnPredecessor();
 
  private:

@@ -1,6 +1,6 @@
 #pragma once
-// Keeps the causes of suspensions by RecordIdentity. The status of a record's newest attestation (VersionReader::IsSuspended)
-// is derived from them in the same transaction.
+// Keeps the causes of suspensions by RecordIdentity. The status of a record's newest attestation
+// (VersionReader::IsSuspended) is derived from them in the same transaction.
 
 #include <absl/status/statusor.h>
 
@@ -29,18 +29,20 @@ absl::StatusOr<Version> LastAttestedVersion(Vault& vault, RecordId id);
 
 // The following are for the vault's own classes, and need a transaction. This one replaces the record's causes.
 absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& suspension);
-// Destroys the references of an erased record. An expired one keeps them, because its causes are still lifted one by one.
+// Destroys each Cause::source of an erased record. An expired one keeps them, because its causes are still
+// lifted one by one.
 absl::Status EraseCauseSources(Database& database, RecordIdentity record);
-// Copies them from a vault that is being merged, whose ids grow by `offset`.
+// Copies each Cause::source from a vault that is being merged, whose ids grow by `offset`.
 absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset);
 // Stores the status of an attestation, and queues it for the ledger.
 absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
 // Adds Cause::kRestore to every record that has a cause.
 absl::Status DoubtCauses(Database& database);
-// Deletes what releases before 0.4.0 knew of causes, and refuses those releases. Call it with any change that they would misread.
+// Deletes what releases before 0.4.0 knew of causes, and locks them out. Call it with any change that they would misread.
 absl::Status RetireFormerCauses(Database& database);
 
-// Derives the causes from the tables and the log of those releases, in one transaction, unless they are retired.
+// Derives the causes from the tables and the log of releases before 0.4.0, in one transaction. It does
+// nothing after RetireFormerCauses.
 absl::Status ConvertFormerCauses(Vault& vault);
 
 }  // namespace symbolon::office

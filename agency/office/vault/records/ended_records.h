@@ -11,19 +11,19 @@
 
 namespace symbolon::office {
 
-// Notes in the ErasuresFile that somebody revokes or suspends those of these records that are revoked already. The ledger
-// shows no such decision. Those of tables are not noted.
+// Notes a revocation or suspension in the ErasuresFile, for each of these records that is revoked already. The ledger shows
+// no such decision. Decisions that come from tables are not noted.
 absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId>& ids);
-// Repeats what these lines of that file say about a version of a restored vault.
+// Replays the decisions that these lines of the ErasuresFile have about a version of a restored vault.
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
                                  const DueChange& version, const RecoveryNotes::Kept& kept);
 
 // Queues each MergeConflict::kEnded. Call it within the merge's transaction.
 absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge);
-// Returns how many pairs an interrupted merge has left there.
+// Returns how many pairs an interrupted merge has left in that queue.
 absl::StatusOr<uint64_t> CountCopiesOfEnded(Vault& vault);
-// Empties that queue: suspends the valid record of each pair, unless the other one has merely given way to it. Returns whether
-// it has suspended any.
+// Empties that queue: suspends the valid record of each pair, unless the other one was merely superseded.
+// Returns whether it has suspended any.
 absl::StatusOr<bool> SuspendCopiesOfEnded(
     Vault& vault, RecordWriter& writer,
     const std::function<absl::StatusOr<bool>(AttestationNumber)>& has_successor);

@@ -16,8 +16,8 @@ namespace symbolon::office {
 
 class Vault;
 
-// `filings` has all numbers of a renumbered record by its identity, and `former_numbers` the keys that a version had before the
-// one in `records`. An office has got records from its `predecessors`.
+// `filings` has all numbers of a renumbered record by its identity, and `former_numbers` the keys that a version had before
+// the one in `records`. An office has got records from its `predecessors`.
 inline constexpr char kFilingSchema[] = R"(
 CREATE TABLE IF NOT EXISTS filings (record INTEGER, place INTEGER, word INTEGER NOT NULL, sealed BLOB NOT NULL,
                                     PRIMARY KEY (record, place)) WITHOUT ROWID;
@@ -30,7 +30,7 @@ CREATE TABLE IF NOT EXISTS closed_offices (id INTEGER PRIMARY KEY);
 // This setting counts the changes of those tables.
 inline constexpr char kRefilings[] = "refilings";
 
-// Among the ended numbers, this key says that a row waits for a decision, because a renumbering could not place it.
+// Returns a key that, stored among the ended numbers, holds a row back because a renumbering could not match it to a record.
 inline uint64_t DoubtKey(uint64_t number_key) {
   return number_key ^ 1;
 }
@@ -57,12 +57,13 @@ class Filings {
   // Returns the newest versions of the renumbered records that have or had this number, in any spelling, type and office.
   absl::StatusOr<std::vector<RecordId>> Find(ByteView number);
 
-  // This also works for an erased version.
+  // Returns the office that owns the version, even if that was erased.
   absl::StatusOr<OfficeId> OwnerOf(RecordId id);
   // Lists the newest versions of an office's own records after an id, including revoked and erased ones.
   absl::StatusOr<std::vector<RecordId>> OwnedBy(OfficeId office, RecordId after, uint64_t most);
-  // Returns the office, by default the actor's. If offices count this type for themselves, those follow whose numbers it may have inherited:
-  // its predecessors, and the agency. The hash of an erased number cannot be moved to another office.
+  // Returns `office`, by default the actor's. If each office numbers this type separately, the list continues with those
+  // whose numbers it may have inherited: the agency and its predecessors. They must be searched too, because the hash of an
+  // erased number cannot be moved to another office.
   std::vector<OfficeId> Lineage(const identity::RecordType& type, std::optional<OfficeId> office = {}) const;
   // Fails with `office_closed` if the office takes no registrations.
   absl::Status CheckIsOpen(OfficeId office) const;

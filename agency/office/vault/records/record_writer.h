@@ -38,14 +38,14 @@ class RecordWriter {
   absl::Status NoteLastRow(RecordId id, const std::string& source, const std::optional<ValueHashes>& row,
                            const ValueHashes& behind);
 
-  // Queues the end of versions in the outbox, or withdraws that with kValid.
+  // Queues the revocation, replacement or erasure of versions in the outbox, or withdraws that with kValid.
   absl::Status SetStanding(const std::vector<RecordId>& ids, Standing standing);
   // Queues the erasure of versions. Those that have ended already are destroyed at once, as by EraseEnded.
   absl::Status Erase(const std::vector<RecordId>& ids);
   absl::Status EraseEnded(const std::vector<RecordId>& ids);
   // Notes that the ledger has these changes, and destroys the versions that were erased or replaced.
   absl::Status SetDone(const std::vector<DueChange>& changes);
-  // Keeps records for at least so many years after their first publication.
+  // Keeps records for at least `years` after their first publication.
   absl::Status ExtendRetention(const std::vector<RecordId>& ids, uint64_t years);
   // Destroys the records whose retention is over, and returns how many there were.
   absl::StatusOr<uint64_t> EraseExpired(uint64_t now_ms);

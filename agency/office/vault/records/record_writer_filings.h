@@ -17,7 +17,8 @@ class Refiler {
   absl::Status Renumber(const RenumberPlan& plan);
   absl::Status HandOver(const HandOverPlan& plan);
 
-  // These two run within the caller's transaction. Forget destroys the numbers of erased versions, except for their keyed hashes.
+  // These two run within the caller's transaction. Forget destroys the numbers of erased versions, except for
+  // their keyed hashes.
   absl::Status Forget(const std::vector<RecordId>& versions);
   // Repeats the renumberings of a merged vault, after its records were copied.
   absl::Status TakeOver(Vault& source, const MergedVault& merged);

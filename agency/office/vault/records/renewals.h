@@ -9,7 +9,7 @@ namespace symbolon::office {
 
 // Tells whether `record` replaces a document that the actor may see, and that is valid today.
 absl::StatusOr<bool> ReplacesValidDocument(Vault& vault, const identity::Record& record);
-// Puts each such pair of a stored batch among the possible duplicates, within the caller's transaction.
+// Lists each document of a stored batch and the valid one that it replaces as possible duplicates. It needs a transaction.
 absl::Status NoteRenewals(Vault& vault, const VaultBatch& batch);
 
 }  // namespace symbolon::office

@@ -1,4 +1,4 @@
-// Stores the agency's retention periods, and the dates of single records. VersionReader::KeepUntil reads a date.
+// Stores the agency's retention periods, and the dates until which single records are kept (VersionReader::KeepUntil).
 #pragma once
 
 #include <cstdint>
@@ -43,7 +43,8 @@ class Retention {
   // Lists the records whose retention is over at this time, the earliest first. `office` selects their owner.
   absl::StatusOr<std::vector<KeptRecord>> Expired(uint64_t time_ms, std::optional<OfficeId> office = {},
                                                   uint64_t most = INT64_MAX);
-  // Lists those of the actor's office that have at most kRetentionWarningDays left. Whoever has the whole vault gets all.
+  // Lists the office's records that have at most kRetentionWarningDays left. An actor with the whole vault
+  // gets all offices'.
   absl::StatusOr<std::vector<KeptRecord>> Expiring(uint64_t now_ms, uint64_t most);
   // Lists records after an id that the actor may change, and that are kept for less than `years`.
   absl::StatusOr<std::vector<KeptRecord>> ShorterThan(const identity::RecordType& type, uint64_t years,
@@ -72,8 +73,8 @@ class Retention {
   Database& database_;
 };
 
-// Returns when a passport or an identity card expires, and 0 for other records. Until then the vault keeps it, or else neither
-// a death nor a new look-up key could reach it.
+// Returns when a passport or an identity card expires, and 0 for other records. Until then the vault keeps it, or else
+// neither a death nor a new look-up key could reach it.
 uint64_t EndOfDocumentMs(const identity::Record& record);
 
 }  // namespace symbolon::office

@@ -26,7 +26,8 @@ class VersionReader {
   absl::StatusOr<HeldRecord> Record(RecordId id);
   // Decrypts a range of versions in one query. Erased ones are empty, and HeldRecord::written is left out.
   absl::StatusOr<std::vector<std::optional<HeldRecord>>> RecordsOf(RecordId first, uint64_t count);
-  // Returns what the holder gets, with an unsigned statement. Fails with FailedPrecondition until the ledger has the version.
+  // Returns what the holder gets, with an unsigned statement. Fails with FailedPrecondition until the ledger
+  // has the version.
   absl::StatusOr<identity::Credential> Credential(RecordId id);
   // Returns the ledger's receipt for the version's batch, which is empty while the batch is pending.
   absl::StatusOr<Bytes> Receipt(RecordId id);
@@ -40,14 +41,15 @@ class VersionReader {
   absl::StatusOr<RecordIdentity> IdentityOf(RecordId id);
   // Returns the smallest id that the next version can get.
   absl::StatusOr<RecordId> NextId();
-  // Returns the id from which on batches may still be withdrawn, so that other versions get their ids.
+  // Returns the first id whose batch may still be withdrawn. Ids from there on may be reused for other versions.
   absl::StatusOr<RecordId> FirstUnsettled();
 
   // Tells what the log's current actor may do with the version.
   absl::StatusOr<Access> AccessTo(RecordId id);
   // Fails with NotFound if the actor may not see the version, and with `other_office` if it is outside the jurisdiction.
   absl::Status CheckMayChange(RecordId id);
-  // Fails with NotFound likewise, and with `needs_decision` if the record may have been erased since a restored backup.
+  // Fails with NotFound if the actor may not see the version, and with `needs_decision` if the record may have been erased
+  // since a restored backup.
   absl::Status CheckMayShow(RecordId id);
 
   // Tells whether the office itself has suspended the attestation. A version that has none yet is not suspended.

@@ -1,6 +1,6 @@
 #pragma once
-// A vault on a database server can fall back to an earlier state while its servers run: by a restore, or when a lagging standby
-// is promoted. So each server remembers in files what it has seen, and the vault says whether it waits for a recovery.
+// A vault on a database server can be rolled back while its servers run: by a restore, or when a lagging standby is
+// promoted. So each server remembers in files what it has seen, and the vault says whether it waits for a recovery.
 
 #include <map>
 #include <set>
@@ -20,11 +20,11 @@ struct FallbackState {
   uint64_t last_lost = 0;    // This entry has the last lost batch that a recovery has found and not revoked.
   bool is_marked = false;    // Some server has found the vault behind since that recovery.
   bool lacks_seen = false;   // The log lacks the last line that this server has seen.
-  bool must_repeat = false;  // This server has not repeated what it knows since that recovery.
+  bool must_repeat = false;  // This server has not replayed what it knows since that recovery.
   bool is_current() const { return !is_marked && !lacks_seen && !must_repeat; }
 };
 
-// A light handle. Several programs may share a server's files.
+// The class is cheap to make. Several programs may share a server's files.
 class Fallback {
  public:
   explicit Fallback(Vault& vault);
@@ -36,8 +36,8 @@ class Fallback {
   absl::StatusOr<bool> LacksAnyOf(const std::map<uint64_t, Bytes>& batches,
                                   const std::map<AttestationNumber, ledger::Status>& statuses,
                                   uint64_t known);
-  // Status changes that reach the ledger before the vault are no loss between these two calls. If the first returns false,
-  // leave out the second.
+  // Between these two calls, status changes that reach the ledger before the vault do not count as lost. Call EndSubmitting
+  // only if BeginSubmitting has returned true.
   absl::StatusOr<bool> BeginSubmitting();
   absl::Status EndSubmitting() { return settings_.Remove("submitting"); }
   // Remembers the head of the log and the removals of staff, if the vault is current. It may wait for the standby.
@@ -45,14 +45,15 @@ class Fallback {
   // Stops all servers, unless a recovery has ended since `state` was read.
   absl::Status MarkBehind(const FallbackState& state);
 
-  // The first stops all servers, and the second lets each go on once it has repeated what it knows.
+  // BeginRecovery stops all servers. EndRecovery lets each continue once it has replayed what it knows.
   absl::Status BeginRecovery();
   absl::Status EndRecovery(const Lost& lost);
   absl::Status NoteLostAreRevoked() { return settings_.Remove("recovery lost"); }
-  // Repeats the removals of staff that this server knows of, gives the vault its traces, and accepts that recovery.
+  // Replays the removals of staff that this server knows of, copies its traces (below) to the vault, and
+  // accepts the recovery.
   absl::Status Rejoin(uint64_t recovery);
 
-  // Returns the times after which the acting office must enter its work again, by the name of their item.
+  // Returns the acting office's tasks to enter lost work again. Each item's name maps to the time after which work was lost.
   absl::StatusOr<std::map<std::string, uint64_t>> ToEnterAgain();
   // Takes an item off the list of the acting office alone.
   absl::Status Dismiss(const std::string& item);
@@ -60,13 +61,13 @@ class Fallback {
   // Staff calls these in its transactions. They do nothing for a vault in a file.
   absl::Status NoteRemoved(const std::string& name);
   absl::Status NoteAdded(const std::string& name);
-  // Under this name, which nobody can have, those two note the end and the beginning of a person's passphrase.
+  // Returns a name that no person can have. With it, NoteRemoved and NoteAdded track a person's passphrase.
   static std::string PassphraseOf(const std::string& name) { return name + "\npassphrase"; }
-  // Returns true once for a name whose removal was to be repeated while the vault did not know it.
+  // Returns true once for a name whose removal was to be replayed while the vault did not know it.
   absl::StatusOr<bool> TakeRemoval(const std::string& name);
 
   // A trace is a short hash of a record's number and person. It tells which rows a lost attestation may have been.
-  // Call this before records are suspended, replaced or ended. If it fails, a later hold is merely wider.
+  // Call this before records are suspended, replaced or ended. If it fails, a later RowHold merely holds more rows.
   absl::Status NoteTraces(const std::vector<RecordId>& ids);
   // Returns true if a trace of the hold fits this record. A missing trace fits every record.
   absl::StatusOr<bool> MayConcern(const RowHold& hold, const identity::Record& record, ByteView number);

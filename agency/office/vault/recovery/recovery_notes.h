@@ -29,17 +29,18 @@ class RecoveryNotes {
 
   // Tells whether the vault was restored and has not been compared with the ledger yet.
   absl::StatusOr<bool> IsRestoring();
-  // Demands that comparison for the versions after this id, in addition to those that wait for it already.
+  // Schedules that comparison for the versions after this id, in addition to those that wait for it already.
   absl::Status BeginRestoring(RecordId after);
   absl::StatusOr<std::optional<RecordId>> RestoringAfter();
-  // These keep how far it has got. `basis` is a hash of what the vault is compared with: under another, nothing is done yet.
+  // These write and read the progress of that comparison. `basis` is a hash of what the vault is compared with. With another
+  // basis, the comparison starts over.
   absl::Status NoteProgress(const Digest& basis, RecordId last);
   absl::StatusOr<RecordId> Progress(const Digest& basis);
   absl::StatusOr<bool> HasProgress() { return Settings(database_).Has(kRestoreProgress); }
   struct Kept {
     bool is_valid = false, is_suspended = false, is_erased = false;
     bool is_stored = false;        // The record's newest version is not erased.
-    bool is_unrestricted = false;  // Nor is it restricted.
+    bool is_unrestricted = false;  // The newest version is neither erased nor restricted.
     bool has_late_suspension = false, has_late_revocation = false;  // RepeatLateDecisions would add nothing.
   };
   // Describes the versions from `first` to `last`, in one statement.
@@ -69,7 +70,8 @@ class RecoveryNotes {
 
   // Returns the lines of the ErasuresFile.
   absl::StatusOr<std::set<std::string>> Erasures();
-  // These compute its marks. Vaults may share a file, so each begins its lines about numbers with its own NumbersMark.
+  // These compute the lines of the ErasuresFile. Vaults may share a file, so each begins its lines about
+  // numbers with its own NumbersMark.
   std::string NumbersMark() const;
   std::string ErasureMark(AttestationNumber attestation) const;
   std::string RestrictionMark(AttestationNumber attestation) const {
@@ -77,7 +79,7 @@ class RecoveryNotes {
   }
 
   std::string RestrictedNumberMark(const identity::Record& record, ByteView number) const;
-  // Returns all marks of that kind if the vault has lost a batch, and otherwise none.
+  // Returns each RestrictedNumberMark in the file if the vault has lost a batch, and otherwise none.
   absl::StatusOr<std::set<std::string>> LostRestrictions();
 
   // Returns the first id and the signed header of each lost batch that an earlier release has revoked.

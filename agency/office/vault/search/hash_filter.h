@@ -1,6 +1,6 @@
 #pragma once
-// A split-block Bloom filter: one cache line tells that a hash was never added. It takes 16 bits for each hash, and lets
-// about one in 800 others pass.
+// A split-block Bloom filter: one cache line tells that a hash was never added. It takes 16 bits for each hash, and has a
+// false positive rate of about 1 in 800.
 
 #include <array>
 #include <cstdint>

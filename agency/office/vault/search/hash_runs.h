@@ -1,8 +1,9 @@
 #pragma once
 // An index in SQLite from random hashes to numbers, which does not slow down as it grows. A hash may have many numbers.
 //
-// A B-tree writes a page for each random key. Here each addition is written in order, as a run, and eight runs of a size are
-// merged into one. A run that is asked often gets a filter in memory. docs/specification/formats.md section 14 has the tables.
+// A B-tree writes a page for each random key. Here, as in an LSM tree, each addition is written as a sorted run, and eight
+// runs of a size are merged into one. A run that is searched often gets a Bloom filter in memory.
+// docs/specification/formats.md section 14 has the tables.
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/statusor.h>
@@ -28,7 +29,7 @@ class HashRuns {
   struct Shape {
     uint64_t kind = 0;  // This tells several indexes in one database apart.
     size_t value_bytes = 8;
-    uint64_t merges_below = 0;  // Runs with at least so many entries are not merged.
+    uint64_t merges_below = 0;  // Runs with at least this many entries are not merged.
   };
   // A visitor returns true to end the search.
   using Visitor = absl::FunctionRef<absl::StatusOr<bool>(uint64_t value)>;
@@ -43,8 +44,8 @@ class HashRuns {
   absl::Status Remove(std::vector<Entry> entries);
   // Removes these ascending values, whatever their hashes. It reads the whole runs that may have them.
   absl::Status RemoveValues(std::span<const uint64_t> values);
-  // Shows the values of the hash, in no order. Returns whether the visitor has ended the search. Values below `least` may be
-  // left out.
+  // Visits the values of the hash, in no order. Returns whether the visitor has ended the search. Values
+  // below `least` may be left out.
   absl::StatusOr<bool> Find(uint64_t hash, Visitor visit, uint64_t least = 0);
   // Prefetches what Find will need for this hash.
   void Expect(uint64_t hash, uint64_t least = 0) const;
@@ -53,7 +54,7 @@ class HashRuns {
   struct Run {
     uint64_t first = 0;  // Bucket 0 is in this row.
     uint64_t stamp = 0;  // This is random, because a later run may get the same rows.
-    uint64_t bits = 0;   // So many upper bits of a hash select its bucket.
+    uint64_t bits = 0;   // This many upper bits of a hash select its bucket.
     uint64_t count = 0;
     uint64_t least = UINT64_MAX, most = 0;  // All values lie between these.
     uint64_t asked = 0;

@@ -26,7 +26,7 @@ class KnownShapes {
   uint64_t LastShapelessMs(const identity::RecordType& type) const;
   // Returns the spellings of this number that such records had.
   std::vector<Bytes> ShapelessSpellings(const identity::RecordType& type, ByteView number) const;
-  // Loads what those two functions need.
+  // Loads what LastShapelessMs and ShapelessSpellings need.
   absl::Status ReadShapeless();
 
   // These add shapes within the caller's transaction. LearnShapes covers all records whose shapes are not noted yet.

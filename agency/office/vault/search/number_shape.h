@@ -1,6 +1,6 @@
 #pragma once
-// The shape of a number says where it has its separators. A vault finds numbers by keyed hashes, and keeps nothing else of an
-// erased record. But a register uses few shapes, so every spelling that the vault may have can be tried.
+// The shape of a number says where it has its separators. A vault finds numbers by keyed hashes, and keeps nothing else of
+// an erased record. But a register uses few shapes, so every spelling that the vault may have can be tried.
 
 #include <functional>
 #include <vector>
@@ -16,9 +16,9 @@ Bytes ShapeOf(ByteView number);
 // Returns the same letters and digits in each of these shapes, except the number's own.
 std::vector<Bytes> OtherSpellings(ByteView number, const std::vector<Bytes>& shapes);
 
-// Shows the same letters and digits with separators in all possible places, the fewest separators first. It stops after
-// kMostSpellings: these are all for 13 characters, and those with up to four separators for 19. If they are not all, as many
-// follow that also have the number's own separators.
+// ForEachSpelling passes `take` the number with separators in all possible places, the fewest first. It stops after
+// kMostSpellings, which covers all spellings of 13 characters, and those with up to four separators of 19. If some are left,
+// it tries as many more that keep the number's own separators.
 inline constexpr size_t kMostSpellings = 4096;
 void ForEachSpelling(ByteView number, const std::function<void(const Bytes&)>& take);
 bool HasUntriedSpellings(ByteView number);

@@ -1,8 +1,8 @@
 #pragma once
 // Finds all records of a person, in any ordinary spelling. It hides none of them, and logs nothing.
 //
-// The keys of a record's subjects are stored among its search words (record_index.h), so they are added, moved and erased with
-// those. Relatives are not indexed.
+// The keys of a record's subjects are stored among its search words (record_index.h), so they are added, moved and erased
+// with those. Relatives are not indexed.
 
 #include <vector>
 
@@ -15,7 +15,7 @@ namespace symbolon::office {
 class Vault;
 class VaultKey;
 
-// `repeats` has the rows of `twins` whose older record was hidden and not valid.
+// `repeats` has the pairs of possible duplicates (table `twins`) whose older record was hidden and not valid.
 // The trigger of `unswept` also runs in older releases, which erase a version without the keys that they do not know.
 inline constexpr char kPeopleSchema[] = R"(
 CREATE INDEX IF NOT EXISTS revoked_records ON records (id) WHERE standing <> 0 AND sealed IS NOT NULL;
@@ -43,20 +43,21 @@ std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
 // The class is cheap to make, and not thread-safe.
 class PeopleIndex {
  public:
-  // If more than kManyNamesakes records have like names and birthdays, kWithHistory leaves out those that share no number with the
-  // person, unless they were ended, suspended or corrected, or are confirmed deaths.
+  // If more than kManyNamesakes records have similar names and birthdays, kWithHistory leaves out those that share no number
+  // with the person, unless they were ended, suspended or corrected, or are confirmed deaths.
   enum Namesakes : uint8_t { kAll, kWithHistory };
   static constexpr size_t kManyNamesakes = 32;
   explicit PeopleIndex(Vault& vault, Namesakes namesakes = kAll) : vault_(vault), namesakes_(namesakes) {}
 
-  // Names the keys that Find will read (Database::Expect).
+  // Prefetches the keys that Find will read (Database::Expect).
   void Expect(const NamedPerson& person, const identity::Record* source);
 
-  // Returns the records with a subject who is at least similar, the oldest first. A former identity counts too. If `person` is
-  // the first subject of `source`, pass that: it finds records that an older release has corrected by hand.
+  // Returns the records with a subject who is at least similar, the oldest first. A former identity counts too. If `person`
+  // is the first subject of `source`, pass that: it finds records that an older release has corrected by hand.
   absl::StatusOr<std::vector<PersonMatch>> Find(const NamedPerson& person,
                                                 const identity::Record* source = nullptr);
-  // Like Find, and follows the numbers, other names and former identities of the person's unrevoked records that the actor may see.
+  // Works like Find, and also searches by the numbers, other names and former identities of the person's unrevoked records
+  // that the actor may see.
   absl::StatusOr<std::vector<PersonMatch>> FindLinked(const NamedPerson& person,
                                                       const identity::Record* source = nullptr);
   // Returns the records that still have a name and birthday which `held` had before a correction.
@@ -66,14 +67,15 @@ class PeopleIndex {
   // Returns the FormerIdentities::keys with which `held` finds the same records in a vault with another key.
   absl::StatusOr<std::set<uint64_t>> FormerKeysFor(const HeldRecord& held, const VaultKey& other);
 
-  // Lists the versions that are revoked or suspended, and the confirmed deaths. It returns nothing if there are more than `most`.
+  // Lists the versions that are revoked or suspended, and the confirmed deaths. It returns nothing if there
+  // are more than `most`.
   absl::StatusOr<std::optional<std::vector<RecordId>>> NotValid(uint64_t most);
 
-  // Lists a new version with each of HeldRecord::to_compare, within the transaction that adds it.
+  // Lists a new version as a possible duplicate of each of HeldRecord::to_compare, within the transaction that adds it.
   absl::Status NotePairs(const HeldRecord& held, uint64_t number_key);
   // Indexes what older releases have added, and removes the keys of what they have erased. It commits in steps.
   absl::Status CatchUp(class UpgradeProgress* progress = nullptr);
-  // Does only the latter. Releases before 0.3.0 leave no other trace of an erasure.
+  // Only removes the keys of erased versions. Releases before 0.3.0 leave no other trace of an erasure.
   absl::Status SweepErased();
   // Notes that all versions have their keys. Call CatchUp before adding versions, and this afterwards.
   absl::Status NoteIndexedBelow(RecordId end);

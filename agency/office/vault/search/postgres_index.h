@@ -34,7 +34,7 @@ class PostgresIndex {
   absl::Status Remove(std::span<const IndexedRecord> records);
   absl::Status RemoveBetween(uint64_t first, uint64_t last);
 
-  // Names what FindWords will read (Database::Expect).
+  // Prefetches what FindWords will read (Database::Expect).
   void ExpectWords(std::span<const uint64_t> words, size_t most, RecordId below,
                    std::optional<OfficeId> office);
 

@@ -5,14 +5,14 @@
 
 namespace symbolon::office {
 
-// A record must meet all that is given. A type alone finds nothing.
+// A record must match every member that is set. A type alone finds nothing.
 struct RecordQuery {
   std::string words{};  // a number or names; "CODE:WORDS" searches the records of one office
   Bytes born{};         // a canonical partial date
   std::string parent{}, type{};
   std::optional<OfficeId> office{};
   bool similar = false;  // Names need only sound alike, as they do with a date of birth.
-  uint64_t after = 0;    // RecordPage::next
+  uint64_t after = 0;    // the previous page's RecordPage::next
 
   // If this is true, call SearchIndex::CatchUp first, or the search reads all versions that lack their keys.
   bool needs_search_keys() const { return similar || !born.empty() || !parent.empty(); }
@@ -21,7 +21,7 @@ struct RecordQuery {
 // No member depends on the records that the actor may not see.
 struct RecordPage {
   std::vector<RecordId> ids{};
-  std::optional<uint64_t> next{};   // the place of the last one, if more follow
+  std::optional<uint64_t> next{};   // the cursor for RecordQuery::after, if more follow
   std::optional<OfficeId> named{};  // the office whose code the words begin with
 };
 

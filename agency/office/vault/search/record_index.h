@@ -1,7 +1,7 @@
 #pragma once
 // Finds the versions of a vault by the keyed hashes of their numbers, persons and words.
 //
-// A small vault has B-trees, which release 0.1.0 can use, too. A large one has runs (hash_runs.h). PostgreSQL has
+// A small vault has B-trees, which release 0.1.0 can use, too. A large one has sorted runs (hash_runs.h). PostgreSQL has
 // indexes of its own (postgres_index.h).
 
 #include <absl/status/statusor.h>
@@ -34,15 +34,15 @@ class RecordIndex {
   struct Release {
     void operator()(RecordIndex* index) const;
   };
-  // While it lives, the connection sees one state of the vault, and questions are cheaper. Nothing may be written meanwhile,
-  // unless a transaction was begun before it.
+  // A Hold is a read snapshot: while it lives, the connection sees one state of the vault, and queries are cheaper. Nothing
+  // may be written meanwhile, unless a transaction was begun before it.
   using Hold = std::unique_ptr<RecordIndex, Release>;
 
   explicit RecordIndex(Database& database);
 
   absl::StatusOr<Hold> HoldStill();
 
-  // Shows the ids in no order, until the visitor returns true. Returns whether it did. Ids below `least` may be left out.
+  // Visits the ids in no order, until the visitor returns true. Returns whether it did. Ids below `least` may be left out.
   absl::StatusOr<bool> Visit(By by, uint64_t hash, HashRuns::Visitor visit, RecordId least = kNoRecord);
   // Returns the versions with this hash, the newest first.
   absl::StatusOr<std::vector<RecordId>> Find(By by, uint64_t hash);

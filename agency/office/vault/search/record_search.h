@@ -29,8 +29,8 @@ class RecordSearch {
   // Returns the versions that match all words and that the actor may see, the newest first. A word is a part of a person's
   // name, or the record's number. "CODE:WORDS" searches the records of one office.
   absl::StatusOr<std::vector<RecordId>> Find(std::string_view words, size_t most);
-  // Works like Find for words that are meant to name one record. Fails with `ambiguous_number` if the actor has no office and
-  // several offices have the number.
+  // Works like Find for words that are meant to name one record. Fails with `ambiguous_number` if the actor has no office
+  // and several offices have the number.
   absl::StatusOr<std::vector<RecordId>> FindMeant(std::string_view words, size_t most);
   // Returns the one valid version that matches, or nothing if there are several or none.
   absl::StatusOr<std::optional<RecordId>> FindValid(std::string_view words);
@@ -42,14 +42,15 @@ class RecordSearch {
   absl::StatusOr<std::vector<RecordId>> WithNumberKey(uint64_t key);
   // Tells whether any version with this number was erased.
   absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
-  // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that has this standing and that
-  // the actor may see. Another office's number has the form "CODE:NUMBER".
+  // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that has
+  // this standing and that the actor may see. Another office's number has the form "CODE:NUMBER".
   absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number,
                                                   Standing standing = Standing::kValid,
                                                   RecordId* its_id = nullptr);
-  // Returns the number of a version in that form.
+  // Returns the number of a version, as "CODE:NUMBER" if it is another office's.
   absl::StatusOr<Bytes> NumberToShow(RecordId id);
-  // Returns such a record itself, a hidden one only without `as_actor`. It also compares the version `not_indexed`.
+  // Works like SamePerson, but returns the record. It finds hidden records only if `as_actor` is false. It also compares the
+  // version `not_indexed`.
   absl::StatusOr<std::optional<HeldRecord>> FindTwin(const identity::Record& record, ByteView number,
                                                      const RecordKeys& keys,
                                                      std::optional<RecordId> not_indexed, Standing standing,

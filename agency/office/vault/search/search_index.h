@@ -1,6 +1,6 @@
 #pragma once
-// Keeps the keys that only searches need (SearchKeysOf) among the words of record_index.h. Publishing does not add them: they are
-// caught up from a stored position, and a search reads the few versions beyond it.
+// Keeps the keys that only searches need (SearchKeysOf) among the words of record_index.h. Publishing does not add them:
+// they are caught up from a stored position, and a search reads the few versions beyond it.
 
 #include "office/vault/vault.h"
 

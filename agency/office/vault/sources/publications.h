@@ -28,20 +28,20 @@ CREATE TABLE IF NOT EXISTS publication_numbers (number INTEGER PRIMARY KEY, publ
 CREATE TABLE IF NOT EXISTS unlinked (id INTEGER PRIMARY KEY);
 )";
 
-// A light handle, made where it is needed.
+// The class is cheap to make.
 class Publications {
  public:
   explicit Publications(Vault& vault);
 
   // Fails with NotFound unless the publication is of the actor's jurisdiction.
   absl::StatusOr<Publication> Get(uint64_t number);
-  // Lists those publications, the newest first. Unless `before` is 0, they are older than that one.
+  // Lists the jurisdiction's publications, the newest first. Unless `before` is 0, they are older than that one.
   absl::StatusOr<std::vector<Publication>> List(uint64_t before, size_t most);
-  // Leaves out the records that are hidden from the actor.
+  // Counts the publication's records by kind of event, except those that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
   // Notes that the actor has undone all that they can see. Whoever sees the rest finds the publication unfinished.
   absl::Status NoteVisibleUndone(uint64_t number);
-  // Lists those publications, if the actor can finish them.
+  // Lists the partly undone publications (NoteVisibleUndone) that the actor can finish.
   absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
   // Returns the versions that the publication has made or changed, in ascending order.
   absl::StatusOr<std::vector<RecordId>> VersionsOf(uint64_t number);
@@ -58,9 +58,10 @@ class Publications {
   // A state never goes back. kUndoing is logged, and frees the numbers that the publication has ended without a record.
   absl::Status Advance(uint64_t number, Publication::State state);
 
-  // These note a change for Author::publication, within the transaction that makes it. They fail if that was undone meanwhile.
+  // These note a change for Author::publication, within the transaction that makes it. They fail if that was
+  // undone meanwhile.
   absl::Status Note(RecordEvent::Kind kind, const std::vector<RecordId>& ids);
-  absl::Status NoteBatch(const VaultBatch& batch);  // before its records are stored
+  absl::Status NoteBatch(const VaultBatch& batch);  // Call it before the batch's records are stored.
   absl::Status NoteEndedNumber(uint64_t key);
   // Follows a pending batch to its new ids, or forgets it.
   absl::Status MoveBatch(RecordId first, uint64_t count, std::optional<RecordId> to);

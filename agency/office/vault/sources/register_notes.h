@@ -32,10 +32,10 @@ class RegisterNotes {
 
   // Notes that new records get this attribute from the register. Only the first call has an effect.
   absl::Status NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute);
-  // Returns the id of the first version after that call.
+  // Returns the id of the first version after the first call of NoteAttributeIsRead.
   absl::StatusOr<RecordId> FirstIdWithAttribute(const identity::RecordType& type, std::string_view attribute);
 
-  // Names the notes about one spelling of a number (Database::Expect).
+  // Prefetches the notes about one spelling of a number (Database::Expect).
   void Expect(const identity::RecordType& type, ByteView number, OfficeId office);
 
  private:

@@ -1,6 +1,6 @@
 #pragma once
-// Knows which sources give an office its rows. A source's last row counts as equal to the record until another source changes
-// that, so a register with one source stores nothing for its rows.
+// Tracks the sources (exports and connectors) of an office's rows. A source's last row is assumed to equal the record until
+// another source changes the record, so a register with one source stores nothing for its rows.
 
 #include <map>
 
@@ -10,9 +10,9 @@ namespace symbolon::office {
 
 struct KnownSource {
   SourceId id = 0;
-  uint64_t layout =
-      0;  // Sources with an equal layout are edits of one mapping, and never lag behind each other.
-  uint32_t slots = 0;  // It gives the values whose bits are set.
+  // Sources with an equal layout are edits of one mapping, and never lag behind each other.
+  uint64_t layout = 0;
+  uint32_t slots = 0;  // a bit for each attribute slot that the source supplies
   RecordId since{};    // It ran for the first time before this version. The vault fills this in.
 };
 

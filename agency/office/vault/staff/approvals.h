@@ -43,7 +43,7 @@ class Approvals {
   absl::StatusOr<ApprovalRequest> Find(uint64_t number);
   // Any clerk or named token may approve, except the one who has asked (`own_request`).
   absl::Status Approve(uint64_t number);
-  // Any clerk or named token may reject. The author of another's request finds it among the lapsed ones, and keeps its draft.
+  // Any clerk or named token may reject. If somebody else has asked, they find the request in Lapsed, and keep its draft.
   absl::Status Reject(uint64_t number);
 
  private:
@@ -65,8 +65,8 @@ class Approvals {
   uint64_t now_ms_;
 };
 
-// Call it in the transaction that changes a record's causes. All offices' requests to reinstate this version lapse, and so do
-// those to suspend it for an `added` cause. Other suspensions and revocations are still needed.
+// Call it in the transaction that changes a record's causes. All offices' requests to reinstate this version lapse, and so
+// do those to suspend it for an `added` cause. Other suspensions and revocations are still needed.
 absl::Status EndOutdatedRequests(Vault& vault, RecordId version, const Causes& added);
 
 // Permits and logs that these versions are printed or exported. Call it before anything is written.

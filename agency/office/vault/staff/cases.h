@@ -24,7 +24,7 @@ class Cases {
   absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
   // Lists the open cases of the actor's office after the id `after`, the oldest first.
   absl::StatusOr<std::vector<Case>> List(uint64_t after, size_t most);
-  // Returns such a case, or NotFound (`waits_no_more`).
+  // Returns an open case of the actor's office, or NotFound (`waits_no_more`).
   absl::StatusOr<Case> Get(uint64_t id);
   // Stores and logs the answer, and destroys the held row.
   absl::Status Close(Case one, Case::State answer);
@@ -43,7 +43,7 @@ class Cases {
   Database& database_;
 };
 
-// Opens a case for each valid document that states the number or the personal number of one of these records, if that is a birth.
+// For each birth among these records, opens a case for every valid document that states its number or personal number.
 absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
 // Returns NotFound with the reason `waits_no_more`.

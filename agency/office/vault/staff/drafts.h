@@ -1,5 +1,5 @@
 #pragma once
-// Keeps what a person has typed and not yet finished. A draft is sealed, only its author gets it back, and nothing is logged.
+// Keeps what a person has typed and not finished. A draft is encrypted, only its author gets it back, and nothing is logged.
 
 #include <absl/status/statusor.h>
 
@@ -24,8 +24,8 @@ CREATE INDEX IF NOT EXISTS draft_lines ON drafts (line);
 CREATE INDEX IF NOT EXISTS draft_ends ON drafts (until);
 )";
 
-inline constexpr uint64_t kDraftLastsMs = kRequestLastsMs;  // after its last change
-inline constexpr size_t kMostDrafts = 50;                   // of one author, besides those of requests
+inline constexpr uint64_t kDraftLastsMs = kRequestLastsMs;  // counted from a draft's last change
+inline constexpr size_t kMostDrafts = 50;                   // per author, not counting drafts of requests
 inline constexpr size_t kMaxDraftBytes = 256 << 10, kMaxFormNameBytes = 100;
 
 // An erasure removes the drafts that name the record by any of the last three members.
@@ -38,7 +38,7 @@ struct Draft {
   std::optional<uint64_t> request{};
 };
 
-// A light handle on the drafts of one person in one office. They outlast that person's log-ins and passphrases.
+// Reads and writes the drafts of one person in one office. They outlast that person's log-ins and passphrases.
 class Drafts {
  public:
   Drafts(Vault& vault, const Actor& author);

@@ -29,14 +29,14 @@ struct StaffMember {
   uint64_t tried_ms = 0;
 };
 
-// Returns almost 100 bits, in groups of letters that nobody confuses.
+// Returns a passphrase of almost 100 random bits, in groups of letters that nobody confuses.
 std::string RandomPassphrase();
-// Refuses a token, and a person whose passphrase and office are a provider's affair (`no_passphrase`).
+// Fails with `no_passphrase` for a person whose passphrase and office an OpenID provider manages. It also refuses a token.
 absl::Status CheckHasPassphrase(const StaffMember& member);
 
 // Tells, without the key, whether the vault's desk asks for a log-in. Returns false if there is no such vault.
 absl::StatusOr<bool> HasClerks(const std::string& place);
-// Whether the vault is a shared one, which logs searches, views and look-ups. Needs no key either.
+// Tells, without the key, whether the vault is a shared one, which logs searches, views and look-ups.
 absl::StatusOr<bool> IsShared(const std::string& place);
 
 // Names that differ only in the case of Latin letters are the same. An auditor has no office.
@@ -44,8 +44,8 @@ class Staff {
  public:
   explicit Staff(Vault& vault);
 
-  // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. A supervisor makes it a shared vault,
-  // which releases before 0.4.0 refuse.
+  // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. A supervisor makes it a shared
+  // vault, which releases before 0.4.0 refuse.
   absl::Status Add(const Actor& person, std::string_view passphrase);
   // Refuses a name that is malformed, or taken (`name_taken`).
   absl::Status CheckNewName(const std::string& name);
@@ -92,12 +92,12 @@ class Staff {
   absl::Status RemoveSession(std::string_view token);
   absl::Status RemoveOldSessions(uint64_t now_ms);
 
-  // These name what CheckLogIn and ReadSession will read (Database::Expect).
+  // These prefetch what CheckLogIn and ReadSession will read (Database::Expect).
   void ExpectLogIn(const Actor& actor);
   void ExpectSession(std::string_view token);
 
  private:
-  // Until it is shared, a vault has all of them in one setting, as releases expect.
+  // Tells whether the staff has a table. Until it is shared, a vault keeps them in one setting, as earlier releases expect.
   absl::StatusOr<bool> HasTable();
   absl::StatusOr<std::vector<StaffMember>> ReadSetting();
   uint64_t RowOf(const std::string& name) const;
