@@ -308,13 +308,64 @@ TEST_F(Life, EachSuspicionOfFraudNeedsItsOwnAnswer) {
   EXPECT_TRUE(Do(ListCases()).cases.empty());
 }
 
-TEST_F(Life, AHeldRowKeepsItsSuspensionAgainstAnotherSource) {
-  const Paper again = Add(birth_).Again();
-  Do(RevokeRecords{The(birth_)}, "fraud");
-  Export(again, "suspended", "status", "police");
-  Export(again, "valid", "status", "registry");
-  Do(DecideCase{OnlyCase("repeats_ended").id, "accept"});
-  EXPECT_EQ(Status(again), "suspended");
+TEST_F(Life, AHeldRowKeepsItsRestrictionAndTheSuspensionOfEachSource) {
+  Do(RevokeRecords{The(Add(birth_))}, "fraud");
+  const Paper again = birth_.Again();
+  AddRecord form = Form(again);
+  form.restricted = true;
+  Do(form);
+  for (const char* const source : {"Police", "Court"}) Export(again, "suspended", "status", source);
+  TableRequest table = Table({again});
+  table.decide = "valid";
+  Do(PublishTable{table});
+  EXPECT_TRUE(Show(again).restricted);
+  for (const char* const source : {"Police", "Court"}) {
+    EXPECT_EQ(Status(again), "suspended");
+    Export(again, "valid", "status", source);
+  }
+  EXPECT_EQ(Status(again), "valid");
+}
+
+TEST_F(Life, NoCaseShowsAnAdoptionToAnotherOffice) {
+  Do(SuspendRecord{The(Add(birth_))}, "fraud");
+  office_ = kSouth;
+  Export(birth_.Again());
+  vault_->Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});
+  EXPECT_FALSE(Do(Form(birth_.Passport().With({{"birth_registration_number", birth_.number()}}))).ok);
+  const ShownCase one = OnlyCase("rests_on_fraud");
+  EXPECT_FALSE(one.against.has_value());
+  EXPECT_EQ(one.evidence, one.reason);
+}
+
+TEST_F(Life, AnAdoptionOutlastsLaterCorrectionsOfTheRegister) {
+  Export(birth_);
+  Do(CorrectRecord{The(birth_), {"family_name=Smyth"}, {}, true});
+  for (const char* const name : {"Smyth", "Smith"}) Export(birth_.With({{"family_name", name}}));
+  Export(birth_);
+  OnlyCase("conflict");
+  EXPECT_EQ(Value(birth_, "family_name"), "Smith");
+}
+
+TEST_F(Life, SourcesGoWithARecordToAnotherOffice) {
+  const Paper stale = birth_.With({{"birth_place", "Nan"}});
+  for (const char* const source : {"Town", "Church"}) Export(stale, "valid", "status", source);
+  HandOverRecords handing{kNorth, kSouth};
+  handing.records.attestation = {Show(birth_).attestation_number.value()};
+  handing.yes = true;
+  vault_->Do(handing);
+  office_ = kSouth;
+  Export(stale.With({{"birth_place", "Tak"}}), "valid", "status", "Town");
+  EXPECT_EQ(Export(stale, "valid", "status", "Church").unchanged, 1U);
+}
+
+TEST_F(Life, FraudFollowsAFormerNumberAndAReinstatementWarnsOfIt) {
+  const Paper passport = Add(Add(birth_).Passport().With({{"birth_registration_number", birth_.number()}})),
+              renumbered = birth_.Again();
+  Do(CorrectRecord{The(birth_), {"registration_number=" + renumbered.number()}});
+  Do(RevokeRecords{The(renumbered)}, "fraud");
+  OnlyCase("birth_was_fraud");
+  Do(SuspendRecord{The(passport)}, "lost");
+  EXPECT_EQ(Do(ReinstateRecord{The(passport)}, "lost").warnings.value().at(0).reason, "objection_overridden");
 }
 
 TEST_F(Life, AnOldExportReversesNoAdoption) {

@@ -54,7 +54,7 @@ IMPURE = re.compile(r'^(thread|mutex|shared_mutex|condition_variable|future|ctim
 # <chrono> has calendars, which are pure, and clocks, which are not.
 CLOCK = re.compile(r'\b(system|steady|high_resolution|utc)_clock\b|\bNowMs\(')
 # The compiler keeps the vault's writer to the executor (writes_test.py). It cannot see SQL, or who poses as a test.
-MAY_CHANGE_RECORDS = ('office/vault/', 'office/model/write_permit.h')
+MAY_CHANGE_RECORDS = ('office/vault/', 'office/model/write_permit.h', 'office/model/admitted.h')
 CHANGES_RECORDS = re.compile(r'\bTestPermit\b|(INTO|UPDATE|DELETE FROM) (records|batches)\b')
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 

@@ -50,8 +50,8 @@ def count_opened(dump, vault_key):
 
 
 def hashes(dump):
-    """Times have 13 digits. The vault's id is no hash of anything about a person."""
-    return set(re.findall(r'\b\d{14,19}\b', re.sub(r'.*vault id.*', '', dump))) - {str(2**63 - 1)}
+    """Times have 13 digits. The ids of the vault and of its sources are no hashes of anything about a person."""
+    return set(re.findall(r'\b\d{14,19}\b', re.sub(r'.*(vault id|rows of).*', '', dump))) - {str(2**63 - 1)}
 
 
 class Rekeying(unittest.TestCase):

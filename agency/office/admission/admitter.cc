@@ -10,6 +10,7 @@
 #include "office/vault/records/renewals.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/number_shape.h"
+#include "office/vault/staff/cases.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -31,6 +32,7 @@ absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
     }
   }
   database.Expect(sql::kHolds);
+  database.Expect(sql::kCasesWithNumber, vault_.search().NumberKey(type, number));
   database.Expect(sql::kHasLostBatch);
   people_.Expect(record);
   return absl::OkStatus();
@@ -45,8 +47,10 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
   facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);
   if (found.returning && !facts.death) {
     ASSIGN_OR_RETURN(StoredVersion returning, ReadToMakeValid(vault_, found.returning->version.id));
-    facts.deaths = std::move(returning.deaths);
+    facts.causes = std::move(returning.deaths);
   }
+  if (!found.before && found.known != Known::kChanged)
+    RETURN_IF_ERROR(AddHeldRows(*record.type, number, facts));
   const std::optional<RecordId> like = found.newest ? found.newest : found.with_shorter_number;
   if (!like || (found.known != Known::kUndecided && !HasOtherNames(found))) return facts;
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*like));
@@ -74,6 +78,24 @@ absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, Byt
   }
   return !lost_restrictions_->empty() &&
          lost_restrictions_->contains(RecoveryNotes(vault_).RestrictedNumberMark(record, number));
+}
+
+// What other sources have decided about a held row counts, whichever of them publishes it.
+absl::Status Admitter::AddHeldRows(const identity::RecordType& type, ByteView number, RecordFacts& facts) {
+  if (size_ == kTable && !held_numbers_) {
+    ASSIGN_OR_RETURN(held_numbers_, Cases(vault_).HeldNumbers());
+  }
+  if (held_numbers_ && held_numbers_->empty()) return absl::OkStatus();
+  const uint64_t key = vault_.search().NumberKey(type, number);
+  if (held_numbers_ && !std::ranges::binary_search(*held_numbers_, key)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<Case> all, Cases(vault_).WithNumber(key));
+  for (const Case& one : all) {
+    if (!one.row || !MaySee(vault_.log().actor(), *one.row)) continue;
+    facts.was_restricted |= one.row->is_restricted;
+    if (one.is_suspended && one.source != vault_.log().author().source)
+      facts.causes.insert(Cause::OfTable(one.source));
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::office

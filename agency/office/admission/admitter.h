@@ -30,6 +30,7 @@ class Admitter {
                                   const RowPolicy& policy, std::span<const Refusal> warnings = {});
 
  private:
+  absl::Status AddHeldRows(const identity::RecordType& type, ByteView number, RecordFacts& facts);
   absl::StatusOr<bool> WasRestricted(const identity::Record& record, ByteView number,
                                      const Comparison& found);
 
@@ -37,6 +38,7 @@ class Admitter {
   const Size size_;
   PeopleCheck people_;
   std::optional<std::set<std::string>> lost_restrictions_;
+  std::optional<std::vector<uint64_t>> held_numbers_;
 };
 
 // Returns the vault's current author, with Author::source set to `source`.

@@ -193,6 +193,7 @@ absl::StatusOr<RecordFacts> PeopleCheck::OfRow(const identity::Record& record, c
 
 absl::StatusOr<Evidence> PeopleCheck::EvidenceOf(RecordId id) {
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, id));
+  if (stored.held && !MayFollowFormerIdentity(vault_.log().actor(), *stored.held)) return Evidence();
   if (stored.held && IsRestricted(*stored.held))
     return Evidence{id};  // Other offices may read the request and the log.
   ASSIGN_OR_RETURN(std::set<std::string> grounds, GroundsOf(stored));
@@ -236,6 +237,9 @@ absl::StatusOr<std::vector<PeopleCheck::Related>> PeopleCheck::RelatedTo(const i
   for (const PersonMatch& match : matches) {
     ASSIGN_OR_RETURN(const Bearing bearing, match.id == own ? Bearing::kNone : BearingOf(match, record));
     if (bearing == Bearing::kNone) continue;
+    if (bearing == Bearing::kDuplicate && !MayFollowFormerIdentity(vault_.log().actor(), match.held) &&
+        StatesOtherName(person, match.person))
+      continue;
     const bool is_visible = MaySee(vault_.log().actor(), match.held);
     ASSIGN_OR_RETURN(const auto cause, bearing == Bearing::kRepeatsCancelled ? CauseAgainst(record)
                                                                              : std::optional<RecordId>());

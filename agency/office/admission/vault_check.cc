@@ -52,7 +52,9 @@ class Readmission {
         all.push_back({id, one.evidence.id, one.reason});
         ASSIGN_OR_RETURN(const bool is_overridden, WasOverridden(all.back()));
         ASSIGN_OR_RETURN(const bool is_other, IsOtherThanDeceased(all.back()));
-        if (is_overridden || is_other) asks_again |= settled.insert(one.evidence.id).second;
+        if (!is_overridden && !is_other) continue;
+        all.pop_back();
+        asks_again |= settled.insert(one.evidence.id).second;
       }
     }
     if (std::ranges::count(all, "after_death", &Doubt::why) == 0)
@@ -108,6 +110,7 @@ class Readmission {
   }
 
   absl::StatusOr<bool> IsOtherThanDeceased(const Doubt& doubt) {
+    if (doubt.against == kNoRecord) return false;
     NoticeStore store(vault_);
     ASSIGN_OR_RETURN(std::vector<DeathMark> marks, store.MarksOf(doubt.against));
     ASSIGN_OR_RETURN(const std::optional<StoredNotice> own, store.OfDeath(doubt.against));
@@ -343,11 +346,12 @@ absl::Status CheckMerged(Vault& vault, MergeResult& result) {
     const OfficeLog::As as(vault.log(), OwnerOfChecked(*stored.held));
     ASSIGN_OR_RETURN(const std::vector<Doubt> doubts, readmission.Objections(stored));
     for (const Doubt& doubt : doubts) {
-      if (merged.Has(id) == merged.Has(doubt.against) || doubt.why == kCaseHolderDied) continue;
+      const bool is_named = doubt.against != kNoRecord;
+      if ((is_named && merged.Has(id) == merged.Has(doubt.against)) || doubt.why == kCaseHolderDied) continue;
       // The merged vault's ids are the larger ones.
       const MergeConflict pair{MergeConflict::kEnded, std::max(id, doubt.against),
                                std::min(id, doubt.against)};
-      if (doubt.why != "repeats_ended" || IsDocument(*stored.held->record.type)) {
+      if (!is_named || doubt.why != "repeats_ended" || IsDocument(*stored.held->record.type)) {
         RETURN_IF_ERROR(OpenCaseOfDoubt(vault, doubt).status());
       } else if (std::ranges::count(result.conflicts, pair) == 0) {
         result.conflicts.push_back(pair);

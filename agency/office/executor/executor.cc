@@ -20,6 +20,7 @@
 #include "office/vault/records/record_writer_filings.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/sources/row_sources.h"
 #include "office/vault/staff/approvals.h"
 #include "office/vault/staff/staff.h"
 
@@ -71,7 +72,8 @@ absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RenumberPlan& 
 }
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const HandOverPlan& plan) {
-  return Refiler(vault, writer).HandOver(plan);
+  RETURN_IF_ERROR(Refiler(vault, writer).HandOver(plan));
+  return RowSources(vault).TakeOver(vault, plan.from, plan.to);
 }
 
 absl::Status StoreLocal(Vault& vault, RecordWriter&, const PublicationPlan& plan) {
@@ -192,8 +194,8 @@ absl::StatusOr<MergeResult> Executor::Merge(const VaultToMerge& source, const On
     return SuspendCopies().status();
   };
   ASSIGN_OR_RETURN(MergeResult result, MergeVault(vault_, WritePermit(), source, on_progress, before_commit));
-  RETURN_IF_ERROR(registrar_.FlushOutbox());
   RETURN_IF_ERROR(registrar_.LetOthersWork());
+  RETURN_IF_ERROR(registrar_.FlushOutbox());
   RETURN_IF_ERROR(FinishPending().status());
   return result;
 }

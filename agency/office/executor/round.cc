@@ -159,8 +159,8 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
   for (ReadyRecord& one : ready) {
     if (one.held->replaces) replaced.push_back(*one.held->replaces);
     RETURN_IF_ERROR(WarnOfLastingDispute(registrar_, vault_, *one.held));
-    if (!one.held->deaths.empty())
-      RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, {{*one.held->replaces, one.held->deaths}}));
+    if (one.held->replaces && !one.held->causes.empty())
+      RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, {{*one.held->replaces, one.held->causes}}));
     one.held->author = entry.author;
     if (!one.held->office) one.held->office = entry.author->actor.office;
     Batch& batch = batches_[{one.held->record.type->type, keep_until_ms / kKeptAlikeMs, initial_status}];

@@ -124,6 +124,9 @@ RowMerge MergeRow(const HeldRecord& held, const std::string& source, identity::R
   if (merge.keeps_correction || merge.keeps_others) identity::Derive(row);
   if (!merge.notes) return merge;
   if (!source.empty()) merge.notes->last_rows[source] = merge.row;
+  merge.taken = taken;
+  // The values from before an adoption must be recognised for ever.
+  if (held.former.is_confidential) return merge;
   size_t left = merge.row.size();
   for (const uint8_t slot : taken) {
     left -= merge.notes->before.erase(slot);

@@ -19,6 +19,7 @@ struct RowMerge {
   ValueHashes row{};  // This is the source's last row from now on.
   std::optional<ByHand> notes{};  // A version with the merged values gets these.
   bool keeps_others = false;      // The source has not changed a value that another source has changed.
+  std::vector<uint8_t> taken{};   // In these slots, the source's values replace a clerk's.
   SourceId source = 0;
   ValueHashes behind{};  // This is its HeldRecord::behind from now on, unless its conflicts are accepted.
 };

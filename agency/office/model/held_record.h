@@ -64,7 +64,7 @@ struct HeldRecord {
   std::vector<RecordId> to_compare{};      // These are its possible duplicates.
   bool is_revoked_in_register = false;     // OpenCRVS has revoked it, so it is suspended at once.
   std::string overrides{};                 // A clerk has overridden these objections.
-  Causes deaths{};                         // It returns suspended for these deaths.
+  Causes causes{};                         // It is suspended for these from the start.
   Admitted admitted{};
 
   // The vault keeps these two from version to version.

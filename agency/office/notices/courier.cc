@@ -344,7 +344,7 @@ absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged
       if (!is_stopped && !is_due(dispatch)) continue;
       absl::Status sent = trouble.ok() && names_people(dispatch) ? statuses : trouble;
       if (sent.ok()) {
-        ASSIGN_OR_RETURN(std::optional<NoticeMessage> message, outbox.LetLeave(dispatch));
+        ASSIGN_OR_RETURN(std::optional<NoticeMessage> message, outbox.BeginSending(dispatch));
         if (!message) continue;
         sent = trouble = Send(*message, partner, out, done);
       }

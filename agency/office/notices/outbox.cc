@@ -344,7 +344,7 @@ absl::StatusOr<std::vector<Dispatch>> Outbox::OnTheirWay() {
 }
 
 // The message is made anew each time, so that the vault keeps no second copy of a person's data.
-absl::StatusOr<std::optional<NoticeMessage>> Outbox::LetLeave(const Dispatch& dispatch) {
+absl::StatusOr<std::optional<NoticeMessage>> Outbox::BeginSending(const Dispatch& dispatch) {
   ASSIGN_OR_RETURN(const std::optional<HeldRecord> held, ValidRecord(vault_, dispatch.record));
   if (held && dispatch.kind != kNoticeWithdrawn)
     RETURN_IF_ERROR(StopIfProtected(dispatch, held->record).status());

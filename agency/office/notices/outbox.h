@@ -63,7 +63,7 @@ class Outbox {
   // Lists the released notices without an answer. One whose person has got a protection status since goes back to a clerk.
   absl::StatusOr<std::vector<Dispatch>> OnTheirWay();
   // Notes that the notice may be sent, and returns its message. Returns nothing if it was stopped or replaced meanwhile.
-  absl::StatusOr<std::optional<NoticeMessage>> LetLeave(const Dispatch& dispatch);
+  absl::StatusOr<std::optional<NoticeMessage>> BeginSending(const Dispatch& dispatch);
   absl::Status NoteAttempt(const Dispatch& dispatch, uint64_t again_ms, const std::string& problem);
   // Stores a partner's answer. Returns false if no notice waits for it.
   absl::StatusOr<bool> TakeAnswer(const Partner& partner, const NoticeMessage& answer);

@@ -68,13 +68,23 @@ absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decide
     ASSIGN_OR_RETURN(Evidence own, PeopleCheck(vault).EvidenceOf(*next.replaces));
     admission.objections.push_back({"revoked", std::move(own)});
   }
-  admission.facts.deaths.clear();  // The plan has them already.
+  admission.facts.causes.clear();  // The plan has them already.
   MarkAdmitted(admission, next);
   if (admission.facts.resembles_ended)
     decided.outcome.warnings.push_back(
         {next.record.type->slots.data(), identity::RejectCode::kPersonWasRevoked});
   if (!admission.objections.empty()) decided.intent.counts[Act::kReinstate] = 1;
   if (!change.was_requested) ShowOverrides(admission, decided.intent);
+  return absl::OkStatus();
+}
+
+// The document's case comes back when it is valid again, but the clerk should know before.
+absl::Status WarnOfFraud(Vault& vault, RecordId id, ChangeOutcome& outcome) {
+  ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, id));
+  if (!stored.held || !IsDocument(*stored.held->record.type)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const RecordFacts facts, PeopleCheck(vault).Of(stored.held->record, {}));
+  if (facts.fraud)
+    outcome.overridden.push_back(Objection{CaseSentence("rests_on_fraud"), *facts.fraud}.Text() + ".");
   return absl::OkStatus();
 }
 
@@ -173,6 +183,8 @@ absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vau
     registrar.profile().note(
         "warning: only the former network has attested this record. After revoking it, run "
         "`symbolon records reattest` again, or look-ups will not find it as revoked");
+  if (change_.act == Act::kReinstate && decided.outcome.causes.empty())
+    RETURN_IF_ERROR(WarnOfFraud(vault, change_.ids[0], decided.outcome));
   outcome_ = decided.outcome;
   return decided;
 }

@@ -74,8 +74,8 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   StatusDecisions unused;
   stored.causes = AdmitLifting(stored, own, unused);
   if (stored.causes.empty() && !is_held_back && !may_return) return act;
-  beside_others_[*act].ids.push_back(id);
-  beside_others_[*act].lines.push_back(row.line);
+  with_other_causes_[*act].ids.push_back(id);
+  with_other_causes_[*act].lines.push_back(row.line);
   if (act == Act::kReinstate) remaining_.merge(stored.causes);
   return std::nullopt;
 }
@@ -130,9 +130,9 @@ std::string RowStatuses::Question() const {
 void RowStatuses::AddTo(Intent& intent) const {
   // An approval must not bring back a record that has returned and ended again since.
   if (!returning_.empty()) intent.content += IdRanges::Of({returning_.begin(), returning_.end()}).Text();
-  if (changes_.empty() && beside_others_.empty()) return;
+  if (changes_.empty() && with_other_causes_.empty()) return;
   std::vector<RecordId> ids = intent.records.First(SIZE_MAX);
-  for (const auto* const part : {&changes_, &beside_others_}) {
+  for (const auto* const part : {&changes_, &with_other_causes_}) {
     for (const auto& [act, changes] : *part) {
       intent.counts[act] += changes.ids.size();
       ids.insert(ids.end(), changes.ids.begin(), changes.ids.end());
@@ -158,12 +158,12 @@ void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
   summary.warnings.push_back(
       {"", "other_cause",
        fmt::format("The table no longer suspends some records ({}), but they stay suspended for: {}.",
-                   LinesText(beside_others_.at(Act::kReinstate).lines), CausesText(remaining_))});
+                   LinesText(with_other_causes_.at(Act::kReinstate).lines), CausesText(remaining_))});
 }
 
 std::vector<RecordId> RowStatuses::IdsFor(Act act) const {
   std::vector<RecordId> ids = act == Act::kSuspend ? claimed_ : std::vector<RecordId>();
-  for (const auto* const changes : {&changes_, &beside_others_}) {
+  for (const auto* const changes : {&changes_, &with_other_causes_}) {
     if (const auto found = changes->find(act); found != changes->end())
       ids.insert(ids.end(), found->second.ids.begin(), found->second.ids.end());
   }

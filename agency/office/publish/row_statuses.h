@@ -58,8 +58,8 @@ class RowStatuses {
   std::optional<absl::flat_hash_set<RecordId>> by_table_;
   absl::flat_hash_set<RecordId> not_valid_;
   std::map<Act, Changes> changes_;
-  std::map<Act, Changes> beside_others_;  // changes to records that stay suspended for other causes
-  Causes remaining_;                      // the other causes of the records whose rows are valid
+  std::map<Act, Changes> with_other_causes_;  // changes to records that stay suspended for other causes
+  Causes remaining_;                          // the other causes of the records whose rows are valid
   std::set<RecordId> returning_;
   std::vector<std::string> shown_;
 };

@@ -132,6 +132,9 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
                         "Another source has changed this record since, and its values stay. If that table "
                         "was wrong, undo it: symbolon records publications."});
   if (facts.may_be_erased) add(identity::RejectCode::kMayBeErased);
+  if (HasCause(facts.causes, Cause::kTable))
+    warnings.push_back({"", "other_cause",
+                        "Another source has called this record suspended, so it is published as suspended."});
   if (facts.was_restricted)
     warnings.push_back({"", "restricted_again",
                         "A former record with this number was restricted, so this one is restricted too."});
@@ -213,7 +216,7 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
 void MarkAdmitted(const Admission& admission, HeldRecord& next) {
   next.admitted = AdmissionStamp::If(admission.attests());
   next.to_compare = admission.facts.to_compare;
-  next.deaths = admission.facts.deaths;
+  next.causes = admission.facts.causes;
   next.overrides = admission.ObjectionsText();
   next.is_restricted |= admission.facts.was_restricted;
 }

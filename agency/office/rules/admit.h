@@ -63,9 +63,9 @@ struct RecordFacts {
   std::optional<Evidence> fraud{};  // The document rests on a birth that was ended for fraud.
   std::optional<Evidence> ended{};  // The row repeats a revoked or suspended record of its person.
   Evidence like_number{};           // The Comparison has doubts about this record with a similar number.
-  Causes deaths{};                  // These deaths were confirmed while the returning record was revoked.
-  bool repeats_row = false;         // The row repeats a revoked or suspended row of its own table.
-  bool was_restricted = false;      // A lost or ended record with its number was restricted.
+  Causes causes{};           // Deaths or other sources have given these while the record was revoked or held.
+  bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
+  bool was_restricted = false;  // A lost or ended record with its number was restricted.
   bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false;
   std::optional<RecordId> duplicate{};  // This valid record is of the same event.
   std::vector<RecordId> to_compare{};   // These go into HeldRecord::to_compare.
@@ -73,7 +73,7 @@ struct RecordFacts {
   // Tells whether these facts lead to more than warnings.
   bool ShapeVersion() const {
     return death || fraud || ended || like_number.id != kNoRecord || repeats_row || was_restricted ||
-           !deaths.empty() || !to_compare.empty();
+           !causes.empty() || !to_compare.empty();
   }
 };
 

@@ -64,6 +64,8 @@ bool LosesDissolution(const identity::Record& before, const identity::Record& ne
 }
 
 bool RestsOnBirth(const NamedPerson& holder, const NamedPerson& newborn, Likeness likeness) {
+  // The stated number may be one that the birth had before a correction, or that of its duplicate.
+  if (newborn.is_newborn && likeness == Likeness::kSame && !holder.birth_number.empty()) return true;
   const std::vector<Bytes> stated =
       NumbersOf({.personal_number = holder.personal_number, .birth_number = holder.birth_number});
   return newborn.is_newborn && likeness >= Likeness::kPossible &&

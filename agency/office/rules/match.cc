@@ -110,7 +110,7 @@ std::optional<ValueHashes> NewLastRow(const Comparison& found) {
   ValueHashes row = is_known ? rows.at(found.source) : ValueHashes();
   // A value that has not taken effect must count as changed at the next run too.
   for (const auto& [slot, hash] : found.merge.row) {
-    if (found.merge.notes && found.merge.notes->before.contains(slot)) row[slot] = hash;
+    if (std::ranges::count(found.merge.taken, slot) == 0) row[slot] = hash;
   }
   if (is_known ? rows.at(found.source) == row : row.size() < found.merge.row.size()) return std::nullopt;
   return row;

@@ -52,7 +52,7 @@ absl::StatusOr<bool> VaultStorage::BeginRuns(const std::function<void(uint64_t)>
   return true;
 }
 
-absl::Status VaultStorage::NoteTwins(uint64_t number_key, OfficeId office, const HeldRecord& twin) {
+absl::Status VaultStorage::NoteDuplicates(uint64_t number_key, OfficeId office, const HeldRecord& twin) {
   ASSIGN_OR_RETURN(
       const std::vector<uint64_t> made,
       database_.Integers(

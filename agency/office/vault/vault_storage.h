@@ -35,7 +35,7 @@ class VaultStorage {
   // Rebuilds the indexes as sorted runs. Returns false if the vault has runs already, or needs none.
   absl::StatusOr<bool> BeginRuns(const std::function<void(uint64_t)>& on_rebuilding);
   // Adds a pair of possible duplicates to the task lists of their offices.
-  absl::Status NoteTwins(uint64_t number_key, OfficeId office, const HeldRecord& twin);
+  absl::Status NoteDuplicates(uint64_t number_key, OfficeId office, const HeldRecord& twin);
 
   // While this is set, RecoveryNotes::HasEnded knows no other numbers.
   const std::set<uint64_t>*& ended_numbers_filter() { return ended_numbers_filter_; }

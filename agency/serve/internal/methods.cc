@@ -255,7 +255,7 @@ void Methods::CountRefusal(absl::StatusCode code) {
 absl::Status Methods::Health() const {
   if (const absl::Status token = files::TokenTrouble(); !token.ok()) return TokenIsAway(token);
   const offline::LinkState link = verifier_.link();
-  return link.snapshot_ms || (link.contact_ms && !link.offline) ? absl::OkStatus() : NothingToGoBy();
+  return link.snapshot_ms || (link.contact_ms && !link.offline) ? absl::OkStatus() : NoTrustDataError();
 }
 
 std::string Methods::Metrics() {

@@ -110,7 +110,7 @@ absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUp
 
 }  // namespace
 
-absl::Status NothingToGoBy() {
+absl::Status NoTrustDataError() {
   return absl::UnavailableError("no node answers, and there is no status snapshot yet");
 }
 
@@ -126,9 +126,9 @@ template <typename Operation>
 absl::StatusOr<typename Operation::Reply> VerifierCalls::Check(Call& call, Turns& turns,
                                                                const Operation& request) {
   ASSIGN_OR_RETURN(const Turns::Turn turn, turns.Take());
-  if (link().offline && !files::FileExists(trust_file_)) return NothingToGoBy();
+  if (link().offline && !files::FileExists(trust_file_)) return NoTrustDataError();
   absl::StatusOr<typename Operation::Reply> reply = call.Run(request);
-  if (absl::IsNotFound(reply.status()) && !files::FileExists(trust_file_)) return NothingToGoBy();
+  if (absl::IsNotFound(reply.status()) && !files::FileExists(trust_file_)) return NoTrustDataError();
   return reply;
 }
 

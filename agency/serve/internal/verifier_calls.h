@@ -12,7 +12,7 @@
 namespace symbolon::serve::internal {
 
 // The error of a service that has never reached a node.
-absl::Status NothingToGoBy();
+absl::Status NoTrustDataError();
 
 // Thread-safe.
 class VerifierCalls {

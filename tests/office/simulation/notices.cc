@@ -215,7 +215,7 @@ class NoticeHistory {
     std::vector<NoticeMessage> arriving;
     for (const Dispatch& dispatch : leaving) {
       if (dispatch.kind != kNoticeWithdrawn) may_have_left_.insert(dispatch.thread);
-      ASSIGN_OR_RETURN(const std::optional<NoticeMessage> left, outbox.LetLeave(dispatch));
+      ASSIGN_OR_RETURN(const std::optional<NoticeMessage> left, outbox.BeginSending(dispatch));
       if (!left) continue;
       const NoticeMessage& message = *left;
       Demand(message.kind != kNoticeWithdrawn || may_have_left_.contains(message.thread),

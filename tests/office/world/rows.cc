@@ -89,10 +89,10 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
     if (status_ == "suspended") fate.causes.insert("table");
     if (status_ == "valid" && !is_refused) fate.causes.erase("table");
   });
-  // The row of a revoked record is left out, but its suspension counts once the revocation is undone.
+  // The row of a revoked record is left out, but its suspension counts once the revocation is undone. So does that of a held row.
   if (status_ == "suspended") {
-    world_.judge.Note(entry_, effect, [](Fate& fate) {
-      if (fate.life == Life::kRevoked) fate.causes.insert("table");
+    world_.judge.Note(entry_, effect, [&](Fate& fate) {
+      if (fate.life == Life::kRevoked || (is_refused && !fate.IsLive())) fate.causes.insert("table");
     });
   }
   if (status_ != "revoked") return;

@@ -7,10 +7,14 @@ inline constexpr char kVersion[] =
     "SELECT standing, sealed IS NULL, replaces, status, time, attestation + id - first FROM records LEFT "
     "JOIN undecided USING (id) LEFT JOIN batches ON first = (SELECT first FROM batches WHERE first <= ?1 "
     "ORDER BY first DESC LIMIT 1) WHERE id = ?1";
+// The last column tells of an adoption, which release 0.4.0 has noted only in `unlinked`.
 inline constexpr char kRecord[] =
     "SELECT sealed, replaces, standing, written, (SELECT CASE WHEN id < first + count THEN signs END FROM "
-    "separators WHERE first <= id ORDER BY first DESC LIMIT 1), office, is_restricted FROM records LEFT JOIN "
-    "written_numbers USING (id) LEFT JOIN owners USING (id) WHERE id = ?";
+    "separators WHERE first <= id ORDER BY first DESC LIMIT 1), office, is_restricted, CASE WHEN replaces IS "
+    "NOT NULL THEN (WITH RECURSIVE earlier (one) AS (SELECT CAST(?1 AS BIGINT) UNION ALL SELECT (SELECT "
+    "replaces FROM records WHERE id = one AND replaces + 0 < id) FROM earlier WHERE one IS NOT NULL) SELECT "
+    "count((SELECT 1 FROM unlinked WHERE id = one)) FROM earlier) END FROM records LEFT JOIN written_numbers "
+    "USING (id) LEFT JOIN owners USING (id) WHERE id = ?1";
 inline constexpr char kReceipt[] = "SELECT receipt FROM batches WHERE first <= ? ORDER BY first DESC LIMIT 1";
 inline constexpr char kKeepUntil[] =
     "SELECT coalesce((SELECT until FROM retention WHERE id = ?1), keep_until) FROM batches WHERE first <= ?1 "
@@ -82,5 +86,7 @@ inline constexpr char kSettingsWithPrefix[] =
 inline constexpr char kFormat[] = "SELECT number FROM format";
 
 inline constexpr char kHasFormat[] = "SELECT 1 WHERE to_regclass('format') IS NOT NULL";
+
+inline constexpr char kCasesWithNumber[] = "SELECT id FROM cases WHERE number = ?";
 
 }  // namespace symbolon::office::sql

@@ -31,6 +31,7 @@
 #include "office/vault/search/people_index.h"
 #include "office/vault/search/postgres_index.h"
 #include "office/vault/sources/mapping_store.h"
+#include "office/vault/sources/row_sources.h"
 #include "office/vault/staff/cases.h"
 #include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
@@ -164,7 +165,7 @@ class Merger {
                          "SELECT first + ?1, count, time, keep_until, entry, attestation, signed, body, "
                          "receipt FROM batches"));
     RETURN_IF_ERROR(Copy(merged, "unprinted", "n", "SELECT id + ?1 FROM unprinted"));
-    RETURN_IF_ERROR(Copy(merged, "unlinked", "n", "SELECT id + ?1 FROM unlinked"));
+    RETURN_IF_ERROR(RowSources(target_).TakeOver(*source_, kWholeAgency, merged.office));
     RETURN_IF_ERROR(RetireFormerCauses(into_));
     RETURN_IF_ERROR(Copy(merged, "causes", "nnnn",
                          "SELECT record + ?1, kind, 0, is_lifted FROM causes WHERE notice = 0"));
@@ -419,8 +420,8 @@ class Merger {
     result.conflicts.push_back(
         {is_same ? MergeConflict::kDuplicate : MergeConflict::kSameNumber, id, other_id});
     if (!is_same || !result.is_new) return absl::OkStatus();
-    return target_.storage().NoteTwins(target_.search().NumberKey(*own.record.type, own.number, own.office),
-                                       *own.office, *other);
+    return target_.storage().NoteDuplicates(
+        target_.search().NumberKey(*own.record.type, own.number, own.office), *own.office, *other);
   }
 
   Vault& target_;

@@ -29,13 +29,17 @@ absl::StatusOr<VaultBatch> LedgerOutbox::PendingBatch(RecordId first) {
   batch.signed_batch = Bytes(get.Blob(3));
   batch.body = Bytes(get.Blob(4));
   ASSIGN_OR_RETURN(const auto suspended,
-                   database_.Integer<RecordId>("SELECT record FROM causes WHERE record >= ? AND record < ?",
-                                               first, first + get.Integer(0)));
-  ASSIGN_OR_RETURN(const Suspension suspension, suspended ? SuspensionOf(vault_, *suspended) : Suspension());
-  if (!suspension.causes.empty()) batch.to_suspend = *suspension.causes.begin();
+                   database_.Integers<RecordId>("SELECT record FROM causes WHERE record >= ? AND record < ?",
+                                                first, first + get.Integer(0)));
+
   for (uint64_t i = 0; i < get.Integer(0); ++i) {
     ASSIGN_OR_RETURN(HeldRecord held, vault_.records().Record(first + i));
     batch.records.push_back(std::move(held));
+  }
+  for (const RecordId id : suspended) {
+    ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, id));
+    batch.records[id - first].causes = suspension.causes;
+    if (HasCause(suspension.causes, Cause::kOpenCrvs)) batch.to_suspend = Cause{Cause::kOpenCrvs};
   }
   return batch;
 }

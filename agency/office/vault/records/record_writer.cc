@@ -258,11 +258,11 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
       continue;
     }
     ASSIGN_OR_RETURN(const std::optional<HeldRecord> twin,
-                     vault_.search().FindTwin(held.record, held.number, keys,
-                                              earlier == id ? std::nullopt : std::optional(earlier),
-                                              Standing::kValid, /*as_actor=*/false));
+                     vault_.search().FindDuplicate(held.record, held.number, keys,
+                                                   earlier == id ? std::nullopt : std::optional(earlier),
+                                                   Standing::kValid, /*as_actor=*/false));
     if (twin && !IsBornRevoked(held))
-      RETURN_IF_ERROR(vault_.storage().NoteTwins(*keys.number, *held.office, *twin));
+      RETURN_IF_ERROR(vault_.storage().NoteDuplicates(*keys.number, *held.office, *twin));
   }
   batch.keys.clear();
   for (const char* const sql :

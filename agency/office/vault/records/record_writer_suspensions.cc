@@ -175,6 +175,12 @@ absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& ch
 }
 
 absl::Status RecordWriter::AddInitialCauses(const VaultBatch& batch) {
+  for (size_t i = 0; i < batch.records.size(); ++i) {
+    const HeldRecord& held = batch.records[i];
+    if (held.replaces || held.causes.empty()) continue;
+    RETURN_IF_ERROR(RetireFormerCauses(database_));
+    RETURN_IF_ERROR(StoreCauses(vault_, RecordIdentity((batch.first + i).value()), {held.causes}));
+  }
   for (size_t i = 0; batch.to_suspend && i < batch.records.size(); ++i) {
     ASSIGN_OR_RETURN(const Suspension before, SuspensionOf(vault_, batch.first + i));
     if (before.causes.empty() || batch.to_suspend->kind != Cause::kUnknown)

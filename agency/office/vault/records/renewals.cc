@@ -39,7 +39,7 @@ absl::Status NoteRenewals(Vault& vault, const VaultBatch& batch) {
   for (const HeldRecord& held : batch.records) {
     ASSIGN_OR_RETURN(const auto old, FindReplacedDocument(vault, held.record, held.office));
     if (!old || held.standing != Standing::kValid) continue;
-    RETURN_IF_ERROR(vault.storage().NoteTwins(
+    RETURN_IF_ERROR(vault.storage().NoteDuplicates(
         vault.search().NumberKey(*held.record.type, held.number, held.office), *held.office, old->second));
   }
   return absl::OkStatus();

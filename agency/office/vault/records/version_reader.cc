@@ -48,6 +48,7 @@ absl::StatusOr<HeldRecord> VersionReader::Record(RecordId id) {
   held.standing = static_cast<Standing>(get.Integer(2));
   held.office = OfficeId(get.Integer(5));
   held.is_restricted = get.Integer(6) != 0;
+  held.former.is_confidential |= get.Integer(7) != 0;
   held.written =
       get.Blob(3).empty()
           ? WithSeparators(held.number, get.Blob(4))

@@ -69,20 +69,6 @@ bool HasNewLinks(const NamedPerson& person, std::set<Bytes>& followed) {
   return followed.size() > before;
 }
 
-// Release 0.4.0 has noted an adoption only in this table.
-absl::StatusOr<bool> WasUnlinked(Vault& vault, RecordId id) {
-  return vault.storage().database().HasRow(
-      "SELECT 1 FROM unlinked WHERE id IN (WITH RECURSIVE earlier (one) AS (SELECT CAST(? AS BIGINT) UNION "
-      "ALL SELECT replaces FROM records JOIN earlier ON id = one WHERE replaces + 0 < id) SELECT one FROM "
-      "earlier)",
-      id);
-}
-
-bool MayFollowFormerIdentity(const Actor& actor, const HeldRecord& held) {
-  return !held.former.is_confidential || HasWholeVault(actor) ||
-         (!actor.is_visiting && held.office == actor.office);
-}
-
 // Compares `person` with the record's subject as that was before its corrections.
 Likeness CompareWithFormerIdentity(const NamedPerson& person, const HeldRecord& held) {
   const auto is_former = [&](uint64_t mark) { return held.former.marks.contains(mark); };
@@ -160,6 +146,11 @@ absl::StatusOr<std::vector<RecordId>> ThoseWithHistory(Database& database, const
 
 }  // namespace
 
+bool MayFollowFormerIdentity(const Actor& actor, const HeldRecord& held) {
+  return !held.former.is_confidential || HasWholeVault(actor) ||
+         (!actor.is_visiting && held.office == actor.office);
+}
+
 Bytes FormerIdentityKey(uint64_t mark) {
   return fmt::format("formerly {}", mark);
 }
@@ -231,9 +222,7 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::Matches(const NamedPerson&
     if (absl::IsNotFound(held.status())) continue;
     RETURN_IF_ERROR(held.status());
     if (held->standing == Standing::kToReplace) continue;
-    if (WasPersonCorrected(*held) && !held->former.is_confidential) {
-      ASSIGN_OR_RETURN(held->former.is_confidential, WasUnlinked(vault_, id));
-    }
+
     const bool looks_back = MayFollowFormerIdentity(vault_.log().actor(), *held);
     PersonMatch match = CompareSubjects(person, looks_back ? source : nullptr, {id, *std::move(held)});
     has_own_birth |= IsOwnValidBirth(match);
@@ -370,7 +359,7 @@ absl::Status PeopleIndex::NotePairs(const HeldRecord& held, uint64_t number_key)
     ASSIGN_OR_RETURN(const Version version, vault_.records().Get(newest));
     if (version.erased) continue;
     ASSIGN_OR_RETURN(const HeldRecord other, vault_.records().Record(newest));
-    RETURN_IF_ERROR(vault_.storage().NoteTwins(number_key, *held.office, other));
+    RETURN_IF_ERROR(vault_.storage().NoteDuplicates(number_key, *held.office, other));
     ASSIGN_OR_RETURN(const bool is_suspended, vault_.records().IsSuspended(version.attestation));
     if (!IsRestricted(other) || (version.standing == Standing::kValid && !is_suspended)) continue;
     RETURN_IF_ERROR(vault_.storage().database().Run(

@@ -37,6 +37,8 @@ struct PersonMatch {
 
 // Returns the key under which a version with this FormerIdentities::marks is found.
 Bytes FormerIdentityKey(uint64_t mark);
+// Tells whether the actor may learn who the record's person was before. After an adoption, only the record's own office may.
+bool MayFollowFormerIdentity(const Actor& actor, const HeldRecord& held);
 // Returns the keys that a version has in addition to its SearchWords.
 std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
 

@@ -171,8 +171,8 @@ absl::StatusOr<std::optional<Bytes>> RecordSearch::SamePerson(const identity::Re
                                                               Standing standing, RecordId* its_id) {
   RecordId id{};
   ASSIGN_OR_RETURN(const std::optional<HeldRecord> twin,
-                   FindTwin(record, number, KeysWithoutWords(record, number), std::nullopt, standing,
-                            /*as_actor=*/true, &id));
+                   FindDuplicate(record, number, KeysWithoutWords(record, number), std::nullopt, standing,
+                                 /*as_actor=*/true, &id));
   if (!twin) return std::nullopt;
   if (its_id != nullptr) *its_id = id;
   return NumberToShow(id);
@@ -185,11 +185,11 @@ absl::StatusOr<Bytes> RecordSearch::NumberToShow(RecordId id) {
   return office.code + ":" + held.number;
 }
 
-absl::StatusOr<std::optional<HeldRecord>> RecordSearch::FindTwin(const identity::Record& record,
-                                                                 ByteView number, const RecordKeys& keys,
-                                                                 std::optional<RecordId> not_indexed,
-                                                                 Standing standing, bool as_actor,
-                                                                 RecordId* its_id) {
+absl::StatusOr<std::optional<HeldRecord>> RecordSearch::FindDuplicate(const identity::Record& record,
+                                                                      ByteView number, const RecordKeys& keys,
+                                                                      std::optional<RecordId> not_indexed,
+                                                                      Standing standing, bool as_actor,
+                                                                      RecordId* its_id) {
   std::optional<HeldRecord> twin;
   if (!keys.person) return twin;
   const auto look_at = [&](uint64_t id) -> absl::StatusOr<bool> {

@@ -51,10 +51,11 @@ class RecordSearch {
   absl::StatusOr<Bytes> NumberToShow(RecordId id);
   // Works like SamePerson, but returns the record. It finds hidden records only if `as_actor` is false. It also compares the
   // version `not_indexed`.
-  absl::StatusOr<std::optional<HeldRecord>> FindTwin(const identity::Record& record, ByteView number,
-                                                     const RecordKeys& keys,
-                                                     std::optional<RecordId> not_indexed, Standing standing,
-                                                     bool as_actor, RecordId* its_id = nullptr);
+  absl::StatusOr<std::optional<HeldRecord>> FindDuplicate(const identity::Record& record, ByteView number,
+                                                          const RecordKeys& keys,
+                                                          std::optional<RecordId> not_indexed,
+                                                          Standing standing, bool as_actor,
+                                                          RecordId* its_id = nullptr);
 
   // These compute the keyed hashes by which a record is found. They are thread-safe.
   RecordKeys KeysOf(const HeldRecord& held, std::optional<OfficeId> office = {}) const;

@@ -88,4 +88,15 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
   return absl::OkStatus();
 }
 
+absl::Status RowSources::TakeOver(Vault& source, OfficeId from, OfficeId to) {
+  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    ASSIGN_OR_RETURN(const auto noted,
+                     Settings(source.storage().database()).Numbers(PrefixOfSources(*type, from)));
+    for (const auto& [name, value] : noted)
+      RETURN_IF_ERROR(
+          Settings(vault_.storage().database()).Set(PrefixOfSources(*type, to) + " " + name, value));
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace symbolon::office

@@ -26,6 +26,9 @@ class RowSources {
   // Completes HeldRecord::behind of a new version, while the one that it replaces can still be read.
   absl::Status KeepLastRows(HeldRecord& next);
 
+  // Gives the office `to` the sources of an office whose records it gets. `source` may be this vault.
+  absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to);
+
  private:
   absl::StatusOr<std::vector<KnownSource>> Recent(const identity::RecordType& type, OfficeId office);
 

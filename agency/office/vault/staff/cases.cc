@@ -10,6 +10,7 @@
 #include "client/files.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
+#include "office/vault/database/queries.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/search/people_index.h"
@@ -114,22 +115,32 @@ absl::Status Cases::Open(const Case& one) {
                    one.record == kNoRecord ? vault_.log().office() : Filings(vault_).OwnerOf(one.record));
   std::optional<uint64_t> number;
   if (one.row) number = vault_.search().NumberKey(*one.row->record.type, one.row->number, stored.office);
-  ASSIGN_OR_RETURN(const auto earlier,
-                   database_.Integers("SELECT id FROM cases WHERE number = ? AND office = ? AND until > ?",
-                                      number, stored.office, stored.time_ms));
-  for (const uint64_t id : earlier) {
-    // Only its own source lifts a suspension, also while the row waits.
-    const absl::StatusOr<Case> old = Read(id);
-    if (old.ok() && old->is_suspended && old->source != one.source && one.record == kNoRecord)
-      return transaction.Commit();
+  ASSIGN_OR_RETURN(const std::vector<Case> earlier, number ? WithNumber(*number) : std::vector<Case>());
+  for (const Case& old : earlier) {
+    if (old.source == one.source && old.office == stored.office)
+      RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE id = ?", old.id));
   }
-  RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE number = ? AND office = ?", number, stored.office));
   ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
   RETURN_IF_ERROR(database_.Run("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", stored.id, mark,
                                 number, one.record, one.against, stored.office, uint64_t{one.state},
                                 one.row ? stored.time_ms + kHeldRowLastsMs : uint64_t{INT64_MAX},
                                 SealCase(vault_.key(), stored)));
   return transaction.Commit();
+}
+
+absl::StatusOr<std::vector<Case>> Cases::WithNumber(uint64_t key) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, database_.Integers(sql::kCasesWithNumber, key));
+  std::vector<Case> all;
+  for (const uint64_t id : ids) {
+    absl::StatusOr<Case> one = Read(id);
+    if (absl::IsNotFound(one.status())) continue;
+    ASSIGN_OR_RETURN(all.emplace_back(), std::move(one));
+  }
+  return all;
+}
+
+absl::StatusOr<std::vector<uint64_t>> Cases::HeldNumbers() {
+  return database_.Integers("SELECT number FROM cases WHERE number IS NOT NULL ORDER BY number");
 }
 
 absl::StatusOr<Case> Cases::Read(uint64_t id) {
@@ -159,10 +170,17 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
     return false;
   for (RecordId* const id : {&one.record, &one.against}) {
     if (*id == kNoRecord) continue;
+    const RecordId then = *id;
     ASSIGN_OR_RETURN(*id, vault_.records().NewestVersionOf(*id));
     ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*id));
-    if (access != Access::kHidden) continue;
+    // The case would show the names from before and after an adoption side by side.
+    const auto was_adopted_since = [&] {
+      const absl::StatusOr<HeldRecord> now = vault_.records().Record(*id);
+      return now.ok() && !MayFollowFormerIdentity(actor, *now);
+    };
+    if (access != Access::kHidden && (*id == then || !was_adopted_since())) continue;
     if (one.row || id == &one.record) return false;
+    one.evidence.clear();
     *id = kNoRecord;  // The office's own record still needs an answer.
   }
   if (one.row || one.record == kNoRecord || one.reason == kCaseSealedButFound) return true;
@@ -207,7 +225,11 @@ absl::Status Cases::Close(Case one, Case::State answer) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(
       database_.Run("DELETE FROM refused WHERE number = (SELECT number FROM cases WHERE id = ?)", one.id));
-  one.row.reset();
+  // Only the row's values are destroyed. Its suspension and restriction still count if another source publishes the record.
+  if (one.row)
+    one.row = std::make_shared<const HeldRecord>(HeldRecord{.number = "",
+                                                            .record = identity::Record(*one.row->record.type),
+                                                            .is_restricted = one.row->is_restricted});
   RETURN_IF_ERROR(database_.Run("UPDATE cases SET state = ?, sealed = ? WHERE id = ?", uint64_t{answer},
                                 SealCase(vault_.key(), one), one.id));
   RETURN_IF_ERROR(
@@ -263,12 +285,19 @@ absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids) {
           "DELETE FROM cases WHERE against = ? AND number IS NULL AND state = ?", id,
           uint64_t{Case::kDismissed}));
     for (const PersonMatch& match : matches) {
-      const bool would_reveal =
-          (IsRestricted(*birth) || birth->former.is_confidential) && birth->office != match.held.office;
-      if (!would_reveal && IsDocument(*match.held.record.type) &&
-          RestsOnBirth(match.person, person, match.likeness))
-        RETURN_IF_ERROR(Cases(vault).Open(
-            {kCaseFraudulentBirth, match.id, id, "attestation " + AttestationText(version)}));
+      const bool is_of_others = birth->office != match.held.office;
+      const auto is_its_birth = [&](const PersonMatch& other) {
+        return other.id != id && other.person.is_newborn && other.held.standing == Standing::kValid &&
+               other.person.birth_number == match.person.birth_number;
+      };
+      if ((is_of_others && IsRestricted(*birth)) || !IsDocument(*match.held.record.type) ||
+          !RestsOnBirth(match.person, person, match.likeness) ||
+          (match.person.birth_number != person.birth_number && std::ranges::any_of(matches, is_its_birth)))
+        continue;
+      RETURN_IF_ERROR(Cases(vault).Open(
+          is_of_others && birth->former.is_confidential
+              ? Case{kCaseFraudulentBirth, match.id}
+              : Case{kCaseFraudulentBirth, match.id, id, "attestation " + AttestationText(version)}));
     }
   }
   return absl::OkStatus();

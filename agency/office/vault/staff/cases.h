@@ -18,10 +18,14 @@ class Cases {
   explicit Cases(Vault& vault);
 
   // Opens a case for the office of its record, or else for the actor's, unless the same case is open or was answered.
-  // A held row replaces the case of an earlier row with its number.
+  // A held row replaces the case of an earlier row with its number and source.
   absl::Status Open(const Case& one);
   // Returns the state of the same case, if there is one.
   absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
+  // Returns the cases of all rows that are held with this NumberKey, also the dismissed ones. It checks no access.
+  absl::StatusOr<std::vector<Case>> WithNumber(uint64_t key);
+  // Returns all those keys in ascending order.
+  absl::StatusOr<std::vector<uint64_t>> HeldNumbers();
   // Lists the open cases of the actor's office after the id `after`, the oldest first.
   absl::StatusOr<std::vector<Case>> List(uint64_t after, size_t most);
   // Returns an open case of the actor's office, or NotFound (`waits_no_more`).
