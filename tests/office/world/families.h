@@ -36,6 +36,7 @@ struct Entry {
   int times_given = 0;   // to its vault
   bool has_personal_number = false;
   bool is_in_opencrvs = false;
+  bool was_corrected_in_opencrvs = false, was_corrected_in_table = false;
   bool is_merged = false;  // It has come with another office's vault.
 
   bool has_married_name = false;  // It names the wife, or the mother, by her husband's family name.

@@ -21,6 +21,8 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       may_wait_(MayWait(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
+  if (wish.corrects && entry.edition > 0)
+    (wish.is_of_opencrvs ? entry.was_corrected_in_opencrvs : entry.was_corrected_in_table) = true;
 
   const auto is_current = [&](const Fate& fate) { return fate.edition == entry.edition || !wish.corrects; };
   if (!world.IsLive(entry) || !world.judge.Surely(entry, is_current)) world.may_be_replaced.insert(entry.id);
@@ -83,7 +85,8 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
     effect = std::min(effect, Effect::kMaybe);
   world_.judge.Note(entry_, effect, [&](Fate& fate) {
     if (status_ == "revoked" && fate.life == Life::kAbsent) fate.life = Life::kBarred;
-    if (fate.IsLive() && status_ == "suspended" && !is_refused) fate.causes.insert("table");
+    if (fate.IsLive() && status_ == "suspended" && (!is_refused || !fate.causes.empty()))
+      fate.causes.insert("table");
     if (!fate.IsLive() || !wish_.has_statuses) return;
     if (status_ == "revoked") fate.life = Life::kRevoked;
     if (status_ == "suspended") fate.causes.insert("table");
@@ -110,13 +113,16 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
   if (entry_.ShowsFlight())
     judge.Note(entry_, effect, [](Fate& fate) { fate.protects |= fate.life != Life::kErased; });
   if (status_ == "faulty") return;
+  // If both sources have changed a value, a clerk decides.
+  const bool may_conflict =
+      wish_.is_of_opencrvs ? entry_.was_corrected_in_table : entry_.was_corrected_in_opencrvs;
   if (!refusal.empty()) {
     world_.Trace(fmt::format("    refused {}: {}", entry_.Title(), refusal));
     const auto is_plain = [&](const Fate& fate) {
       if (fate.causes.contains("table") || fate.causes.contains("opencrvs")) return false;
       if (fate.is_in_doubt || status_ != "valid") return false;
       if (fate.life == Life::kAbsent) return !may_wait_ && !MayWait(world_, entry_);
-      return fate.IsLive() && (wish_.corrects || fate.edition == entry_.edition);
+      return fate.IsLive() && ((wish_.corrects && !may_conflict) || fate.edition == entry_.edition);
     };
     Demand(world_.is_renumbering || !judge.Surely(entry_, is_plain),
            fmt::format("a good row is refused with {}; {}", refusal, entry_.Title()));
@@ -129,6 +135,9 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
       // What a clerk has ended may be left to a table of its own. What a table has revoked must return.
       if (fate.life == Life::kRevoked && !fate.is_ended_by_clerk && !fate.is_in_doubt) Return(fate);
       if (fate.life == Life::kAbsent && !must_wait_) Admit(fate);
+    });
+    const bool may_stay = may_conflict && world_.has_dismissed_conflict;
+    judge.Note(entry_, may_stay ? std::min(effect, Effect::kMaybe) : effect, [&](Fate& fate) {
       if (fate.IsLive() && wish_.corrects) fate.edition = entry_.edition;
     });
   }

@@ -10,6 +10,7 @@ struct Wish {
   bool has_statuses = false;  // and may change those of published records
   bool corrects = false, again = false, attests_revoked = false, restricts = false;
   bool decides_valid = false;  // about rows that wait
+  bool is_of_opencrvs = false;
 };
 
 // Whether the vault may have a reason to keep this entry back until a clerk has decided.

@@ -226,6 +226,7 @@ void AnswerCase(World& world) {
     const Mark mark = one.row ? MarkIn({one.row->attributes.begin(), one.row->attributes.end()}) : Mark{-1};
     if (mark.entry != drawn.id || mark.edition != drawn.edition || one.record ||
         one.origin.starts_with("table.csv")) {
+      world.has_dismissed_conflict |= one.reason == "conflict";
       world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"});
       continue;
     }
@@ -312,7 +313,7 @@ void FollowOpenCrvs(World& world, bool by_trigger) {
   const bool is_revoked = world.OneIn(3);
   if (world.OneIn(4)) ++entry->edition;
   const office::OpenCrvsSettings settings = ServeEvent(world, *entry, is_revoked);
-  const ExpectedRow row(world, *entry, "valid", {.corrects = true});
+  const ExpectedRow row(world, *entry, "valid", {.corrects = true, .is_of_opencrvs = true});
   Scene scene = About(*entry, fmt::format("{} revoked={:d}", entry->edition, is_revoked));
   scene.by_connector = true;
   const auto follow = [&] {

@@ -215,7 +215,9 @@ void World::Check() {
     PassOnDeaths(entries[id]);
     const Sighting seen = border.Inspect(entries[id], sites[entries[id].site]);
     judge.See(entries[id], seen);
-    if (seen.code) last_codes_[id] = seen.code;
+    if (seen.code ||
+        judge.Possibly(entries[id], [](const Fate& fate) { return fate.life == Life::kRevoked; }))
+      last_codes_[id] = seen.code.value_or(Verdict::kRevoked);
   }
 }
 

@@ -112,7 +112,7 @@ class World {
   Judge judge{entries.size()};
   Who focus = kWife;
   State main_state = kHome;  // Most steps happen there, and its vault may move to PostgreSQL.
-  bool keeps_focus = false, is_renumbering = false;
+  bool keeps_focus = false, is_renumbering = false, has_dismissed_conflict = false;
   uint64_t keep_years = 80;
   std::vector<Publication> publications;
   std::map<int, Backup> backups;  // by site

@@ -126,22 +126,25 @@ std::vector<Bytes> KeysByName(const NamedPerson& person, const identity::Record*
 
 // This decrypts nothing, so that a thousand namesakes cost one statement. Causes are stored under a record's first version.
 absl::StatusOr<std::vector<RecordId>> ThoseWithHistory(Database& database, const std::vector<RecordId>& ids) {
-  const std::string asked = database.is_server() ? "unnest(CAST(?1 AS BIGINT[])) AS asked (value)"
-                                                 : "json_each(CAST(?1 AS TEXT)) AS asked";
+  // Subqueries leave a server no choice but its indexes. In SQLite, joins are three times as fast.
+  static constexpr char kOnServer[] = R"(SELECT one FROM unnest(CAST(?1 AS BIGINT[])) AS asked (one)
+    WHERE (SELECT standing <> 0 OR replaces IS NOT NULL FROM records WHERE id = one)
+    OR (SELECT 1 FROM causes WHERE record = one LIMIT 1) = 1
+    OR (SELECT (SELECT 1 FROM causes WHERE kind = ?2 AND notice = id LIMIT 1) FROM notices WHERE record = one LIMIT 1) = 1)";
+  // While older releases may write to a file, it can have suspensions without a cause.
+  static constexpr char kInFile[] =
+      R"(SELECT records.id FROM json_each(CAST(?1 AS TEXT)) CROSS JOIN records ON records.id = value
+    LEFT JOIN causes ON causes.record = records.id LEFT JOIN notices ON notices.record = records.id
+    WHERE standing <> 0 OR replaces IS NOT NULL OR causes.record IS NOT NULL
+    OR (notices.id IS NOT NULL AND EXISTS (SELECT 1 FROM causes WHERE kind = ?2 AND notice = notices.id))
+    OR (NOT EXISTS (SELECT 1 FROM settings WHERE name = 'former causes retired')
+      AND EXISTS (SELECT 1 FROM settings WHERE name > 'suspended ' AND name < 'suspended!')
+      AND EXISTS (SELECT 1 FROM settings WHERE name = 'suspended ' ||
+        (SELECT attestation + records.id - first FROM batches WHERE first <= records.id ORDER BY first DESC LIMIT 1))))";
   const Bytes list =
       database.is_server() ? BigintArray(Untyped(ids)) : fmt::format("[{}]", fmt::join(Untyped(ids), ","));
-  // An older release may have suspended a record in a file, and stored no cause.
-  const char* const suspended =
-      database.is_server() ? "causes WHERE record = asked.value"
-                           : "settings WHERE name = 'suspended ' || (SELECT attestation + asked.value - "
-                             "first FROM batches WHERE first <= asked.value ORDER BY first DESC LIMIT 1)";
-  return database.Integers<RecordId>(
-      LastingSql(fmt::format(
-          "SELECT value FROM {} WHERE (SELECT standing <> 0 OR replaces IS NOT NULL FROM records WHERE "
-          "records.id = value) OR (SELECT 1 FROM {} LIMIT 1) = 1 OR (SELECT (SELECT 1 FROM causes WHERE kind "
-          "= ?2 AND notice = notices.id LIMIT 1) FROM notices WHERE record = value LIMIT 1) = 1",
-          asked, suspended)),
-      list, uint64_t{Cause::kDeath});
+  return database.Integers<RecordId>(database.is_server() ? kOnServer : kInFile, list,
+                                     uint64_t{Cause::kDeath});
 }
 
 }  // namespace
