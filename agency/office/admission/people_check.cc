@@ -214,11 +214,7 @@ absl::Status PeopleCheck::AddFraudulentBirths(const NamedPerson& holder,
     const bool is_stated = holder.birth_number.empty() || holder.birth_number == match.person.birth_number;
     if (is_visible && is_stated && stored.version.standing == Standing::kValid && !stored.suspended)
       return absl::OkStatus();
-    ASSIGN_OR_RETURN(std::set<std::string> grounds, GroundsOf(stored));
-    if (HasCause(stored.causes, Cause::kTable)) {  // Only the log has the ground of a table.
-      ASSIGN_OR_RETURN(const auto suspensions, suspensions_.About(match.id));
-      if (!suspensions.empty()) grounds.insert(suspensions[0].second);
-    }
+    ASSIGN_OR_RETURN(const std::set<std::string> grounds, GroundsOf(stored));
     if (grounds.contains("fraud")) births.push_back({match.id, Bearing::kRestsOnFraud, is_visible});
   }
   all.insert(all.end(), births.begin(), births.end());
@@ -284,10 +280,18 @@ absl::StatusOr<bool> PeopleCheck::IsAfterDeath(const identity::Record& document,
   return false;
 }
 
-// Only the log has the ground of a revocation.
+// Only the log has the ground of a revocation, or of a table's suspension.
 absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(const StoredVersion& stored) {
   const std::vector<std::string> causes = CauseNames(stored.causes);
   std::set<std::string> grounds(causes.begin(), causes.end());
+  ASSIGN_OR_RETURN(const auto suspensions, HasCause(stored.causes, Cause::kTable)
+                                               ? suspensions_.About(stored.version.id)
+                                               : LoggedActs::Lines());
+  for (const auto& [records, ground] :
+       std::span(suspensions)
+           .first(std::min(suspensions.size(), stored.causes.size() + stored.lifted.size()))) {
+    if (ground == "fraud" || ground == "court_order") grounds.insert(ground);
+  }
   if (stored.version.standing == Standing::kValid) return grounds;
   ASSIGN_OR_RETURN(const auto revocations, revocations_.About(stored.version.id));
   if (!revocations.empty()) grounds.insert(revocations[0].second);

@@ -238,10 +238,7 @@ absl::StatusOr<bool> OpenCaseOfDoubt(Vault& vault, const Doubt& doubt) {
   if (IsRepetition(doubt)) one.reason = kCaseRevived;
   if (doubt.against != kNoRecord) {
     ASSIGN_OR_RETURN(const StoredVersion other, ReadStored(vault, doubt.against));
-    ASSIGN_OR_RETURN(const OfficeId owner, Filings(vault).OwnerOf(doubt.id));
-    if (other.held && other.held->office != owner &&
-        (IsRestricted(*other.held) || other.held->former.is_confidential))
-      return false;
+
     one.evidence = "attestation " + AttestationText(other.version);
   }
   ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));

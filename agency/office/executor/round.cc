@@ -129,8 +129,10 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   for (const CauseChange& change : to_suspend) traced.push_back(change.id);
   Fallback(vault_).NoteTraces(traced).IgnoreError();
   if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, traced));
-  for (const CauseChange& change : to_suspend)
+  for (const CauseChange& change : to_suspend) {
     RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kSuspend, {change.id}));
+    if (HasCause(change.causes, Cause::kDeath)) RETURN_IF_ERROR(OpenCasesForDeath(vault_, change.id));
+  }
   RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kRevoke, to_revoke));
   RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, to_suspend));
   RETURN_IF_ERROR(writer_.ChangeCauses(Act::kReinstate, {to_reinstate.begin(), to_reinstate.end()}));

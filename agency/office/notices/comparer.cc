@@ -157,7 +157,10 @@ absl::StatusOr<std::vector<PersonMatch>> DeathComparer::Candidates(const StoredN
     if (absl::IsNotFound(held.status())) continue;
     RETURN_IF_ERROR(held.status());
     ASSIGN_OR_RETURN(std::vector<PersonMatch> more, MatchesOf(held->record));
-    std::erase_if(more, [](const PersonMatch& one) { return one.likeness != Likeness::kSame; });
+    std::erase_if(more, [&](const PersonMatch& one) {
+      return one.likeness != Likeness::kSame ||
+             (held->former.is_confidential && one.held.office != held->office);
+    });
     std::ranges::move(more, std::back_inserter(all));
   }
   if (!notice.record || !event) return all;

@@ -60,6 +60,11 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   // After a restore, a clerk may yet take the revocation back. The record must then return suspended.
   const bool may_return = found.newest_is_undecided && decision.action == RowDecision::kLeaveOut &&
                           row.status == RowStatus::kSuspended;
+  // So must any other revoked record. That changes no status today, and needs no question.
+  if (!may_return && found.known == Known::kEnded && found.returning && found.returning->version.id == id &&
+      decision.action == RowDecision::kLeaveOut && row.status == RowStatus::kSuspended &&
+      !found.returning->causes.contains(source_.cause()))
+    claimed_.push_back(id);
   if (!is_published && !returns_valid && !is_held_back && !may_return) return std::nullopt;
   ASSIGN_OR_RETURN(const Causes own, OwnCauses(row, id));
   if (returns_valid && !own.empty()) returning_.insert(id);

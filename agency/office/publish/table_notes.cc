@@ -14,6 +14,14 @@ namespace symbolon::office {
 absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
                              const RowPolicy& policy) {
   if (auto plan = PlanLastRow(found); plan && !row.IsLeftOut()) last_rows_.push_back(*std::move(plan));
+  if (found.of_other_office && row.status == RowStatus::kValid) {
+    Case over{.reason = kCaseEndedElsewhere,
+              .record = *found.of_other_office,
+              .evidence = "suspended",
+              .source = vault_.log().author().source};
+    ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(over));
+    if (known) withdrawn_.push_back(std::move(over));
+  }
   const bool is_held = admission.waits() && !admission.objections.empty();
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
@@ -24,7 +32,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     one = CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found, admission,
                     policy);
     one.origin = fmt::format(", line {}", row.line);
-    one.source = vault_.log().author().source;
+
     one.keep_years = keep_years_;
   } else {
     ASSIGN_OR_RETURN(const OfficeEntry office, vault_.log().office() == kWholeAgency
@@ -33,6 +41,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     one = {kCaseEndedElsewhere, *found.of_other_office, kNoRecord,
            std::string(kRowStatusNames[static_cast<size_t>(*row.status)]), office.name};
   }
+  one.source = vault_.log().author().source;
   ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(one));
   if (known.value_or(Case::kOpen) == Case::kOpen) (is_held ? held_ : for_others_).push_back(std::move(one));
   return absl::OkStatus();
@@ -48,6 +57,7 @@ absl::Status TableNotes::Store(const std::string& table) {
 }
 
 absl::Status TableNotes::TellOtherOffices() {
+  for (const Case& one : withdrawn_) RETURN_IF_ERROR(Cases(vault_).Withdraw(one));
   for (const Case& one : for_others_) RETURN_IF_ERROR(Cases(vault_).Open(one));
   return absl::OkStatus();
 }

@@ -27,7 +27,7 @@ class TableNotes {
  private:
   Vault& vault_;
   const uint64_t keep_years_;
-  std::vector<Case> held_, for_others_;
+  std::vector<Case> held_, for_others_, withdrawn_;
   std::vector<LastRowPlan> last_rows_;
 };
 

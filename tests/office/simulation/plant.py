@@ -27,7 +27,7 @@ FAULTS = {
     ),
     'a given name becomes the family name': ('../tables/row_mapper.cc', r'has_two_names &&', 'false &&', 'as the family name'),
     'a number loses its separators': ('../tables/row_mapper.cc', r'key_ != raw', 'false', 'printed as registered'),
-    'a dry run skips the vault': ('publish/publisher.cc', r'if \(vault != nullptr\)', 'if (false)', 'dry run'),
+    'a dry run skips the vault': ('publish/publisher.cc', r'comparer \?', 'false ?', 'dry run'),
     'status lists wait for a command': (
         'executor/registrar.cc', r'PublishDueLists\(\*this, vault_\)', 'absl::OkStatus()', 'status list',
     ),
@@ -36,7 +36,7 @@ FAULTS = {
         'status list differs',
     ),
     'a status in a table is passed over': (
-        'rules/admit.cc', r'status == RowStatus::kRevoked\) return Act', 'false) return Act', 'against its status',
+        'publish/row_statuses.cc', r'act == Act::kRevoke\) statuses', 'false) statuses', 'against its status',
     ),
     "a table lifts the office's suspension": (
         'publish/row_statuses.cc', r'own, statuses\)', 'stored.causes, statuses)',
@@ -82,7 +82,9 @@ FAULTS = {
 
 
 def search(build, folder, file, pattern, fault, violation):
-    """The changed file comes first on the linker's line, so its functions take the place of the library's."""
+    """The changed file comes first on the linker's line, so its functions take the place of the library's.
+
+    That misses a call which the compiler has inlined, so plant a fault in a large function."""
     text, count = re.subn(pattern, fault, (OFFICE / file).read_text())
     assert count > 0, f'{file} has no {pattern}'
     (folder / 'planted.cc').write_text(text)

@@ -315,7 +315,8 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindLinked(const NamedPers
         match.likeness = CompareThrough(person, links[i], match.person);
       if (match.likeness <= (best.contains(id) ? best.at(id).likeness : Likeness::kNone)) continue;
       if (match.likeness == Likeness::kSame && match.held.standing == Standing::kValid &&
-          MaySee(vault_.log().actor(), match.held)) {
+          MaySee(vault_.log().actor(), match.held) &&
+          MayFollowFormerIdentity(vault_.log().actor(), match.held)) {
         if (HasNewLinks(match.person, followed)) links.push_back(match.person);
         ASSIGN_OR_RETURN(std::vector<PersonMatch> older, FindByFormerIdentity(match.held));
         std::ranges::move(older, std::back_inserter(found));

@@ -66,6 +66,19 @@ absl::Status DecodeCase(ByteView plain, Case& one) {
   return in.ExpectEnd();
 }
 
+bool IsKeptFromOthers(const HeldRecord& held) {
+  return IsRestricted(held) || held.former.is_confidential;
+}
+
+// If the case would show a restricted record or an adoption to another office, it goes to the office that knows of them.
+absl::StatusOr<OfficeId> OfficeOfCase(Vault& vault, const Case& one) {
+  if (one.record == kNoRecord) return vault.log().office();
+  if (one.row || one.against == kNoRecord) return Filings(vault).OwnerOf(one.record);
+  const absl::StatusOr<HeldRecord> against = vault.records().Record(one.against);
+  if (!absl::IsNotFound(against.status())) RETURN_IF_ERROR(against.status());
+  return Filings(vault).OwnerOf(against.ok() && IsKeptFromOthers(*against) ? one.against : one.record);
+}
+
 absl::StatusOr<bool> IsInForce(Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
   ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
@@ -111,8 +124,7 @@ absl::Status Cases::Open(const Case& one) {
   stored.id = last.value_or(0) + 1;
   stored.time_ms = NowMs();
   RETURN_IF_ERROR(Settings(database_).Set(kLastCase, stored.id));
-  ASSIGN_OR_RETURN(stored.office,
-                   one.record == kNoRecord ? vault_.log().office() : Filings(vault_).OwnerOf(one.record));
+  ASSIGN_OR_RETURN(stored.office, OfficeOfCase(vault_, one));
   std::optional<uint64_t> number;
   if (one.row) number = vault_.search().NumberKey(*one.row->record.type, one.row->number, stored.office);
   ASSIGN_OR_RETURN(const std::vector<Case> earlier, number ? WithNumber(*number) : std::vector<Case>());
@@ -189,7 +201,9 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
   if (absl::IsNotFound(held.status())) return false;
   RETURN_IF_ERROR(held.status());
   if (one.reason == kCaseUnsealed) return held->is_restricted;
-  if ((one.reason == kCaseFraudulentBirth || one.reason == "repeats_ended") && one.against != kNoRecord) {
+  if ((one.reason == kCaseFraudulentBirth || one.reason == kCaseHolderDied ||
+       one.reason == "repeats_ended") &&
+      one.against != kNoRecord) {
     ASSIGN_OR_RETURN(const bool is_cleared, IsInForce(vault_, one.against));
     ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(one.against));
     if (is_cleared && (!death || held->record.type->name == "death")) return false;
@@ -227,7 +241,7 @@ absl::Status Cases::Close(Case one, Case::State answer) {
       database_.Run("DELETE FROM refused WHERE number = (SELECT number FROM cases WHERE id = ?)", one.id));
   // Only the row's values are destroyed. Its suspension and restriction still count if another source publishes the record.
   if (one.row)
-    one.row = std::make_shared<const HeldRecord>(HeldRecord{.number = "",
+    one.row = std::make_shared<const HeldRecord>(HeldRecord{.number = one.row->number,
                                                             .record = identity::Record(*one.row->record.type),
                                                             .is_restricted = one.row->is_restricted});
   RETURN_IF_ERROR(database_.Run("UPDATE cases SET state = ?, sealed = ? WHERE id = ?", uint64_t{answer},
@@ -241,7 +255,22 @@ absl::Status Cases::Close(Case one, Case::State answer) {
   return database_.PurgeDeleted();
 }
 
+absl::Status Cases::Withdraw(const Case& one) {
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  return database_.Run("DELETE FROM cases WHERE mark = ?", mark);
+}
+
 absl::Status Cases::Erase(const IdRanges& versions) {
+  // A held row may be the erased person's, so it goes too, unless it carries a decision.
+  for (const auto& [first, last] : versions.ranges()) {
+    ASSIGN_OR_RETURN(const auto ids,
+                     database_.Integers("SELECT id FROM cases WHERE against BETWEEN ? AND ?", first, last));
+    for (const uint64_t id : ids) {
+      const absl::StatusOr<Case> one = Read(id);
+      if (one.ok() && one->row && (one->is_suspended || one->row->is_restricted))
+        RETURN_IF_ERROR(database_.Run("UPDATE cases SET against = 0 WHERE id = ?", id));
+    }
+  }
   // The documents of a forged birth must still come before a clerk when that is erased.
   for (const char* const sql :
        {"UPDATE cases SET against = 0 WHERE against BETWEEN ?1 AND ?2 AND number IS NULL",
@@ -255,8 +284,7 @@ absl::Status Cases::Erase(const IdRanges& versions) {
 absl::Status Cases::TakeOver(Vault& source, const MergedVault& merged) {
   Cases other(source);
   RETURN_IF_ERROR(AddCaseTable(other.database_));
-  ASSIGN_OR_RETURN(const auto ids, other.database_.Integers(
-                                       "SELECT id FROM cases WHERE state = 0 OR number IS NULL ORDER BY id"));
+  ASSIGN_OR_RETURN(const auto ids, other.database_.Integers("SELECT id FROM cases ORDER BY id"));
   const OfficeLog::As as(vault_.log(), {{.kind = Actor::Kind::kConnector, .office = merged.office}});
   for (const uint64_t id : ids) {
     absl::StatusOr<Case> one = other.Read(id);
@@ -290,12 +318,11 @@ absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids) {
         return other.id != id && other.person.is_newborn && other.held.standing == Standing::kValid &&
                other.person.birth_number == match.person.birth_number;
       };
-      if ((is_of_others && IsRestricted(*birth)) || !IsDocument(*match.held.record.type) ||
-          !RestsOnBirth(match.person, person, match.likeness) ||
+      if (!IsDocument(*match.held.record.type) || !RestsOnBirth(match.person, person, match.likeness) ||
           (match.person.birth_number != person.birth_number && std::ranges::any_of(matches, is_its_birth)))
         continue;
       RETURN_IF_ERROR(Cases(vault).Open(
-          is_of_others && birth->former.is_confidential
+          is_of_others && birth->former.is_confidential && !IsRestricted(*birth)
               ? Case{kCaseFraudulentBirth, match.id}
               : Case{kCaseFraudulentBirth, match.id, id, "attestation " + AttestationText(version)}));
     }
@@ -307,6 +334,20 @@ absl::Status NoOpenCase(uint64_t id) {
   return WithReason(absl::NotFoundError(fmt::format(
                         "this office has no open case {}: `symbolon records cases` lists them", id)),
                     "waits_no_more");
+}
+
+absl::Status OpenCasesForDeath(Vault& vault, RecordId id) {
+  const absl::StatusOr<HeldRecord> held = vault.records().Record(id);
+  if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());
+  if (!held.ok() || !IsKeptFromOthers(*held)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches,
+                   PeopleIndex(vault).FindLinked(SubjectsOf(held->record)[0]));
+  for (const PersonMatch& match : matches) {
+    if (match.likeness == Likeness::kSame && match.held.office != held->office &&
+        IsDocument(*match.held.record.type))
+      RETURN_IF_ERROR(Cases(vault).Open({kCaseHolderDied, match.id, id}));
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::office

@@ -32,6 +32,8 @@ class Cases {
   absl::StatusOr<Case> Get(uint64_t id);
   // Stores and logs the answer, and destroys the held row.
   absl::Status Close(Case one, Case::State answer);
+  // Forgets the same case and its answer, because its reason has ended. It can then be opened again.
+  absl::Status Withdraw(const Case& one);
 
   // Destroys the cases that name these versions or their numbers.
   absl::Status Erase(const IdRanges& versions);
@@ -52,5 +54,9 @@ absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
 // Returns NotFound with the reason `waits_no_more`.
 absl::Status NoOpenCase(uint64_t id);
+
+// Call this when a record is suspended for a death. If other offices may not follow it to their documents of that person,
+// its own office gets a case for each of those.
+absl::Status OpenCasesForDeath(Vault& vault, RecordId id);
 
 }  // namespace symbolon::office
