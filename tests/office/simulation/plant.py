@@ -71,7 +71,9 @@ FAULTS = {
     ),
     'no approval is asked for': ('executor/executor.cc', r'Permit\(intent\)', 'Permit({})', 'lacks its approval'),
     'a namesake matches a death': (
-        'rules/people.cc', r'DatesAgree\(a.birth_date, b.birth_date\)', 'true', 'a namesake is offered',
+        # Both the comparison and the keys of the index must ignore the date of birth.
+        'rules/people.cc', r'(?s)DatesAgree\(a.birth_date, b.birth_date\)(.*)\.append\(period\)', r'true\1',
+        'a namesake is offered',
     ),
     'undoing lifts any suspension': ('rules/death.cc', r'\(one, \{Cause.*\}', '(one, one.causes', 'another cause was lifted'),
     'a late protection status is missed': (
