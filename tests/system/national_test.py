@@ -318,6 +318,16 @@ class Offices(State):
         self.assertEqual(self.must('records', 'undo', 1, '--yes', '--office=N1')['revoked'], 1)
         self.assertNotIn('unfinished_undo', self.run_('doctor').out)
 
+    def test_an_office_undoes_the_hidden_row_that_was_handed_over_to_it(self):
+        self.share()
+        self.net.publish(AGENCY, *write_births(self.net.folder, 3), '--office=N1')
+        self.must('records', 'restrict', '980000000001', '--office=N1')
+        self.must('records', 'hand-over', '980000000001', '--from=N1', '--to=S1', '--yes')
+        self.assertEqual(self.must('records', 'publications', '--office=S1')['publications'], [])
+        self.assertEqual(self.must('records', 'undo', 1, '--yes', '--office=N1')['revoked'], 2)
+        self.assertEqual(self.must('records', 'undo', 1, '--yes', '--office=S1')['revoked'], 1)
+        self.assertEqual(self.must('records', 'publications', '--office=S1')['publications'][0]['state'], 'undone')
+
     def clerk(self, name, code):
         self.must('clerk', 'add', name, f'--office={code}', '--new-passphrase-file', self.file(name, f'the words of {name}'))
         return '--clerk', name, '--clerk-passphrase-file', self.net.folder / name

@@ -52,7 +52,7 @@ absl::StatusOr<UndoPublication::Reply> UndoPublication::Run(Context& context) co
     }
     if (preview) preview(reply);
     if (const office::Actor& actor = context.vault().log().actor();
-        !office::HasWholeVault(actor) && actor.office != found.office)
+        !office::HasWholeVault(actor) && actor.office != found.office && !found.is_handed_over)
       context.options().warn(
           "tell the office that has published this: if it has restricted records in it, only it can undo "
           "those");

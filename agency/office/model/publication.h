@@ -54,6 +54,8 @@ struct Publication {
   bool was_partial = false;  // PublishOptions::again has left out some of the ended records.
   std::string by{}, name{};
   std::string source_name{};  // This is Cause::source for its suspensions.
+  // Another office has published it. The actor's office has restricted records of it now, and undoes only its own.
+  bool is_handed_over = false;
 };
 
 }  // namespace symbolon::office

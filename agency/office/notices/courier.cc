@@ -183,6 +183,7 @@ absl::StatusOr<Delivery> Courier::Take(const Partner& partner, const NoticeMessa
   if (result.answer() != identity::Answer::kVerified)
     return outcome("not_valid", "the ledger does not confirm its record: " + verdict);
   const identity::PresentationFacts& facts = *result.facts;
+  if (facts.record_type == nullptr) return outcome("not_valid", "its record is of an unknown type");
   if (facts.issuer != partner.address.agency)
     return outcome("other_issuer", "its record is that of another agency");
   if (std::ranges::count(partner.receives, facts.record_type->name) == 0)

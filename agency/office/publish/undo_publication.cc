@@ -82,6 +82,7 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitte
   ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
   ASSIGN_OR_RETURN(StoredVersion stored, ReadToMakeValid(vault_, newest));
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(newest));
+  if (publication_.is_handed_over && access != Access::kChange) return std::nullopt;
   if (access == Access::kHidden) {  // A refusal or a count would tell of it.
     has_hidden_ |= stored.held || IsExpired(stored.version);
     return std::nullopt;
@@ -209,7 +210,8 @@ absl::Status Undoing::CarryOut(Registrar& registrar, const UndoPreview& preview,
       RETURN_IF_ERROR(registrar.LetOthersWork());
     }
     if (!is_complete_) return absl::OkStatus();
-    if (has_hidden_) return Publications(vault_).NoteVisibleUndone(publication_.number);
+    if (has_hidden_ || publication_.is_handed_over)
+      return Publications(vault_).NoteVisibleUndone(publication_);
     return Executor::ApplyLocal(vault_, PublicationPlan{publication_.number, Publication::kUndone});
   });
 }

@@ -118,7 +118,10 @@ void Judge::Undo(const Entry& entry, Effect effect, const Judge& before, const J
 void Judge::UndoInLaterState(const Entry& entry, const Judge& before, const Judge& after) {
   Undo(entry, Effect::kMaybe, before, after);
   Note(entry, Effect::kYes, [&](Fate& fate) {
-    UndoValues(*before.FatesOf(entry).rbegin(), *after.FatesOf(entry).rbegin(), fate);
+    const Fate& next = *after.FatesOf(entry).rbegin();
+    // A record that was entered anew after an erasure owes none of its values to the undone table.
+    if (fate.begins_anew && !next.begins_anew) return;
+    UndoValues(*before.FatesOf(entry).rbegin(), next, fate);
   });
 }
 

@@ -175,12 +175,20 @@ void UndoExport(World& world) {
     earlier.push_back(&row);
     world.may_be_replaced.insert(row.id);
   }
-  const auto result = world.Do(
-      scene, app::UndoPublication{undone.number, WriteTable(world, earlier),
-                                  WriteMapping(world, *earlier[0], site.settings.numbers_have_year)});
+  const app::UndoPublication request{undone.number, WriteTable(world, earlier),
+                                     WriteMapping(world, *earlier[0], site.settings.numbers_have_year)};
+  const auto result = world.Do(scene, request);
   if (!result.reply) return;
   Demand(result.reply->ok || site.was_renumbered || site.was_restored, "the earlier table does not suffice");
   if (!result.reply->ok) return;
+  // Only its present office can see a restricted record, so that office undoes it.
+  for (const Entry* const entry : scene.entries) {
+    const bool may_be_hidden = entry->ShowsFlight() || world.judge.Possibly(*entry, &Fate::is_restricted);
+    if (!may_be_hidden || entry->office == scene.office) continue;
+    Scene of_owner = scene;
+    of_owner.office = entry->office;
+    world.Do(of_owner, request);
+  }
   std::erase_if(scene.entries,
                 [&](const Entry* entry) { return world.judge.Possibly(*entry, &Fate::IsLive); });
   for (const Entry& row : undone.rows) {

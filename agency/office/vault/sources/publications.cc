@@ -21,6 +21,10 @@ constexpr uint64_t kFirstMergedPublication = uint64_t{1} << kMergedShift;
 
 constexpr char kVisibleUndone[] = "undone as far as visible";
 
+std::string HandedOverUndoneSetting(uint64_t number, OfficeId office) {
+  return fmt::format("undone as far as handed over {} {}", number, office.value());
+}
+
 std::string VisibleUndoneSetting(uint64_t number) {
   return fmt::format("{} {}", kVisibleUndone, number);
 }
@@ -61,12 +65,24 @@ absl::StatusOr<Publication> Publications::Get(uint64_t number) {
                   static_cast<Publication::State>(get.Integer(3))};
   const Actor& actor = vault_.log().actor();
   ASSIGN_OR_RETURN(const bool is_within, Offices(vault_).IsWithin(one.office, actor.office));
-  if (!is_within || one.type == nullptr ||
-      !MaySee(actor, {.number = {}, .record = identity::Record(*one.type), .office = one.office}))
-    return unknown;
+  if (one.type == nullptr) return unknown;
+  // Nobody else can undo the restricted records that were handed over to this office.
+  if (one.state == Publication::kUndoing && actor.office != one.office) {
+    ASSIGN_OR_RETURN(const std::vector<RecordId> own, RestrictedVersionsOf(number, Access::kChange));
+    one.is_handed_over = !own.empty();
+  }
+  const bool may_see =
+      is_within && MaySee(actor, {.number = {}, .record = identity::Record(*one.type), .office = one.office});
+  if (!may_see && !one.is_handed_over) return unknown;
   ASSIGN_OR_RETURN(const Bytes plain, Unseal(number, get.Blob(4)));
   ReadPublicationTexts(plain, one);
-  ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, HiddenVersionsOf(number));
+  if (one.is_handed_over) {
+    ASSIGN_OR_RETURN(const auto done,
+                     Settings(database_).Number(HandedOverUndoneSetting(number, actor.office)));
+    if (done) one.state = Publication::kUndone;
+    return one;
+  }
+  ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, RestrictedVersionsOf(number, Access::kHidden));
   if (hidden.empty()) return one;
   ASSIGN_OR_RETURN(const auto counts, CountsOf(number));
   if (std::ranges::all_of(counts, [](const auto& count) { return count.second == 0; })) return unknown;
@@ -76,25 +92,29 @@ absl::StatusOr<Publication> Publications::Get(uint64_t number) {
   return one;
 }
 
-absl::StatusOr<std::vector<RecordId>> Publications::HiddenVersionsOf(uint64_t number) {
-  std::vector<RecordId> hidden;
-  if (HasWholeVault(vault_.log().actor())) return hidden;
-  ASSIGN_OR_RETURN(const auto restricted,
-                   database_.Integers<RecordId>(
-                       "SELECT id FROM publication_batches JOIN owners ON id >= first AND id < first + count "
-                       "WHERE publication = ?1 AND is_restricted = 1 "
-                       "UNION SELECT id FROM publication_events JOIN owners USING (id) "
-                       "WHERE publication = ?1 AND is_restricted = 1",
-                       number));
+absl::StatusOr<std::vector<RecordId>> Publications::RestrictedVersionsOf(uint64_t number, Access wanted) {
+  std::vector<RecordId> found;
+  if (HasWholeVault(vault_.log().actor())) return found;
+  // Protection statuses are restricted without a mark. Only those that have left the publishing office matter here.
+  const char* const sql = LastingSql(fmt::format(
+      "SELECT id FROM publication_batches JOIN owners ON id >= first AND id < first + count WHERE {0} "
+      "UNION SELECT id FROM publication_events JOIN owners USING (id) WHERE {0}",
+      "publication = ?1 AND (is_restricted = 1 OR "
+      "office <> (SELECT office FROM publications WHERE publication = ?1 AND type = ?2))"));
+  const uint64_t status_type = identity::FindRecordType("protection_status")->type;
+  ASSIGN_OR_RETURN(const auto restricted, database_.Integers<RecordId>(sql, number, status_type));
   for (const RecordId id : restricted) {
     ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(id));
-    if (access == Access::kHidden) hidden.push_back(id);
+    if (access == wanted) found.push_back(id);
   }
-  return hidden;
+  return found;
 }
 
-absl::Status Publications::NoteVisibleUndone(uint64_t number) {
-  return Settings(database_).Set(VisibleUndoneSetting(number), vault_.log().actor().office.value());
+absl::Status Publications::NoteVisibleUndone(const Publication& one) {
+  const OfficeId office = vault_.log().actor().office;
+  return Settings(database_).Set(
+      one.is_handed_over ? HandedOverUndoneSetting(one.number, office) : VisibleUndoneSetting(one.number),
+      office.value());
 }
 
 absl::StatusOr<std::vector<uint64_t>> Publications::LeftToOwners() {
@@ -134,7 +154,7 @@ absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> Publications::CountsOf(uin
     if (!more) break;
     counts[static_cast<RecordEvent::Kind>(get.Integer(0))] += get.Integer(1);
   }
-  ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, HiddenVersionsOf(number));
+  ASSIGN_OR_RETURN(const std::vector<RecordId> hidden, RestrictedVersionsOf(number, Access::kHidden));
   for (const RecordId id : hidden) {
     ASSIGN_OR_RETURN(const RecordHistory history, HistoryOf(id));
     for (const RecordEvent& event : history) {

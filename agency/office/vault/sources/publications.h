@@ -7,6 +7,7 @@
 
 #include "office/model/publication.h"
 #include "office/model/version.h"
+#include "office/rules/jurisdiction.h"
 #include "office/vault/database/database.h"
 
 namespace symbolon::office {
@@ -40,7 +41,7 @@ class Publications {
   // Counts the publication's records by kind of event, except those that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
   // Notes that the actor has undone all that they can see. Whoever sees the rest finds the publication unfinished.
-  absl::Status NoteVisibleUndone(uint64_t number);
+  absl::Status NoteVisibleUndone(const Publication& one);
   // Lists the partly undone publications (NoteVisibleUndone) that the actor can finish.
   absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
   // Returns the versions that the publication has made or changed, in ascending order.
@@ -69,7 +70,7 @@ class Publications {
   absl::Status DestroyFormerValues(const IdRanges& versions);
 
  private:
-  absl::StatusOr<std::vector<RecordId>> HiddenVersionsOf(uint64_t number);
+  absl::StatusOr<std::vector<RecordId>> RestrictedVersionsOf(uint64_t number, Access wanted);
   absl::Status AddEvents(RecordId id, RecordHistory& history);
   absl::Status Store(const Rows& events);
   absl::StatusOr<Bytes> Unseal(uint64_t number, ByteView sealed) const;
