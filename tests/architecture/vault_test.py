@@ -64,11 +64,11 @@ class VaultClasses(unittest.TestCase):
 
     def test_only_the_vault_uses_its_storage(self):
         users = [path for path, text in sources(AGENCY).items() if re.search(r'vault_storage\.h"|[.>]storage\(\)', text)]
-        self.assertEqual({(path.parent, path.suffix) for path in users}, {(VAULT, '.cc')})
+        self.assertEqual({(VAULT in path.parents, path.suffix) for path in users}, {(True, '.cc')})
 
     def test_rekeying_knows_every_table_and_every_kind_of_sealed_value(self):
         """Re-keying itself checks the columns. It finds any sealed setting, and empties sessions and kept lists."""
-        everything, listed = ''.join(sources(AGENCY).values()), (VAULT / 'vault_columns.cc').read_text()
+        everything, listed = ''.join(sources(AGENCY).values()), (VAULT / 'maintenance/vault_columns.cc').read_text()
         tables = set(re.findall(r'CREATE TABLE (?:IF NOT EXISTS )?([a-z_]+)', everything))
         self.assertEqual([table for table in tables if not re.search(f'"{table}[":]', listed)], [])
         known = re.findall(r'As::(k\w+)', listed) + re.findall(r'SealedSetting\([^;]*?Sealed::(k\w+)', everything)
@@ -76,8 +76,8 @@ class VaultClasses(unittest.TestCase):
 
     def test_only_the_writers_have_statements_that_change_records(self):
         found = [path for path, text in sources(AGENCY).items() if WRITES.search(text)]
-        self.assertIn(VAULT / 'record_writer.cc', found)
-        self.assertEqual([path for path in found if path.parent != VAULT or not path.name.startswith(WRITERS)], [])
+        self.assertIn(VAULT / 'records/record_writer.cc', found)
+        self.assertEqual([path for path in found if VAULT not in path.parents or not path.name.startswith(WRITERS)], [])
 
 
 if __name__ == '__main__':

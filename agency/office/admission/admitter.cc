@@ -5,35 +5,32 @@
 #include "base/status_macros.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
-#include "office/vault/database/queries.h"
 #include "office/vault/read_ahead.h"
+#include "office/vault/records/filings.h"
 #include "office/vault/records/renewals.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/staff/cases.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 
 absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
   if (!vault_.is_on_server()) return absl::OkStatus();
   const identity::RecordType& type = *record.type;
-  Database& database = vault_.storage().database();
+  ReadAhead ahead(vault_);
   ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault_.shapes().NumberShapes(type));
   std::vector<Bytes> numbers = RelatedNumbers(record, number, shapes);
   numbers.emplace_back(number);
   for (const OfficeId office : Filings(vault_).Lineage(type)) {
     for (const Bytes& one : numbers) {
       const uint64_t key = vault_.search().NumberKey(type, one, office);
-      ReadAhead(vault_).Number(key);
-      database.Expect(sql::kHasEnded, key);
-      if (Filings(vault_).is_used()) database.Expect(sql::kHasEnded, DoubtKey(key));
+      ahead.Number(key);
+      ahead.EndedNumber(key);
+      if (Filings(vault_).is_used()) ahead.EndedNumber(DoubtKey(key));
       vault_.register_notes().Expect(type, one, office);
     }
   }
-  database.Expect(sql::kHolds);
-  database.Expect(sql::kCasesWithNumber, vault_.search().NumberKey(type, number));
-  database.Expect(sql::kHasLostBatch);
+  ahead.Obstacles(vault_.search().NumberKey(type, number));
   people_.Expect(record);
   return absl::OkStatus();
 }

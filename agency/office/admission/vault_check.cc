@@ -7,19 +7,18 @@
 #include "office/admission/people_check.h"
 #include "office/rules/hold.h"
 #include "office/vault/database/read_scope.h"
+#include "office/vault/maintenance/check_store.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/staff/cases.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr uint64_t kCheckedAtOnce = 4096;
-constexpr char kCheckPosition[] = "records checked below";
 
 Author OwnerOfChecked(const HeldRecord& held) {
   return {{Actor::Kind::kConnector, "check", "", *held.office}};
@@ -170,33 +169,21 @@ class VaultScan {
  private:
   // A replaced version counts only if its record has had another number since.
   absl::Status AddHistory(RecordId first) {
-    ASSIGN_OR_RETURN(
-        Statement get,
-        vault_.storage().database().UseWith(
-            "SELECT id, number, CASE WHEN standing = 0 THEN 0 ELSE coalesce((SELECT 0 FROM records WHERE "
-            "replaces = old.id AND number + 0 = old.number LIMIT 1), 1) END, CASE WHEN replaces IS NOT NULL "
-            "THEN sealed END FROM records AS old WHERE id >= ?1 AND id < ?2",
-            first, first + kCheckedAtOnce));
-    while (true) {
-      ASSIGN_OR_RETURN(const bool more, get.Step());
-      if (!more) return absl::OkStatus();
-      const RecordId id(get.Integer(0));
-      if (!get.IsNull(3)) {
-        ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Unsealed(id, get.Blob(3)));
-        if (held.by_hand) with_history_.insert(id);
-      }
-      if (get.Integer(2) == 0 && !with_history_.contains(id)) continue;
-      numbers_.insert(get.Integer(1));
+    ASSIGN_OR_RETURN(const auto versions, CheckStore(vault_).Versions(first, first + kCheckedAtOnce));
+    for (const auto& [id, number_key, has_left_number, was_corrected_by_hand] : versions) {
+      if (was_corrected_by_hand) with_history_.insert(id);
+      if (!has_left_number && !with_history_.contains(id)) continue;
+      numbers_.insert(number_key);
       RETURN_IF_ERROR(AddFormerNumbers(id));
     }
+    return absl::OkStatus();
   }
 
   absl::Status AddFormerNumbers(RecordId id) {
     ASSIGN_OR_RETURN(const auto versions,
                      Filings(vault_).is_used() ? vault_.records().AllVersions(id) : std::vector<RecordId>());
     for (const RecordId version : versions) {
-      ASSIGN_OR_RETURN(const auto keys, vault_.storage().database().Integers(
-                                            "SELECT number FROM former_numbers WHERE id = ?", version));
+      ASSIGN_OR_RETURN(const auto keys, CheckStore(vault_).FormerNumberKeys(version));
       numbers_.insert(keys.begin(), keys.end());
     }
     return absl::OkStatus();
@@ -282,8 +269,8 @@ absl::Status AddSuspects(Vault& vault, PeopleCheck& people, RecordId id, const H
 
 absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progress) {
   RETURN_IF_ERROR(CheckIsStateWide(vault.log().actor()));
-  Settings settings(vault.storage().database());
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> position, settings.Number(kCheckPosition));
+  CheckStore store(vault);
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> position, store.Position());
   VaultScan scan(vault);
   ASSIGN_OR_RETURN(const RecordId end, scan.Begin());
   uint64_t opened = 0;
@@ -296,10 +283,10 @@ absl::StatusOr<VaultChecked> CheckVault(Vault& vault, const OnChecking& on_progr
       opened += is_new ? 1 : 0;
     }
     const RecordId next = std::min(first + kCheckedAtOnce, end);
-    RETURN_IF_ERROR(settings.Set(kCheckPosition, next.value()));
+    RETURN_IF_ERROR(store.SetPosition(next));
     RETURN_IF_ERROR(on_progress(next - kFirstRecord, end - kFirstRecord));
   }
-  RETURN_IF_ERROR(settings.Remove(kCheckPosition));
+  RETURN_IF_ERROR(store.ClearPosition());
   return VaultChecked{scan.records(), opened, position.has_value()};
 }
 
@@ -320,8 +307,7 @@ absl::StatusOr<std::vector<Doubt>> FindRevived(Vault& vault) {
 
 absl::Status CheckMerged(Vault& vault, MergeResult& result) {
   const MergedVault& merged = vault.merged().at(result.number - 1);
-  ASSIGN_OR_RETURN(const auto with_causes, vault.storage().database().Integers<RecordId>(
-                                               "SELECT record FROM causes WHERE record > ?", merged.offset));
+  ASSIGN_OR_RETURN(const auto with_causes, CheckStore(vault).WithCausesFrom(merged));
   std::set<RecordId> suspended, suspects;
   for (const RecordId id : with_causes) {
     ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));

@@ -9,8 +9,8 @@
 #include "client/files.h"
 #include "client/patience.h"
 #include "identity/canonical/register_number.h"
+#include "office/vault/maintenance/check_store.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -172,9 +172,7 @@ class RegisterSync {
 
 absl::Status SyncWithOpenCrvs(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client,
                               const SyncOptions& options, SyncSummary& summary) {
-  Settings settings(vault.storage().database());
-  const std::string mark = fmt::format("seals read {}", vault.log().office());
-  ASSIGN_OR_RETURN(const bool knows_seals, settings.Has(mark));
+  ASSIGN_OR_RETURN(const bool knows_seals, CheckStore(vault).HasReadSeals());
   ASSIGN_OR_RETURN(const RecordId next, vault.records().NextId());
   RETURN_IF_ERROR(RegisterSync(vault, events, client, options, summary).Run());
   if (knows_seals || !options.open_registrar) return absl::OkStatus();
@@ -189,7 +187,7 @@ absl::Status SyncWithOpenCrvs(Vault& vault, const OpenCrvsEvents& events, OpenCr
     summary.problems.insert(sealed.problems.begin(), sealed.problems.end());
     if (!sealed.problems.empty()) return absl::OkStatus();
   }
-  return settings.Set(mark, "");
+  return CheckStore(vault).NoteSealsRead();
 }
 
 }  // namespace symbolon::office

@@ -14,12 +14,11 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/profile.h"
-#include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
+#include "office/vault/read_ahead.h"
 #include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -257,7 +256,7 @@ absl::StatusOr<std::optional<Actor>> Sessions::UserOf(std::string_view token, ui
   ASSIGN_OR_RETURN(const auto vault, open_vault_());
   const ReadScope reads(*vault);
   Staff(*vault).ExpectLogIn(expected);
-  vault->storage().database().Expect(sql::kOffice, expected.office);
+  ReadAhead(*vault).OfficeWith(expected.office);
   ASSIGN_OR_RETURN(const Session session, Read(*vault, token, now_ms));
   RETURN_IF_ERROR(Staff(*vault).CheckLogIn(session.actor));
   if (its_office != nullptr) {

@@ -5,13 +5,11 @@
 
 #include "base/status_macros.h"
 #include "office/registry/given_records.h"
-#include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/read_ahead.h"
 #include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 
@@ -75,7 +73,7 @@ void RecordReporter::ExpectReports(const std::vector<Job*>& jobs) {
     Staff(*vault_).ExpectLogIn(job->actor);
     for (const RecordReport& report : job->reports) ReadAhead(*vault_).Attestation(report.attestation);
     if (job->office_code.empty()) continue;
-    vault_->storage().database().Expect(sql::kOfficeByCode, job->office_code);
+    ReadAhead(*vault_).OfficeWith(job->office_code);
     ReadAhead(*vault_).VaultState();
   }
 }
@@ -85,8 +83,7 @@ void RecordReporter::ExpectVersions(const std::vector<Job*>& jobs) {
     for (const RecordReport& report : job->reports) {
       const auto id = vault_->records().ByAttestation(report.attestation);
       if (!id.ok()) return;  // Read reports the error.
-      for (const char* const query : {sql::kVersion, sql::kOwner, sql::kReceipt})
-        vault_->storage().database().Expect(query, *id);
+      if (*id) ReadAhead(*vault_).Report(**id);
     }
   }
 }

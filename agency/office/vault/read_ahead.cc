@@ -106,4 +106,26 @@ void ReadAhead::Views(std::span<const RecordId> ids) {
   }
 }
 
+void ReadAhead::OfficeWith(OfficeId id) {
+  database_.Expect(sql::kOffice, id);
+}
+
+void ReadAhead::OfficeWith(const std::string& code) {
+  database_.Expect(sql::kOfficeByCode, code);
+}
+
+void ReadAhead::EndedNumber(uint64_t key) {
+  database_.Expect(sql::kHasEnded, key);
+}
+
+void ReadAhead::Obstacles(uint64_t key) {
+  database_.Expect(sql::kHolds);
+  database_.Expect(sql::kCasesWithNumber, key);
+  database_.Expect(sql::kHasLostBatch);
+}
+
+void ReadAhead::Report(RecordId id) {
+  for (const char* const query : {sql::kVersion, sql::kOwner, sql::kReceipt}) database_.Expect(query, id);
+}
+
 }  // namespace symbolon::office

@@ -37,6 +37,15 @@ class ReadAhead {
   // These prefetch all that a certificate, or a view for a clerk, needs of these versions.
   void Certificates(std::span<const RecordId> ids);
   void Views(std::span<const RecordId> ids);
+  // Prefetches an office, by its id or its code.
+  void OfficeWith(OfficeId id);
+  void OfficeWith(const std::string& code);
+  // Prefetches whether a record with this number key has ended.
+  void EndedNumber(uint64_t key);
+  // Prefetches the holds and cases that may stop a row with this number key.
+  void Obstacles(uint64_t key);
+  // Prefetches the state, the owner and the receipt of a version.
+  void Report(RecordId id);
 
  private:
   Vault& vault_;
