@@ -413,7 +413,8 @@ TEST_F(RegistrarTest, ARoundKeepsTheInitialStatusAndOutlastsAnException) {
   EXPECT_TRUE(absl::IsInternal(throws.status));
   EXPECT_EQ(throws.status.ToString().find("Somchai"), std::string::npos);
   EXPECT_EQ(node_->bodies.size(), 1u);
-  EXPECT_EQ(vault_->outbox().PendingBatch(RecordId(1)).value().to_suspend, Cause{Cause::kUnknown})
+  EXPECT_EQ(vault_->outbox().PendingBatch(RecordId(1)).value().records.at(0).causes,
+            Causes{Cause{Cause::kUnknown}})
       << "only OpenCRVS may give a cause that OpenCRVS lifts";
 }
 
