@@ -164,7 +164,7 @@ class Acts(opencrvs_test.WithRegistry):
         return sheet(base64.b64decode(said['pdf'])) if act == 'print' else said['outcome'].removeprefix('OUTCOME_').lower()
 
     def folder(self, _, number, born):
-        """A file must rest before it is taken. So this returns a function for the reply, and the other fronts act meanwhile."""
+        """A file must rest before it is taken. So this returns a function for the reply, and other fronts act meanwhile."""
         self.write_table([number], born)[0].rename(self.inbox / f'{number}.csv')
         return lambda: self.reply_of_folder(f'{number}.csv')
 
@@ -237,8 +237,9 @@ class Acts(opencrvs_test.WithRegistry):
         replies = {}
         for number, (front, row, _) in cases.items():
             act, spelt = ('add', f'{number[:2]} {number[2:]}') if row.act == 'respell' else (row.act, number)
+            if front == 'opencrvs':  # A sync also sends and counts what the folder has begun, so the folder must finish first.
+                replies = {one: reply() if callable(reply) else reply for one, reply in replies.items()}
             replies[number] = getattr(self, front)(act, spelt, row.born)
-        replies = {number: reply() if callable(reply) else reply for number, reply in replies.items()}
         states = self.states(cases)
         for number, (front, row, reply) in cases.items():
             with self.subTest(front=front, before=row.before, act=row.act, born=row.born):

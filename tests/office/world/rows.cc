@@ -136,7 +136,7 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
       if (fate.life == Life::kRevoked && !fate.is_ended_by_clerk && !fate.is_in_doubt) Return(fate);
       if (fate.life == Life::kAbsent && !must_wait_) Admit(fate);
     });
-    const bool may_stay = may_conflict && world_.has_dismissed_conflict;
+    const bool may_stay = may_conflict && world_.kept_in_conflict.contains(entry_.id);
     judge.Note(entry_, may_stay ? std::min(effect, Effect::kMaybe) : effect, [&](Fate& fate) {
       if (fate.IsLive() && wish_.corrects) fate.edition = entry_.edition;
     });

@@ -234,7 +234,7 @@ void AnswerCase(World& world) {
     const Mark mark = one.row ? MarkIn({one.row->attributes.begin(), one.row->attributes.end()}) : Mark{-1};
     if (mark.entry != drawn.id || mark.edition != drawn.edition || one.record ||
         one.origin.starts_with("table.csv")) {
-      world.has_dismissed_conflict |= one.reason == "conflict";
+      if (one.reason == "conflict") world.kept_in_conflict.insert(mark.entry);
       world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"});
       continue;
     }

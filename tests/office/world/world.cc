@@ -177,8 +177,8 @@ void World::Collect(uint64_t number, Attestation& attestation) {
 // A death concerns a person. So a suspended paper must not turn green while its holder's death is confirmed for another record,
 // unless a clerk has said that it is somebody else's.
 void World::PassOnDeaths(const Entry& entry) {
-  const std::optional<Verdict> before = last_codes_[entry.id];
-  if (before.value_or(Verdict::kGreen) == Verdict::kGreen || entry.IsDeath()) return;
+  const Effect was_red = was_red_[entry.id];
+  if (was_red == Effect::kNo || entry.IsDeath()) return;
 
   const Entries own = Where([&](const Entry& one) { return one.person == entry.person; });
   for (const Entry* const death : own) {
@@ -192,7 +192,7 @@ void World::PassOnDeaths(const Entry& entry) {
                            AreLinked(entry, *other) && death->site == entry.site &&
                            judge.Surely(*death, &Fate::IsGood) && !disowned.contains(entry.id) &&
                            entry.kind != Kind::kMarriage && !judge.Possibly(entry, &Fate::begins_anew);
-      judge.Note(entry, is_sure ? Effect::kYes : Effect::kMaybe, [&](Fate& fate) {
+      judge.Note(entry, is_sure ? was_red : Effect::kMaybe, [&](Fate& fate) {
         if (fate.IsGood()) fate.causes.insert(cause);
       });
     }
@@ -215,9 +215,13 @@ void World::Check() {
     PassOnDeaths(entries[id]);
     const Sighting seen = border.Inspect(entries[id], sites[entries[id].site]);
     judge.See(entries[id], seen);
-    if (seen.code ||
-        judge.Possibly(entries[id], [](const Fate& fate) { return fate.life == Life::kRevoked; }))
-      last_codes_[id] = seen.code.value_or(Verdict::kRevoked);
+    const auto is_revoked = [](const Fate& fate) { return fate.life == Life::kRevoked; };
+    if (seen.code) {
+      was_red_[id] = seen.code == Verdict::kGreen ? Effect::kNo : Effect::kYes;
+    } else if (judge.Possibly(entries[id], is_revoked)) {
+      // A revoked row that was never acknowledged may be lost. Its record is then a new one, which a clerk compares with deaths.
+      was_red_[id] = judge.Surely(entries[id], is_revoked) ? Effect::kYes : Effect::kMaybe;
+    }
   }
 }
 

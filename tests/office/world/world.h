@@ -112,7 +112,7 @@ class World {
   Judge judge{entries.size()};
   Who focus = kWife;
   State main_state = kHome;  // Most steps happen there, and its vault may move to PostgreSQL.
-  bool keeps_focus = false, is_renumbering = false, has_dismissed_conflict = false;
+  bool keeps_focus = false, is_renumbering = false;
   uint64_t keep_years = 80;
   std::vector<Publication> publications;
   std::map<int, Backup> backups;  // by site
@@ -120,8 +120,9 @@ class World {
   std::set<int> may_be_replaced;  // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
-  std::set<int> disowned;  // A clerk may have said that these entries are not the deceased's.
-  std::set<int> released;  // the entries of which the home state may be told
+  std::set<int> kept_in_conflict;  // A clerk has chosen these entries' values over those of a source.
+  std::set<int> disowned;          // A clerk may have said that these entries are not the deceased's.
+  std::set<int> released;          // the entries of which the home state may be told
   std::string last_operation;
 
  private:
@@ -146,7 +147,7 @@ class World {
   int generation_ = 0;
   std::vector<Attestation> attestations_;
   std::set<int> to_judge_;
-  std::map<int, std::optional<Verdict>> last_codes_;
+  std::map<int, Effect> was_red_;  // by entry, at the last check
   std::array<std::map<std::string, bool>, kPeople>
       tried_;  // operations, and whether they have ever succeeded
 };
