@@ -150,12 +150,12 @@ TEST_F(Life, ARefugeeIsProtectedUnderHerOtherNames) {
   const std::string married = NewName();
   const Paper child =
       Paper().With({{"mother_family_name", married}, {"mother_given_name", fled.values.at("given_name")}});
-  const auto is_protected = [&] {
-    return office::NamesProtectedPerson(*vault_->Open(),
-                                        office::CheckGiven(nullptr, {"birth", child.values})->record.value())
+  const auto is_protected = [&](const Paper& paper) {
+    return office::NamesProtectedPerson(
+               *vault_->Open(), office::CheckGiven(nullptr, {paper.type, paper.values})->record.value())
         .value();
   };
-  EXPECT_FALSE(is_protected());
+  EXPECT_FALSE(is_protected(child));
   Add({"marriage",
        {{"registration_number", NewNumber()},
         {"registration_date", "2024-08-20"},
@@ -167,7 +167,8 @@ TEST_F(Life, ARefugeeIsProtectedUnderHerOtherNames) {
         {"party_2_family_name", married},
         {"party_2_given_name", "Tom"},
         {"party_2_sex", "M"}}});
-  EXPECT_TRUE(is_protected());
+  EXPECT_TRUE(is_protected(child));
+  EXPECT_TRUE(is_protected(Add(child).Death())) << "only the child's birth names her";
 }
 
 TEST_F(Life, AFoundPassportStaysSuspendedForADeathUnlessItIsAnothers) {

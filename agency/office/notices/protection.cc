@@ -78,6 +78,11 @@ absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& 
   const std::vector<NamedPerson> named = PeopleNamedIn(record, passport);
   std::vector<NamedPerson> all = named;
   for (const NamedPerson& person : named) RETURN_IF_ERROR(AddLinkedPeople(vault, person, all));
+  // A relative in a linked record may have fled under another name, such as her name before marriage.
+  const std::vector<NamedPerson> linked(all.begin() + std::ssize(named), all.end());
+  for (const NamedPerson& person : linked) {
+    if (person.role != NamedPerson::kSubject) RETURN_IF_ERROR(AddLinkedPeople(vault, person, all));
+  }
   for (const NamedPerson& person : all) {
     ASSIGN_OR_RETURN(const bool is_protected, ProtectedPeople(vault).Has(person));
     if (is_protected) return true;

@@ -131,12 +131,15 @@ void SwapTwins(World& world) {
 }
 
 // A record that would wait as a new row does not return by an undoing either, and the reply must name it.
-void NoteHeld(World& world, const Entries& returning, const app::UndoPublication::Reply& reply) {
+// It need not wait for a suspension that the same undoing puts back: the two records stood like that before the table.
+void NoteHeld(World& world, const Entries& returning, const Entries& had_to_wait,
+              const app::UndoPublication::Reply& reply) {
   Entries sure;
   std::vector<Effect> holds;
   for (Entry* const entry : returning) {
     if (world.IsLive(*entry)) sure.push_back(entry);
-    const bool must_wait = MustWait(world, *entry) && !world.judge.Possibly(*entry, &Fate::IsDeceased);
+    const bool must_wait = std::ranges::count(had_to_wait, entry) > 0 && MustWait(world, *entry) &&
+                           !world.judge.Possibly(*entry, &Fate::IsDeceased);
     holds.push_back(must_wait ? Effect::kYes : MayWait(world, *entry) ? Effect::kMaybe : Effect::kNo);
   }
   for (size_t i = 0; i < returning.size(); ++i)
@@ -191,6 +194,8 @@ void UndoExport(World& world) {
   }
   std::erase_if(scene.entries,
                 [&](const Entry* entry) { return world.judge.Possibly(*entry, &Fate::IsLive); });
+  Entries had_to_wait = scene.entries;
+  std::erase_if(had_to_wait, [&](const Entry* entry) { return !MustWait(world, *entry); });
   for (const Entry& row : undone.rows) {
     // A later row may have said the same again.
     const bool is_last = world.entries[row.id].times_given++ == row.times_given;
@@ -200,7 +205,7 @@ void UndoExport(World& world) {
         state->UndoInLaterState(row, undone.before, undone.after);
     }
   }
-  NoteHeld(world, scene.entries, *result.reply);
+  NoteHeld(world, scene.entries, had_to_wait, *result.reply);
 }
 
 void Add(World& world, Entry& entry, const Wish& wish) {

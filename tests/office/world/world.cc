@@ -195,6 +195,10 @@ void World::PassOnDeaths(const Entry& entry) {
       judge.Note(entry, is_sure ? was_red : Effect::kMaybe, [&](Fate& fate) {
         if (fate.IsGood()) fate.causes.insert(cause);
       });
+      // A record that returns with another suspension is red either way. It must have the death once that one is lifted.
+      judge.Note(entry, Effect::kMaybe, [&](Fate& fate) {
+        if (fate.IsLive()) fate.causes.insert(cause);
+      });
     }
   }
 }
