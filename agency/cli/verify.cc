@@ -97,7 +97,9 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
     console.Line(fmt::format("  {:<24} {}", name, text));
   };
   for (const auto& a : f.attributes) {
-    line(a.slot->name, TextOf(a).value_or("(none in the record)"));
+    const bool is_visa = a.slot->name == "document_code" && a.value && a.value->starts_with('V');
+    line(a.slot->name,
+         TextOf(a).value_or("(none in the record)") + (is_visa ? " (a visa, not a passport)" : ""));
   }
   for (const auto& [name, value] : f.other_claims) line(name, value);
   line("issuer", fmt::format("{} ({})", f.issuer, f.issuer_name));

@@ -6,6 +6,7 @@
 
 #include "cli/verify.h"
 #include "client/files.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon::cli {
 namespace {
@@ -51,6 +52,7 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
   const auto line = [&](std::string_view name, const std::string& text) {
     if (!text.empty()) console.Line(fmt::format("  {:<24} {}", name, text));
   };
+  if (finding.is_kind_unknown()) console.Line(fmt::format("  {}", passports::kKindUnknown));
   if (!finding.zone_matches) {
     console.Line(chip_accepted ? "  As the state has signed it on the chip:"
                                : "  As read, and not confirmed:");
@@ -61,7 +63,9 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
   line("birth_date", zone.birth_date);
   line("sex", zone.sex);
   line("nationality", zone.nationality);
-  line("expiry_date", zone.expiry_date + (finding.expired ? " (EXPIRED)" : ""));
+  line("expiry_date", zone.expiry_date == identity::kNoExpiry
+                          ? "does not expire"
+                          : zone.expiry_date + (finding.expired ? " (EXPIRED)" : ""));
   line("office",
        finding.office + (finding.left_today
                              ? fmt::format(", which answers {} more such queries today", *finding.left_today)

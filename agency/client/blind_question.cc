@@ -69,9 +69,10 @@ absl::StatusOr<LookupTags> TagAsker::Ask(const ledger::LookupKey& key, const std
     if (!answer.ok() && !MayAnotherEvaluate(answer.status())) return answer.status();
     why.Update(answer.status());
     if (!answer.ok()) continue;
-    ASSIGN_OR_RETURN(const std::vector<Digest> tags,
-                     lookup::Finalize(blinded, {answer->evaluated, answer->proofs}, key.key));
     LookupTags found{{}, answer->left_today, answer->incomplete};
+    ASSIGN_OR_RETURN(
+        const std::vector<Digest> tags,
+        lookup::Finalize(blinded, {answer->evaluated, answer->proofs}, key.key, &found.trait_keys));
     for (const Digest& tag : tags) found.tags.push_back({key.profile, tag});
     return found;
   }

@@ -23,8 +23,9 @@ using BeforeAsking =
 
 struct LookupTags {
   std::vector<ledger::LookupTag> tags;
-  uint32_t left_today = 0;  // of the budget from which these were taken
-  bool incomplete = false;  // the issuer has records that they do not find yet
+  uint32_t left_today = 0;           // of the budget from which these were taken
+  bool incomplete = false;           // the issuer has records that they do not find yet
+  std::vector<Digest> trait_keys{};  // one for each tag (lookup::TraitTag)
 };
 
 // Keeps its connections from one question to the next. Not thread-safe.

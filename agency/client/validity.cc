@@ -3,17 +3,9 @@
 #include <string>
 
 #include "client/files.h"
-#include "client/zone.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon {
-namespace {
-
-Bytes ExpiryInZone(const Bytes& mrz, uint64_t now_ms) {
-  const absl::StatusOr<passports::Zone> zone = passports::ReadZone(mrz, std::stoi(TimeText(now_ms)));
-  return zone.ok() ? zone->expiry_date : "";
-}
-
-}  // namespace
 
 std::string_view ValidityOf(const identity::PresentationFacts& facts, uint64_t now_ms) {
   if (facts.record_type->name == "marriage") {
@@ -30,7 +22,8 @@ std::string_view ValidityOf(const identity::PresentationFacts& facts, uint64_t n
   for (const auto& [slot, value] : facts.attributes) {
     if (slot->name == "expiry_date" && !value) return "";
     if (slot->name == "expiry_date") last_day = *value;
-    if (slot->name == "mrz" && value && last_day.empty()) last_day = ExpiryInZone(*value, now_ms);
+    if (slot->name == "mrz" && value && last_day.empty())
+      last_day = identity::ExpiryOfZone(*value, std::stoi(TimeText(now_ms)), facts.trait);
   }
   if (last_day.empty()) return "expiry_not_disclosed";
   return last_day < TimeText(now_ms).substr(0, 10) ? kHasExpired : "";

@@ -12,6 +12,7 @@
 #include "identity/canonical/country.h"
 #include "identity/canonical/date.h"
 #include "identity/canonical/mrz.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon::passports {
 namespace {
@@ -40,6 +41,32 @@ std::string WithoutBlanks(std::string_view text, size_t most_wrong = SIZE_MAX) {
     if (static_cast<unsigned char>(c) <= ' ') continue;
     kept += absl::ascii_toupper(c);
     if (!IsZoneCharacter(kept.back()) && ++wrong > most_wrong) return "";
+  }
+  return kept;
+}
+
+// Some swipe readers type "START", "OCR Line 1: P<…", "MSR Track 1:" and "END". Only a zone's line is left of those.
+std::string_view WithoutLabel(std::string_view line) {
+  constexpr size_t kLongestLabel = 20;
+  const size_t sign = line.substr(0, kLongestLabel).find_first_of(":=]");
+  if (sign == std::string_view::npos && line.size() > kLongestLabel) return line;
+  std::string label = WithoutBlanks(line.substr(0, sign));
+  std::erase(label, '[');
+  if (label == "START" || label == "BEGIN" || label == "END" || label == "STOP") return "";
+  if (sign == std::string_view::npos) return line;
+  if (label.starts_with("MSR")) return "";  // This is a magnetic stripe.
+  for (const char* const word : {"OCR", "MRZ", "LINE", "TRACK", "ROW", "L1", "L2", "L3"}) {
+    if (label.starts_with(word)) return line.substr(sign + 1);
+  }
+  return line;
+}
+
+std::string WithoutLabels(std::string_view text) {
+  std::string kept;
+  while (!text.empty()) {
+    const std::string_view line = text.substr(0, std::min(text.find('\r'), text.find('\n')));
+    kept += WithoutLabel(line);
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
   }
   return kept;
 }
@@ -108,12 +135,6 @@ std::string WithSpaces(const std::string& field) {
   return absl::StrJoin(absl::StrSplit(field, '<', absl::SkipEmpty()), " ");
 }
 
-// Records count every expiry to this century. But no document holds for fifty years, so "95" is 1995.
-std::string InLivingMemory(std::string expiry, int this_year) {
-  constexpr int kMostYears = 50;
-  return std::stoi(expiry) > this_year + kMostYears ? expiry.replace(0, 2, "19") : expiry;
-}
-
 std::string CountryInZone(const std::string& field) {
   const identity::Canonical<Bytes> code = identity::CanonicalCountry(field);
   return code.ok() ? *code : WithSpaces(field);
@@ -123,7 +144,7 @@ std::string CountryInZone(const std::string& field) {
 
 bool LooksLikeZone(std::string_view text) {
   if (text.size() > kMaxZoneText) return false;
-  const std::string kept = WithoutBlanks(text, kMisread);
+  const std::string kept = WithoutBlanks(WithoutLabels(text), kMisread);
   const bool has_filler = kept.find('<') != std::string::npos;
   // Who types only a passport's number is told what is needed.
   if (IsZoneFragment(kept))
@@ -132,7 +153,7 @@ bool LooksLikeZone(std::string_view text) {
 }
 
 absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
-  const absl::StatusOr<std::string> mrz = InLines(WithoutBlanks(text));
+  const absl::StatusOr<std::string> mrz = InLines(WithoutBlanks(WithoutLabels(text)));
   if (!mrz.ok()) return mrz.status();
   if (!absl::ascii_isupper(mrz->front()) || std::any_of(mrz->begin() + 2, mrz->begin() + 5, IsZoneDigit))
     return absl::InvalidArgumentError("it does not begin with a document code and a state, such as P<VNM");
@@ -149,16 +170,13 @@ absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
   if (std::ranges::any_of(fields.name + fields.nationality + fields.sex, IsZoneDigit))
     return absl::InvalidArgumentError("the name, the nationality or the sex has a digit");
   const auto birth = identity::CanonicalMrzDate(fields.birth, identity::MrzDateKind::kBirth, this_year);
-  const auto expiry = identity::CanonicalMrzDate(fields.expiry, identity::MrzDateKind::kExpiry, this_year);
-  if (!expiry.ok() || expiry->find('X') != Bytes::npos)
-    return absl::InvalidArgumentError("the date of expiry is no date");
+  const Bytes expiry = identity::ExpiryOfZone(*mrz, this_year);
+  if (expiry.empty()) return absl::InvalidArgumentError("the date of expiry is no date");
   if (fields.number.empty()) return absl::InvalidArgumentError("it has no document number");
   const size_t names = std::min(fields.name.find("<<"), fields.name.size());
   return Zone{.mrz = *mrz,
               .format = identity::MrzFormatName(*mrz),
-              .kind = mrz->front() == 'V'   ? "visa"
-                      : mrz->front() == 'P' ? "passport"
-                                            : "card",
+              .kind = identity::TravelKindOf(*mrz),
               .document_code = WithSpaces(mrz->substr(0, 2)),
               .issuing_state = CountryInZone(fields.state),
               .number = fields.number,
@@ -167,10 +185,14 @@ absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year) {
               .nationality = CountryInZone(fields.nationality),
               .birth_date = birth.ok() ? *birth : "",
               .sex = std::string(1, fields.sex == 'F' || fields.sex == 'M' ? fields.sex : 'X'),
-              .expiry_date = InLivingMemory(*expiry, this_year)};
+              .expiry_date = expiry};
 }
 
 std::vector<std::string> ZoneJoiner::Add(std::string line) {
+  if (const std::string_view rest = WithoutLabel(line); rest.size() < line.size()) {
+    if (WithoutBlanks(rest).empty()) return {};
+    line = std::string(rest);
+  }
   const std::string kept = line.size() > kMaxZoneText ? "" : WithoutBlanks(line, kMisread);
   if (lines_ > 0 && IsZoneFragment(kept)) {
     held_ += kept;

@@ -22,14 +22,15 @@ struct Zone {
   std::string nationality;
   std::string birth_date;   // "1974-08-12", with XX for unknown parts. Empty: the zone has no such date.
   std::string sex;          // "F", "M" or "X"
-  std::string expiry_date;  // always a complete date
+  std::string expiry_date;  // always a complete date; identity::kNoExpiry if the document has no end
 };
 
 // Whether the text is meant to be a zone, though perhaps cut or misread. No other paper's text is.
 bool LooksLikeZone(std::string_view text);
 
-// Takes lines that are joined by LF, CR, CR LF, spaces or nothing, in either letter case. `this_year` settles the century of
-// the birth. InvalidArgument says what is wrong, such as the field whose check digit fails, and never quotes the zone.
+// Takes lines that are joined by LF, CR, CR LF, spaces or nothing, in either letter case, and ignores a reader's labels such as
+// "OCR Line 1:". `this_year` settles the centuries.
+// InvalidArgument says what is wrong, such as the field whose check digit fails, and never quotes the zone.
 absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year);
 
 // Joins the lines of zones in a stream where all other papers take one line each. A zone that lacks a line does not spoil

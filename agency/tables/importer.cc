@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/same_person.h"
+#include "identity/travel_documents.h"
 #include "tables/record_rules.h"
 #include "tables/text/sum_row.h"
 
@@ -259,10 +260,11 @@ void RecordReader::ReadRow(RowInWork& row) const {
   identity::Record& record = row.record.emplace(*mapping_.type);
   ReadStatus(row);
   if (options_.is_checked) {
-    row.written = row.mapper_->MapChecked(cells.fields, record, row.key, cells.kinds);
+    row.written = row.mapper_->MapChecked(cells.fields, record, row.key, cells.kinds, &row.reading);
     return;
   }
-  row.written = row.mapper_->Map(cells.fields, record, row.key, row.refusals, row.warnings, cells.kinds);
+  row.written =
+      row.mapper_->Map(cells.fields, record, row.key, row.refusals, row.warnings, cells.kinds, &row.reading);
   row.refusals_of_cells_ = row.refusals.size();
   RefuseFutureDates(mapping_, options_.today, record, row);
   warnings_->OfRow(cells, row.warnings);
@@ -278,7 +280,8 @@ void RecordReader::ReadRow(RowInWork& row) const {
 void RecordReader::TakeFingerprints(const identity::Record& record, RowInWork& row) const {
   row.of_person_.reset();
   if (row.key.empty()) return;  // refused already
-  Bytes person = identity::WithoutZerosInFront(row.key);
+  const Bytes series = identity::SeriesOf(record);
+  Bytes person = identity::WithoutZerosInFront(row.key) + series;
   const WipeOnExit wipe(person);
   for (const identity::Slot& slot : mapping_.type->slots.first(mapping_.type->key_slot)) {
     const bool tells = slot.type == identity::ValueType::kLatinName ||
@@ -287,7 +290,7 @@ void RecordReader::TakeFingerprints(const identity::Record& record, RowInWork& r
     const std::optional<Bytes>& value = record.values[slot.number];
     if (tells) (person += '\n') += value ? ByteView(*value) : ByteView();
   }
-  row.of_key_ = FingerprintOf(options_.fingerprint_key, row.key);
+  row.of_key_ = FingerprintOf(options_.fingerprint_key, row.key + series);
   row.of_key_and_names_ = FingerprintOf(options_.fingerprint_key, person);
   if (!row.ok()) return;
   Bytes mark = identity::PersonMark(record);

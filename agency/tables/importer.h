@@ -36,6 +36,7 @@ struct ImportedRow {
   std::vector<Refusal> refusals;
   std::vector<Refusal> warnings;                         // it is allowed, but often a mistake
   std::shared_ptr<const identity::Record> incomplete{};  // what could be read of a refused row
+  RowReading reading{};
 
   bool ok() const { return refusals.empty(); }
   // Returns the record, complete or not. It is null if the row could not be split into cells.

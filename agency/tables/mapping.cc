@@ -10,6 +10,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/canonical/value.h"
 #include "identity/validate.h"
+#include "tables/text/cell_guess.h"
 #include "tables/text/text_decoder.h"
 #include "tables/text/time_of_day.h"
 #include "tables/zone_check.h"
@@ -147,19 +148,27 @@ absl::Status ReadDateSettings(const TomlTable& table, FieldMapping& field) {
     field.utc_offset = OffsetNamed(offset);
     if (!field.utc_offset) return table.Error("utc_offset", "must be like \"+07:00\"");
   }
-  if (!table.Has("drop_below_year_if")) return absl::OkStatus();
+  if (!table.Has("drop_below_year_if"))
+    return table.Has("keep_day_if")
+               ? table.Error("keep_day_if", "is allowed only together with drop_below_year_if")
+               : absl::OkStatus();
   if (field.slot->type == identity::ValueType::kDate)
     return table.Error("drop_below_year_if", "is only for partial dates");
-  ASSIGN_OR_RETURN(const std::vector<std::string> pair, table.Strings("drop_below_year_if"));
-  if (pair.size() != 2) return table.Error("drop_below_year_if", "must be [column, value]");
-  ASSIGN_OR_RETURN(std::string column, Comparable(table, "drop_below_year_if", pair[0]));
-  ASSIGN_OR_RETURN(std::string value, Comparable(table, "drop_below_year_if", pair[1]));
-  field.drop_below_year_if = {std::move(column), std::move(value)};
+  ASSIGN_OR_RETURN(const std::vector<std::string> texts, ComparableList(table, "drop_below_year_if"));
+  if (texts.size() < 2) return table.Error("drop_below_year_if", "must be [column, value]");
+  field.drop_below_year_if = {texts[0], {texts.begin() + 1, texts.end()}};
+  if (!table.Has("keep_day_if")) return absl::OkStatus();
+  ASSIGN_OR_RETURN(field.drop_below_year_if->exact, ComparableList(table, "keep_day_if"));
   return absl::OkStatus();
 }
 
 absl::Status ReadTypeSettings(const TomlTable& table, FieldMapping& field) {
   const identity::ValueType type = field.slot->type;
+  if (table.Has("remove_titles")) {
+    if (type != identity::ValueType::kLatinName && type != identity::ValueType::kName)
+      return table.Error("remove_titles", "is only for names");
+    ASSIGN_OR_RETURN(field.remove_titles, table.BooleanOr("remove_titles", false));
+  }
   if (table.Has("lang")) {
     ASSIGN_OR_RETURN(field.lang, table.String("lang"));
     const bool two_letters =
@@ -213,9 +222,9 @@ absl::StatusOr<FieldMapping> ReadField(const TomlTable& fields, const identity::
   if (field.slot->presence == identity::Presence::kReserved)
     return fields.Error(slot_name, "is reserved; it cannot be mapped");
   ASSIGN_OR_RETURN(const TomlTable table, fields.Table(slot_name));
-  RETURN_IF_ERROR(
-      table.OnlyThese({"column", "columns", "join", "const", "from", "values", "format", "calendar", "lang",
-                       "drop_below_year_if", "encoding", "placeholders", "utc_offset"}));
+  RETURN_IF_ERROR(table.OnlyThese({"column", "columns", "join", "const", "from", "values", "format",
+                                   "calendar", "lang", "drop_below_year_if", "encoding", "placeholders",
+                                   "utc_offset", "keep_day_if", "remove_titles"}));
   if (table.Has("placeholders")) {
     ASSIGN_OR_RETURN(field.placeholders, ComparableList(table, "placeholders"));
   }
@@ -271,6 +280,14 @@ absl::Status ReadFields(const TomlTable& file, Mapping& mapping) {
   }
   std::sort(mapping.fields.begin(), mapping.fields.end(),
             [](const FieldMapping& a, const FieldMapping& b) { return a.slot->number < b.slot->number; });
+  // A column that fills an attribute, such as a place, has too many texts to list.
+  for (FieldMapping& field : mapping.fields) {
+    for (const FieldMapping& other : mapping.fields) {
+      std::optional<EstimateColumn>& marks = field.drop_below_year_if;
+      if (marks && marks->exact.empty() && std::ranges::count(other.columns, marks->column) > 0)
+        marks->exact = {"*"};
+    }
+  }
   RETURN_IF_ERROR(ReadChip(file, mapping));
   return CheckComplete(file, mapping);
 }
@@ -338,6 +355,22 @@ std::optional<RowStatus> StatusMapping::Find(const std::string& text) const {
   return found || text.empty() || !values.contains(kAnyText) ? found : values.at(kAnyText);
 }
 
+bool EstimateColumn::ListsAsEstimated(const std::string& text) const {
+  return std::ranges::count(estimated, ColumnKey(text), ColumnKey) > 0;
+}
+
+std::optional<bool> EstimateColumn::IsEstimated(const std::string& text) const {
+  if (ListsAsEstimated(text)) return true;
+  if (text.empty() || text == "-" || std::ranges::count(exact, ColumnKey(text), ColumnKey) > 0 ||
+      std::ranges::count(exact, "*") > 0 || SaysCell(text, "exact_date"))
+    return false;
+  // The column may ask "estimated?" or "exact?".
+  const bool no_is_estimated = SaysCell(estimated[0], "no");
+  if (SaysCell(text, "no")) return no_is_estimated;
+  if (IsYes(text) && (no_is_estimated || IsYes(estimated[0]))) return !no_is_estimated;
+  return std::nullopt;
+}
+
 absl::Status Mapping::CheckAnswered(const std::string& file_name) const {
   if (open_lines.empty()) return absl::OkStatus();
   return WithReason(absl::InvalidArgumentError(fmt::format(
@@ -386,7 +419,7 @@ std::vector<std::string> Mapping::Columns() const {
   };
   for (const FieldMapping& field : fields) {
     std::ranges::for_each(field.columns, add);
-    if (field.drop_below_year_if) add(field.drop_below_year_if->first);
+    if (field.drop_below_year_if) add(field.drop_below_year_if->column);
   }
   add(ef_sod);
   for (const StatusMapping& status : statuses) add(status.column);

@@ -50,6 +50,17 @@ struct StatusMapping {
   std::optional<RowStatus> Find(const std::string& text) const;
 };
 
+// A column whose texts say which dates are estimated. Only the year of such a date is kept.
+struct EstimateColumn {
+  std::string column;
+  std::vector<std::string> estimated{};  // It has at least one text.
+  std::vector<std::string> exact{};      // "*" stands for all other texts.
+
+  // Returns nothing for a text that the mapping has not foreseen. The usual words for yes and no need not be listed.
+  std::optional<bool> IsEstimated(const std::string& text) const;
+  bool ListsAsEstimated(const std::string& text) const;
+};
+
 // Where the value of one slot comes from.
 struct FieldMapping {
   const identity::Slot* slot = nullptr;
@@ -69,8 +80,8 @@ struct FieldMapping {
   std::optional<int> utc_offset;  // in minutes: times in UTC, or without a zone, are moved by it
   std::string lang;               // ISO 639-1; empty if not declared
 
-  // {column, text}: in rows where the column has this text, only the year is kept. For estimated dates.
-  std::optional<std::pair<std::string, std::string>> drop_below_year_if;
+  std::optional<EstimateColumn> drop_below_year_if;
+  std::optional<bool> remove_titles;  // Without this setting, a title in a name gets a warning.
 
   // The field's name in reports: its column, several columns joined by '+', or for a constant the
   // slot's name.

@@ -4,11 +4,14 @@
 #include <absl/strings/ascii.h>
 
 #include "base/text_encoding.h"
+#include "identity/canonical/iso3166.h"
 #include "identity/canonical/latin_name.h"
+#include "identity/canonical/name_titles.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/plain.h"
 #include "identity/canonical/register_number.h"
 #include "identity/derive.h"
+#include "identity/travel_documents.h"
 #include "identity/validate.h"
 #include "tables/record_rules.h"
 #include "tables/spoilt_cell.h"
@@ -98,13 +101,14 @@ class RowMapper::Row {
         warnings_(warnings) {}
 
   // A row that `is_checked` gets the same record, without the search for faults.
-  Bytes Map(bool is_checked) {
+  Bytes Map(bool is_checked, RowReading* reading) {
     is_checked_ = is_checked;
     MapFields();
     identity::Derive(record_);
     if (!is_checked) Check();
     for (const NameSlots& person : people_) MoveSingleName(person);
     if (!is_checked) Report();
+    if (reading != nullptr) *reading = reading_;
     return std::move(written_);
   }
 
@@ -120,6 +124,8 @@ class RowMapper::Row {
       }
     }
     MapFromZone();
+    MapExpiryOfZone();
+    ReplaceContradictedConstants();
     for (const NameSlots& person : people_) MapName(person);
     if (!mapper_.mapping_.ef_sod.empty()) MapChip();
   }
@@ -179,8 +185,54 @@ class RowMapper::Row {
       if (!field.from_mrz) continue;
       const Bytes mrz(record_.Get("mrz"));
       refused_[field.slot->number] = mrz.empty();
+      reading_.may_be_new.set(field.slot->number);
       if (!mrz.empty()) SetCanonical(field, ValueInZone(mrz, field.slot->name));
     }
+  }
+
+  // Offices must read the end of a travel document as verifiers do.
+  void MapExpiryOfZone() {
+    if (record_.type->name != "travel_document") return;
+    const ByteView zone = record_.Get("mrz");
+    const identity::Slot& slot = *identity::FindSlot(*record_.type, "expiry_date");
+    std::optional<Bytes>& expiry = record_.values[slot.number];
+    if (zone.empty() || refused_[slot.number] || mapper_.current_year_ == 0) return;
+    const Bytes of_zone = identity::ExpiryOfZone(zone, mapper_.current_year_, identity::kLifelongTrait);
+    if (!expiry && of_zone == identity::kNoExpiry) expiry = of_zone;
+    if (!expiry || of_zone.empty() || expiry == of_zone || !expiry->ends_with(of_zone.substr(2))) return;
+    if (mapper_.mapping_.Find(slot)->date_format.is_mrz()) {
+      expiry = of_zone;
+      reading_.may_be_new.set(slot.number);
+    } else if (!identity::MayBeLifelong(zone)) {
+      Warn(Reported(slot), identity::RejectCode::kOtherCentury);
+    }
+  }
+
+  // Returns what the row's zone or province says about the slot, or an empty text.
+  Bytes StatedElsewhere(const identity::Slot& slot) const {
+    if (slot.name.ends_with("_country") && slot.number + 1U < identity::kSlotCount &&
+        (&slot)[1].type == identity::ValueType::kSubdivision)
+      return Bytes(identity::Alpha3Of(ValueOf((&slot)[1]).substr(0, 2)).value_or(""));
+    const Bytes zone(record_.Get("mrz"));
+    return zone.empty() ? "" : ValueInZone(zone, slot.name);
+  }
+
+  void ReplaceContradictedConstants() {
+    for (const FieldMapping& field : mapper_.mapping_.fields) {
+      const Bytes text = field.constant ? StatedElsewhere(*field.slot) : "";
+      if (text.empty() || text == ValueOf(*field.slot) || field.slot->number == record_.type->key_slot)
+        continue;
+      const identity::Canonical<Bytes> stated = ValueOfSlot(*field.slot, text);
+      if (!stated.ok() || *stated == ValueOf(*field.slot)) continue;
+      record_.values[field.slot->number] = *stated;
+      NoteUnforeseen(*field.slot, field.ReportedColumn());
+    }
+  }
+
+  void NoteUnforeseen(const identity::Slot& slot, const std::string& column) {
+    reading_.may_be_new.set(slot.number);
+    reading_.unforeseen.set(slot.number);
+    Warn(column, identity::RejectCode::kNotForeseen);
   }
 
   void CheckZone() {
@@ -233,6 +285,9 @@ class RowMapper::Row {
     if (type != identity::ValueType::kName && type != identity::ValueType::kLatinName &&
         type != identity::ValueType::kText)
       return;
+    if (type != identity::ValueType::kText && !field.remove_titles.has_value() &&
+        identity::WithoutTitles(text) != text)
+      Warn(column, identity::RejectCode::kTitleInName);
     if (HasDamagedLetters(text)) {
       Warn(column, identity::RejectCode::kDamagedLetters);
     } else if (IsProgramsNone(text) || mapper_.like_none_.contains(absl::AsciiStrToUpper(text))) {
@@ -252,6 +307,10 @@ class RowMapper::Row {
     // A text may mean "none" elsewhere, and have a meaning in this column: an unknown sex is X.
     const bool is_value = field.values && field.values->contains(*text);
     if (text->empty() || (!is_value && IsPlaceholder(mapper_.mapping_, field, *text))) return Bytes();
+    if (field.remove_titles == true && identity::WithoutTitles(*text) != *text) {
+      text = Bytes(identity::WithoutTitles(*text));
+      reading_.may_be_new.set(field.slot->number);
+    }
     if (is_checked_) return *std::move(text);
     const CellContent content =
         is_value && !HoldsDate(*field.slot) ? CellContent::kText : ContentOf(*field.slot);
@@ -311,6 +370,11 @@ class RowMapper::Row {
   }
 
   void SetCanonical(const FieldMapping& field, const Bytes& raw) {
+    if (field.slot->name == "expiry_date" && (SaysNoEnd(raw) || raw == "<<<<<<")) {
+      if (field.slot->presence == identity::Presence::kRequired)
+        record_.values[field.slot->number] = identity::kNoExpiry;
+      return;
+    }
     const bool is_written_date = HoldsDate(*field.slot) && !field.date_format.is_mrz();
     identity::Canonical<Bytes> value =
         is_written_date ? DateOf(field, raw)
@@ -322,10 +386,17 @@ class RowMapper::Row {
     if (field.slot->type == identity::ValueType::kNumber && identity::IsPlaceholderNumber(raw))
       return Refuse(*field.slot, field.ReportedColumn(), identity::RejectCode::kBadNumber);
     if (field.drop_below_year_if) {
-      const auto& [column, when] = *field.drop_below_year_if;
+      const std::string& column = field.drop_below_year_if->column;
       const identity::Canonical<Bytes> mark = identity::CanonicalText(Cell(column));
       if (!mark.ok()) return Refuse(*field.slot, column, mark.reject());
-      if (ColumnKey(*mark) == ColumnKey(when)) bytes = bytes.substr(0, 4) + "-XX-XX";
+      const std::optional<bool> is_estimated = field.drop_below_year_if->IsEstimated(*mark);
+      if (is_estimated != false && !bytes.ends_with("-XX-XX")) {
+        bytes = bytes.substr(0, 4) + "-XX-XX";
+        if (!is_estimated) NoteUnforeseen(*field.slot, column);
+        // Releases before 0.5.0 knew only one text.
+        if (ColumnKey(*mark) != ColumnKey(field.drop_below_year_if->estimated[0]))
+          reading_.may_be_new.set(field.slot->number);
+      }
     }
     if (is_written_date && IsStandInDate(bytes))
       Warn(field.ReportedColumn(), identity::RejectCode::kStandInDate);
@@ -433,19 +504,20 @@ class RowMapper::Row {
   std::array<Bytes, identity::kSlotCount> raw_latin_;
   std::array<bool, identity::kSlotCount + 1> refused_{};
   std::vector<std::pair<uint8_t, Refusal>> found_;
+  RowReading reading_;
   bool is_checked_ = false;
 };
 
 Bytes RowMapper::Map(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
                      std::vector<Refusal>& refusals, std::vector<Refusal>& warnings,
-                     std::span<const CellKind> kinds) const {
-  return Row(*this, cells, kinds, record, key, refusals, warnings).Map(/*is_checked=*/false);
+                     std::span<const CellKind> kinds, RowReading* reading) const {
+  return Row(*this, cells, kinds, record, key, refusals, warnings).Map(/*is_checked=*/false, reading);
 }
 
 Bytes RowMapper::MapChecked(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
-                            std::span<const CellKind> kinds) const {
+                            std::span<const CellKind> kinds, RowReading* reading) const {
   std::vector<Refusal> told_before;
-  return Row(*this, cells, kinds, record, key, told_before, told_before).Map(/*is_checked=*/true);
+  return Row(*this, cells, kinds, record, key, told_before, told_before).Map(/*is_checked=*/true, reading);
 }
 
 }  // namespace symbolon::office

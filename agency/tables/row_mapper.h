@@ -13,6 +13,7 @@
 #include "identity/canonical/value.h"
 #include "identity/record.h"
 #include "tables/mapping.h"
+#include "tables/row_reading.h"
 
 namespace symbolon::office {
 
@@ -50,10 +51,10 @@ class RowMapper {
   // Returns the number as it is written, if that differs from `key`.
   Bytes Map(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
             std::vector<Refusal>& refusals, std::vector<Refusal>& warnings,
-            std::span<const CellKind> kinds = {}) const;
+            std::span<const CellKind> kinds = {}, RowReading* reading = nullptr) const;
   // The same record and key, for cells of which Map has refused none.
   Bytes MapChecked(const std::vector<std::string>& cells, identity::Record& record, Bytes& key,
-                   std::span<const CellKind> kinds) const;
+                   std::span<const CellKind> kinds, RowReading* reading = nullptr) const;
   // Whether a cell of the field has anything but a placeholder.
   bool IsFilled(const std::vector<std::string>& cells, const FieldMapping& field) const;
 

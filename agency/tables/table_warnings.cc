@@ -113,6 +113,8 @@ void TableWarnings::OfRow(const TableRow& row, std::vector<Refusal>& warnings) c
     if ((column.slot == key_ || column.slot->type == ValueType::kName) &&
         IsMarked(row.fields[column.position], column.slot == key_))
       warnings.push_back({0, column.name, RejectCode::kMarkedRow});
+    if (has_words(column) && std::ranges::count(row.in_legacy_font, column.position) > 0)
+      warnings.push_back({0, column.name, RejectCode::kLegacyFont});
     if (row.line == first_line_ ||
         !IsDittoMark(row.fields[column.position], has_capital && column.is_alone && has_words(column)))
       continue;
@@ -156,6 +158,8 @@ std::vector<Refusal> TableWarnings::OfTable(const Table& table,
                                             const std::vector<ColumnGroup>& groups) const {
   std::vector<Refusal> warnings;
   AddMerged(table, warnings);
+  for (const uint64_t line : table.describing_lines())
+    warnings.push_back({line, "", RejectCode::kDescribingRow});
   for (const uint64_t line : marked_.Lines()) warnings.push_back({line, "", RejectCode::kMarkedRow});
   const auto warn = [&](const std::string& column, RejectCode reason) {
     const Refusal warning{table.header().line, column, reason};

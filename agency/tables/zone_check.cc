@@ -8,6 +8,7 @@
 
 #include "identity/canonical/country.h"
 #include "identity/canonical/mrz.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon::office {
 namespace {
@@ -108,10 +109,19 @@ ZoneDifferences CompareWithZone(const identity::Record& record) {
       "document_code", [&](const Bytes& v) { return v[0] != mrz[0]; }, list);
   check(
       "issuing_state", [&](const Bytes& v) { return ZoneHasOtherCountry(zone.state, v); }, list);
+  // A visa's zone may have its holder's passport number, and the visa's own number beside that or not at all.
+  const auto is_visa_number = [&](const Bytes& v) {
+    const Bytes own = identity::VisaNumberIn(mrz);
+    return mrz[0] == 'V' && (own.empty() || own.find(v) != Bytes::npos);
+  };
   check(
-      "document_number", [&](const Bytes& v) { return v.find(zone.number) == Bytes::npos; }, list);
-  check(
-      "expiry_date", [&](const Bytes& v) { return ZoneHasOtherDate(zone.expiry, v); }, list);
+      "document_number",
+      [&](const Bytes& v) { return v.find(zone.number) == Bytes::npos && !is_visa_number(v); }, list);
+  const auto has_other_end = [&](const Bytes& v) {
+    if (identity::LacksExpiry(mrz)) return v < identity::kNoExpiry;
+    return ZoneHasOtherDate(zone.expiry, v) && !(v == identity::kNoExpiry && identity::MayBeLifelong(mrz));
+  };
+  check("expiry_date", has_other_end, list);
   return found;
 }
 

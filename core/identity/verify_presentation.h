@@ -47,6 +47,7 @@ struct PresentationFacts {
   bool holder_silent = false;  // it is bound to a key of its holder, which has not signed for this verifier
   bool expiry_is_checked = false;  // a document names its end beside its claims, and is refused after it
   uint32_t office = 0;             // of the issuer; known only of what a look-up has found
+  std::string_view trait = {};     // one of kTraits (travel_documents.h), if a look-up has found one
 };
 
 enum class Answer : uint8_t {

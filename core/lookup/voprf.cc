@@ -35,10 +35,12 @@ absl::StatusOr<Element> MultipliedInput(const Scalar& scalar, ByteView input) {
 }
 
 // The end of the RFC's Finalize and Evaluate, and from their output the tag.
-Digest Tag(ByteView input, const Element& unblinded_element) {
+Digest Tag(ByteView input, const Element& unblinded_element, Digest* trait_key) {
   const Bytes input_size = Writer().U16(static_cast<uint16_t>(input.size())).Take();
   const Bytes rest = Writer().Vec16(View(unblinded_element)).Raw("Finalize").Take();
   const Secret<64> output = Hash({input_size, input, rest});
+  if (trait_key != nullptr)
+    *trait_key = Sha256({Writer().Label(labels::kLookupTag).bytes(), "traits", output.view()});
   return Sha256({Writer().Label(labels::kLookupTag).bytes(), output.view()});
 }
 
@@ -106,7 +108,7 @@ absl::StatusOr<Evaluation> BlindEvaluate(const KeyPair& key, std::span<const Ele
 }
 
 absl::StatusOr<std::vector<Digest>> Finalize(const Blinded& blinded, const Evaluation& evaluation,
-                                             const Element& public_key) {
+                                             const Element& public_key, std::vector<Digest>* trait_keys) {
   const size_t count = blinded.elements.size();
   if (evaluation.elements.size() != count || evaluation.proofs.size() != ProofCount(count)) {
     return absl::DataLossError("the answer to the look-up has more or fewer parts than the question");
@@ -126,14 +128,19 @@ absl::StatusOr<std::vector<Digest>> Finalize(const Blinded& blinded, const Evalu
     Scalar inverse;
     crypto_core_ristretto255_scalar_invert(inverse.data(), blinded.blinds[i].data());
     ASSIGN_OR_RETURN(const Element unblinded, ScalarMult(inverse, evaluation.elements[i]));
-    tags.push_back(Tag(blinded.inputs[i], unblinded));
+    tags.push_back(
+        Tag(blinded.inputs[i], unblinded, trait_keys == nullptr ? nullptr : &trait_keys->emplace_back()));
   }
   return tags;
 }
 
-absl::StatusOr<Digest> TagOf(const KeyPair& key, ByteView input) {
+absl::StatusOr<Digest> TagOf(const KeyPair& key, ByteView input, Digest* trait_key) {
   ASSIGN_OR_RETURN(const Element evaluated, MultipliedInput(key.secret_key, input));
-  return Tag(input, evaluated);
+  return Tag(input, evaluated, trait_key);
+}
+
+Digest TraitTag(const Digest& trait_key, ByteView trait) {
+  return Sha256({View(trait_key), trait});
 }
 
 }  // namespace symbolon::lookup

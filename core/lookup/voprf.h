@@ -58,10 +58,15 @@ struct Evaluation {
 absl::StatusOr<Evaluation> BlindEvaluate(const KeyPair& key, std::span<const Element> blinded_elements);
 
 // The look-up tags of the inputs. DataLoss if the answer was not made with the secret key of `public_key`.
+// `trait_keys` gets the key for each tag's TraitTag.
 absl::StatusOr<std::vector<Digest>> Finalize(const Blinded& blinded, const Evaluation& evaluation,
-                                             const Element& public_key);
+                                             const Element& public_key,
+                                             std::vector<Digest>* trait_keys = nullptr);
 
 // The same tag for the issuer, who has the key and the input. This is the RFC's Evaluate.
-absl::StatusOr<Digest> TagOf(const KeyPair& key, ByteView input);
+absl::StatusOr<Digest> TagOf(const KeyPair& key, ByteView input, Digest* trait_key = nullptr);
+
+// Returns a second tag that states a trait of the record. It looks random to all who only know the look-up tag.
+Digest TraitTag(const Digest& trait_key, ByteView trait);
 
 }  // namespace symbolon::lookup

@@ -30,6 +30,12 @@ bool IsGuessed(const char* by, const char* typed, const char* registered) {
 
 using TypedAndRegistered = std::vector<std::pair<const char*, const char*>>;
 
+TEST(OtherSpellings, LeaveOutATitle) {
+  EXPECT_TRUE(IsGuessed("no_place", "Suk/Miss Mali", "Suk/Mali"));
+  EXPECT_TRUE(IsGuessed("certificate", "สุข/เด็กหญิงมะลิ", "สุข/มะลิ"));
+  EXPECT_TRUE(IsGuessed("certificate", "สุข/ด.ญ.มะลิ", "สุข/มะลิ"));
+}
+
 TEST(OtherSpellings, FindAccentsHyphensAndRomanisations) {
   for (const auto& [typed, registered] : TypedAndRegistered{{"Ozgur/Gulsum", "Özgür/Gülsüm"},
                                                             {"Ozdemir/Burcu", "Özdemir/Burcu"},

@@ -13,6 +13,7 @@
 #include "client/passports/state_inquiry.h"
 #include "client/zone.h"
 #include "identity/canonical/lookup_profile.h"
+#include "tests/identity/made_zone.h"
 
 namespace symbolon::passports {
 namespace {
@@ -121,6 +122,29 @@ TEST(ZoneJoiner, GivesEachPaperWithItsLastLineAndRecoversFromALostOne) {
   EXPECT_THAT(joiner.Finish(), ElementsAre(first));
 }
 
+TEST(ZoneJoiner, TakesAReadersLabelsForFraming) {
+  ZoneJoiner joiner;
+  std::string whole;
+  std::vector<std::string> papers;
+  for (const std::string& line : std::vector<std::string>{"START", absl::StrCat("OCR Line 1: ", kTd3First),
+                                                          absl::StrCat("OCR Line 2: ", kTd3Second),
+                                                          "OCR Line 3: ", "MSR Track 1: ", "END"}) {
+    std::ranges::copy(joiner.Add(line), std::back_inserter(papers));
+    whole += line + "\r\n";
+  }
+  EXPECT_THAT(papers, ElementsAre(Td3() + "\n"));
+  EXPECT_EQ(Read(whole).mrz, Td3());
+}
+
+TEST(Zone, MayHaveNoEndButAPassportOf1999HasExpired) {
+  const auto expiry = [](const char* start, const char* field) {
+    return Read(identity::MadeZone{start, "N1", field}.Text()).expiry_date;
+  };
+  EXPECT_EQ(expiry("IDMDA", "<<<<<<"), "2099-12-31");
+  EXPECT_EQ(expiry("IDVNM", "991231"), "2099-12-31");
+  EXPECT_EQ(expiry("P<VNM", "991231"), "1999-12-31");
+}
+
 constexpr uint16_t kTravel = 5, kByZoneId = 10, kByNumberId = 7;
 
 // Offices in memory. A passport's zone is any text here.
@@ -140,8 +164,10 @@ class StateInquiryTest : public testing::Test {
   ledger::Agency& Agency(const char* id = "VNM-XNC") { return *registry_.FindAgency(id); }
 
   void Publish(const std::string& number, const std::string& mrz, Status status,
-               const std::string& office = "VNM-XNC") {
+               const std::string& office = "VNM-XNC", std::string_view kind = "") {
     identity::PresentationFacts facts;
+    facts.trait = kind;
+    facts.attestation_number = records_.size();
     facts.record_type = identity::FindRecordType("travel_document");
     facts.issuer = office;
     facts.status = status;
@@ -219,6 +245,16 @@ TEST_F(StateInquiryTest, IsRedOnlyIfThereAreMatchesAndNoneIsValid) {
 TEST_F(StateInquiryTest, AVisaIsNotTakenForThePassportWithItsNumber) {
   Publish("X1", "P<VNM1", Status::kRevoked);
   EXPECT_EQ(Says("X1", "V<VNM1"), "not_registered: not_registered");
+}
+
+TEST_F(StateInquiryTest, ARecordOfAnEarlierReleaseStaysRedByNumberAndVouchesForNoStolenPassport) {
+  Publish("X1", "IDVNM1", Status::kRevoked);
+  EXPECT_EQ(Says("X1", "IDVNM altered"), "revoked: revoked");
+  EXPECT_TRUE(Ask({{"VNM", "X1"}})[0].is_kind_unknown());
+  Publish("X2", "V<VNM2", Status::kValid);
+  Publish("X2", "P<VNM2", Status::kRevoked, "VNM-XNC", "passport");
+  EXPECT_EQ(Says("X2", ""), "revoked: revoked");
+  EXPECT_FALSE(Ask({{"VNM", "X2"}})[0].is_kind_unknown());
 }
 
 TEST_F(StateInquiryTest, OnlyTheStatesOwnMembersSpeakForIt) {

@@ -96,6 +96,7 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await upload(page, 'crew.csv', 'Name,Rank,Nationality,Passport No.\nTran Minh Anh,Master,Viet Nam,X9014002\nNguyen Linh,Cook,VN,X9007001\n');
   assert(await page.getByRole('button', { name: 'Check the travellers' }).isDisabled());
   await page.getByLabel('Which state has issued the passports in crew.csv?').selectOption('Column “Nationality”');
+  await page.getByRole('list', { name: 'Columns that were read' }).getByText(/“Passport No.”.*“Nationality”.*No column/).waitFor();
   await page.getByRole('button', { name: 'Check the travellers' }).click();
   await page.getByText('The office answers no more questions today. The issuing state is assumed.').waitFor();
   assert.deepEqual(await answers(), ['Not valid', 'Not checked']);

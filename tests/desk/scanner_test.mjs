@@ -81,6 +81,7 @@ for (const [name, front, aboutPassport] of [
     assert.match(await scan(page, [[STX, ...prefixed]], [ETX]), /^Valid[^]*JAIDEE/);
     assert.match(await scan(page, [changed], [TAB]), /^Not valid/);
     assert.match(await scan(page, [cut]), /^Not readable/);
+    assert.match(await scan(page, keysFor(['START', `OCR Line 1: ${zone[0]}`, `OCR Line 2: ${zone[1]}`, 'MSR Track 1:', 'END'], 'us')), aboutPassport);
 
     // A person, or a scanner that knows the layout, presses other keys.
     const [certificate, ...passport] = keysFor([code, ...zone], 'de', { sender: 'de' });

@@ -47,14 +47,14 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   std::vector<office::ListFile> files = {{"a", all.substr(0, end)}};
   if (end != std::string::npos) files.push_back({"b", all.substr(end + 1)});
   if (size % 8 == 0) office::IsTravellerList(all);
-  office::ListOptions options{.accept_incomplete = size % 2 == 0, .current_year = 2026};
+  office::ListOptions options{.accept_incomplete = size % 2 == 0, .today = "2026-06-15"};
   if (size % 3 == 0) options.answers["nationality"] = "yes";
   for (int round = 0; round < 3; ++round) {
     const absl::StatusOr<office::TravellerList> list = office::ReadTravellerList(files, options);
     if (!list.ok() && round == 0 && symbolon::ReasonOf(list.status()).empty()) std::abort();
     if (!list.ok()) break;
     CheckList(*list);
-    if (!list->HasOpenQuestions()) break;
+    if (list->questions.empty()) break;
     for (const office::Question& question : list->questions)
       options.answers[question.id] = question.choices.empty() ? "VNM" : question.choices[0].answer;
   }

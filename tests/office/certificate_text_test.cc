@@ -26,6 +26,14 @@ TEST(CertificateText, AThaiBirthIsReadInThaiAndInEnglish) {
             HasSubstr("7KQ2-M4XD-9RTB-51HC")));
 }
 
+TEST(CertificateText, AnArabicSheetWritesANumberAlikeInItsHeadAndItsBody) {
+  const auto births = SampleRecords("births_tha");
+  CertificatePage page = PageOf(births[1], "ar");
+  page.number = "42/K/2019";
+  const std::string text = PrintedText(page);
+  EXPECT_THAT(text, AllOf(HasSubstr("42/K/2019"), Not(HasSubstr("K/2019/42"))));
+}
+
 TEST(CertificateText, WhatIsNotKnownIsNotMentioned) {
   const auto births = SampleRecords("births_tha");
   // samples/README.md: 4 has a month of birth and one name, 10 has no parents.

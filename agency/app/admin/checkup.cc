@@ -23,6 +23,7 @@
 #include "files/atomic_file.h"
 #include "ledger/members/offices.h"
 #include "office/executor/lookup_tags.h"
+#include "office/publish/old_number_tags.h"
 #include "office/signer.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/rekeying.h"
@@ -268,6 +269,14 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   RETURN_IF_ERROR(CheckColumnQuestions(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckUndoing(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckRetention(*vault, context.caller(), reads_all, checkup));
+  // Other checks report a missing seed or node.
+  if (reads_all && !checkup.Has("no_node") && !checkup.Has("no_writes") &&
+      office::HasCardsThatAnswerAsPassports(*vault, profile, trust).value_or(false))
+    checkup.Later("lookups", "cards_answer_as_passports",
+                  "Cards or visas that an earlier release has published answer look-ups for the passport "
+                  "with the same number.",
+                  "Rotate the look-up keys, beginning with `symbolon member lookup-keys --next-epoch` "
+                  "(docs/guides/lookups.md, Key rotation)");
   return CheckLists(profile, trust.registry(), *vault, checkup);
 }
 

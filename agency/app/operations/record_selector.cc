@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
+#include "identity/travel_documents.h"
 #include "office/admission/expired.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/filings.h"
@@ -100,14 +101,24 @@ absl::StatusOr<Selected> FindOne(Context& context, const RecordSelector& choice)
   };
   if (!std::ranges::all_of(all, is_other)) std::erase_if(all, is_other);
   if (all.size() == 1) return std::move(all[0]);
-  // A status must not choose between people whom a renumbering or a hand-over has left with one number.
-  if (std::ranges::all_of(all, [&](const Selected& one) { return is_other(one) || one.filed == *number; }))
+  const bool has_several_series = std::ranges::any_of(all, [&](const Selected& one) {
+    return !is_other(one) && identity::SeriesOf(one.held.record) != identity::SeriesOf(all[0].held.record);
+  });
+  // A status must not choose between a passport and a visa, nor between people whom a renumbering or a hand-over has left with
+  // one number.
+  if (!has_several_series &&
+      std::ranges::all_of(all, [&](const Selected& one) { return is_other(one) || one.filed == *number; }))
     std::erase_if(all, [](const Selected& found) { return found.standing != office::Standing::kValid; });
   if (all.size() == 1) return std::move(all[0]);
   if (context.options().confirm) {
     ASSIGN_OR_RETURN(const auto views, context.View(IdsIn(all), IfWithheld::kNumberOnly));
     for (const RecordView& view : views) context.options().note("  " + view.Title());
   }
+  if (has_several_series)
+    return WithReason(
+        absl::FailedPreconditionError("several passports, cards or visas have this number: `symbolon records "
+                                      "find` lists them, and --attestation names one"),
+        "ambiguous_number");
   return absl::FailedPreconditionError(
       "several records have these words: give the number of the record, and --type if it is not enough");
 }

@@ -25,6 +25,8 @@ void PrintListed(const Console& console, const TravellersArguments& o, const off
   console.Line(fmt::format("Travellers: {}, of whom crew: {}. {}", list.travellers.size(),
                            std::ranges::count_if(list.travellers, &office::Traveller::crew),
                            fmt::join(list.journeys.empty() ? list.sources : list.journeys, "; ")));
+  for (const office::ReadColumns& columns : list.columns)
+    console.Line("  " + office::ColumnsSentence(list, columns));
   for (const office::ListRemark& remark : list.remarks) console.Doubtful(remark.sentence);
   for (const office::Question& question : list.questions) {
     const auto answers_it = [&](const std::string& one) { return one.starts_with(question.id + "="); };
@@ -89,6 +91,10 @@ void PrintListReport(const Console& console, const office::TravellerList& list,
   console.Line(fmt::format("Travellers with a problem: {} of {} ({})",
                            std::ranges::count_if(checked, &office::CheckedTraveller::has_problem),
                            checked.size(), fmt::join(counts, ", ")));
+  if (const auto [passports, visas, others] = office::CountUnchecked(list, checked);
+      passports + visas + others > 0)
+    console.Doubtful(fmt::format("Documents that were not checked: {} (passports: {}, visas: {}, others: {})",
+                                 passports + visas + others, passports, visas, others));
   if (const std::string age = office::ListAgeSentence(checked); !age.empty()) console.Line(age);
   console.Line(office::kWhatAMatchProves);
 }

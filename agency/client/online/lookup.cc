@@ -14,6 +14,7 @@
 #include "client/validity.h"
 #include "identity/canonical/certificate_lines.h"
 #include "identity/canonical/other_spellings.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon {
 namespace {
@@ -47,6 +48,16 @@ class PeopleInputs {
 
 bool IsRevoked(const PresentationResult& record) {
   return record.facts && record.facts->status == ledger::Status::kRevoked;
+}
+
+// Without a document code, a number means the passport if there is one, and otherwise the card.
+void KeepMeantKind(const identity::Record& said, std::vector<PresentationResult>& matches) {
+  std::string_view kind = identity::TravelKindOf(said);
+  const auto is_no_card = [](const PresentationResult& one) {
+    return one.facts && one.facts->trait != identity::kCardKind && one.reason != ledger::Verdict::kReplaced;
+  };
+  if (kind.empty() && std::ranges::any_of(matches, is_no_card)) kind = identity::kPassportKind;
+  if (!kind.empty()) KeepMatchesOfKind(kind, matches);
 }
 
 // Gives the verdict that `verify` gives on a paper. Only a zone that matches confirms an expiry date, but any that is over counts.
@@ -210,11 +221,13 @@ class OneIssuer {
     left_by_profile_[key.profile] = answer.left_today;
     incomplete_ = incomplete_ || answer.incomplete;
     ASSIGN_OR_RETURN(TagFinder::Found matches,
-                     finder_.Find({issuer_.id, wish_.type->type, wish_.linearizable}, answer.tags, trust_));
+                     finder_.Find({issuer_.id, wish_.type->type, wish_.linearizable}, answer, trust_));
     stall_.Update(matches.stall);
     auto& found = matches.records;
     for (size_t i = 0; i < found.size(); ++i) {
       RETURN_IF_ERROR(DropHidden(found[i]));
+      if (identity::FindLookupProfile(key.profile)->name == "document")
+        KeepMeantKind(wish_.people[people[i]], found[i]);
       for (PresentationResult& record : found[i]) Add(std::move(record), people_[people[i]].records);
     }
     return absl::OkStatus();

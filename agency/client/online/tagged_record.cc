@@ -9,8 +9,10 @@
 #include "client/patience.h"
 #include "client/profile.h"
 #include "client/revocation.h"
+#include "identity/travel_documents.h"
 #include "ledger/members/offices.h"
 #include "ledger/proofs/tag_proof.h"
+#include "lookup/voprf.h"
 
 namespace symbolon {
 namespace {
@@ -55,7 +57,7 @@ PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts pr
 
 absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
     const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
-    const ledger::Trust& trust, const identity::VerifyOptions& limits) {
+    const ledger::Trust& trust, const identity::VerifyOptions& limits, const Digest& trait_key) {
   const uint64_t number = match.attestation_number;
   const auto proof = ledger::DecodeAttestationProof(match.attestation.proof);
   const auto tag_proof = ledger::DecodeTagProof(match.tag_proof);
@@ -70,12 +72,18 @@ absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
   const auto tagged = ledger::VerifyTag(*tag_proof, tag, *proved, trust);
   if (!tagged.ok()) return NotProved(number, tagged.message());
   if (proved->batch.issuer != issuer || proved->batch.record_type != record_type) return std::nullopt;
-  return Judge(match, *std::move(proved), trust, limits);
+  PresentationResult result = Judge(match, *std::move(proved), trust, limits);
+  for (const std::string_view trait : identity::kTraits) {
+    const Digest wanted = lookup::TraitTag(trait_key, trait);
+    if (result.facts && std::ranges::count(tag_proof->tags, wanted, &ledger::LookupTag::tag) > 0)
+      result.facts->trait = trait;
+  }
+  return result;
 }
 
-absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search,
-                                                 const std::vector<ledger::LookupTag>& tags,
+absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search, const LookupTags& asked,
                                                  ledger::Trust trust) const {
+  const std::vector<ledger::LookupTag>& tags = asked.tags;
   constexpr int kBusyNodeMs = 10'000;
   const api::Freshness mode{search.linearizable ? api::Freshness::Mode::kLinearizable
                                                 : api::Freshness::Mode::kAny};
@@ -90,7 +98,8 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search,
     if (match.tag >= tags.size())
       return absl::DataLossError("the node's answer names a tag that was not asked for");
     const auto read = [&] {
-      return ReadTagMatch(match, tags[match.tag], search.issuer, search.record_type, trust, search.limits);
+      return ReadTagMatch(match, tags[match.tag], search.issuer, search.record_type, trust, search.limits,
+                          asked.trait_keys.at(match.tag));
     };
     auto record = read();
     const bool needs_members =
@@ -105,6 +114,25 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search,
   if (!search.linearizable)
     found.stall = freshness.ApplyToMatches(found.records, name, as_of.applied_index, trust, search.limits);
   return found;
+}
+
+void KeepMatchesOfKind(std::string_view kind, std::vector<PresentationResult>& matches) {
+  std::vector<PresentationFacts> stated;
+  for (const PresentationResult& one : matches) {
+    if (one.facts && !one.facts->trait.empty()) stated.push_back(*one.facts);
+  }
+  std::erase_if(matches, [&](const PresentationResult& one) {
+    if (!one.facts) return false;
+    if (!one.facts->trait.empty()) return one.facts->trait != kind;
+    return std::ranges::any_of(stated, [&](const PresentationFacts& known) {
+      // The old key and the new one have both found it.
+      if (known.attestation_number == one.facts->attestation_number) return true;
+      if (known.attestation_number < one.facts->attestation_number) return false;
+      // An older visa must not vouch for a stolen passport, and a card's replaced version is no revoked passport.
+      return known.trait == kind ? one.facts->status == ledger::Status::kValid
+                                 : one.reason == Verdict::kReplaced;
+    });
+  });
 }
 
 bool EndsInReplacement(const std::vector<PresentationResult>& matches) {

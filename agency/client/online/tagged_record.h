@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "api/client.h"
+#include "client/blind_question.h"
 #include "client/online/freshness.h"
 #include "identity/verify_presentation.h"
 #include "ledger/proofs/trust.h"
@@ -18,7 +19,7 @@ namespace symbolon {
 // anybody can put somebody else's tag on records of their own. DataLoss when the match proves nothing.
 absl::StatusOr<std::optional<identity::PresentationResult>> ReadTagMatch(
     const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
-    const ledger::Trust& trust, const identity::VerifyOptions& limits = {});
+    const ledger::Trust& trust, const identity::VerifyOptions& limits = {}, const Digest& trait_key = {});
 
 struct TagSearch {
   std::string issuer;
@@ -33,13 +34,16 @@ struct TagFinder {
     absl::Status stall;                                              // why newer records may be missing
   };
   // Takes at most api::kMaxLookups tags.
-  absl::StatusOr<Found> Find(const TagSearch& search, const std::vector<ledger::LookupTag>& tags,
-                             ledger::Trust trust) const;
+  absl::StatusOr<Found> Find(const TagSearch& search, const LookupTags& asked, ledger::Trust trust) const;
 
   api::Client& client;
   std::string name;  // of that node
   FreshnessRule& freshness;
 };
+
+// Of the matches of one number, removes those that are known to be of another kind of document. Releases before 0.5.0 did not
+// state the kind, so most of their records stay.
+void KeepMatchesOfKind(std::string_view kind, std::vector<identity::PresentationResult>& matches);
 
 // Says whether all matches are revoked, and the newest names a successor. That one may lack its tags.
 bool EndsInReplacement(const std::vector<identity::PresentationResult>& matches);

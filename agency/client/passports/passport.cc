@@ -77,6 +77,7 @@ Json FindingJson(const Finding& finding) {
       {"outcome", OutcomeName(finding.outcome)}, {"why", WhyName(finding.why)}, {"detail", finding.detail},
       {"zone_matches", finding.zone_matches},    {"expired", finding.expired},  {"office", finding.office}};
   if (!finding.other_purposes.empty()) json["other_purposes"] = finding.other_purposes;
+  if (finding.is_kind_unknown()) json["kind_unknown"] = true;
   if (finding.left_today) json["left_today"] = *finding.left_today;
   if (!finding.contrary) return json;
   for (const identity::PresentationFacts* const facts : {&*finding.record->facts, &*finding.contrary}) {

@@ -72,9 +72,17 @@ struct Finding {
   std::vector<std::string> other_purposes = {};  // with kNotPermitted: those that the office permits
   std::optional<uint32_t> left_today = {};       // the lowest remaining quota at the office
   std::optional<identity::PresentationFacts> contrary =
-      {};                   // with kOfficesDisagree: the record that is not valid
-  bool is_offline = false;  // No majority of the voters answers, so the status may be old.
+      {};                        // with kOfficesDisagree: the record that is not valid
+  bool is_offline = false;       // No majority of the voters answers, so the status may be old.
+  std::string expiry_date = {};  // the date that was given, in the century of the matching record
+
+  // Tells whether only the number has found a record, and that does not say whether it is a passport, a card or a visa.
+  bool is_kind_unknown() const {
+    return record && record->facts && !zone_matches && record->facts->trait.empty();
+  }
 };
+inline constexpr char kKindUnknown[] =
+    "The issuer does not say whether that record is a passport, a card or a visa.";
 
 // Returns the finding as the verdict on a paper. Only a zone that matches gives attributes.
 identity::PresentationResult VerdictOn(const Passport& passport, const Finding& finding);

@@ -19,6 +19,7 @@
 #include "identity/canonical/date.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/canonical/number.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon::passports {
 namespace {
@@ -96,7 +97,11 @@ class Findings {
 
   // A passport is good through its last day.
   void Set(size_t index, Finding finding) {
-    const std::string& expiry = passports_[index].expiry_date;
+    finding.expiry_date = passports_[index].expiry_date;
+    if (finding.zone_matches && !finding.record->facts->trait.empty())
+      finding.expiry_date =
+          identity::ExpiryOfZone(passports_[index].mrz, std::stoi(today_), finding.record->facts->trait);
+    const std::string& expiry = finding.expiry_date;
     finding.expired = identity::ParseCanonicalDate(expiry) && expiry < today_;
     if (finding.expired && (finding.outcome == Outcome::kValid || finding.outcome == Outcome::kNumberOnly))
       finding.outcome = Outcome::kExpired;
@@ -224,7 +229,7 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
       RETURN_IF_ERROR(watch.CheckInReach(office));
       ASSIGN_OR_RETURN(const LookupTags tags, lines_.at(office.id)->Ask(key, options.purpose, inputs));
       const TagSearch search{office.id, key.record_type, options.linearizable, options.limits};
-      return OfficeReply{std::async(std::launch::async, &TagFinder::Find, finder, search, tags.tags, trust),
+      return OfficeReply{std::async(std::launch::async, &TagFinder::Find, finder, search, tags, trust),
                          tags.left_today, tags.incomplete};
     };
     list.inquiry.Run(ask, [&](size_t which, Finding finding) {

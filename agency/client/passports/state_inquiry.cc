@@ -12,6 +12,7 @@
 #include "api/backend.h"
 #include "client/online/tagged_record.h"
 #include "identity/canonical/lookup_profile.h"
+#include "identity/travel_documents.h"
 #include "ledger/members/tagging.h"
 
 namespace symbolon::passports {
@@ -105,7 +106,7 @@ struct Open {
   absl::Status stall = {};  // as in TagFinder::Found
 };
 
-// Visas are numbered apart, so a record with the same number would be a stranger's passport.
+// A visa is found only by its zone, because its number may be that of its holder's passport.
 bool IsVisa(const Passport& passport) {
   return passport.mrz.starts_with('V');
 }
@@ -244,6 +245,10 @@ void TakeReply(OfficeReply& reply, std::span<Open* const> passports, Way& way) {
       continue;
     }
     matches.records.insert(matches.records.end(), found->records[i].begin(), found->records[i].end());
+    const std::string& zone = passports[i]->passport->mrz;
+    if (way.by->name == kByNumber)
+      KeepMatchesOfKind(zone.empty() ? identity::kPassportKind : identity::TravelKindOf(zone),
+                        matches.records);
     if (reply.incomplete || !found->stall.ok()) matches.untagged_at = way.office->id;
     passports[i]->stall.Update(found->stall);
   }

@@ -77,6 +77,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckZone(std::string_view text, cons
     ASSIGN_OR_RETURN(std::vector<passports::Finding> found,
                      CheckPassports({passport}, {options.purpose, options.limits, options.linearizable,
                                                  options.before_asking}));
+    zone->expiry_date = found[0].expiry_date;
     paper = {.result = passports::VerdictOn(passport, found[0]),
              .fell_back = (!client_ && !sources_.profile.empty()) || found[0].is_offline,
              .zone = *std::move(zone),

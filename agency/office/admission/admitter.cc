@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "identity/travel_documents.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
 #include "office/vault/read_ahead.h"
@@ -13,6 +14,21 @@
 #include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
+namespace {
+
+// The vault cannot tell a second visa from a first one whose own number was corrected.
+absl::StatusOr<bool> HasOtherValidVisa(Vault& vault, const identity::Record& record, ByteView number) {
+  if (identity::TravelKindOf(record) != identity::kVisaKind) return false;
+  ASSIGN_OR_RETURN(const std::vector<Candidate> all, CandidatesFor(vault, *record.type, number));
+  return std::ranges::any_of(all, [&](const Candidate& one) {
+    const std::optional<HeldRecord>& held = one.stored.held;
+    return held && one.stored.version.standing == Standing::kValid && MaySee(vault.log().actor(), *held) &&
+           identity::TravelKindOf(held->record) == identity::kVisaKind &&
+           IsSamePerson(held->record, record) && held->record.Get("expiry_date") >= record.Get("issue_date");
+  });
+}
+
+}  // namespace
 
 absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
   if (!vault_.is_on_server()) return absl::OkStatus();
@@ -30,6 +46,10 @@ absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
       vault_.register_notes().Expect(type, one, office);
     }
   }
+  if (!identity::SeriesOf(record).empty()) {
+    ahead.Number(vault_.search().EndedKey(record, number));
+    ahead.EndedNumber(vault_.search().EndedKey(record, number));
+  }
   ahead.Obstacles(vault_.search().NumberKey(type, number));
   people_.Expect(record);
   return absl::OkStatus();
@@ -41,13 +61,15 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
                    size_ == kTable ? people_.OfRow(record, found) : people_.Of(record, found));
   ASSIGN_OR_RETURN(facts.replaces_valid_document, ReplacesValidDocument(vault_, record));
   ASSIGN_OR_RETURN(facts.was_restricted, WasRestricted(record, number, found));
+  ASSIGN_OR_RETURN(facts.has_other_visa, found.known == Known::kNew && !found.is_stranger
+                                             ? HasOtherValidVisa(vault_, record, number)
+                                             : false);
   facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);
   if (found.returning && !facts.death) {
     ASSIGN_OR_RETURN(StoredVersion returning, ReadToMakeValid(vault_, found.returning->version.id));
     facts.causes = std::move(returning.deaths);
   }
-  if (!found.before && found.known != Known::kChanged)
-    RETURN_IF_ERROR(AddHeldRows(*record.type, number, facts));
+  if (!found.before && found.known != Known::kChanged) RETURN_IF_ERROR(AddHeldRows(record, number, facts));
   const std::optional<RecordId> like = found.newest ? found.newest : found.with_shorter_number;
   if (!like || (found.known != Known::kUndecided && !HasOtherNames(found))) return facts;
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*like));
@@ -78,16 +100,16 @@ absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, Byt
 }
 
 // What other sources have decided about a held row counts, whichever of them publishes it.
-absl::Status Admitter::AddHeldRows(const identity::RecordType& type, ByteView number, RecordFacts& facts) {
+absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView number, RecordFacts& facts) {
   if (size_ == kTable && !held_numbers_) {
     ASSIGN_OR_RETURN(held_numbers_, Cases(vault_).HeldNumbers());
   }
   if (held_numbers_ && held_numbers_->empty()) return absl::OkStatus();
-  const uint64_t key = vault_.search().NumberKey(type, number);
+  const uint64_t key = vault_.search().NumberKey(*record.type, number);
   if (held_numbers_ && !std::ranges::binary_search(*held_numbers_, key)) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::vector<Case> all, Cases(vault_).WithNumber(key));
   for (const Case& one : all) {
-    if (!one.row || !MaySee(vault_.log().actor(), *one.row)) continue;
+    if (!one.row || !MaySee(vault_.log().actor(), *one.row) || IsOfOtherSeries(*one.row, record)) continue;
     facts.was_restricted |= one.row->is_restricted;
     if (one.is_suspended && one.source != vault_.log().author().source)
       facts.causes.insert(Cause::OfTable(one.source));

@@ -30,7 +30,7 @@ class Admitter {
                                   const RowPolicy& policy, std::span<const Refusal> warnings = {});
 
  private:
-  absl::Status AddHeldRows(const identity::RecordType& type, ByteView number, RecordFacts& facts);
+  absl::Status AddHeldRows(const identity::Record& record, ByteView number, RecordFacts& facts);
   absl::StatusOr<bool> WasRestricted(const identity::Record& record, ByteView number,
                                      const Comparison& found);
 

@@ -51,8 +51,7 @@ bool IsMereNamesake(const StoredVersion& stored, const identity::Record& row, bo
 
 absl::Status TryFormerNumber(Vault& vault, const identity::Record& row, ByteView number, OfficeId office,
                              Comparison& found, bool is_guess = false) {
-  ASSIGN_OR_RETURN(const std::vector<Candidate> candidates,
-                   CandidatesFor(vault, *row.type, number, {}, office));
+  ASSIGN_OR_RETURN(const std::vector<Candidate> candidates, CandidatesFor(vault, row, number, {}, office));
   for (const Candidate& candidate : candidates) {
     if (found.returning && found.returning->version.id == candidate.stored.version.id) continue;
     if (ResemblanceTo(candidate, row) != Resemblance::kNone && HasHistory(candidate.stored) &&
@@ -81,7 +80,7 @@ absl::Status FollowFilings(Vault& vault, const identity::Record& row, ByteView n
   if (offices.size() == 1 && !Filings(vault).is_used()) return absl::OkStatus();
   const size_t own = candidates.size();
   for (const OfficeId office : std::span(offices).subspan(1)) {
-    ASSIGN_OR_RETURN(std::vector<Candidate> inherited, CandidatesFor(vault, *row.type, number, {}, office));
+    ASSIGN_OR_RETURN(std::vector<Candidate> inherited, CandidatesFor(vault, row, number, {}, office));
     std::ranges::move(inherited, std::back_inserter(candidates));
   }
   std::vector<Candidate> present, former;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "identity/travel_documents.h"
 #include "office/admission/former_numbers.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
@@ -42,14 +43,14 @@ absl::Status AddCandidates(Vault& vault, uint64_t key, bool is_close, std::vecto
 }
 
 absl::StatusOr<Comparison> CompareByNumber(Vault& vault, identity::Record& record, ByteView number) {
-  ASSIGN_OR_RETURN(std::vector<Candidate> candidates, CandidatesFor(vault, *record.type, number));
+  ASSIGN_OR_RETURN(std::vector<Candidate> candidates, CandidatesFor(vault, record, number));
   RETURN_IF_ERROR(FollowFilings(vault, record, number, candidates));
   Comparison found = Match(record, number, std::move(candidates), vault.log().author().source);
   if (found.known != Known::kNew) return found;
   const std::vector<Bytes> erased = ErasedSpellings(vault, record, number);
   ASSIGN_OR_RETURN(const auto before_merge, vault.search().KeysBeforeMerge(record, number));
   if (erased.empty() && before_merge.empty()) return found;
-  ASSIGN_OR_RETURN(candidates, CandidatesFor(vault, *record.type, number, erased));
+  ASSIGN_OR_RETURN(candidates, CandidatesFor(vault, record, number, erased));
   RETURN_IF_ERROR(FollowFilings(vault, record, number, candidates));
   for (const auto& [key, is_close] : before_merge) {
     const size_t count = candidates.size();
@@ -140,6 +141,26 @@ absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identit
   return candidates;
 }
 
+absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identity::Record& record,
+                                                     ByteView number, const std::vector<Bytes>& more,
+                                                     std::optional<OfficeId> office) {
+  ASSIGN_OR_RETURN(std::vector<Candidate> all, CandidatesFor(vault, *record.type, number, more, office));
+  std::erase_if(all, [&](const Candidate& one) {
+    return one.stored.held && IsOfOtherSeries(*one.stored.held, record);
+  });
+  if (identity::SeriesOf(record).empty()) return all;
+  // Earlier releases did not note the kind of a revoked row, so their ended numbers block every kind.
+  const auto is_ended_number = [](const Candidate& one) { return one.stored.version.id == kNoRecord; };
+  if (std::ranges::any_of(all, is_ended_number)) {
+    ASSIGN_OR_RETURN(const bool is_of_passport, RecoveryNotes(vault).HasEnded(vault.search().EndedKey(
+                                                    record, number, office, identity::kPassportKind)));
+    if (is_of_passport) std::erase_if(all, is_ended_number);
+  }
+  RETURN_IF_ERROR(
+      AddCandidates(vault, vault.search().EndedKey(record, number, office), /*is_close=*/true, all));
+  return all;
+}
+
 std::vector<Bytes> ErasedSpellings(const Vault& vault, const identity::Record& record, ByteView number) {
   return MayBeShapeless(vault, record) ? vault.shapes().ShapelessSpellings(*record.type, number)
                                        : std::vector<Bytes>();
@@ -164,7 +185,7 @@ absl::StatusOr<Comparison> CompareByNumbers(Vault& vault, identity::Record& reco
   if (!version.erased) return found;
   if (!MayHaveExistedAt(record, version.time_ms)) return DoubtOfErased();
   ASSIGN_OR_RETURN(const bool is_decided,
-                   RecoveryNotes(vault).HasEnded(vault.search().NumberKey(*record.type, number)));
+                   RecoveryNotes(vault).HasEnded(vault.search().EndedKey(record, number)));
   found.is_erased = true;
   // Records whose retention has ended are many, and much older than any new registration.
   found.may_be_another = !is_decided && version.standing == Standing::kEnded;
@@ -180,7 +201,7 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
       vault.search().HasLocalNumbers(*record.type)) {
     ASSIGN_OR_RETURN(const OfficeId owner, Filings(vault).OwnerOf(*found.newest));
     ASSIGN_OR_RETURN(const bool is_decided,
-                     RecoveryNotes(vault).HasEnded(vault.search().NumberKey(*record.type, number)));
+                     RecoveryNotes(vault).HasEnded(vault.search().EndedKey(record, number)));
     if (owner == kWholeAgency) return Comparison{is_decided ? Known::kEnded : Known::kUndecided, {}, {}};
   }
   if (access != Access::kChange) return OfOtherOffice(found.before ? found.newest : std::nullopt);

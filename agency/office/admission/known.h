@@ -25,6 +25,10 @@ absl::StatusOr<StoredVersion> ReadStored(Vault& vault, RecordId id);
 absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identity::RecordType& type,
                                                      ByteView number, const std::vector<Bytes>& more = {},
                                                      std::optional<OfficeId> office = {});
+// Works like the above, but leaves out documents of another series than `record`. An erased record may be of any series.
+absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identity::Record& record,
+                                                     ByteView number, const std::vector<Bytes>& more = {},
+                                                     std::optional<OfficeId> office = {});
 // KnownShapes::ShapelessSpellings, unless the record is too new to be one of those.
 std::vector<Bytes> ErasedSpellings(const Vault& vault, const identity::Record& record, ByteView number);
 // Whether it may be one of those in a spelling that was not tried.

@@ -82,8 +82,9 @@ absl::StatusOr<std::vector<std::pair<StoredVersion, std::string_view>>> Possible
   const identity::RecordType& type = *held.record.type;
   std::vector<std::pair<StoredVersion, std::string_view>> all;
   for (const auto& [number, office, why] : NumbersOfOriginals(held)) {
-    ASSIGN_OR_RETURN(std::vector<Candidate> some,
-                     CandidatesFor(vault, type, number, ErasedSpellings(vault, held.record, number), office));
+    ASSIGN_OR_RETURN(
+        std::vector<Candidate> some,
+        CandidatesFor(vault, held.record, number, ErasedSpellings(vault, held.record, number), office));
     for (Candidate& one : some) all.emplace_back(std::move(one.stored), why);
   }
   ASSIGN_OR_RETURN(const auto before_merge, vault.search().KeysBeforeMerge(held.record, held.number));
@@ -105,8 +106,8 @@ absl::StatusOr<std::vector<std::pair<StoredVersion, std::string_view>>> Possible
              other.values[slot.number] != held.record.values[slot.number];
     };
     const bool is_unique = type.name == "birth" || type.name == "death";
-    if (other.type != &type || match.likeness != Likeness::kSame ||
-        (!is_unique && std::ranges::any_of(type.slots, differs)))
+    if (other.type != &type || IsOfOtherSeries(match.held, held.record) ||
+        match.likeness != Likeness::kSame || (!is_unique && std::ranges::any_of(type.slots, differs)))
       continue;
     ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, match.id));
     all.emplace_back(std::move(stored), match.held.office == held.office ? "new_number" : "other_office");

@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/present.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon::office {
 namespace {
@@ -83,6 +84,8 @@ absl::StatusOr<std::string> CodeText(const identity::Credential& credential) {
   for (const char* const end : {"expiry_date", "dissolution_date", "dissolution_kind"}) {
     if (identity::FindSlot(type, end) != nullptr) names.emplace_back(end);
   }
+  // Without its code, a visa or a card would pass for a passport.
+  if (!identity::SeriesOf(credential.record).empty()) names.emplace_back("document_code");
   std::string text;
   for (const absl::string_view group : absl::StrSplit(groups->second, ", ")) {
     const size_t before = names.size();

@@ -198,7 +198,7 @@ class Filler {
 
   Part FillPiece(const SvgNode& node, bool in_text) const {
     if (!in_text) return {EscapedForMarkup(node.text)};
-    const SubstitutedText text = Substitute(node.text, page_);
+    const SubstitutedText text = Substitute(node.text, page_, /*isolates=*/true);
     return {EscapedForMarkup(text.text), 0, text.has_placeholders, text.has_values};
   }
 
@@ -208,13 +208,17 @@ class Filler {
     Inherit(font, innermost);
     std::string all;
     CollectText(node, all);
-    const SubstitutedText text = Substitute(all, page_);
+    const SubstitutedText text = Substitute(all, page_, /*isolates=*/true);
     Part part{"", 0, text.has_placeholders, text.has_values};
     if (part.absent()) return part;
     const FittedText fitted = FitText(text.text, font, node.Number("data-width"));
     const double line_height = font.size * fitted.scale * kLineHeight;
+    bool is_in_isolate = false;  // A value that was wrapped keeps its direction on the next line.
     for (size_t i = 0; i < fitted.lines.size(); ++i) {
       std::string line = fitted.lines[i];
+      if (is_in_isolate) line.insert(0, kBeginIsolate);
+      const size_t begin = line.rfind(kBeginIsolate);
+      is_in_isolate = begin != std::string::npos && line.find(kEndIsolate, begin) == std::string::npos;
       std::string transform;
       if (fitted.scale != 1)
         transform = ScaledAround(innermost.Number("x"), innermost.Number("y"), fitted.scale);

@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "identity/display/in_words.h"
+#include "identity/travel_documents.h"
 #include "office/certificate/subdivision.h"
 #include "office/certificate/words.h"
 
@@ -24,6 +25,19 @@ constexpr Fact kFacts[] = {{"issuer", &CertificatePage::issuer},
                            {"attested_date", &CertificatePage::attested_date, true},
                            {"check_at", &CertificatePage::check_at},
                            {"status_date", &CertificatePage::status_date, true}};
+
+constexpr std::string_view kCardOrVisa = "card_or_visa";
+
+// Values with only a space between them share an isolate, or a Latin given name would come to stand after the family name.
+void AppendIsolated(const std::string& value, std::string& text) {
+  const size_t end = text.find_last_not_of(' ') + 1;
+  if (std::string_view(text).substr(0, end).ends_with(kEndIsolate)) {
+    text.erase(end - kEndIsolate.size(), kEndIsolate.size());
+  } else {
+    text += kBeginIsolate;
+  }
+  text.append(value).append(kEndIsolate);
+}
 
 // Null for another name.
 const LetterheadPart* FindLetterheadText(std::string_view name) {
@@ -104,6 +118,8 @@ std::string ValueOf(std::string_view item, const CertificatePage& page) {
   }
   if (const LetterheadPart* const part = FindLetterheadText(name))
     return page.letterhead == nullptr ? "" : page.letterhead->*part->value;
+  if (name == kCardOrVisa && !identity::SeriesOf(page.record).empty())
+    return TokenText(name, identity::TravelKindOf(page.record), language);
   const identity::Slot* const slot = identity::FindSlot(*page.record.type, name);
   if (slot == nullptr || !page.record.values[slot->number]) return "";
   if (slot->number == page.record.type->key_slot && !page.number.empty()) return page.number;
@@ -133,7 +149,7 @@ void Walk(std::string_view text, const std::function<void(std::string_view)>& pl
 
 }  // namespace
 
-SubstitutedText Substitute(std::string_view text, const CertificatePage& page) {
+SubstitutedText Substitute(std::string_view text, const CertificatePage& page, bool isolates) {
   SubstitutedText out;
   bool first = true;
   std::string_view commas = page.language;  // "{birth_type.en, birth_order}" is English up to its end
@@ -146,7 +162,11 @@ SubstitutedText Substitute(std::string_view text, const CertificatePage& page) {
         if (value.empty()) return;
         out.has_values = true;
         if (!first) out.text += commas == "ar" ? "، " : ", ";
-        out.text += value;
+        if (isolates && FindLanguage(page.language)->right_to_left) {
+          AppendIsolated(value, out.text);
+        } else {
+          out.text += value;
+        }
         first = false;
       },
       [&] {
@@ -162,7 +182,7 @@ absl::Status CheckPlaceholders(std::string_view text, const identity::RecordType
       text, [](std::string_view) {},
       [&](std::string_view item) {
         const auto [name, language] = ParseName(item);
-        const bool known = std::ranges::count(kFacts, name, &Fact::name) != 0 ||
+        const bool known = name == kCardOrVisa || std::ranges::count(kFacts, name, &Fact::name) != 0 ||
                            FindLetterheadText(name) != nullptr || FindSlot(type, name) != nullptr;
         const bool language_known = name.size() == item.size() || language != nullptr;
         if (known && language_known) return;

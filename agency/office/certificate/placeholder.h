@@ -18,8 +18,11 @@ struct SubstitutedText {
   bool has_values = false;  // of the placeholders
 };
 
-// `text` must have passed CheckPlaceholders().
-SubstitutedText Substitute(std::string_view text, const CertificatePage& page);
+// These Unicode controls (FSI and PDI) let the text between them keep its own direction.
+inline constexpr std::string_view kBeginIsolate = "\xE2\x81\xA8", kEndIsolate = "\xE2\x81\xA9";
+
+// `text` must have passed CheckPlaceholders(). If it `isolates`, the values on a right-to-left page stand between those controls.
+SubstitutedText Substitute(std::string_view text, const CertificatePage& page, bool isolates = false);
 
 // InvalidArgument when a placeholder is no name of this record type.
 absl::Status CheckPlaceholders(std::string_view text, const identity::RecordType& type);

@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 60> kAllToken = {{
+constexpr std::array<Meaning, 62> kAllToken = {{
     {"sex:M", {{"Male", "ชาย", "পুরুষ", "ذكر", "Nam", "Lalaki", "Masculin", "Masculino", "Masculino"}}},
     {"sex:F", {{"Female", "หญิง", "মহিলা", "أنثى", "Nữ", "Babae", "Féminin", "Femenino", "Feminino"}}},
     {"sex:X",
@@ -109,6 +109,9 @@ constexpr std::array<Meaning, 60> kAllToken = {{
     {"document_kind:border_pass",
      {{"Border pass", "หนังสือผ่านแดน", "সীমান্ত পাস", "تصريح عبور الحدود", "Giấy thông hành biên giới",
        "Border pass", "Laissez-passer frontalier", "Pase fronterizo", "Passe fronteiriço"}}},
+    {"card_or_visa:card", {{"Card", "บัตร", "কার্ড", "بطاقة", "Thẻ", "Kard", "Carte", "Tarjeta", "Cartão"}}},
+    {"card_or_visa:visa",
+     {{"Visa", "การตรวจลงตรา", "ভিসা", "تأشيرة", "Thị thực", "Bisa", "Visa", "Visado", "Visto"}}},
     {"document_kind:other",
      {{"Other document", "เอกสารอื่น", "অন্য দলিল", "وثيقة أخرى", "Giấy tờ khác", "Ibang dokumento",
        "Autre document", "Otro documento", "Outro documento"}}},

@@ -35,19 +35,20 @@ absl::StatusOr<LookupTags> AskWhenFree(TagAsker& asker, const ledger::LookupKey&
 
 }  // namespace
 
-absl::StatusOr<std::vector<Digest>> AskForOwnTags(TagAsker& asker, const std::string& agency,
-                                                  const ledger::LookupKey& key,
-                                                  const std::vector<Bytes>& inputs) {
-  std::vector<Digest> tags;
+absl::StatusOr<LookupTags> AskForOwnTags(TagAsker& asker, const std::string& agency,
+                                         const ledger::LookupKey& key, const std::vector<Bytes>& inputs) {
+  LookupTags all;
+  std::vector<ledger::LookupTag>& tags = all.tags;
   while (tags.size() < inputs.size()) {
     const absl::StatusOr<LookupTags> answer = AskWhenFree(asker, key, inputs, tags.size());
     if (absl::IsPermissionDenied(answer.status())) return NoBudgetFor(inputs.size(), agency, key);
     if (!answer.ok()) return answer.status();
-    for (const ledger::LookupTag& tag : answer->tags) tags.push_back(tag.tag);
+    tags.insert(tags.end(), answer->tags.begin(), answer->tags.end());
+    all.trait_keys.insert(all.trait_keys.end(), answer->trait_keys.begin(), answer->trait_keys.end());
     // A part is of no use, so the rest of the budget is left to other offices.
     if (answer->left_today < inputs.size() - tags.size()) return NoBudgetFor(inputs.size(), agency, key);
   }
-  return tags;
+  return all;
 }
 
 }  // namespace symbolon::office

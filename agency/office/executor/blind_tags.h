@@ -13,8 +13,7 @@ namespace symbolon::office {
 
 // Returns the tags of the inputs in order, and waits while the node is busy. Fails with PermissionDenied, which names the
 // command that fixes it, when today's quota is not enough for all.
-absl::StatusOr<std::vector<Digest>> AskForOwnTags(TagAsker& asker, const std::string& agency,
-                                                  const ledger::LookupKey& key,
-                                                  const std::vector<Bytes>& inputs);
+absl::StatusOr<LookupTags> AskForOwnTags(TagAsker& asker, const std::string& agency,
+                                         const ledger::LookupKey& key, const std::vector<Bytes>& inputs);
 
 }  // namespace symbolon::office

@@ -54,6 +54,13 @@ struct TagInputs {
   std::vector<Bytes> all;
 };
 
+void AddTagWithTrait(const LookupProfile& profile, const identity::Record& record, const Digest& tag,
+                     const Digest& trait_key, std::vector<LookupTag>& list) {
+  list.push_back({profile.id, tag});
+  const std::string_view trait = identity::TraitOf(profile, record);
+  if (!trait.empty()) list.push_back({profile.id, lookup::TraitTag(trait_key, trait)});
+}
+
 absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,
                         const std::vector<ByteView>& numbers, const std::vector<TagScope>& scopes,
                         const std::vector<OfficeLookupKey>& keys, TagsByRecord& lists) {
@@ -84,12 +91,14 @@ absl::Status AddAskedTags(const std::vector<const identity::Record*>& records,
   TagInputs inputs;
   std::vector<size_t> owners;
   for (size_t i = 0; i < records.size(); ++i) {
-    if (records[i] != nullptr && Allows(scopes[i], *key.profile))
+    if (records[i] != nullptr && Allows(scopes[i], *key.profile, *records[i]))
       inputs.Add(*records[i], numbers[i], *key.profile, keys);
     owners.resize(inputs.all.size(), i);
   }
-  ASSIGN_OR_RETURN(const std::vector<Digest> tags, key.ask(inputs.all));
-  for (size_t i = 0; i < tags.size(); ++i) lists[owners[i]].push_back({key.profile->id, tags[i]});
+  ASSIGN_OR_RETURN(const LookupTags answer, key.ask(inputs.all));
+  for (size_t i = 0; i < answer.tags.size(); ++i)
+    AddTagWithTrait(*key.profile, *records[owners[i]], answer.tags[i].tag, answer.trait_keys[i],
+                    lists[owners[i]]);
   return absl::OkStatus();
 }
 
@@ -147,12 +156,13 @@ absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile&
   return keys;
 }
 
-absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input) {
-  if (!key.ask) return lookup::TagOf(key.pair, input);
+absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input, Digest* trait_key) {
+  if (!key.ask) return lookup::TagOf(key.pair, input, trait_key);
   TagInputs inputs;
   inputs.all.push_back(input);
-  ASSIGN_OR_RETURN(const std::vector<Digest> tags, key.ask(inputs.all));
-  return tags[0];
+  ASSIGN_OR_RETURN(const LookupTags answer, key.ask(inputs.all));
+  if (trait_key != nullptr) *trait_key = answer.trait_keys[0];
+  return answer.tags[0].tag;
 }
 
 absl::StatusOr<std::vector<LookupTag>> OwnTagsOf(const std::vector<OfficeLookupKey>& keys,
@@ -161,10 +171,11 @@ absl::StatusOr<std::vector<LookupTag>> OwnTagsOf(const std::vector<OfficeLookupK
   std::vector<LookupTag> tags;
   for (const OfficeLookupKey& key : keys) {
     TagInputs inputs;
-    if (Allows(scope, *key.profile)) inputs.Add(record, number, *key.profile, keys);
+    if (Allows(scope, *key.profile, record)) inputs.Add(record, number, *key.profile, keys);
     for (const Bytes& input : inputs.all) {
-      ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input));
-      tags.push_back({key.profile->id, tag});
+      Digest trait_key;
+      ASSIGN_OR_RETURN(const Digest tag, lookup::TagOf(key.pair, input, &trait_key));
+      AddTagWithTrait(*key.profile, record, tag, trait_key, tags);
     }
   }
   return tags;
@@ -187,7 +198,13 @@ absl::StatusOr<MadeTags> MakeLookupTags(const std::vector<OfficeLookupKey>& keys
     if (IsAway(added)) break;
     if (added.ok()) used.push_back(key.profile);
   }
-  for (const LookupProfile* profile : used) FillUp(*profile, std::ranges::count(used, profile), made.lists);
+  for (const LookupProfile* profile : used) {
+    // A batch of visas must look like one of passports.
+    const bool has_traits = std::ranges::any_of(records, [&](const identity::Record* record) {
+      return record != nullptr && !identity::TraitOf(*profile, *record).empty();
+    });
+    FillUp(*profile, std::ranges::count(used, profile) * (has_traits ? 2 : 1), made.lists);
+  }
   return made;
 }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <vector>
 
+#include "client/blind_question.h"
 #include "client/profile.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/record.h"
@@ -20,7 +21,7 @@ namespace symbolon::office {
 struct OfficeLookupKey {
   const identity::LookupProfile* profile = nullptr;
   lookup::KeyPair pair;
-  std::function<absl::StatusOr<std::vector<Digest>>(const std::vector<Bytes>& inputs)> ask = nullptr;
+  std::function<absl::StatusOr<LookupTags>(const std::vector<Bytes>& inputs)> ask = nullptr;
 };
 
 // The office's keys for records of this type, as the registry has them now. FailedPrecondition when the first office lacks the seed of
@@ -28,7 +29,8 @@ struct OfficeLookupKey {
 absl::StatusOr<std::vector<OfficeLookupKey>> LoadLookupKeys(const ClientProfile& profile,
                                                             const ledger::Trust& trust, uint16_t record_type);
 
-absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input);
+absl::StatusOr<Digest> LookupTagOf(const OfficeLookupKey& key, const Bytes& input,
+                                   Digest* trait_key = nullptr);
 
 // Returns all tags of one record, without random ones. It needs the first office's keys, and is thread-safe.
 absl::StatusOr<std::vector<ledger::LookupTag>> OwnTagsOf(const std::vector<OfficeLookupKey>& keys,

@@ -37,9 +37,12 @@ absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& ch
   }
   if ((change.act != Act::kCorrect && !mends) || state.named.empty() || !state.named[0].held) return state;
   HeldRecord next{mends ? state.named[0].held->number : "", state.named[0].held->record};
-  if (!SetAttributes(change.settings, next).ok() || next.number.empty()) return state;
+  if (!SetAttributes(change.settings, next).ok()) return state;
+  if (next.number.empty() && IsOfOtherSeries(next, state.named[0].held->record))
+    next.number = state.named[0].held->number;
+  if (next.number.empty()) return state;
   ASSIGN_OR_RETURN(state.with_new_number,
-                   CandidatesFor(vault, *next.record.type, next.number, {}, state.named[0].held->office));
+                   CandidatesFor(vault, next.record, next.number, {}, state.named[0].held->office));
   // A refusal may say that a hidden record's number is taken, but not by which attestation.
   for (auto& [other, is_close] : state.with_new_number) {
     if (other.held && !MaySee(vault.log().actor(), *other.held)) other.version.attestation.reset();

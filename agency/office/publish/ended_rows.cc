@@ -37,9 +37,9 @@ HeldRecord DecodeEndedRow(const identity::RecordType& type, ByteView encoded) {
 absl::StatusOr<bool> MayShareNumber(const ImportedRow& row, const EndedRows::Row& ended, Vault* vault) {
   identity::Record record = *row.record;
   HeldRecord held = DecodeEndedRow(*record.type, ended.encoded);
-  if (held.number == row.key) return false;
+  if (held.number == row.key || IsOfOtherSeries(held, record)) return false;
   ASSIGN_OR_RETURN(const std::optional<RecordId> id,
-                   vault ? vault->search().Newest(*record.type, held.number) : std::optional<RecordId>());
+                   vault ? vault->search().NewestLike(record, held.number) : std::optional<RecordId>());
   if (!id && ended.line > row.line) return false;
   std::vector<Candidate> candidates;
   candidates.push_back({{.suspended = true}, SeparatorsAgree(row.key, held.number)});
@@ -62,7 +62,7 @@ absl::StatusOr<bool> RepeatsEndedRow(const ImportedRow& row, const EndedRows::Ro
     return false;
   if (vault == nullptr) return true;
   // If the record has ended in the vault, PeopleCheck judges by its ground, which may be a loss or a duplicate.
-  ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault->search().Newest(*record.type, number));
+  ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault->search().NewestLike(ended, number));
   if (!id) return true;
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(*vault, *id));
   if (stored.version.standing != Standing::kValid || stored.suspended)

@@ -45,14 +45,18 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
 
 }  // namespace
 
-RowPolicy PolicyOf(const PublishOptions& options, std::optional<RowStatus> status) {
-  return {options.correct, options.again, options.decision, status};
+RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row) {
+  return {.correct = options.correct,
+          .again = options.again,
+          .decision = options.decision,
+          .status = row.status,
+          .reading = row.reading};
 }
 
 absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
                                    const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
                                    const Comparison& found, PublishSummary& summary) {
-  const RowPolicy policy = PolicyOf(options, row.status);
+  const RowPolicy policy = PolicyOf(options, row);
   RecordFacts facts;
   if (NeedsFacts(found, policy)) {
     ASSIGN_OR_RETURN(facts, vault != nullptr ? admitter->Gather(*row.record, row.key, found) : RecordFacts());
@@ -77,7 +81,8 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   if (decision.action == RowDecision::kRefuse || row.IsLeftOut()) return decision;
   NoteKept(row, found, summary);
   RETURN_IF_ERROR(NoteTwice(*vault, row, found, decision.facts, summary));
-  if (found.known == Known::kChanged) RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
+  if (found.known == Known::kChanged && decision.attests())
+    RETURN_IF_ERROR(NoteCorrection(*vault, row, found, summary));
   return decision;
 }
 

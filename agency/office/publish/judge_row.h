@@ -8,7 +8,7 @@
 
 namespace symbolon::office {
 
-RowPolicy PolicyOf(const PublishOptions& options, std::optional<RowStatus> status);
+RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row);
 
 // Decides about the row, and adds its findings to `summary`. If `vault` is null, so are `statuses` and `admitter`.
 absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,

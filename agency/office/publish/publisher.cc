@@ -13,6 +13,7 @@
 #include "client/files.h"
 #include "client/ownership.h"
 #include "files/atomic_file.h"
+#include "identity/travel_documents.h"
 #include "office/admission/expired.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
@@ -147,7 +148,7 @@ class Publisher {
     ASSIGN_OR_RETURN(const Admission decision,
                      JudgeRow(&vault_, &statuses_, &admitter_, ended_rows_, options_, row, found, summary_));
     RETURN_IF_ERROR(run_.Add(row, found, decision));
-    RETURN_IF_ERROR(notes_.Add(row, found, decision, PolicyOf(options_, row.status)));
+    RETURN_IF_ERROR(notes_.Add(row, found, decision, PolicyOf(options_, row)));
     if (decision.action == RowDecision::kRefuse) return std::string(decision.reason);
     if (row.IsLeftOut()) {
       new_not_valid_[Act::kRevoke] += decision.action == RowDecision::kEnd;
@@ -156,6 +157,7 @@ class Publisher {
     // Earlier rows may yet make it a new version, and the second reading has no warnings.
     const auto bar = std::ranges::find_if(row.warnings, BarsNewVersion, &Refusal::reason);
     if (bar != row.warnings.end() && found.known != Known::kUnchanged) barred_[row.line] = *bar;
+    if (decision.needs_case()) return "";
     if (!decision.objections.empty()) decided_.push_back(row.line);
     if (decided_.size() <= kMaxShown) ShowOverrides(decision, overrides_);
     if (decision.facts.ShapeVersion()) facts_[row.line] = decision.facts;
@@ -330,19 +332,23 @@ class Publisher {
     });
   }
 
+  bool ClaimNumber(const HeldRecord& row) {
+    return gathered_numbers_.insert(WithoutSpelling(row.number) + identity::SeriesOf(row.record)).second;
+  }
+
   // Two rows may be one record. The second is then compared with the first, once that is in the vault.
   bool FitsBatch(const HeldRecord& row, const RowDecision& decision) {
     const auto suspended = options_.decision == ledger::Status::kSuspended ? InitialStatus::kSuspended
                                                                            : InitialStatus::kSuspendedByTable;
     const auto status = decision.action == RowDecision::kAttestSuspended ? suspended : InitialStatus::kValid;
     if (plan_.ready.empty()) plan_.initial_status = status;
-    return plan_.initial_status == status && gathered_numbers_.insert(WithoutSpelling(row.number)).second &&
+    return plan_.initial_status == status && ClaimNumber(row) &&
            (!decision.version || replaced_.insert(*decision.version).second);
   }
 
   // Earlier rows can change what a row is. But `again` and a decision hold only for the lines that the question has named.
   RowPolicy PolicyAsConfirmed(const ImportedRow& row) const {
-    RowPolicy policy = PolicyOf(options_, row.status);
+    RowPolicy policy = PolicyOf(options_, row);
     policy.again &= std::ranges::binary_search(run_.brought_back(), row.line);
     if (row.status != RowStatus::kRevoked && !std::ranges::binary_search(decided_, row.line))
       policy.decision.reset();
@@ -375,9 +381,7 @@ class Publisher {
     if (status > RowStatus::kValid && (found.known == Known::kUnchanged || found.known == Known::kChanged) &&
         found.newest >= first_unsurveyed_)
       return LeaveOut(std::move(*ready.held), found, {RowDecision::kRefuse, kStatusChanged});
-    if (status == RowStatus::kRevoked &&
-        !gathered_numbers_.insert(WithoutSpelling(ready.held->number)).second)
-      return take_in_next_batch();
+    if (status == RowStatus::kRevoked && !ClaimNumber(*ready.held)) return take_in_next_batch();
     if (!decision.attests())
       return LeaveOut(std::move(*ready.held), found, decision, status == RowStatus::kRevoked);
     if (!FitsBatch(*ready.held, decision)) return take_in_next_batch();

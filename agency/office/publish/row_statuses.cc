@@ -105,7 +105,8 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
           {"", "expired_record", ExpiredWarning(version), 1, fmt::to_string(row.line)});
   }
   if (expired.empty() || found.known != Known::kUndecided) return false;
-  ASSIGN_OR_RETURN(const bool is_decided, RecoveryNotes(vault_).HasEnded(keys.back()));
+  ASSIGN_OR_RETURN(const bool is_decided,
+                   RecoveryNotes(vault_).HasEnded(vault_.search().EndedKey(*row.record, row.key)));
   return !is_decided;
 }
 

@@ -22,7 +22,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(over));
     if (known) withdrawn_.push_back(std::move(over));
   }
-  const bool is_held = admission.waits() && !admission.objections.empty();
+  const bool is_held = admission.needs_case();
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
   if ((!is_held && !ends_others) || held_.size() + for_others_.size() == kMostCasesOfTable)

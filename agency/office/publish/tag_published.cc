@@ -183,7 +183,7 @@ class Tagger {
     for (size_t i = 0; i < job.records.size(); ++i) {
       const std::optional<HeldRecord>& held = job.records[i];
       const TagLimit limit = job.LimitAt(i);
-      if (!held || !Allows(limit.scope, *key.profile) || limit.is_due != has_due) continue;
+      if (!held || !Allows(limit.scope, *key.profile, held->record) || limit.is_due != has_due) continue;
       std::vector<Bytes> inputs = identity::LookupInputs(*key.profile, held->record, held->number);
       if (inputs.empty()) continue;
       const auto tag = LookupTagOf(key, inputs[0]);
@@ -312,7 +312,8 @@ absl::StatusOr<std::set<std::string>> LookUpsThatFind(Vault& vault, Registrar& r
   std::set<std::string> names;
   for (const ledger::LookupKey& key : registrar.LookupKeys()) {
     const identity::LookupProfile* const by = identity::FindLookupProfile(key.profile);
-    if (by == nullptr || key.record_type != held.record.type->type || !Allows(scope, *by)) continue;
+    if (by == nullptr || key.record_type != held.record.type->type || !Allows(scope, *by, held.record))
+      continue;
     if (!identity::LookupInputs(*by, held.record, held.number).empty()) names.emplace(by->name);
   }
   return names;

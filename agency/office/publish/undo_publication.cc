@@ -25,7 +25,7 @@ absl::StatusOr<bool> HasNewerRecord(Vault& vault, const StoredVersion& stored) {
   const HeldRecord& held = *stored.held;
   ASSIGN_OR_RETURN(const Bytes filed, Filings(vault).FiledNumber(stored.version.id, held.number));
   ASSIGN_OR_RETURN(const std::vector<Candidate> all,
-                   CandidatesFor(vault, *held.record.type, filed, {}, held.office));
+                   CandidatesFor(vault, held.record, filed, {}, held.office));
   return std::ranges::any_of(all, [&](const Candidate& one) {
     const StoredVersion& other = one.stored;
     if (other.version.id <= stored.version.id || other.ending == Ending::kUndone) return false;

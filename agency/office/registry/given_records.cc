@@ -13,6 +13,7 @@
 #include "files/atomic_file.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
+#include "identity/travel_documents.h"
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
 #include "office/executor/executor.h"
@@ -183,7 +184,7 @@ absl::Status NoteAttested(Vault& vault, const HeldRecord& held, RecordOutcome& o
   if (held.replaces) {
     ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(*held.replaces));
   } else {
-    ASSIGN_OR_RETURN(id, vault.search().Newest(*held.record.type, held.number));
+    ASSIGN_OR_RETURN(id, vault.search().NewestLike(held.record, held.number));
   }
   ASSIGN_OR_RETURN(const Version version, vault.records().Get(id.value_or(kNoRecord)));
   outcome.attestation = version.attestation;
@@ -357,7 +358,9 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
           {{.held = HeldRecord{earlier.number, earlier.record}}, SeparatorsAgree(earlier.number, row.key)});
       return Match(record, row.key, std::move(one)).known != Known::kNew;
     };
-    if (!numbers.emplace(record.type->type, identity::WithoutZerosInFront(row.key)).second ||
+    if (!numbers
+             .emplace(record.type->type, identity::WithoutZerosInFront(row.key) + identity::SeriesOf(record))
+             .second ||
         std::ranges::any_of(plan.to_attest, is_same)) {
       outcomes_[i].refusals.push_back(
           {"", "duplicate_key", "An earlier record of this request has the same number."});

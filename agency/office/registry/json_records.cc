@@ -20,7 +20,7 @@ JsonRecords::JsonRecords(Mapping mapping)
   if (!mapping_.ef_sod.empty()) add(mapping_.ef_sod);
   for (const FieldMapping& field : mapping_.fields) {
     for (const std::string& column : field.columns) add(column);
-    if (field.drop_below_year_if) add(field.drop_below_year_if->first);
+    if (field.drop_below_year_if) add(field.drop_below_year_if->column);
   }
 }
 

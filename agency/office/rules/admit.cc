@@ -12,6 +12,8 @@
 namespace symbolon::office {
 namespace {
 
+constexpr std::string_view kUnforeseen = "not_foreseen";
+
 bool HaveLostDigits(const identity::Record& before, const identity::Record& now) {
   return std::ranges::any_of(now.type->slots, [&](const identity::Slot& slot) {
     const std::optional<Bytes>&old_value = before.values[slot.number], &value = now.values[slot.number];
@@ -62,6 +64,7 @@ struct Applicant {
   const identity::Record& record;
   const Comparison& found;
   const RecordFacts& facts;
+  const RowReading& reading;
 };
 
 std::optional<Evidence> EvidenceIf(bool applies, const Evidence& evidence = {}) {
@@ -73,6 +76,22 @@ std::optional<Evidence> ConflictingAttributes(const Applicant& row) {
   for (const uint8_t slot : row.found.merge.conflicts)
     names.append(names.empty() ? "" : ", ").append(row.record.type->slots[slot].name);
   return EvidenceIf(!names.empty(), {kNoRecord, names});
+}
+
+std::optional<Evidence> UnforeseenAttributes(const Applicant& row) {
+  if (row.reading.unforeseen.none()) return std::nullopt;
+  std::string names;
+  for (const identity::Slot& slot : row.record.type->slots) {
+    const bool is_published =
+        row.found.before && row.found.before->record.values[slot.number] == row.record.values[slot.number];
+    if (row.reading.unforeseen[slot.number] && !is_published)
+      names.append(names.empty() ? "" : ", ").append(slot.name);
+  }
+  return EvidenceIf(!names.empty(), {kNoRecord, names});
+}
+
+bool HasOnlyNewReading(const identity::Record& record, const Comparison& found, const RowReading& reading) {
+  return found.known == Known::kChanged && reading.Explains(found.before->record, record);
 }
 
 std::optional<Evidence> RemovedDissolution(const Applicant& row) {
@@ -92,6 +111,8 @@ constexpr AdmissionCheck kAdmissionChecks[] = {
      [](const Applicant& row) { return EvidenceIf(row.found.is_other_twin); }},
     {kConflict, "The source has changed values that a clerk or another source has changed in another way",
      ConflictingAttributes},
+    {kNewReading, "The row has not changed, but it is now read in another way than when it was published",
+     [](const Applicant& row) { return EvidenceIf(HasOnlyNewReading(row.record, row.found, row.reading)); }},
     {"erased_number",
      "This may be the number of a record that was erased, or that ended before it was published",
      [](const Applicant& row) {
@@ -114,7 +135,11 @@ constexpr AdmissionCheck kAdmissionChecks[] = {
      "This seems to be the person of a record that is revoked or suspended, or of a confirmed death",
      [](const Applicant& row) { return row.facts.ended; }},
     {"repeats_row", "This seems to be the person of a revoked or suspended row in the same table",
-     [](const Applicant& row) { return EvidenceIf(row.facts.repeats_row); }}};
+     [](const Applicant& row) { return EvidenceIf(row.facts.repeats_row); }},
+    {kUnforeseen,
+     "The row contradicts a constant of the mapping, or has a text that the mapping does not list. Proposing "
+     "the mapping again mends that for all rows",
+     UnforeseenAttributes}};
 
 std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const RecordFacts& facts) {
   std::vector<RecordProblem> warnings;
@@ -127,6 +152,10 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
     warnings.push_back({"replaces_document_number", "replaced_document_valid",
                         "The document that this one replaces is still valid. `symbolon records waiting` "
                         "lists both: revoke the old one."});
+  if (facts.has_other_visa)
+    warnings.push_back({"", "other_visa_valid",
+                        "This person has another valid visa with this number. If the new one replaces it, "
+                        "revoke the old one."});
   if (found.merge.keeps_others)
     warnings.push_back({"", "changed_by_other_source",
                         "Another source has changed this record since, and its values stay. If that table "
@@ -146,7 +175,8 @@ RowDecision DecideDespite(std::string_view objection, RowDecision decision,
                           std::optional<ledger::Status> by_clerk) {
   if (by_clerk == ledger::Status::kValid) return decision;
   if (objection == kOtherTwin) return {RowDecision::kRefuse, kOtherTwin};
-  if (!by_clerk || objection == kConflict) return {RowDecision::kRefuse, kNeedsDecision};
+  if (!by_clerk || objection == kConflict || objection == kUnforeseen)
+    return {RowDecision::kRefuse, kNeedsDecision};
   decision.action = by_clerk == ledger::Status::kRevoked ? RowDecision::kEnd : RowDecision::kAttestSuspended;
   return decision;
 }
@@ -191,15 +221,27 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
   if (policy.status == RowStatus::kLeaveOut) return {{RowDecision::kLeaveOut}};
   if (found.known == Known::kOtherOffice) return {{RowDecision::kRefuse, kReasonOtherOffice}};
   if (policy.status == RowStatus::kRevoked) return {DecideRevoked(found, policy)};
+  if (HasOnlyNewReading(record, found, policy.reading) &&
+      !(policy.correct && policy.decision == ledger::Status::kValid)) {
+    const std::string advice =
+        ". Its record stays until a clerk accepts it in `symbolon records cases`, or gives it again with "
+        "--correct --decide valid.";
+    return {{RowDecision::kKeep},
+            {{kNewReading, {}}},
+            {{"", kNewReading, std::string(CaseSentence(kNewReading)) + advice}}};
+  }
   RowDecision decision = DecideByNumber(record, found, policy);
   if (decision.action == RowDecision::kKeep) return {decision, {}, WarningsOfFacts(found, {})};
   if (!decision.attests()) return {decision};
   if (policy.status == RowStatus::kSuspended) decision.action = RowDecision::kAttestSuspended;
   std::vector<Objection> objections;
   for (const AdmissionCheck& check : kAdmissionChecks) {
-    std::optional<Evidence> evidence = check.find({record, found, facts});
+    std::optional<Evidence> evidence = check.find({record, found, facts, policy.reading});
     if (evidence && policy.may_wait) objections.push_back({check.reason, *std::move(evidence)});
   }
+  // A suspended row is red either way, and would be only amber while it waited.
+  if (policy.status == RowStatus::kSuspended && !found.before)
+    std::erase_if(objections, [](const Objection& one) { return one.reason == kUnforeseen; });
   if (!objections.empty()) decision = DecideDespite(objections[0].reason, decision, policy.decision);
   // A clerk who ends a doubtful row ends its number, and not the record that it might have continued.
   if (found.returning &&

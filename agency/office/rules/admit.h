@@ -25,6 +25,7 @@ struct RowPolicy {
   bool checks_digits = true;                 // look for numbers that a spreadsheet has rounded
   // The row may be held. This is false if OpenCRVS has revoked it, because it must then become invalid in any case.
   bool may_wait = true;
+  RowReading reading{};  // how a table's row was read
 };
 
 // The following are the reasons for refusing a row. The first means that it differs from its published record.
@@ -66,7 +67,8 @@ struct RecordFacts {
   Causes causes{};           // Deaths or other sources have given these while the record was revoked or held.
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
   bool was_restricted = false;  // A lost or ended record with its number was restricted.
-  bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false;
+  bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false,
+       has_other_visa = false;
   std::optional<RecordId> duplicate{};  // This valid record is of the same event.
   std::vector<RecordId> to_compare{};   // These go into HeldRecord::to_compare.
 
@@ -77,7 +79,8 @@ struct RecordFacts {
   }
 };
 
-inline constexpr char kConflict[] = "conflict", kDissolutionRemoved[] = "dissolution_removed";
+inline constexpr char kConflict[] = "conflict", kDissolutionRemoved[] = "dissolution_removed",
+                      kNewReading[] = "new_reading";
 
 // A reason why a row must wait for a clerk.
 struct Objection {
@@ -87,11 +90,13 @@ struct Objection {
 };
 
 struct Admission : RowDecision {
-  std::vector<Objection> objections{};  // Unless the row is refused, a clerk has overridden these.
+  std::vector<Objection> objections{};  // Unless the row needs a case, a clerk has overridden these.
   std::vector<RecordProblem> warnings{};
   RecordFacts facts{};
 
   bool waits() const { return reason == kNeedsDecision || reason == kOtherTwin; }
+  // A published row with a new reading gets a case too, but its record stays, and it does not count as refused.
+  bool needs_case() const { return !objections.empty() && (waits() || action == kKeep); }
   std::string ObjectionsText() const;
   // Tells a clerk in sentences why the row waits, and what to do.
   std::string Explanation() const;

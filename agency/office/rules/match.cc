@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "identity/travel_documents.h"
 #include "office/model/by_hand.h"
 
 namespace symbolon::office {
@@ -118,6 +119,14 @@ std::optional<ValueHashes> NewLastRow(const Comparison& found) {
 
 }  // namespace
 
+bool IsOfOtherSeries(const HeldRecord& held, const identity::Record& record) {
+  if (identity::SeriesOf(held.record) == identity::SeriesOf(record)) return false;
+  if (!held.by_hand || held.record.type != record.type) return true;
+  // The register may still have the zone that a clerk has corrected.
+  const auto before = held.by_hand->before.find(identity::FindSlot(*record.type, "mrz")->number);
+  return before == held.by_hand->before.end() || before->second != HashOfValue(record, before->first);
+}
+
 // Where dates of birth are unknown, those of the registration tell.
 bool MayBeSamePerson(const identity::Record& a, const identity::Record& b) {
   if (NameWords(a) == NameWords(b)) return true;
@@ -135,6 +144,7 @@ Comparison Match(identity::Record& record, ByteView number, std::vector<Candidat
   StoredVersion *best = nullptr, *undone = nullptr;
   for (Candidate& candidate : candidates) {
     const std::optional<HeldRecord>& held = candidate.stored.held;
+    if (held && IsOfOtherSeries(*held, record)) continue;
     std::optional<identity::Record> kept;
     if (held && (held->by_hand || !held->behind.empty())) {
       MergeRow(*held, source, kept.emplace(record));

@@ -56,6 +56,8 @@ struct Candidate {
   bool is_close = true;  // the numbers differ at most in zeros, and in separators that one of them lacks
 };
 
+// Tells whether the two are different documents even if they have one number, as a visa and a passport are.
+bool IsOfOtherSeries(const HeldRecord& held, const identity::Record& record);
 // True if the records share a name or the date of birth. Either may be corrected, but not both.
 bool MayBeSamePerson(const identity::Record& a, const identity::Record& b);
 // Stricter than MayBeSamePerson: a name must be alike, because many children share a birthday.

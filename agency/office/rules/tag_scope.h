@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "identity/canonical/lookup_profile.h"
+#include "identity/travel_documents.h"
 #include "office/model/held_record.h"
 
 namespace symbolon::office {
@@ -17,7 +18,9 @@ enum class TagScope : uint8_t {
   kNumberUntilReinstated = 4,  // It has arrived revoked from OpenCRVS, which may reinstate it.
 };
 
-inline bool Allows(TagScope scope, const identity::LookupProfile& profile) {
+inline bool Allows(TagScope scope, const identity::LookupProfile& profile, const identity::Record& record) {
+  // Verifiers before 0.5.0 would take a visa for the passport with its number.
+  if (profile.name == "document" && identity::TravelKindOf(record) == identity::kVisaKind) return false;
   if (scope == TagScope::kAll || scope == TagScope::kNone) return scope == TagScope::kAll;
   return profile.is_certificate() || profile.name == "document" || profile.name == "zone";
 }

@@ -1,9 +1,6 @@
 #include "office/travellers/check_list.h"
 
-#include <fmt/chrono.h>
-
 #include <algorithm>
-#include <ctime>
 #include <deque>
 #include <filesystem>
 #include <map>
@@ -11,6 +8,7 @@
 #include <tuple>
 
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "office/publish/file_source.h"
 #include "tables/text/vocabulary.h"
 
@@ -41,6 +39,7 @@ absl::Status CheckNoOpenQuestions(const TravellerList& list) {
 std::string_view WhyNotAskedFor(const ListedDocument& document) {
   if (document.kind != ListedDocument::Kind::kPassport) return "no_passport";
   if (document.number.empty()) return "bad_number";
+  if (document.state.empty() && document.is_state_unclear) return "unclear_state";
   if (document.state.empty()) return document.written_state.empty() ? "no_state" : "unknown_state";
   return "";
 }
@@ -54,7 +53,8 @@ CheckedDocument WithFinding(const ListedDocument& document, passports::Finding f
   switch (finding.outcome) {
     case passports::Outcome::kValid:
     case passports::Outcome::kNumberOnly:
-      checked.answer = ListAnswer::kNumberMatches;
+      checked.answer = document.is_expiry_unclear ? ListAnswer::kNotChecked : ListAnswer::kNumberMatches;
+      if (document.is_expiry_unclear) checked.reason = "unclear_expiry";
       break;
     case passports::Outcome::kExpired:
       checked.answer = ListAnswer::kExpired;
@@ -84,7 +84,7 @@ CheckedDocument WithoutPassport(const Traveller& traveller) {
 }  // namespace
 
 absl::StatusOr<TravellerList> ReadTravellerFiles(const std::vector<std::string>& paths, ListOptions options) {
-  options.current_year = fmt::gmtime(std::time(nullptr)).tm_year + 1900;
+  options.today = TimeText(NowMs()).substr(0, sizeof "YYYY-MM-DD" - 1);
   std::deque<Bytes> contents;
   std::vector<ListFile> files;
   size_t left = kMaxListBytes + 1;

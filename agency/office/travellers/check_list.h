@@ -14,7 +14,7 @@
 
 namespace symbolon::office {
 
-// Reads the files as ReadTravellerList does, with the current year. Of a file that is too large, only the start is read.
+// Reads the files as ReadTravellerList does, with today's date. Of a file that is too large, only the start is read.
 absl::StatusOr<TravellerList> ReadTravellerFiles(const std::vector<std::string>& paths, ListOptions options);
 
 // Tells whether the file looks like a traveller list. Returns false if it is unreadable, or readable only once like a pipe.

@@ -26,12 +26,19 @@ std::string ReasonOnList(const CheckedDocument& checked) {
       {"no_passport", "The list names a document that is no passport."},
       {"bad_number", "The number on the list cannot be read as one passport number."},
       {"no_state", "The list names no issuing state."},
+      {"unclear_state",
+       "The issuing state in this row may be that of another document. Answer the list's question."},
+      {"unclear_expiry",
+       "The number matches, but the list does not show whether the passport has expired. Answer its "
+       "question."},
       {"unknown_state", "The issuing state on the list is not known."},
       {"bad_row", "The row has more cells than the header, or is damaged."}};
   if (checked.finding.contrary) return fmt::format("Two offices disagree: {}.", checked.finding.detail);
   if (checked.finding.why == passports::Why::kStatusInDoubt ||
       checked.finding.why == passports::Why::kNotSearchable)
     return fmt::format("The office was asked: {}.", checked.finding.detail);
+  if (checked.answer == ListAnswer::kNotValid && checked.finding.is_kind_unknown())
+    return fmt::format("The issuer has {} a document with this number.", checked.reason);
   const auto found = sentences.find(checked.reason);
   return found != sentences.end() ? std::string(found->second)
                                   : fmt::format("The office could not be asked: {}.", checked.finding.detail);
@@ -57,6 +64,24 @@ const passports::Finding* OldestStatus(const std::vector<CheckedTraveller>& chec
   return oldest;
 }
 
+std::string LikelyNumberOf(const CheckedDocument& checked) {
+  return checked.answer == ListAnswer::kNotFound ? LikelyNumber(checked.document) : "";
+}
+
+Json ReadColumnsJson(const TravellerList& list, const ReadColumns& read) {
+  constexpr std::string_view kKinds[] = {"passport", "visa", "other"};
+  return {{"source", list.sources[read.source]},
+          {"line", read.line},
+          {"document", kKinds[static_cast<size_t>(read.kind)]},
+          {"number", read.number},
+          {"state", read.state},
+          {"expiry", read.expiry},
+          {"number_question", read.number_id},
+          {"state_question", read.state_id},
+          {"expiry_question", read.expiry_id},
+          {"choices", read.choices}};
+}
+
 Json CheckedDocumentJson(const CheckedDocument& checked) {
   const ListedDocument& document = checked.document;
   return {{"answer", ListAnswerName(checked.answer)},
@@ -68,6 +93,8 @@ Json CheckedDocumentJson(const CheckedDocument& checked) {
           {"expiry_date", document.written_expiry},
           {"expired", checked.finding.expired},
           {"shared", checked.shared},
+          {"likely_number", LikelyNumberOf(checked)},
+          {"kind_unknown", checked.finding.is_kind_unknown()},
           {"office", checked.finding.office},
           {"other_purposes", checked.finding.other_purposes}};
 }
@@ -82,6 +109,12 @@ std::string_view ListAnswerName(ListAnswer answer) {
 
 std::string DocumentSentence(const CheckedDocument& checked) {
   std::string sentence = ReasonOnList(checked);
+  if (checked.finding.is_kind_unknown()) sentence += fmt::format(" {}", passports::kKindUnknown);
+  if (const std::string likely = LikelyNumberOf(checked); !likely.empty())
+    sentence += fmt::format(" It may be {}, {}: compare it with the passport.", likely,
+                            likely.size() > checked.document.number.size()
+                                ? "if a spreadsheet has dropped its leading zeros"
+                                : "if letters were typed for digits");
   if (checked.finding.expired) sentence += " By the list, the passport has expired.";
   if (checked.shared) sentence += " The list has this passport under another name, too.";
   if (checked.document.state_assumed && !checked.document.state.empty())
@@ -94,6 +127,31 @@ std::string PlaceOnList(const TravellerList& list, const Traveller& traveller) {
                      traveller.line);
 }
 
+std::string ColumnsSentence(const TravellerList& list, const ReadColumns& columns) {
+  const auto shown = [](const std::string& name) {
+    return name.empty() ? "no column" : fmt::format("\"{}\"", name);
+  };
+  const std::string place = PlaceOnList(list, {.source = columns.source, .line = columns.line});
+  if (columns.kind != ListedDocument::Kind::kPassport)
+    return fmt::format("Not checked ({}): {}", place, shown(columns.number));
+  return fmt::format("Passports ({}): number from {}, issuing state from {}, expiry from {}", place,
+                     shown(columns.number), shown(columns.state), shown(columns.expiry));
+}
+
+UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
+  UncheckedDocuments counts;
+  for (const CheckedTraveller& one : checked) {
+    const std::vector<ListedDocument>& listed = list.travellers[one.index].documents;
+    counts.passports += std::ranges::count(listed, ListedDocument::Kind::kPassport, &ListedDocument::kind);
+    counts.passports -= one.documents.size() -
+                        std::ranges::count(one.documents, ListAnswer::kNotChecked, &CheckedDocument::answer);
+    counts.visas += list.travellers[one.index].visas_of_booking +
+                    std::ranges::count(listed, ListedDocument::Kind::kVisa, &ListedDocument::kind);
+    counts.others += std::ranges::count(listed, ListedDocument::Kind::kOther, &ListedDocument::kind);
+  }
+  return counts;
+}
+
 std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked) {
   const passports::Finding* const oldest = OldestStatus(checked);
   if (oldest == nullptr) return "";
@@ -104,7 +162,8 @@ std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked) {
 }
 
 Json ListJson(const TravellerList& list, const ListPlan* plan) {
-  Json remarks = Json::array(), questions = Json::array(), budget = Json::array();
+  Json remarks = Json::array(), questions = Json::array(), budget = Json::array(), columns = Json::array();
+  for (const ReadColumns& read : list.columns) columns.push_back(ReadColumnsJson(list, read));
   for (const ListRemark& remark : list.remarks)
     remarks.push_back({{"code", remark.code}, {"sentence", remark.sentence}, {"numbers", remark.numbers}});
   for (const Question& question : list.questions) questions.push_back(ToJson(question));
@@ -114,6 +173,7 @@ Json ListJson(const TravellerList& list, const ListPlan* plan) {
                {"sources", list.sources},
                {"journeys", list.journeys},
                {"remarks", remarks},
+               {"columns", columns},
                {"questions", questions}};
   if (plan == nullptr) return json;
   for (const passports::Queries& queries : plan->queries) {
@@ -146,10 +206,14 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
                       {"line", traveller.line},
                       {"documents", std::move(documents)}});
   }
-  Json report = {{"answers", answers},
-                 {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
-                 {"match_proves", kWhatAMatchProves},
-                 {"people", std::move(people)}};
+  const UncheckedDocuments unchecked = CountUnchecked(list, checked);
+  Json report = {
+      {"answers", answers},
+      {"unchecked",
+       {{"passports", unchecked.passports}, {"visas", unchecked.visas}, {"others", unchecked.others}}},
+      {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
+      {"match_proves", kWhatAMatchProves},
+      {"people", std::move(people)}};
   if (const passports::Finding* const oldest = OldestStatus(checked)) {
     report["as_of"] = TimeText(oldest->record->facts->head.time_ms);
     report["status_age_seconds"] = oldest->record->facts->age_ms / 1000;

@@ -22,12 +22,21 @@ std::string DocumentSentence(const CheckedDocument& checked);
 // Returns "crew.xlsx, line 12", or only the line if the list has one source.
 std::string PlaceOnList(const TravellerList& list, const Traveller& traveller);
 
+// Says from which columns one document was read.
+std::string ColumnsSentence(const TravellerList& list, const ReadColumns& columns);
+
+// Counts the documents of a list about which nothing is known.
+struct UncheckedDocuments {
+  size_t passports = 0, visas = 0, others = 0;
+};
+UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
+
 // Says how old the statuses of the report are. The text is empty if no record was found.
 std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked);
 
 // Describes what was read, and what a check would cost. `plan` is null while questions are open.
 Json ListJson(const TravellerList& list, const ListPlan* plan);
-// Returns the members "answers", "problems", "match_proves" and "people", and the age of the statuses.
+// Returns the members "answers", "problems", "unchecked", "match_proves" and "people", and the age of the statuses.
 Json ListReportJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 // Returns a row for each passport, or traveller without one, and then one for each remark. No cell is a formula.
 std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked);

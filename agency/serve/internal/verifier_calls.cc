@@ -63,7 +63,7 @@ absl::StatusOr<office::TravellerList> ReadGivenList(const pb::CheckListRequest& 
     files.push_back({file.name().empty() ? "list" : file.name(), file.content()});
   return office::ReadTravellerList(files, {.answers = {request.answers().begin(), request.answers().end()},
                                            .accept_incomplete = request.incomplete(),
-                                           .current_year = std::stoi(TimeText(NowMs()))});
+                                           .today = TimeText(NowMs()).substr(0, sizeof "YYYY-MM-DD" - 1)});
 }
 
 absl::StatusOr<app::LookUpPerson> ReadGivenPerson(const pb::LookUpRequest& request) {

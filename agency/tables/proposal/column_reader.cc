@@ -34,6 +34,8 @@ absl::StatusOr<ColumnReader> ColumnReader::Open(const TableFile& file, const Ans
     if (sheet != reader.table_->sheet() && !answers.contains("sheet"))
       reader.Warn(fmt::format("the sheet \"{0}\" was not read: --answer 'sheet={0}' chooses it", sheet));
   }
+  for (const uint64_t line : reader.table_->describing_lines())
+    reader.Warn(fmt::format("line {} only describes the columns, and was left out (describing_row)", line));
   return reader;
 }
 
@@ -70,6 +72,8 @@ void ColumnReader::CheckCell(size_t column, CheckedRow& row) {
              WhySpoilt(text.substr(0, text.size() - 1), CellKind::kText, CellContent::kNumber)) {
     // 701.00 may also be an entry of the year 2000.
     WarnOf(row.line, name, identity::RejectCode::kChangedNumber);
+  } else if (used_[column] == CellContent::kText && std::ranges::count(row.in_legacy_font, column) > 0) {
+    WarnOf(row.line, name, identity::RejectCode::kLegacyFont);
   } else if (IsDittoMark(text, /*among_names=*/false)) {
     WarnOf(row.line, name, identity::RejectCode::kDittoMark);
   } else if (used_[column] == CellContent::kText && HasDamagedLetters(text)) {

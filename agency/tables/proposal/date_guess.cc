@@ -28,6 +28,7 @@ Texts DateTextsOf(const SampleColumn& column) {
   for (size_t i = 0; i < column.values.size(); i += step) {
     const std::string& text = column.values[i].first;
     const bool has_no_digit = std::ranges::none_of(text, absl::ascii_isdigit);
+    if (SaysNoEnd(text)) continue;
     if (!has_no_digit || !(IsNone(text) || IsPerhapsNone(text))) texts.push_back(text);
   }
   return texts;

@@ -47,8 +47,13 @@ std::vector<std::string> SettingsOf(const ProposedField& field) {
   if (field.utc_offset) all.push_back("utc_offset = " + TomlString(OffsetName(*field.utc_offset)));
   if (!field.placeholders.empty()) all.push_back("placeholders = " + TomlList(field.placeholders));
   if (!field.lang.empty()) all.push_back("lang = " + TomlString(field.lang));
-  if (!field.year_only_if.first.empty())
-    all.push_back("drop_below_year_if = " + TomlList({field.year_only_if.first, field.year_only_if.second}));
+  if (const std::optional<EstimateColumn>& marks = field.year_only_if) {
+    std::vector<std::string> texts = marks->estimated;
+    texts.insert(texts.begin(), marks->column);
+    all.push_back("drop_below_year_if = " + TomlList(texts));
+    if (!marks->exact.empty()) all.push_back("keep_day_if = " + TomlList(marks->exact));
+  }
+  if (field.remove_titles) all.push_back(fmt::format("remove_titles = {}", *field.remove_titles));
   if (field.slot->type == identity::ValueType::kBytes) all.emplace_back("encoding = \"hex\"");
   return all;
 }

@@ -6,7 +6,9 @@
 #include <set>
 #include <utility>
 
+#include "base/status_macros.h"
 #include "identity/canonical/latin_name.h"
+#include "identity/canonical/name_titles.h"
 #include "identity/canonical/unicode.h"
 #include "tables/proposal/proposal_steps.h"
 #include "tables/text/vocabulary.h"
@@ -63,6 +65,14 @@ bool ComesSecond(const ColumnFacts* facts) {
   const std::string name = " " + Folded(facts->column->name) + " ";
   return std::ranges::any_of(
       std::initializer_list<const char*>{" MATERNO ", " SEGUNDO ", " SECOND ", " OTHER "},
+      [&](const char* word) { return name.find(word) != std::string::npos; });
+}
+
+bool IsFormerName(const ColumnFacts* facts) {
+  const std::string name = " " + Folded(facts->column->name) + " ";
+  return std::ranges::any_of(
+      std::initializer_list<const char*>{" MAIDEN ", " NOM DE NAISSANCE ", " PATRONYMIQUE ", " JEUNE FILLE ",
+                                         " FORMER ", " PREVIOUS ", " ORIGINAL ", " SOLTERA ", " SOLTEIRA "},
       [&](const char* word) { return name.find(word) != std::string::npos; });
 }
 
@@ -136,6 +146,10 @@ class NamesOfPerson {
       if (column.meaning.whose != whose || !column.column->usable) continue;
       const NamePart part = NamePartOf(column);
       const bool latin = column.meaning.latin;
+      if (part == NamePart::kFamily && !latin && IsFormerName(&column)) {
+        former_.push_back(&column);
+        continue;
+      }
       if (part == NamePart::kFamily)
         Add(latin ? family_latin_ : family_, latin ? family_ : family_latin_, column);
       if (part == NamePart::kGiven || (part == NamePart::kMiddle && !middle_has_slot))
@@ -145,6 +159,14 @@ class NamesOfPerson {
   }
 
   std::vector<ProposedField> Fields() {
+    // Beside a maiden name and given names, "Nom" is the present family name.
+    if (!former_.empty() && family_.empty() && !given_.empty()) family_.swap(whole_);
+    for (const ColumnFacts* column : former_) {
+      const bool has_present = !family_.empty() && !IsFormerName(family_.front());
+      has_present && !HaveTwoScripts(*family_.front(), *column, table_)
+          ? family_.push_back(column)
+          : Add(family_, family_latin_, *column);
+    }
     const bool only_whole =
         family_.empty() && given_.empty() && family_latin_.empty() && given_latin_.empty();
     if (whole_.empty()) whole_.swap(whole_latin_);
@@ -236,14 +258,42 @@ class NamesOfPerson {
   const identity::RecordType& type_;
   bool needs_name_ = false;    // the record is about this person
   bool has_repeated_ = false;  // a name in Latin letters is there twice
-  NameColumns family_, given_, whole_, family_latin_, given_latin_, whole_latin_;
+  NameColumns family_, given_, whole_, family_latin_, given_latin_, whole_latin_, former_;
   std::vector<ProposedField> fields_;
 };
 
 }  // namespace
 
 bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const TableSample& table) {
-  return Repeats(one, other, table, AreSpelledAlike);
+  return IsFormerName(&one) != IsFormerName(&other) || Repeats(one, other, table, AreSpelledAlike);
+}
+
+// A mapping that has published titles keeps them until somebody answers, and its rows get a warning.
+absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) {
+  Question question{.kind = Question::Kind::kTitles, .id = "titles", .answer = "remove"};
+  std::vector<ProposedField*> with_titles;
+  for (ProposedField& field : proposal.fields) {
+    const bool is_name =
+        field.slot->type == identity::ValueType::kName || field.slot->type == identity::ValueType::kLatinName;
+    if (!is_name || (field.is_remembered && !options.answers.contains(question.id))) continue;
+    for (const SampleColumn& column : proposal.table.columns) {
+      if (std::ranges::count(field.columns, column.name) == 0) continue;
+      const auto titled = std::ranges::find_if(column.values, [](const auto& value) {
+        return identity::WithoutTitles(value.first) != value.first;
+      });
+      if (titled == column.values.end()) continue;
+      if (identity::WithoutTitles(question.text).empty()) question.text = titled->first;
+      question.column += (with_titles.empty() ? "" : " + ") + column.name;
+      with_titles.push_back(&field);
+    }
+  }
+  if (with_titles.empty()) return absl::OkStatus();
+  question.choices = {{"remove", std::string(identity::WithoutTitles(question.text))},
+                      {"keep", question.text}};
+  RETURN_IF_ERROR(question.Take(options.answers));
+  for (ProposedField* const field : with_titles) field->remove_titles = question.answer == "remove";
+  proposal.Ask(std::move(question), *with_titles.front());
+  return absl::OkStatus();
 }
 
 void AddNames(const std::vector<ColumnFacts>& columns, Proposal& proposal) {

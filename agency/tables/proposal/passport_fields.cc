@@ -1,7 +1,5 @@
 #include <algorithm>
-#include <set>
 
-#include "identity/canonical/mrz.h"
 #include "tables/proposal/proposal_steps.h"
 #include "tables/zone_check.h"
 
@@ -24,33 +22,16 @@ void AddPassportFields(Proposal& proposal) {
   const identity::Slot* slot = identity::FindSlot(*proposal.type, "mrz");
   if (slot == nullptr) return;
   ProposedField zone{.slot = slot, .join = "\n"};
-  std::vector<size_t> positions;
-  for (size_t i = 0; i < proposal.table.columns.size(); ++i) {
-    const SampleColumn& column = proposal.table.columns[i];
-    if (!column.usable || !IsMrzLine(column)) continue;
-    zone.columns.push_back(column.name);
-    positions.push_back(i);
+  for (const SampleColumn& column : proposal.table.columns) {
+    if (column.usable && IsMrzLine(column)) zone.columns.push_back(column.name);
   }
-  if (positions.empty()) return;
-  std::map<std::string, std::set<std::string>> told;
-  for (const std::vector<std::string>& row : proposal.table.rows) {
-    std::string lines;
-    for (const size_t position : positions) lines += (lines.empty() ? "" : "\n") + row[position];
-    const identity::Canonical<Bytes> mrz = identity::CanonicalMrz(ZoneInLines(lines));
-    if (!mrz.ok()) continue;
-    for (const std::string_view name : kAttributesInZone)
-      told[std::string(name)].insert(ValueInZone(*mrz, name));
-  }
+  if (zone.columns.empty()) return;
+
   std::erase_if(proposal.fields, [&](const ProposedField& field) { return field.slot == slot; });
   proposal.Add(std::move(zone));
-  for (const auto& [name, values] : told) {
+  for (const std::string_view name : kAttributesInZone) {
     const identity::Slot* other = identity::FindSlot(*proposal.type, name);
-    if (proposal.FieldFor(*other) != nullptr) continue;
-    if (values.size() == 1 && other->number != proposal.type->key_slot) {
-      proposal.Add({.slot = other, .constant = *values.begin(), .sure = false});
-    } else {
-      proposal.Add({.slot = other, .from_mrz = true});
-    }
+    if (proposal.FieldFor(*other) == nullptr) proposal.Add({.slot = other, .from_mrz = true});
   }
 }
 

@@ -58,14 +58,22 @@ absl::Status AskAboutStandInDates(const ProposalOptions& options, ProposedField&
   const std::optional<DateReading> reading =
       DateReading::Named(DateReading{field.format, field.calendar}.Name());
   if (column == nullptr || !reading) return absl::OkStatus();
+  constexpr size_t kMostWordsAsked = 5;
   std::set<std::string> asked;
   for (const std::string& text : field.placeholders) {
     if (const identity::Canonical<Bytes> date = reading->Read(text); date.ok()) asked.insert(*date);
   }
   for (const auto& [text, rows] : column->values) {
     const identity::Canonical<Bytes> date = reading->Read(text);
+    const bool is_expiry = field.slot->name == "expiry_date";
+    if (is_expiry && SaysNoEnd(text)) continue;
+    // An unknown word, or a year that nobody will see, may be one more way to write "no end".
+    const bool may_be_no_end = is_expiry && !date.ok() && !IsNone(text) && asked.size() < kMostWordsAsked &&
+                               (text.find_first_of("0123456789") == std::string::npos ||
+                                date.reject() == identity::RejectCode::kYearOutOfRange) &&
+                               asked.insert(text).second;
     const bool is_stand_in =
-        date.ok() ? IsStandInDate(*date) && asked.insert(*date).second : IsEndOfTime(text);
+        date.ok() ? IsStandInDate(*date) && asked.insert(*date).second : may_be_no_end || IsEndOfTime(text);
     if (!is_stand_in || WasSaidToBeNone(field, text, proposal)) continue;
     Question question = NoneQuestion(column->name, text, false);
     RETURN_IF_ERROR(question.Take(options.answers));

@@ -208,7 +208,7 @@ const ProposedField* Proposal::FieldFor(const identity::Slot& slot) const {
 const ProposedField* Proposal::FieldOf(const std::string& column) const {
   // If several use it, the last one says most: a province tells the country too.
   const auto found = std::find_if(fields.rbegin(), fields.rend(), [&](const ProposedField& f) {
-    return f.year_only_if.first == column ||
+    return (f.year_only_if && f.year_only_if->column == column) ||
            std::find(f.columns.begin(), f.columns.end(), column) != f.columns.end();
   });
   return column.empty() || found == fields.rend() ? nullptr : &*found;
@@ -274,12 +274,13 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   AddPassportFields(result);
   TranslateAsChosen(options, result);  // a province that was chosen tells its country, too
   AddWhatGoesWithoutSaying(proposer.Country(), result);
-  MarkEstimatedDates(columns, result);
   MakeKeyUnique(columns, result);
   result.placeholders = PlaceholdersOf(result);
   KeepWhatWasSaid(options, result);
   TranslateAsChosen(options, result);
   RETURN_IF_ERROR(AskAboutFields(columns, options, result));
+  RETURN_IF_ERROR(MarkEstimatedDates(columns, as_read, options, result));
+  RETURN_IF_ERROR(AskAboutTitles(options, result));
   RETURN_IF_ERROR(AskAboutPlaceholders(nones, options, result));
   RETURN_IF_ERROR(AskAboutRecords(columns, as_read, options, result));
   if (options.keep_years > 0) result.keep_years = options.keep_years;

@@ -26,8 +26,7 @@ struct ProposedField {
   identity::Calendar calendar = identity::Calendar::kGregorian;
   std::string lang{};     // of a name
   Translations values{};  // empty if the column has the codes already
-  std::pair<std::string, std::string>
-      year_only_if{};  // a column, and its text in rows with an estimated date
+  std::optional<EstimateColumn> year_only_if{};
   bool sure = true;
   std::vector<std::string> placeholders{};  // of this field alone
   bool join_is_guess = false;               // nothing shows that its columns belong together
@@ -35,6 +34,7 @@ struct ProposedField {
   std::set<std::string> said_values{};      // the texts that it translated there
   std::vector<size_t> questions{};          // positions in Proposal::questions
   std::optional<int> utc_offset{};
+  std::optional<bool> remove_titles{};
 };
 
 struct Proposal {

@@ -24,10 +24,12 @@ absl::Status AskAboutRecords(const std::vector<ColumnFacts>& columns,
 // People's names. Registries have one column for the whole name, or several for its parts, and often the same again in Latin
 // letters.
 void AddNames(const std::vector<ColumnFacts>& columns, Proposal& proposal);
-// Whether two columns have the same names, however they spell them.
+// Asks whether to remove the titles and remarks that a column of names has.
+absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal);
+// Whether two columns are alternatives: the same names in two spellings, or a name and a former one.
 bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const TableSample& table);
 
-// The machine-readable zone of passports, in whatever columns its lines are, and what it tells if that is the same in all rows.
+// The machine-readable zone of passports, in whatever columns its lines are, and what it tells that no column does.
 void AddPassportFields(Proposal& proposal);
 
 // Where every year, book or office counts from 1, its column belongs to the number of the record.
@@ -37,8 +39,10 @@ void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal);
 std::string CountryOfCells(const Proposal& proposal);
 // What an office leaves out of its table, because it is the same in all rows or follows from another column.
 void AddWhatGoesWithoutSaying(const std::string& country, Proposal& proposal);
-// An estimated date is often entered as 1 January, and another column says so.
-void MarkEstimatedDates(const std::vector<ColumnFacts>& columns, Proposal& proposal);
+// An estimated date is often entered as 1 January, and another column says so. Asks about each of its texts that is no yes or no.
+absl::Status MarkEstimatedDates(const std::vector<ColumnFacts>& columns,
+                                const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
+                                Proposal& proposal);
 
 // A date whose day, month and year have a column each.
 absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,

@@ -10,8 +10,8 @@ namespace symbolon::office {
 namespace {
 
 constexpr std::string_view kQuestionKinds[] = {
-    "sheet",  "encoding", "date", "sex",       "none",  "join",   "type",  "unused",
-    "status", "heading",  "zone", "attribute", "value", "column", "state", "nationality"};
+    "sheet",   "encoding", "date",      "sex",   "none",      "join",   "type",   "unused", "status",
+    "heading", "zone",     "attribute", "value", "estimated", "titles", "column", "state",  "nationality"};
 
 }  // namespace
 
@@ -87,8 +87,10 @@ std::string Question::Sentence(bool with_values) const {
              (choices.size() == 1 ? " Answer with that of ISO 3166, or call the text wrong." : "");
     case Kind::kJoin:
       if (!Offers("all"))
-        return fmt::format("The columns {} have one name in two spellings. Which is the registered one?",
-                           column);
+        return fmt::format(
+            "The columns {} have one name in two spellings, or a name and a former one. Which is the "
+            "registered one?",
+            column);
       return fmt::format("Do the columns {} belong together?", column) +
              (reads.empty() ? "" : fmt::format(" With {} a value is \"{}\".", answer, reads));
     case Kind::kType:
@@ -109,7 +111,13 @@ std::string Question::Sentence(bool with_values) const {
     case Kind::kZone:
       return fmt::format("Are the times in \"{}\" your midnight, written in UTC?", column) +
              (reads.empty() ? "" : fmt::format(" With {}, \"{}\" is {}.", answer, text, reads));
+    case Kind::kEstimated:
+      return fmt::format("Does \"{}\" in \"{}\" mean that the date is estimated?", text, column);
+    case Kind::kTitles:
+      return fmt::format(
+          "Some names in {} have a title or a remark, such as Miss or Late. Shall those be removed?", column);
     case Kind::kColumn:
+      if (text == "expiry") return fmt::format("Which column of {} has the passports' expiry dates?", column);
       return text == "number"
                  ? fmt::format("Which column of {} has the passport numbers?", column)
                  : fmt::format(

@@ -35,8 +35,10 @@ struct Question {
     kZone,  // "zone:COLUMN": the offset from UTC at which its times are midnights; "+00:00" if they are none
     kAttribute,  // "attribute:NAME": the column that has it, "all:VALUE" for a constant, or "none"
     kValue,      // "value:ATTRIBUTE:TEXT": a code, or "wrong"
+    kEstimated,  // "estimated:TEXT": does the text mark an estimated date? "yes" or "no"
+    kTitles,     // "titles": "remove" the titles and remarks in names, or "keep" them
     // The remaining kinds concern lists of travellers.
-    kColumn,  // "column:number", "column:state": the name of a column, or for the latter the state of all rows
+    kColumn,  // "column:number", "column:state", "column:expiry": a column, "none", or the state of all rows
     kState,   // "state:TEXT": a state's code, or "unknown"
     kNationality,  // "nationality": does it stand in for an issuing state that is missing? "yes" or "no"
   };

@@ -29,8 +29,9 @@ ProposedField FieldFrom(const FieldMapping& said, const TableSample& table) {
   if (said.values) field.values.insert(said.values->begin(), said.values->end());
   std::erase_if(field.values, [](const auto& value) { return HasNoWord(value.first); });
   for (const auto& [text, value] : field.values) field.said_values.insert(text);
-  if (const auto& mark = said.drop_below_year_if)
-    field.year_only_if = {NameInTable(mark->first, table), mark->second};
+  field.remove_titles = said.remove_titles;
+  field.year_only_if = said.drop_below_year_if;
+  if (field.year_only_if) field.year_only_if->column = NameInTable(field.year_only_if->column, table);
   return field;
 }
 
@@ -68,6 +69,8 @@ void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal) {
     const auto same = std::find_if(guessed.begin(), guessed.end(), [&](const ProposedField& guess) {
       return guess.slot == field.slot && guess.columns == field.columns;
     });
+    // Each row's zone says what an earlier proposal took for a constant.
+    if (same != guessed.end() && same->from_mrz) field = *same;
     if (same != guessed.end() && !field.values.empty()) {
       for (const auto& [text, value] : same->values) {
         if (field.values.try_emplace(text, value).second) field.sure = false;

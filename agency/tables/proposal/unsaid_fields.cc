@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/status_macros.h"
 #include "identity/canonical/iso3166.h"
 #include "tables/proposal/proposal_steps.h"
 
@@ -86,6 +87,34 @@ void AddHashAlgorithm(Proposal& proposal) {
   }
 }
 
+// A later export may have estimated dates although this one has none.
+std::string WordForYesIn(const SampleColumn& column) {
+  std::string word = "Yes";
+  for (const auto& [text, rows] : column.values) {
+    if (IsYes(text)) word = text;
+  }
+  return word;
+}
+
+// An unanswered text is not written into the mapping, so its rows wait.
+absl::Status AskAboutEstimates(const SampleColumn& column, const Answers& answers, ProposedField& field,
+                               Proposal& proposal) {
+  constexpr size_t kMostQuestions = 20;
+  EstimateColumn& marks = *field.year_only_if;
+  for (const auto& [text, rows] : column.values) {
+    Question question{.kind = Question::Kind::kEstimated,
+                      .id = "estimated:" + text,
+                      .column = column.name,
+                      .text = text,
+                      .choices = {{"yes"}, {"no"}}};
+    if (marks.IsEstimated(text).has_value() || field.questions.size() >= kMostQuestions) continue;
+    RETURN_IF_ERROR(question.Take(answers));
+    if (!question.open) (question.answer == "yes" ? marks.estimated : marks.exact).push_back(text);
+    proposal.Ask(std::move(question), field);
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 std::string CountryOfCells(const Proposal& proposal) {
@@ -128,16 +157,21 @@ void AddWhatGoesWithoutSaying(const std::string& country, Proposal& proposal) {
   AddHashAlgorithm(proposal);
 }
 
-void MarkEstimatedDates(const std::vector<ColumnFacts>& columns, Proposal& proposal) {
-  for (const ColumnFacts& facts : columns) {
-    if (facts.meaning.what != "birth_date_estimated" || !facts.column->usable) continue;
-    for (const auto& [text, rows] : facts.column->values) {
-      if (!IsYes(text)) continue;
-      for (ProposedField& field : proposal.fields) {
-        if (field.slot->name == "birth_date") field.year_only_if = {facts.column->name, text};
-      }
+absl::Status MarkEstimatedDates(const std::vector<ColumnFacts>& columns,
+                                const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
+                                Proposal& proposal) {
+  for (ProposedField& field : proposal.fields) {
+    for (const ColumnFacts& facts : columns) {
+      if (facts.meaning.what == "birth_date_estimated" && facts.column->usable &&
+          field.slot->name == facts.meaning.whose + "birth_date" && !field.year_only_if)
+        field.year_only_if = {facts.column->name, {WordForYesIn(*facts.column)}};
+    }
+    for (const SampleColumn& column : as_read) {
+      if (field.year_only_if && field.year_only_if->column == column.name)
+        RETURN_IF_ERROR(AskAboutEstimates(column, options.answers, field, proposal));
     }
   }
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::office

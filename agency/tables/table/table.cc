@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/text.h"
 #include "tables/table/csv_reader.h"
+#include "tables/table/describing_row.h"
 #include "tables/table/evident_encoding.h"
 #include "tables/table/spreadsheet_text.h"
 #include "tables/table/workbook.h"
@@ -18,7 +19,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr size_t kStartBytes = size_t{256} * 1024;
-constexpr size_t kMaxRowsOfHeadings = 2;
+constexpr size_t kMaxRowsOfHeadings = 2, kMaxDescribingRows = 5;
 constexpr std::string_view kZipStart = "PK\x03\x04";
 
 absl::StatusOr<std::string> StartOf(const TableFile& file) {
@@ -101,21 +102,27 @@ struct Table::Top {
   std::vector<std::string> names;
   size_t score = 0;
 
-  static absl::StatusOr<Top> Read(RowSource& source, const HeaderScore& score_of, bool is_form) {
+  static absl::StatusOr<Top> Read(RowSource& source, const HeaderScore& score_of, bool is_form,
+                                  std::deque<TableRow> ahead = {}) {
     const size_t most_above = is_form ? kMaxRowsAboveHeaderOfForm : kMaxRowsAboveHeader;
     Top top;
-    while (top.rows.size() < most_above + 2) {
+    while (!ahead.empty() || top.rows.size() < std::max(most_above, top.header + kMaxDescribingRows) + 2) {
       TableRow row;
-      ASSIGN_OR_RETURN(const bool more, NextFilled(source, row));
-      if (!more) break;
+      if (ahead.empty()) {
+        ASSIGN_OR_RETURN(const bool more, NextFilled(source, row));
+        if (!more) break;
+      } else {
+        row = std::move(ahead.front());
+        ahead.pop_front();
+      }
       // A form may have a second table below the first.
       const bool may_be_header = !is_form || top.score == 0 || top.rows.size() == top.header + 1;
       if (!row.problem && top.rows.size() <= most_above && may_be_header) {
         const std::vector<std::string> alone = AsColumnNames(row);
-        top.Try(alone, score_of);
+        top.Try(alone, row, score_of);
         const std::vector<std::string> both =
             top.rows.empty() ? alone : WithRowAbove(alone, AsColumnNames(top.rows.back()), is_form);
-        if (both != alone) top.Try(both, score_of);
+        if (both != alone) top.Try(both, row, score_of);
       }
       top.rows.push_back(std::move(row));
     }
@@ -123,9 +130,11 @@ struct Table::Top {
   }
 
   // For the row that is read next.
-  void Try(const std::vector<std::string>& candidate, const HeaderScore& score_of) {
+  void Try(const std::vector<std::string>& candidate, const TableRow& row, const HeaderScore& score_of) {
     const size_t other = score_of(candidate);
     if (other <= score) return;
+    // Instructions may use more of the known words than the headings above them.
+    if (other < 2 * score && header < rows.size() && IsRowOfHints(row.fields)) return;
     score = other;
     header = rows.size();
     names = candidate;
@@ -240,7 +249,7 @@ absl::Status Table::OpenWorkbook(const TableFile& file, const TableSettings& set
 }
 
 absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& score, bool is_form) {
-  ASSIGN_OR_RETURN(Top top, Top::Read(*rows, score, is_form));
+  ASSIGN_OR_RETURN(Top top, Top::Read(*rows, score, is_form, std::exchange(ahead_, {})));
   if (top.score == 0) {
     header_ = top.WhyNoHeader();
     return absl::OkStatus();
@@ -264,8 +273,33 @@ absl::Status Table::Begin(std::unique_ptr<RowSource> rows, const HeaderScore& sc
   }
   ahead_ = std::move(top.rows);
   ahead_.erase(ahead_.begin(), ahead_.begin() + static_cast<std::ptrdiff_t>(top.header + 1));
+  describing_lines_.clear();
+  while (!ahead_.empty() && describing_lines_.size() < kMaxDescribingRows && !ahead_.front().problem &&
+         DescribesColumns(ahead_.front().fields, header_.fields)) {
+    // In a form, an empty table may be followed by the header of another.
+    const uint64_t above = describing_lines_.empty() ? header_.line : describing_lines_.back();
+    const bool is_apart = !describing_lines_.empty() || (is_workbook() && ahead_.front().line > above + 1);
+    if (is_form && is_apart && !IsRowOfHints(ahead_.front().fields) &&
+        score(AsColumnNames(ahead_.front())) > 0)
+      break;
+    describing_lines_.push_back(ahead_.front().line);
+    ahead_.pop_front();
+  }
   rows_ = std::move(rows);
   return absl::OkStatus();
+}
+
+absl::Status Table::BeginNextTable(std::vector<TableRow> rows, const HeaderScore& score) {
+  for (TableRow& row : rows) row.problem.reset();  // Its width may differ from that of the last table.
+  ahead_.insert(ahead_.begin(), rows.begin(), rows.end());
+  headings_.clear();
+  RETURN_IF_ERROR(Begin(std::move(rows_), score, /*is_form=*/true));
+  width_ = header_.fields.size();
+  return absl::OkStatus();
+}
+
+identity::DayCount Table::days() const {
+  return is_workbook() ? workbook_->days() : identity::DayCount::kExcel1900;
 }
 
 absl::StatusOr<std::vector<ColumnGroup>> Table::Groups() {

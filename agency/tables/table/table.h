@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "identity/canonical/date.h"
 #include "tables/table/column_groups.h"
 #include "tables/table/column_names.h"
 #include "tables/table/cut_line.h"
@@ -68,6 +69,13 @@ class Table {
   // (spreadsheet_text.h) removed. A row without a problem is as wide as the header, or wider in a workbook.
   absl::StatusOr<bool> Next(TableRow& row);
 
+  // Goes on with a further table of a form. `rows` are the last one or two rows that Next has read, and the last has a score.
+  absl::Status BeginNextTable(std::vector<TableRow> rows, const HeaderScore& score);
+  // Returns the lines directly below the header that only describe its columns (describing_row.h). Next skips them.
+  const std::vector<uint64_t>& describing_lines() const { return describing_lines_; }
+  // Tells from which day a date counts that is written as a number.
+  identity::DayCount days() const;
+
   // Returns the group headings of each column. For a workbook with headings, this reads the whole sheet once more.
   absl::StatusOr<std::vector<ColumnGroup>> Groups();
   // Returns the ranges of merged cells. Call it after the last row.
@@ -98,6 +106,7 @@ class Table {
   std::unique_ptr<RowSource> rows_;
   std::deque<TableRow> ahead_;  // read in search of the header
   std::string title_;
+  std::vector<uint64_t> describing_lines_;
   TableRow header_;
   std::vector<std::string> header_row_;  // its last row, if it has two
   std::vector<TableRow> headings_;       // the rows above that, from below

@@ -53,6 +53,7 @@ struct TableRow {
   // In a workbook with colours, each field has a number for its fill and font colour together. 0 is black on white.
   std::vector<uint32_t> colours{};
   bool has_note = false;
+  std::vector<size_t> in_legacy_font{};  // These fields have a font that draws other letters than they hold.
 
   CellKind kind(size_t field) const { return field < kinds.size() ? kinds[field] : CellKind::kText; }
 };

@@ -10,6 +10,7 @@
 
 #include "base/status_macros.h"
 #include "identity/canonical/unicode.h"
+#include "tables/table/legacy_fonts.h"
 
 namespace symbolon::office {
 namespace {
@@ -206,6 +207,7 @@ class Workbook::Strings : public TextCollector {
   void Open(std::string_view name, const XmlAttributes& attributes) override {
     OpenText(name);
     is_struck_ |= IsStrike(name, attributes);
+    is_legacy_ |= name == "rFont" && IsLegacyFont(attributes["val"]);
   }
   void Close(std::string_view name) override {
     CloseText(name);
@@ -214,6 +216,7 @@ class Workbook::Strings : public TextCollector {
     book_.text_.insert(book_.text_.end(), collected_.begin(), collected_.end());
     book_.text_ends_.push_back(static_cast<uint32_t>(book_.text_.size()));
     book_.struck_texts_.push_back(std::exchange(is_struck_, false));
+    book_.legacy_texts_.push_back(std::exchange(is_legacy_, false));
     collected_.clear();
     if (book_.text_.size() + sizeof(uint32_t) * book_.text_ends_.size() > kMaxSharedStringBytes)
       problem = identity::RejectCode::kWorkbookTooLarge;
@@ -221,7 +224,7 @@ class Workbook::Strings : public TextCollector {
 
  private:
   Workbook& book_;
-  bool is_struck_ = false;
+  bool is_struck_ = false, is_legacy_ = false;
 };
 
 class Workbook::Styles : public XmlHandler {
@@ -235,6 +238,8 @@ class Workbook::Styles : public XmlHandler {
     if (name == "fonts") in_fonts_ = true;
     if (in_fonts_ && name == "font") struck_fonts_.push_back(false);
     if (in_fonts_ && !struck_fonts_.empty() && IsStrike(name, attributes)) struck_fonts_.back() = true;
+    if (in_fonts_ && name == "name" && IsLegacyFont(attributes["val"]))
+      legacy_fonts_.insert(struck_fonts_.size() - 1);
     const uint32_t id = XmlNumber<uint32_t>(attributes["numFmtId"]).value_or(0);
     if (in_formats_ && name == "numFmt") by_id_[id] = &book_.formats_.emplace_back(attributes["formatCode"]);
     if (in_styles_ && name == "xf") {
@@ -243,6 +248,7 @@ class Workbook::Styles : public XmlHandler {
       book_.styles_.push_back(format);
       const uint32_t font = XmlNumber<uint32_t>(attributes["fontId"]).value_or(0);
       book_.struck_styles_.push_back(font < struck_fonts_.size() && struck_fonts_[font]);
+      book_.legacy_styles_.push_back(legacy_fonts_.contains(font));
     }
     ReadColours(name, attributes);
     if (std::max(book_.styles_.size(), struck_fonts_.size()) > kMaxStyles ||
@@ -278,6 +284,7 @@ class Workbook::Styles : public XmlHandler {
   bool in_styles_ = false;
   bool in_fonts_ = false;
   std::vector<bool> struck_fonts_;
+  std::set<size_t> legacy_fonts_;
   bool in_fills_ = false;
   size_t fills_ = 0;
   std::map<size_t, std::string> fill_colours_, font_colours_;
@@ -339,9 +346,11 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
       style_ = XmlNumber<uint32_t>(attributes["s"]).value_or(0);
       has_formula_ = has_value_ = false;
       is_struck_ = style_ < book_.struck_styles_.size() && book_.struck_styles_[style_];
+      is_legacy_ = style_ < book_.legacy_styles_.size() && book_.legacy_styles_[style_];
       collected_.clear();
     }
     is_struck_ |= IsStrike(name, attributes);
+    is_legacy_ |= name == "rFont" && IsLegacyFont(attributes["val"]);
     has_formula_ |= name == "f";
     has_value_ |= name == "v" || name == "is";
   }
@@ -372,6 +381,9 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
       row_.kinds.push_back(kind);
       if (!book_.colours_.empty()) row_.colours.resize(column_ + 1);
       if (style_ < book_.colours_.size()) row_.colours.back() = book_.colours_[style_];
+      // Letters from U+0800 to U+1FFF show that the cell was converted, and has only kept its font.
+      if (is_legacy_ && collected_.find_first_of("\xE0\xE1") == std::string::npos)
+        row_.in_legacy_font.push_back(column_);
       if (is_struck_) row_.doubt = identity::RejectCode::kStruckRow;
     }
     ++column_;
@@ -427,6 +439,7 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
       return;
     }
     is_struck_ |= book_.struck_texts_[*index];
+    is_legacy_ |= book_.legacy_texts_[*index];
     const auto start = book_.text_.begin();
     collected_.assign(start + (*index == 0 ? 0 : book_.text_ends_[*index - 1]),
                       start + book_.text_ends_[*index]);
@@ -449,7 +462,7 @@ class Workbook::SheetReader : public RowSource, private TextCollector {
   uint32_t style_ = 0;
   bool has_formula_ = false;
   bool has_value_ = false;
-  bool is_struck_ = false;
+  bool is_struck_ = false, is_legacy_ = false;
 };
 
 absl::StatusOr<std::unique_ptr<Workbook>> Workbook::Open(TableFile file) {

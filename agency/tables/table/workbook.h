@@ -35,6 +35,8 @@ class Workbook {
 
   // Returns the sheets that have cells, in their order.
   const std::vector<Sheet>& sheets() const { return sheets_; }
+  // Tells from which day the workbook counts its dates.
+  identity::DayCount days() const { return days_; }
   // Rows end with their last cell that has a value, and rows without one are left out. The workbook must outlive the result.
   std::unique_ptr<RowSource> Read(const Sheet& sheet);
 
@@ -54,6 +56,7 @@ class Workbook {
   std::deque<CellFormat> formats_;
   std::vector<const CellFormat*> styles_;
   std::vector<bool> struck_styles_, struck_texts_;
+  std::vector<bool> legacy_styles_, legacy_texts_;  // These have a font from before Unicode.
   std::vector<uint32_t> colours_;  // by style, as in TableRow::colours; trailing zeros are left out
 };
 

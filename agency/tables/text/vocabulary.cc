@@ -184,6 +184,13 @@ TZA: mtanzania
 UGA: mganda
 USA: american, américain, américaine, estadounidense
 yes: y, yes, 1, true, oui, sí, sim, نعم, ใช่, হ্যাঁ, có, oo, ndiyo, ya
+no: n, no, 0, false, non, não, لا, ไม่, ไม่ใช่, না, không, hindi, hapana, tidak
+exact_date: exact, actual, known, verified, documented, exacte, exacta, exata
+# An expiry date may say this instead.
+no_end: lifelong, life long, lifetime, life time, life, for life, permanent, perpetual, indefinite, unlimited, never,
+  no expiry, no expiry date, no expiration, non expiring, never expires, does not expire, illimité, illimitée, à vie,
+  permanente, indefinido, indefinida, no caduca, sin vencimiento, vitalicio, vitalícia, unbefristet, бессрочно, دائم, دائمة,
+  مدى الحياة, ตลอดชีพ, ตลอดชีวิต, আজীবন, không thời hạn, vô thời hạn, habambuhay, seumur hidup, 长期, 永久
 
 # Statuses, for a guess. A person is always asked.
 is_valid: valid, active, in force, issued, registered, ok, valide, actif, en vigueur, válido, válida, vigente, activo, activa,

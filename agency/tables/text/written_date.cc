@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "identity/canonical/plain.h"
+#include "tables/text/cell_guess.h"
 #include "tables/text/date_words.h"
 #include "tables/text/vocabulary.h"
 
@@ -223,6 +224,37 @@ WrittenOrder OrderOf(ByteView text, identity::Calendar calendar) {
   for (size_t i = 0; i < numbers.size(); ++i)
     numbers[i] = {std::stoi(parts[i]), static_cast<int>(parts[i].size())};
   return OrderOfNumbers(numbers, calendar);
+}
+
+bool SaysNoEnd(ByteView text) {
+  constexpr std::string_view kLastDayOfSpreadsheets = "2958465";
+  std::string digits = WithoutTime(WithAsciiDigits(text));
+  std::erase_if(digits, [](char c) { return !absl::ascii_isdigit(c); });
+  if (digits.empty()) return SaysCell(text, "no_end");
+  if (digits == kLastDayOfSpreadsheets ||
+      (digits.size() >= 4 && digits.find_first_not_of('9') == std::string::npos))
+    return true;
+  // With another day, such a year is more likely a slip.
+  for (const std::string_view year : {"9999", "9998", "2999", "2199", "3000", "4712"}) {
+    if (!digits.starts_with(year) && !digits.ends_with(year)) continue;
+    const std::string day =
+        digits.starts_with(year) ? digits.substr(year.size()) : digits.substr(0, digits.size() - year.size());
+    if (day == "1231" || day == "3112" || day == "0101" || day == "11" || day == "31") return true;
+  }
+  return false;
+}
+
+std::string InThisCentury(std::string text, bool year_first) {
+  // A passport prints its month in two languages.
+  if (const size_t slash = text.find('/'); slash != std::string::npos && slash > 0 &&
+                                           !absl::ascii_isdigit(text[slash - 1]) && slash == text.rfind('/'))
+    text = absl::StrCat(text.substr(0, EndOfDigits(text, 0)), " ",
+                        absl::StripAsciiWhitespace(text.substr(slash + 1)));
+  const std::string day = WithoutTime(text);
+  const size_t first_end = EndOfDigits(day, 0), last = day.find_last_not_of(kDecimalDigits) + 1;
+  if (last + 2 != day.size() || first_end > 2 || last <= first_end + 1) return text;
+  const bool has_only_numbers = day.find_first_not_of("0123456789-/. ") == std::string::npos;
+  return std::string(day).insert(year_first && has_only_numbers ? 0 : last, "20");
 }
 
 bool IsStandInDate(ByteView date) {

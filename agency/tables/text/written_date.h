@@ -26,6 +26,13 @@ enum class WrittenOrder : uint8_t {
 };
 WrittenOrder OrderOf(ByteView text, identity::Calendar calendar);
 
+// Tells whether the text of an expiry date says that the document has no end, as "lifelong", 99999999 and 31/12/2999 do.
+bool SaysNoEnd(ByteView text);
+
+// Rewrites a date whose year has two digits, such as "28/07/24" or "14 ENE/JAN 20", with a year of this century. Other texts
+// stay as they are. Among three numbers, the year is the last one unless `year_first`.
+std::string InThisCentury(std::string text, bool year_first);
+
 // Whether programs write this canonical date for "no date", as 1900-01-01.
 bool IsStandInDate(ByteView date);
 

@@ -1,6 +1,7 @@
 #include "tables/travellers/headings.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
@@ -36,6 +37,10 @@ class HeadingWords {
     return false;
   }
   bool Is(std::string_view folded) const { return words_.contains(folded); }
+  // `spaced` is folded, and begins and ends with a space.
+  void RemoveFrom(std::string& spaced) const {
+    for (const std::string& word : words_) absl::StrReplaceAll({{" " + word + " ", " "}}, &spaced);
+  }
 
  private:
   static constexpr int kLongestRun = 3;
@@ -49,14 +54,32 @@ struct ListWords {
       "passaporto, reisepass, paspoort, paspor, pasipoti, hộ chiếu, паспорт, หนังสือเดินทาง, جواز, পাসপোর্ট, "
       "护照"};
   HeadingWords document{
-      "document, documents, doc, id, identity, identité, pièce, documento, identidad, giấy tờ, dokumentart"};
+      "document, documents, doc, td, id, identity, identité, pièce, documento, identidad, giấy tờ, "
+      "dokumentart"};
   HeadingWords elsewhere{
       "visa, permit, ticket, booking, reservation, pnr, cabin, seat, ship, vessel, navire, buque, port, "
       "flag, "
       "voyage number, voyage no, flight, imo, residence, address, kin, mother, father, phone, contact, "
       "company, "
       "agent, certificate, licence, license, embarkation, disembarkation"};
-  HeadingWords seamans_book{"seaman, seamans, seamen, seafarer, seafarers, discharge, cdc, sid, sirb"};
+  HeadingWords seamans_book{
+      "seaman, seamans, seamen, seafarer, seafarers, discharge, cdc, sid, sirb, sb, s book, sbook, livret, "
+      "libreta, seefahrtbuch, pelaut"};
+  HeadingWords visa{"visa, visas, visado, visto, visum, thị thực"};
+  HeadingWords other_paper{
+      "medical, health, certificate, cert, licence, license, permit, residence, vaccination, fever, stcw, "
+      "coc, gmdss, contract, insurance"};
+  HeadingWords employer{"staff, employee, personnel, badge, payroll, crew id, passenger id, guest id, tax"};
+  HeadingWords second{
+      "second, 2 nd, another, additional, alternate, alternative, secondary, dual, other passport, deuxième, "
+      "segundo"};
+  HeadingWords former{"old, previous, former, ancien, anterior"};
+  HeadingWords start{"from, since, start, du, desde, ab, từ"};
+  HeadingWords end{
+      "to, until, till, thru, through, end, au, jusqu, hasta, até, bis, đến, expiry, expiration, expires"};
+  HeadingWords filler{
+      "letter, lett, alpha, travel, information, details, by, if, any, applicable, yy, mmm, format, "
+      "required, mandatory, optional"};
   HeadingWords number{
       "number, passnummer, номер, no, nr, num, n, n o, numéro, número, serial, số, เลขที่, رقم, নম্বর"};
   HeadingWords kind{"type, typ, nature, kind, tipo, naturaleza, loại, dokumentart"};
@@ -85,6 +108,9 @@ struct ListWords {
       "имя"};
   HeadingWords name{"name, names, nom, nombre"};
   HeadingWords person{"passenger, traveller, traveler, pax, guest, crew member, passager, pasajero"};
+  HeadingWords group{
+      "crew, passengers, supernumeraries, officers, ratings, guests, stowaways, signers, équipage, "
+      "passagers, tripulación, pasajeros, tripulação, passageiros, thuyền viên, hành khách"};
   HeadingWords label{
       "signature, signed, firma, assinatura, name of ship, ship s name, imo number, call sign, voyage "
       "number, "
@@ -130,6 +156,93 @@ Heading HeadingInOtherLanguages(const std::string& folded) {
   return meaning.sure && meaning.whose.empty() && found != headings.end() ? found->second : Heading::kNone;
 }
 
+// Chinese is written without spaces, and forms have few variants.
+Heading ChineseHeadingOf(const std::string& folded) {
+  static const std::map<std::string, Heading> headings = {{"姓名", Heading::kName},
+                                                          {"国籍", Heading::kNationality},
+                                                          {"船员国籍", Heading::kNationality},
+                                                          {"船员职务", Heading::kRank},
+                                                          {"出生日期", Heading::kBirthDate},
+                                                          {"证件类型", Heading::kDocumentKind},
+                                                          {"证件号码", Heading::kDocumentNumber},
+                                                          {"护照号码", Heading::kPassportNumber},
+                                                          {"签发国", Heading::kIssuingState},
+                                                          {"证件有效期", Heading::kExpiry}};
+  const auto found = headings.find(folded);
+  return found == headings.end() ? Heading::kNone : found->second;
+}
+
+// "Valid from" is no expiry date.
+bool NamesFirstDay(const std::string& folded) {
+  const ListWords& words = WordsOfLists();
+  return words.expiry.In(folded) && words.start.In(folded) && !words.end.In(folded) &&
+         folded.find(" DU P") == std::string::npos && folded.find(" DU D") == std::string::npos;
+}
+
+// Returns the first word in Latin letters that no list has, without what the heading says in brackets.
+std::string UnknownWordIn(std::string_view name) {
+  const ListWords& words = WordsOfLists();
+  std::string rest = " " + Folded(name.substr(0, name.find_first_of("(["))) + " ";
+  if (MeaningOf(rest).sure) return "";
+  for (const HeadingWords* known : {&words.number, &words.kind, &words.state, &words.issue, &words.date,
+                                    &words.expiry, &words.end, &words.filler, &words.second})
+    known->RemoveFrom(rest);
+  for (const std::string& word : std::vector<std::string>(absl::StrSplit(rest, ' ', absl::SkipEmpty()))) {
+    if (word.size() > 1 && absl::ascii_isalpha(word[0]) && !MeaningOf(word).sure) return word;
+  }
+  return "";
+}
+
+int OrdinalIn(const std::string& folded) {
+  constexpr int kFormer = 9;
+  const ListWords& words = WordsOfLists();
+  if (words.former.In(folded)) return kFormer;
+  if (words.second.In(folded)) return 2;
+  if (folded.starts_with("THIRD ") || folded.starts_with("3 RD ")) return 3;
+  // A digit at the start numbers the form's boxes, and one before "letter" describes a code.
+  const std::vector<std::string> all = absl::StrSplit(folded, ' ');
+  for (size_t i = 1; i < all.size(); ++i) {
+    const bool counts = words.passport.Is(all[i - 1]) || words.document.Is(all[i - 1]) ||
+                        (i + 1 == all.size() && all[i - 1] != "ISO" && all[i - 1] != "ALPHA");
+    if (counts && all[i].size() == 1 && all[i] >= "2" && all[i] <= "4") return all[i][0] - '0';
+  }
+  return 1;
+}
+
+DocumentHeading PaperNamedIn(std::string_view name, const std::string& folded) {
+  const ListWords& words = WordsOfLists();
+  if (NamesPassport(folded)) {
+    const bool has_alternative =
+        words.seamans_book.In(folded) || words.card.In(folded) || words.visa.In(folded);
+    return {.paper = has_alternative ? DocumentHeading::kDocument : DocumentHeading::kPassport};
+  }
+  if (words.visa.In(folded)) return {.paper = DocumentHeading::kVisa};
+  if (words.seamans_book.In(folded) || folded.starts_with("BOOK "))
+    return {.paper = DocumentHeading::kOther, .word = "book"};
+  if (words.card.In(folded)) return {.paper = DocumentHeading::kOther, .word = "card"};
+  for (const std::string& word : std::vector<std::string>(absl::StrSplit(folded, ' '))) {
+    if (words.other_paper.Is(word)) return {.paper = DocumentHeading::kOther, .word = word};
+  }
+  if (words.document.In(folded) || HeadingOf(name) == Heading::kDocumentNumber)
+    return {.paper = DocumentHeading::kDocument};
+  std::string word = UnknownWordIn(name);
+  return {.paper = word.empty() ? DocumentHeading::kUnnamed : DocumentHeading::kUnknown,
+          .word = std::move(word)};
+}
+
+// HeadingOf passes over the columns of other papers.
+DocumentHeading::Part PartOfOtherPaper(const std::string& folded, const DocumentHeading& heading) {
+  const ListWords& words = WordsOfLists();
+  const bool is_known = heading.paper != DocumentHeading::kUnknown;
+  if (NamesFirstDay(folded) || (!is_known && words.elsewhere.In(folded))) return DocumentHeading::kNothing;
+  if (words.number.In(folded)) return DocumentHeading::kNumber;
+  if (words.expiry.In(folded)) return DocumentHeading::kExpiry;
+  if (words.kind.In(folded)) return DocumentHeading::kKind;
+  if (!is_known || words.date.In(folded)) return DocumentHeading::kNothing;
+  return words.state.In(folded) || words.issue.In(folded) ? DocumentHeading::kState
+                                                          : DocumentHeading::kNumber;
+}
+
 // A passport number or a date: the row is a traveller's.
 bool HasManyDigits(const std::string& name) {
   constexpr std::ptrdiff_t kMostDigits = 5;
@@ -141,11 +254,8 @@ bool HasManyDigits(const std::string& name) {
 bool NamesPassport(const std::string& folded) {
   // Thai is written without spaces.
   static const std::string thai = Folded("หนังสือเดินทาง");
-  return WordsOfLists().passport.In(folded) || folded.find(thai) != std::string::npos;
-}
-
-bool NamesKind(const std::string& folded) {
-  return WordsOfLists().kind.In(folded);
+  return WordsOfLists().passport.In(folded) || folded.find(thai) != std::string::npos ||
+         folded.find("护照") != std::string::npos;
 }
 
 bool NamesIdentityCard(const std::string& folded) {
@@ -158,6 +268,8 @@ Heading HeadingOf(std::string_view name) {
   const bool is_passport = NamesPassport(folded);
   if (folded.empty() || words.elsewhere.In(folded) || (words.seamans_book.In(folded) && !is_passport))
     return Heading::kNone;
+  if (const Heading chinese = ChineseHeadingOf(folded); chinese != Heading::kNone) return chinese;
+  if (NamesFirstDay(folded)) return Heading::kNone;
   const Heading known = HeadingInOtherLanguages(folded);
   if (known != Heading::kNone && known != Heading::kDocumentNumber) return known;
   if (words.birth.In(folded)) return words.date.In(folded) ? Heading::kBirthDate : Heading::kNone;
@@ -182,6 +294,40 @@ Heading HeadingOf(std::string_view name) {
   return known;
 }
 
+DocumentHeading DocumentHeadingOf(std::string_view name) {
+  const std::string folded = WithoutNumbering(Folded(name));
+  if (folded.empty() || (WordsOfLists().employer.In(folded) && !NamesPassport(folded))) return {};
+  DocumentHeading heading = PaperNamedIn(name, folded);
+  heading.ordinal = OrdinalIn(Folded(name));
+  switch (HeadingOf(name)) {
+    case Heading::kPassportNumber:
+    case Heading::kDocumentNumber:
+    case Heading::kKindAndNumber:
+      heading.part = DocumentHeading::kNumber;
+      break;
+    case Heading::kPerhapsNumber:
+      heading.has_expiry = WordsOfLists().expiry.In(folded);
+      if (NamesPassport(folded) || heading.paper == DocumentHeading::kOther)
+        heading.part = DocumentHeading::kNumber;
+      break;
+    case Heading::kDocumentKind:
+      heading.part = DocumentHeading::kKind;
+      break;
+    case Heading::kIssuingState:
+      heading.part = DocumentHeading::kState;
+      break;
+    case Heading::kExpiry:
+      heading.part = DocumentHeading::kExpiry;
+      break;
+    case Heading::kNone:
+      if (heading.paper >= DocumentHeading::kVisa) heading.part = PartOfOtherPaper(folded, heading);
+      break;
+    default:
+      break;
+  }
+  return heading;
+}
+
 size_t TravellerHeaderScore::operator()(const std::vector<std::string>& names) {
   const size_t filled = names.size() - static_cast<size_t>(std::ranges::count(names, ""));
   if (filled < 2 || filled > kMaxHeadings) return 0;
@@ -203,6 +349,10 @@ size_t TravellerHeaderScore::operator()(const std::vector<std::string>& names) {
   const size_t state = has_any({Heading::kIssuingState, Heading::kNationality, Heading::kPerhapsState});
   if (number + name + state < 2) return 0;
   return 2 * found.size() + number + has_any({Heading::kIssuingState});
+}
+
+bool IsTitleOfTable(std::string_view cell) {
+  return WordsOfLists().group.In(Folded(cell));
 }
 
 bool IsFormLabel(std::string_view cell) {

@@ -30,6 +30,30 @@ enum class Heading : uint8_t {
 
 Heading HeadingOf(std::string_view name);
 
+// Says which of a traveller's documents a column is about, as far as its heading shows that.
+struct DocumentHeading {
+  enum Part : uint8_t { kNothing, kNumber, kKind, kState, kExpiry };
+  enum Paper : uint8_t {
+    kUnnamed,  // "Expiry date"
+    kPassport,
+    kDocument,  // "Identity document", whose kind each row may state
+    kVisa,
+    kOther,    // a seaman's book, an identity card, a medical certificate
+    kUnknown,  // The heading has a word that may name a paper: "GMDSS expiry".
+  };
+  Part part = kNothing;
+  Paper paper = kUnnamed;
+  std::string word{};       // This tells other and unknown papers apart.
+  int ordinal = 1;          // It is 2 for "Second passport" and for "Issuing state 2".
+  bool has_expiry = false;  // The date follows the number in the same cell.
+
+  bool may_be_passport() const { return paper == kPassport || paper == kDocument; }
+  bool IsOfSamePaper(const DocumentHeading& other) const {
+    return paper == other.paper && word == other.word && ordinal == other.ordinal;
+  }
+};
+DocumentHeading DocumentHeadingOf(std::string_view name);
+
 // A HeaderScore (table/table.h). It remembers cells, as a table's top rows are tried several times. Not thread-safe.
 class TravellerHeaderScore {
  public:
@@ -42,11 +66,12 @@ class TravellerHeaderScore {
 // Whether one of the words is "passport", in any language. `folded` is as Folded() gives it.
 bool NamesPassport(const std::string& folded);
 
-// Like NamesPassport, for the words "type" and "identity card".
-bool NamesKind(const std::string& folded);
+// Like NamesPassport, for the words "identity card".
 bool NamesIdentityCard(const std::string& folded);
 
 // Whether the cell is a label of the form around the table: "1.1 Name of ship", "Date and signature by master", "Total:".
 bool IsFormLabel(std::string_view cell);
+// Whether a cell that stands alone in its row names a group of travellers, such as "Passengers (FAL 6)".
+bool IsTitleOfTable(std::string_view cell);
 
 }  // namespace symbolon::office

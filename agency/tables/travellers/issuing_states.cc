@@ -131,14 +131,14 @@ class StateTexts {
     if (const auto known = states_.find(text); known != states_.end()) return known->second;
     if (states_.size() == kMaxStateTexts) return "";
     const StateReading reading = ReadState(text);
-    if (reading.sure) return states_[text] = reading.states[0];
+    if (reading.sure && !answers_.contains("state:" + text)) return states_[text] = reading.states[0];
     Question question{.kind = Question::Kind::kState, .id = "state:" + text, .text = text};
     for (const std::string& state : reading.states) question.choices.push_back({state, state});
     const auto said = answers_.find(question.id);
     if (said != answers_.end() && identity::CanonicalCountry(said->second).ok() &&
         std::ranges::count(reading.states, said->second) == 0)
       question.choices.push_back({said->second, said->second});
-    if (question.choices.empty()) return states_[text];
+    if (question.choices.empty() && said == answers_.end()) return states_[text];
     question.choices.push_back({kStateUnknown});
     RETURN_IF_ERROR(question.Take(answers_));
     const identity::Canonical<Bytes> state = identity::CanonicalCountry(question.answer);

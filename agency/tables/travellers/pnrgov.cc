@@ -87,6 +87,8 @@ absl::Status Bookings::Take(const Segment& segment) {
     TakeInfant(segment);
   if (tag == "SSR" && part_ != Part::kHistory && segment.Value(0) == "DOCS" && segment.Value(0, 1) != "XX")
     TakeDocs(segment);
+  if (tag == "SSR" && part_ != Part::kHistory && segment.Value(0) == "DOCO" && segment.Value(0, 1) != "XX")
+    TakeVisa(segment);
   if (people_.size() <= kMaxPeopleOfBooking && docs_.size() <= kMaxPeopleOfBooking * kMaxDocumentsOfTraveller)
     return absl::OkStatus();
   return ListRefused(kListTooLarge, fmt::format("line {}: a booking has more than {} travellers",
@@ -126,6 +128,16 @@ void Bookings::TakeInfant(const Segment& ssr) {
              "",
              true},
             true);
+}
+
+// "/HANOI/V/1234567/BANGKOK/02JAN26/THA"
+void Bookings::TakeVisa(const Segment& ssr) {
+  for (const std::string& text : ssr.elements[0]) {
+    const std::vector<std::string> parts = absl::StrSplit(text, '/');
+    const auto kind = std::ranges::find(parts, "V");
+    if (parts.end() - kind > 1 && !kind[1].empty() && visas_.size() < kMaxPeopleOfBooking)
+      visas_.insert(kind[1]);
+  }
 }
 
 void Bookings::TakeDocs(const Segment& ssr) {
@@ -221,6 +233,8 @@ absl::Status Bookings::EndBooking() {
   }
   // A group may have more places than names.
   people_.resize(std::max(people_.size(), std::min(least_, kMaxPeopleOfBooking)), {{.line = line_}});
+  if (!people_.empty()) people_[0].traveller.visas_of_booking = visas_.size();
+  visas_.clear();
   is_group_ = false;
   for (Person& person : std::exchange(people_, {})) travellers_.push_back(std::move(person.traveller));
   docs_.clear();

@@ -4,6 +4,7 @@
 
 #include <absl/status/status.h>
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,7 @@ class Bookings {
   void TakeNames(const Segment& tif);
   void TakeInfant(const Segment& ssr);
   void TakeDocs(const Segment& ssr);
+  void TakeVisa(const Segment& ssr);
   size_t HolderOf(const Docs& docs, const std::vector<bool>& has_docs) const;
   absl::Status EndBooking();
 
@@ -60,6 +62,7 @@ class Bookings {
   bool is_group_ = false;
   std::vector<Person> people_;
   std::vector<Docs> docs_;
+  std::set<std::string> visas_;  // Each flight may repeat their numbers.
 };
 
 }  // namespace symbolon::office

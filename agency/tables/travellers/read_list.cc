@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 #include <tuple>
 
@@ -62,6 +63,46 @@ void RemarkOnRepeats(TravellerList& list) {
         {"repeated", fmt::format("Travellers who repeat an earlier one: {}.", repeats), {repeats}});
 }
 
+void RemarkOnOtherDocuments(TravellerList& list) {
+  std::map<ListedDocument::Kind, uint64_t> counts;
+  for (const Traveller& traveller : list.travellers) {
+    for (const ListedDocument& document : traveller.documents) ++counts[document.kind];
+    counts[ListedDocument::Kind::kVisa] += traveller.visas_of_booking;
+  }
+  if (const uint64_t count = counts[ListedDocument::Kind::kVisa])
+    list.remarks.push_back({"visas", fmt::format("Visas that are not checked: {}.", count), {count}});
+  if (const uint64_t count = counts[ListedDocument::Kind::kOther])
+    list.remarks.push_back(
+        {"other_documents",
+         fmt::format("Seamen's books, identity cards and other documents that are not checked: {}.", count),
+         {count}});
+}
+
+// A job may give the same answers with every list. So one that has nothing to apply to gets only a remark.
+absl::Status CheckAnswersAreUsed(const Answers& answers, TravellerList& list) {
+  for (const auto& answer : answers) {
+    const std::string& id = answer.first;
+    const auto takes_it = [&](const ReadColumns& one) {
+      return id == one.number_id || id == one.state_id || id == one.expiry_id;
+    };
+    if (id == "encoding" || id == "nationality" ||
+        std::ranges::count(list.questions, id, &Question::id) > 0 ||
+        std::ranges::any_of(list.columns, takes_it))
+      continue;
+    const bool may_be_asked =
+        std::ranges::any_of(std::initializer_list<const char*>{"state:", "date:", "column:number",
+                                                               "column:state", "column:expiry"},
+                            [&](const char* start) { return id.starts_with(start); });
+    if (!may_be_asked)
+      return absl::InvalidArgumentError(fmt::format(
+          "a list has no question \"{}\": docs/reference/traveller-lists.md has those that it may ask", id));
+    if (!list.HasOpenQuestions())
+      list.remarks.push_back(
+          {"unused_answer", fmt::format("This list has no question \"{}\", so its answer is not used.", id)});
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& files,
@@ -72,21 +113,28 @@ absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& fil
     return ListRefused(kListTooLarge,
                        fmt::format("the list is larger than {} MiB: divide it", kMaxListBytes >> 20));
   TravellerList list;
-  PaxlstReader paxlst(list, options.current_year);
+  int year = 0;
+  std::from_chars(options.today.data(), options.today.data() + options.today.size(), year);
+  PaxlstReader paxlst(list, year);
+  std::vector<ListTable> tables;
   for (const ListFile& file : files) {
     if (IsEdifactFile(file.bytes)) {
       list.sources.push_back(file.name);
       RETURN_IF_ERROR(Annotate(paxlst.Read(EdifactText(file.bytes)), file.name));
     } else {
-      RETURN_IF_ERROR(Annotate(ReadTravellerTable(file, options, list), file.name));
+      RETURN_IF_ERROR(Annotate(FindListTables(file, options, tables, list), file.name));
     }
   }
   RETURN_IF_ERROR(paxlst.Finish(options.accept_incomplete));
+  RETURN_IF_ERROR(ReadTravellerTables(tables, options, list));
+  if (!tables.empty()) std::ranges::stable_sort(list.travellers, {}, &Traveller::source);
   if (list.travellers.empty() && !list.HasOpenQuestions())
     return ListRefused(kListEmpty, "the list names no traveller");
   RETURN_IF_ERROR(SettleIssuingStates(options.answers, list));
   RemarkOnDates(list);
   RemarkOnRepeats(list);
+  RemarkOnOtherDocuments(list);
+  RETURN_IF_ERROR(CheckAnswersAreUsed(options.answers, list));
   return list;
 }
 

@@ -19,11 +19,11 @@ struct ListFile {
 struct ListOptions {
   Answers answers{};
   bool accept_incomplete = false;  // parts of a PAXLST may be missing; a cut-off file is still refused
-  int current_year = 0;
+  std::string today{};             // as YYYY-MM-DD
 };
 
-// Reads the files as one list. Fails with InvalidArgument, which has a reason from traveller.h unless an answer is not among
-// the choices. Errors name lines, but no traveller.
+// Reads the files as one list. Fails with InvalidArgument, which has a reason from traveller.h unless an answer fits no
+// question. Errors name lines, but no traveller.
 absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& files,
                                                 const ListOptions& options);
 

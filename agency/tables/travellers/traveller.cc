@@ -18,7 +18,7 @@ namespace {
 
 constexpr size_t kMaxListedCharacters = 120;
 // A zone has nine places for the number. Some states print a series before it.
-constexpr size_t kLongestPassportNumber = 14;
+constexpr size_t kDigitsInZone = 9, kLongestPassportNumber = 14;
 
 // "123,456,789", as a spreadsheet may show a number.
 bool IsGroupedNumber(const std::string& text) {
@@ -29,11 +29,10 @@ bool IsGroupedNumber(const std::string& text) {
   return true;
 }
 
-// Without its punctuation, "1.23457E+08" or "X12 / Y34" would be asked as a number that nobody has, and be "not found".
+// Without its punctuation, "X12 / Y34" would be asked as a number that nobody has, and be "not found".
 bool IsOneNumber(const std::string& text) {
   if (IsGroupedNumber(text)) return true;
-  if (WhySpoilt(text, CellKind::kText, CellContent::kNumber) == identity::RejectCode::kChangedNumber)
-    return false;
+
   if (text.find_first_of(",;/()+#?*&=") != std::string::npos || text.find("\uFFFD") != std::string::npos)
     return false;
   // A word in front: "Nro. X1234567".
@@ -81,7 +80,7 @@ std::string ListedText(std::string_view text) {
   return identity::EncodeUtf8(identity::Nfc(shown));
 }
 
-bool SetListedNumber(std::string_view text, ListedDocument& document) {
+bool SetListedNumber(std::string_view text, ListedDocument& document, CellKind cell) {
   std::string written = ListedText(text);
   const bool is_spoilt = written.starts_with('#');
   if (!is_spoilt && (IsNone(written) || identity::IsPlaceholderNumber(written))) return false;
@@ -90,14 +89,33 @@ bool SetListedNumber(std::string_view text, ListedDocument& document) {
   constexpr size_t kShortestNumber = 5;
   if (written.size() > kShortestNumber && written.ends_with('.')) written.pop_back();
   // A table that went through floating point has also lost the zeros in front.
-  constexpr size_t kDigitsInZone = 9;
+
   if ((written.ends_with(".0") || written.ends_with(".00")) && written.rfind('.') >= kDigitsInZone)
     written.resize(written.rfind('.'));
   const identity::Canonical<Bytes> number = identity::CanonicalNumber(written);
   const bool is_readable = number.ok() && number->size() <= kLongestPassportNumber && IsOneNumber(written) &&
+                           !WhySpoilt(written, cell, CellContent::kNumber) &&
                            number->find_first_of("123456789") != Bytes::npos;
   document.number = is_readable ? *number : "";
   return true;
+}
+
+std::string LikelyNumber(const ListedDocument& document) {
+  constexpr size_t kMostLostZeros = 4;
+  std::string number = document.number;
+  if (std::ranges::all_of(number, absl::ascii_isdigit)) {
+    const bool is_short =
+        number.size() < kDigitsInZone && number.size() + kMostLostZeros >= kDigitsInZone && number[0] != '0';
+    return is_short ? std::string(kDigitsInZone - number.size(), '0') + number : "";
+  }
+  // The letters before the first digit are a series, unless all of them are O.
+  const size_t digit = number.find_first_of("0123456789");
+  for (size_t i = number.find_first_not_of('O') == digit ? 0 : digit; i < number.size(); ++i) {
+    if (number[i] == 'O') number[i] = '0';
+    if (number[i] == 'I' || (number[i] == 'L' && document.written_number.find('l') != std::string::npos))
+      number[i] = '1';
+  }
+  return number == document.number ? "" : number;
 }
 
 ListedDocument::Kind DocumentKindOf(std::string_view text) {

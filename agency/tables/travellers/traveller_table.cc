@@ -5,80 +5,53 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 
 #include "base/status_macros.h"
-#include "identity/canonical/country.h"
-#include "tables/proposal/encoding_guess.h"
-#include "tables/spoilt_cell.h"
-#include "tables/table/table.h"
+#include "tables/table/describing_row.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/column_meaning.h"
 #include "tables/text/sum_row.h"
 #include "tables/text/vocabulary.h"
 #include "tables/text/written_date.h"
-#include "tables/travellers/headings.h"
+#include "tables/travellers/column_choice.h"
+#include "tables/travellers/expiry_column.h"
 
 namespace symbolon::office {
 namespace {
 
-constexpr size_t kMaxListSheets = 20;
-constexpr size_t kMaxListRows =
-    2 * kMaxTravellers;  // of a sheet; forms have rows with nothing but their number
 constexpr size_t kMaxSkippedLinesNamed = 10;
-
-using ColumnIndexes = std::vector<size_t>;
-
-absl::Status RefusedTable(const TableRow& row, identity::RejectCode code, bool has_header) {
-  using identity::RejectCode;
-  if (code == RejectCode::kEmptyFile) return ListRefused(kListEmpty, "the file is empty");
-  if (!has_header && code != RejectCode::kBadWorkbook && code != RejectCode::kWorkbookTooLarge) {
-    return ListRefused(
-        kNoTravellerList,
-        "this is neither UN/EDIFACT PAXLST or PNRGOV, nor a CSV or xlsx table with headings such as "
-        "\"Family name\", \"Passport number\" and \"Issuing state\"");
-  }
-  if (code == RejectCode::kBadWorkbook)
-    return ListRefused(kListCutOff, "the workbook is cut off or damaged. Ask the carrier to send it again");
-  return ListRefused(code == RejectCode::kBadEncoding ? kListDamaged : kListTooLarge,
-                     fmt::format("line {}: {}", row.line, identity::ReasonSentence(code)));
-}
-
-// The dates of a list only ever show that a passport has expired. So the order of day and month needs no question.
-std::string LatestReading(const std::string& text) {
-  // A passport prints its month in two languages: "14 ENE/JAN 20".
-  if (const size_t slash = text.find('/'); slash != std::string::npos && slash > 0 &&
-                                           !absl::ascii_isdigit(text[slash - 1]) &&
-                                           text.find('/', slash + 1) == std::string::npos)
-    return LatestReading(text.substr(0, text.find_first_not_of("0123456789")) + " " +
-                         std::string(absl::StripAsciiWhitespace(text.substr(slash + 1))));
-  std::vector<std::string> forms = {text};
-  // No passport on a list has expired before 2000. The two digits of a year stand last, or first among numbers.
-  const size_t last = text.find_last_of("-/. ");
-  if (last != std::string::npos && last + 3 == text.size() && text.find_first_not_of("0123456789") <= 2) {
-    forms.push_back(text.substr(0, last + 1) + "20" + text.substr(last + 1));
-    if (std::ranges::none_of(text, absl::ascii_isalpha)) forms.push_back("20" + text);
-  }
-  if (text.size() > 3 && absl::ascii_isdigit(text.back()) &&
-      text.find_last_not_of("0123456789") + 3 == text.size() && absl::ascii_isalpha(text[text.size() - 3]))
-    forms.push_back(std::string(text).insert(text.size() - 2, "20"));  // 14JAN20
-  std::string latest;
-  for (const std::string& form : forms) {
-    const bool is_day_number = form.size() == 5 && std::ranges::all_of(form, absl::ascii_isdigit);
-    for (const char* const format : {is_day_number ? "DAYS1904" : "DD/MM/YYYY", "MM/DD/YYYY"}) {
-      const identity::Canonical<Bytes> date =
-          ReadDate(form, identity::DateFormat::Parse(format).value_or(identity::DateFormat()),
-                   identity::Calendar::kGregorian);
-      if (date.ok() && date->find('X') == Bytes::npos && !IsStandInDate(*date))
-        latest = std::max(latest, *date);
-    }
-  }
-  return latest;
-}
 
 bool HasAnyDigit(std::string_view text) {
   return std::ranges::any_of(text, absl::ascii_isdigit);
+}
+
+// An empty row of a form has its number.
+bool IsSmallNumber(const std::string& cell) {
+  return cell.size() <= 5 && cell.find_first_not_of("0123456789(). ") == std::string::npos;
+}
+
+bool IsListedDate(const std::string& text) {
+  return text.size() > sizeof "45343" &&
+         std::ranges::any_of(std::initializer_list<const char*>{"DD/MM/YYYY", "MM/DD/YYYY"},
+                             [&](const char* format) {
+                               const identity::Canonical<Bytes> date =
+                                   DateReading{format}.Read(InThisCentury(text, /*year_first=*/false));
+                               return date.ok() && date->find('X') == Bytes::npos;
+                             });
+}
+
+// Splits "X1234567 / 21-Jun-2033". The second text is empty if no date follows the number.
+std::pair<std::string, std::string> NumberAndDate(const std::string& cell) {
+  constexpr char kBetween[] = " /,;()";
+  const size_t end = cell.find_first_of(kBetween, cell.find_first_of("0123456789"));
+  const size_t start = cell.find_first_of("0123456789", end);
+  if (start == std::string::npos) return {cell, ""};
+  const std::string date = cell.substr(start, cell.find_last_not_of(kBetween) + 1 - start);
+  if (std::ranges::all_of(date, absl::ascii_isdigit) || !IsListedDate(date)) return {cell, ""};
+  return {cell.substr(0, end), date};
 }
 
 // "Passport No. X1234567" is "Passport No. " and the number. A series, as in "AB 123456", stays with the number.
@@ -102,244 +75,152 @@ bool IsLabelOfNumber(const std::string& before, const std::string& number) {
   return !may_be_series && std::ranges::count(kLabels, Folded(before)) > 0;
 }
 
-// Which columns of one table are read.
-class TravellerColumns {
+// Reads one of a traveller's documents from each row.
+class DocumentCells {
  public:
-  explicit TravellerColumns(std::vector<std::string> names) : names_(std::move(names)) {
-    for (const std::string& name : names_)
-      headings_.push_back(name.empty() ? Heading::kNone : HeadingOf(name));
-  }
+  DocumentCells(const ListTable& table, const ChosenDocument& columns, const ListOptions& options)
+      : table_(table), columns_(columns), options_(options) {}
 
-  absl::Status Choose(const ListOptions& options, TravellerList& list) {
-    if (HasTablesSideBySide())
-      return ListRefused(
-          kListDamaged,
-          "a second table stands beside the first: put it below, on a sheet or into a file of its own");
-    RETURN_IF_ERROR(ChooseNumber(options, list));
-    FindKindBesideNumber();
-    return ChooseState(options, list);
-  }
-
-  // Of a header further down.
-  bool IsLike(const TravellerColumns& other) const {
-    for (size_t i = 0; i < headings_.size(); ++i) {
-      if (headings_[i] != Heading::kNone &&
-          (i >= other.headings_.size() || other.headings_[i] != headings_[i]))
-        return false;
+  absl::Status ReadDates(TravellerList& list) {
+    if (!columns_.heading.may_be_passport()) return absl::OkStatus();
+    for (const size_t column :
+         columns_.expiry.column ? std::vector{*columns_.expiry.column} : columns_.expiry.candidates) {
+      std::set<std::string> texts;
+      for (const TableRow& row : table_.rows) texts.insert(DateIn(row, column));
+      dates_.try_emplace(column, table_, column, texts);
     }
-    return true;
+    return columns_.expiry.column ? dates_.begin()->second.Ask(options_, list) : absl::OkStatus();
   }
 
-  // A date under a heading that is not known, where no column is known to have the expiry.
-  bool MayHideExpiry(const TableRow& row) const {
-    return With({Heading::kExpiry}).empty() && std::ranges::any_of(With({Heading::kNone}), [&](size_t i) {
-             return i < row.fields.size() && row.fields[i].size() > sizeof "45343" &&
-                    !MeaningOf(names_[i]).sure && !LatestReading(ListedText(row.fields[i])).empty();
-           });
-  }
-
-  Traveller Read(const TableRow& row) const {
-    const auto cell = [&](std::optional<size_t> i) {
-      return i && *i < row.fields.size() ? ListedText(row.fields[*i]) : "";
-    };
-    Traveller traveller{.line = row.line,
-                        .birth_date = cell(Nearest(Heading::kBirthDate)),
-                        .nationality = cell(Nearest(Heading::kNationality)),
-                        .crew = !IsNone(cell(Nearest(Heading::kRank)))};
-    for (const size_t i : With({Heading::kFamilyName, Heading::kName, Heading::kGivenName}))
-      traveller.name += " " + cell(i);
-    traveller.name = HasNoWord(traveller.name) && traveller.name.find('?') == std::string::npos
-                         ? ""
-                         : ListedText(traveller.name);
-    std::string number = cell(number_), kind = cell(Nearest(Heading::kDocumentKind));
+  std::optional<ListedDocument> Read(const TableRow& row) const {
+    std::string number = NumberAndDate(ListedCell(row, columns_.number)).first, kind = KindIn(row);
     const size_t start = StartOfNumber(number);
-    if (number_ &&
-        (headings_[*number_] == Heading::kKindAndNumber || NamesPassport(Folded(number.substr(0, start))))) {
+    if (table_.headings[columns_.number] == Heading::kKindAndNumber ||
+        NamesPassport(Folded(number.substr(0, start)))) {
       kind = number.substr(0, start);
       number.erase(0, start);
     } else if (start > 0 && IsLabelOfNumber(number.substr(0, start), number.substr(start))) {
       number.erase(0, start);
     }
-    // Under whatever heading.
-    for (const size_t i : kind.empty() && number_ && headings_[*number_] != Heading::kPassportNumber
-                              ? With({Heading::kNone})
-                              : ColumnIndexes()) {
-      if (NamesIdentityCard(Folded(cell(i)))) kind = "I";
+    ListedDocument document{.kind = IsNone(kind) || !columns_.heading.may_be_passport()
+                                        ? columns_.usual_kind
+                                        : DocumentKindOf(kind)};
+    if (!SetListedNumber(number, document, row.kind(columns_.number))) return std::nullopt;
+    const std::optional<size_t> state = columns_.state.column;
+    document.written_state = state ? ListedCell(row, state) : columns_.state_of_all;
+    document.state_assumed = !state || table_.headings[*state] != Heading::kIssuingState;
+    document.is_state_unclear = !columns_.state.candidates.empty();
+    for (const auto& [column, dates] : dates_) {
+      const std::set<std::string> days = dates.DaysOf(DateIn(row, column));
+      if (columns_.expiry.column) {
+        document.written_expiry = DateIn(row, column);
+        document.expiry = days.empty() ? "" : *days.rbegin();
+        document.is_expiry_unclear = MayHaveExpired(days, options_.today);
+      } else {
+        document.is_expiry_unclear |= !days.empty() && *days.begin() < options_.today;
+      }
     }
-    ListedDocument document{.kind = DocumentKindOf(IsNone(kind) ? "" : kind)};
-    if (!number_ || !SetListedNumber(number, document)) return traveller;
-    // SetListedNumber has repaired or refused a changed number.
-    const auto spoilt = WhySpoilt(number, row.kind(*number_), CellContent::kNumber);
-    if (spoilt && spoilt != identity::RejectCode::kChangedNumber) document.number.clear();
-    document.written_state = state_ ? cell(state_) : state_of_all_;
-    document.state_assumed = !state_ || headings_[*state_] != Heading::kIssuingState;
-    document.written_expiry = cell(Nearest(Heading::kExpiry));
-    document.expiry = LatestReading(document.written_expiry);
-    traveller.documents.push_back(std::move(document));
-    return traveller;
+    return document;
+  }
+
+  // Tells whether no column is known to have the expiry, although the row has a date under an unknown heading.
+  bool MayMissExpiry(const TableRow& row) const {
+    return dates_.empty() && table_.With({Heading::kExpiry}).empty() &&
+           std::ranges::any_of(table_.With({Heading::kNone}), [&](size_t i) {
+             return IsListedDate(ListedCell(row, i)) && !MeaningOf(table_.names[i]).sure;
+           });
   }
 
  private:
-  // A person may have two passports, but not two family names with a passport after each.
-  bool HasTablesSideBySide() const {
-    const ColumnIndexes numbers =
-        With({Heading::kPassportNumber, Heading::kDocumentNumber, Heading::kKindAndNumber});
-    const bool has_gap =
-        !numbers.empty() &&
-        std::count(names_.begin() + static_cast<std::ptrdiff_t>(numbers[0]), names_.end(), "") > 0;
-    return (numbers.size() > 1 || has_gap) &&
-           std::ranges::any_of(std::initializer_list<Heading>{Heading::kFamilyName, Heading::kName},
-                               [&](Heading heading) {
-                                 const ColumnIndexes names = With({heading});
-                                 return names.size() > 1 && std::ranges::any_of(numbers, [&](size_t i) {
-                                          return i > names.front() && i < names.back();
-                                        });
-                               });
+  std::string DateIn(const TableRow& row, size_t column) const {
+    return column == columns_.number ? NumberAndDate(ListedCell(row, column)).second
+                                     : ListedCell(row, column);
   }
 
-  // "XY_TYPE" beside "XY_NUMBER"
-  void FindKindBesideNumber() {
-    if (!number_ || !With({Heading::kDocumentKind}).empty()) return;
-    const std::string number = Folded(names_[*number_]), start = number.substr(0, number.find(' ')) + " ";
-    for (const size_t i : With({Heading::kNone})) {
-      const std::string name = Folded(names_[i]);
-      if (name.starts_with(start) && NamesKind(name)) headings_[i] = Heading::kDocumentKind;
+  // Some forms have one column for a code, and another for the name of any other document. In doubt, it is a passport.
+  std::string KindIn(const TableRow& row) const {
+    std::string kind = ListedCell(row, columns_.kind.column);
+    for (const size_t column : columns_.kind.candidates) {
+      const std::string cell = ListedCell(row, column);
+      if (!IsNone(cell) && (kind.empty() || DocumentKindOf(cell) == ListedDocument::Kind::kPassport))
+        kind = cell;
     }
+    if (!kind.empty() || columns_.heading.paper != DocumentHeading::kDocument) return kind;
+    const auto names_card = [&](size_t i) { return NamesIdentityCard(Folded(ListedCell(row, i))); };
+    return std::ranges::any_of(table_.With({Heading::kNone}), names_card) ? "I" : "";
   }
 
-  ColumnIndexes With(std::initializer_list<Heading> wanted) const {
-    ColumnIndexes found;
-    for (const Heading heading : wanted) {
-      for (size_t i = 0; i < headings_.size(); ++i) {
-        if (headings_[i] == heading && !names_[i].empty()) found.push_back(i);
-      }
-    }
-    return found;
-  }
-
-  // A crew list has "Expiry" after the passport, and again after the seaman's book. A kind stands before its number.
-  std::optional<size_t> Nearest(Heading heading) const {
-    const ColumnIndexes found = With({heading});
-    if (found.empty()) return std::nullopt;
-    const auto after = std::ranges::upper_bound(found, number_.value_or(0));
-    if (heading == Heading::kDocumentKind && after != found.begin()) return *(after - 1);
-    return after == found.end() ? found.back() : *after;
-  }
-
-  // The columns' names are the answers. Tables with the same choices share the question.
-  Question Ask(const std::string& what, const ColumnIndexes& columns, const TravellerList& list) const {
-    Question question{.kind = Question::Kind::kColumn, .id = "column:" + what, .text = what};
-    for (const size_t i : columns) {
-      const bool is_unique = std::ranges::count(names_, names_[i]) == 1;
-      question.choices.push_back({is_unique ? names_[i] : fmt::format("{} ({})", names_[i], i + 1)});
-    }
-    size_t others = 0;
-    for (const Question& asked : list.questions) {
-      if (asked.kind != question.kind || asked.text != what) continue;
-      std::vector<Question::Choice> named = asked.choices;
-      std::erase_if(named, [](const Question::Choice& choice) { return !choice.reads.empty(); });  // a state
-      if (std::ranges::equal(named, question.choices, {}, &Question::Choice::answer,
-                             &Question::Choice::answer))
-        return asked;
-      ++others;
-    }
-    if (others > 0) question.id += fmt::format(":{}", others + 1);
-    question.column = list.sources.back();
-    return question;
-  }
-
-  // The column that the answer names, if it names one.
-  static absl::StatusOr<std::optional<size_t>> Settle(Question& question, const ColumnIndexes& columns,
-                                                      const ListOptions& options, TravellerList& list) {
-    RETURN_IF_ERROR(question.Take(options.answers));
-    if (std::ranges::count(list.questions, question.id, &Question::id) == 0)
-      list.questions.push_back(question);
-    const size_t chosen = std::ranges::find(question.choices, question.answer, &Question::Choice::answer) -
-                          question.choices.begin();
-    return chosen < columns.size() ? std::optional(columns[chosen]) : std::nullopt;
-  }
-
-  absl::Status ChooseNumber(const ListOptions& options, TravellerList& list) {
-    ColumnIndexes columns = With({Heading::kPassportNumber});
-    if (columns.empty()) columns = With({Heading::kDocumentNumber, Heading::kKindAndNumber});
-    if (columns.size() == 1) {
-      number_ = columns[0];
-      return absl::OkStatus();
-    }
-    if (columns.empty()) columns = With({Heading::kPerhapsNumber, Heading::kNone});
-    if (columns.empty())
-      return ListRefused(kNoTravellerList,
-                         "the table has no column for passport numbers, such as \"Passport number\"");
-    Question question = Ask("number", columns, list);
-    ASSIGN_OR_RETURN(number_, Settle(question, columns, options, list));
-    return absl::OkStatus();
-  }
-
-  // Refugees, and citizens of two states, have passports that their nationality does not tell. So it is only a choice.
-  absl::Status ChooseState(const ListOptions& options, TravellerList& list) {
-    ColumnIndexes columns = With({Heading::kIssuingState});
-    if (columns.size() == 1) {
-      state_ = columns[0];
-      return absl::OkStatus();
-    }
-    if (columns.empty()) columns = With({Heading::kPerhapsState, Heading::kNationality});
-    const auto named = options.answers.find("column:state");
-    const bool has_none = columns.empty();
-    for (const size_t i : With({Heading::kNone})) {
-      if (i != number_ && (has_none || (named != options.answers.end() && named->second == names_[i])))
-        columns.push_back(i);
-    }
-    Question question = Ask("state", columns, list);
-    const auto said = options.answers.find(question.id);
-    if (said != options.answers.end() && identity::CanonicalCountry(said->second).ok() &&
-        std::ranges::count(question.choices, said->second, &Question::Choice::answer) == 0)
-      question.choices.push_back({said->second, said->second});
-    if (said != options.answers.end() && question.choices.empty())
-      return absl::InvalidArgumentError(
-          fmt::format("the answer to \"{}\" must be the code of a state, such as VNM", question.id));
-    ASSIGN_OR_RETURN(state_, Settle(question, columns, options, list));
-    if (!state_) state_of_all_ = question.answer;
-    return absl::OkStatus();
-  }
-
-  std::vector<std::string> names_;
-  std::vector<Heading> headings_;
-  std::optional<size_t> number_, state_;
-  std::string state_of_all_;
+  const ListTable& table_;
+  const ChosenDocument& columns_;
+  const ListOptions& options_;
+  std::map<size_t, ExpiryColumn> dates_;  // by column
 };
 
 // Tells the travellers of one table from the rest of the form. In doubt, a row is a traveller who is not checked.
 class TravellerRows {
  public:
-  TravellerRows(const Table& table, const TravellerColumns& columns, TravellerList& list)
-      : width_(table.header().fields.size()), columns_(columns), list_(list) {}
+  TravellerRows(const ListTable& table, TravellerList& list)
+      : table_(table), width_(table.names.size()), list_(list) {}
+
+  absl::Status Read(const std::vector<ChosenDocument>& documents, const ListOptions& options) {
+    for (const ChosenDocument& document : documents)
+      RETURN_IF_ERROR(documents_.emplace_back(table_, document, options).ReadDates(list_));
+    for (const TableRow& row : table_.rows) RETURN_IF_ERROR(Take(row));
+    if (table_.lacks_line_end && is_short_)
+      return ListRefused(kListCutOff, fmt::format("the list is cut off in line {}, which lacks cells and its "
+                                                  "line end. Ask the carrier to send it again",
+                                                  table_.rows.back().line));
+    if (skipped_.empty()) return absl::OkStatus();
+    const char* const more = skipped_.size() > kMaxSkippedLinesNamed ? ", …" : "";
+    skipped_.resize(std::min(skipped_.size(), kMaxSkippedLinesNamed));
+    list_.remarks.push_back({"skipped",
+                             fmt::format("{}: lines without a traveller: {}{}", list_.sources[table_.source],
+                                         fmt::join(skipped_, ", "), more),
+                             skipped_});
+    return absl::OkStatus();
+  }
+
+ private:
+  Traveller TravellerIn(const TableRow& row) const {
+    const auto cell = [&](Heading heading) {
+      const std::vector<size_t> columns = table_.With({heading});
+      return columns.empty() ? "" : ListedCell(row, columns[0]);
+    };
+    Traveller traveller{.source = table_.source,
+                        .line = row.line,
+                        .birth_date = cell(Heading::kBirthDate),
+                        .nationality = cell(Heading::kNationality),
+                        .crew = !IsNone(cell(Heading::kRank))};
+    for (const size_t i : table_.With({Heading::kFamilyName, Heading::kName, Heading::kGivenName}))
+      traveller.name += " " + ListedCell(row, i);
+    traveller.name = HasNoWord(traveller.name) && traveller.name.find('?') == std::string::npos
+                         ? ""
+                         : ListedText(traveller.name);
+    for (const DocumentCells& cells : documents_) {
+      std::optional<ListedDocument> document = cells.Read(row);
+      // A further column may say "no" or "not needed".
+      if (document && (&cells == documents_.data() || HasAnyDigit(document->written_number) ||
+                       document->written_number.starts_with('#')))
+        traveller.documents.push_back(*std::move(document));
+    }
+    return traveller;
+  }
 
   absl::Status Take(const TableRow& row) {
-    if (row.problem && identity::IsOfWholeFile(*row.problem)) return RefusedTable(row, *row.problem, true);
-    // An open quotation mark takes all following rows into its cell.
-    if (row.problem == identity::RejectCode::kBadQuoting) {
-      return ListRefused(
-          kListDamaged,
-          fmt::format("line {}: a quotation mark is misplaced, or the list is cut off", row.line));
-    }
-    Traveller traveller = columns_.Read(row);
+    Traveller traveller = TravellerIn(row);
     const bool has_number =
-        !traveller.documents.empty() && HasAnyDigit(traveller.documents[0].written_number);
-    if (!has_number && header_score_(Bounded(row)) > 0) return TakeHeader(row);
-    const bool is_numbering = std::ranges::all_of(row.fields, IsSmallNumber);
-    const bool is_label = IsOfTheForm(row, traveller);
-    const auto filled =
-        std::ranges::count_if(row.fields, [](const std::string& cell) { return !cell.empty(); });
+        std::ranges::any_of(traveller.documents, HasAnyDigit, &ListedDocument::written_number);
+    const auto filled = std::ssize(row.fields) - std::ranges::count(row.fields, "");
     // The master's name may stand below the word "signature".
-    const bool is_remark = is_label || (after_label_ && !has_number && filled <= 2);
+    const bool is_remark = IsOfTheForm(row, traveller) || (after_label_ && !has_number && filled <= 2);
     is_short_ = !is_remark && row.fields.size() < width_ && !were_short_;
-    if (is_numbering) return absl::OkStatus();
+    if (std::ranges::all_of(row.fields, IsSmallNumber)) return absl::OkStatus();
     after_label_ = is_remark;
     if (is_remark || (traveller.name.empty() && traveller.documents.empty())) {
       skipped_.push_back(row.line);
       return absl::OkStatus();
     }
-    if (!std::exchange(has_traveller_, true) && columns_.MayHideExpiry(row))
+    if (!std::exchange(has_traveller_, true) && !documents_.empty() && documents_[0].MayMissExpiry(row))
       list_.remarks.push_back(
           {"no_expiry",
            "No column is known to have the expiry dates, so they are not checked. Name it \"Expiry date\"."});
@@ -347,130 +228,39 @@ class TravellerRows {
     traveller.row_damaged = row.problem == identity::RejectCode::kBadCharacter ||
                             (row.problem && row.fields.size() > width_ && !row.fields.back().empty());
     if (traveller.row_damaged) traveller.documents.clear();
-    traveller.source = list_.sources.size() - 1;
     return list_.Add(std::move(traveller));
-  }
-
-  // Whether the last row is the first that lacks cells.
-  bool ends_short() const { return is_short_; }
-
-  void Remark() const {
-    if (skipped_.empty()) return;
-    const std::vector<uint64_t> lines(
-        skipped_.begin(),
-        skipped_.begin() + static_cast<std::ptrdiff_t>(std::min(skipped_.size(), kMaxSkippedLinesNamed)));
-    list_.remarks.push_back({"skipped",
-                             fmt::format("{}: lines without a traveller: {}{}", list_.sources.back(),
-                                         fmt::join(lines, ", "), lines.size() < skipped_.size() ? ", …" : ""),
-                             lines});
-  }
-
- private:
-  // An empty row of a form has its number, and a row below the header may number the columns: "(3)".
-  static bool IsSmallNumber(const std::string& cell) {
-    return cell.size() <= 5 && cell.find_first_not_of("0123456789(). ") == std::string::npos;
   }
 
   // A traveller may be born in Port of Spain, or be called Firma. A box of the form may have an IMO number.
   bool IsOfTheForm(const TableRow& row, const Traveller& traveller) const {
-    if (!traveller.documents.empty() && !traveller.documents[0].number.empty())
+    if (std::ranges::any_of(traveller.documents,
+                            [](const ListedDocument& one) { return !one.number.empty(); }))
       return std::ranges::count_if(row.fields, IsFormLabel) >= 2 ||
              (traveller.name.empty() && IsSumRow(row.fields, width_));
     const auto first = std::ranges::find_if_not(row.fields, IsSmallNumber);
-    return (first != row.fields.end() && IsFormLabel(*first)) || IsSumRow(row.fields, width_);
+    const bool is_alone = std::ranges::count(row.fields, "") + 1 == std::ssize(row.fields);
+    return (first != row.fields.end() && (IsFormLabel(*first) || (is_alone && IsTitleOfTable(*first)))) ||
+           IsSumRow(row.fields, width_) || DescribesColumns(row.fields, table_.names);
   }
 
-  static std::vector<std::string> Bounded(const TableRow& row) {
-    std::vector<std::string> names;
-    std::ranges::transform(row.fields, std::back_inserter(names), ListedText);
-    return names;
-  }
-
-  absl::Status TakeHeader(const TableRow& row) const {
-    if (TravellerColumns(Bounded(row)).IsLike(columns_)) return absl::OkStatus();
-    return ListRefused(kListDamaged, fmt::format("line {}: a second table with other columns begins: put it "
-                                                 "on a sheet or into a file of its own",
-                                                 row.line));
-  }
-
+  const ListTable& table_;
   const size_t width_;
-  const TravellerColumns& columns_;
   TravellerList& list_;
-  TravellerHeaderScore header_score_;
+  std::vector<DocumentCells> documents_;
   std::vector<uint64_t> skipped_;
-  bool has_traveller_ = false, after_label_ = false, is_short_ = false, were_short_ = false;
+  bool has_traveller_ = false, after_label_ = false, were_short_ = false;
+  bool is_short_ = false;  // The last row is the first that lacks cells.
 };
-
-absl::Status ReadSheet(Table& table, const ListFile& file, const ListOptions& options, TravellerList& list) {
-  TravellerColumns columns(table.header().fields);
-  RETURN_IF_ERROR(columns.Choose(options, list));
-  TravellerRows rows(table, columns, list);
-  TableRow row;
-  uint64_t last_line = 0;
-  for (size_t count = 0;; ++count) {
-    ASSIGN_OR_RETURN(const bool more, table.Next(row));
-    if (!more) break;
-    if (count == kMaxListRows)
-      return ListRefused(kListTooLarge,
-                         fmt::format("the table has more than {} rows: divide it", kMaxListRows));
-    RETURN_IF_ERROR(rows.Take(row));
-    last_line = row.line;
-  }
-  // In UTF-16, a zero follows the line end.
-  const size_t end = file.bytes.find_last_not_of(std::string_view("\0\x1A", 2));
-  const bool ends_line = end != ByteView::npos && (file.bytes[end] == '\n' || file.bytes[end] == '\r');
-  if (!table.is_workbook() && rows.ends_short() && !ends_line) {
-    return ListRefused(kListCutOff,
-                       fmt::format("the list is cut off in line {}, which lacks cells and its line "
-                                   "end. Ask the carrier to send it again",
-                                   last_line));
-  }
-  rows.Remark();
-  return absl::OkStatus();
-}
-
-absl::StatusOr<std::unique_ptr<Table>> OpenForm(ByteView bytes, const std::string& encoding,
-                                                const std::string& sheet) {
-  ASSIGN_OR_RETURN(
-      std::unique_ptr<Table> table,
-      Table::Open(FileOfBytes(bytes), {encoding, {}, sheet, /*is_form=*/true}, TravellerHeaderScore()));
-  if (const auto problem = table->header().problem) return RefusedTable(table->header(), *problem, false);
-  return table;
-}
 
 }  // namespace
 
-absl::Status ReadTravellerTable(const ListFile& file, const ListOptions& options, TravellerList& list) {
-  ASSIGN_OR_RETURN(EncodingGuess encoding, GuessEncoding(FileOfBytes(file.bytes), options.answers));
-  ASSIGN_OR_RETURN(const std::unique_ptr<Table> table, OpenForm(file.bytes, encoding.encoding, ""));
-  if (encoding.question && std::ranges::count(list.questions, "encoding", &Question::id) == 0) {
-    // Numbers and codes are the same in all code pages.
-    encoding.question->open = false;
-    list.questions.push_back(*std::move(encoding.question));
-  }
-  if (table->sheets().size() < 2) {
-    list.sources.push_back(file.name);
-    return ReadSheet(*table, file, options, list);
-  }
-  if (table->sheets().size() > kMaxListSheets)
-    return ListRefused(kListTooLarge,
-                       fmt::format("the workbook has more than {} lists: divide it", kMaxListSheets));
-  for (const Table::SheetFit& sheet : table->sheets()) {
-    list.sources.push_back(fmt::format("{}, {}", file.name, ListedText(sheet.name)));
-    ASSIGN_OR_RETURN(const std::unique_ptr<Table> one, OpenForm(file.bytes, encoding.encoding, sheet.name));
-    RETURN_IF_ERROR(Annotate(ReadSheet(*one, file, options, list), "sheet " + ListedText(sheet.name)));
-  }
+absl::Status ReadTravellerTables(const std::vector<ListTable>& tables, const ListOptions& options,
+                                 TravellerList& list) {
+  ASSIGN_OR_RETURN(const auto documents, ChooseListColumns(tables, options.answers, list));
+  for (size_t i = 0; i < tables.size(); ++i)
+    RETURN_IF_ERROR(
+        Annotate(TravellerRows(tables[i], list).Read(documents[i], options), list.sources[tables[i].source]));
   return absl::OkStatus();
-}
-
-bool IsTravellerTable(ByteView bytes) {
-  // Every byte is a letter of this code page, and UTF-8 and UTF-16 are still recognised.
-  const absl::StatusOr<std::unique_ptr<Table>> table = OpenForm(bytes, "windows-1252", "");
-  return table.ok() && std::ranges::any_of((*table)->header().fields, [](const std::string& name) {
-           const Heading heading = HeadingOf(name);
-           return heading == Heading::kPassportNumber || heading == Heading::kDocumentNumber ||
-                  heading == Heading::kKindAndNumber;
-         });
 }
 
 }  // namespace symbolon::office

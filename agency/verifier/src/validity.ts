@@ -6,10 +6,14 @@ const EXPIRING = ['identity_document', 'travel_document', 'protection_status'];
 // Where a machine-readable zone of each length has the date.
 const EXPIRY_AT: Record<number, number> = { 92: 39, 73: 58, 89: 66 };
 const LONGEST_YEARS = 50;
+const NO_EXPIRY = '2099-12-31';
 
 function expiryInZone(zone: string, today: string): string | undefined {
   const at = EXPIRY_AT[zone.length];
-  const day = at && /^(\d\d)(\d\d)(\d\d)/.exec(zone.slice(at));
+  const field = at ? zone.slice(at, at + 6) : '';
+  // Viet Nam's cards had no zone in 1999, so there that year means "no end".
+  if (/^(<{6}|9{6}|0{6})$/.test(field) || (/^[^PV].VNM/.test(zone) && /^99(1231|0101)$/.test(field))) return NO_EXPIRY;
+  const day = /^(\d\d)(\d\d)(\d\d)/.exec(field);
   return day ? `${2000 + Number(day[1]) > parseInt(today) + LONGEST_YEARS ? 19 : 20}${day.slice(1).join('-')}` : undefined;
 }
 

@@ -14,6 +14,7 @@
 #include "identity/canonical/certificate_lines.h"
 #include "identity/canonical/folded_name.h"
 #include "identity/canonical/latin_name.h"
+#include "identity/canonical/name_titles.h"
 #include "identity/canonical/unicode.h"
 
 namespace symbolon::identity {
@@ -246,15 +247,29 @@ std::vector<Record> RespelledPeople(const LookupProfile& profile, const Record& 
   return people;
 }
 
+Record WithPlainNames(Record person) {
+  for (const Slot& slot : person.type->slots) {
+    std::optional<Bytes>& name = person.values[slot.number];
+    if (!name || (slot.type != ValueType::kName && slot.type != ValueType::kLatinName)) continue;
+    const bool is_latin = slot.type == ValueType::kLatinName;
+    const Bytes plain(WithoutTitles(is_latin ? absl::StrReplaceAll(*name, {{"<", " "}}) : *name));
+    if (!plain.empty()) name = is_latin ? absl::StrReplaceAll(plain, {{" ", "<"}}) : plain;
+  }
+  return person;
+}
+
 }  // namespace
 
 std::vector<Bytes> FurtherQuestions(const LookupProfile& profile, const Record& person) {
-  if (profile.name == "heard") return {};  // it has its own spellings
+  const Record plain = WithPlainNames(person);
+  std::vector<Record> others;
+  if (profile.name != "heard")  // It has its own spellings.
+    others = profile.is_certificate() ? RespelledPapers(plain) : RespelledPeople(profile, plain);
+  others.insert(others.begin(), plain);
   const std::vector<Bytes> asked = LookupQuestions(profile, person);
   // A spelling may have several questions. The first of each goes before the second of any.
   NameGuesses questions;
-  for (const Record& other :
-       profile.is_certificate() ? RespelledPapers(person) : RespelledPeople(profile, person)) {
+  for (const Record& other : others) {
     int turn = 0;
     for (Bytes& question : LookupQuestions(profile, other)) {
       if (std::ranges::count(asked, question) == 0) questions.push_back({turn++, std::move(question)});

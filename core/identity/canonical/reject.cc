@@ -95,6 +95,19 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "The text is longer than 64 KiB. Perhaps a closing quotation mark is missing."},
     {RejectCode::kRowTooLong, "row_too_long",
      "The row is longer than 1 MiB. Perhaps a closing quotation mark is missing."},
+    {RejectCode::kDescribingRow, "describing_row",
+     "This row only describes the columns, so it counts as a part of the header."},
+    {RejectCode::kTitleInName, "title_in_name",
+     "This name seems to have a title or a remark, such as Miss, Late or Baby of. Look-ups without it will "
+     "not find the person. Remove it, or set remove_titles = true in the mapping."},
+    {RejectCode::kLegacyFont, "legacy_font",
+     "This cell has a font from before Unicode, such as VNI-Times or SutonnyMJ, which draws other letters "
+     "than the cell holds. Convert the workbook to Unicode before you publish it."},
+    {RejectCode::kNotForeseen, "not_foreseen",
+     "This row contradicts a constant of the mapping, or has a text that the mapping does not list. Propose "
+     "the mapping again."},
+    {RejectCode::kOtherCentury, "other_century",
+     "Borders read the expiry date in this machine-readable zone as a day of another century."},
     {RejectCode::kBadQuoting, "bad_quoting",
      "A quotation mark is missing or not doubled. Save the table again from the spreadsheet program."},
     {RejectCode::kPartialInCalendar, "partial_in_calendar",

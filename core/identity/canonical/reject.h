@@ -86,6 +86,11 @@ enum class RejectCode : uint8_t {
   kMarkedRow,  // "(cancelled)" in a name or number
   kOtherSheet,
   kStatusNotApplied,  // of a refused row
+  kDescribingRow,     // It stands below the header, and only describes the columns.
+  kTitleInName,
+  kLegacyFont,    // The font draws other letters than the cell has.
+  kNotForeseen,   // The row states something that the mapping does not expect.
+  kOtherCentury,  // Verifiers read the zone's expiry date in another century.
   // A whole file.
   kNoHeader,  // none of the first lines has a column of the mapping
   kMissingColumn,

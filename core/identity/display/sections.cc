@@ -113,6 +113,7 @@ constexpr CertificateRow kIdentityDocumentRows[] = {
 constexpr CertificateSection kIdentitySections[] = {{"holder", kHolder}, {"document", kIdentityDocumentRows}};
 
 constexpr CertificateRow kTravelDocumentRows[] = {
+    {"document_kind", "{card_or_visa}", "{card_or_visa.en}"},
     {"document_number", "{document_number}"},
     {"issuing_country", "{issuing_state}", "{issuing_state.en}"},
     {"issuing_authority", "{issuing_authority}"},

@@ -60,7 +60,7 @@ TEST(Mapping, EverySetting) {
   EXPECT_EQ(m.fields[0].ReportedColumn(), "a+b");
   EXPECT_EQ(m.fields[1].date_format.order(), "DMY");
   EXPECT_EQ(m.fields[1].calendar, identity::Calendar::kBuddhist);
-  EXPECT_EQ(m.fields[1].drop_below_year_if->first, "est");
+  EXPECT_EQ(m.fields[1].drop_below_year_if->column, "est");
   EXPECT_EQ(m.fields[2].values->at("ชาย"), "M");
   EXPECT_EQ(m.fields[5].constant, "THA");
 }

@@ -21,7 +21,7 @@ absl::StatusOr<TravellerList> ListOf(const std::vector<std::string>& texts, cons
   std::vector<ListFile> files;
   files.reserve(texts.size());
   for (const std::string& text : texts) files.push_back({fmt::format("file{}", files.size() + 1), text});
-  return ReadTravellerList(files, {answers, accept_incomplete, 2026});
+  return ReadTravellerList(files, {answers, accept_incomplete, "2026-06-15"});
 }
 
 // "NAME: STATE NUMBER; ..." for each traveller. '-' is not known, and '~' assumed.
@@ -271,7 +271,8 @@ TEST(TravellerTable, ReadsFalForm5) {
   const TravellerList list = *ListOf({kCrewList});
   EXPECT_EQ(list.travellers[0].documents[0].expiry, "2029-04-03") << "the later of its two readings";
   EXPECT_EQ(list.travellers[1].documents[0].expiry, "2020-03-12");
-  EXPECT_THAT(list.remarks.at(0).numbers, ElementsAre(21, 22));
+  EXPECT_THAT(list.remarks.at(0).numbers, ElementsAre(14)) << "the row that numbers the columns";
+  EXPECT_THAT(list.remarks.at(1).numbers, ElementsAre(21, 22));
 }
 
 TEST(TravellerTable, ReadsEverySheetOfAWorkbook) {
@@ -289,7 +290,7 @@ TEST(TravellerTable, ReadsEverySheetOfAWorkbook) {
                             book.Texts({"", "", "No.", "Country", "Expiry", "No.", "Expiry"}) +
                             book.Texts({"Bo", "AB", "X1", "TH", "2030-01-02", "S7", "2020-01-02"}));
   const std::string file = book.File();
-  EXPECT_THAT(Aboard(file), ElementsAre("Lim: USA 001234567", "Bo (crew): THA X1"));
+  EXPECT_THAT(Aboard(file), ElementsAre("Lim: USA 001234567; visa", "Bo (crew): THA X1; other"));
   EXPECT_EQ(ListOf({file})->travellers[1].documents[0].expiry, "2030-01-02");
   EXPECT_THAT(ListOf({file})->sources, ElementsAre("file1, FAL 6", "file1, Crew"));
   EXPECT_TRUE(IsTravellerList(file));
@@ -319,9 +320,9 @@ TEST(TravellerTable, AsksBeforeItTakesTheNationality) {
 }
 
 TEST(TravellerTable, AsksWhichColumnHasTheNumber) {
-  const std::string text = "Name,Passport no,Passport no,Issuing state\nA,X1,X2,VNM\n";
-  EXPECT_THAT(Aboard(text), ElementsAre("column:number? Passport no (2)|Passport no (3)"));
-  EXPECT_THAT(Aboard(text, {{"column:number", "Passport no (3)"}}), ElementsAre("A: VNM X2"));
+  const std::string text = "Name,ID no,ID no,Issuing state\nA,X1,X2,VNM\n";
+  EXPECT_THAT(Aboard(text), ElementsAre("column:number? ID no (2)|ID no (3)"));
+  EXPECT_THAT(Aboard(text, {{"column:number", "ID no (3)"}}), ElementsAre("A: VNM X2; other"));
   EXPECT_THAT(Aboard("ID,Name,Issuing state\n1,A,VNM\n"), ElementsAre("column:number? ID"));
 }
 
@@ -361,14 +362,15 @@ TEST(TravellerTable, ASpoiltNumberIsNotAskedFor) {
                   "F (damaged): ", "H: "));
 }
 
-TEST(TravellerTable, AnExpiryDateIsItsLatestReading) {
+TEST(TravellerTable, AnExpiryDateWithTwoReadingsIsInDoubt) {
   const TravellerList list =
       *ListOf({"Name,Passport,Issuing state,Expiry\nA,X1,VN,12-Mar-24\nB,X2,VN,30/01/24\n"
                "C,X3,VN,43831\nD,X4,VN,soon\n"});
   std::vector<std::string> days;
   days.reserve(list.travellers.size());
   for (const Traveller& one : list.travellers) days.push_back(one.documents.at(0).expiry);
-  EXPECT_THAT(days, ElementsAre("2024-03-12", "2030-01-24", "2024-01-02", ""));
+  EXPECT_THAT(days, ElementsAre("2024-03-12", "2030-01-24", "2020-01-01", ""));
+  EXPECT_TRUE(list.travellers[1].documents[0].is_expiry_unclear);
   EXPECT_EQ(list.remarks.at(0).sentence, "Expiry dates that cannot be read, and are not checked: 1.");
 }
 
@@ -392,14 +394,12 @@ TEST(TravellerList, AFileThatIsGivenTwiceGetsARemark) {
   EXPECT_EQ(list->remarks[0].sentence, "Travellers who repeat an earlier one: 2.");
 }
 
-TEST(TravellerTable, ACutOrDoubledTableIsRefused) {
+TEST(TravellerTable, ACutTableIsRefused) {
   const std::string text = "No,Name,Passport,Issuing state\n1,A,X1,VNM\n";
   for (const char* rest : {"2", "2,B", "2,B,X90"}) EXPECT_EQ(RefusalOf({text + rest}), kListCutOff) << rest;
   EXPECT_EQ(RefusalOf({text + "2,\"B,X2,VNM\n3,C,X3,VNM\n"}), kListDamaged);
   EXPECT_THAT(Aboard(text + "2,B,X2,VNM"), ElementsAre("A: VNM X1", "B: VNM X2"));
   EXPECT_THAT(Aboard(text + "Page 2,,,\n" + text), ElementsAre("A: VNM X1", "A: VNM X1"));
-  EXPECT_THAT(Aboard(text + "Name,Rank,Nationality,Passport\nB,AB,VNM,X2\n"),
-              ElementsAre(HasSubstr("line 3: a second table")));
 }
 
 TEST(TravellerTable, OtherFilesAreNoLists) {

@@ -8,7 +8,7 @@
 namespace symbolon::office {
 namespace {
 
-constexpr char kCheckPosition[] = "records checked below";
+constexpr char kCheckPosition[] = "records checked below", kWithoutCards[] = "no cards up to batch";
 
 std::string SealsReadSetting(Vault& vault) {
   return fmt::format("seals read {}", vault.log().office());
@@ -28,6 +28,15 @@ absl::Status CheckStore::SetPosition(RecordId next) {
 
 absl::Status CheckStore::ClearPosition() {
   return Settings(database_).Remove(kCheckPosition);
+}
+
+absl::StatusOr<RecordId> CheckStore::LastBatchWithoutCards() {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> first, Settings(database_).Number(kWithoutCards));
+  return RecordId(first.value_or(0));
+}
+
+absl::Status CheckStore::NoteBatchWithoutCards(RecordId first) {
+  return Settings(database_).Set(kWithoutCards, first.value());
 }
 
 absl::StatusOr<bool> CheckStore::HasReadSeals() {

@@ -27,6 +27,9 @@ class CheckStore {
   // These keep whether the actor's office has reread the earlier seals in OpenCRVS.
   absl::StatusOr<bool> HasReadSeals();
   absl::Status NoteSealsRead();
+  // These keep the first id of the batch up to which the vault has no card or visa among its travel documents.
+  absl::StatusOr<RecordId> LastBatchWithoutCards();
+  absl::Status NoteBatchWithoutCards(RecordId first);
   // Returns the versions from `first` to before `end`.
   absl::StatusOr<std::vector<VersionOutline>> Versions(RecordId first, RecordId end);
   // Returns the keys under which a version was filed earlier.

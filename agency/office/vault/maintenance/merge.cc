@@ -408,7 +408,8 @@ class Merger {
     if (!absl::IsNotFound(other.status())) RETURN_IF_ERROR(other.status());
     ASSIGN_OR_RETURN(const bool is_valid, IsValid(id));
     ASSIGN_OR_RETURN(const bool is_other_valid, IsValid(other_id));
-    if (other.ok() && other->record.type != own.record.type) return absl::OkStatus();
+    if (other.ok() && (other->record.type != own.record.type || IsOfOtherSeries(*other, own.record)))
+      return absl::OkStatus();
     const bool is_same =
         !other.ok() ||
         (by == RecordIndex::kPerson ? identity::PersonMark(own.record) == identity::PersonMark(other->record)

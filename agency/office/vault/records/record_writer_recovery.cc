@@ -10,12 +10,14 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "identity/travel_documents.h"
 #include "office/vault/records/record_writer.h"
 #include "office/vault/recovery/fallback.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/vault_format.h"
 
 namespace symbolon::office {
 
@@ -74,8 +76,18 @@ absl::Status RecordWriter::ReleaseHold(uint64_t entry_index) {
 absl::Status RecordWriter::EndNumbers(const std::vector<HeldRecord>& rows) {
   if (rows.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
-  for (const HeldRecord& row : rows)
-    RETURN_IF_ERROR(EndNumber(vault_.search().NumberKey(*row.record.type, row.number)));
+  for (const HeldRecord& row : rows) {
+    RETURN_IF_ERROR(EndNumber(vault_.search().EndedKey(row.record, row.number)));
+    if (identity::TravelKindOf(row.record) == identity::kPassportKind) {
+      // This second key says that the number stays free for cards and visas.
+      RETURN_IF_ERROR(
+          database_.Run("INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING",
+                        vault_.search().EndedKey(row.record, row.number, {}, identity::kPassportKind)));
+    } else if (!identity::SeriesOf(row.record).empty()) {
+      RETURN_IF_ERROR(
+          RefuseProgramsWithoutSources(database_));  // They would not see that this number has ended.
+    }
+  }
   RETURN_IF_ERROR(vault_.shapes().NoteShapes(rows));
   RETURN_IF_ERROR(log_.Add({Act::kRevoke, {}, fmt::format("rows without a record: {}", rows.size())}));
   return transaction.Commit();

@@ -2,6 +2,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "identity/travel_documents.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/vault_storage.h"
 
@@ -25,6 +26,7 @@ absl::StatusOr<std::optional<std::pair<RecordId, HeldRecord>>> FindReplacedDocum
       absl::StatusOr<HeldRecord> old = vault.records().Record(id);
       if (absl::IsNotFound(old.status())) continue;
       RETURN_IF_ERROR(old.status());
+      if (identity::TravelKindOf(old->record) != identity::TravelKindOf(record)) continue;
       const ByteView expiry = old->record.Get("expiry_date");
       if (old->standing == Standing::kValid && (expiry.empty() || expiry >= today))
         return std::pair(id, *std::move(old));

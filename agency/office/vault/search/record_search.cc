@@ -11,6 +11,7 @@
 #include "identity/canonical/number.h"
 #include "identity/canonical/register_number.h"
 #include "identity/same_person.h"
+#include "identity/travel_documents.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/recovery/recovery_notes.h"
@@ -27,6 +28,11 @@ namespace symbolon::office {
 namespace {
 
 constexpr char kIsFiledUnderKey[] = "SELECT 1 FROM records WHERE id = ? AND number = ?";
+
+// The series has small letters, which no number has.
+Bytes NumberInSeries(ByteView series, ByteView number) {
+  return series.empty() ? Bytes(number) : fmt::format("{} {}", series, WithoutSpelling(number));
+}
 
 // Returns the records that an office has ever filed under a number, including erased ones, and whether each still has it.
 absl::StatusOr<std::map<RecordId, bool>> HoldersOfNumber(Vault& vault, const identity::RecordType& type,
@@ -155,6 +161,27 @@ absl::StatusOr<std::optional<RecordId>> RecordSearch::Newest(const identity::Rec
     if (held.ok() && held->number == number) return id;
   }
   return newest;
+}
+
+absl::StatusOr<std::optional<RecordId>> RecordSearch::NewestLike(const identity::Record& record,
+                                                                 ByteView number) {
+  if (identity::TravelKindOf(record).empty()) return Newest(*record.type, number);
+  ASSIGN_OR_RETURN(const std::vector<RecordId> found, WithNumber(*record.type, number));
+  std::optional<RecordId> newest;
+  for (const RecordId id : found) {
+    const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
+    if (held.ok() && identity::SeriesOf(held->record) != identity::SeriesOf(record)) continue;
+    if (held.ok() && held->number == number) return id;
+    if (!newest) newest = id;
+  }
+  return newest;
+}
+
+uint64_t RecordSearch::EndedKey(const identity::Record& record, ByteView number,
+                                std::optional<OfficeId> office, ByteView series) const {
+  return NumberKey(*record.type,
+                   NumberInSeries(series.empty() ? identity::SeriesOf(record) : Bytes(series), number),
+                   office);
 }
 
 absl::StatusOr<std::vector<RecordId>> RecordSearch::WithNumberKey(uint64_t key) {
@@ -290,6 +317,7 @@ absl::StatusOr<std::map<uint64_t, bool>> RecordSearch::KeysBeforeMerge(const ide
       tried[key_of(spelling)] |= is_own && SeparatorsAgree(number, spelling);
     };
     tried.emplace(DoubtKey(key_of(number)), false);
+    tried[key_of(NumberInSeries(identity::SeriesOf(record), number))] |= is_own;
     for (const Bytes& one : former) tried.emplace(key_of(one), false);
     for (const Bytes& spelling : spellings) {
       add(spelling);

@@ -40,6 +40,12 @@ class RecordSearch {
   absl::StatusOr<std::optional<RecordId>> Newest(const identity::RecordType& type, ByteView number);
   // Returns all versions with this NumberKey, the newest first.
   absl::StatusOr<std::vector<RecordId>> WithNumberKey(uint64_t key);
+  // Works like Newest, among the documents of the record's series.
+  absl::StatusOr<std::optional<RecordId>> NewestLike(const identity::Record& record, ByteView number);
+  // Returns the key under which a revoked row without a record ends its number. It is the NumberKey, unless the record has a
+  // series (identity::SeriesOf) or one is given.
+  uint64_t EndedKey(const identity::Record& record, ByteView number, std::optional<OfficeId> office = {},
+                    ByteView series = "") const;
   // Tells whether any version with this number was erased.
   absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
   // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that has

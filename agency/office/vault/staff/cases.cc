@@ -8,6 +8,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "identity/travel_documents.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
 #include "office/vault/database/queries.h"
@@ -129,6 +130,7 @@ absl::Status Cases::Open(const Case& one) {
   if (one.row) number = vault_.search().NumberKey(*one.row->record.type, one.row->number, stored.office);
   ASSIGN_OR_RETURN(const std::vector<Case> earlier, number ? WithNumber(*number) : std::vector<Case>());
   for (const Case& old : earlier) {
+    if (old.row && identity::SeriesOf(old.row->record) != identity::SeriesOf(one.row->record)) continue;
     if (old.source == one.source && old.office == stored.office)
       RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE id = ?", old.id));
   }

@@ -62,6 +62,7 @@ export function next(result: Json): string {
 }
 
 /** "Death certificate"; nothing if that is not known. */
-export function documentOf({ record_type: type }: Json): string {
+export function documentOf({ record_type: type, attributes }: Json): string {
+  if (type === 'travel_document' && String(attributes?.document_code).startsWith('V')) return t('passport.kind.visa');
   return type ? word(hasWords(`document.${type}`) ? 'document' : 'type', type) : '';
 }

@@ -14,7 +14,7 @@ const SAID_AS: Record<string, string> = {
   repeats_row: 'repeats_ended', revoked: 'repeats_ended', birth_was_fraud: 'rests_on_fraud', other_names: 'uncertain_number',
   revived: 'uncertain_number', recovery: 'uncertain_number', lifted: 'uncertain_number',
 };
-const sentenceOf = (reason: string) => word(['other_twin', 'dissolution_removed', 'other_source'].includes(reason) ? 'why' : 'case', SAID_AS[reason] ?? reason);
+const sentenceOf = (reason: string) => word(['other_twin', 'dissolution_removed', 'other_source', 'not_foreseen', 'new_reading'].includes(reason) ? 'why' : 'case', SAID_AS[reason] ?? reason);
 
 /** Translates the attestations and grounds that a text names, as in "(attestation 12: fraud)". */
 export const evidenceIn = (text: string) =>

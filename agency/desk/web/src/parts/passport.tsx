@@ -26,6 +26,7 @@ export interface Passport {
   detail: string;
   zone_matches: boolean;
   expired: boolean;
+  kind_unknown?: boolean;
   office: string;
   other_purposes?: string[];
   left_today?: number;
@@ -59,6 +60,8 @@ function Line({ label, children }: { label: string; children: ComponentChildren 
   );
 }
 
+const NO_EXPIRY = '2099-12-31';
+
 function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
   const nationality = useCountryOf(zone.nationality);
   return (
@@ -71,7 +74,7 @@ function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
         <Line label={labelOf('sex')}>{word('value', zone.sex)}</Line>
         <Line label={labelOf('nationality')}>{nationality || zone.nationality}</Line>
         <Line label={labelOf('document_number')}>{zone.document_number}</Line>
-        <Line label={labelOf('expiry_date')}>{day(zone.expiry_date)}</Line>
+        <Line label={labelOf('expiry_date')}>{zone.expiry_date === NO_EXPIRY ? t('passport.no_expiry') : day(zone.expiry_date)}</Line>
       </dl>
     </div>
   );
@@ -101,6 +104,7 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
         {says.filter(Boolean).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
+        {passport.kind_unknown && <p>{t('passport.kind_unknown')}</p>}
         {passport.expired && <p>{t('passport.expired_on', { day: day(zone.expiry_date) })}</p>}
         {isSigned && <p>{t('chip.signed')}</p>}
         {result.chip && ![result.reason, 'accepted'].includes(result.chip.reason) && <p>{why({ reason: result.chip.reason })}</p>}

@@ -5,7 +5,7 @@ import { SelectField } from './select_field';
 
 export interface Question {
   id: string;
-  kind: 'sheet' | 'encoding' | 'date' | 'sex' | 'none' | 'join' | 'type' | 'unused' | 'status' | 'heading' | 'zone';
+  kind: 'sheet' | 'encoding' | 'date' | 'sex' | 'none' | 'join' | 'type' | 'unused' | 'status' | 'heading' | 'zone' | 'estimated' | 'titles';
   column: string;
   text: string;
   choices: { answer: string; reads: string }[];
@@ -42,6 +42,9 @@ function nameOf({ kind }: Question, answer: string, reads: string): string {
       const [, is, column] = /^(\w+):?(.*)$/.exec(answer)!;
       return t(`question.unused_${is}` as Key, { column, reads });
     }
+    case 'titles':
+      return t(`question.titles_${answer}` as Key, { reads: reads || '—' });
+    case 'estimated':
     case 'status':
     case 'heading':
       return t(`question.${kind}_${answer}` as Key);
@@ -62,6 +65,8 @@ const LABELS: Record<Question['kind'], Key> = {
   status: 'register.text',
   heading: 'question.heading',
   zone: 'question.zone',
+  estimated: 'register.text',
+  titles: 'question.titles',
 };
 
 function labelOf({ kind, text, choices }: Question): string {

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { number, t } from '../words';
 import { isAddress } from './codes';
 import { isAltCode, type Line, readLines, usCharacter } from './scan_keys';
+import { isFraming } from './zone_lines';
 
 const PAUSE_MS = 500; // no scanner waits so long between two keys, or between the two codes of a sheet
 const SHORTEST_SCAN = 12;
@@ -28,6 +29,7 @@ export function Scanned({ onCode, onLine, busy, hidden }: Props) {
     field.current!.value = scan.keys = '';
     if (!(line.typed + line.byKeys).trim()) return;
     if (line.byKeys) scan.endedAt = event.timeStamp;
+    if (isFraming(line.typed) || isFraming(line.byKeys)) return;
     const { paper, held } = readLines([...scan.held, line]);
     scan.held = held;
     setLines(held.length);

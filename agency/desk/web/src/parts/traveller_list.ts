@@ -6,7 +6,7 @@ export type ListAnswer = (typeof ANSWERS)[number];
 
 export interface ListQuestion {
   id: string;
-  kind: 'column' | 'state' | 'nationality' | 'encoding';
+  kind: 'column' | 'state' | 'nationality' | 'encoding' | 'date';
   column: string;
   text: string;
   choices: { answer: string; reads: string }[];
@@ -23,6 +23,8 @@ export interface ListedDocument {
   state_assumed: boolean;
   expired: boolean;
   shared: boolean;
+  likely_number: string;
+  kind_unknown: boolean;
   office: string;
 }
 
@@ -37,6 +39,16 @@ export interface Traveller {
   documents: ListedDocument[];
 }
 
+export const PARTS = ['number', 'state', 'expiry'] as const;
+type Part = (typeof PARTS)[number];
+
+/** The columns from which one document of each row was read, and the questions whose answers choose others. */
+export interface ReadColumns extends Record<Part | `${Part}_question`, string> {
+  source: string;
+  document: 'passport' | 'visa' | 'other';
+  choices: string[];
+}
+
 /** What was read. It has a budget once no question is open. */
 export interface Listed {
   travellers: number;
@@ -45,12 +57,14 @@ export interface Listed {
   journeys: string[];
   remarks: { code: string; sentence: string; numbers: number[] }[];
   questions: ListQuestion[];
+  columns: ReadColumns[];
   budget?: { office: string; passports: number; queries: number; per_day: number }[];
 }
 
 export interface ListReport extends Listed {
   answers: Record<ListAnswer, number>;
   problems: number;
+  unchecked: { passports: number; visas: number; others: number };
   as_of?: string;
   offline?: boolean;
   people: Traveller[];

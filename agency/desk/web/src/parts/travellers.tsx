@@ -1,10 +1,11 @@
 // A passenger or crew list, from what was read and what it costs to the report.
 import { useEffect, useState } from 'preact/hooks';
 import { type DeskError, saveAs } from '../desk';
-import { hasWords, type Key, number, readableName, t, time } from '../words';
+import { day, hasWords, type Key, number, readableName, t, time } from '../words';
 import { agencyName } from './agencies';
 import { type Choice, countries } from './choices';
 import { Heading } from './heading';
+import { columnName, ListColumns, OtherColumns } from './list_columns';
 import { permissionsOf } from './lookup_rules';
 import { SelectField } from './select_field';
 import { tableFile } from './table_file';
@@ -28,6 +29,8 @@ function reasonOf(document: ListedDocument): string {
   if (!hasWords(key) && document.answer === 'not_checked') return t('passport.means.office_not_asked');
   return [
     hasWords(key) && t(key),
+    document.kind_unknown && t('passport.kind_unknown'),
+    document.likely_number && t('travellers.likely', { number: document.likely_number }),
     document.expired && t('travellers.expired'),
     document.shared && t('travellers.shared'),
     document.state_assumed && document.issuing_state && t('travellers.assumed'),
@@ -73,8 +76,9 @@ function Summary({ listed }: { listed: Listed }) {
         {' · '}
         {t('travellers.read', { all: number(listed.travellers), crew: number(listed.crew) })}
       </p>
+      <ListColumns listed={listed} />
       {remarksOf(listed).map((remark, i) => (
-        <p key={i} class={listed.remarks[i].code === 'skipped' ? 'hint' : 'trouble later'}>
+        <p key={i} class={['skipped', 'describing'].includes(listed.remarks[i].code) ? 'hint' : 'trouble later'}>
           {remark}
         </p>
       ))}
@@ -124,10 +128,12 @@ function Group({ title, people, report }: { title: Key; people: Traveller[]; rep
 
 function Report({ report, onNext }: { report: ListReport; onNext: () => void }) {
   const others = (answer: string) => report.people.filter((one) => !one.problem && one.answer === answer);
+  const unchecked = report.unchecked.passports + report.unchecked.visas + report.unchecked.others;
   const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
   return (
     <section>
       <Heading>{t('travellers.summary', counts)}</Heading>
+      {unchecked > 0 && <p><strong>{t('travellers.unchecked', { count: number(unchecked) })}</strong></p>}
       <Summary listed={report} />
       <p>{ANSWERS.map((answer) => `${answerOf({ answer })}: ${number(report.answers[answer])}`).join(' · ')}</p>
       {report.as_of && <p>{t('link.known', { time: time(report.as_of) })} {report.offline && t('check.offline')}</p>}
@@ -152,9 +158,10 @@ function Report({ report, onNext }: { report: ListReport; onNext: () => void }) 
 
 function choicesOf({ kind, text, choices }: ListQuestion): Choice[] {
   if (kind === 'encoding') return choices.map(({ answer, reads }) => [answer, `${reads} (${answer})`]);
+  if (kind === 'date') return choices.map(({ answer, reads }) => [answer, reads ? day(reads) : answer]);
   if (kind === 'nationality') return choices.map(({ answer }) => [answer, t(`travellers.nationality.${answer}` as Key)]);
   const named = choices.filter(({ answer, reads }) => !reads && answer !== 'unknown');
-  const columns = named.map(({ answer }): Choice => [answer, t('travellers.column', { column: answer })]);
+  const columns = named.map(({ answer }): Choice => [answer, columnName(answer)]);
   if (kind === 'state') return [['unknown', t('travellers.unknown')], ...countries()];
   return text === 'state' ? [...columns, ...countries().map(([code, name]): Choice => [code, t('travellers.all_from', { state: name })])] : columns;
 }
@@ -238,6 +245,7 @@ export function Travellers({ files, agency, onNext }: { files: File[]; agency: s
 
   if (report) return <Report report={report} onNext={onNext} />;
   const listed = read?.listed;
+  const onAnswer = (id: string, answer: string) => setWish({ ...wish, answers: { ...wish.answers, [id]: answer } });
   const isCounted = read?.wish === wish && listed?.budget !== undefined;
   return (
     <section class="listed">
@@ -251,9 +259,10 @@ export function Travellers({ files, agency, onNext }: { files: File[]; agency: s
             label={labelOf(question)}
             value={wish.answers[question.id] ?? question.answer}
             choices={[['', t('register.choose')], ...choicesOf(question)]}
-            onChoose={(answer) => setWish({ ...wish, answers: { ...wish.answers, [question.id]: answer } })}
+            onChoose={(answer) => onAnswer(question.id, answer)}
           />
         ))}
+        {listed && <OtherColumns listed={listed} onAnswer={onAnswer} />}
         {listed?.budget && purposes.length > 1 && (
           <SelectField
             id="purpose"

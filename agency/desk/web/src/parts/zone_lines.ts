@@ -19,7 +19,15 @@ export interface Joined {
 
 const zoneOf = (held: string[]): string[] => (held.length > 0 ? [held.join('\n') + '\n'] : []);
 
-export function addLine(before: string[], line: string): Joined {
+// Some swipe readers type "START", "OCR Line 1: P<…", "MSR Track 1:" and "END".
+const LABEL = /^[\s\p{Cc}[]*((START|BEGIN|END|STOP)\s*([:=\]].*)?$|MSR[^:=\]]{0,16}[:=\]].*|(OCR|MRZ|LINE|TRACK|ROW|L[123])[^:=\]]{0,14}[:=\]])/iu;
+
+/** Whether a reader has typed this line only to frame a zone. */
+export const isFraming = (line: string): boolean => LABEL.test(line) && line.replace(LABEL, '').trim() === '';
+
+export function addLine(before: string[], typed: string): Joined {
+  if (isFraming(typed)) return { papers: [], held: before };
+  const line = typed.replace(LABEL, '');
   const kept = line.replace(/[\s\p{Cc}]/gu, '').toUpperCase();
   if (before.length > 0 && kept.length < SHORTEST && /^[A-Z0-9<]+$/.test(kept)) return { papers: zoneOf([...before, kept]), held: [] };
   const fits = kept.length >= SHORTEST && kept.length <= LONGEST && count(kept, /[^A-Z0-9<]/g) <= 2;

@@ -1,0 +1,41 @@
+#pragma once
+// Finds the tables of a passenger or crew list in a CSV file or a workbook. A form may have several on one sheet.
+
+#include <absl/status/status.h>
+
+#include <string>
+#include <vector>
+
+#include "identity/canonical/date.h"
+#include "tables/table/table_row.h"
+#include "tables/travellers/headings.h"
+#include "tables/travellers/read_list.h"
+
+namespace symbolon::office {
+
+struct ListTable {
+  size_t source = 0;  // an index into TravellerList::sources
+  uint64_t line = 0;  // the line of its header
+  std::vector<std::string> names{};
+  std::vector<Heading> headings{};  // one for each name
+  std::vector<TableRow> rows{};     // Their cells are as ListedText gives them.
+  identity::DayCount days = identity::DayCount::kExcel1900;
+  bool lacks_line_end = false;  // It ends a CSV file whose last line is not complete.
+
+  // Returns the columns that have one of these headings, in the order of the headings.
+  std::vector<size_t> With(std::initializer_list<Heading> wanted) const;
+  // Returns the name by which an answer means the column. One that occurs twice gets its position: "Expiry (5)".
+  std::string NameOf(size_t column) const;
+};
+
+// Returns an empty text if there is no such cell.
+std::string ListedCell(const TableRow& row, std::optional<size_t> column);
+
+// Appends the file's tables, and adds their sources to `list`. Refuses with the reasons of traveller.h.
+absl::Status FindListTables(const ListFile& file, const ListOptions& options, std::vector<ListTable>& tables,
+                            TravellerList& list);
+
+// Whether the table's header names a passport's or document's number, and a name or a state.
+bool IsTravellerTable(ByteView bytes);
+
+}  // namespace symbolon::office
