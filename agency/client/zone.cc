@@ -55,7 +55,8 @@ std::string_view WithoutLabel(std::string_view line) {
   if (label == "START" || label == "BEGIN" || label == "END" || label == "STOP") return "";
   if (sign == std::string_view::npos) return line;
   if (label.starts_with("MSR")) return "";  // This is a magnetic stripe.
-  for (const char* const word : {"OCR", "MRZ", "LINE", "TRACK", "ROW", "L1", "L2", "L3"}) {
+  for (const char* const word :
+       {"OCR", "MRZ", "LINE", "LIGNE", "LINHA", "ZEILE", "RIGA", "TRACK", "ROW", "L1", "L2", "L3"}) {
     if (label.starts_with(word)) return line.substr(sign + 1);
   }
   return line;

@@ -168,7 +168,9 @@ TEST_F(Life, ARefugeeIsProtectedUnderHerOtherNames) {
         {"party_2_given_name", "Tom"},
         {"party_2_sex", "M"}}});
   EXPECT_TRUE(is_protected(child));
-  EXPECT_TRUE(is_protected(Add(child).Death())) << "only the child's birth names her";
+  Paper death = Add(child).Death();
+  std::erase_if(death.values, [](const auto& one) { return one.first.starts_with("mother_"); });
+  EXPECT_TRUE(is_protected(death)) << "only the child's birth names her";
 }
 
 TEST_F(Life, AFoundPassportStaysSuspendedForADeathUnlessItIsAnothers) {

@@ -68,6 +68,21 @@ TEST_F(TravelDocuments, ARevokedRowEndsOnlyItsOwnNumber) {
   }
 }
 
+TEST_F(TravelDocuments, AStolenPassportOfAnEarlierReleaseLeavesItsNumberFreeForACard) {
+  TableRequest table = Table({passport_}, "revoked");
+  table.attest_revoked = true;
+  Do(PublishTable{table});
+  // Release 0.4.0 stored no key that tells the kind.
+  const identity::Record record =
+      office::CheckGiven(nullptr, {passport_.type, passport_.values})->record.value();
+  const uint64_t key = vault_->Open()->search().EndedKey(record, passport_.number(), {}, "passport");
+  Sql(fmt::format("DELETE FROM ended_numbers WHERE number = {}", static_cast<int64_t>(key)));
+  const auto added = Do(Form(As("ID")));
+  EXPECT_TRUE(added.ok);
+  EXPECT_EQ(added.warnings.at(0).reason, "number_of_passport");
+  EXPECT_FALSE(Do(Form(passport_)).ok);
+}
+
 TEST_F(TravelDocuments, AnErasedCardStaysBlocked) {
   Do(EraseRecords{The(Add(As("ID")))});
   EXPECT_FALSE(Do(Form(As("ID"))).ok);

@@ -275,7 +275,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
     checkup.Later("lookups", "cards_answer_as_passports",
                   "Cards or visas that an earlier release has published answer look-ups for the passport "
                   "with the same number.",
-                  "Rotate the look-up keys, beginning with `symbolon member lookup-keys --next-epoch` "
+                  "Rotate the look-up keys, from `symbolon member lookup-keys --next-epoch` to `--end-old` "
                   "(docs/guides/lookups.md, Key rotation)");
   return CheckLists(profile, trust.registry(), *vault, checkup);
 }

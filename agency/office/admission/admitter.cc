@@ -28,6 +28,17 @@ absl::StatusOr<bool> HasOtherValidVisa(Vault& vault, const identity::Record& rec
   });
 }
 
+absl::StatusOr<bool> IsCardWithNumberOfPassport(Vault& vault, const identity::Record& record,
+                                                ByteView number) {
+  if (identity::TravelKindOf(record) != identity::kCardKind) return false;
+  ASSIGN_OR_RETURN(const std::vector<Candidate> all, CandidatesFor(vault, *record.type, number));
+  return std::ranges::any_of(all, [&](const Candidate& one) {
+    const std::optional<HeldRecord>& held = one.stored.held;
+    return held && MaySee(vault.log().actor(), *held) &&
+           identity::TravelKindOf(held->record) == identity::kPassportKind;
+  });
+}
+
 }  // namespace
 
 absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
@@ -61,9 +72,10 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
                    size_ == kTable ? people_.OfRow(record, found) : people_.Of(record, found));
   ASSIGN_OR_RETURN(facts.replaces_valid_document, ReplacesValidDocument(vault_, record));
   ASSIGN_OR_RETURN(facts.was_restricted, WasRestricted(record, number, found));
-  ASSIGN_OR_RETURN(facts.has_other_visa, found.known == Known::kNew && !found.is_stranger
-                                             ? HasOtherValidVisa(vault_, record, number)
-                                             : false);
+  if (found.known == Known::kNew && !found.is_stranger) {
+    ASSIGN_OR_RETURN(facts.has_other_visa, HasOtherValidVisa(vault_, record, number));
+    ASSIGN_OR_RETURN(facts.has_number_of_passport, IsCardWithNumberOfPassport(vault_, record, number));
+  }
   facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);
   if (found.returning && !facts.death) {
     ASSIGN_OR_RETURN(StoredVersion returning, ReadToMakeValid(vault_, found.returning->version.id));

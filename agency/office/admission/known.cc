@@ -145,17 +145,28 @@ absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identit
                                                      ByteView number, const std::vector<Bytes>& more,
                                                      std::optional<OfficeId> office) {
   ASSIGN_OR_RETURN(std::vector<Candidate> all, CandidatesFor(vault, *record.type, number, more, office));
-  std::erase_if(all, [&](const Candidate& one) {
+  const auto is_of_other_series = [&](const Candidate& one) {
     return one.stored.held && IsOfOtherSeries(*one.stored.held, record);
-  });
-  if (identity::SeriesOf(record).empty()) return all;
-  // Earlier releases did not note the kind of a revoked row, so their ended numbers block every kind.
+  };
+  // Earlier releases did not note the kind of a revoked row. Its number blocks every kind, unless the row was attested too:
+  // then the oldest record with the number shows the kind.
+  const Candidate* oldest = nullptr;
+  for (const Candidate& one : all) {
+    if (one.stored.version.id != kNoRecord &&
+        (oldest == nullptr || one.stored.version.id < oldest->stored.version.id))
+      oldest = &one;
+  }
+  const bool was_other =
+      oldest != nullptr && is_of_other_series(*oldest) && oldest->stored.version.standing != Standing::kValid;
+  const bool has_series = !identity::SeriesOf(record).empty();
+  std::erase_if(all, is_of_other_series);
   const auto is_ended_number = [](const Candidate& one) { return one.stored.version.id == kNoRecord; };
-  if (std::ranges::any_of(all, is_ended_number)) {
+  if ((has_series || was_other) && std::ranges::any_of(all, is_ended_number)) {
     ASSIGN_OR_RETURN(const bool is_of_passport, RecoveryNotes(vault).HasEnded(vault.search().EndedKey(
                                                     record, number, office, identity::kPassportKind)));
-    if (is_of_passport) std::erase_if(all, is_ended_number);
+    if (is_of_passport ? has_series : was_other) std::erase_if(all, is_ended_number);
   }
+  if (!has_series) return all;
   RETURN_IF_ERROR(
       AddCandidates(vault, vault.search().EndedKey(record, number, office), /*is_close=*/true, all));
   return all;

@@ -152,6 +152,11 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
     warnings.push_back({"replaces_document_number", "replaced_document_valid",
                         "The document that this one replaces is still valid. `symbolon records waiting` "
                         "lists both: revoke the old one."});
+  if (facts.has_number_of_passport)
+    warnings.push_back(
+        {"", "number_of_passport",
+         "A passport has this card's number. Posts before release 0.5.0 take the valid one of the two "
+         "for the other, even if that is stolen. Ask your partners to upgrade."});
   if (facts.has_other_visa)
     warnings.push_back({"", "other_visa_valid",
                         "This person has another valid visa with this number. If the new one replaces it, "
@@ -370,10 +375,10 @@ std::string_view RowSentence(std::string_view reason) {
   }
   if (reason == kNeedsDecision) {
     return "This may be a record that was revoked, suspended or corrected, and the vault cannot tell. "
-           "It may have had another number, or its holder may have died. `symbolon records cases` has the "
-           "reasons. Decide there, or "
-           "publish it with --decide valid, suspended or revoked "
-           "(docs/guides/recovery.md).";
+           "It may have had another number, or its holder may have died. Or the row states something that "
+           "its "
+           "mapping has not foreseen. `symbolon records cases` has the reasons. Decide there, or "
+           "publish it with --decide valid, suspended or revoked (docs/guides/recovery.md).";
   }
   for (const auto code : {identity::RejectCode::kChangedNumber, identity::RejectCode::kAfterRegistration,
                           identity::RejectCode::kNoLatinFamilyName}) {

@@ -68,7 +68,7 @@ struct RecordFacts {
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
   bool was_restricted = false;  // A lost or ended record with its number was restricted.
   bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false,
-       has_other_visa = false;
+       has_other_visa = false, has_number_of_passport = false;
   std::optional<RecordId> duplicate{};  // This valid record is of the same event.
   std::vector<RecordId> to_compare{};   // These go into HeldRecord::to_compare.
 

@@ -67,13 +67,14 @@ absl::Status AskAboutStandInDates(const ProposalOptions& options, ProposedField&
     const identity::Canonical<Bytes> date = reading->Read(text);
     const bool is_expiry = field.slot->name == "expiry_date";
     if (is_expiry && SaysNoEnd(text)) continue;
-    // An unknown word, or a year that nobody will see, may be one more way to write "no end".
-    const bool may_be_no_end = is_expiry && !date.ok() && !IsNone(text) && asked.size() < kMostWordsAsked &&
-                               (text.find_first_of("0123456789") == std::string::npos ||
-                                date.reject() == identity::RejectCode::kYearOutOfRange) &&
+    // An unknown word, zeros, or a year that nobody will see, may be one more way to write "no end".
+    const bool is_no_day = text.find_first_of("123456789") == std::string::npos
+                               ? !date.ok() || text.starts_with('0')
+                               : !date.ok() && date.reject() == identity::RejectCode::kYearOutOfRange;
+    const bool may_be_no_end = is_expiry && is_no_day && !IsNone(text) && asked.size() < kMostWordsAsked &&
                                asked.insert(text).second;
     const bool is_stand_in =
-        date.ok() ? IsStandInDate(*date) && asked.insert(*date).second : may_be_no_end || IsEndOfTime(text);
+        may_be_no_end || (date.ok() ? IsStandInDate(*date) && asked.insert(*date).second : IsEndOfTime(text));
     if (!is_stand_in || WasSaidToBeNone(field, text, proposal)) continue;
     Question question = NoneQuestion(column->name, text, false);
     RETURN_IF_ERROR(question.Take(options.answers));

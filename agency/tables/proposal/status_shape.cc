@@ -147,6 +147,8 @@ bool MayBeStatus(const SampleColumn& column, const ColumnFacts& facts, size_t ro
   if (HasDates(facts) && column.filled == rows) return false;
   if (NamePartOf(facts) != NamePart::kNone && column.values.size() == column.filled && column.filled > 2)
     return false;
+  if (NamePartOf(facts) == NamePart::kFamily && facts.meaning.sure)
+    return false;  // Only some people have a former name.
   if (column.filled * 2 <= rows) return true;
   const bool all_differ = column.values.size() == rows;
   const bool counts = all_differ && rows > 2 && IsCounter(column);

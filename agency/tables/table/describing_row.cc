@@ -13,19 +13,18 @@ namespace symbolon::office {
 namespace {
 
 constexpr char kInstructionWords[] =
-    "enter, write, fill, select, choose, copy, use, give, provide, specify, leave, please, must, only, as "
-    "in, as on, as per, "
-    "as shown, as printed, in capitals, block letters, e g, ex, example, saisir, saisissez, indiquer, "
-    "indiquez, exemple, escriba, "
-    "indique, ingrese, ejemplo, preencha, informe, exemplo, bitte, ghi, nhập, ví dụ, isi, contoh, أدخل, "
-    "اكتب, مثال, লিখুন";
-// A heading may have these words too, as in "Date of birth (dd/mm/yyyy)".
+    "enter, write, fill, select, choose, copy, use, give, provide, specify, leave, please, must, only, "
+    "as in, as on, as per, as shown, as printed, in capitals, block letters, e g, ex, example, saisir, "
+    "saisissez, indiquer, indiquez, exemple, escriba, indique, ingrese, ejemplo, preencha, informe, "
+    "exemplo, bitte, ghi, nhập, ví dụ, isi, contoh, أدخل, اكتب, مثال, লিখুন";
+// A heading may have the words of these two lists too, as in "Date of birth (dd/mm/yyyy, required)".
+constexpr char kObligationWords[] =
+    "required, mandatory, optional, conditional, obligatoire, facultatif, obligatorio, obrigatório, "
+    "opcional, bắt buộc, wajib";
 constexpr char kFormatWords[] =
-    "required, mandatory, optional, conditional, format, characters, chars, letters, letter, digits, max, "
-    "text, string, varchar, "
-    "char, int, integer, numeric, alphanumeric, number, date, code, iso, dd, yyyy, ddmmyyyy, yyyymmdd, aaaa, "
-    "m f, m or f, y n, "
-    "day first, obligatoire, facultatif, obligatorio, obrigatório, opcional, texte, texto, bắt buộc, wajib";
+    "format, characters, chars, letters, letter, digits, max, text, string, varchar, char, int, integer, "
+    "numeric, alphanumeric, number, date, code, iso, dd, yyyy, ddmmyyyy, yyyymmdd, aaaa, m f, m or f, y n, "
+    "day first, texte, texto";
 constexpr std::string_view kWordsWithoutSpaces[] = {"กรอก", "ระบุ",    "ตัวอย่าง", "必填",
                                                     "格式", "不超过", "选择",   "填写"};
 
@@ -39,10 +38,17 @@ bool HasOneOf(const std::string& text, const auto& words) {
   return std::ranges::any_of(words, [&](const auto& word) { return text.find(word) != std::string::npos; });
 }
 
+const std::vector<std::string>& ObligationWords() {
+  static const std::vector<std::string> words = SpacedWords(kObligationWords);
+  return words;
+}
+
 bool IsInstruction(const std::string& cell) {
   static const std::vector<std::string> words = SpacedWords(kInstructionWords);
-  if (cell.size() > 1 && cell[0] == '#' && absl::ascii_islower(cell[1])) return true;
-  return HasOneOf(" " + Folded(cell) + " ", words) ||
+  const absl::string_view tag = absl::StripLeadingAsciiWhitespace(cell);
+  if (tag.size() > 1 && tag[0] == '#' && absl::ascii_islower(tag[1])) return true;
+  const std::string spaced = " " + Folded(cell) + " ";
+  return HasOneOf(spaced, words) || std::ranges::count(ObligationWords(), spaced) > 0 ||
          (HasOneOf(cell, kWordsWithoutSpaces) && !cell.starts_with("ไม่"));
 }
 
@@ -54,7 +60,8 @@ bool ExplainsHeading(const std::string& cell, const std::string& name) {
   constexpr std::ptrdiff_t kSpacesInSentence = 4;
   static const std::vector<std::string> words = SpacedWords(kFormatWords);
   const std::string folded = Folded(cell);
-  if (folded == Folded(name) || HasOneOf(" " + folded + " ", words)) return true;
+  const std::string spaced = " " + folded + " ";
+  if (folded == Folded(name) || HasOneOf(spaced, words) || HasOneOf(spaced, ObligationWords())) return true;
   if (IsNumberOrDate(cell)) return false;
   if (cell.starts_with('(') || std::ranges::count(cell, ' ') >= kSpacesInSentence) return true;
   const ColumnMeaning own = MeaningOf(cell), above = MeaningOf(name);

@@ -10,13 +10,14 @@
 #include "base/status_macros.h"
 #include "identity/canonical/country.h"
 #include "tables/table/table.h"
-#include "tables/text/written_date.h"
+#include "tables/travellers/expiry_column.h"
 
 namespace symbolon::office {
 namespace {
 
 using ColumnIndexes = std::vector<size_t>;
 constexpr char kNoColumn[] = "none";
+constexpr int kFewestDigitsOfPassport = 4;
 constexpr size_t kMaxDocumentsOfTable = 40;  // A crewing agency's table lists every certificate.
 
 ColumnIndexes ColumnsNamedAsNumber(const ListTable& table) {
@@ -65,6 +66,11 @@ class ColumnChooser {
       DocumentHeading& heading = headings_.emplace_back(DocumentHeadingOf(table.names[i]));
       // "Passport seen" has no numbers.
       if (IsPassportNumber(i) && std::ranges::count(named, i) == 0 && !HasNumbers(i)) heading = {};
+      // Only its cells show that "Dual nationality passport" has neither a state nor a tick.
+      const bool is_further = !named.empty() && heading.part != DocumentHeading::kNumber &&
+                              MayHeadPassportNumbers(table.names[i]);
+      if (is_further && HasNumbers(i, kFewestDigitsOfPassport))
+        heading = {DocumentHeading::kNumber, DocumentHeading::kPassport, "", std::max(heading.ordinal, 2)};
     }
   }
 
@@ -94,11 +100,12 @@ class ColumnChooser {
     return headings_[column].part == DocumentHeading::kNumber && headings_[column].may_be_passport();
   }
 
-  bool HasNumbers(size_t column) const {
+  bool HasNumbers(size_t column, int fewest_digits = 1) const {
     return std::ranges::any_of(table_.rows, [&](const TableRow& row) {
       const std::string cell = ListedCell(row, column);
-      return std::ranges::any_of(cell, absl::ascii_isdigit) && row.kind(column) != CellKind::kDate &&
-             OrderOf(cell, identity::Calendar::kGregorian) == WrittenOrder::kNothing;
+      const bool is_date = row.kind(column) == CellKind::kDate ||
+                           (!std::ranges::all_of(cell, absl::ascii_isdigit) && IsListedDate(cell));
+      return std::ranges::count_if(cell, absl::ascii_isdigit) >= fewest_digits && !is_date;
     });
   }
 
@@ -196,7 +203,11 @@ class ColumnChooser {
         is_main && answers_.contains(ids_.number_id) && ColumnsNamedAsNumber(table_).size() > 1;
     if (is_one_of_several && document.state.candidates.size() == 1)
       document.state = {document.state.candidates[0]};
-    if (!document.state.column) {
+    const bool has_stand_in = is_main && answers_.contains("nationality") &&
+                              answers_.at("nationality") == "yes" &&
+                              table_.With({Heading::kIssuingState, Heading::kPerhapsState}).empty() &&
+                              !table_.With({Heading::kNationality}).empty();
+    if (!document.state.column && !has_stand_in) {
       ColumnIndexes choices = blocking.value_or(
           table_.With({Heading::kIssuingState, Heading::kPerhapsState, Heading::kNationality}));
       std::erase(choices, document.number);

@@ -28,6 +28,16 @@ SampleColumn WithWholeYears(const std::string& name, const std::set<std::string>
 
 }  // namespace
 
+bool IsListedDate(const std::string& text) {
+  return text.size() > sizeof "45343" &&
+         std::ranges::any_of(std::initializer_list<const char*>{"DD/MM/YYYY", "MM/DD/YYYY"},
+                             [&](const char* format) {
+                               const identity::Canonical<Bytes> date =
+                                   DateReading{format}.Read(InThisCentury(text, /*year_first=*/false));
+                               return date.ok() && date->find('X') == Bytes::npos;
+                             });
+}
+
 ExpiryColumn::ExpiryColumn(const ListTable& table, size_t column, const std::set<std::string>& texts)
     : column_{.name = table.NameOf(column)},
       day_numbers_{table.days == identity::DayCount::k1904 ? "DAYS1904" : "DAYS1900"} {
@@ -71,7 +81,7 @@ std::set<std::string> ExpiryColumn::DaysOf(const std::string& text) const {
     if (!day.empty() && (reading.format != kYearFirst || days.empty() || day > *days.begin()))
       days.insert(day);
   }
-  if (!days.empty()) return days;
+  if (!days.empty() || is_answered_) return days;
   // Several people may have filled in the form.
   days = {ListedDay(text, {"DD/MM/YYYY"}), ListedDay(text, {"MM/DD/YYYY"}),
           text.size() >= sizeof "45343" - 1 ? ListedDay(text, day_numbers_) : ""};
@@ -96,6 +106,7 @@ absl::Status ExpiryColumn::Ask(const ListOptions& options, TravellerList& list) 
     choice.reads = ListedDay(question.text, reading);
     if (choice.answer == question.answer) readings_ = {reading};
   }
+  is_answered_ = options.answers.contains(question.id);
   question.open = false;
   if (std::ranges::count(list.questions, question.id, &Question::id) == 0)
     list.questions.push_back(std::move(question));

@@ -13,6 +13,9 @@
 
 namespace symbolon::office {
 
+// Tells whether a cell is a whole date, in any order of day and month.
+bool IsListedDate(const std::string& text);
+
 class ExpiryColumn {
  public:
   // `texts` are the column's dates. The table's dates of birth help to find the order of day and month.
@@ -27,6 +30,7 @@ class ExpiryColumn {
   SampleColumn column_;
   std::vector<DateReading> readings_;
   DateReading day_numbers_;
+  bool is_answered_ = false;
 };
 
 // Tells whether some of the days are over, but not all.

@@ -77,6 +77,7 @@ struct ListWords {
   HeadingWords start{"from, since, start, du, desde, ab, từ"};
   HeadingWords end{
       "to, until, till, thru, through, end, au, jusqu, hasta, até, bis, đến, expiry, expiration, expires"};
+  HeadingWords perhaps_expiry{"doe, d o e, end, ends, until, till, thru, through"};
   HeadingWords filler{
       "letter, lett, alpha, travel, information, details, by, if, any, applicable, yy, mmm, format, "
       "required, mandatory, optional"};
@@ -294,12 +295,31 @@ Heading HeadingOf(std::string_view name) {
   return known;
 }
 
+bool MayHeadPassportNumbers(std::string_view name) {
+  const ListWords& words = WordsOfLists();
+  const std::string folded = Folded(name);
+  const auto is_named = [&](const HeadingWords* detail) { return detail->In(folded); };
+  return (words.passport.In(folded) || folded.ends_with("TRAVEL DOCUMENT")) &&
+         std::ranges::none_of(
+             std::initializer_list<const HeadingWords*>{&words.issue, &words.date, &words.expiry,
+                                                        &words.perhaps_expiry, &words.birth},
+             is_named);
+}
+
 DocumentHeading DocumentHeadingOf(std::string_view name) {
   const std::string folded = WithoutNumbering(Folded(name));
   if (folded.empty() || (WordsOfLists().employer.In(folded) && !NamesPassport(folded))) return {};
   DocumentHeading heading = PaperNamedIn(name, folded);
   heading.ordinal = OrdinalIn(Folded(name));
-  switch (HeadingOf(name)) {
+  const Heading plain = HeadingOf(name);
+  if ((plain == Heading::kNone || plain == Heading::kPerhapsNumber) &&
+      WordsOfLists().perhaps_expiry.In(folded) && !WordsOfLists().number.In(folded)) {
+    // "DOE" alone may be the date of embarkation, so it is only a choice.
+    if (heading.paper == DocumentHeading::kUnnamed) heading.paper = DocumentHeading::kUnknown;
+    heading.part = DocumentHeading::kExpiry;
+    return heading;
+  }
+  switch (plain) {
     case Heading::kPassportNumber:
     case Heading::kDocumentNumber:
     case Heading::kKindAndNumber:

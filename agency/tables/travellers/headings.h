@@ -74,4 +74,7 @@ bool IsFormLabel(std::string_view cell);
 // Whether a cell that stands alone in its row names a group of travellers, such as "Passengers (FAL 6)".
 bool IsTitleOfTable(std::string_view cell);
 
+// Tells whether a heading names a passport, and none of its other details that have digits.
+bool MayHeadPassportNumbers(std::string_view name);
+
 }  // namespace symbolon::office

@@ -118,6 +118,10 @@ StateReading ReadState(const std::string& text) {
   if (whole.sure || sign == std::string::npos) return whole;
   const StateReading first = ReadStateName(Folded(text.substr(0, sign))),
                      second = ReadStateName(Folded(text.substr(sign)));
+  // A form may explain its code in a script whose names of states are not known here: "VN-越南".
+  if (first.sure && second.states.empty() && std::ranges::none_of(text.substr(sign), absl::ascii_isalnum) &&
+      identity::CanonicalCountry(Folded(text.substr(0, sign))).ok())
+    return first;
   if (!first.sure || !second.sure) return whole;
   return first.states == second.states ? first : StateReading{{first.states[0], second.states[0]}};
 }

@@ -26,7 +26,8 @@ absl::Status RefusedTable(const TableRow& row, identity::RejectCode code, bool h
     return ListRefused(
         kNoTravellerList,
         "this is neither UN/EDIFACT PAXLST or PNRGOV, nor a CSV or xlsx table with headings such as "
-        "\"Family name\", \"Passport number\" and \"Issuing state\"");
+        "\"Family name\", \"Passport number\" and \"Issuing state\". A list with only seamen's books cannot "
+        "be checked");
   }
   if (code == RejectCode::kBadWorkbook)
     return ListRefused(kListCutOff, "the workbook is cut off or damaged. Ask the carrier to send it again");

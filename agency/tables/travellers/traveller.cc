@@ -128,7 +128,7 @@ ListedDocument::Kind DocumentKindOf(std::string_view text) {
   constexpr std::string_view kAlsoPassports[] = {"39",       "P P",     "PPT",        "PASS",     "PASPORT",
                                                  "ORDINARY", "REGULAR", "DIPLOMATIC", "OFFICIAL", "SERVICE"};
   if (word.empty() || std::ranges::count(kAlsoPassports, word) > 0 || (is_code && word[0] == 'P') ||
-      NamesPassport(word))
+      NamesPassport(word) || word.ends_with("TRAVEL DOCUMENT"))
     return Kind::kPassport;
   return (is_code && word[0] == 'V') || word.starts_with("VISA") ? Kind::kVisa : Kind::kOther;
 }

@@ -33,14 +33,11 @@ bool IsSmallNumber(const std::string& cell) {
   return cell.size() <= 5 && cell.find_first_not_of("0123456789(). ") == std::string::npos;
 }
 
-bool IsListedDate(const std::string& text) {
-  return text.size() > sizeof "45343" &&
-         std::ranges::any_of(std::initializer_list<const char*>{"DD/MM/YYYY", "MM/DD/YYYY"},
-                             [&](const char* format) {
-                               const identity::Canonical<Bytes> date =
-                                   DateReading{format}.Read(InThisCentury(text, /*year_first=*/false));
-                               return date.ok() && date->find('X') == Bytes::npos;
-                             });
+// Tells whether a text that is no date, such as "07/2033", still ends with a year that has not begun.
+bool EndsInLaterYear(const std::string& text, const std::string& today) {
+  constexpr size_t kDigits = 4;
+  const std::string year = text.substr(text.find_last_not_of("0123456789") + 1);
+  return year.size() == kDigits && year > today.substr(0, kDigits) && year < "2100";
 }
 
 // Splits "X1234567 / 21-Jun-2033". The second text is empty if no date follows the number.
@@ -115,7 +112,9 @@ class DocumentCells {
       if (columns_.expiry.column) {
         document.written_expiry = DateIn(row, column);
         document.expiry = days.empty() ? "" : *days.rbegin();
-        document.is_expiry_unclear = MayHaveExpired(days, options_.today);
+        const bool is_unread = days.empty() && !IsNone(document.written_expiry);
+        document.is_expiry_unclear = is_unread ? !EndsInLaterYear(document.written_expiry, options_.today)
+                                               : MayHaveExpired(days, options_.today);
       } else {
         document.is_expiry_unclear |= !days.empty() && *days.begin() < options_.today;
       }

@@ -72,7 +72,31 @@ TEST(ListColumns, ASecondPassportIsCheckedOrCounted) {
               ElementsAre("PHL P5500101 ", "THA X4400202 "));
 }
 
+TEST(ListColumns, TheCellsShowWhetherAColumnHasAFurtherPassport) {
+  for (const std::string name : {"Dual nationality passport", "Other travel document", "Passport with visa",
+                                 "Passport no (other country)"})
+    EXPECT_THAT(AskedFor("Name,Passport no,Issuing state," + name + "\nCruz,P5500101,PHL,X4400202\n"),
+                ElementsAre("PHL P5500101 ", "column:state:" + name));
+  EXPECT_THAT(
+      AskedFor("Name,PP no,Issuing state,PP DOI,PP DOE\nCruz,P5500101,PH-菲律宾,2021-02-15,2031-02-14\n"),
+      ElementsAre("PHL P5500101 2031-02-14"));
+}
+
+TEST(ListColumns, AnExpiryThatMayHavePassedIsNotPassedOver) {
+  const auto answer_to = [](const char* heading, const char* cell) {
+    return ReportOn(fmt::format("Name,Passport no,Issuing state,{}\nCruz,P1,PHL,{}\n", heading,
+                                cell))["people"][0]["answer"];
+  };
+  for (const char* const cell : {"03/2023", "expired", "2023-03-15 (renewing)"})
+    EXPECT_EQ(answer_to("Expiry", cell), "not_checked") << cell;
+  EXPECT_EQ(answer_to("Expiry", "03/2033"), "number_matches");
+  for (const char* const heading : {"DOE", "Good until"})
+    EXPECT_EQ(answer_to(heading, "2023-03-15"), "not_checked") << heading;
+}
+
 TEST(ListColumns, EveryAnswerIsObeyedOrRefused) {
+  EXPECT_THAT(AskedFor("Name,Passport no,Nationality\nCruz,P1,PHL\n", {{"nationality", "yes"}}),
+              ElementsAre("PHL P1 "));
   const std::string text =
       "Name,Passport no,Issuing state,Expiry,Ref,Land,Ends\nCruz,P1,PHL,2031-02-14,X2,THA,2020-02-14\n";
   EXPECT_THAT(AskedFor(text, {{"column:number", "Ref"}, {"column:state", "Land"}, {"column:expiry", "Ends"}}),

@@ -20,7 +20,7 @@ export interface Joined {
 const zoneOf = (held: string[]): string[] => (held.length > 0 ? [held.join('\n') + '\n'] : []);
 
 // Some swipe readers type "START", "OCR Line 1: P<…", "MSR Track 1:" and "END".
-const LABEL = /^[\s\p{Cc}[]*((START|BEGIN|END|STOP)\s*([:=\]].*)?$|MSR[^:=\]]{0,16}[:=\]].*|(OCR|MRZ|LINE|TRACK|ROW|L[123])[^:=\]]{0,14}[:=\]])/iu;
+const LABEL = /^[\s\p{Cc}[]*((START|BEGIN|END|STOP)\s*([:=\]].*)?$|MSR[^:=\]]{0,16}[:=\]].*|(OCR|MRZ|LINE|LIGNE|LINHA|ZEILE|RIGA|TRACK|ROW|L[123])[^:=\]]{0,14}[:=\]])/iu;
 
 /** Whether a reader has typed this line only to frame a zone. */
 export const isFraming = (line: string): boolean => LABEL.test(line) && line.replace(LABEL, '').trim() === '';
