@@ -77,9 +77,14 @@ TEST_F(TravelDocuments, AStolenPassportOfAnEarlierReleaseLeavesItsNumberFreeForA
       office::CheckGiven(nullptr, {passport_.type, passport_.values})->record.value();
   const uint64_t key = vault_->Open()->search().EndedKey(record, passport_.number(), {}, "passport");
   Sql(fmt::format("DELETE FROM ended_numbers WHERE number = {}", static_cast<int64_t>(key)));
-  const auto added = Do(Form(As("ID")));
-  EXPECT_TRUE(added.ok);
-  EXPECT_EQ(added.warnings.at(0).reason, "number_of_passport");
+  const identity::MadeZone zone{"IDTHA", passport_.number(), "340810", "THA", "STRANGER<<IDA", "900305"};
+  const Paper card = As("ID").With({{"family_name", "Stranger"},
+                                    {"given_name", "Ida"},
+                                    {"birth_date", "1990-03-05"},
+                                    {"mrz", zone.Text("")}});
+  const auto added = Do(Form(card));
+  EXPECT_TRUE(added.ok) << Encode(added.refusals);
+  EXPECT_NE(Encode(added.warnings).dump().find("number_of_passport"), std::string::npos);
   EXPECT_FALSE(Do(Form(passport_)).ok);
 }
 
