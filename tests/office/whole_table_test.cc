@@ -189,7 +189,8 @@ TEST_F(WholeTable, NoStatusIsLostWithItsCellOrRow) {
   Read(With(table, "\n12,", "\n11,"), mapping);
   EXPECT_TRUE(survey_.unreadable);
   Read(With(With(Births(), "Brian", "Brian (cancelled)"), "\n13,", "\n13 VOID,"));
-  EXPECT_THAT(Warnings(), ElementsAre("3 Given names marked_row", "4 Entry No. marked_row"));
+  EXPECT_THAT(Warnings(), ElementsAre("3 Given names title_in_name", "3 Given names marked_row",
+                                      "4 Entry No. marked_row"));
 }
 
 TEST_F(WholeTable, WhatIsNotUnderstoodMayBeAboutADeath) {

@@ -49,7 +49,8 @@ ExpiryColumn::ExpiryColumn(const ListTable& table, size_t column, const std::set
   TableSample sample;
   sample.columns = {WithWholeYears(column_.name, texts), WithWholeYears("", dates)};
   const DateGuess guess = GuessDates(sample, {})[0];
-  readings_ = guess.sure && !guess.format.empty() ? std::vector<DateReading>{guess} : guess.readings;
+  readings_ = guess.sure && !guess.format.empty() ? std::vector{DateReading{guess.format, guess.calendar}}
+                                                  : guess.readings;
   std::erase_if(readings_, [&](const DateReading& one) {
     return guess.may_be_numbers || one.calendar == identity::Calendar::kEthiopian;
   });

@@ -116,8 +116,8 @@ StateReading ReadState(const std::string& text) {
   StateReading whole = ReadStateName(text);
   const size_t sign = text.find_first_of("-(/");
   if (whole.sure || sign == std::string::npos) return whole;
-  const StateReading first = ReadStateName(Folded(text.substr(0, sign))),
-                     second = ReadStateName(Folded(text.substr(sign)));
+  StateReading first = ReadStateName(Folded(text.substr(0, sign)));
+  const StateReading second = ReadStateName(Folded(text.substr(sign)));
   // A form may explain its code in a script whose names of states are not known here: "VN-越南".
   if (first.sure && second.states.empty() && std::ranges::none_of(text.substr(sign), absl::ascii_isalnum) &&
       identity::CanonicalCountry(Folded(text.substr(0, sign))).ok())
