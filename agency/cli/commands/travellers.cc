@@ -25,7 +25,7 @@ void PrintListed(const Console& console, const TravellersArguments& o, const off
   console.Line(fmt::format("Travellers: {}, of whom crew: {}. {}", list.travellers.size(),
                            std::ranges::count_if(list.travellers, &office::Traveller::crew),
                            fmt::join(list.journeys.empty() ? list.sources : list.journeys, "; ")));
-  for (const office::ReadColumns& columns : list.columns)
+  for (const office::ColumnsOfDocument& columns : list.columns)
     console.Line("  " + office::ColumnsSentence(list, columns));
   for (const office::ListRemark& remark : list.remarks) console.Doubtful(remark.sentence);
   for (const office::Question& question : list.questions) {

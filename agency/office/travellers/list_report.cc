@@ -68,7 +68,7 @@ std::string LikelyNumberOf(const CheckedDocument& checked) {
   return checked.answer == ListAnswer::kNotFound ? LikelyNumber(checked.document) : "";
 }
 
-Json ReadColumnsJson(const TravellerList& list, const ReadColumns& read) {
+Json ReadColumnsJson(const TravellerList& list, const ColumnsOfDocument& read) {
   constexpr std::string_view kKinds[] = {"passport", "visa", "other"};
   return {{"source", list.sources[read.source]},
           {"line", read.line},
@@ -127,7 +127,7 @@ std::string PlaceOnList(const TravellerList& list, const Traveller& traveller) {
                      traveller.line);
 }
 
-std::string ColumnsSentence(const TravellerList& list, const ReadColumns& columns) {
+std::string ColumnsSentence(const TravellerList& list, const ColumnsOfDocument& columns) {
   const auto shown = [](const std::string& name) {
     return name.empty() ? "no column" : fmt::format("\"{}\"", name);
   };
@@ -163,7 +163,7 @@ std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked) {
 
 Json ListJson(const TravellerList& list, const ListPlan* plan) {
   Json remarks = Json::array(), questions = Json::array(), budget = Json::array(), columns = Json::array();
-  for (const ReadColumns& read : list.columns) columns.push_back(ReadColumnsJson(list, read));
+  for (const ColumnsOfDocument& read : list.columns) columns.push_back(ReadColumnsJson(list, read));
   for (const ListRemark& remark : list.remarks)
     remarks.push_back({{"code", remark.code}, {"sentence", remark.sentence}, {"numbers", remark.numbers}});
   for (const Question& question : list.questions) questions.push_back(ToJson(question));

@@ -23,7 +23,7 @@ std::string DocumentSentence(const CheckedDocument& checked);
 std::string PlaceOnList(const TravellerList& list, const Traveller& traveller);
 
 // Says from which columns one document was read.
-std::string ColumnsSentence(const TravellerList& list, const ReadColumns& columns);
+std::string ColumnsSentence(const TravellerList& list, const ColumnsOfDocument& columns);
 
 // Counts the documents of a list about which nothing is known.
 struct UncheckedDocuments {

@@ -58,7 +58,7 @@ std::vector<std::string> IdsOfQuestions(const std::vector<ListTable>& tables, co
 
 class ColumnChooser {
  public:
-  ColumnChooser(const ListTable& table, ReadColumns ids, const Answers& answers, TravellerList& list)
+  ColumnChooser(const ListTable& table, ColumnsOfDocument ids, const Answers& answers, TravellerList& list)
       : table_(table), ids_(std::move(ids)), answers_(answers), list_(list) {
     const ColumnIndexes named =
         table.With({Heading::kPassportNumber, Heading::kDocumentNumber, Heading::kKindAndNumber});
@@ -238,10 +238,10 @@ class ColumnChooser {
     const auto name_of = [&](const DocumentPart& part) {
       return part.column ? table_.NameOf(*part.column) : "";
     };
-    ReadColumns read{.source = table_.source,
-                     .line = table_.line,
-                     .kind = document.usual_kind,
-                     .number = table_.NameOf(document.number)};
+    ColumnsOfDocument read{.source = table_.source,
+                           .line = table_.line,
+                           .kind = document.usual_kind,
+                           .number = table_.NameOf(document.number)};
     const bool states_kind = document.kind.column || !document.kind.candidates.empty() ||
                              table_.headings[document.number] == Heading::kKindAndNumber;
     if (document.usual_kind == ListedDocument::Kind::kPassport ||
@@ -265,7 +265,7 @@ class ColumnChooser {
   }
 
   const ListTable& table_;
-  const ReadColumns ids_;  // It has only the ids of the main passport's questions.
+  const ColumnsOfDocument ids_;  // It has only the ids of the main passport's questions.
   const Answers& answers_;
   TravellerList& list_;
   std::vector<DocumentHeading> headings_;

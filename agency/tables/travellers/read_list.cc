@@ -82,7 +82,7 @@ void RemarkOnOtherDocuments(TravellerList& list) {
 absl::Status CheckAnswersAreUsed(const Answers& answers, TravellerList& list) {
   for (const auto& answer : answers) {
     const std::string& id = answer.first;
-    const auto takes_it = [&](const ReadColumns& one) {
+    const auto takes_it = [&](const ColumnsOfDocument& one) {
       return id == one.number_id || id == one.state_id || id == one.expiry_id;
     };
     if (id == "encoding" || id == "nationality" ||

@@ -44,7 +44,7 @@ struct ListedDocument {
 };
 
 // The names of the columns from which one document of each row was read. A name is empty if there is no such column.
-struct ReadColumns {
+struct ColumnsOfDocument {
   size_t source = 0;  // an index into TravellerList::sources
   uint64_t line = 0;  // the line of the table's header
   ListedDocument::Kind kind = ListedDocument::Kind::kPassport;
@@ -78,7 +78,7 @@ struct TravellerList {
   std::vector<std::string> journeys;  // "VN610 HAN-BKK"
   std::vector<Traveller> travellers;
   std::vector<ListRemark> remarks;
-  std::vector<ReadColumns> columns;
+  std::vector<ColumnsOfDocument> columns;
   // While one is open, nobody is checked. The others show a default, or leave some documents unchecked until they are answered.
   std::vector<Question> questions;
 
