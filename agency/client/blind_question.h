@@ -23,7 +23,7 @@ using BeforeAsking =
 
 struct LookupTags {
   std::vector<ledger::LookupTag> tags;
-  uint32_t left_today = 0;           // of the budget from which these were taken
+  uint32_t left_today = 0;           // So many queries remain in the quota.
   bool incomplete = false;           // the issuer has records that they do not find yet
   std::vector<Digest> trait_keys{};  // one for each tag (lookup::TraitTag)
 };

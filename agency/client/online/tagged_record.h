@@ -41,7 +41,7 @@ struct TagFinder {
   FreshnessRule& freshness;
 };
 
-// Of the matches of one number, removes those that are known to be of another kind of document. Releases before 0.5.0 did not
+// Removes the matches of a number that are known to be of another kind of document. Releases before 0.5.0 did not
 // state the kind, so most of their records stay.
 void KeepMatchesOfKind(std::string_view kind, std::vector<identity::PresentationResult>& matches);
 

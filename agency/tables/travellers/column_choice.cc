@@ -153,7 +153,7 @@ class ColumnChooser {
                     fmt::join(names, "; ")));
   }
 
-  // Of several documents that are not called passports, each needs a column with its kind.
+  // If several documents are not called passports, each needs a column with its kind.
   std::optional<size_t> EvidentMainNumber() const {
     std::vector<DocumentColumns> all = GroupByDocument(headings_);
     std::erase_if(all, [](const DocumentColumns& one) { return !one.heading.may_be_passport(); });
