@@ -148,6 +148,8 @@ bool Judge::Restore(const Entry& entry, const Judge& backup) {
     for (Fate fate : fates_[entry.id]) {
       fate.is_in_doubt = true;
       fate.protects = fate.protects && then.protects;
+      // A death that was lifted after the backup stands again, until a clerk lifts it once more.
+      fate.was_deceased |= then.IsDeceased() || then.was_deceased;
       // The ledger tells nothing of a row that was never attested.
       if (fate.life == Life::kBarred) fate.life = then.life;
       if (fate.life == Life::kAbsent) fate.causes = then.causes;

@@ -32,7 +32,7 @@ struct Fate {
   bool begins_anew = false;    // It was erased or undone, so its next record is a new one.
   std::optional<bool>
       paper_has_year{};  // This is set if it was attested as revoked, so that only the register has made its paper.
-  bool was_deceased = false;  // when it was erased, which does not undo the death
+  bool was_deceased = false;  // It was so when it was erased, or in a backup that was restored.
   bool was_fraud = false;     // as a clerk has found at any time
 
   bool IsLive() const { return life == Life::kLive; }

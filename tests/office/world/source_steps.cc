@@ -131,8 +131,8 @@ void SwapTwins(World& world) {
 }
 
 // A record that would wait as a new row does not return by an undoing either, and the reply must name it.
-// It need not wait for a suspension that the same undoing puts back: the two records stood like that before the table.
-void NoteHeld(World& world, const Entries& returning, const Entries& had_to_wait,
+// It does not wait for a suspension that the same undoing puts back: the two records stood like that before the table.
+void NoteHeld(World& world, const Entries& returning, const Entries& had_to_wait, const Entries& were_free,
               const app::UndoPublication::Reply& reply) {
   Entries sure;
   std::vector<Effect> holds;
@@ -140,7 +140,9 @@ void NoteHeld(World& world, const Entries& returning, const Entries& had_to_wait
     if (world.IsLive(*entry)) sure.push_back(entry);
     const bool must_wait = std::ranges::count(had_to_wait, entry) > 0 && MustWait(world, *entry) &&
                            !world.judge.Possibly(*entry, &Fate::IsDeceased);
-    holds.push_back(must_wait ? Effect::kYes : MayWait(world, *entry) ? Effect::kMaybe : Effect::kNo);
+    const bool must_return = std::ranges::count(were_free, entry) > 0 && MustWait(world, *entry);
+    const bool may_wait = !must_return && MayWait(world, *entry);
+    holds.push_back(must_wait ? Effect::kYes : may_wait ? Effect::kMaybe : Effect::kNo);
   }
   for (size_t i = 0; i < returning.size(); ++i)
     world.judge.Note(*returning[i], holds[i], [](Fate& fate) {
@@ -194,7 +196,8 @@ void UndoExport(World& world) {
   }
   std::erase_if(scene.entries,
                 [&](const Entry* entry) { return world.judge.Possibly(*entry, &Fate::IsLive); });
-  Entries had_to_wait = scene.entries;
+  Entries had_to_wait = scene.entries, were_free = scene.entries;
+  std::erase_if(were_free, [&](const Entry* entry) { return MayWait(world, *entry); });
   std::erase_if(had_to_wait, [&](const Entry* entry) { return !MustWait(world, *entry); });
   for (const Entry& row : undone.rows) {
     // A later row may have said the same again.
@@ -205,7 +208,7 @@ void UndoExport(World& world) {
         state->UndoInLaterState(row, undone.before, undone.after);
     }
   }
-  NoteHeld(world, scene.entries, had_to_wait, *result.reply);
+  NoteHeld(world, scene.entries, had_to_wait, were_free, *result.reply);
 }
 
 void Add(World& world, Entry& entry, const Wish& wish) {
